@@ -1,7 +1,7 @@
 import { DesktopMap } from "./_join/desktop-map";
-import { FirstLessons } from "./_join/first-lessons";
+import { FeaturedLessons } from "./_join/first-lessons";
 import { JoinForm } from "./_join/join-form";
-import { firstCards, lessonCards } from "./_join/lesson-cards";
+import { featuredCards, lessonCards } from "./_join/lesson-cards";
 import { PhoneWorld } from "./_join/phone-world";
 import { tagline } from "./_join/tagline";
 import { RunningLabs } from "./_lab/running-labs";
@@ -49,7 +49,7 @@ export default function FrontPage() {
               Lab without a lesson
             </a>
           </div>
-          <FirstLessons cards={firstCards} />
+          <FeaturedLessons cards={featuredCards} />
         </section>
       </main>
     </div>

@@ -16,7 +16,7 @@ const virtualName =
 const virtualMac = /^(0a:00:27|00:50:56:c0):/i;
 
 /** Whether `host` is a wildcard address, which listens on all interfaces. */
-export function isEverywhere(host: string): boolean {
+export function isWildcardHost(host: string): boolean {
   return host === "0.0.0.0" || host === "::";
 }
 
@@ -55,7 +55,7 @@ function ownNames(): readonly string[] {
 /** Where other machines of the local network reach this server. */
 export function ownOrigin({ peerUrl, host }: Pick<Config, "peerUrl" | "host">, port: number): string {
   if (peerUrl !== null) return new URL(peerUrl).origin;
-  const name = isEverywhere(host) ? (lanAddresses()[0]?.address ?? "127.0.0.1") : host;
+  const name = isWildcardHost(host) ? (lanAddresses()[0]?.address ?? "127.0.0.1") : host;
   return `http://${name.includes(":") ? `[${name}]` : name}:${port}`;
 }
 
@@ -72,39 +72,39 @@ type LabUrls = {
   readonly joinUrls: readonly string[];
 };
 
-type Asked = Pick<Visitor, "host" | "isSecure">;
+type RequestHost = Pick<Visitor, "host" | "isSecure">;
 
 /** The key travels in the fragment, which browsers never send. */
-export function labUrls(config: Config, by: Asked, code: LabCode, key: string): LabUrls {
-  const asked = originOf(config, by);
+export function labUrls(config: Config, visitor: RequestHost, code: LabCode, key: string): LabUrls {
+  const requestOrigin = originOf(config, visitor);
   return {
-    seatUrl: `${asked}/lab/${code}`,
-    consoleUrl: `${asked}/console/${code}#key=${key}`,
-    screenUrl: `${asked}/screen/${code}`,
-    joinUrls: joinUrls(config, by, code),
+    seatUrl: `${requestOrigin}/lab/${code}`,
+    consoleUrl: `${requestOrigin}/console/${code}#key=${key}`,
+    screenUrl: `${requestOrigin}/screen/${code}`,
+    joinUrls: joinUrls(config, visitor, code),
   };
 }
 
 /** Candidate join URLs, the likeliest first. The console and projector choose one for the QR code. */
-export function joinUrls(config: Config, by: Asked, code: LabCode): readonly string[] {
-  return originsOf(config, by).map((origin) => `${origin}/lab/${code}`);
+export function joinUrls(config: Config, visitor: RequestHost, code: LabCode): readonly string[] {
+  return originsOf(config, visitor).map((origin) => `${origin}/lab/${code}`);
 }
 
 /** Every origin under which another device may reach this server, the likeliest first. */
-export function originsOf(config: Config, by: Asked): readonly string[] {
-  const asked = originOf(config, by);
-  const isLoopback = /^(localhost|127\.|\[::1\])/.test(by.host);
-  const { port, protocol } = new URL(asked);
+export function originsOf(config: Config, visitor: RequestHost): readonly string[] {
+  const requestOrigin = originOf(config, visitor);
+  const isLoopback = /^(localhost|127\.|\[::1\])/.test(visitor.host);
+  const { port, protocol } = new URL(requestOrigin);
   // Omit LAN addresses behind TLS (no certificate, and the port is the proxy's) or if the server does not listen on
   // them.
-  const machine = protocol === "https:" || !isEverywhere(config.host) ? [] : lanAddresses();
+  const machine = protocol === "https:" || !isWildcardHost(config.host) ? [] : lanAddresses();
   const lan = machine.map(({ address }) => `http://${address}${port === "" ? "" : `:${port}`}`);
   const listed = config.publicUrl === null ? [] : [config.publicUrl.origin];
-  return [...new Set(isLoopback ? [...listed, ...lan, asked] : [asked, ...listed, ...lan])];
+  return [...new Set(isLoopback ? [...listed, ...lan, requestOrigin] : [requestOrigin, ...listed, ...lan])];
 }
 
 /** The request's origin. The scheme comes from `PUBLIC_URL` or a trusted proxy, and defaults to http. */
-export function originOf({ publicUrl }: Pick<Config, "publicUrl">, { host, isSecure }: Asked): string {
+export function originOf({ publicUrl }: Pick<Config, "publicUrl">, { host, isSecure }: RequestHost): string {
   return publicUrl?.host === host ? publicUrl.origin : `${isSecure ? "https" : "http"}://${host}`;
 }
 
@@ -113,11 +113,11 @@ export type HostPolicy = {
   /** Whether the `Host` header names this server. Defends against DNS rebinding. */
   readonly isOurs: (host: string | undefined) => boolean;
   /** Whether the request is same-origin. A missing `Origin` (a non-browser client) is allowed. */
-  readonly isOwnPage: (origin: string | undefined, host: string | undefined) => boolean;
+  readonly isSameOrigin: (origin: string | undefined, host: string | undefined) => boolean;
 };
 
 /** Suffixes that public DNS cannot resolve, so they cannot be used for rebinding. */
-const localEndings = [
+const localSuffixes = [
   ".localhost",
   ".local",
   ".lan",
@@ -139,9 +139,9 @@ export function createHostPolicy({ publicUrl, allowedHosts }: Config): HostPolic
       const name = nameOf(host);
       if (name === null) return false;
       if (isIP(name.replace(/^\[|\]$/g, "")) !== 0 || names.has(name) || !name.includes(".")) return true;
-      return localEndings.some((ending) => name.endsWith(ending));
+      return localSuffixes.some((ending) => name.endsWith(ending));
     },
-    isOwnPage(origin, host) {
+    isSameOrigin(origin, host) {
       if (origin === undefined) return true;
       if (publicUrl !== null && origin === publicUrl.origin) return true;
       if (host === undefined || !URL.canParse(origin)) return false;

@@ -17,11 +17,11 @@ export const statusOf: Readonly<Record<ApiErrorCode, number>> = {
 };
 
 /** Builds a user-facing error. `detail` replaces the default message. */
-export function apiError(code: ApiErrorCode, about?: string): ApiError {
-  return { code, message: about ?? sentences[code] };
+export function apiError(code: ApiErrorCode, detail?: string): ApiError {
+  return { code, message: detail ?? defaultMessages[code] };
 }
 
-const sentences: Readonly<Record<ApiErrorCode, string>> = {
+const defaultMessages: Readonly<Record<ApiErrorCode, string>> = {
   LAB_NOT_FOUND: "No lab has this code. It may have ended; check the code on the projector.",
   LAB_FULL: "Every data centre in this lab is taken. Ask your teacher to free one.",
   LAB_LOCKED: "The teacher has locked this lab: nobody new can join at the moment.",

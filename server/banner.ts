@@ -1,5 +1,5 @@
 import { renderUnicodeCompact } from "uqr";
-import { isEverywhere, lanAddresses } from "./addresses";
+import { isWildcardHost, lanAddresses } from "./addresses";
 import type { Config } from "./config";
 
 const addressCheckMs = 5_000;
@@ -7,7 +7,7 @@ const addressCheckMs = 5_000;
 /** Prints the banner, and again whenever the address in its QR code changes. */
 export function showBanner(config: Config, port: number): void {
   process.stdout.write(`${bannerText(config, port)}\n`);
-  if (config.publicUrl !== null || !isEverywhere(config.host)) return;
+  if (config.publicUrl !== null || !isWildcardHost(config.host)) return;
   let shown = lanAddresses()[0]?.address;
   setInterval(() => {
     const current = lanAddresses()[0]?.address;
@@ -20,7 +20,7 @@ export function showBanner(config: Config, port: number): void {
 /** What the terminal shows once the lab can be opened: every address, and a QR code of the likeliest. */
 export function bannerText({ host, publicUrl, warnings }: Config, port: number): string {
   const local = `http://localhost:${port}`;
-  const lan = isEverywhere(host) ? lanAddresses() : [];
+  const lan = isWildcardHost(host) ? lanAddresses() : [];
   const network = lan.map(({ address, label }) => `http://${address}:${port}   (${label})`);
   const listed = publicUrl === null ? network : [publicUrl.origin, ...network];
   const best = publicUrl?.origin ?? (lan[0] === undefined ? null : `http://${lan[0].address}:${port}`);
@@ -30,7 +30,7 @@ export function bannerText({ host, publicUrl, warnings }: Config, port: number):
   );
   if (warnings.length > 0) lines.push("", ...warnings.map((warning) => `  ${warning}`));
   if (best === null) {
-    const reason = isEverywhere(host)
+    const reason = isWildcardHost(host)
       ? "This computer is not connected to a network"
       : `The server listens on ${host} only`;
     return [...lines, "", `  ${reason}, so other devices cannot join.`, ""].join("\n");

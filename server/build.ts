@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { nextBuild, pageDataPath, root, sourcesMark } from "./place";
+import { nextBuild, pageDataPath, root, sourceDigestPath } from "./place";
 
 /** Inputs of the page build. */
 const sources = [
@@ -26,8 +26,8 @@ const steps = [
 /** Builds the pages if there is no build of exactly these sources; false when that fails. */
 export function ensureBuilt(): boolean {
   const present = digestOfSources();
-  const hasBuild = existsSync(join(nextBuild, "BUILD_ID")) && existsSync(sourcesMark);
-  if (hasBuild && readFileSync(sourcesMark, "utf8") === present) return true;
+  const hasBuild = existsSync(join(nextBuild, "BUILD_ID")) && existsSync(sourceDigestPath);
+  if (hasBuild && readFileSync(sourceDigestPath, "utf8") === present) return true;
   process.stdout.write("Building the pages (only after a change) …\n");
   const dist = join(root, "dist");
   rmSync(dist, { recursive: true, force: true });
@@ -36,7 +36,7 @@ export function ensureBuilt(): boolean {
   for (const step of steps) {
     if (spawnSync(process.execPath, step, { cwd: root, env, stdio: "inherit" }).status !== 0) return false;
   }
-  writeFileSync(sourcesMark, present);
+  writeFileSync(sourceDigestPath, present);
   return true;
 }
 

@@ -1,16 +1,16 @@
 import { must } from "../lib/kernel/assert";
 import { err, ok, type Result } from "../lib/kernel/result";
 import { spreadOut } from "../lib/lesson/distance";
-import { byDuty } from "../lib/lesson/formation";
+import { orderForRoles } from "../lib/lesson/formation";
 import { lessonOf } from "../lib/lesson/read";
 import type { Lesson } from "../lib/lesson/schema";
 import type { Cluster, ClusterPatch } from "../lib/protocol/cluster";
 import type { SiteId } from "../lib/protocol/ids";
 import { limits } from "../lib/protocol/limits";
-import { scenarioNamed } from "../lib/scenario/bundled/all";
+import { findBundledScenario } from "../lib/scenario/bundled/all";
 import { type City, cities } from "../lib/scenario/cities";
 import { resolveCluster } from "../lib/scenario/cluster";
-import { unfitFor } from "../lib/scenario/combinations";
+import { membershipProblem } from "../lib/scenario/combinations";
 import { planOf } from "../lib/scenario/plan";
 import { defaultPreset, presets } from "../lib/scenario/presets/all";
 import type { Problem } from "../lib/scenario/problem";
@@ -36,7 +36,7 @@ export type NewLabPlan = {
   readonly lesson: Lesson | null;
 };
 /** Options for creating a lab. A scenario supplies both the sites and the cluster. */
-type NewLabWish = {
+type NewLabRequest = {
   readonly preset?: string | undefined;
   readonly scenario?: string | undefined;
   readonly sites?: number | undefined;
@@ -44,12 +44,15 @@ type NewLabWish = {
   readonly lesson?: unknown;
 };
 /** Looks up a bundled lesson by name. */
-export type LessonNamed = (name: string) => Lesson | null;
+export type LessonLookup = (name: string) => Lesson | null;
 
 /** Resolves a creation request, or says which option is invalid. A preset overrides a scenario's cluster. */
-export function planLab(wish: NewLabWish, lessonNamed: LessonNamed = () => null): Result<NewLabPlan, string> {
-  const { preset, scenario, sites: count, lesson } = wish;
-  if (lesson !== undefined) return forClass(lesson, lessonNamed);
+export function planLab(
+  request: NewLabRequest,
+  lessonNamed: LessonLookup = () => null,
+): Result<NewLabPlan, string> {
+  const { preset, scenario, sites: count, lesson } = request;
+  if (lesson !== undefined) return planLessonLab(lesson, lessonNamed);
   const base = scenario === undefined ? fromPreset(preset ?? defaultPreset) : fromScenario(scenario);
   const named = preset === undefined ? base : fromPreset(preset);
   if (!base.ok) return base;
@@ -59,16 +62,18 @@ export function planLab(wish: NewLabWish, lessonNamed: LessonNamed = () => null)
   const wanted = [...sites, ...others].slice(0, count ?? sites.length);
   // A scenario keeps its own cities and their order.
   const chosen =
-    scenario === undefined ? byDuty(wanted.map(cityOf), named.value.cluster).map(({ id }) => id) : wanted;
-  const unfit = unfitFor(named.value.cluster, chosen);
-  return unfit === null ? ok({ ...named.value, sites: chosen }) : err(sentenceOf(unfit));
+    scenario === undefined
+      ? orderForRoles(wanted.map(cityOf), named.value.cluster).map(({ id }) => id)
+      : wanted;
+  const unfit = membershipProblem(named.value.cluster, chosen);
+  return unfit === null ? ok({ ...named.value, sites: chosen }) : err(formatProblem(unfit));
 }
 
 /**
  * Plans a lab with a lesson. Each act forms its own cluster from the students present; cities are assigned far apart.
  */
-function forClass(wanted: unknown, lessonNamed: LessonNamed): Result<NewLabPlan, string> {
-  const lesson = typeof wanted === "string" ? namedLesson(wanted, lessonNamed) : ownLesson(wanted);
+function planLessonLab(wanted: unknown, lessonNamed: LessonLookup): Result<NewLabPlan, string> {
+  const lesson = typeof wanted === "string" ? namedLesson(wanted, lessonNamed) : parseCustomLesson(wanted);
   if (!lesson.ok) return lesson;
   const plain = fromPreset(defaultPreset);
   if (!plain.ok) return plain;
@@ -76,45 +81,45 @@ function forClass(wanted: unknown, lessonNamed: LessonNamed): Result<NewLabPlan,
   return ok({ ...plain.value, lesson: lesson.value, sites });
 }
 
-function namedLesson(name: string, lessonNamed: LessonNamed): Result<Lesson, string> {
+function namedLesson(name: string, lessonNamed: LessonLookup): Result<Lesson, string> {
   const lesson = lessonNamed(name);
   return lesson === null ? err(`$.lesson: expected the name of a bundled lesson, not ${name}`) : ok(lesson);
 }
 
-function ownLesson(value: unknown): Result<Lesson, string> {
+function parseCustomLesson(value: unknown): Result<Lesson, string> {
   const lesson = lessonOf(value);
-  return lesson.ok ? lesson : err(`$.lesson${sentenceOf(lesson.error).slice(1)}`);
+  return lesson.ok ? lesson : err(`$.lesson${formatProblem(lesson.error).slice(1)}`);
 }
 
 function fromPreset(name: string): Result<NewLabPlan, string> {
   const cluster = resolveCluster({ preset: name });
-  if (!cluster.ok) return err(sentenceOf(cluster.error));
+  if (!cluster.ok) return err(formatProblem(cluster.error));
   const count = presets.find((each) => each.name === name)?.sites ?? 3;
   return ok({ cluster: cluster.value, sites: cities.slice(0, count).map(({ id }) => id), lesson: null });
 }
 
 function fromScenario(name: string): Result<NewLabPlan, string> {
-  const found = scenarioNamed(name);
+  const found = findBundledScenario(name);
   if (found === undefined) return err(`$.scenario: expected the name of a bundled scenario, not ${name}`);
   const plan = planOf(found.scenario);
-  if (!plan.ok) return err(sentenceOf(plan.error));
+  if (!plan.ok) return err(formatProblem(plan.error));
   const { cluster, sites } = plan.value;
   return ok({ cluster, sites: sites.map(({ id }) => id), lesson: null });
 }
 
 /** Applies a live configuration change, or says which setting is invalid and why. */
-export function changedCluster(
+export function applyClusterPatch(
   patch: ClusterPatch,
   before: Cluster,
   sites: readonly SiteId[],
 ): Result<Cluster, string> {
   const cluster = resolveCluster(patch, before);
-  if (!cluster.ok) return err(sentenceOf(cluster.error));
-  const unfit = unfitFor(cluster.value, sites);
-  return unfit === null ? cluster : err(sentenceOf(unfit));
+  if (!cluster.ok) return err(formatProblem(cluster.error));
+  const unfit = membershipProblem(cluster.value, sites);
+  return unfit === null ? cluster : err(formatProblem(unfit));
 }
 
 /** Formats a validation problem as `path: expected`. */
-export function sentenceOf({ path, expected }: Problem): string {
+export function formatProblem({ path, expected }: Problem): string {
   return `${path}: ${expected}`;
 }

@@ -62,7 +62,7 @@ export type Config = {
   readonly publicUrl: URL | null;
   readonly allowedHosts: readonly string[];
   readonly trustProxy: number;
-  readonly iceServers: Judged["taken"];
+  readonly iceServers: IceValidation["taken"];
   readonly turn: TurnServer | null;
   /** Messages about non-fatal configuration problems. */
   readonly warnings: readonly string[];
@@ -91,12 +91,12 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
   const values = parsed.data;
   if (values.TURN_URL.length > 0 !== (values.TURN_SECRET !== undefined))
     return err("TURN_URL and TURN_SECRET must be set together.");
-  const ice = judgeIceServers("ICE_SERVERS", values.ICE_SERVERS);
+  const ice = validateIceServers("ICE_SERVERS", values.ICE_SERVERS);
   // Placeholder credentials for validation. Each seat gets real ones later.
-  const proof = { username: "seat", credential: "secret" };
-  const turn = judgeIceServers(
+  const credentials = { username: "seat", credential: "secret" };
+  const turn = validateIceServers(
     "TURN_URL",
-    values.TURN_URL.map((urls) => ({ urls, ...proof })),
+    values.TURN_URL.map((urls) => ({ urls, ...credentials })),
   );
   return ok({
     port: values.PORT,
@@ -133,7 +133,7 @@ export function settingProblem(name: SettingName, value: string): string | null 
 
 type IceServer = ClaimReply["iceServers"][number];
 /** The valid ICE servers, and a warning for each invalid one. */
-type Judged = { readonly taken: readonly IceServer[]; readonly refused: readonly string[] };
+type IceValidation = { readonly taken: readonly IceServer[]; readonly refused: readonly string[] };
 
 const entrySchema = z.object({
   urls: z.union([z.string(), z.array(z.string()).min(1)]),
@@ -154,7 +154,7 @@ const usernameMax = 509;
  * Filters out invalid ICE servers: a single one would stop a browser from creating any peer connection. `setting`
  * names the source in warnings.
  */
-export function judgeIceServers(setting: string, entries: readonly unknown[]): Judged {
+export function validateIceServers(setting: string, entries: readonly unknown[]): IceValidation {
   const taken: IceServer[] = [];
   const refused: string[] = [];
   for (const [i, entry] of entries.entries()) {
@@ -165,10 +165,10 @@ export function judgeIceServers(setting: string, entries: readonly unknown[]): J
       refuse("", 'it needs "urls", such as "stun:192.0.2.7:3478", and all its values must be strings');
       continue;
     }
-    const { urls: given, ...proof } = parsed.data;
+    const { urls: given, ...credentials } = parsed.data;
     for (const urls of [given].flat().map((url) => url.trim())) {
-      const why = problemOf(urls, proof);
-      if (why === null) taken.push({ urls, ...proof });
+      const why = problemOf(urls, credentials);
+      if (why === null) taken.push({ urls, ...credentials });
       else refuse(` (${urls})`, why);
     }
   }

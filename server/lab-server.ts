@@ -5,20 +5,20 @@ import type { LabCode } from "../lib/protocol/ids";
 import { planes } from "../lib/protocol/lab/wire";
 import { createHostPolicy, originsOf } from "./addresses";
 import { createBots } from "./bots/bots";
-import type { LessonNamed } from "./catalogue";
+import type { LessonLookup } from "./catalogue";
 import { createServerClock } from "./clock";
 import type { Config } from "./config";
 import { servePlanes } from "./gateway/planes";
 import { serveRoomCheck } from "./gateway/room-check";
 import { createSocketServer, endConnections } from "./gateway/socket-server";
 import { labRoutes } from "./http/api";
-import { createFrontDoor, type PageHandler, WebServer } from "./http/front-door";
-import { createStoreLook, healthRoutes } from "./http/health";
+import { createRequestDispatcher, type PageHandler, WebServer } from "./http/front-door";
+import { createStoreProbe, healthRoutes } from "./http/health";
 import { oneFileRoute } from "./http/one-file";
 import { previewImageRoute } from "./http/preview-images";
 import { createRouter } from "./http/router";
 import { visitorOf } from "./http/visitor";
-import { comesBackMs, type Labs, type LabsOptions, openLabs } from "./lab/labs";
+import { type Labs, type LabsOptions, openLabs, reconnectGraceMs } from "./lab/labs";
 import { createMetrics, type Metrics } from "./metrics";
 import type { Peers } from "./peers/peers";
 import { createRateLimits } from "./rate-limits";
@@ -44,9 +44,9 @@ export type LabServerOptions = {
   readonly version: string;
   /** `lab` is set if the error belongs to one. */
   readonly onError: (error: unknown, place: string, lab?: LabCode) => void;
-  readonly onNews?: LabsOptions["onNews"];
+  readonly onLifecycle?: LabsOptions["onLifecycle"];
   /** Lets tests supply their own lessons. */
-  readonly lessonNamed?: LessonNamed;
+  readonly lessonNamed?: LessonLookup;
 };
 
 /**
@@ -66,16 +66,16 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     options.onError(error, place, lab);
   };
   const clock = createServerClock(onError("timer"));
-  const door = createFrontDoor({ hosts, dev, metrics, onError: onError("http") });
-  const storeLook = createStoreLook(store, clock.now);
-  const notReady = async () => door.notReady() ?? (await storeLook());
-  const http = new WebServer(door.listener);
+  const dispatcher = createRequestDispatcher({ hosts, dev, metrics, onError: onError("http") });
+  const probeStore = createStoreProbe(store, clock.now);
+  const notReady = async () => dispatcher.notReady() ?? (await probeStore());
+  const http = new WebServer(dispatcher.listener);
   http.isDev = dev;
   if (config.trustProxy > 0 || options.join !== undefined) http.keepAliveTimeout = proxyIdleMs;
   /** When the server began accepting sockets; null during start-up. */
   let openedAt: number | null = null;
   const isOpen = () => openedAt !== null && member?.isLeased() !== false;
-  const io = createSocketServer(http, { hosts, metrics, isOpen, isOneOfMany: options.join !== undefined });
+  const io = createSocketServer(http, { hosts, metrics, isOpen, isMultiServer: options.join !== undefined });
   // Bind first, so that a second server started by mistake fails before it touches the labs.
   const port = await listen(http, config);
   const member = await options.join?.({
@@ -91,11 +91,11 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   });
   const control = io.of(planes.control);
   const bots = createBots({ port, host: config.host, clock, onError: onError("bots") });
-  const isSettling = () => openedAt === null || clock.now() - openedAt < comesBackMs;
+  const isSettling = () => openedAt === null || clock.now() - openedAt < reconnectGraceMs;
   const labs: Labs = await openLabs({
     ...{ bots, config, store, clock, control, metrics, isSettling, ownership: member ?? null },
     onError: onError("lab"),
-    onNews: options.onNews ?? (() => {}),
+    onLifecycle: options.onLifecycle ?? (() => {}),
   });
   servePlanes(io, {
     ...{ config, labs, rateLimits, metrics, version },
@@ -107,7 +107,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     originsOf: (by) => originsOf(config, by),
     ...{ wallMs: clock.wall, metrics, onError: onError("check") },
   });
-  door.setApi(
+  dispatcher.setApi(
     createRouter(config, [
       ...labRoutes({
         config,
@@ -129,7 +129,7 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
     port,
     labs,
     metrics,
-    setPages: door.setPages,
+    setPages: dispatcher.setPages,
     async close() {
       await labs.close();
       await member?.leave();

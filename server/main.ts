@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 import { existsSync, readFileSync } from "node:fs";
 import { helpText, parseCommandLine } from "./cli-args";
-import { commands, isPackage, packageVersion, sourcesMark } from "./place";
+import { commands, isPackage, packageVersion, sourceDigestPath } from "./place";
 
 /** The `faultline` command. Each subcommand loads only the modules it needs. */
 async function run(args: readonly string[]): Promise<void> {
@@ -47,7 +47,7 @@ async function isReady(): Promise<boolean> {
 }
 
 async function serveBuilt(): Promise<void> {
-  if (!existsSync(sourcesMark)) {
+  if (!existsSync(sourceDigestPath)) {
     process.stderr.write(
       `The pages have not been built. \`${commands.start}\` builds them and serves the lab.\n`,
     );
@@ -56,7 +56,7 @@ async function serveBuilt(): Promise<void> {
   }
   const { serve } = await import("./serve");
   // Append the source digest, so that every distinct build is a distinct version.
-  const version = `${packageVersion}+${readFileSync(sourcesMark, "utf8").slice(0, 8)}`;
+  const version = `${packageVersion}+${readFileSync(sourceDigestPath, "utf8").slice(0, 8)}`;
   await serve({ dev: false, version });
 }
 

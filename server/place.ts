@@ -11,7 +11,7 @@ const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"))
 export const packageVersion = version;
 
 /** File holding the digest of the sources of the current build. */
-export const sourcesMark = join(root, "dist", "sources");
+export const sourceDigestPath = join(root, "dist", "sources");
 export const nextBuild = join(root, ".next");
 /** Page content computed at build time. */
 export const pageDataPath = join(root, "dist", "page-data.json");

@@ -11,7 +11,7 @@ export type RateLimits = {
   readonly mayCreate: (address: string) => Promise<boolean>;
   readonly mayClaim: (address: string) => Promise<boolean>;
   /** Whether this address may look up the code. */
-  readonly mayAsk: (address: string, code: LabCode | null) => Promise<boolean>;
+  readonly mayLookUp: (address: string, code: LabCode | null) => Promise<boolean>;
   /** Records a correct code, which exempts that lab from the address's guess limit. */
   readonly right: (address: string, code: LabCode) => void;
   /** Counts a wrong code, secret or key. */
@@ -24,7 +24,7 @@ export type RateLimits = {
 
 const claimsPerMinute = 5_000;
 const wrongPerMinute = 60;
-const homesKept = 20_000;
+const maxEntries = 20_000;
 const floodPauseMs = 15_000;
 
 /** Creates in-memory limits, which reset on restart. */
@@ -32,17 +32,17 @@ export function createRateLimits(labsPerHour: number): RateLimits {
   const creations = new RateLimiterMemory({ points: labsPerHour, duration: 3600 });
   const claims = new RateLimiterMemory({ points: claimsPerMinute, duration: 60 });
   const guesses = new RateLimiterMemory({ points: wrongPerMinute, duration: 60 });
-  const homes = createRecent<string, true>(homesKept);
-  const floods = createRecent<string, number>(homesKept);
+  const knownLabs = createRecent<string, true>(maxEntries);
+  const floods = createRecent<string, number>(maxEntries);
   return {
     mayCreate: (address) => take(creations, address),
     mayClaim: (address) => take(claims, address),
-    async mayAsk(address, code) {
-      if (code !== null && homes.get(`${address} ${code}`) !== undefined) return true;
+    async mayLookUp(address, code) {
+      if (code !== null && knownLabs.get(`${address} ${code}`) !== undefined) return true;
       const found = await guesses.get(address);
       return found === null || found.consumedPoints < wrongPerMinute;
     },
-    right: (address, code) => homes.set(`${address} ${code}`, true),
+    right: (address, code) => knownLabs.set(`${address} ${code}`, true),
     async wrong(address) {
       await take(guesses, address);
     },

@@ -7,24 +7,24 @@ import { explainStartError } from "./start-error";
 import { createSqliteStore } from "./store/sqlite-store";
 import { startStun, stunHost } from "./stun";
 
-type Serving = {
+type ServeOptions = {
   readonly dev: boolean;
   /** The package version, plus the source digest in a production build. */
   readonly version: string;
 };
 
 /** Starts the server from the environment's settings, or exits with an explanation. */
-export async function serve(serving: Serving): Promise<void> {
+export async function serve(options: ServeOptions): Promise<void> {
   const config = readConfig(process.env);
   if (!config.ok) return fail(config.error, 2);
   try {
-    await start(config.value, serving);
+    await start(config.value, options);
   } catch (error) {
     fail(explainStartError(error, config.value), 1);
   }
 }
 
-async function start(config: Config, { dev, version }: Serving): Promise<void> {
+async function start(config: Config, { dev, version }: ServeOptions): Promise<void> {
   const log = createLog(config.logLevel);
   // Loading Next blocks the thread, so it has to finish before seats reconnect and failure detectors start.
   const pages = await startPages(config, { dev, version });
@@ -40,7 +40,7 @@ async function start(config: Config, { dev, version }: Serving): Promise<void> {
     dev,
     version,
     onError: (err, place, lab) => log.error({ err, place, lab }, "unexpected error"),
-    onNews: (news, lab) => log.info({ lab }, news),
+    onLifecycle: (event, lab) => log.info({ lab }, event),
   });
   const stun = await startStun({ port: server.port, host: stunHost(config) }).catch((error: unknown) => {
     // Not fatal: without STUN, some pairs fall back to the relay.

@@ -2,7 +2,7 @@ import { accessSync, constants, existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import type { Config } from "./config";
 import { commands } from "./place";
-import { copiesIn } from "./store/version";
+import { migrationBackupsIn } from "./store/version";
 
 /** Explains a start-up failure and how to fix it. */
 export function explainStartError(error: unknown, { port, host, dataDir }: Config): string {
@@ -35,7 +35,7 @@ export function isStoreError(error: unknown): boolean {
 }
 
 /** A storage error message for pages, without server paths. Null for other errors. */
-export function storeTrouble(error: unknown): string | null {
+export function publicStoreMessage(error: unknown): string | null {
   if (!isStoreError(error)) return null;
   const code = codeOf(error);
   if (code === "SQLITE_FULL" || code === "ENOSPC")
@@ -61,7 +61,7 @@ export function explainStoreError(error: unknown, dataDir: string): string {
   if (isDamaged(code))
     return `The database in the data folder ${dataDir} is damaged (${message}). Move the folder away to start afresh, or restore a backup.`;
   if (code === "DATA_NEWER")
-    return `The data folder ${dataDir} was written by a newer Faultline: ${message}. Run that version, or restore the backup from before the upgrade: ${commands.restore} ${copiesIn(dataDir)[0] ?? "YOUR-BACKUP"}`;
+    return `The data folder ${dataDir} was written by a newer Faultline: ${message}. Run that version, or restore the backup from before the upgrade: ${commands.restore} ${migrationBackupsIn(dataDir)[0] ?? "YOUR-BACKUP"}`;
   if (code === "DATA_GONE")
     return `The data folder ${dataDir} was deleted or moved while Faultline was running: nothing more can be stored. Put it back or restart Faultline.`;
   if (code === "REDIS_NEWER")

@@ -59,12 +59,12 @@ export function startStun(options: { readonly port: number; readonly host: strin
       socket.off("error", reject);
       // Ignore per-datagram errors, such as a closed remote port.
       socket.on("error", () => undefined);
-      resolve({ port: socket.address().port, close: () => closed(socket) });
+      resolve({ port: socket.address().port, close: () => closeSocket(socket) });
     });
   });
 }
 
-function closed(socket: Socket): Promise<void> {
+function closeSocket(socket: Socket): Promise<void> {
   return new Promise((resolve) => {
     socket.close(() => resolve());
   });
@@ -108,7 +108,7 @@ function answerTo(request: Buffer, from: RemoteInfo): Buffer | null {
 /** An address as 4 or 16 bytes. IPv4-mapped IPv6 addresses count as IPv4. */
 function addressBytes(address: string): Uint8Array | null {
   const plain = address.replace(/^::ffff:(?=\d+\.)/i, "").replace(/%.*$/, "");
-  if (!plain.includes(":")) return fourBytes(plain);
+  if (!plain.includes(":")) return ipv4Bytes(plain);
   const [head = "", tail] = plain.split("::");
   const left = groups(head);
   const right = tail === undefined ? [] : groups(tail);
@@ -118,7 +118,7 @@ function addressBytes(address: string): Uint8Array | null {
   return Uint8Array.from(all.flatMap((group) => [group >> 8, group & 0xff]));
 }
 
-function fourBytes(address: string): Uint8Array | null {
+function ipv4Bytes(address: string): Uint8Array | null {
   const bytes = address.split(".").map(Number);
   return bytes.length === 4 && bytes.every((byte) => byte >= 0 && byte <= 255)
     ? Uint8Array.from(bytes)

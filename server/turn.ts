@@ -4,7 +4,7 @@ import { createHmac } from "node:crypto";
 export type TurnServer = { readonly urls: readonly string[]; readonly secret: string };
 
 /** Credentials must outlast a lesson, since tabs open connections throughout it. */
-const lastsMs = 24 * 3_600_000;
+const credentialTtlMs = 24 * 3_600_000;
 
 /**
  * ICE server entries with time-limited credentials: the username holds the expiry and the password is its HMAC. The
@@ -12,7 +12,7 @@ const lastsMs = 24 * 3_600_000;
  */
 export function turnServers(turn: TurnServer | null, seat: string, nowMs: number) {
   if (turn === null) return [];
-  const username = `${Math.floor((nowMs + lastsMs) / 1000)}:${seat}`;
+  const username = `${Math.floor((nowMs + credentialTtlMs) / 1000)}:${seat}`;
   const credential = createHmac("sha1", turn.secret).update(username).digest("base64");
   return turn.urls.map((urls) => ({ urls, username, credential }));
 }

@@ -6,7 +6,7 @@ import { findOnPath } from "./programs";
  * Root needs `--no-sandbox`. Loopback ICE candidates make the tests independent of the machine's network. `lab.test`
  * provides an insecure origin, unlike localhost.
  */
-export const flags = [
+export const chromiumFlags = [
   "--no-sandbox",
   "--allow-loopback-in-peer-connection",
   "--disable-background-networking",
@@ -20,7 +20,7 @@ const shellOnPath = "chromium-headless-shell";
 export function findChromium(): string | null {
   const named = process.env.FAULTLINE_CHROMIUM;
   if (named !== undefined && named !== "") return named;
-  return hasPlaywrights() ? chromium.executablePath() : findOnPath(namesOnPath);
+  return hasBundledChromium() ? chromium.executablePath() : findOnPath(namesOnPath);
 }
 
 /**
@@ -28,11 +28,11 @@ export function findChromium(): string | null {
  * behaves like a student's own device. Tabs of one context share a process, which halves start-up time.
  */
 export function headlessShell(): { readonly executablePath?: string; readonly args: string[] } {
-  const args = [...flags, "--process-per-site"];
+  const args = [...chromiumFlags, "--process-per-site"];
   // By default Playwright launches its own headless shell.
-  if (!process.env.FAULTLINE_CHROMIUM && hasPlaywrights()) return { args };
+  if (!process.env.FAULTLINE_CHROMIUM && hasBundledChromium()) return { args };
   const found = process.env.FAULTLINE_CHROMIUM || findOnPath([shellOnPath]) || findChromium();
   return found === null ? { args } : { executablePath: found, args };
 }
 
-const hasPlaywrights = () => existsSync(chromium.executablePath());
+const hasBundledChromium = () => existsSync(chromium.executablePath());

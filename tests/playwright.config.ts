@@ -1,24 +1,29 @@
 import { defineConfig } from "@playwright/test";
-import { findChromium, flags, headlessShell } from "./find-chromium";
+import { chromiumFlags, findChromium, headlessShell } from "./find-chromium";
 
 const executablePath = findChromium();
 /** Full Chromium, which throttles background tabs. */
-const windows = { ...(executablePath === null ? {} : { executablePath }), args: flags };
+const fullChromium = { ...(executablePath === null ? {} : { executablePath }), args: chromiumFlags };
 /** Specs that need full Chromium: several tabs in one window, or a plain-HTTP LAN origin. */
-const inWindows = ["e2e/lesson.spec.ts", "e2e/readme.spec.ts", "e2e/network.spec.ts"];
+const fullChromiumSpecs = ["e2e/lesson.spec.ts", "e2e/readme.spec.ts", "e2e/network.spec.ts"];
 /** Tests of whole acts, lessons or many presets run separately (`npm run e2e:long`). */
 const long = /@long/;
 
-const stories = ["e2e/**/*.spec.ts", "a11y/**/*.spec.ts"];
+const allSpecs = ["e2e/**/*.spec.ts", "a11y/**/*.spec.ts"];
 
 /** End-to-end tests. There is no `webServer`: fixtures start the servers, so that tests can kill and restart them. */
 export default defineConfig({
   testDir: ".",
   projects: [
-    { name: "windows", testMatch: inWindows, grepInvert: long, use: { launchOptions: windows } },
-    { name: "stories", testMatch: stories, testIgnore: inWindows, grepInvert: long },
-    { name: "long in windows", testMatch: inWindows, grep: long, use: { launchOptions: windows } },
-    { name: "long", testMatch: stories, testIgnore: inWindows, grep: long },
+    { name: "windows", testMatch: fullChromiumSpecs, grepInvert: long, use: { launchOptions: fullChromium } },
+    { name: "stories", testMatch: allSpecs, testIgnore: fullChromiumSpecs, grepInvert: long },
+    {
+      name: "long in windows",
+      testMatch: fullChromiumSpecs,
+      grep: long,
+      use: { launchOptions: fullChromium },
+    },
+    { name: "long", testMatch: allSpecs, testIgnore: fullChromiumSpecs, grep: long },
   ],
   // A subfolder, because Playwright empties it while other suites may be writing results.
   outputDir: "../test-results/stories",

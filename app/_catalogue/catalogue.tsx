@@ -2,11 +2,11 @@
 import type { ReactNode } from "react";
 import { CreateForm } from "../_join/create-form";
 import { useHydrated } from "../_kit/use-hydrated";
-import { KeptLessons } from "../_lesson/kept-lessons";
+import { StoredLessons } from "../_lesson/kept-lessons";
 import { CatalogueRow } from "./catalogue-row";
 import type { CatalogueGroup } from "./entries";
 import { LessonDetails } from "./lesson-details";
-import { matches } from "./search";
+import { matchesQuery } from "./search";
 import { noLesson, useSelection } from "./use-selection";
 
 /** The searchable list of lessons. `children` follow the list. */
@@ -22,7 +22,7 @@ export function Catalogue({
   const found = groups
     .map(({ title, entries }) => ({
       title,
-      entries: entries.filter(({ keywords }) => matches(keywords, query)),
+      entries: entries.filter(({ keywords }) => matchesQuery(keywords, query)),
     }))
     .filter(({ entries }) => entries.length > 0);
   const ids = found.flatMap(({ entries }) => entries.map(({ id }) => id));
@@ -51,7 +51,7 @@ export function Catalogue({
       <p role="status" className="mt-4 text-base empty:m-0">
         {isSearching && <ResultCount count={ids.length} />}
       </p>
-      {!isSearching && <KeptLessons />}
+      {!isSearching && <StoredLessons />}
       {found.map(({ title, entries }, index) => (
         <Group key={title} title={title}>
           {entries.map((entry) => (

@@ -9,7 +9,7 @@ export function wordsOf(text: string): readonly string[] {
 }
 
 /** True if every word of the query is the beginning or the plural of a keyword. */
-export function matches(keywords: readonly string[], query: string): boolean {
+export function matchesQuery(keywords: readonly string[], query: string): boolean {
   return wordsOf(query).every((word) =>
     keywords.some((keyword) => keyword.startsWith(word) || `${keyword}s` === word),
   );

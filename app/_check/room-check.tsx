@@ -1,13 +1,13 @@
 "use client";
 import { useEffect, useState } from "react";
-import type { PathFound, Room } from "@/lib/protocol/lab/room-check";
+import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 import type { RoomCheck } from "@/lib/session/server/room-check";
 import { isLoopback } from "../_join/join-url";
 import { Address, QrCode } from "../_join/qr-code";
 import { useStore } from "../_kit/use-store";
-import { DoLink } from "../_seat/do-button";
-import { Headline, Say } from "../_seat/frame";
-import { HeardMark } from "../_seat/heard";
+import { MainLink } from "../_seat/do-button";
+import { Headline, Subtext } from "../_seat/frame";
+import { FeedbackIcon } from "../_seat/heard";
 import { verdictOf } from "./verdict";
 
 /** Pre-class network test. Opened on the teacher's laptop and two phones, it reports which connections work. */
@@ -15,21 +15,21 @@ export function RoomCheckPage() {
   const [check, setCheck] = useState<RoomCheck | null>(null);
   useEffect(() => {
     let opened: RoomCheck | null = null;
-    let isGone = false;
+    let isUnmounted = false;
     void import("@/lib/session/server/room-check").then(({ createRoomCheck }) => {
-      if (isGone) return;
+      if (isUnmounted) return;
       opened = createRoomCheck(matchMedia("(pointer: coarse)").matches ? "phone" : "laptop");
       setCheck(opened);
     });
     return () => {
-      isGone = true;
+      isUnmounted = true;
       opened?.close();
     };
   }, []);
-  return check === null ? <Waiting headline="One moment." /> : <OpenCheck check={check} />;
+  return check === null ? <Waiting headline="One moment." /> : <RunningCheck check={check} />;
 }
 
-function OpenCheck({ check }: { readonly check: RoomCheck }) {
+function RunningCheck({ check }: { readonly check: RoomCheck }) {
   const view = useStore(check.store);
   if (view.phase === "connecting") return <Waiting headline="One moment." />;
   if (view.phase === "full")
@@ -39,7 +39,7 @@ function OpenCheck({ check }: { readonly check: RoomCheck }) {
       </Waiting>
     );
   if (view.phase === "unreached") return <Waiting headline="The server is not responding." />;
-  return <Checked room={view.room} />;
+  return <RoomCheckResult room={view.room} />;
 }
 
 function Waiting({ headline, children }: { readonly headline: string; readonly children?: string }) {
@@ -50,7 +50,7 @@ function Waiting({ headline, children }: { readonly headline: string; readonly c
       </header>
       <div aria-live="polite">
         <Headline>{headline}</Headline>
-        {children !== undefined && <Say>{children}</Say>}
+        {children !== undefined && <Subtext>{children}</Subtext>}
       </div>
     </main>
   );
@@ -70,7 +70,7 @@ function Header({ devices }: { readonly devices: number | null }) {
 }
 
 /** The verdict, the measurements and the recommended action. */
-export function Checked({ room }: { readonly room: Room }) {
+export function RoomCheckResult({ room }: { readonly room: Room }) {
   const { headline, rows, todo, more, direct, phonesToCome } = verdictOf(room);
   return (
     <main className="[--do:var(--text)] [--do-ink:var(--canvas)] flex min-h-page flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] wide:grid wide:grid-cols-[minmax(0,1.35fr)_minmax(0,1fr)] wide:grid-rows-[auto_auto_minmax(0,1fr)] wide:gap-x-[5vw] wide:px-10 wide:pt-[min(1.75rem,4dvh)] wide:pb-[min(2rem,4dvh)]">
@@ -83,7 +83,7 @@ export function Checked({ room }: { readonly room: Room }) {
       {direct === "alone" || phonesToCome > 0 ? (
         <OtherDevices room={room} />
       ) : (
-        <RoomPicture direct={direct} />
+        <RoomDiagram direct={direct} />
       )}
       <div className="mt-auto flex flex-col wide:mt-[5dvh] wide:[&>a]:mt-[min(1.375rem,3dvh)] wide:[&>a]:min-h-[min(5.75rem,12dvh)]">
         <ul className="text-aside font-medium wide:text-[min(1.4375rem,3.4dvh)]">
@@ -92,7 +92,7 @@ export function Checked({ room }: { readonly room: Room }) {
               key={name}
               className="grid min-h-[min(2.875rem,5.5dvh)] grid-cols-[1.625rem_1fr_auto] items-center gap-3 border-t border-line wide:min-h-[min(3.75rem,7.5dvh)]"
             >
-              <HeardMark look={look} className="size-6.5" />
+              <FeedbackIcon look={look} className="size-6.5" />
               {name}
               <b className="font-[650]">{value}</b>
             </li>
@@ -102,7 +102,7 @@ export function Checked({ room }: { readonly room: Room }) {
           <b className="block text-field font-[650] tracking-[-0.03em] text-text">{todo}</b>
           {more}
         </p>
-        {direct !== "alone" && <DoLink href="/">Start a lesson</DoLink>}
+        {direct !== "alone" && <MainLink href="/">Start a lesson</MainLink>}
       </div>
     </main>
   );
@@ -130,19 +130,19 @@ const logo = (
   </g>
 );
 
-const aloud: Readonly<Record<PathFound["direct"], string>> = {
+const diagramLabels: Readonly<Record<PathMeasurement["direct"], string>> = {
   trying: "The devices are trying to reach each other.",
   open: "The devices reach each other directly.",
   blocked: "The devices cannot reach each other directly; the server relays their messages.",
 };
 
 /** Diagram of the server and two phones, showing whether the phones can connect directly. */
-function RoomPicture({ direct }: { readonly direct: PathFound["direct"] }) {
+function RoomDiagram({ direct }: { readonly direct: PathMeasurement["direct"] }) {
   return (
     <svg
       viewBox="0 0 342 168"
       role="img"
-      aria-label={aloud[direct]}
+      aria-label={diagramLabels[direct]}
       className="mt-[min(1.625rem,3dvh)] h-[min(10.5rem,20dvh)] w-full shrink-0 short:h-18 wide:mt-[5dvh] wide:h-auto wide:max-h-[58dvh]"
     >
       {direct === "open" ? (

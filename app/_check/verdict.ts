@@ -1,14 +1,14 @@
-import type { PathFound, Room } from "@/lib/protocol/lab/room-check";
-import type { HeardLine } from "../_seat/heard";
+import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
+import type { FeedbackLine } from "../_seat/heard";
 
-type Row = { readonly look: HeardLine["look"]; readonly name: string; readonly value: string };
+type Row = { readonly look: FeedbackLine["look"]; readonly name: string; readonly value: string };
 export type Verdict = {
   readonly headline: string;
   /** Recommended action for the teacher. */
   readonly todo: string;
   readonly more: string | null;
   readonly rows: readonly Row[];
-  readonly direct: PathFound["direct"] | "alone";
+  readonly direct: PathMeasurement["direct"] | "alone";
   /**
    * Phones still needed. Many networks isolate phones from each other but not from a laptop, so the test takes two.
    */
@@ -18,28 +18,28 @@ export type Verdict = {
 /** Above this relay latency, votes reach the projector with a visible delay. */
 const slowMs = 400;
 /** Above this skew, the devices' own clocks would decide which write counts as the latest. */
-const apartMs = 1_000;
+const maxSkewMs = 1_000;
 
 /** Rates the room's network from the measurements of all its devices. */
 export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
   const found = devices.flatMap((device) => (device.found === null ? [] : [device.found]));
   const phones = new Set(devices.filter((device) => device.found?.kind === "phone").map(({ id }) => id));
-  const paths = devices.flatMap(({ id, found: its }) =>
-    (its?.paths ?? []).map((path) => ({ ...path, from: id })),
+  const paths = devices.flatMap(({ id, found: findings }) =>
+    (findings?.paths ?? []).map((path) => ({ ...path, from: id })),
   );
-  const between = paths.filter(({ from, to }) => phones.has(from) && phones.has(to));
-  const tried = between.length > 0 ? between : paths;
-  const direct = devices.length > 1 && tried.length === 0 ? "trying" : directOf(tried);
-  const labMs = middle(paths.flatMap((path) => path.labMs ?? []));
+  const phonePaths = paths.filter(({ from, to }) => phones.has(from) && phones.has(to));
+  const relevantPaths = phonePaths.length > 0 ? phonePaths : paths;
+  const direct = devices.length > 1 && relevantPaths.length === 0 ? "trying" : directOf(relevantPaths);
+  const labMs = median(paths.flatMap((path) => path.labMs ?? []));
   const polls = found.some(({ socket }) => socket === "polling");
   const rows: readonly Row[] = [
     {
-      name: between.length > 0 ? "Phone to phone" : "Device to device",
-      ...directRow(direct, middle(tried.flatMap((path) => path.directMs ?? []))),
+      name: phonePaths.length > 0 ? "Phone to phone" : "Device to device",
+      ...directRow(direct, median(relevantPaths.flatMap((path) => path.directMs ?? []))),
     },
     {
       name: "Through the server",
-      ...(labMs === null ? waiting : { look: "saved" as const, value: msWords(labMs) }),
+      ...(labMs === null ? waiting : { look: "saved" as const, value: formatMs(labMs) }),
     },
     {
       name: "WebSocket",
@@ -112,7 +112,7 @@ function conclusion({
 
 const waiting = { look: "waiting", value: "…" } as const;
 
-function directOf(paths: readonly PathFound[]): Verdict["direct"] {
+function directOf(paths: readonly PathMeasurement[]): Verdict["direct"] {
   if (paths.length === 0) return "alone";
   if (paths.some(({ direct }) => direct === "trying")) return "trying";
   return paths.every(({ direct }) => direct === "open") ? "open" : "blocked";
@@ -120,22 +120,22 @@ function directOf(paths: readonly PathFound[]): Verdict["direct"] {
 
 function directRow(direct: Verdict["direct"], ms: number | null): Omit<Row, "name"> {
   if (direct === "blocked") return { look: "refused", value: "blocked" };
-  return direct === "open" ? { look: "saved", value: ms === null ? "open" : msWords(ms) } : waiting;
+  return direct === "open" ? { look: "saved", value: ms === null ? "open" : formatMs(ms) } : waiting;
 }
 
-function clockRow(ahead: readonly number[]): Omit<Row, "name"> {
-  if (ahead.length === 0) return waiting;
+function clockRow(offsetsMs: readonly number[]): Omit<Row, "name"> {
+  if (offsetsMs.length === 0) return waiting;
   // A single device is compared with the server's clock.
-  const all = ahead.length === 1 ? [0, ...ahead] : ahead;
-  const apart = Math.max(...all) - Math.min(...all);
-  const value = `${Math.max(0.1, Math.round(apart / 100) / 10)} s`;
-  return { look: apart > apartMs ? "refused" : "saved", value };
+  const all = offsetsMs.length === 1 ? [0, ...offsetsMs] : offsetsMs;
+  const skewMs = Math.max(...all) - Math.min(...all);
+  const value = `${Math.max(0.1, Math.round(skewMs / 100) / 10)} s`;
+  return { look: skewMs > maxSkewMs ? "refused" : "saved", value };
 }
 
-function middle(values: readonly number[]): number | null {
+function median(values: readonly number[]): number | null {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? null;
 }
 
-function msWords(ms: number): string {
+function formatMs(ms: number): string {
   return `${Math.max(1, Math.round(ms))} ms`;
 }

@@ -1,11 +1,11 @@
-import { accidents, type ClassFunction } from "@/lib/protocol/lab/lesson";
-import type { LeadLesson } from "./rerun-warning";
+import { type ClassFunction, mergeTestCount } from "@/lib/protocol/lab/lesson";
+import type { RunLessonCommand } from "./rerun-warning";
 
 /** Functions further down the list are usually one student's each. */
-const shownMost = 5;
+const maxListedFunctions = 5;
 
 /** Lets the teacher review the students' merge functions and choose the one that every site will run. */
-export function Functions({
+export function MergeFunctionPicker({
   functions,
   isLive,
   lead,
@@ -13,7 +13,7 @@ export function Functions({
   readonly functions: readonly ClassFunction[];
   /** A function is already running, so choosing another restarts the act. */
   readonly isLive: boolean;
-  readonly lead: LeadLesson;
+  readonly lead: RunLessonCommand;
 }) {
   const chosen = functions.find(({ isChosen }) => isChosen);
   if (functions.length === 0)
@@ -29,7 +29,7 @@ export function Functions({
       <legend className="text-muted">
         {isLive ? "Function now running" : "Choose the function to run next"}
       </legend>
-      {functions.slice(0, shownMost).map((each, i) => (
+      {functions.slice(0, maxListedFunctions).map((each, i) => (
         <label key={each.code} className="flex min-h-8 items-center gap-2.5 py-0.5">
           <input
             type="radio"
@@ -43,7 +43,7 @@ export function Functions({
             {i === 0 && functions.length > 1 && ", the most common"}
           </span>
           <span className="ml-auto text-note text-muted">
-            {each.wrong === 0 ? "passes" : `fails ${each.wrong} of ${accidents}`}
+            {each.wrong === 0 ? "passes" : `fails ${each.wrong} of ${mergeTestCount}`}
           </span>
         </label>
       ))}

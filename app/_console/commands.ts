@@ -2,7 +2,7 @@
 import { useCallback, useRef, useState } from "react";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { LabClient } from "@/lib/session/view-model";
-import { listWords, type NameOf } from "../_site/names";
+import { joinWithAnd, type NameOf } from "../_site/names";
 
 /** A teacher's action and its outcome. */
 export type Action = {
@@ -19,7 +19,7 @@ export type Action = {
 /** Sends commands concurrently as one action, described by `text`. Resolves to false if any is rejected. */
 export type RunCommands = (text: string, ...commands: readonly Command[]) => Promise<boolean>;
 
-const kept = 12;
+const maxActions = 12;
 
 /** Sends the teacher's commands and tracks the most recent actions, newest first. */
 export function useCommands(
@@ -27,31 +27,32 @@ export function useCommands(
   nameOf: NameOf,
 ): { readonly run: RunCommands; readonly actions: readonly Action[] } {
   const [actions, setActions] = useState<readonly Action[]>([]);
-  const made = useRef(0);
+  const lastId = useRef(0);
   const run: RunCommands = useCallback(
     async (text, ...commands) => {
-      made.current += 1;
-      const id = made.current;
+      lastId.current += 1;
+      const id = lastId.current;
       setActions((old) =>
-        [{ id, text, state: "pending" as const, follows: null, note: null }, ...old].slice(0, kept),
+        [{ id, text, state: "pending" as const, follows: null, note: null }, ...old].slice(0, maxActions),
       );
-      const answers = await Promise.all(commands.map(client.command));
-      const refused = answers.find((answer) => !answer.ok);
-      const silent = [...new Set(answers.flatMap((answer) => (answer.ok ? answer.unreached : [])))].map(
-        nameOf,
-      );
+      const responses = await Promise.all(commands.map(client.command));
+      const rejection = responses.find((response) => !response.ok);
+      const unresponsive = [
+        ...new Set(responses.flatMap((response) => (response.ok ? response.unreached : []))),
+      ].map(nameOf);
       const result = {
-        state: refused === undefined ? ("done" as const) : ("refused" as const),
-        follows: answers.flatMap((answer) => (answer.ok ? (answer.follows ?? []) : [])).at(-1) ?? null,
+        state: rejection === undefined ? ("done" as const) : ("refused" as const),
+        follows:
+          responses.flatMap((response) => (response.ok ? (response.follows ?? []) : [])).at(-1) ?? null,
         note:
-          refused?.ok === false
-            ? refused.error.message
-            : silent.length === 0
+          rejection?.ok === false
+            ? rejection.error.message
+            : unresponsive.length === 0
               ? null
-              : `${listWords(silent)} did not respond.`,
+              : `${joinWithAnd(unresponsive)} did not respond.`,
       };
       setActions((old) => old.map((action) => (action.id === id ? { ...action, ...result } : action)));
-      return refused === undefined;
+      return rejection === undefined;
     },
     [client, nameOf],
   );

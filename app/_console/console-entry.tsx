@@ -4,23 +4,23 @@ import { tabMemory } from "@/lib/session/disk/tab-memory";
 import { installConsoleScript } from "@/lib/session/scripting";
 import { createLabClient } from "@/lib/session/server/lab-client";
 import type { LabClient } from "@/lib/session/view-model";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
 import { openOnce } from "../_lab/open-once";
 import { keyInLink } from "./console-link";
 import { KeyPage } from "./key-page";
 
-const ConsolePage = later(
+const ConsolePage = lazyComponent(
   async () => (await import("./console-page")).ConsolePage,
   <MessagePage title="Opening the console">
     <p role="status">Loading the map and controls…</p>
   </MessagePage>,
 );
 
-type Opened = (ConsoleKey & { readonly client: LabClient }) | "no-key";
+type Connection = (ConsoleKey & { readonly client: LabClient }) | "no-key";
 
-const openConsole = openOnce((code): Opened => {
-  const found = consoleKey(code);
+const openConsole = openOnce((code): Connection => {
+  const found = findConsoleKey(code);
   if (found === null) return "no-key";
   const client = createLabClient({ code, key: found.key });
   installConsoleScript(client);
@@ -29,18 +29,18 @@ const openConsole = openOnce((code): Opened => {
 
 /** Entry point of the teacher's console: looks up the lab key and connects with it. */
 export function ConsoleEntry({ code }: { readonly code: string }) {
-  const [opened, setOpened] = useState<Opened | null>(null);
-  useEffect(() => setOpened(openConsole(code)), [code]);
-  useReloadOnNewKey(opened === "no-key" ? undefined : opened?.key);
-  if (opened === null) {
+  const [connection, setConnection] = useState<Connection | null>(null);
+  useEffect(() => setConnection(openConsole(code)), [code]);
+  useReloadOnNewKey(connection === "no-key" ? undefined : connection?.key);
+  if (connection === null) {
     return (
       <MessagePage title="Opening the console">
         <p role="status">Connecting to the lab server…</p>
       </MessagePage>
     );
   }
-  if (opened === "no-key") return <KeyPage code={code} />;
-  const { client, key, isKept } = opened;
+  if (connection === "no-key") return <KeyPage code={code} />;
+  const { client, key, isKept } = connection;
   return <ConsolePage client={client} code={code} labKey={key} isKeyKept={isKept} />;
 }
 
@@ -66,10 +66,10 @@ type ConsoleKey = {
  * Reads the lab key from the URL fragment, which is never sent to the server. Falls back to tab storage, so that the
  * key survives in-page navigation.
  */
-function consoleKey(code: string): ConsoleKey | null {
-  const slot = `key:${code}`;
-  const given = keyInLink(location.hash);
-  if (given) return { key: given, isKept: tabMemory.keep(slot, given) };
-  const kept = tabMemory.find(slot);
-  return kept === null ? null : { key: kept, isKept: true };
+function findConsoleKey(code: string): ConsoleKey | null {
+  const storageKey = `key:${code}`;
+  const linkKey = keyInLink(location.hash);
+  if (linkKey) return { key: linkKey, isKept: tabMemory.keep(storageKey, linkKey) };
+  const storedKey = tabMemory.find(storageKey);
+  return storedKey === null ? null : { key: storedKey, isKept: true };
 }

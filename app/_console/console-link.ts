@@ -1,4 +1,4 @@
-import { tidyCode } from "../_join/join-url";
+import { normaliseLabCode } from "../_join/join-url";
 import { trimLink } from "../_kit/trim-link";
 
 /** The key in a console link or its fragment; null if there is none. */
@@ -14,5 +14,5 @@ export function parseConsoleLink(
 ): { readonly code: string; readonly key: string } | null {
   const key = keyInLink(pasted) ?? /^(?:key=)?([\w-]{16,})$/.exec(pasted.trim())?.[1];
   if (key === undefined) return null;
-  return { code: pasted.includes("/console/") ? tidyCode(pasted) : code, key };
+  return { code: pasted.includes("/console/") ? normaliseLabCode(pasted) : code, key };
 }

@@ -9,7 +9,7 @@ import { useStore } from "../_kit/use-store";
 import { LabEnded } from "../_lab/lab-ended";
 import { RefusedPage } from "../_lab/refused-page";
 import { rememberLab } from "../_lab/remembered-labs";
-import { Desk } from "./desk";
+import { ConsoleLayout } from "./desk";
 import { KeyPage } from "./key-page";
 
 /** A truncated key is rejected as a malformed request. */
@@ -47,7 +47,7 @@ export function ConsolePage({
     case "open":
       return (
         <LessonLanguage lang={view.picture.lesson?.lang}>
-          <Desk
+          <ConsoleLayout
             client={client}
             lab={view.picture}
             labKey={labKey}
@@ -62,13 +62,13 @@ export function ConsolePage({
   }
 }
 
-const patienceMs = 6_000;
+const connectWarningMs = 6_000;
 
 /** Loading state that turns into troubleshooting advice if the server does not respond. */
 function Connecting() {
   const [isLate, setLate] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setLate(true), patienceMs);
+    const timer = setTimeout(() => setLate(true), connectWarningMs);
     return () => clearTimeout(timer);
   }, []);
   if (!isLate) {

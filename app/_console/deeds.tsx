@@ -1,19 +1,19 @@
 "use client";
 import { Clock, type LucideIcon, Pause, Power, Unplug, X } from "lucide-react";
 import { type ReactNode, useEffect, useState } from "react";
-import { partsOf } from "@/lib/faults/sides";
+import { connectedComponents } from "@/lib/faults/sides";
 import { isSevered, type LinkCondition, linkCondition, siteCondition } from "@/lib/protocol/faults";
 import { outsiders, type SiteId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
-import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "./commands";
 
 /** A site fault that a single button injects and clears. */
-type CityDeed = {
+type SiteFaultAction = {
   readonly name: string;
   readonly icon: LucideIcon;
-  readonly isDone: (pod: PodPicture, site: SitePicture) => boolean;
-  readonly commands: (pod: PodPicture, site: SitePicture, isDone: boolean) => readonly Command[];
+  readonly isDone: (pod: PodSnapshot, site: PodSiteSnapshot) => boolean;
+  readonly commands: (pod: PodSnapshot, site: PodSiteSnapshot, isDone: boolean) => readonly Command[];
   /** Status messages for injecting and clearing the fault. They follow the city's name. */
   readonly told: readonly [done: string, undone: string];
 };
@@ -21,7 +21,7 @@ type CityDeed = {
 const clockAheadMs = 4_000;
 
 /** The common site faults, in menu order. */
-export const cityDeeds: readonly CityDeed[] = [
+export const siteFaultActions: readonly SiteFaultAction[] = [
   {
     name: "Crash",
     icon: Power,
@@ -44,7 +44,7 @@ export const cityDeeds: readonly CityDeed[] = [
     isDone: ({ faults, sites }, { id }) =>
       isSevered(faults, id, "edge") &&
       sites.every((other) => other.id === id || isSevered(faults, id, other.id)),
-    commands: (pod, { id }, isDone) => (isDone ? mended(pod, id) : [{ do: "isolate", site: id }]),
+    commands: (pod, { id }, isDone) => (isDone ? reconnectCommands(pod, id) : [{ do: "isolate", site: id }]),
     told: ["is isolated", "has reconnected"],
   },
   {
@@ -60,8 +60,8 @@ export const cityDeeds: readonly CityDeed[] = [
  * Reconnects an isolated site link by link, because `heal` would restore everybody else's links too. If the other
  * sites are partitioned, it joins the largest side and the partition remains.
  */
-function mended({ faults, sites }: PodPicture, from: SiteId): readonly Command[] {
-  const [largest = []] = partsOf(
+function reconnectCommands({ faults, sites }: PodSnapshot, from: SiteId): readonly Command[] {
+  const [largest = []] = connectedComponents(
     faults,
     sites.map(({ id }) => id).filter((id) => id !== from),
   );
@@ -71,10 +71,10 @@ function mended({ faults, sites }: PodPicture, from: SiteId): readonly Command[]
 }
 
 /** A link fault that a single button injects and clears. */
-type LinkDeed = {
+type LinkFaultAction = {
   readonly name: string;
   /** Whether the fault is active, given the condition of both directions. */
-  readonly isDone: (there: LinkCondition, back: LinkCondition) => boolean;
+  readonly isDone: (forward: LinkCondition, reverse: LinkCondition) => boolean;
   readonly commands: (from: SiteId, to: SiteId, isDone: boolean) => readonly Command[];
   /** Status messages for injecting and clearing the fault. */
   readonly told: readonly [
@@ -87,10 +87,10 @@ const isCut = ({ cut, pulled }: LinkCondition) => cut || pulled;
 const slowMs = 1_000;
 const lossPct = 30;
 
-const linkDeeds: readonly LinkDeed[] = [
+const linkFaultActions: readonly LinkFaultAction[] = [
   {
     name: "Cut",
-    isDone: (there, back) => isCut(there) && isCut(back),
+    isDone: (forward, reverse) => isCut(forward) && isCut(reverse),
     commands: (from, to, isDone) => [{ do: isDone ? "mend" : "cut", from, to }],
     told: [
       (a, b) => `${a} and ${b} cannot reach each other`,
@@ -99,7 +99,7 @@ const linkDeeds: readonly LinkDeed[] = [
   },
   {
     name: "One way",
-    isDone: (there, back) => isCut(there) !== isCut(back),
+    isDone: (forward, reverse) => isCut(forward) !== isCut(reverse),
     // `mend` restores both directions, so it does not matter which one was cut.
     commands: (from, to, isDone) => [
       isDone ? { do: "mend", from, to } : { do: "mend", from: to, to: from },
@@ -112,7 +112,7 @@ const linkDeeds: readonly LinkDeed[] = [
   },
   {
     name: "Slow",
-    isDone: (there) => there.delayMs >= slowMs,
+    isDone: (forward) => forward.delayMs >= slowMs,
     commands: (from, to, isDone) => [{ do: "link", from, to, delayMs: isDone ? 0 : slowMs }],
     told: [
       (a, b) => `Messages between ${a} and ${b} are delayed by a second`,
@@ -121,7 +121,7 @@ const linkDeeds: readonly LinkDeed[] = [
   },
   {
     name: "Lossy",
-    isDone: (there) => there.lossPct > 0,
+    isDone: (forward) => forward.lossPct > 0,
     commands: (from, to, isDone) => [{ do: "link", from, to, lossPct: isDone ? 0 : lossPct }],
     told: [
       (a, b) => `The link between ${a} and ${b} drops ${lossPct}% of messages`,
@@ -138,23 +138,23 @@ export function CityMenu({
   onDetails,
   onClose,
 }: {
-  readonly pod: PodPicture;
-  readonly site: SitePicture;
+  readonly pod: PodSnapshot;
+  readonly site: PodSiteSnapshot;
   readonly run: RunCommands;
   readonly onDetails: () => void;
   readonly onClose: () => void;
 }) {
   return (
     <MenuFrame name={site.city} onDetails={onDetails} onClose={onClose}>
-      {cityDeeds.map(({ name, icon: Icon, isDone, commands, told }) => (
-        <ToggleDeed
+      {siteFaultActions.map(({ name, icon: Icon, isDone, commands, told }) => (
+        <FaultToggle
           key={name}
           isDone={isDone(pod, site)}
           act={(done) => run(`${site.city} ${told[done ? 1 : 0]}`, ...commands(pod, site, done))}
         >
           <Icon aria-hidden="true" className="size-5 shrink-0" strokeWidth={2} />
           {name}
-        </ToggleDeed>
+        </FaultToggle>
       ))}
     </MenuFrame>
   );
@@ -169,25 +169,25 @@ export function LinkMenu({
   onDetails,
   onClose,
 }: {
-  readonly pod: PodPicture;
-  readonly from: SitePicture;
-  readonly to: SitePicture;
+  readonly pod: PodSnapshot;
+  readonly from: PodSiteSnapshot;
+  readonly to: PodSiteSnapshot;
   readonly run: RunCommands;
   readonly onDetails: () => void;
   readonly onClose: () => void;
 }) {
-  const there = linkCondition(pod.faults, from.id, to.id);
-  const back = linkCondition(pod.faults, to.id, from.id);
+  const forward = linkCondition(pod.faults, from.id, to.id);
+  const reverse = linkCondition(pod.faults, to.id, from.id);
   return (
     <MenuFrame name={`${from.city} – ${to.city}`} onDetails={onDetails} onClose={onClose}>
-      {linkDeeds.map(({ name, isDone, commands, told }) => (
-        <ToggleDeed
+      {linkFaultActions.map(({ name, isDone, commands, told }) => (
+        <FaultToggle
           key={name}
-          isDone={isDone(there, back)}
+          isDone={isDone(forward, reverse)}
           act={(done) => run(told[done ? 1 : 0](from.city, to.city), ...commands(from.id, to.id, done))}
         >
           {name}
-        </ToggleDeed>
+        </FaultToggle>
       ))}
     </MenuFrame>
   );
@@ -232,10 +232,10 @@ function MenuFrame({
 }
 
 /** The cluster may take this long to detect a crash. Until then the button shows its optimistic state. */
-const noticedWithinMs = 6_000;
+const optimisticTimeoutMs = 6_000;
 
 /** Toggles a fault. Clicks are ignored while a request is pending, so that a double click cannot undo itself. */
-export function ToggleDeed({
+export function FaultToggle({
   isDone,
   act,
   children,
@@ -247,13 +247,13 @@ export function ToggleDeed({
   readonly children: ReactNode;
 }) {
   const [isBusy, setBusy] = useState(false);
-  const [hoped, setHoped] = useState<boolean | null>(null);
-  const isOn = hoped ?? isDone;
+  const [optimistic, setOptimistic] = useState<boolean | null>(null);
+  const isOn = optimistic ?? isDone;
   useEffect(() => {
-    if (hoped === null) return;
-    const timer = setTimeout(() => setHoped(null), hoped === isDone ? 0 : noticedWithinMs);
+    if (optimistic === null) return;
+    const timer = setTimeout(() => setOptimistic(null), optimistic === isDone ? 0 : optimisticTimeoutMs);
     return () => clearTimeout(timer);
-  }, [hoped, isDone]);
+  }, [optimistic, isDone]);
   return (
     <button
       type="button"
@@ -264,7 +264,7 @@ export function ToggleDeed({
         if (isBusy) return;
         setBusy(true);
         void act(isOn)
-          .then((isAccepted) => isAccepted && setHoped(!isOn))
+          .then((isAccepted) => isAccepted && setOptimistic(!isOn))
           .finally(() => setBusy(false));
       }}
     >

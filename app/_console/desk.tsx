@@ -1,7 +1,7 @@
 "use client";
 import { Pause, Play } from "lucide-react";
 import { useCallback, useMemo, useState } from "react";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { LabClient } from "@/lib/session/view-model";
 import { Details, type Section } from "../_details/details";
@@ -10,30 +10,30 @@ import { Choice } from "../_kit/choice";
 import { Narrator } from "../_kit/narrator";
 import { Wordmark } from "../_kit/wordmark";
 import type { CutLine } from "../_map/cut-line";
-import { CitiesAloud } from "../_map/marks";
-import { mapOf } from "../_map/of-lab";
+import { ScreenReaderCities } from "../_map/marks";
+import { mapModelOf } from "../_map/of-lab";
 import { namesOf, namesOfClass } from "../_site/names";
-import { tellable } from "../_timeline/feed";
+import { describedEvents } from "../_timeline/feed";
 import { systemName } from "../_workbench/systems";
 import { type RunCommands, useCommands } from "./commands";
-import { type Chosen, groupsOf, Instrument } from "./instrument";
+import { FaultMap, type MapSelection, partitionGroupsOf } from "./instrument";
 import { JoinPanel, useJoinAddress } from "./join-panel";
-import { ByItself, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
-import { RoomFoot } from "./room-foot";
-import { RunOfShow } from "./run-of-show";
+import { AutoAdvanceCountdown, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
+import { ConsoleFooter } from "./room-foot";
+import { LessonPlan } from "./run-of-show";
 import { StudentTextButton } from "./student-text";
 import { useLessonSteps } from "./use-lesson-steps";
-import { Verdict } from "./verdict";
+import { ConsoleStatus } from "./verdict";
 
 /** Map margin for the join panel, in label heights. */
-const besideJoining = 26;
+const joinPanelMargin = 26;
 /** Map margin for the lab code and system name in a lab without a lesson, in label heights. */
-const underTitle = 11;
-const rehearsal = 10;
+const titleMargin = 11;
+const rehearsalBots = 10;
 
-type DeskProps = {
+type ConsoleLayoutProps = {
   readonly client: LabClient;
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   readonly labKey: string;
   readonly isKeyKept: boolean;
   readonly server: "connected" | "away";
@@ -41,10 +41,10 @@ type DeskProps = {
 };
 
 /** The teacher's console: the lesson plan on the left, the interactive map on the right, the rest under Details. */
-export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskProps) {
+export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline }: ConsoleLayoutProps) {
   const [podId, setPodId] = useState<string | null>(null);
   const [details, setDetails] = useState<Section | null>(null);
-  const [chosen, setChosen] = useState<Chosen | null>(null);
+  const [chosen, setChosen] = useState<MapSelection | null>(null);
   const [line, setLine] = useState<CutLine | null>(null);
   const pod = lab.pods.find(({ id }) => id === podId) ?? lab.pods[0] ?? null;
   const cities = [...(pod?.sites ?? []), ...lab.cities].map(({ city }) => city).join();
@@ -57,7 +57,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
   const address = useJoinAddress(lab.code);
   const close = useCallback(() => setDetails(null), []);
 
-  const cut =
+  const partitionStep =
     line === null || pod === null
       ? null
       : {
@@ -65,16 +65,19 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
           cancel: () => setLine(null),
           go: () => {
             setLine(null);
-            return runHere("The network is partitioned", { do: "partition", groups: groupsOf(line, pod) });
+            return runHere("The network is partitioned", {
+              do: "partition",
+              groups: partitionGroupsOf(line, pod),
+            });
           },
         };
   const { lesson, teacher } = lab;
   const act = lesson?.act;
-  const { next, back, lead, warning } = useLessonSteps(lab, run, cut);
+  const { next, back, lead, warning } = useLessonSteps(lab, run, partitionStep);
   usePresenterKeys(details === null ? next : null, details === null ? back : null);
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
-  const verdict = <Verdict pod={pod} lab={lab} server={server} latest={actions[0]} />;
+  const statusLine = <ConsoleStatus pod={pod} lab={lab} server={server} latest={actions[0]} />;
   if (details !== null) {
     const props = { lab, labKey, pod, events, address, nameOf, run, runHere, chosen: chosen?.[0] ?? null };
     return (
@@ -83,12 +86,12 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
         section={details}
         onSection={setDetails}
         onClose={close}
-        news={actions.length > 0 && verdict}
+        news={actions.length > 0 && statusLine}
       />
     );
   }
   // A side that cannot write is drawn dark, so text over the map needs its own background.
-  const label = pod?.sides.some(({ canWrite }) => !canWrite)
+  const overlayClass = pod?.sides.some(({ canWrite }) => !canWrite)
     ? "lg:rounded-2xl lg:bg-canvas lg:px-4 lg:py-2"
     : "";
   const isLobby = lesson !== null && lesson.act === null && !lesson.isOver;
@@ -104,7 +107,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
           className="flex min-h-0 flex-col border-line bg-surface px-6 pt-4.5 pb-6 max-lg:border-b lg:border-r"
         >
           <Brand code={lab.code} onCode={() => setDetails("lab")} />
-          <RunOfShow
+          <LessonPlan
             nameOf={namesOfClass(lab)}
             lesson={lesson}
             teacher={teacher}
@@ -115,8 +118,8 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             back={back}
           />
           <NextButton step={next}>
-            {pod !== null && cut === null && typeof act?.goesOnMs === "number" && (
-              <ByItself pod={pod} atMs={act.goesOnMs} />
+            {pod !== null && partitionStep === null && typeof act?.goesOnMs === "number" && (
+              <AutoAdvanceCountdown pod={pod} atMs={act.goesOnMs} />
             )}
           </NextButton>
           {warning}
@@ -124,7 +127,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
       )}
       <div className="relative min-h-0 min-w-0 max-lg:flex max-lg:flex-col">
         <div className="inset-0 max-lg:order-2 max-lg:mt-2 max-lg:h-[20rem] lg:absolute">
-          <Instrument
+          <FaultMap
             lab={lab}
             pod={pod}
             run={runHere}
@@ -133,20 +136,20 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             cut={line}
             onCut={setLine}
             onDetails={() => setDetails(chosen?.length === 2 ? "network" : "cities")}
-            {...(isJoining && { aside: besideJoining })}
-            {...(lesson === null && { above: underTitle })}
+            {...(isJoining && { aside: joinPanelMargin })}
+            {...(lesson === null && { above: titleMargin })}
           />
         </div>
         <header className="pointer-events-none relative flex flex-wrap items-start gap-x-4 gap-y-3 px-5 py-4.5 max-lg:contents lg:pl-6 max-lg:[&>*]:mx-5 [&>*]:pointer-events-auto">
           <div
             className={`min-w-0 max-lg:order-1 max-lg:mt-4 lg:flex-1 ${lesson === null ? "lg:basis-112" : "lg:basis-64"}`}
           >
-            <div className={`${lesson === null ? "" : "w-fit"} ${label}`}>
+            <div className={`${lesson === null ? "" : "w-fit"} ${overlayClass}`}>
               {lesson === null && <Brand code={lab.code} onCode={() => setDetails("lab")} />}
               {lesson === null && pod !== null && (
                 <SystemTitle pod={pod} onChange={() => setDetails("system")} />
               )}
-              {verdict}
+              {statusLine}
               {!isKeyKept && (
                 <p className="mt-1.5 text-note text-muted">
                   This browser blocks site data. Save this page's full link to open the console again.
@@ -154,7 +157,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
               )}
             </div>
           </div>
-          <Bar
+          <Toolbar
             lab={lab}
             screenUrl={`/screen/${lab.code}${address.isAutomatic ? "" : `?at=${encodeURIComponent(address.origin)}`}`}
             run={run}
@@ -177,9 +180,11 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
             {lesson !== null && (
               <Button
                 className="mt-4"
-                onClick={() => void run(`${rehearsal} bots added`, { do: "addBots", count: rehearsal })}
+                onClick={() =>
+                  void run(`${rehearsalBots} bots added`, { do: "addBots", count: rehearsalBots })
+                }
               >
-                Add {rehearsal} bots to rehearse
+                Add {rehearsalBots} bots to rehearse
               </Button>
             )}
           </div>
@@ -193,22 +198,22 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
               <NextButton step={next} />
             </div>
           )}
-          <div className={label}>
-            <RoomFoot lab={lab} pod={pod} onDetails={() => setDetails("system")}>
+          <div className={overlayClass}>
+            <ConsoleFooter lab={lab} pod={pod} onDetails={() => setDetails("system")}>
               <StudentTextButton
                 code={lab.code}
                 labKey={labKey}
                 removedIds={lab.removedText ?? []}
                 command={client.command}
               />
-            </RoomFoot>
+            </ConsoleFooter>
           </div>
         </div>
       </div>
-      <CitiesAloud cities={mapOf(lab.cities, pod).cities} />
+      <ScreenReaderCities cities={mapModelOf(lab.cities, pod).cities} />
       <Narrator
         sentences={[
-          tellable([...events].reverse(), nameOf, 1)[0]?.sentence ?? null,
+          describedEvents([...events].reverse(), nameOf, 1)[0]?.sentence ?? null,
           pod?.conflicts[0]?.text ?? null,
         ]}
       />
@@ -216,7 +221,7 @@ export function Desk({ client, lab, labKey, isKeyKept, server, timeline }: DeskP
   );
 }
 
-function isEmpty(pod: PodPicture | null): boolean {
+function isEmpty(pod: PodSnapshot | null): boolean {
   return pod === null || pod.sites.every(({ status }) => status === "empty");
 }
 
@@ -237,7 +242,7 @@ function Brand({ code, onCode }: { readonly code: string; readonly onCode: () =>
 }
 
 /** Heading for a lab without a lesson. */
-function SystemTitle({ pod, onChange }: { readonly pod: PodPicture; readonly onChange: () => void }) {
+function SystemTitle({ pod, onChange }: { readonly pod: PodSnapshot; readonly onChange: () => void }) {
   return (
     <div className="mt-3 flex flex-wrap items-baseline gap-x-4">
       <h1 className="text-[1.875rem] leading-[1.1] font-strong tracking-[-0.035em]">
@@ -250,20 +255,20 @@ function SystemTitle({ pod, onChange }: { readonly pod: PodPicture; readonly onC
   );
 }
 
-const look =
+const toolbarButtonClass =
   "inline-flex min-h-11 items-center justify-center gap-2 rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap";
 
 /** On a phone, pins Heal to the bottom of the screen beside Next. */
-const besideNext =
+const besideNextClass =
   "max-lg:fixed max-lg:bottom-4 max-lg:left-4 max-lg:z-20 max-lg:min-h-18 max-lg:w-26 max-lg:rounded-[1.625rem] max-lg:px-2 max-lg:leading-tight max-lg:whitespace-normal";
 
 /** Controls that affect the whole class. */
-function Bar({
+function Toolbar({
   lab,
   screenUrl,
   run,
 }: {
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   readonly screenUrl: string;
   readonly run: RunCommands;
 }) {
@@ -273,14 +278,14 @@ function Bar({
         href={screenUrl}
         target="_blank"
         rel="noreferrer"
-        className={`${look} inset-ring-[1.5px] inset-ring-outline`}
+        className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline`}
       >
         Open the projector
       </a>
       <button
         type="button"
         aria-pressed={lab.frozen}
-        className={`${look} inset-ring-[1.5px] inset-ring-outline aria-pressed:bg-text aria-pressed:text-canvas`}
+        className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline aria-pressed:bg-text aria-pressed:text-canvas`}
         onClick={() =>
           void (lab.frozen
             ? run("The class has resumed", { do: "unfreeze" })
@@ -296,7 +301,7 @@ function Bar({
       </button>
       <button
         type="button"
-        className={`${look} font-strong inset-ring-3 inset-ring-text ${lab.lesson === null ? "" : besideNext}`}
+        className={`${toolbarButtonClass} font-strong inset-ring-3 inset-ring-text ${lab.lesson === null ? "" : besideNextClass}`}
         onClick={() => void run("Everything is healed", { do: "repair" })}
       >
         Heal everything

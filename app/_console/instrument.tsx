@@ -1,24 +1,24 @@
 "use client";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import { useWide } from "../_kit/use-size";
 import type { CutLine } from "../_map/cut-line";
-import { mapOf } from "../_map/of-lab";
+import { mapModelOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
 import type { RunCommands } from "./commands";
 import { CityMenu, LinkMenu } from "./deeds";
 
 /** A city, or the link between two cities. */
-export type Chosen = readonly [city: string] | readonly [from: string, to: string];
+export type MapSelection = readonly [city: string] | readonly [from: string, to: string];
 
 /** Margins that leave space for the header and footer, in label heights. */
-const room = { top: 6.5, right: 2.5, bottom: 5, left: 2.5 };
-const onPhone = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
+const wideMargins = { top: 6.5, right: 2.5, bottom: 5, left: 2.5 };
+const phoneMargins = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 
 /**
  * The console's map. The teacher selects a city or link to inject a fault, or draws a line to partition the network.
  */
-export function Instrument({
+export function FaultMap({
   lab,
   pod,
   run,
@@ -27,14 +27,14 @@ export function Instrument({
   cut,
   onCut,
   onDetails,
-  aside = room.left,
-  above = room.top,
+  aside = wideMargins.left,
+  above = wideMargins.top,
 }: {
-  readonly lab: Pick<LabPicture, "cities">;
-  readonly pod: PodPicture | null;
+  readonly lab: Pick<LabSnapshot, "cities">;
+  readonly pod: PodSnapshot | null;
   readonly run: RunCommands;
-  readonly chosen: Chosen | null;
-  readonly onChoose: (chosen: Chosen | null) => void;
+  readonly chosen: MapSelection | null;
+  readonly onChoose: (chosen: MapSelection | null) => void;
   readonly cut: CutLine | null;
   readonly onCut: (cut: CutLine | null) => void;
   readonly onDetails: () => void;
@@ -44,12 +44,13 @@ export function Instrument({
   readonly above?: number;
 }) {
   const isWide = useWide();
-  const { cities, links, sides } = mapOf(lab.cities, pod);
-  const ends = (chosen ?? []).flatMap((id) => pod?.sites.find((site) => site.id === id) ?? []);
-  const [site, other] = ends;
+  const { cities, links, sides } = mapModelOf(lab.cities, pod);
+  const selectedSites = (chosen ?? []).flatMap((id) => pod?.sites.find((site) => site.id === id) ?? []);
+  const [site, other] = selectedSites;
   const menu = { pod, run, onDetails, onClose: () => onChoose(null) };
   const card =
-    menu.pod === null || site === undefined || chosen?.length !== ends.length ? null : other === undefined ? (
+    menu.pod === null || site === undefined || chosen?.length !== selectedSites.length ? null : other ===
+      undefined ? (
       <CityMenu {...menu} pod={menu.pod} site={site} />
     ) : (
       <LinkMenu {...menu} pod={menu.pod} from={site} to={other} />
@@ -59,7 +60,7 @@ export function Instrument({
       cities={cities}
       links={links}
       sides={sides}
-      room={isWide ? { ...room, left: aside, top: above } : onPhone}
+      room={isWide ? { ...wideMargins, left: aside, top: above } : phoneMargins}
       mark={0.68}
       chosen={chosen?.length === 1 ? chosen[0] : null}
       onChoose={(id) => onChoose(chosen?.length === 1 && chosen[0] === id ? null : [id])}
@@ -70,14 +71,14 @@ export function Instrument({
           onChoose(null);
           onCut(line);
         },
-        card: card === null ? null : { at: ends.map(({ id }) => id), content: card },
+        card: card === null ? null : { at: selectedSites.map(({ id }) => id), content: card },
       })}
     />
   );
 }
 
 /** The sites on each side of the line. Client-only seats are omitted: they follow the site that serves them. */
-export function groupsOf({ sides }: CutLine, pod: PodPicture): SiteId[][] {
+export function partitionGroupsOf({ sides }: CutLine, pod: PodSnapshot): SiteId[][] {
   return sides
     .map((side) => pod.sites.map(({ id }) => id).filter((id) => side.includes(id)))
     .filter((group) => group.length > 0);

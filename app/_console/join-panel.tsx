@@ -1,7 +1,7 @@
 "use client";
 import { useState } from "react";
 import { joinOrigin, useJoinOrigins } from "../_join/join-origins";
-import { isLoopback, originOf, spokenAddress } from "../_join/join-url";
+import { displayUrl, isLoopback, originOf } from "../_join/join-url";
 import { Address, QrCode } from "../_join/qr-code";
 import { copyText } from "../_kit/clipboard";
 import { SelectField, TextField } from "../_kit/field";
@@ -32,9 +32,9 @@ export function useJoinAddress(code: string): JoinAddress {
   const best = joinOrigin(origins, null);
   const known = [...new Set([best, ...origins.current, location.origin])];
   const picked = choice === otherAddress ? choice : joinOrigin(origins, choice);
-  const written = originOf(typed.includes("://") ? typed : `http://${typed}`);
+  const typedOrigin = originOf(typed.includes("://") ? typed : `http://${typed}`);
   return {
-    origin: picked === otherAddress ? (written ?? best) : picked,
+    origin: picked === otherAddress ? (typedOrigin ?? best) : picked,
     isAutomatic: picked !== choice,
     known,
     picked,
@@ -99,7 +99,7 @@ export function JoinPanel({ code, address }: { readonly code: string; readonly a
 }
 
 function addressText(origin: string): string {
-  return isLoopback(origin) ? `${spokenAddress(origin)} (this computer only)` : spokenAddress(origin);
+  return isLoopback(origin) ? `${displayUrl(origin)} (this computer only)` : displayUrl(origin);
 }
 
 function CopyButton({ text }: { readonly text: string }) {

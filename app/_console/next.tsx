@@ -1,6 +1,6 @@
 "use client";
 import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { PodSnapshot } from "@/lib/protocol/lab/picture";
 import { useTicking } from "../_kit/use-store";
 
 /** Advances the lesson. Pinned to the bottom of the screen on a phone. */
@@ -42,7 +42,7 @@ export function NextButton({
 }
 
 /** Time left until the lesson advances automatically. */
-export function ByItself({ pod, atMs }: { readonly pod: PodPicture; readonly atMs: number }) {
+export function AutoAdvanceCountdown({ pod, atMs }: { readonly pod: PodSnapshot; readonly atMs: number }) {
   const leftMs = atMs - useTicking(pod.nowMs, true);
   if (leftMs <= 0) return null;
   return (
@@ -98,8 +98,8 @@ export function ignoreRepeatedClick(event: UIEvent): void {
   event.stopPropagation();
 }
 
-const typing = "input, select, textarea, [contenteditable]";
-const operable = `${typing}, button, a, summary, [role=button]`;
+const textInputSelector = "input, select, textarea, [contenteditable]";
+const controlSelector = `${textInputSelector}, button, a, summary, [role=button]`;
 
 /**
  * Binds Space and a presenter clicker's keys to Next and Back. A control with keyboard focus keeps Space. A clicked
@@ -113,30 +113,30 @@ export function usePresenterKeys(next: Step | null, back: (() => void) | null): 
       const target = event.target instanceof Element ? event.target : null;
       // The partition line handles arrow keys itself.
       if (event.defaultPrevented) return;
-      if (event.altKey || event.ctrlKey || event.metaKey || target?.closest(typing)) return;
+      if (event.altKey || event.ctrlKey || event.metaKey || target?.closest(textInputSelector)) return;
       // Holding Enter would click the focused button again and again.
       if (event.repeat && event.key === "Enter") event.preventDefault();
       if (target?.closest("dialog") || document.querySelector("dialog[open]")) return;
-      const isOn = event.key === "PageDown" || event.key === "ArrowRight";
+      const isForward = event.key === "PageDown" || event.key === "ArrowRight";
       const isBack = event.key === "PageUp" || event.key === "ArrowLeft";
-      const isSpace = event.key === " " && target?.closest(operable) === null;
-      if (!isOn && !isBack && !isSpace) return;
+      const isSpace = event.key === " " && target?.closest(controlSelector) === null;
+      if (!isForward && !isBack && !isSpace) return;
       event.preventDefault();
       if (event.repeat) return;
       if (isBack) steps.current.back?.();
       else void steps.current.next?.go();
     }
-    function letGo(event: MouseEvent): void {
+    function blurClickedControl(event: MouseEvent): void {
       const clicked =
         event.target instanceof Element ? event.target.closest("button, summary, [role=button]") : null;
       if (event.detail > 0 && clicked !== null && clicked === document.activeElement)
         (clicked as HTMLElement | SVGElement).blur();
     }
     addEventListener("keydown", onKey);
-    addEventListener("click", letGo);
+    addEventListener("click", blurClickedControl);
     return () => {
       removeEventListener("keydown", onKey);
-      removeEventListener("click", letGo);
+      removeEventListener("click", blurClickedControl);
     };
   }, []);
 }

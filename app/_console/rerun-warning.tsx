@@ -1,22 +1,22 @@
 "use client";
 import { type ReactNode, useState } from "react";
 import type { Command } from "@/lib/protocol/lab/command";
-import type { LessonPicture } from "@/lib/protocol/lab/lesson";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import { Button } from "../_kit/button";
 import type { RunCommands } from "./commands";
 import { Modal } from "./modal";
 import { type Rerun, rerunBy } from "./rerun";
 
 /** Like `RunCommands`, but asks first if the command would replace a result. */
-export type LeadLesson = (text: string, command: Command) => Promise<unknown>;
+export type RunLessonCommand = (text: string, command: Command) => Promise<unknown>;
 
 type Pending = { readonly rerun: Rerun; readonly text: string; readonly command: Command };
 
 /** Returns `lead`, which sends a lesson command, and the confirmation dialog that it may open. */
 export function useRerunWarning(
-  lesson: LessonPicture | null,
+  lesson: LessonSnapshot | null,
   run: RunCommands,
-): { readonly lead: LeadLesson; readonly warning: ReactNode } {
+): { readonly lead: RunLessonCommand; readonly warning: ReactNode } {
   const [pending, setPending] = useState<Pending | null>(null);
 
   async function lead(text: string, command: Command): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Command } from "@/lib/protocol/lab/command";
-import type { LessonPicture } from "@/lib/protocol/lab/lesson";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 
 /** An act that a command would start again, at the cost of its result or of the run in progress. */
 export type Rerun = {
@@ -10,7 +10,7 @@ export type Rerun = {
 };
 
 /** Null if the command loses nothing. */
-export function rerunBy(command: Command, lesson: LessonPicture): Rerun | null {
+export function rerunBy(command: Command, lesson: LessonSnapshot): Rerun | null {
   const index = actStartedBy(command, lesson) ?? -1;
   const target = lesson.acts[index];
   // A merge exercise measures nothing, and the students' functions survive a restart.
@@ -21,7 +21,7 @@ export function rerunBy(command: Command, lesson: LessonPicture): Rerun | null {
   return { id: target.id, number: index + 1, isCurrent: step !== null, hasResult };
 }
 
-function actStartedBy(command: Command, { act, acts }: LessonPicture): number | null {
+function actStartedBy(command: Command, { act, acts }: LessonSnapshot): number | null {
   const current = act?.index ?? -1;
   switch (command.do) {
     case "next":

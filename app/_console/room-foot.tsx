@@ -1,42 +1,45 @@
-import type { ActTask, LessonPicture } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
-import { isHere } from "@/lib/protocol/view";
+import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
+import { isSiteRunning } from "@/lib/protocol/view";
 import { LossMark } from "../_site/site-mark";
 
-const namesShown = 3;
+const maxListedNames = 3;
 
 /** Class summary: attendance, progress on the current task and lost writes. */
-export function RoomFoot({
+export function ConsoleFooter({
   lab,
   pod,
   onDetails,
   children,
 }: {
-  readonly lab: LabPicture;
-  readonly pod: PodPicture | null;
+  readonly lab: LabSnapshot;
+  readonly pod: PodSnapshot | null;
   readonly onDetails: () => void;
   /** Further buttons, shown beside Details. */
   readonly children: React.ReactNode;
 }) {
-  const here =
+  const presentCount =
     lab.cities.length > 0
       ? lab.cities.filter((city) => city.isHere && !city.isBot).length
-      : (pod?.sites.filter(isHere).length ?? 0);
+      : (pod?.sites.filter(isSiteRunning).length ?? 0);
   const bots = lab.cities.filter((city) => city.isHere && city.isBot).length;
   const act = lab.lesson?.act ?? null;
-  const done = act === null ? null : doneWords(act);
-  const quiet = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
+  const done = act === null ? null : progressLabel(act);
+  const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   const nameOf = new Map(lab.cities.map(({ site, city }) => [site, city]));
-  const names = quiet.slice(0, namesShown).map((site) => nameOf.get(site) ?? site);
-  const more = quiet.length - names.length;
+  const names = pendingSites.slice(0, maxListedNames).map((site) => nameOf.get(site) ?? site);
+  const more = pendingSites.length - names.length;
   const lost = pod?.figures.lostWrites ?? 0;
   return (
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
-      <Count value={here} words={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`} />
-      {done !== null && <Count value={Math.max(0, here - quiet.length)} words={done} />}
-      {quiet.length > 0 && (
+      <Count
+        value={presentCount}
+        words={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`}
+      />
+      {done !== null && <Count value={Math.max(0, presentCount - pendingSites.length)} words={done} />}
+      {pendingSites.length > 0 && (
         <Count
-          value={quiet.length}
+          value={pendingSites.length}
           words={`not yet: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`}
         />
       )}
@@ -76,11 +79,11 @@ function Count({
 }
 
 /** Label for the number of students who have done the current task; null if there is no task. */
-function doneWords({ step, question, task }: NonNullable<LessonPicture["act"]>): string | null {
-  return step === "predict" && question !== null ? "have answered" : taskWords[task.do];
+function progressLabel({ step, question, task }: NonNullable<LessonSnapshot["act"]>): string | null {
+  return step === "predict" && question !== null ? "have answered" : progressLabels[task.do];
 }
 
-const taskWords: Readonly<Record<ActTask["do"], string | null>> = {
+const progressLabels: Readonly<Record<ActTask["do"], string | null>> = {
   vote: "have voted",
   write: "have written",
   book: "have booked",

@@ -1,30 +1,30 @@
 import { useEffect, useRef, useState } from "react";
 import { classResultOf } from "@/lib/lesson/class-result";
 import {
-  type ActPicture,
+  type ActSnapshot,
   actSteps,
-  type LessonPicture,
-  type TeacherPicture,
+  type LessonSnapshot,
+  type TeacherSnapshot,
 } from "@/lib/protocol/lab/lesson";
-import { capital } from "@/lib/protocol/words";
+import { capitalise } from "@/lib/protocol/words";
 import { Button } from "../_kit/button";
 import { seconds } from "../_kit/format";
-import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
-import { counted, unreachableWords } from "../_screen/words";
+import { AuthoredText, quotable, useLessonTextAttributes } from "../_kit/own-words";
+import { describeUnreachable, formatCount } from "../_screen/words";
 import type { NameOf } from "../_site/names";
-import { Functions } from "./class-functions";
+import { MergeFunctionPicker } from "./class-functions";
 import type { RunCommands } from "./commands";
-import type { LeadLesson } from "./rerun-warning";
+import type { RunLessonCommand } from "./rerun-warning";
 
 /** Longer texts get a smaller or wider layout, so that the predictions stay in view. */
 const longTitleChars = 40;
 const longScriptChars = 140;
 const longAnswerChars = 36;
 
-type Jump = (act: ActPicture) => void;
+type Jump = (act: ActSnapshot) => void;
 
 /** The sidebar: finished acts with their results, the current act with its script and controls, and upcoming acts. */
-export function RunOfShow({
+export function LessonPlan({
   lesson,
   teacher,
   here,
@@ -34,32 +34,32 @@ export function RunOfShow({
   lead,
   back,
 }: {
-  readonly lesson: LessonPicture;
-  readonly teacher: TeacherPicture | null;
+  readonly lesson: LessonSnapshot;
+  readonly teacher: TeacherSnapshot | null;
   /** Number of connected cities, including bots. */
   readonly here: number;
   readonly code: string;
   readonly nameOf: NameOf;
   readonly run: RunCommands;
-  readonly lead: LeadLesson;
+  readonly lead: RunLessonCommand;
   readonly back: (() => void) | null;
 }) {
   const { acts, act } = lesson;
   const stalled = teacher?.stalled;
-  const own = useOwnWords();
+  const langProps = useLessonTextAttributes();
   const onJump: Jump = ({ id }) => void lead("", { do: "act", id });
-  const present = lesson.isOver ? acts.length : (act?.index ?? -1);
-  const current = useScrollToAct(present);
+  const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
+  const current = useScrollToAct(currentIndex);
   const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
   return (
     <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
       <div className="max-lg:hidden">
-        <ActList acts={acts} from={0} to={present} onJump={onJump} label="Earlier acts" />
+        <ActList acts={acts} from={0} to={currentIndex} onJump={onJump} label="Earlier acts" />
       </div>
       <section
         ref={current}
         aria-label="Now"
-        className={present > 0 ? "-mx-2 px-2 lg:mt-3 lg:border-t-2 lg:border-text lg:pt-4" : ""}
+        className={currentIndex > 0 ? "-mx-2 px-2 lg:mt-3 lg:border-t-2 lg:border-text lg:pt-4" : ""}
       >
         <h1
           className={`${title.length > longTitleChars ? "text-xl" : "text-[1.875rem]"} leading-[1.1] font-strong tracking-[-0.035em]`}
@@ -68,16 +68,16 @@ export function RunOfShow({
             "The lesson is over"
           ) : act !== null ? (
             <>
-              {act.index + 1} <OwnWords>{title}</OwnWords>
+              {act.index + 1} <AuthoredText>{title}</AuthoredText>
             </>
           ) : (
-            <OwnWords>{title}</OwnWords>
+            <AuthoredText>{title}</AuthoredText>
           )}
         </h1>
         {act !== null && act.task.do !== "merge" && <Steps now={act.step} />}
         {teacher !== null && teacher.say !== "" && (
           <p
-            {...own}
+            {...langProps}
             className={`mt-4.5 ${teacher.say.length > longScriptChars ? "text-base" : "text-lead"} leading-[1.3] font-medium tracking-[-0.02em] text-pretty`}
           >
             “{quotable(teacher.say)}”
@@ -97,7 +97,7 @@ export function RunOfShow({
             why={`This act is designed for ${teacher.meantFor} cities.`}
             label={
               teacher.meantFor > here
-                ? `Add ${counted(teacher.meantFor - here, "bot")}`
+                ? `Add ${formatCount(teacher.meantFor - here, "bot")}`
                 : "Restart with everyone"
             }
           />
@@ -109,19 +109,19 @@ export function RunOfShow({
             run={run}
             // Ask before discarding a result, but not before discarding a stalled run.
             lead={act.step === "explain" ? lead : run}
-            why={`Nobody can write: ${unreachableWords(stalled.missing.map(nameOf))}, and too few sites are left.`}
-            label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${counted(stalled.botsNeeded, "bot")}`}`}
+            why={`Nobody can write: ${describeUnreachable(stalled.missing.map(nameOf))}, and too few sites are left.`}
+            label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${formatCount(stalled.botsNeeded, "bot")}`}`}
           />
         )}
         {act?.question && teacher !== null && (
-          <Expectations
+          <PredictionCounts
             answers={act.question.answers}
             counts={teacher.counts}
             className={act.step === "predict" ? "" : "max-lg:hidden"}
           />
         )}
         {teacher?.functions !== undefined && act !== null && (
-          <Functions functions={teacher.functions} isLive={act.task.do !== "merge"} lead={lead} />
+          <MergeFunctionPicker functions={teacher.functions} isLive={act.task.do !== "merge"} lead={lead} />
         )}
         {lesson.isOver && lesson.reportToken !== undefined && (
           <a
@@ -136,7 +136,7 @@ export function RunOfShow({
         <ActControls act={act} teacher={teacher} lead={lead} back={back} className="max-lg:hidden" />
       </section>
       <div className="mt-auto pt-6 max-lg:hidden">
-        <ActList acts={acts} from={present + 1} to={acts.length} onJump={onJump} label="Upcoming acts" />
+        <ActList acts={acts} from={currentIndex + 1} to={acts.length} onJump={onJump} label="Upcoming acts" />
       </div>
       <details className="mt-4 lg:hidden">
         <summary className="w-fit text-muted">All acts</summary>
@@ -170,7 +170,7 @@ function RestartAct({
   readonly why: string;
   readonly label: string;
   readonly run: RunCommands;
-  readonly lead: LeadLesson;
+  readonly lead: RunLessonCommand;
 }) {
   const [isRestarting, setRestarting] = useState(false);
   async function restart(): Promise<void> {
@@ -197,7 +197,7 @@ function ActList({
   onJump,
   label,
 }: {
-  readonly acts: readonly ActPicture[];
+  readonly acts: readonly ActSnapshot[];
   readonly from: number;
   readonly to: number;
   readonly onJump: Jump;
@@ -216,9 +216,9 @@ function ActList({
           >
             <span className="min-w-4 shrink-0 font-medium text-muted">{from + i + 1}</span>
             <span className="min-w-0 truncate">
-              <OwnWords>{act.title}</OwnWords>
+              <AuthoredText>{act.title}</AuthoredText>
             </span>
-            <span className="ml-auto text-note whitespace-nowrap text-muted">{resultWords(act)}</span>
+            <span className="ml-auto text-note whitespace-nowrap text-muted">{summariseResult(act)}</span>
           </button>
         </li>
       ))}
@@ -234,9 +234,9 @@ function ActControls({
   back,
   className = "",
 }: {
-  readonly act: LessonPicture["act"];
-  readonly teacher: TeacherPicture | null;
-  readonly lead: LeadLesson;
+  readonly act: LessonSnapshot["act"];
+  readonly teacher: TeacherSnapshot | null;
+  readonly lead: RunLessonCommand;
   readonly back: (() => void) | null;
   readonly className?: string;
 }) {
@@ -285,7 +285,7 @@ function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
           aria-current={step === now ? "step" : undefined}
           className={`border-t-[5px] pt-1.5 ${i <= at ? "border-text" : "border-line"} ${step === now ? "font-strong" : "text-muted"}`}
         >
-          {capital(step)}
+          {capitalise(step)}
         </li>
       ))}
     </ol>
@@ -293,7 +293,7 @@ function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
 }
 
 /** Live prediction counts, which the projector does not show. */
-function Expectations({
+function PredictionCounts({
   answers,
   counts,
   className,
@@ -302,7 +302,7 @@ function Expectations({
   readonly counts: readonly number[];
   readonly className: string;
 }) {
-  const most = Math.max(1, ...counts);
+  const maxCount = Math.max(1, ...counts);
   const isLong = answers.some(({ length }) => length > longAnswerChars);
   const layout = isLong ? "grid-cols-[minmax(0,1fr)_4rem] py-1 text-note" : "grid-cols-[9rem_1fr] py-0.5";
   return (
@@ -312,13 +312,13 @@ function Expectations({
         {answers.map((answer, i) => (
           <div key={answer} className={`grid min-h-7 items-center gap-x-2 ${layout}`}>
             <dt className="leading-tight">
-              <OwnWords>{answer}</OwnWords>
+              <AuthoredText>{answer}</AuthoredText>
             </dt>
             <dd className="flex items-center gap-2 font-semibold whitespace-nowrap">
               <span
                 aria-hidden="true"
                 className="h-3.5 rounded bg-outline"
-                style={{ width: `${((counts[i] ?? 0) / most) * (isLong ? 2 : 6.5)}rem` }}
+                style={{ width: `${((counts[i] ?? 0) / maxCount) * (isLong ? 2 : 6.5)}rem` }}
               />
               {counts[i] ?? 0}
             </dd>
@@ -330,7 +330,7 @@ function Expectations({
 }
 
 /** A short summary such as "3 lost", "21.0 s down" or "nothing lost". */
-function resultWords(act: ActPicture): string | null {
+function summariseResult(act: ActSnapshot): string | null {
   if (act.result === null) return null;
   const result = classResultOf(act.result, act.does);
   if (result.missing !== undefined) return `${result.lostWrites} lost so far`;

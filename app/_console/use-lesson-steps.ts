@@ -1,11 +1,11 @@
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "./commands";
 import { type Step, useGuardedStep } from "./next";
 import { useRerunWarning } from "./rerun-warning";
 
 /** What Next and Back do now. A partition that is drawn on the map but not yet applied takes over both. */
 export function useLessonSteps(
-  { lesson, teacher }: LabPicture,
+  { lesson, teacher }: LabSnapshot,
   run: RunCommands,
   partition: (Step & { readonly cancel: () => void }) | null,
 ) {

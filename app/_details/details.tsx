@@ -1,22 +1,22 @@
 "use client";
 import { type ReactNode, useEffect } from "react";
 import { unreachable } from "@/lib/kernel/assert";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { patchTo } from "@/lib/scenario/preset-of";
 import type { RunCommands } from "../_console/commands";
 import type { JoinAddress } from "../_console/join-panel";
 import { useEscape } from "../_kit/use-escape";
-import { CitiesAloud } from "../_map/marks";
-import { mapOf } from "../_map/of-lab";
+import { ScreenReaderCities } from "../_map/marks";
+import { mapModelOf } from "../_map/of-lab";
 import type { NameOf } from "../_site/names";
 import { Feed } from "../_timeline/feed";
 import { Lanes } from "../_timeline/lanes";
-import { Workbench } from "../_workbench/workbench";
+import { ClusterEditor } from "../_workbench/workbench";
 import { LabSection } from "./lab-section";
 import { LinkForm, PartitionForm } from "./link-form";
-import { FiguresCard, TrafficCard } from "./measured";
+import { MetricsCard, TrafficCard } from "./measured";
 import { SiteList } from "./site-list";
 
 /** In menu order. */
@@ -31,9 +31,9 @@ const sections = [
 export type Section = (typeof sections)[number]["id"];
 
 type DetailsProps = {
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   readonly labKey: string;
-  readonly pod: PodPicture | null;
+  readonly pod: PodSnapshot | null;
   readonly events: readonly TraceEvent[];
   readonly address: JoinAddress;
   readonly nameOf: NameOf;
@@ -71,7 +71,7 @@ export function Details(props: DetailsProps) {
         Close
       </button>
       <Page {...props} menu={menu} />
-      {section !== "cities" && <CitiesAloud cities={mapOf(lab.cities, pod).cities} />}
+      {section !== "cities" && <ScreenReaderCities cities={mapModelOf(lab.cities, pod).cities} />}
       {news && <div className="border-t border-line px-6 py-2 [&_p]:text-base lg:px-10">{news}</div>}
     </main>
   );
@@ -79,7 +79,7 @@ export function Details(props: DetailsProps) {
 
 function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
   const { lab, labKey, pod, events, address, nameOf, run, runHere, section, chosen } = props;
-  const nobody = (
+  const noCluster = (
     <p className="text-words text-muted">There is no cluster yet. Start an act to create one.</p>
   );
   switch (section) {
@@ -92,14 +92,14 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
     case "cities":
       return (
         <DetailsPage title="Cities" menu={menu}>
-          {pod === null ? nobody : <SiteList pod={pod} run={runHere} chosen={chosen} />}
+          {pod === null ? noCluster : <SiteList pod={pod} run={runHere} chosen={chosen} />}
         </DetailsPage>
       );
     case "network":
       return (
         <DetailsPage title="Network" menu={menu}>
           {pod === null ? (
-            nobody
+            noCluster
           ) : (
             <div className="grid max-w-6xl gap-x-16 gap-y-10 lg:grid-cols-2">
               <section aria-label="Network partition">
@@ -122,17 +122,17 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
     case "customers":
       return (
         <DetailsPage title="Traffic" menu={menu}>
-          {pod === null ? nobody : <TrafficCard pod={pod} run={runHere} />}
+          {pod === null ? noCluster : <TrafficCard pod={pod} run={runHere} />}
         </DetailsPage>
       );
     case "story":
       return (
         <DetailsPage title="Timeline" menu={menu}>
           {pod === null ? (
-            nobody
+            noCluster
           ) : (
             <div className="grid gap-8 xl:grid-cols-[24rem_minmax(0,1fr)]">
-              <FiguresCard pod={pod} />
+              <MetricsCard pod={pod} />
               <div className="min-w-0">
                 <Lanes pod={pod} events={events} />
                 <div className="mt-4">
@@ -161,13 +161,13 @@ function SystemPage({
   runHere,
   children,
 }: Pick<DetailsProps, "lab" | "pod" | "runHere"> & { readonly children: ReactNode }) {
-  const plain = resolveCluster({});
-  const cluster = pod?.view.cluster ?? (plain.ok ? plain.value : null);
+  const defaultCluster = resolveCluster({});
+  const cluster = pod?.view.cluster ?? (defaultCluster.ok ? defaultCluster.value : null);
   if (cluster === null) return null;
-  const here = lab.cities.filter(({ isHere }) => isHere);
-  const sites = pod?.sites ?? here.map(({ site, ...city }) => ({ ...city, id: site }));
+  const presentCities = lab.cities.filter(({ isHere }) => isHere);
+  const sites = pod?.sites ?? presentCities.map(({ site, ...city }) => ({ ...city, id: site }));
   return (
-    <Workbench
+    <ClusterEditor
       key={pod?.id ?? "lobby"}
       cluster={cluster}
       sites={sites.map(({ id, city, lat, lon }) => ({ id, city, lat, lon }))}
@@ -179,12 +179,12 @@ function SystemPage({
       }
     >
       {children}
-    </Workbench>
+    </ClusterEditor>
   );
 }
 
 /** Centres the active item, because the menu overflows on a phone. */
-function showWhole(button: HTMLButtonElement | null): void {
+function centreMenuItem(button: HTMLButtonElement | null): void {
   const menu = button?.closest("ul");
   if (button && menu) menu.scrollLeft = button.offsetLeft - (menu.clientWidth - button.offsetWidth) / 2;
 }
@@ -203,7 +203,7 @@ function SectionMenu({
           <li key={id}>
             <button
               type="button"
-              ref={id === section ? showWhole : undefined}
+              ref={id === section ? centreMenuItem : undefined}
               aria-current={id === section ? "page" : undefined}
               className={`min-h-9 ${id === section ? "font-strong text-text" : "text-muted hover:text-text"}`}
               onClick={() => onSection(id)}

@@ -1,6 +1,6 @@
 "use client";
 import { type ReactNode, useState } from "react";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "../_console/commands";
 import { type JoinAddress, JoinPanel } from "../_console/join-panel";
 import { Button } from "../_kit/button";
@@ -16,7 +16,7 @@ export function LabSection({
   address,
   run,
 }: {
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   readonly labKey: string;
   readonly address: JoinAddress;
   readonly run: RunCommands;
@@ -42,7 +42,7 @@ export function LabSection({
       </div>
       <div className="space-y-8">
         {lab.pods.map((pod) => (
-          <Files
+          <Downloads
             key={pod.id}
             lab={lab}
             pod={pod}
@@ -124,15 +124,15 @@ function PhaseForm({ phase, run }: { readonly phase: string; readonly run: RunCo
 }
 
 /** Download buttons for a pod's report and trace. */
-function Files({
+function Downloads({
   lab,
   pod,
   labKey,
   onProblem,
   isOnly,
 }: {
-  readonly lab: LabPicture;
-  readonly pod: PodPicture;
+  readonly lab: LabSnapshot;
+  readonly pod: PodSnapshot;
   readonly labKey: string;
   readonly onProblem: (problem: string | null) => void;
   readonly isOnly: boolean;

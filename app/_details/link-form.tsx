@@ -1,12 +1,12 @@
 "use client";
 import { useState } from "react";
 import { outsiders } from "@/lib/protocol/ids";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "../_console/commands";
 import { Button } from "../_kit/button";
 import { Choice } from "../_kit/choice";
 import { SelectField, TextField } from "../_kit/field";
-import { listWords, type NameOf } from "../_site/names";
+import { joinWithAnd, type NameOf } from "../_site/names";
 
 const directions = [
   { value: "both", text: "both ways" },
@@ -61,7 +61,9 @@ export function LinkForm({ pod, run, nameOf }: PodFormProps) {
         </Button>
       </div>
       <ConditionForm
-        onSet={(words, values) => void run(`${words}: ${pair}`, { do: "link", from, to, oneWay, ...values })}
+        onSet={(description, values) =>
+          void run(`${description}: ${pair}`, { do: "link", from, to, oneWay, ...values })
+        }
       />
       <p className="text-caption text-muted">
         A cut link drops messages silently, as in a real network partition. Pulling the cable closes the
@@ -71,9 +73,9 @@ export function LinkForm({ pod, run, nameOf }: PodFormProps) {
   );
 }
 
-type Amounts = { readonly delayMs: number; readonly jitterMs: number; readonly lossPct: number };
+type LinkValues = { readonly delayMs: number; readonly jitterMs: number; readonly lossPct: number };
 
-function ConditionForm({ onSet }: { readonly onSet: (words: string, values: Amounts) => void }) {
+function ConditionForm({ onSet }: { readonly onSet: (description: string, values: LinkValues) => void }) {
   const [amounts, setAmounts] = useState({ delayMs: "200", jitterMs: "0", lossPct: "0" });
   return (
     <>
@@ -137,8 +139,8 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
     .filter((group) => group.length > 0);
 
   function partition(): void {
-    const words = groups.map((group) => listWords(group.map(nameOf))).join(" | ");
-    void run(`Network partitioned: ${words}`, { do: "partition", groups });
+    const description = groups.map((group) => joinWithAnd(group.map(nameOf))).join(" | ");
+    void run(`Network partitioned: ${description}`, { do: "partition", groups });
   }
   return (
     <div>
@@ -180,4 +182,4 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
   );
 }
 
-type PodFormProps = { readonly pod: PodPicture; readonly run: RunCommands; readonly nameOf: NameOf };
+type PodFormProps = { readonly pod: PodSnapshot; readonly run: RunCommands; readonly nameOf: NameOf };

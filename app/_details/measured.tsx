@@ -1,6 +1,6 @@
 "use client";
 import { useState } from "react";
-import type { PodFigures, PodPicture } from "@/lib/protocol/lab/picture";
+import type { PodMetrics, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "../_console/commands";
 import { Button } from "../_kit/button";
 import { TextField } from "../_kit/field";
@@ -9,7 +9,7 @@ import { Card } from "../_kit/section";
 import { LossMark } from "../_site/site-mark";
 
 /** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */
-export function FiguresCard({ pod }: { readonly pod: PodPicture }) {
+export function MetricsCard({ pod }: { readonly pod: PodSnapshot }) {
   const outage = outageOf(pod);
   return (
     <Card title="Measurements">
@@ -20,7 +20,7 @@ export function FiguresCard({ pod }: { readonly pod: PodPicture }) {
         <span className="text-note text-muted">{outageText(outage)}</span>
       </p>
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(6.5rem,1fr))] gap-x-4 gap-y-2">
-        {figuresOf(pod.figures).map(({ name, value, wrong }) => (
+        {metricRows(pod.figures).map(({ name, value, wrong }) => (
           <div key={name} className={wrong ? "border-l-4 border-diverged pl-2" : ""}>
             <dt className="text-caption text-muted">{name}</dt>
             <dd className="text-lg leading-tight font-semibold">{value}</dd>
@@ -59,18 +59,18 @@ function outageText(outage: OutageView | null): string {
 }
 
 /** Controls the background traffic by which downtime is measured. */
-export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly run: RunCommands }) {
+export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly run: RunCommands }) {
   /** Null until edited, so that the field follows the current rate. */
   const [typed, setTyped] = useState<string | null>(null);
   const [writes, setWrites] = useState("50");
-  const on = pod.trafficPerSec > 0;
-  const rate = typed ?? String(on ? pod.trafficPerSec : 5);
+  const isRunning = pod.trafficPerSec > 0;
+  const rate = typed ?? String(isRunning ? pod.trafficPerSec : 5);
   return (
     <Card
       title="Background traffic"
       aside={
         <p className="text-caption text-muted">
-          {on ? `${pod.trafficPerSec} operations per second` : "no traffic"}
+          {isRunning ? `${pod.trafficPerSec} operations per second` : "no traffic"}
         </p>
       }
     >
@@ -107,8 +107,8 @@ export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly r
           value={writes}
           onChange={(event) => setWrites(event.target.value)}
         />
-        <Button type="submit">{on ? "Update traffic" : "Start traffic"}</Button>
-        {on && (
+        <Button type="submit">{isRunning ? "Update traffic" : "Start traffic"}</Button>
+        {isRunning && (
           <Button onClick={() => void run("Background traffic stopped", { do: "traffic", ratePerSec: 0 })}>
             Stop traffic
           </Button>
@@ -122,18 +122,18 @@ export function TrafficCard({ pod, run }: { readonly pod: PodPicture; readonly r
   );
 }
 
-type Figure = { readonly name: string; readonly value: string; readonly wrong: boolean };
+type MetricRow = { readonly name: string; readonly value: string; readonly wrong: boolean };
 
 /** Metrics in display order. `wrong` highlights data loss. */
-function figuresOf(figures: PodFigures): readonly Figure[] {
-  const { availabilityPct } = figures;
+function metricRows(metrics: PodMetrics): readonly MetricRow[] {
+  const { availabilityPct } = metrics;
   return [
-    { name: "acknowledged", value: String(figures.writesOk), wrong: false },
-    { name: "failed", value: String(figures.writesFailed), wrong: false },
-    { name: "unknown", value: String(figures.writesUnknown), wrong: false },
-    { name: "lost", value: String(figures.lostWrites), wrong: figures.lostWrites > 0 },
-    { name: "silent conflicts", value: String(figures.silentConflicts), wrong: figures.silentConflicts > 0 },
-    { name: "failovers", value: String(figures.failovers), wrong: false },
+    { name: "acknowledged", value: String(metrics.writesOk), wrong: false },
+    { name: "failed", value: String(metrics.writesFailed), wrong: false },
+    { name: "unknown", value: String(metrics.writesUnknown), wrong: false },
+    { name: "lost", value: String(metrics.lostWrites), wrong: metrics.lostWrites > 0 },
+    { name: "silent conflicts", value: String(metrics.silentConflicts), wrong: metrics.silentConflicts > 0 },
+    { name: "failovers", value: String(metrics.failovers), wrong: false },
     {
       name: "availability",
       value: availabilityPct === null ? "–" : `${roundDown(availabilityPct)} %`,
@@ -150,7 +150,7 @@ function roundDown(pct: number): string {
 type OutageView = { readonly ms: number; readonly open: boolean; readonly failed: number };
 
 /** The current or most recent outage, measured on the server's clock. */
-function outageOf(pod: PodPicture): OutageView | null {
+function outageOf(pod: PodSnapshot): OutageView | null {
   if (pod.outage === null) return null;
   const { lastOkMs, firstOkMs, failed } = pod.outage;
   return { ms: (firstOkMs ?? pod.nowMs) - lastOkMs, open: firstOkMs === null, failed };

@@ -1,15 +1,15 @@
 import { type ReactNode, useState } from "react";
 import { isSevered } from "@/lib/protocol/faults";
 import type { Command } from "@/lib/protocol/lab/command";
-import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { RunCommands } from "../_console/commands";
-import { cityDeeds, ToggleDeed } from "../_console/deeds";
+import { FaultToggle, siteFaultActions } from "../_console/deeds";
 import { Button } from "../_kit/button";
 import { ConfirmButton } from "../_kit/confirm";
 import { TextField } from "../_kit/field";
-import { viaWords } from "../_site/in-words";
+import { transportLabels } from "../_site/in-words";
 import { SiteIcon } from "../_site/site-mark";
-import { siteStateOf, siteWords } from "../_site/site-state";
+import { describeSiteStatus, siteStateOf } from "../_site/site-state";
 
 /** Every site with its status and fault controls. Also serves as the accessible alternative to the map. */
 export function SiteList({
@@ -17,7 +17,7 @@ export function SiteList({
   run,
   chosen,
 }: {
-  readonly pod: PodPicture;
+  readonly pod: PodSnapshot;
   readonly run: RunCommands;
   readonly chosen: string | null;
 }) {
@@ -38,11 +38,11 @@ export function SiteList({
   );
 }
 
-function SiteFacts({ pod, site }: { readonly pod: PodPicture; readonly site: SitePicture }) {
+function SiteFacts({ pod, site }: { readonly pod: PodSnapshot; readonly site: PodSiteSnapshot }) {
   if (site.status === "empty") return null;
   const facts = [
     `log position ${site.position.epoch}:${site.position.lsn}`,
-    site.via !== null && viaWords[site.via],
+    site.via !== null && transportLabels[site.via],
     site.hidden && "tab in the background",
     ...siteNotes(pod, site),
   ].filter((fact) => typeof fact === "string");
@@ -54,7 +54,7 @@ function SiteFacts({ pod, site }: { readonly pod: PodPicture; readonly site: Sit
   );
 }
 
-type ActionProps = { readonly pod: PodPicture; readonly site: SitePicture; readonly run: RunCommands };
+type ActionProps = { readonly pod: PodSnapshot; readonly site: PodSiteSnapshot; readonly run: RunCommands };
 
 /** The common fault toggles, with the other controls collapsed below them. */
 function SiteActions({ pod, site, run }: ActionProps) {
@@ -62,20 +62,20 @@ function SiteActions({ pod, site, run }: ActionProps) {
   return (
     <>
       <div className="mt-2 grid grid-cols-[repeat(auto-fill,minmax(8rem,1fr))] gap-1.5">
-        {cityDeeds.map(({ name, isDone, commands, told }) => (
-          <ToggleDeed
+        {siteFaultActions.map(({ name, isDone, commands, told }) => (
+          <FaultToggle
             key={name}
             isDone={isDone(pod, site)}
             act={(done) => run(`${site.city} ${told[done ? 1 : 0]}`, ...commands(pod, site, done))}
           >
             {name}
-          </ToggleDeed>
+          </FaultToggle>
         ))}
       </div>
       <details className="mt-2">
         <summary className="w-fit text-note text-muted">More for {site.city}</summary>
         <div className="mt-2 space-y-3">
-          <RareActions pod={pod} site={site} run={run} />
+          <AdvancedActions pod={pod} site={site} run={run} />
           <ConditionForms pod={pod} site={site} run={run} />
         </div>
       </details>
@@ -84,9 +84,9 @@ function SiteActions({ pod, site, run }: ActionProps) {
 }
 
 /** Each entry is a button label, a status message and a command. */
-function rareDeeds(
-  pod: PodPicture,
-  { id: site, city, role }: SitePicture,
+function advancedActions(
+  pod: PodSnapshot,
+  { id: site, city, role }: PodSiteSnapshot,
 ): readonly (readonly [string, string, Command])[] {
   const isCut = isSevered(pod.faults, site, "coordinator");
   const isReplica = role !== "primary" && pod.view.cluster.mode === "active-passive";
@@ -113,10 +113,10 @@ function rareDeeds(
   ];
 }
 
-function RareActions({ pod, site, run }: ActionProps) {
+function AdvancedActions({ pod, site, run }: ActionProps) {
   return (
     <div className="flex flex-wrap gap-1.5">
-      {rareDeeds(pod, site).map(([words, text, command]) => (
+      {advancedActions(pod, site).map(([words, text, command]) => (
         <Button key={words} size="small" onClick={() => void run(text, command)}>
           {words}
         </Button>
@@ -134,7 +134,11 @@ function RareActions({ pod, site, run }: ActionProps) {
   );
 }
 
-type ConditionProps = { readonly pod: PodPicture; readonly site: SitePicture; readonly run: RunCommands };
+type ConditionProps = {
+  readonly pod: PodSnapshot;
+  readonly site: PodSiteSnapshot;
+  readonly run: RunCommands;
+};
 
 /** Faults that degrade a running site: clock skew, disk latency and a limited apply rate. */
 function ConditionForms({ pod, site, run }: ConditionProps) {
@@ -226,7 +230,7 @@ function SiteGroup({
   children,
   className,
 }: {
-  readonly site: SitePicture;
+  readonly site: PodSiteSnapshot;
   readonly children?: ReactNode;
   readonly className?: string;
 }) {
@@ -237,7 +241,7 @@ function SiteGroup({
         <SiteIcon state={siteStateOf(site)} />
         <p className="min-w-0 leading-tight">
           <span className="font-medium">{site.city}</span>
-          <span className="text-caption text-muted">, {siteWords(site)}</span>
+          <span className="text-caption text-muted">, {describeSiteStatus(site)}</span>
         </p>
       </div>
       {children}
@@ -246,10 +250,10 @@ function SiteGroup({
 }
 
 /** Under traffic a healthy replica is always a write or two behind. */
-const lagShown = 3;
+const minReportedLag = 3;
 
 /** Describes a site's active faults and replication lag. */
-function siteNotes(pod: PodPicture, site: SitePicture): string[] {
+function siteNotes(pod: PodSnapshot, site: PodSiteSnapshot): string[] {
   if (site.status === "empty") return [];
   const condition = pod.faults.sites.find((entry) => entry.site === site.id)?.condition;
   const cutFrom = (outsider: string) =>
@@ -268,7 +272,7 @@ function siteNotes(pod: PodPicture, site: SitePicture): string[] {
     condition !== undefined &&
       condition.applyPerSec !== null &&
       `applies at most ${condition.applyPerSec} writes per second`,
-    site.lagOps !== null && site.lagOps >= lagShown && `${site.lagOps} writes behind`,
+    site.lagOps !== null && site.lagOps >= minReportedLag && `${site.lagOps} writes behind`,
   ];
   return notes.filter((note) => typeof note === "string");
 }

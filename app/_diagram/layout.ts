@@ -1,5 +1,5 @@
-import type { Parted } from "@/lib/history/space-time/lives";
-import type { SpaceTimePiece, WeighedStroke } from "@/lib/history/space-time/space-time";
+import type { PartitionSpan } from "@/lib/history/space-time/lives";
+import type { SpaceTimeWindow, WeighedStroke } from "@/lib/history/space-time/space-time";
 import { isOutsider } from "@/lib/protocol/ids";
 
 /** Geometry of a space-time diagram, in CSS pixels: time runs along x, and each node has a row. */
@@ -10,26 +10,26 @@ export type DiagramLayout = {
   readonly x: (ms: number) => number;
   /** Undefined if the node has no row. */
   readonly y: (node: string) => number | undefined;
-  readonly grounds: readonly Ground[];
+  readonly grounds: readonly SideBand[];
   readonly cracks: readonly Crack[];
   readonly ticks: readonly number[];
 };
 /** The tinted background of one side for the duration of a partition. */
-type Ground = {
+type SideBand = {
   readonly x: number;
   readonly y: number;
   readonly width: number;
   readonly height: number;
-} & Named;
-type Named = { readonly name: string; readonly side: number };
+} & SideLabel;
+type SideLabel = { readonly name: string; readonly side: number };
 type Crack = { readonly hole: string; readonly cliff: string };
 
 /** Row spacing between sides, relative to that within a side. Leaves room for the crack. */
-const apart = 1.75;
+const sideGap = 1.75;
 
 /** `sites` is in pod order. The side that contains `nearClients` is placed next to the clients' row. */
 export function layoutOf(
-  piece: Pick<SpaceTimePiece, "fromMs" | "toMs" | "parted" | "speakers">,
+  piece: Pick<SpaceTimeWindow, "fromMs" | "toMs" | "parted" | "speakers">,
   sites: readonly string[],
   nearClients: string | null,
   { width, height, left }: { readonly width: number; readonly height: number; readonly left: number },
@@ -38,7 +38,7 @@ export function layoutOf(
   const x = (ms: number) => left + ((ms - piece.fromMs) / (piece.toMs - piece.fromMs)) * (right - left);
   const groups = groupsOf(piece.parted[0], sites, nearClients);
   const steps = groups.flatMap((group, i) =>
-    group.map((node, j) => ({ node, gap: j === 0 && i > 0 ? apart : 1 })),
+    group.map((node, j) => ({ node, gap: j === 0 && i > 0 ? sideGap : 1 })),
   );
   const outside = (node: string) => (piece.speakers.includes(node) ? [{ node, gap: 1 }] : []);
   const lines = [...outside("coordinator"), ...steps, ...outside("edge")].map((line, i) =>
@@ -52,7 +52,7 @@ export function layoutOf(
   });
   const places = new Map(rows.map((row) => [row.node, row.y]));
   const frame = { left, right, unit, x };
-  const own = rows.filter(({ node }) => !isOutsider(node));
+  const siteRows = rows.filter(({ node }) => !isOutsider(node));
   return {
     ...{
       left,
@@ -62,14 +62,14 @@ export function layoutOf(
       y: (node) => places.get(node),
       ticks: ticksOf(piece, (right - left) / tickPx),
     },
-    grounds: piece.parted.flatMap((parted) => groundsOf(parted, own, frame)),
-    cracks: piece.parted.flatMap((parted) => cracksOf(parted, own, frame)),
+    grounds: piece.parted.flatMap((parted) => sideBandsOf(parted, siteRows, frame)),
+    cracks: piece.parted.flatMap((parted) => cracksOf(parted, siteRows, frame)),
   };
 }
 
 /** Groups the sites by side of the partition. */
 function groupsOf(
-  parted: Parted | undefined,
+  parted: PartitionSpan | undefined,
   sites: readonly string[],
   nearClients: string | null,
 ): readonly (readonly string[])[] {
@@ -79,23 +79,23 @@ function groupsOf(
 }
 
 type Row = DiagramLayout["rows"][number];
-type Paper = Pick<DiagramLayout, "left" | "right" | "x"> & { readonly unit: number };
+type PlotArea = Pick<DiagramLayout, "left" | "right" | "x"> & { readonly unit: number };
 
-const sideOf = ({ sides }: Parted, node: string) =>
+const sideOf = ({ sides }: PartitionSpan, node: string) =>
   sides.findIndex(({ sites }) => sites.some((id) => id === node));
 
 /** The x range of a partition, clamped to a little beyond the visible area. */
-function reachOf({ fromMs, toMs }: Parted, { left, right, x }: Paper): readonly [number, number] {
+function xRangeOf({ fromMs, toMs }: PartitionSpan, { left, right, x }: PlotArea): readonly [number, number] {
   return [Math.max(left - 80, x(fromMs)), Math.min(right + 80, x(toMs))];
 }
 
-function groundsOf(parted: Parted, rows: readonly Row[], paper: Paper): readonly Ground[] {
-  const [from, to] = reachOf(parted, paper);
-  const grounds: Ground[] = [];
+function sideBandsOf(parted: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly SideBand[] {
+  const [from, to] = xRangeOf(parted, area);
+  const grounds: SideBand[] = [];
   for (const [i, { node, y }] of rows.entries()) {
     const side = sideOf(parted, node);
-    const top = i === 0 ? y - paper.unit * 0.55 : (y + (rows[i - 1]?.y ?? y)) / 2;
-    const bottom = i === rows.length - 1 ? y + paper.unit * 0.5 : (y + (rows[i + 1]?.y ?? y)) / 2;
+    const top = i === 0 ? y - area.unit * 0.55 : (y + (rows[i - 1]?.y ?? y)) / 2;
+    const bottom = i === rows.length - 1 ? y + area.unit * 0.5 : (y + (rows[i + 1]?.y ?? y)) / 2;
     const last = grounds.at(-1);
     if (last?.side === side) grounds[grounds.length - 1] = { ...last, height: bottom - last.y };
     else {
@@ -106,8 +106,8 @@ function groundsOf(parted: Parted, rows: readonly Row[], paper: Paper): readonly
   return grounds;
 }
 
-function cracksOf(parted: Parted, rows: readonly Row[], paper: Paper): readonly Crack[] {
-  const [from, to] = reachOf(parted, paper);
+function cracksOf(parted: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly Crack[] {
+  const [from, to] = xRangeOf(parted, area);
   return rows.flatMap(({ node, y }, i) => {
     const next = rows[i + 1];
     if (next === undefined || sideOf(parted, node) === sideOf(parted, next.node)) return [];
@@ -145,22 +145,25 @@ function crackAt(from: number, to: number, y: number, scale: number): Crack {
     points.push({ x, y: y + off });
   }
   points.push({ x: to, y });
-  const wide = (x: number) => Math.min(1, (x - from) / 36, (to - x) / 36) * 13 * scale;
+  const halfWidthAt = (x: number) => Math.min(1, (x - from) / 36, (to - x) / 36) * 13 * scale;
   const edge = (by: (x: number) => number) =>
     points.map((point) => `${point.x.toFixed(1)} ${(point.y + by(point.x)).toFixed(1)}`);
-  const upper = edge((x) => -wide(x));
+  const upper = edge((x) => -halfWidthAt(x));
   const shape = (below: readonly string[]) => `M${upper.join("L")}L${[...below].reverse().join("L")}Z`;
-  return { hole: shape(edge(wide)), cliff: shape(edge((x) => -wide(x) * 0.4)) };
+  return { hole: shape(edge(halfWidthAt)), cliff: shape(edge((x) => -halfWidthAt(x) * 0.4)) };
 }
 
 /** Width of a tick label, including margins. */
 const tickPx = 64;
 
 /** Round times for the axis labels. */
-function ticksOf({ fromMs, toMs }: Pick<SpaceTimePiece, "fromMs" | "toMs">, room: number): readonly number[] {
+function ticksOf(
+  { fromMs, toMs }: Pick<SpaceTimeWindow, "fromMs" | "toMs">,
+  maxTicks: number,
+): readonly number[] {
   const step =
     [100, 200, 500, 1000, 2000, 5000, 10_000, 30_000].find(
-      (ms) => (toMs - fromMs) / ms <= Math.min(8, room),
+      (ms) => (toMs - fromMs) / ms <= Math.min(8, maxTicks),
     ) ?? 60_000;
   const first = Math.ceil(fromMs / step) * step;
   return Array.from({ length: Math.floor((toMs - first) / step) + 1 }, (_, i) => first + i * step);

@@ -1,7 +1,7 @@
 "use client";
 import { useId, useRef } from "react";
-import type { Life, TimePoint } from "@/lib/history/space-time/lives";
-import type { SpaceTimePiece, Weight } from "@/lib/history/space-time/space-time";
+import type { OpLifecycle, TimePoint } from "@/lib/history/space-time/lives";
+import type { SpaceTimeWindow, Weight } from "@/lib/history/space-time/space-time";
 import { isOutsider } from "@/lib/protocol/ids";
 import { clockTime } from "../_kit/format";
 import { useSize } from "../_kit/use-size";
@@ -15,7 +15,7 @@ const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;
 const halo = "fill-text stroke-canvas [paint-order:stroke] [stroke-width:5px] [stroke-linejoin:round]";
 
 /** Above this width (a projector), the whole diagram is scaled up, including text and strokes. */
-const sheetPx = 1376;
+const maxUnscaledWidthPx = 1376;
 
 /**
  * A Lamport space-time diagram: one line per node, with messages as diagonals. Messages causally related to the
@@ -24,17 +24,17 @@ const sheetPx = 1376;
 export function SpaceTimeDiagram({
   piece,
   sites,
-  isLedByAll,
+  isEverySiteWritable,
   primary,
   nameOf,
   onChoose,
   onMove,
 }: {
-  readonly piece: SpaceTimePiece;
+  readonly piece: SpaceTimeWindow;
   /** In pod order. */
   readonly sites: readonly string[];
   /** Every site accepts writes, so no line is emphasised as the primary. */
-  readonly isLedByAll: boolean;
+  readonly isEverySiteWritable: boolean;
   readonly primary: PrimaryNoun;
   readonly nameOf: NameOf;
   /** Called when a point on a node's line is clicked. */
@@ -45,7 +45,7 @@ export function SpaceTimeDiagram({
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
   const clip = useId();
-  const scale = Math.max(1, (size?.width ?? 0) / sheetPx);
+  const scale = Math.max(1, (size?.width ?? 0) / maxUnscaledWidthPx);
   const width = (size?.width ?? 0) / scale;
   const height = (size?.height ?? 0) / scale;
   const left = width < 700 ? 92 : 136;
@@ -66,7 +66,7 @@ export function SpaceTimeDiagram({
                 className={tints[ground.side % tints.length]}
               />
             ))}
-            <Lines piece={piece} layout={layout} isLedByAll={isLedByAll} />
+            <Lines piece={piece} layout={layout} isEverySiteWritable={isEverySiteWritable} />
             <Strokes piece={piece} layout={layout} />
             {layout.cracks.map(({ hole, cliff }) => (
               <g key={hole}>
@@ -76,7 +76,7 @@ export function SpaceTimeDiagram({
             ))}
             <SideNames layout={layout} />
             {piece.lives.map((life) => (
-              <LifeLine
+              <OperationPath
                 key={life.op}
                 life={life}
                 layout={layout}
@@ -84,8 +84,8 @@ export function SpaceTimeDiagram({
                 isAlone={piece.lives.length === 1}
               />
             ))}
-            <Leaders piece={piece} layout={layout} primary={primary} />
-            {piece.chosen !== null && <Chosen {...piece.chosen} layout={layout} />}
+            <PrimaryMarks piece={piece} layout={layout} primary={primary} />
+            {piece.chosen !== null && <SelectedEvent {...piece.chosen} layout={layout} />}
           </g>
           {layout.rows.map(({ node, y }) => (
             <text
@@ -110,7 +110,7 @@ export function SpaceTimeDiagram({
           ))}
         </svg>
       )}
-      <Touch layout={layout} scale={scale} onChoose={onChoose} onMove={onMove} />
+      <PointerLayer layout={layout} scale={scale} onChoose={onChoose} onMove={onMove} />
     </div>
   );
 }
@@ -118,7 +118,7 @@ export function SpaceTimeDiagram({
 const clickPx = 6;
 
 /** Handles clicks and drags. The event list below the diagram is the keyboard equivalent. */
-function Touch({
+function PointerLayer({
   layout,
   scale,
   onChoose,
@@ -127,7 +127,7 @@ function Touch({
   readonly layout: DiagramLayout;
   readonly scale: number;
 }) {
-  const held = useRef<{ x: number; moved: number } | null>(null);
+  const dragRef = useRef<{ x: number; moved: number } | null>(null);
   const { left, x, rows } = layout;
   const msOf = (px: number) => px / (x(1) - x(0));
   return (
@@ -138,49 +138,53 @@ function Touch({
       className="absolute inset-0 cursor-crosshair touch-pan-y"
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        held.current = { x: event.clientX, moved: 0 };
+        dragRef.current = { x: event.clientX, moved: 0 };
       }}
       onPointerMove={({ clientX }) => {
-        const hold = held.current;
-        if (hold === null || clientX === hold.x) return;
-        hold.moved += Math.abs(clientX - hold.x);
-        if (hold.moved > clickPx) onMove(msOf((hold.x - clientX) / scale));
-        hold.x = clientX;
+        const drag = dragRef.current;
+        if (drag === null || clientX === drag.x) return;
+        drag.moved += Math.abs(clientX - drag.x);
+        if (drag.moved > clickPx) onMove(msOf((drag.x - clientX) / scale));
+        drag.x = clientX;
       }}
       onPointerUp={({ clientX, clientY, currentTarget }) => {
-        const isClick = (held.current?.moved ?? 0) <= clickPx;
-        held.current = null;
+        const isClick = (dragRef.current?.moved ?? 0) <= clickPx;
+        dragRef.current = null;
         const frame = currentTarget.getBoundingClientRect();
         const [atX, atY] = [(clientX - frame.left) / scale, (clientY - frame.top) / scale];
         if (!isClick || atX < left) return;
-        const far = ({ y }: { readonly y: number }) => Math.abs(y - atY);
-        const row = rows.reduce((best, each) => (far(each) < far(best) ? each : best));
+        const distanceTo = ({ y }: { readonly y: number }) => Math.abs(y - atY);
+        const row = rows.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
         onChoose(row.node, msOf(atX - x(0)));
       }}
       onPointerCancel={() => {
-        held.current = null;
+        dragRef.current = null;
       }}
     />
   );
 }
 
 /** Marks the selected event, whose causal past and future are highlighted. */
-function Chosen({ node, atMs, layout }: TimePoint & { readonly layout: DiagramLayout }) {
+function SelectedEvent({ node, atMs, layout }: TimePoint & { readonly layout: DiagramLayout }) {
   const y = layout.y(node);
   if (y === undefined) return null;
   return <circle cx={layout.x(atMs)} cy={y} r="11" className="fill-canvas stroke-text" strokeWidth="5" />;
 }
 
-type Drawn = { readonly piece: SpaceTimePiece; readonly layout: DiagramLayout };
+type LayerProps = { readonly piece: SpaceTimeWindow; readonly layout: DiagramLayout };
 
 /** Any other role is drawn as a replica. */
-const looks: Readonly<Record<string, string>> = {
+const roleClasses: Readonly<Record<string, string>> = {
   primary: "stroke-primary",
   dead: "stroke-dead [stroke-dasharray:2_7]",
   fenced: "stroke-suspect",
 };
 
-function Lines({ piece, layout, isLedByAll }: Drawn & { readonly isLedByAll: boolean }) {
+function Lines({
+  piece,
+  layout,
+  isEverySiteWritable,
+}: LayerProps & { readonly isEverySiteWritable: boolean }) {
   const { x, y, left, right, rows } = layout;
   const outer = rows.filter(({ node }) => isOutsider(node));
   return (
@@ -194,8 +198,8 @@ function Lines({ piece, layout, isLedByAll }: Drawn & { readonly isLedByAll: boo
           <path
             key={`${node} ${fromMs} ${role} ${epoch}`}
             d={`M${from} ${y(node) ?? 0}H${to}`}
-            className={looks[role] ?? "stroke-replica"}
-            strokeWidth={role === "primary" && !isLedByAll ? 10 : 3}
+            className={roleClasses[role] ?? "stroke-replica"}
+            strokeWidth={role === "primary" && !isEverySiteWritable ? 10 : 3}
           />
         );
       })}
@@ -204,7 +208,7 @@ function Lines({ piece, layout, isLedByAll }: Drawn & { readonly isLedByAll: boo
 }
 
 /** Labels each side in a corner of its band, if there is room. A side of one site already has its row label. */
-function SideNames({ layout: { grounds, rows, right } }: Pick<Drawn, "layout">) {
+function SideNames({ layout: { grounds, rows, right } }: Pick<LayerProps, "layout">) {
   return grounds.map(({ x, y, width, height, name }, i) => {
     const own = rows.filter((row) => row.y > y && row.y < y + height);
     const end = Math.min(right, x + width) - 8;
@@ -226,9 +230,9 @@ function SideNames({ layout: { grounds, rows, right } }: Pick<Drawn, "layout">) 
 }
 
 /** Messages get fainter as their number grows. */
-const inkOf = (count: number) => Math.max(0.14, Math.min(0.85, 45 / Math.max(1, count)));
+const opacityOf = (count: number) => Math.max(0.14, Math.min(0.85, 45 / Math.max(1, count)));
 
-function Strokes({ piece, layout }: Drawn) {
+function Strokes({ piece, layout }: LayerProps) {
   const of = (weight: Weight, isDropped: boolean) =>
     piece.strokes.filter((stroke) => stroke.weight === weight && stroke.isDropped === isDropped);
   // The causal past and future share a style: they lie on opposite sides of the selected event.
@@ -237,14 +241,14 @@ function Strokes({ piece, layout }: Drawn) {
   const dots = "[stroke-dasharray:0.5_6] [stroke-linecap:round]";
   return (
     <g className="fill-none stroke-text">
-      <path d={pathOf(other, layout)} strokeWidth="1.2" opacity={inkOf(other.length) * 0.4} />
+      <path d={pathOf(other, layout)} strokeWidth="1.2" opacity={opacityOf(other.length) * 0.4} />
       <path
         d={pathOf([...of("other", true), ...of("past", true), ...of("future", true)], layout)}
         className={dots}
         strokeWidth="2"
         opacity="0.2"
       />
-      <path d={pathOf(past, layout)} strokeWidth="1.8" opacity={inkOf(past.length)} />
+      <path d={pathOf(past, layout)} strokeWidth="1.8" opacity={opacityOf(past.length)} />
       <path d={pathOf(of("own", true), layout)} className={dots} strokeWidth="3.5" />
       <path d={pathOf(of("own", false), layout)} strokeWidth="4.5" />
     </g>
@@ -252,9 +256,9 @@ function Strokes({ piece, layout }: Drawn) {
 }
 
 /** Marks each primary, and labels those promoted within the visible range. */
-function Leaders({ piece, layout, primary }: Drawn & { readonly primary: PrimaryNoun }) {
-  const reigns = piece.stretches.filter(({ role }) => role === "primary");
-  return reigns.map(({ node, fromMs, epoch }) => {
+function PrimaryMarks({ piece, layout, primary }: LayerProps & { readonly primary: PrimaryNoun }) {
+  const tenures = piece.stretches.filter(({ role }) => role === "primary");
+  return tenures.map(({ node, fromMs, epoch }) => {
     const isNew = fromMs > piece.fromMs;
     const [x, y] = [Math.max(layout.left, layout.x(fromMs)), layout.y(node) ?? 0];
     return (
@@ -278,17 +282,17 @@ function Leaders({ piece, layout, primary }: Drawn & { readonly primary: Primary
 }
 
 /** Clamps the centre of a label so that the label is not clipped. */
-const within = (x: number, { left, right }: DiagramLayout, half: number) =>
+const clampLabelX = (x: number, { left, right }: DiagramLayout, half: number) =>
   Math.max(left + half, Math.min(right - half, x));
 
 /** Draws one operation: its request, where it was stored, and its response or loss. */
-function LifeLine({
+function OperationPath({
   life,
   layout,
   nameOf,
   isAlone,
 }: {
-  readonly life: Life;
+  readonly life: OpLifecycle;
   readonly layout: DiagramLayout;
   readonly nameOf: NameOf;
   /** Labels are shown only for a single operation, because several would overlap. */
@@ -298,22 +302,22 @@ function LifeLine({
   const { x, y } = layout;
   const at = saved === null ? null : { x: x(saved.atMs), y: y(saved.node) ?? 0 };
   const from = asked === null ? null : { x: x(asked.atMs), y: y(asked.node) ?? 0 };
-  const words = `${halo} text-words font-city`;
+  const labelClass = `${halo} text-words font-city`;
   // If the requesting node also stores the write, the two points share a label.
   const isOwn = saved?.node === asked?.node;
   const who = nameOf(by);
   return (
     <>
-      {at !== null && <Ending life={life} at={at} layout={layout} nameOf={nameOf} />}
+      {at !== null && <LossMark life={life} at={at} layout={layout} nameOf={nameOf} />}
       {from !== null && (
         <>
           <circle cx={from.x} cy={from.y} r="8" className="fill-text" />
           {isAlone && (
             <text
-              x={within(from.x, layout, isOwn ? 100 : 60)}
+              x={clampLabelX(from.x, layout, isOwn ? 100 : 60)}
               y={from.y + 26}
               textAnchor="middle"
-              className={words}
+              className={labelClass}
             >
               {f === "get" ? `${who} reads` : `${who}’s ${nounOf(f)}${isOwn ? ", saved" : ""}`}
             </text>
@@ -333,7 +337,12 @@ function LifeLine({
         <>
           <circle cx={at.x} cy={at.y} r="8" className="fill-text" />
           {isAlone && !isOwn && (
-            <text x={within(at.x - 34, layout, 24)} y={at.y + 26} textAnchor="middle" className={words}>
+            <text
+              x={clampLabelX(at.x - 34, layout, 24)}
+              y={at.y + 26}
+              textAnchor="middle"
+              className={labelClass}
+            >
               saved
             </text>
           )}
@@ -344,13 +353,13 @@ function LifeLine({
 }
 
 /** Draws the span from storing a write to losing it. Renders nothing if the write survived. */
-function Ending({
+function LossMark({
   life: { gone, saved, copies },
   at,
   layout,
   nameOf,
 }: {
-  readonly life: Life;
+  readonly life: OpLifecycle;
   readonly at: { readonly x: number; readonly y: number };
   readonly layout: DiagramLayout;
   readonly nameOf: NameOf;

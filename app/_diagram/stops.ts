@@ -1,6 +1,6 @@
 import type { TimePoint } from "@/lib/history/space-time/lives";
 import { type Loss, lossAt, type Stops } from "@/lib/history/space-time/losses";
-import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import { unreachable } from "@/lib/kernel/assert";
 import { seconds } from "../_kit/format";
 import type { NameOf } from "../_site/names";
@@ -10,8 +10,8 @@ import type { NameOf } from "../_site/names";
  */
 export type Stop = {
   readonly atMs: number;
-  readonly asked: PieceAsked;
-  readonly say: (piece: SpaceTimePiece | null) => readonly string[];
+  readonly asked: SpaceTimeQuery;
+  readonly say: (piece: SpaceTimeWindow | null) => readonly string[];
 };
 
 /** The operations that witness a violated guarantee. */
@@ -23,41 +23,43 @@ export type Proof = {
 };
 
 /** The kinds of stop, with their labels. */
-export const sorts = {
+export const stopKinds = {
   losses: { one: "loss", many: "Data loss" },
   oldReads: { one: "stale read", many: "Stale reads" },
   newLeaders: { one: "failover", many: "Failovers" },
   proofs: { one: "violation", many: "Violations" },
 } as const;
-export type Sort = keyof typeof sorts;
-export type StopsBySort = Readonly<Record<Sort, readonly Stop[]>>;
+export type StopKind = keyof typeof stopKinds;
+export type StopsByKind = Readonly<Record<StopKind, readonly Stop[]>>;
 
 export type PrimaryNoun = "primary" | "leader";
 
 /** Context shown before and after an event. */
-const aroundMs = 700;
+const contextMs = 700;
 /** Context shown before a promotion, to include the old primary's silence. */
 const electionMs = 3000;
 
-export function stopsBySort(
+export function groupStopsByKind(
   stops: Stops,
   proofs: readonly Proof[],
   nameOf: NameOf,
   primary: PrimaryNoun,
-): StopsBySort {
+): StopsByKind {
   const { losses, oldReads, newLeaders } = stops;
   return {
     losses: losses.map((loss) => ({
       atMs: loss.goneAtMs,
-      asked: { ...around(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
+      asked: { ...withContext(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
       say: (piece) => {
-        const isCut = piece?.parted.some((cut) => cut.fromMs <= loss.savedAtMs && cut.toMs > loss.savedAtMs);
-        return lossWords(loss, isCut === true, nameOf);
+        const isPartitioned = piece?.parted.some(
+          (cut) => cut.fromMs <= loss.savedAtMs && cut.toMs > loss.savedAtMs,
+        );
+        return describeLostWrite(loss, isPartitioned === true, nameOf);
       },
     })),
     oldReads: oldReads.map(({ op, missed, calledMs, atMs }) => ({
       atMs,
-      asked: { ...around(calledMs - aroundMs, atMs), ops: [op, missed], areLost: false },
+      asked: { ...withContext(calledMs - contextMs, atMs), ops: [op, missed], areLost: false },
       say: (piece) => {
         const wrote = piece?.lives.find((life) => life.op === missed);
         const who = (session = op) => nameOf(session.replace(/[.:].*$/, ""));
@@ -69,30 +71,30 @@ export function stopsBySort(
     newLeaders: newLeaders.map(({ site, before, atMs }) => ({
       atMs,
       asked: {
-        ...{ fromMs: Math.max(0, atMs - electionMs), toMs: atMs + aroundMs },
+        ...{ fromMs: Math.max(0, atMs - electionMs), toMs: atMs + contextMs },
         ...{ ops: [], areLost: false, chosen: { node: site, atMs } },
       },
       say: () => [`${nameOf(site)} is the new ${primary}.`, `It took over from ${nameOf(before)}.`],
     })),
     proofs: proofs.map(({ title, ops, fromMs, toMs }) => ({
       atMs: toMs,
-      asked: { ...around(fromMs, toMs), ops, areLost: false },
+      asked: { ...withContext(fromMs, toMs), ops, areLost: false },
       say: () => title,
     })),
   };
 }
 
-const around = (fromMs: number, toMs: number) => ({
-  fromMs: Math.max(0, fromMs - aroundMs),
-  toMs: toMs + aroundMs,
+const withContext = (fromMs: number, toMs: number) => ({
+  fromMs: Math.max(0, fromMs - contextMs),
+  toMs: toMs + contextMs,
 });
 
 /** The stop nearest to `atMs`. Lost writes take priority, since users most often ask about them. */
 export function stopAt(
-  stops: StopsBySort,
+  stops: StopsByKind,
   { losses }: Stops,
   atMs: number,
-): { readonly sort: Sort; readonly place: number } | null {
+): { readonly sort: StopKind; readonly place: number } | null {
   if (losses.length > 0) return { sort: "losses", place: lossAt(losses, atMs) };
   const sort = (["oldReads", "newLeaders"] as const).find((each) => stops[each].length > 0);
   if (sort === undefined) return null;
@@ -100,7 +102,7 @@ export function stopAt(
   return { sort, place: distances.indexOf(Math.min(...distances)) };
 }
 
-type Moment = {
+type DiagramEvent = {
   readonly atMs: number;
   readonly text: string;
   /** Null for cluster-wide events. */
@@ -108,14 +110,18 @@ type Moment = {
 };
 
 /** The diagram's text alternative: role changes, partitions and the steps of each operation, in time order. */
-export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf, primary: PrimaryNoun): readonly Moment[] {
+export function diagramEventsOf(
+  piece: SpaceTimeWindow,
+  nameOf: NameOf,
+  primary: PrimaryNoun,
+): readonly DiagramEvent[] {
   const { fromMs, toMs, stretches, parted, lives, strokes } = piece;
   const roles = stretches.flatMap(({ node, role, epoch, fromMs: atMs }) => {
     if (role === "primary")
       return [{ node, atMs, text: `${nameOf(node)} becomes ${primary}, epoch ${epoch}` }];
     return role === "dead" ? [{ node, atMs, text: `${nameOf(node)} crashes` }] : [];
   });
-  const cuts = parted.flatMap((cut) => [
+  const partitionEvents = parted.flatMap((cut) => [
     {
       node: null,
       atMs: cut.fromMs,
@@ -123,15 +129,15 @@ export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf, primary: Primar
     },
     { node: null, atMs: cut.toMs, text: "The partition ends" },
   ]);
-  const own = lives.flatMap(({ f, by, asked, saved, answered, gone }) => {
-    const its = `${nameOf(by)}’s ${f === "get" ? "read" : nounOf(f)}`;
+  const operationEvents = lives.flatMap(({ f, by, asked, saved, answered, gone }) => {
+    const subject = `${nameOf(by)}’s ${f === "get" ? "read" : nounOf(f)}`;
     return [
-      ...(asked === null ? [] : [{ ...spot(asked), text: `A client sends ${its}` }]),
-      ...(saved === null ? [] : [{ ...spot(saved), text: `${nameOf(saved.node)} saves ${its}` }]),
-      ...(answered === null ? [] : [{ ...spot(answered), text: "The client receives the response" }]),
+      ...(asked === null ? [] : [{ ...pointOf(asked), text: `A client sends ${subject}` }]),
+      ...(saved === null ? [] : [{ ...pointOf(saved), text: `${nameOf(saved.node)} saves ${subject}` }]),
+      ...(answered === null ? [] : [{ ...pointOf(answered), text: "The client receives the response" }]),
       ...(gone === null
         ? []
-        : [{ ...spot(gone), text: `${nameOf(gone.node)} continues without ${its}, so it is lost` }]),
+        : [{ ...pointOf(gone), text: `${nameOf(gone.node)} continues without ${subject}, so it is lost` }]),
     ];
   });
   const dropped = strokes.flatMap(({ weight, isDropped, sentMs, from, to }) =>
@@ -139,37 +145,40 @@ export function momentsOf(piece: SpaceTimePiece, nameOf: NameOf, primary: Primar
       ? [{ node: from, atMs: sentMs, text: `${nameOf(from)}’s message to ${nameOf(to)} never arrives` }]
       : [],
   );
-  return [...roles, ...cuts, ...own, ...dropped]
+  return [...roles, ...partitionEvents, ...operationEvents, ...dropped]
     .filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
     .sort((a, b) => a.atMs - b.atMs);
 }
 
-const spot = ({ node, atMs }: TimePoint) => ({ node, atMs });
+const pointOf = ({ node, atMs }: TimePoint) => ({ node, atMs });
 
 /** The lab's increments are presented as votes. */
 export const nounOf = (f: string) => (f === "increment" ? "vote" : "write");
 
 /** Explains a lost acknowledged write in two sentences: the situation, then what made the loss final. */
-export function lossWords(
+export function describeLostWrite(
   { city, savedBy, f, why }: Loss,
-  isCut: boolean,
+  isPartitioned: boolean,
   nameOf: NameOf,
 ): readonly [string, string] {
-  const its = `${nameOf(city)}’s ${nounOf(f)}`;
+  const subject = `${nameOf(city)}’s ${nounOf(f)}`;
   const only = (copies?: number) =>
-    `Only ${nameOf(savedBy)}${copies ? ` and ${copies} more` : ""} had ${its}.`;
+    `Only ${nameOf(savedBy)}${copies ? ` and ${copies} more` : ""} had ${subject}.`;
   switch (why.kind) {
     case "not-copied": {
       const then = why.by === null ? "Then the other sites continued" : `Then ${nameOf(why.by)} took over`;
-      return [isCut ? `${its} never crossed the partition.` : only(why.copies), `${then} without it.`];
+      return [
+        isPartitioned ? `${subject} never crossed the partition.` : only(why.copies),
+        `${then} without it.`,
+      ];
     }
     case "other-side":
       return [
-        `${its} was saved on one side of the partition.`,
+        `${subject} was saved on one side of the partition.`,
         `${nameOf(why.by)}’s write on the other side replaced it.`,
       ];
     case "overwritten": {
-      const unseen = `${nameOf(why.by)} had not seen ${its}.`;
+      const unseen = `${nameOf(why.by)} had not seen ${subject}.`;
       if (why.theirsMs >= why.mineMs) return [unseen, "Its own write came later and overwrote it."];
       if (why.aheadMs > 100) return [unseen, "Its clock was ahead, so its older write won."];
       return f === "delete"
@@ -180,7 +189,7 @@ export function lossWords(
         : [unseen, "The writes were concurrent, and only one was kept."];
     }
     case "rule":
-      return ["Two cities wrote concurrently.", `The merge rule discarded ${its}.`];
+      return ["Two cities wrote concurrently.", `The merge rule discarded ${subject}.`];
     case "stranded":
       return [only(undefined), "The act ended before that site reconnected."];
     case "disk-lost":

@@ -1,6 +1,6 @@
 import { posix } from "node:path";
 import { Marked, type Tokens } from "marked";
-import { outageAt, pageAt } from "../_kit/pages";
+import { outageHref, pageHref } from "../_kit/pages";
 import { readDocsFile } from "./docs-folder";
 import { scrollClasses, tableClasses } from "./styles";
 import { topicUrl } from "./topics";
@@ -35,7 +35,7 @@ export function renderMarkdown(markdown: string, topic: string): string {
         const code = `<code translate="no">${escapeHtml(text)}</code>`;
         return page === undefined
           ? code
-          : `<a href="${pageAt(page as "solo" | "merge" | "replay")}">${code}</a>`;
+          : `<a href="${pageHref(page as "solo" | "merge" | "replay")}">${code}</a>`;
       },
       link({ href, tokens }) {
         const content = this.parser.parseInline(tokens);
@@ -77,8 +77,8 @@ function scrollRegion(classes: string, label: string, inner: string): string {
 
 /** Maps a Markdown link to a site URL. Returns null for source files, which the site does not serve. */
 function resolveLink(href: string, fromTopic: string): string | null {
-  if (href.startsWith("/news/")) return outageAt(href.slice("/news/".length));
-  if (href.startsWith("/solo?")) return href.replace("/solo", pageAt("solo"));
+  if (href.startsWith("/news/")) return outageHref(href.slice("/news/".length));
+  if (href.startsWith("/solo?")) return href.replace("/solo", pageHref("solo"));
   if (/^([#/]|[a-z]+:)/.test(href)) return href;
   const path = posix.join(posix.dirname(fromTopic), href);
   const [, topic, fragment = ""] = /^([\w/-]+)\.md(#.*)?$/.exec(path) ?? [];

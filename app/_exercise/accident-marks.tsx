@@ -1,9 +1,9 @@
 import type { KeyboardEvent } from "react";
-import type { Judged } from "./judge-worker";
+import type { TestCaseResult } from "./judge-worker";
 
-type AccidentMarksProps = {
+type TestResultGridProps = {
   readonly count: number;
-  readonly judged: ReadonlyMap<number, Judged>;
+  readonly judged: ReadonlyMap<number, TestCaseResult>;
   /** Seed of the test case being displayed. */
   readonly shown: number | null;
   readonly onOpen: (seed: number) => void;
@@ -13,30 +13,31 @@ type AccidentMarksProps = {
  * One mark per test case: a disc for a pass, a diamond for a failure. The grid is a single tab stop; arrow keys move
  * between failures.
  */
-export function AccidentMarks({ count, judged, shown, onOpen }: AccidentMarksProps) {
-  const wrong = [...judged.values()].filter(({ isWrong }) => isWrong).map(({ seed }) => seed);
-  const current = shown !== null && wrong.includes(shown) ? shown : (wrong[0] ?? null);
-  const go = (event: KeyboardEvent) => {
+export function TestResultGrid({ count, judged, shown, onOpen }: TestResultGridProps) {
+  const failedSeeds = [...judged.values()].filter(({ isWrong }) => isWrong).map(({ seed }) => seed);
+  const current = shown !== null && failedSeeds.includes(shown) ? shown : (failedSeeds[0] ?? null);
+  const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
-    const next = step === undefined || current === null ? undefined : wrong[wrong.indexOf(current) + step];
+    const next =
+      step === undefined || current === null ? undefined : failedSeeds[failedSeeds.indexOf(current) + step];
     if (next === undefined) return;
     event.preventDefault();
     onOpen(next);
-    const place = event.currentTarget.querySelector<HTMLElement>(`[data-seed="${next}"]`);
-    place?.focus();
+    const button = event.currentTarget.querySelector<HTMLElement>(`[data-seed="${next}"]`);
+    button?.focus();
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the arrows only move between the buttons inside.
-    <div className="grid grid-cols-[repeat(auto-fill,minmax(0.8rem,1fr))] gap-y-2" onKeyDown={go}>
+    <div className="grid grid-cols-[repeat(auto-fill,minmax(0.8rem,1fr))] gap-y-2" onKeyDown={onKeyDown}>
       {Array.from({ length: count }, (_, n) => {
         const seed = n + 1;
-        const one = judged.get(seed);
-        if (one?.isWrong !== true)
+        const result = judged.get(seed);
+        if (result?.isWrong !== true)
           return (
             <span key={seed} className="grid h-5 place-items-center">
               <i
                 className={
-                  one === undefined
+                  result === undefined
                     ? "size-2 rounded-full border border-outline"
                     : "size-2.5 rounded-full bg-replica"
                 }

@@ -10,11 +10,11 @@ type AnswersProps = {
 
 /** The exercise as a multiple choice of four functions, for phones. The selected function is shown in full. */
 export function Answers({ exercise, code, onChange }: AnswersProps) {
-  const mixed = exercise.answers.toSorted((one, other) => hash32(one.name) - hash32(other.name));
+  const shuffled = exercise.answers.toSorted((one, other) => hash32(one.name) - hash32(other.name));
   return (
     <fieldset className="grid gap-2">
       <legend className="sr-only">Your function</legend>
-      {mixed.map((answer) => (
+      {shuffled.map((answer) => (
         <label
           key={answer.name}
           className={cx(

@@ -4,29 +4,29 @@ import { clusterWith } from "@/lib/exercise/cluster";
 import type { Exercise } from "@/lib/exercise/exercises";
 import firstStories from "@/lib/exercise/first-stories.json" with { type: "json" };
 import { must } from "@/lib/kernel/assert";
-import { accidents, type Tried } from "@/lib/protocol/lab/lesson";
-import type { Played } from "@/lib/tools/exercise";
+import { type MergeAttempt, mergeTestCount } from "@/lib/protocol/lab/lesson";
+import type { MergeTestReplay } from "@/lib/tools/exercise";
 import { Button } from "../_kit/button";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { useWide } from "../_kit/use-size";
-import { AccidentMarks } from "./accident-marks";
+import { TestResultGrid } from "./accident-marks";
 import { ConsoleOutput } from "./console-output";
-import { ForkAndJoin, StoryRows } from "./fork-and-join";
+import { ForkAndJoin, MergeRows } from "./fork-and-join";
 import { NarrowInput } from "./narrow-input";
-import { madeOf, type Shown, useJudging } from "./use-judging";
+import { behaviourHashOf, type DisplayedExample, useJudging } from "./use-judging";
 import { Verdict } from "./verdict";
 
-const CodeEditor = later(async () => (await import("./code-editor")).CodeEditor);
+const CodeEditor = lazyComponent(async () => (await import("./code-editor")).CodeEditor);
 /**
  * In exercises that no merge function can solve, the real fix (`cure`) is offered after this many distinct attempts.
  */
-const triesBeforeCure = 3;
-const typingPauseMs = 80;
+const attemptsBeforeFix = 3;
+const debounceMs = 80;
 
 /** Each exercise's initial example, precomputed with its starter code. */
-const stories = firstStories as unknown as Readonly<Record<string, Shown>>;
+const initialExamples = firstStories as unknown as Readonly<Record<string, DisplayedExample>>;
 
-type BenchProps = {
+type ExerciseWorkspaceProps = {
   readonly exercise: Exercise;
   readonly code: string;
   readonly onCode: (code: string) => void;
@@ -39,13 +39,25 @@ type BenchProps = {
   /** Advances once all tests pass. Absent when the teacher controls the pace. */
   readonly onNext?: (() => void) | undefined;
   /** Called when all test cases have run. */
-  readonly onTried?: (tried: Tried) => void;
+  readonly onTried?: (tried: MergeAttempt) => void;
 };
 
 /** The workspace for one merge exercise: code editor, an example that reruns on every edit, and the test results. */
-export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, onTried }: BenchProps) {
+export function ExerciseWorkspace({
+  exercise,
+  code,
+  onCode,
+  corner,
+  aside,
+  storage,
+  onNext,
+  onTried,
+}: ExerciseWorkspaceProps) {
   const isWide = useWide();
-  const judging = useJudging(exercise.id, must(stories[exercise.id], "every exercise begins with a story"));
+  const judging = useJudging(
+    exercise.id,
+    must(initialExamples[exercise.id], "every exercise begins with a story"),
+  );
   const { judged, shown, isPlaying, seed, replay, open, tryAll, forget } = judging;
   const [tried, setTried] = useState<ReadonlySet<string>>(new Set());
   const [isCured, setIsCured] = useState(false);
@@ -57,7 +69,7 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
     const timer = setTimeout(() => {
       played.current = code;
       replay(clusterWith(code));
-    }, typingPauseMs);
+    }, debounceMs);
     return () => clearTimeout(timer);
   }, [code, replay]);
 
@@ -66,13 +78,13 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
   const step = Math.min(merge, last);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new example opens at its last merge.
   useEffect(() => setMerge(last), [shown.story, last]);
-  const isOver = judged.size === accidents;
+  const isOver = judged.size === mergeTestCount;
   const wrong = [...judged.values()].filter(({ isWrong }) => isWrong).length;
   const isSolved = isOver && wrong === 0;
-  const told = useRef({ code, onTried });
-  told.current = { code, onTried };
+  const latest = useRef({ code, onTried });
+  latest.current = { code, onTried };
   useEffect(() => {
-    if (isOver) told.current.onTried?.({ code: told.current.code, wrong, made: madeOf(judged) });
+    if (isOver) latest.current.onTried?.({ code: latest.current.code, wrong, made: behaviourHashOf(judged) });
   }, [isOver, wrong, judged]);
 
   function change(next: string): void {
@@ -80,7 +92,7 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
     setIsCured(false);
     forget();
   }
-  function tryIt(): void {
+  function runTests(): void {
     setIsCured(false);
     setTried((before) => new Set([...before, code]));
     tryAll(clusterWith(code));
@@ -94,11 +106,11 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
 
   const current = merges[step];
   const isEnd = step === last;
-  const whatIsWrong = isEnd ? shown.played.wrong : null;
-  const goesOn = isSolved && onNext !== undefined;
-  const offersCure = exercise.cure !== null && !isCured && isOver && tried.size >= triesBeforeCure;
+  const failure = isEnd ? shown.played.wrong : null;
+  const canAdvance = isSolved && onNext !== undefined;
+  const offersFix = exercise.cure !== null && !isCured && isOver && tried.size >= attemptsBeforeFix;
   const output = current?.output !== undefined && <ConsoleOutput lines={current.output} />;
-  const editor = <CodeEditor code={code} onChange={change} onTry={tryIt} fault={current?.fault ?? null} />;
+  const editor = <CodeEditor code={code} onChange={change} onTry={runTests} fault={current?.fault ?? null} />;
   return (
     <main className="board mx-auto flex min-h-page max-w-[90rem] flex-col gap-5 px-6 py-6 lg:gap-3 lg:px-10 lg:py-4">
       <header className="flex items-start gap-x-8 gap-y-1 max-lg:flex-col-reverse">
@@ -122,19 +134,19 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
             </section>
             {output}
           </div>
-          {current !== undefined && <ForkAndJoin merge={current} wrong={whatIsWrong} isOld={isPlaying} />}
-          {current === undefined && <Lines of={shown.played} />}
+          {current !== undefined && <ForkAndJoin merge={current} wrong={failure} isOld={isPlaying} />}
+          {current === undefined && <EventList of={shown.played} />}
         </div>
       ) : (
         <>
-          {current !== undefined && <StoryRows merge={current} wrong={whatIsWrong} />}
-          {current === undefined && <Lines of={shown.played} />}
+          {current !== undefined && <MergeRows merge={current} wrong={failure} />}
+          {current === undefined && <EventList of={shown.played} />}
           <NarrowInput exercise={exercise} code={code} onChange={change} editor={editor} />
           {output}
         </>
       )}
       <div className="flex flex-wrap items-start justify-between gap-x-8 gap-y-3">
-        <Told played={shown.played} />
+        <ExampleDetails played={shown.played} />
         {merges.length > 1 && <MergeSteps count={merges.length} at={step} onGo={setMerge} />}
         {storage}
       </div>
@@ -144,19 +156,19 @@ export function Bench({ exercise, code, onCode, corner, aside, storage, onNext, 
         </p>
         <div className="flex gap-3 max-lg:flex-col">
           {isWide && aside}
-          {offersCure && (
+          {offersFix && (
             <Button size="large" onClick={cure}>
               {exercise.cure?.name}
             </Button>
           )}
-          <Button tone="strong" size="large" className={mainButton} onClick={goesOn ? onNext : tryIt}>
-            {goesOn ? "Next" : "Run tests"}
+          <Button tone="strong" size="large" className={mainButton} onClick={canAdvance ? onNext : runTests}>
+            {canAdvance ? "Next" : "Run tests"}
           </Button>
         </div>
       </footer>
       {(isWide || judged.size > 0) && (
-        <AccidentMarks
-          count={accidents}
+        <TestResultGrid
+          count={mergeTestCount}
           judged={judged}
           shown={seed}
           onOpen={(wanted) =>
@@ -197,7 +209,7 @@ function MergeSteps({
 }
 
 /** The example's events as text. Replaces the diagram when nothing was merged. */
-const Lines = ({ of: { lines } }: { readonly of: Played }) => (
+const EventList = ({ of: { lines } }: { readonly of: MergeTestReplay }) => (
   <ol className="list-decimal self-center pl-6 text-words">
     {lines.map((line, n) => (
       // biome-ignore lint/suspicious/noArrayIndexKey: lines can repeat.
@@ -207,17 +219,17 @@ const Lines = ({ of: { lines } }: { readonly of: Played }) => (
 );
 
 /** Collapsible event list, with a button that opens the scenario in the sandbox. */
-function Told({ played }: { readonly played: Played }) {
+function ExampleDetails({ played }: { readonly played: MergeTestReplay }) {
   async function openRun(): Promise<void> {
     const { scenario } = played;
-    const { linkOf: runLink, soloAddress } = await import("../_solo/link");
-    location.assign(`${soloAddress()}#${await runLink({ scenario, atMs: scenario.durationMs })}`);
+    const { encodeRunLink: runLink, soloUrl } = await import("../_solo/link");
+    location.assign(`${soloUrl()}#${await runLink({ scenario, atMs: scenario.durationMs })}`);
   }
   return (
     <details className="text-words">
       <summary className="text-muted">What happened</summary>
       <div className="mt-2">
-        <Lines of={played} />
+        <EventList of={played} />
       </div>
       <Button className="mt-3" onClick={() => void openRun()}>
         Open in the sandbox

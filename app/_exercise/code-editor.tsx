@@ -8,7 +8,7 @@ import { EditorState } from "@codemirror/state";
 import { EditorView, highlightActiveLine, keymap, lineNumbers } from "@codemirror/view";
 import { tags } from "@lezer/highlight";
 import { useEffect, useRef } from "react";
-import type { Fault } from "@/lib/merge/rules/merge-function";
+import type { MergeFunctionError } from "@/lib/merge/rules/merge-function";
 import { limits } from "@/lib/protocol/limits";
 
 const colours = HighlightStyle.define([
@@ -16,7 +16,7 @@ const colours = HighlightStyle.define([
   { tag: tags.comment, color: "var(--muted)" },
   { tag: tags.function(tags.definition(tags.variableName)), fontWeight: "650" },
 ]);
-const look = EditorView.theme({
+const theme = EditorView.theme({
   "&": { height: "100%", fontSize: "1.0625rem", backgroundColor: "transparent", color: "var(--text)" },
   "&.cm-focused": { outline: "2px solid var(--accent)", outlineOffset: "2px", borderRadius: "1.25rem" },
   ".cm-scroller": { fontFamily: "var(--font-mono)", lineHeight: "1.7", padding: "1rem 0" },
@@ -33,25 +33,25 @@ type CodeEditorProps = {
   readonly onChange: (code: string) => void;
   /** Called on Ctrl+Enter or Cmd+Enter. */
   readonly onTry: () => void;
-  readonly fault: Fault | null;
+  readonly fault: MergeFunctionError | null;
 };
 
 /** CodeMirror editor for the merge function. Tab moves focus instead of indenting, to avoid a keyboard trap. */
 export function CodeEditor({ code, onChange, onTry, fault }: CodeEditorProps) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView | null>(null);
-  const heard = useRef({ onChange, onTry });
-  heard.current = { onChange, onTry };
+  const handlers = useRef({ onChange, onTry });
+  handlers.current = { onChange, onTry };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the editor owns the text; `code` is its initial value.
   useEffect(() => {
-    if (place.current === null) return;
+    if (container.current === null) return;
     const nonce = document.querySelector("script[nonce]");
-    const tryIt = () => {
-      heard.current.onTry();
+    const runTests = () => {
+      handlers.current.onTry();
       return true;
     };
     const view = new EditorView({
-      parent: place.current,
+      parent: container.current,
       state: EditorState.create({
         doc: code,
         extensions: [
@@ -63,15 +63,15 @@ export function CodeEditor({ code, onChange, onTry, fault }: CodeEditorProps) {
             closeBrackets(),
             indentOnInput(),
           ],
-          ...[javascript(), syntaxHighlighting(colours), look, EditorView.lineWrapping],
+          ...[javascript(), syntaxHighlighting(colours), theme, EditorView.lineWrapping],
           EditorView.cspNonce.of(nonce instanceof HTMLElement ? nonce.nonce : ""),
           EditorView.contentAttributes.of({ "aria-label": "Your function" }),
           EditorState.changeFilter.of(({ newDoc }) => newDoc.length <= limits.codeChars),
           EditorView.updateListener.of((update) => {
-            if (update.docChanged) heard.current.onChange(update.state.doc.toString());
+            if (update.docChanged) handlers.current.onChange(update.state.doc.toString());
           }),
           keymap.of([
-            { key: "Mod-Enter", run: tryIt },
+            { key: "Mod-Enter", run: runTests },
             ...closeBracketsKeymap,
             ...defaultKeymap,
             ...historyKeymap,
@@ -93,7 +93,7 @@ export function CodeEditor({ code, onChange, onTry, fault }: CodeEditorProps) {
   }, [fault]);
   return (
     <div
-      ref={place}
+      ref={container}
       translate="no"
       className="absolute inset-0 rounded-[1.25rem] bg-surface ring-1 ring-line ring-inset"
     />

@@ -121,7 +121,7 @@ function Side({ name, value, before, did, isWall, isBelow = false }: SideProps) 
 }
 
 /** The content of `ForkAndJoin` as rows, for phones. */
-export function StoryRows({ merge, wrong }: { readonly merge: Merge; readonly wrong: string | null }) {
+export function MergeRows({ merge, wrong }: { readonly merge: Merge; readonly wrong: string | null }) {
   const { args, result, fault } = merge;
   const [a, b, before] = args;
   return (
@@ -192,18 +192,18 @@ function Value({ value, before, wrong = null, isWall = false }: ValueProps) {
   const chip = isWall ? chips.wall : chips.page;
   const parts = partsOf(value);
   const isList = value !== null && typeof value === "object" && !("by" in value);
-  const gone =
+  const removed =
     isList && before !== undefined
       ? partsOf(before).filter(({ name }) => !parts.some((part) => part.name === name))
       : [];
   const isBad = ({ name }: Part) =>
     wrong !== null && (!isList || wrong.toLowerCase().includes(name.toLowerCase()));
   // A merge may return one item twice, so names alone are no keys.
-  const named = parts.map((part, n) => ({ ...part, id: `${n} ${part.name}` }));
-  if (parts.length === 0 && gone.length === 0) return <p className="text-words text-muted">empty</p>;
+  const keyedParts = parts.map((part, n) => ({ ...part, id: `${n} ${part.name}` }));
+  if (parts.length === 0 && removed.length === 0) return <p className="text-words text-muted">empty</p>;
   return (
     <ul className={cx("flex flex-wrap", isWall ? "gap-2" : "gap-1.5")}>
-      {named.map((part) => (
+      {keyedParts.map((part) => (
         <li
           key={part.id}
           className={cx(
@@ -214,7 +214,7 @@ function Value({ value, before, wrong = null, isWall = false }: ValueProps) {
           {part.text}
         </li>
       ))}
-      {gone.map((part) => (
+      {removed.map((part) => (
         <li key={part.name} className={cx(chip, "border-dashed border-outline text-muted line-through")}>
           <span className="sr-only">removed: </span>
           {part.text}

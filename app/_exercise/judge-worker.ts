@@ -1,21 +1,21 @@
-import { type Story, storyOf } from "@/lib/exercise/accidents";
-import { type People, people } from "@/lib/exercise/people";
+import { generateTestCase, type MergeTestCase } from "@/lib/exercise/accidents";
+import { type ExerciseWorkload, exerciseWorkloads } from "@/lib/exercise/people";
 import { canonicalJson } from "@/lib/kernel/json";
 import { hash32 } from "@/lib/kernel/random";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
-import { openForRules } from "@/lib/sandbox/for-rules";
-import { judgeStory, type Played, playStory, smallestStory } from "@/lib/tools/exercise";
+import { loadSandboxIfNeeded } from "@/lib/sandbox/for-rules";
+import { type MergeTestReplay, replayMergeTest, runMergeTest, shrinkMergeTest } from "@/lib/tools/exercise";
 
-type Tried = { readonly exercise: string; readonly cluster: ClusterPatch };
-export type Question = Tried &
+type TestTarget = { readonly exercise: string; readonly cluster: ClusterPatch };
+export type JudgeRequest = TestTarget &
   (
     | { readonly ask: "accidents"; readonly seeds: readonly number[] }
     /** Runs one test case with the given function. */
-    | { readonly ask: "story"; readonly story: Story }
+    | { readonly ask: "story"; readonly story: MergeTestCase }
     /** Shrinks a failing test case to a minimal example. */
     | { readonly ask: "smallest"; readonly seed: number }
   );
-export type Judged = {
+export type TestCaseResult = {
   readonly seed: number;
   readonly isWrong: boolean;
   readonly saidYes: boolean;
@@ -24,36 +24,37 @@ export type Judged = {
   /** Why the sandbox stopped the function. This ends the test, as every further partition would be as slow. */
   readonly runaway: string | undefined;
 };
-export type Answer =
-  | { readonly judged: readonly Judged[] }
-  | { readonly story: Story; readonly played: Played };
+export type JudgeResponse =
+  | { readonly judged: readonly TestCaseResult[] }
+  | { readonly story: MergeTestCase; readonly played: MergeTestReplay };
 
 /** Results are batched and posted at most this often. */
-const tellEveryMs = 100;
-const tell = (answer: Answer) => self.postMessage(answer);
+const postIntervalMs = 100;
+const post = (answer: JudgeResponse) => self.postMessage(answer);
 
-self.onmessage = async ({ data }: MessageEvent<Question>) => {
-  const about = people[data.exercise];
-  if (about === undefined) return;
-  await openForRules(data.cluster.app?.rules ?? []);
-  if (data.ask === "accidents") return judge(about, data.cluster, data.seeds);
-  const story = data.ask === "story" ? data.story : smallestStory(about, storyOf(data.seed), data.cluster);
-  tell({ story, played: playStory(about, story, data.cluster) });
+self.onmessage = async ({ data }: MessageEvent<JudgeRequest>) => {
+  const workload = exerciseWorkloads[data.exercise];
+  if (workload === undefined) return;
+  await loadSandboxIfNeeded(data.cluster.app?.rules ?? []);
+  if (data.ask === "accidents") return judge(workload, data.cluster, data.seeds);
+  const story =
+    data.ask === "story" ? data.story : shrinkMergeTest(workload, generateTestCase(data.seed), data.cluster);
+  post({ story, played: replayMergeTest(workload, story, data.cluster) });
 };
 
-function judge(about: People, cluster: ClusterPatch, seeds: readonly number[]): void {
-  let judged: Judged[] = [];
-  let toldAt = Number.NEGATIVE_INFINITY;
+function judge(workload: ExerciseWorkload, cluster: ClusterPatch, seeds: readonly number[]): void {
+  let judged: TestCaseResult[] = [];
+  let postedAt = Number.NEGATIVE_INFINITY;
   for (const seed of seeds) {
-    const { wrong, saidYes, end, runaway } = judgeStory(about, storyOf(seed), cluster);
+    const { wrong, saidYes, end, runaway } = runMergeTest(workload, generateTestCase(seed), cluster);
     judged.push({ seed, isWrong: wrong !== null, saidYes, made: hash32(canonicalJson(end)), runaway });
     if (runaway !== undefined) {
-      tell({ judged });
+      post({ judged });
       return;
     }
-    if (performance.now() - toldAt < tellEveryMs && seed !== seeds.at(-1)) continue;
-    toldAt = performance.now();
-    tell({ judged });
+    if (performance.now() - postedAt < postIntervalMs && seed !== seeds.at(-1)) continue;
+    postedAt = performance.now();
+    post({ judged });
     judged = [];
   }
 }

@@ -3,7 +3,7 @@ import { exercises } from "@/lib/exercise/exercises";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import { limits } from "@/lib/protocol/limits";
 import { fromFragment, toFragment } from "../_kit/fragment";
-import { pageAt } from "../_kit/pages";
+import { pageHref } from "../_kit/pages";
 
 export const solutionSchema = z.object({
   exercise: z.string(),
@@ -17,7 +17,7 @@ const maxBytes = 8 * limits.codeChars;
 const tooNew = "This link was made by a newer version of Faultline.";
 
 export async function linkOf({ exercise, code }: Solution): Promise<string> {
-  const link = new URL(pageAt("merge"), location.href);
+  const link = new URL(pageHref("merge"), location.href);
   link.hash = `${formatVersion}${await toFragment({ exercise, code })}`;
   return link.href;
 }

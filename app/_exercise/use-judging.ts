@@ -1,38 +1,38 @@
 import { useCallback, useEffect, useRef, useState } from "react";
-import type { Story } from "@/lib/exercise/accidents";
+import type { MergeTestCase } from "@/lib/exercise/accidents";
 import { hash32 } from "@/lib/kernel/random";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
-import { accidents } from "@/lib/protocol/lab/lesson";
-import type { Played } from "@/lib/tools/exercise";
-import { createLastAsked, handsHere } from "../_kit/worker";
-import type { Answer, Judged, Question } from "./judge-worker";
+import { mergeTestCount } from "@/lib/protocol/lab/lesson";
+import type { MergeTestReplay } from "@/lib/tools/exercise";
+import { createLatestOnlyWorker, workerPoolSize } from "../_kit/worker";
+import type { JudgeRequest, JudgeResponse, TestCaseResult } from "./judge-worker";
 
-const hire = () => new Worker(new URL("./judge-worker.ts", import.meta.url), { type: "module" });
+const createWorker = () => new Worker(new URL("./judge-worker.ts", import.meta.url), { type: "module" });
 
 /** A Worker that runs test cases. A new request replaces the one in progress. */
-const createJudge = () => createLastAsked<Question, Answer>(hire);
+const createJudge = () => createLatestOnlyWorker<JudgeRequest, JudgeResponse>(createWorker);
 type Judge = ReturnType<typeof createJudge>;
 
 const always = () => true;
 
-const newCrowd = () => Array.from({ length: handsHere() }, createJudge);
+const createPool = () => Array.from({ length: workerPoolSize() }, createJudge);
 
 /** A test case and its outcome. */
-export type Shown = { readonly story: Story; readonly played: Played };
+export type DisplayedExample = { readonly story: MergeTestCase; readonly played: MergeTestReplay };
 
-const seeds = Array.from({ length: accidents }, (_, n) => n + 1);
+const seeds = Array.from({ length: mergeTestCount }, (_, n) => n + 1);
 
 /** Behavioural fingerprint: equal for functions that reach the same final state in every test case. */
-export function madeOf(judged: ReadonlyMap<number, Judged>): number {
+export function behaviourHashOf(judged: ReadonlyMap<number, TestCaseResult>): number {
   return hash32(seeds.map((seed) => judged.get(seed)?.made ?? 0).join());
 }
 
 /** Runs an exercise's tests in Workers. One Worker runs the displayed example; a pool shares the test suite. */
-export function useJudging(exercise: string, first: Shown) {
+export function useJudging(exercise: string, first: DisplayedExample) {
   const judges = useRef<{ readonly all: readonly Judge[]; readonly one: Judge } | null>(null);
-  judges.current ??= { all: newCrowd(), one: createJudge() };
-  const [judged, setJudged] = useState<ReadonlyMap<number, Judged>>(new Map());
-  const [shown, setShown] = useState<Shown>(first);
+  judges.current ??= { all: createPool(), one: createJudge() };
+  const [judged, setJudged] = useState<ReadonlyMap<number, TestCaseResult>>(new Map());
+  const [shown, setShown] = useState<DisplayedExample>(first);
   const [seed, setSeed] = useState<number | null>(null);
   const [isPlaying, setPlaying] = useState(false);
   const story = useRef(first.story);
@@ -46,7 +46,7 @@ export function useJudging(exercise: string, first: Shown) {
 
   const show = useCallback((answer: object) => {
     if (!("played" in answer)) return;
-    const next = answer as Shown;
+    const next = answer as DisplayedExample;
     story.current = next.story;
     setShown(next);
     setPlaying(false);
@@ -69,24 +69,24 @@ export function useJudging(exercise: string, first: Shown) {
   );
   const tryAll = useCallback(
     (cluster: ClusterPatch) => {
-      const known = new Map<number, Judged>();
-      setJudged(known);
+      const results = new Map<number, TestCaseResult>();
+      setJudged(results);
       setSeed(null);
-      const crowd = judges.current?.all ?? [];
-      const onAnswer = (answer: Answer) => {
+      const pool = judges.current?.all ?? [];
+      const onAnswer = (answer: JudgeResponse) => {
         if (!("judged" in answer)) return;
-        const isFirst = ![...known.values()].some(({ isWrong }) => isWrong);
-        for (const one of answer.judged) known.set(one.seed, one);
-        setJudged(new Map(known));
+        const isFirstFailure = ![...results.values()].some(({ isWrong }) => isWrong);
+        for (const one of answer.judged) results.set(one.seed, one);
+        setJudged(new Map(results));
         const stopped = answer.judged.find(({ runaway }) => runaway !== undefined);
-        if (stopped !== undefined) for (const judge of crowd) judge.drop();
-        const wrong = stopped ?? answer.judged.find(({ isWrong }) => isFirst && isWrong);
+        if (stopped !== undefined) for (const judge of pool) judge.drop();
+        const wrong = stopped ?? answer.judged.find(({ isWrong }) => isFirstFailure && isWrong);
         if (wrong !== undefined) open(wrong.seed, cluster);
       };
-      for (const [at, judge] of crowd.entries()) {
-        const own = seeds.filter((one) => one % crowd.length === at);
-        judge.ask({ ask: "accidents", exercise, cluster, seeds: own }, onAnswer, () =>
-          own.every((one) => known.has(one)),
+      for (const [at, judge] of pool.entries()) {
+        const assignedSeeds = seeds.filter((one) => one % pool.length === at);
+        judge.ask({ ask: "accidents", exercise, cluster, seeds: assignedSeeds }, onAnswer, () =>
+          assignedSeeds.every((one) => results.has(one)),
         );
       }
     },

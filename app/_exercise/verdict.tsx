@@ -1,10 +1,10 @@
 import type { Exercise } from "@/lib/exercise/exercises";
-import { accidents } from "@/lib/protocol/lab/lesson";
-import type { Judged } from "./judge-worker";
+import { mergeTestCount } from "@/lib/protocol/lab/lesson";
+import type { TestCaseResult } from "./judge-worker";
 
 type VerdictProps = {
   readonly exercise: Exercise;
-  readonly judged: ReadonlyMap<number, Judged>;
+  readonly judged: ReadonlyMap<number, TestCaseResult>;
   readonly isCured: boolean;
   /** The displayed example is one of the failed tests. */
   readonly isOpen: boolean;
@@ -15,20 +15,22 @@ export function Verdict({ exercise: { cure, principle }, judged, isCured, isOpen
   const all = [...judged.values()];
   if (all.length === 0)
     return (
-      <span className="text-muted max-lg:hidden">Test your function on {accidents} random partitions.</span>
+      <span className="text-muted max-lg:hidden">
+        Test your function on {mergeTestCount} random partitions.
+      </span>
     );
   const runaway = all.find((each) => each.runaway !== undefined)?.runaway;
   if (runaway !== undefined)
     return (
       <>
         <b className="font-strong">
-          Stopped after {all.length} of {accidents} tests.
+          Stopped after {all.length} of {mergeTestCount} tests.
         </b>{" "}
         Your function hit a limit: {runaway}.
       </>
     );
   const wrong = all.filter(({ isWrong }) => isWrong).length;
-  if (all.length < accidents || wrong > 0)
+  if (all.length < mergeTestCount || wrong > 0)
     return (
       <>
         <b className="font-strong">
@@ -40,9 +42,9 @@ export function Verdict({ exercise: { cure, principle }, judged, isCured, isOpen
   const refused = all.filter(({ saidYes }) => !saidYes).length;
   return (
     <span className="block text-words">
-      <b className="font-strong">{isCured ? "Nothing is oversold." : `All ${accidents} tests pass.`}</b>{" "}
+      <b className="font-strong">{isCured ? "Nothing is oversold." : `All ${mergeTestCount} tests pass.`}</b>{" "}
       {isCured ? cure?.how : principle.text}
-      {isCured && refused > 0 && ` The cost: in ${refused} of ${accidents} tests no sale was confirmed.`}
+      {isCured && refused > 0 && ` The cost: in ${refused} of ${mergeTestCount} tests no sale was confirmed.`}
       <span className="block text-muted">
         {principle.called} <b className="font-strong">{principle.name}</b>.
       </span>

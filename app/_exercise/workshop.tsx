@@ -9,10 +9,10 @@ import { saveDraft } from "../_drafts/store";
 import { Button, buttonClass } from "../_kit/button";
 import { CopyLink } from "../_kit/copy-link";
 import { MessagePage } from "../_kit/message-page";
-import { Opening } from "../_kit/opening";
-import { pageAt } from "../_kit/pages";
+import { PagePlaceholder } from "../_kit/opening";
+import { pageHref } from "../_kit/pages";
 import { trimLink } from "../_kit/trim-link";
-import { Bench } from "./bench";
+import { ExerciseWorkspace } from "./bench";
 import { lastEditedExercise, type MergeDraft, openDraft } from "./drafts";
 import { ExerciseList, SolvedMark } from "./exercise-list";
 import { linkOf, solutionInLink } from "./link";
@@ -26,19 +26,19 @@ export function ExerciseEntry() {
     const read = () => {
       // Unmounts the workshop, whose state belongs to the previous address.
       setDraft(null);
-      void draftWanted().then(setDraft);
+      void draftFromUrl().then(setDraft);
     };
     read();
     addEventListener("hashchange", read);
     return () => removeEventListener("hashchange", read);
   }, []);
-  if (draft === null) return <Opening title="Write your own merge" />;
+  if (draft === null) return <PagePlaceholder title="Write your own merge" />;
   if (draft.ok) return <Workshop opened={draft.value} />;
   return (
     <MessagePage
       title="This exercise cannot be opened"
       actions={
-        <a href={pageAt("merge")} className={buttonClass("main", "normal")}>
+        <a href={pageHref("merge")} className={buttonClass("main", "normal")}>
           Go to the exercises
         </a>
       }
@@ -55,7 +55,7 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
   // Code that could not be saved, or came from a link, must survive a visit to another exercise.
   const visited = useRef(new Map<string, MergeDraft>());
   // The code editor reads its text only when it mounts.
-  const [benchKey, setBenchKey] = useState(0);
+  const [workspaceKey, setWorkspaceKey] = useState(0);
   // The editor can report two changes before a render; a stale revision would look like another tab's edit.
   const latest = useRef(opened);
   const at = exercises.findIndex(({ id }) => id === draft.exercise);
@@ -68,7 +68,7 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
   }
   function open(next: MergeDraft): void {
     update(next);
-    setBenchKey(benchKey + 1);
+    setWorkspaceKey(workspaceKey + 1);
   }
   function goTo(index: number): void {
     const next = must(exercises[index], "only existing exercises are offered");
@@ -92,8 +92,8 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
     </nav>
   );
   return (
-    <Bench
-      key={benchKey}
+    <ExerciseWorkspace
+      key={workspaceKey}
       exercise={exercise}
       code={draft.code}
       onCode={write}
@@ -135,7 +135,7 @@ function Step({ label, to, onGo, children }: StepProps) {
 }
 
 /** The code in the link, else the exercise named in the address, else the one edited last, else the first. */
-async function draftWanted(): Promise<Result<MergeDraft, string>> {
+async function draftFromUrl(): Promise<Result<MergeDraft, string>> {
   const shared = await solutionInLink(location.hash.slice(1));
   if (!shared.ok) return shared;
   const named = shared.value?.exercise ?? new URLSearchParams(trimLink(location.search)).get("exercise");

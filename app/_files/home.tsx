@@ -1,5 +1,5 @@
 import { tagline } from "../_join/tagline";
-import { pageAt } from "../_kit/pages";
+import { pageHref } from "../_kit/pages";
 
 const pages = [
   ["solo", "Break a cluster in the sandbox"],
@@ -16,7 +16,7 @@ export function ExportHome() {
       <h1 className="font-strong text-headline">Faultline</h1>
       <p className="mb-3 text-words tracking-normal text-muted">{tagline}</p>
       {pages.map(([name, label]) => (
-        <a key={name} className="underline" href={pageAt(name)}>
+        <a key={name} className="underline" href={pageHref(name)}>
           {label}
         </a>
       ))}

@@ -1,4 +1,4 @@
 import { ExerciseEntry } from "../_exercise/workshop";
-import { show } from "./show";
+import { mountPage } from "./show";
 
-show("merge", <ExerciseEntry />);
+mountPage("merge", <ExerciseEntry />);

@@ -1,4 +1,4 @@
 import { ReplayEntry } from "../_replay/replay-entry";
-import { show } from "./show";
+import { mountPage } from "./show";
 
-show("replay", <ReplayEntry />);
+mountPage("replay", <ReplayEntry />);

@@ -6,20 +6,20 @@ import { installTranslationSupport } from "../_translation/install";
 import ErrorPage from "../error";
 
 /** Mounts a page of the static export, replacing its placeholder HTML. */
-export function show(section: string, page: ReactNode): void {
-  const place = document.getElementById("page");
-  if (place === null) return;
+export function mountPage(section: string, page: ReactNode): void {
+  const container = document.getElementById("page");
+  if (container === null) return;
   installTranslationSupport();
   const hasNav = !isSingleFile && !isEmbed(section, new URLSearchParams(location.search));
-  createRoot(place).render(
+  createRoot(container).render(
     <StrictMode>
       {hasNav && <SiteNav section={section} />}
-      <Guard>{page}</Guard>
+      <ErrorBoundary>{page}</ErrorBoundary>
     </StrictMode>,
   );
 }
 
-class Guard extends Component<{ readonly children: ReactNode }, { readonly error: Error | null }> {
+class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly error: Error | null }> {
   override state = { error: null };
 
   static getDerivedStateFromError(error: Error) {

@@ -1,7 +1,7 @@
 import { createPortal } from "react-dom";
 import { exampleUrl, type Term } from "@/lib/glossary/term";
 import { Button } from "../_kit/button";
-import { outageAt, pageAt } from "../_kit/pages";
+import { outageHref, pageHref } from "../_kit/pages";
 
 function showModal(dialog: HTMLDialogElement | null): void {
   if (dialog?.open === false) dialog.showModal();
@@ -9,7 +9,7 @@ function showModal(dialog: HTMLDialogElement | null): void {
 
 /** Rendered in a portal, because a term usually sits in a paragraph or heading, which cannot contain a dialog. */
 export function DefinitionDialog({ term, onClose }: { readonly term: Term; readonly onClose: () => void }) {
-  const solo = pageAt("solo");
+  const solo = pageHref("solo");
   return createPortal(
     <dialog
       ref={showModal}
@@ -31,7 +31,7 @@ export function DefinitionDialog({ term, onClose }: { readonly term: Term; reado
         {/* A new tab, because leaving a seat's page would crash its site. */}
         {solo !== "" && (
           <a
-            href={exampleUrl(term, solo, outageAt)}
+            href={exampleUrl(term, solo, outageHref)}
             target="_blank"
             rel="noreferrer"
             className="underline underline-offset-4"

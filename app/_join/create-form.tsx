@@ -3,7 +3,7 @@ import { type FormEvent, useState } from "react";
 import { defaultPreset, presets } from "@/lib/scenario/presets/all";
 import { Button } from "../_kit/button";
 import { TextField } from "../_kit/field";
-import { PresetField, PresetWords } from "../_presets/preset-field";
+import { PresetDescription, PresetField } from "../_presets/preset-field";
 import { useCreateLab } from "./start-lesson";
 
 /** Form that creates a lab without a lesson from a preset and a number of sites. */
@@ -12,19 +12,19 @@ export function CreateForm() {
   const [preset, setPreset] = useState(defaultPreset);
   const [sites, setSites] = useState<string | null>(null);
   const { isBusy, create, problem, keyField } = useCreateLab();
-  const usual = presets.find(({ name }) => name === preset)?.sites ?? 3;
+  const defaultSites = presets.find(({ name }) => name === preset)?.sites ?? 3;
 
   function submit(event: FormEvent): void {
     event.preventDefault();
-    const called = title.trim();
-    const wish = { preset, sites: Number(sites ?? usual) };
-    void create(called === "" ? wish : { ...wish, title: called });
+    const trimmedTitle = title.trim();
+    const request = { preset, sites: Number(sites ?? defaultSites) };
+    void create(trimmedTitle === "" ? request : { ...request, title: trimmedTitle });
   }
 
   return (
     <form onSubmit={submit}>
       <PresetField label="System" name={preset} onChange={setPreset} />
-      <PresetWords name={preset} />
+      <PresetDescription name={preset} />
       <p className="mt-1 text-note text-muted">You can change the system while the lab runs.</p>
       <div className="mt-4 grid grid-cols-[minmax(0,1fr)_9rem] gap-3">
         <TextField
@@ -41,7 +41,7 @@ export function CreateForm() {
           min={1}
           max={40}
           required
-          value={sites ?? String(usual)}
+          value={sites ?? String(defaultSites)}
           onChange={(event) => setSites(event.target.value)}
         />
       </div>

@@ -1,8 +1,8 @@
 "use client";
 import { useSyncExternalStore } from "react";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 
-const FrontMap = later(async () => (await import("./front-map")).FrontMap);
+const FrontMap = lazyComponent(async () => (await import("./front-map")).FrontMap);
 const wideScreen = "(width >= 48rem)";
 
 function subscribe(onChange: () => void): () => void {

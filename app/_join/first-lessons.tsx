@@ -8,7 +8,7 @@ const card =
   "flex h-full w-full flex-col rounded-[1.6rem] px-4.5 pt-3.5 pb-4 text-left hover:opacity-90 max-md:min-h-0 max-md:flex-row max-md:items-center max-md:gap-3 max-md:px-0 max-md:py-1.5";
 
 /** The home page's one-click lessons, followed by a link to the sandbox. */
-export function FirstLessons({ cards }: { readonly cards: readonly LessonCard[] }) {
+export function FeaturedLessons({ cards }: { readonly cards: readonly LessonCard[] }) {
   return (
     <ul className="grid grid-cols-[1fr_1fr_1.2fr_1fr] gap-3.5 max-md:grid-cols-1 max-md:gap-0">
       {cards.map(({ id, title, line, minutes }) => (

@@ -5,10 +5,10 @@ import { WorldMap } from "../_map/world-map";
 
 const north = ["helsinki", "istanbul", "almaty", "beijing"];
 const south = ["nairobi", "singapore"];
-const leads: Readonly<Record<string, string>> = { london: "Primary", mumbai: "Also primary" };
+const primaryLabels: Readonly<Record<string, string>> = { london: "Primary", mumbai: "Also primary" };
 
 const cities = known.flatMap(({ id, city, lat, lon }): MapCity | [] => {
-  const label = leads[id];
+  const label = primaryLabels[id];
   const place = { id, name: city, lat, lon, says: city };
   if (label !== undefined) return { ...place, state: "primary", label };
   return north.includes(id) || south.includes(id) ? { ...place, state: "replica" } : [];
@@ -22,9 +22,9 @@ const sides: readonly MapSide[] = [
   { name: "North", cities: [...north, "london"], canWrite: true, keeps: { width: 29, height: 21.6 } },
   { name: "South", cities: [...south, "mumbai"], canWrite: true, keeps: { width: 200, height: 13 } },
 ];
-const room = { top: 4.5, right: 3, bottom: 14.5, left: 30.5 };
+const padding = { top: 4.5, right: 3, bottom: 14.5, left: 30.5 };
 
 /** The home page's illustration of split brain: a partitioned world with two primaries. */
 export function FrontMap() {
-  return <WorldMap cities={cities} links={links} sides={sides} room={room} mark={0.8} />;
+  return <WorldMap cities={cities} links={links} sides={sides} room={padding} mark={0.8} />;
 }

@@ -2,7 +2,7 @@
 import { type FormEvent, useRef, useState } from "react";
 import { useHydrated } from "../_kit/use-hydrated";
 import { findLab } from "../_lab/api";
-import { codeProblem, tidyCode } from "./join-url";
+import { codeProblem, normaliseLabCode } from "./join-url";
 
 /** Joins a lab by code. Accepts lower case, spaces or a pasted URL. */
 export function JoinForm() {
@@ -15,10 +15,10 @@ export function JoinForm() {
 
   async function join(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const code = tidyCode(input.current?.value ?? "");
-    const wrong = codeProblem(code);
-    setProblem(wrong);
-    if (wrong !== null) return;
+    const code = normaliseLabCode(input.current?.value ?? "");
+    const validationError = codeProblem(code);
+    setProblem(validationError);
+    if (validationError !== null) return;
     setBusy(true);
     const found = await findLab(code);
     if (found.ok || found.error.code !== "LAB_NOT_FOUND") {

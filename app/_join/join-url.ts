@@ -2,14 +2,14 @@ import { codeAlphabet } from "@/lib/protocol/ids";
 import { trimLink } from "../_kit/trim-link";
 
 /** Captures the lab code from the URL of any lab page. */
-const pageOfLab = /\/(?:lab|screen|console|report|replay)\/([^/?#]+)/i;
+const labPagePattern = /\/(?:lab|screen|console|report|replay)\/([^/?#]+)/i;
 
 /**
  * Normalises a typed code to upper-case letters and digits. Also accepts the URL of any lab page, such as the
  * projector's; other URLs give an empty string.
  */
-export function tidyCode(typed: string): string {
-  const code = pageOfLab.exec(typed)?.[1] ?? (/[/:]/.test(typed) ? "" : typed);
+export function normaliseLabCode(typed: string): string {
+  const code = labPagePattern.exec(typed)?.[1] ?? (/[/:]/.test(typed) ? "" : typed);
   return trimLink(code)
     .toUpperCase()
     .replace(/[^A-Z0-9]/g, "")
@@ -19,15 +19,15 @@ export function tidyCode(typed: string): string {
 /** A user-facing validation error, or null if the code is well formed. */
 export function codeProblem(code: string): string | null {
   if (code === "") return "Enter the six characters shown on the projector.";
-  const strange = [...code].find((character) => !codeAlphabet.includes(character));
-  if (strange !== undefined) {
-    return `Codes never contain ${strange}. Check for a similar-looking character.`;
+  const invalidCharacter = [...code].find((character) => !codeAlphabet.includes(character));
+  if (invalidCharacter !== undefined) {
+    return `Codes never contain ${invalidCharacter}. Check for a similar-looking character.`;
   }
   return code.length === 6 ? null : `A code has six characters; this one has ${code.length}.`;
 }
 
 /** The URL without its scheme and trailing slash. */
-export function spokenAddress(url: string): string {
+export function displayUrl(url: string): string {
   return url.replace(/^https?:\/\//, "").replace(/\/$/, "");
 }
 

@@ -1,6 +1,6 @@
 import { Fragment } from "react";
 import { encode } from "uqr";
-import { spokenAddress } from "./join-url";
+import { displayUrl } from "./join-url";
 
 /**
  * A QR code as one SVG path, black on white in every theme so that it scans reliably. `quiet` is the quiet zone, in
@@ -33,7 +33,7 @@ export function QrCode({
 
 /** A URL for students to type. It wraps at slashes, so the host and the code stay intact. */
 export function Address({ url, className }: { readonly url: string; readonly className: string }) {
-  const [host, ...parts] = spokenAddress(url).split("/");
+  const [host, ...parts] = displayUrl(url).split("/");
   return (
     <p translate="no" className={`font-mono wrap-anywhere ${className}`}>
       {host}

@@ -4,7 +4,7 @@ import type { Lesson } from "@/lib/lesson/schema";
 import { Button } from "../_kit/button";
 import { TextField } from "../_kit/field";
 import { useHydrated } from "../_kit/use-hydrated";
-import { createLab, type LabWish } from "../_lab/api";
+import { createLab, type NewLabRequest } from "../_lab/api";
 
 /** Button that creates a lab for a lesson and opens its console. The caller styles it. */
 export function StartLesson({
@@ -47,17 +47,17 @@ export function StartLesson({
 }
 
 /** `create` opens the new lab's console, or sets `problem` to a user-facing error. */
-type CreatingLab = {
+type CreateLabState = {
   readonly isBusy: boolean;
-  readonly create: (wish: LabWish) => Promise<void>;
+  readonly create: (request: NewLabRequest) => Promise<void>;
   readonly problem: string | null;
   /** The server key input, present once the server has demanded a key. */
   readonly keyField: ReactNode;
 };
 
-export function useCreateLab(): CreatingLab {
+export function useCreateLab(): CreateLabState {
   const [serverKey, setServerKey] = useState("");
-  const [asksKey, setAsksKey] = useState(false);
+  const [needsKey, setNeedsKey] = useState(false);
   const [problem, setProblem] = useState<string | null>(null);
   const [isBusy, setBusy] = useState(false);
   const isHydrated = useHydrated();
@@ -68,20 +68,20 @@ export function useCreateLab(): CreatingLab {
     return () => removeEventListener("pageshow", onShow);
   }, []);
 
-  async function create(wish: LabWish): Promise<void> {
+  async function create(request: NewLabRequest): Promise<void> {
     setBusy(true);
-    const made = await createLab(wish, serverKey);
-    if (made.ok) {
-      location.assign(`/console/${made.value.code}#key=${encodeURIComponent(made.value.key)}`);
+    const created = await createLab(request, serverKey);
+    if (created.ok) {
+      location.assign(`/console/${created.value.code}#key=${encodeURIComponent(created.value.key)}`);
       return;
     }
-    const { code, message } = made.error;
-    if (code === "UNAUTHORIZED") setAsksKey(true);
+    const { code, message } = created.error;
+    if (code === "UNAUTHORIZED") setNeedsKey(true);
     setProblem(code === "UNAUTHORIZED" ? "Creating a lab on this server requires a key." : message);
     setBusy(false);
   }
 
-  const keyField = asksKey && (
+  const keyField = needsKey && (
     <TextField
       label="Server key"
       hint="Ask the server’s administrator."

@@ -9,7 +9,7 @@ type Verb = Operation["f"];
 type FieldName = "value" | "from" | "to" | "by" | "field" | "at" | "text" | "length";
 type Draft = Readonly<Record<FieldName, string>>;
 
-const fieldLooks: Record<FieldName, { label: string; numeric: boolean; start: string }> = {
+const fieldSpecs: Record<FieldName, { label: string; numeric: boolean; start: string }> = {
   value: { label: "Value", numeric: false, start: "" },
   from: { label: "Expected value", numeric: false, start: "" },
   to: { label: "New value", numeric: false, start: "" },
@@ -75,7 +75,7 @@ const verbs: Record<
 };
 
 const emptyDraft: Draft = Object.fromEntries(
-  Object.entries(fieldLooks).map(([name, { start }]) => [name, start]),
+  Object.entries(fieldSpecs).map(([name, { start }]) => [name, start]),
 ) as Draft;
 
 /** Form for running any operation on a key. Inputs keep their values between runs. */
@@ -129,12 +129,12 @@ export function OperationForm({
         {fields.map((name) => (
           <TextField
             key={name}
-            label={fieldLooks[name].label}
+            label={fieldSpecs[name].label}
             mono
             className="flex-1"
-            required={fieldLooks[name].numeric || name === "field"}
-            {...(fieldLooks[name].numeric ? { type: "number", step: 1, inputMode: "numeric" } : {})}
-            {...(fieldLooks[name].numeric && name !== "by" ? { min: 0 } : {})}
+            required={fieldSpecs[name].numeric || name === "field"}
+            {...(fieldSpecs[name].numeric ? { type: "number", step: 1, inputMode: "numeric" } : {})}
+            {...(fieldSpecs[name].numeric && name !== "by" ? { min: 0 } : {})}
             value={draft[name]}
             onChange={(event) => setDraft({ ...draft, [name]: event.target.value })}
           />

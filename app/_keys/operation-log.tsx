@@ -26,7 +26,7 @@ export function OperationLog({ ops, nameOf }: { readonly ops: readonly OpLine[];
                 <p translate="no" className="font-mono text-caption break-words">
                   {operationText(line.op)}
                 </p>
-                <p className="text-caption text-muted wrap-anywhere">{consequence(line, nameOf)}</p>
+                <p className="text-caption text-muted wrap-anywhere">{outcomeDetails(line, nameOf)}</p>
               </div>
             </li>
           ))}
@@ -45,7 +45,7 @@ function Tally({ ops }: { readonly ops: readonly OpLine[] }) {
   );
 }
 
-function consequence(line: OpLine, nameOf: NameOf): ReactNode {
+function outcomeDetails(line: OpLine, nameOf: NameOf): ReactNode {
   const took = line.tookMs === null ? "" : ` · ${Math.round(line.tookMs)} ms`;
   const { outcome } = line;
   if (outcome === null) return "waiting for a response";
@@ -75,7 +75,7 @@ export function OperationResult({
         <span translate="no" className="font-mono text-caption">
           {operationText(line.op)}
         </span>
-        <span className="text-muted"> {consequence(line, nameOf)}</span>
+        <span className="text-muted"> {outcomeDetails(line, nameOf)}</span>
       </span>
     </p>
   );
@@ -84,7 +84,7 @@ export function OperationResult({
 type Kind = Outcome["status"] | "waiting";
 
 /** Each outcome has its own shape and label, so that `unknown` cannot be mistaken for success or failure. */
-const looks: Record<Kind, { icon: typeof Check; className: string; word: string }> = {
+const outcomeStyles: Record<Kind, { icon: typeof Check; className: string; word: string }> = {
   ok: { icon: Check, className: "border-transparent bg-replica text-replica-ink rounded-full", word: "ok" },
   fail: { icon: X, className: "border-dead text-text rounded-[3px]", word: "failed" },
   unknown: {
@@ -96,7 +96,7 @@ const looks: Record<Kind, { icon: typeof Check; className: string; word: string 
 };
 
 function OutcomeMark({ outcome }: { readonly outcome: Outcome | null }) {
-  const { icon: Icon, className, word } = looks[outcome?.status ?? "waiting"];
+  const { icon: Icon, className, word } = outcomeStyles[outcome?.status ?? "waiting"];
   return (
     <span className="inline-flex w-23 shrink-0 items-center gap-1.5 text-caption font-medium">
       <span className={`inline-flex size-5 items-center justify-center border-2 ${className}`}>

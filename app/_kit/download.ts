@@ -1,5 +1,5 @@
 /** The browser may still be showing a save dialog or reading the blob long after the click. */
-const readByMs = 60_000;
+const revokeAfterMs = 60_000;
 
 /** Saves text as a file, without contacting the server. */
 export function download(name: string, text: string, type = "application/json"): void {
@@ -8,5 +8,5 @@ export function download(name: string, text: string, type = "application/json"):
   link.href = url;
   link.download = name;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(url), readByMs);
+  setTimeout(() => URL.revokeObjectURL(url), revokeAfterMs);
 }

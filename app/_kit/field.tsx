@@ -1,7 +1,7 @@
 import { type InputHTMLAttributes, type ReactNode, type SelectHTMLAttributes, useId } from "react";
 import { cx } from "./cx";
 
-const box =
+const controlClass =
   "min-h-10 w-full min-w-0 rounded-lg border border-outline bg-surface px-3 text-text placeholder:text-muted";
 
 /**
@@ -53,7 +53,7 @@ export function TextField({ label, hint, mono = false, className, ...rest }: Tex
         autoCapitalize="off"
         spellCheck={false}
         {...rest}
-        className={cx(box, mono && "font-mono text-note")}
+        className={cx(controlClass, mono && "font-mono text-note")}
       />
     </Labelled>
   );
@@ -77,7 +77,7 @@ export function SelectField({ label, hint, options, groups = [], className, ...r
         id={id}
         aria-describedby={hint === undefined ? undefined : `${id}-hint`}
         {...rest}
-        className={box}
+        className={controlClass}
       >
         <Options options={options} />
         {groups.map((group) => (

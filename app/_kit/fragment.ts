@@ -9,24 +9,24 @@ export async function toFragment(data: unknown): Promise<string> {
 }
 
 /** Throws if the fragment is truncated or decompresses to more than `maxBytes`. */
-export async function fromFragment(fragment: string, longest: number): Promise<unknown> {
+export async function fromFragment(fragment: string, maxBytes: number): Promise<unknown> {
   const packed = atob(trimLink(fragment).replaceAll("-", "+").replaceAll("_", "/"));
   const bytes = Uint8Array.from(packed, (character) => character.charCodeAt(0));
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
-  return JSON.parse(await unpacked(stream, longest));
+  return JSON.parse(await readLimitedText(stream, maxBytes));
 }
 
 /** Throws if the stream is truncated or exceeds `maxBytes`. */
-async function unpacked(stream: ReadableStream<Uint8Array>, longest: number): Promise<string> {
-  const { bytes, end } = await unpackedBytes(stream, longest);
+async function readLimitedText(stream: ReadableStream<Uint8Array>, maxBytes: number): Promise<string> {
+  const { bytes, end } = await readLimitedBytes(stream, maxBytes);
   if (end !== "whole") throw new Error(end);
   return new TextDecoder().decode(bytes);
 }
 
 /** Reads up to `maxBytes` from a stream. `end` says whether it completed, failed partway or exceeded the limit. */
-export async function unpackedBytes(
+export async function readLimitedBytes(
   stream: ReadableStream<Uint8Array>,
-  longest: number,
+  maxBytes: number,
 ): Promise<{ readonly bytes: Uint8Array; readonly end: "whole" | "cut off" | "too long" }> {
   const reader = stream.getReader();
   const parts: Uint8Array[] = [];
@@ -36,7 +36,7 @@ export async function unpackedBytes(
     for (let part = await reader.read(); !part.done; part = await reader.read()) {
       parts.push(part.value);
       length += part.value.length;
-      if (length <= longest) continue;
+      if (length <= maxBytes) continue;
       end = "too long";
       await reader.cancel();
       break;
@@ -54,11 +54,12 @@ export async function unpackedBytes(
 }
 
 /** Splits compressed input into small chunks, so that a decompression bomb can be cancelled before it fills memory. */
-export function inPieces(): TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>> {
-  const piece = 16_384;
+export function splitIntoChunks(): TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>> {
+  const chunkBytes = 16_384;
   return new TransformStream({
     transform(bytes, controller) {
-      for (let at = 0; at < bytes.length; at += piece) controller.enqueue(bytes.subarray(at, at + piece));
+      for (let at = 0; at < bytes.length; at += chunkBytes)
+        controller.enqueue(bytes.subarray(at, at + chunkBytes));
     },
   });
 }

@@ -6,21 +6,21 @@ import { useEffect, useRef, useState } from "react";
  * updates are dropped, since the logs on the page retain them.
  */
 export function Narrator({ sentences }: { readonly sentences: readonly (string | null)[] }) {
-  const [said, setSaid] = useState("");
-  const heard = useRef<readonly (string | null)[]>([]);
-  const due = useRef<string | null>(null);
+  const [announcement, setAnnouncement] = useState("");
+  const previous = useRef<readonly (string | null)[]>([]);
+  const pending = useRef<string | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   const spokenAt = useRef(Number.NEGATIVE_INFINITY);
   useEffect(() => {
-    const news = sentences.find((sentence, i) => sentence !== null && sentence !== heard.current[i]);
-    heard.current = sentences;
-    if (news === undefined) return;
-    due.current = news;
+    const changed = sentences.find((sentence, i) => sentence !== null && sentence !== previous.current[i]);
+    previous.current = sentences;
+    if (changed === undefined) return;
+    pending.current = changed;
     clearTimeout(timer.current);
     timer.current = setTimeout(
       () => {
         spokenAt.current = performance.now();
-        setSaid(due.current ?? "");
+        setAnnouncement(pending.current ?? "");
       },
       Math.max(0, spokenAt.current + 1000 - performance.now()),
     );
@@ -28,7 +28,7 @@ export function Narrator({ sentences }: { readonly sentences: readonly (string |
   useEffect(() => () => clearTimeout(timer.current), []);
   return (
     <p aria-live="polite" className="sr-only">
-      {said}
+      {announcement}
     </p>
   );
 }

@@ -14,27 +14,27 @@ export function LessonLanguage({
   return <Language value={lang}>{children}</Language>;
 }
 
-const fromRight = ["ar", "dv", "fa", "he", "ks", "ps", "sd", "ug", "ur", "yi"];
+const rtlLanguages = ["ar", "dv", "fa", "he", "ks", "ps", "sd", "ug", "ur", "yi"];
 
 /** `lang` and `dir` attributes for an element that contains only lesson text. */
-export function useOwnWords(): { readonly lang?: string; readonly dir?: "rtl" | "auto" } {
+export function useLessonTextAttributes(): { readonly lang?: string; readonly dir?: "rtl" | "auto" } {
   const lang = useContext(Language);
   if (lang === undefined) return {};
-  return { lang, dir: fromRight.includes(lang.split("-")[0] ?? "") ? "rtl" : "auto" };
+  return { lang, dir: rtlLanguages.includes(lang.split("-")[0] ?? "") ? "rtl" : "auto" };
 }
 
 /**
  * True for scripts other than Latin, Cyrillic and Greek. Their stacked marks need taller lines, so headlines use a
  * smaller font.
  */
-export const isTall = (text: string) =>
+export const hasTallScript = (text: string) =>
   /(?![\p{Script=Latin}\p{Script=Cyrillic}\p{Script=Greek}])\p{L}/u.test(text);
 
 /** Isolates lesson text inside an English sentence, so that their text directions do not interfere. */
-export function OwnWords({ children }: { readonly children: ReactNode }) {
+export function AuthoredText({ children }: { readonly children: ReactNode }) {
   const lang = useContext(Language);
   return lang === undefined ? children : <bdi lang={lang}>{children}</bdi>;
 }
 
 /** Converts double quotes to single ones, for text that will itself be quoted. */
-export const quotable = (words: string) => words.replaceAll("“", "‘").replaceAll("”", "’");
+export const quotable = (text: string) => text.replaceAll("“", "‘").replaceAll("”", "’");

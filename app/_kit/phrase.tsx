@@ -98,6 +98,6 @@ export function PhraseMenuFrame({
 }
 
 /** The punctuation mark that `next` starts with, if any. */
-export function stopOf(next: unknown): string {
+export function leadingPunctuationOf(next: unknown): string {
   return typeof next === "string" ? (/^[.,;]/.exec(next)?.[0] ?? "") : "";
 }

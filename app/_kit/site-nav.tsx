@@ -2,17 +2,17 @@
 import { Menu } from "lucide-react";
 import type { KeyboardEvent } from "react";
 import { ThemeToggle } from "../_theme/theme-toggle";
-import { hasServer, pageAt } from "./pages";
+import { hasServer, pageHref } from "./pages";
 import { Wordmark } from "./wordmark";
 
 const sections = [
   { id: "lessons", label: "Lessons", href: "/lessons", needsServer: true },
-  { id: "merge", label: "Exercises", href: pageAt("merge"), needsServer: false },
-  { id: "solo", label: "Sandbox", href: pageAt("solo"), needsServer: false },
-  { id: "news", label: "Real outages", href: pageAt("news"), needsServer: false },
-  { id: "replay", label: "Replay", href: pageAt("replay"), needsServer: false },
+  { id: "merge", label: "Exercises", href: pageHref("merge"), needsServer: false },
+  { id: "solo", label: "Sandbox", href: pageHref("solo"), needsServer: false },
+  { id: "news", label: "Real outages", href: pageHref("news"), needsServer: false },
+  { id: "replay", label: "Replay", href: pageHref("replay"), needsServer: false },
   { id: "check", label: "Room check", href: "/check", needsServer: true },
-  { id: "docs", label: "Docs", href: pageAt("docs"), needsServer: false },
+  { id: "docs", label: "Docs", href: pageHref("docs"), needsServer: false },
 ].filter(({ needsServer }) => hasServer || !needsServer);
 
 type Props = {

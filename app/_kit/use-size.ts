@@ -9,7 +9,7 @@ export type Size = {
   readonly zoom: number;
 };
 
-const letterHeightOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
+const fontSizeOf = (element: Element) => Number.parseFloat(getComputedStyle(element).fontSize);
 
 /** Tracks an element's size, which is null until it mounts. Measures before the first paint to avoid flicker. */
 export function useSize(element: RefObject<Element | null>): Size | null {
@@ -17,14 +17,14 @@ export function useSize(element: RefObject<Element | null>): Size | null {
   useLayoutEffect(() => {
     const observed = element.current;
     if (observed === null) return;
-    const take = ({ width, height }: Pick<DOMRectReadOnly, "width" | "height">): void => {
-      const [em, zoom] = [letterHeightOf(observed), letterHeightOf(document.documentElement) / 16];
+    const update = ({ width, height }: Pick<DOMRectReadOnly, "width" | "height">): void => {
+      const [em, zoom] = [fontSizeOf(observed), fontSizeOf(document.documentElement) / 16];
       setSize((old) =>
         old?.width === width && old.height === height && old.em === em ? old : { width, height, em, zoom },
       );
     };
-    take(observed.getBoundingClientRect());
-    const observer = new ResizeObserver(([entry]) => entry !== undefined && take(entry.contentRect));
+    update(observed.getBoundingClientRect());
+    const observer = new ResizeObserver(([entry]) => entry !== undefined && update(entry.contentRect));
     observer.observe(observed);
     return () => observer.disconnect();
   }, [element]);
@@ -39,16 +39,16 @@ export function useDrawnWidth(element: RefObject<Element | null>): number {
 
 /** Server rendering assumes a laptop, which matches every query used here. */
 function useMedia(query: string): boolean {
-  const watch = useCallback(
-    (changed: () => void) => {
+  const subscribe = useCallback(
+    (onChange: () => void) => {
       const media = matchMedia(query);
-      media.addEventListener("change", changed);
-      return () => media.removeEventListener("change", changed);
+      media.addEventListener("change", onChange);
+      return () => media.removeEventListener("change", onChange);
     },
     [query],
   );
   return useSyncExternalStore(
-    watch,
+    subscribe,
     () => matchMedia(query).matches,
     () => true,
   );

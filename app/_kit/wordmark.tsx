@@ -1,4 +1,4 @@
-import { isSingleFile, pageAt } from "./pages";
+import { isSingleFile, pageHref } from "./pages";
 
 /** The logo: a primary and a replica, split by a fault line. */
 export function Mark({ className = "size-[1.35em]" }: { readonly className?: string }) {
@@ -14,7 +14,7 @@ export function Mark({ className = "size-[1.35em]" }: { readonly className?: str
 export function Wordmark({ className = "text-base" }: { readonly className?: string }) {
   return (
     <a
-      href={isSingleFile ? undefined : pageAt("")}
+      href={isSingleFile ? undefined : pageHref("")}
       translate="no"
       className={`inline-flex items-center gap-2 rounded font-semibold tracking-[-0.02em] ${className}`}
     >

@@ -1,33 +1,33 @@
 /** Matches a Worker's responses to requests by id. */
-type Answers = {
+type RequestTracker = {
   /** Calls `post` with a new request id and resolves with the response passed to `came`. */
   readonly ask: <Answer>(post: (id: number) => void) => Promise<Answer>;
   readonly came: (id: number, value: unknown) => void;
   /** Rejects all pending requests after a Worker failure. */
-  readonly failed: (why: Error) => void;
+  readonly failed: (error: Error) => void;
 };
 
-type Waiting = { readonly resolve: (value: never) => void; readonly reject: (why: Error) => void };
+type PendingRequest = { readonly resolve: (value: never) => void; readonly reject: (error: Error) => void };
 
-export function createAnswers(): Answers {
-  const waiting = new Map<number, Waiting>();
-  let asked = 0;
+export function createRequestTracker(): RequestTracker {
+  const pending = new Map<number, PendingRequest>();
+  let lastId = 0;
   return {
     ask(post) {
-      asked += 1;
-      const id = asked;
+      lastId += 1;
+      const id = lastId;
       return new Promise((resolve, reject) => {
-        waiting.set(id, { resolve, reject });
+        pending.set(id, { resolve, reject });
         post(id);
       });
     },
     came(id, value) {
-      waiting.get(id)?.resolve(value as never);
-      waiting.delete(id);
+      pending.get(id)?.resolve(value as never);
+      pending.delete(id);
     },
-    failed(why) {
-      for (const { reject } of waiting.values()) reject(why);
-      waiting.clear();
+    failed(error) {
+      for (const { reject } of pending.values()) reject(error);
+      pending.clear();
     },
   };
 }
@@ -35,7 +35,7 @@ export function createAnswers(): Answers {
 /**
  * Runs one request at a time in a Worker. A new request cancels the one in progress. `leave` terminates the Worker.
  */
-export function createLastAsked<Question, Answer>(hire: () => Worker) {
+export function createLatestOnlyWorker<Question, Answer>(createWorker: () => Worker) {
   let worker: Worker | null = null;
   let isBusy = false;
   function leave(): void {
@@ -44,16 +44,16 @@ export function createLastAsked<Question, Answer>(hire: () => Worker) {
     isBusy = false;
   }
   return {
-    ask(question: Question, onAnswer: (answer: Answer) => void, isLast: (answer: Answer) => boolean): void {
+    ask(request: Question, onResponse: (answer: Answer) => void, isLast: (answer: Answer) => boolean): void {
       // Replacing a busy Worker is faster than waiting for its obsolete result.
       if (isBusy) leave();
-      worker ??= hire();
+      worker ??= createWorker();
       isBusy = true;
       worker.onmessage = ({ data }: MessageEvent<Answer>) => {
-        onAnswer(data);
+        onResponse(data);
         if (isLast(data)) isBusy = false;
       };
-      worker.postMessage(question);
+      worker.postMessage(request);
     },
     /** Cancels the request in progress. An idle Worker is retained for reuse. */
     drop(): void {
@@ -64,7 +64,7 @@ export function createLastAsked<Question, Answer>(hire: () => Worker) {
 }
 
 /** Beyond this, memory is the bottleneck instead of cores. */
-const workersMost = 4;
+const maxWorkers = 4;
 
 /** The number of Workers to use for a long job on this machine. */
-export const handsHere = () => Math.min(workersMost, Math.max(1, navigator.hardwareConcurrency ?? 2));
+export const workerPoolSize = () => Math.min(maxWorkers, Math.max(1, navigator.hardwareConcurrency ?? 2));

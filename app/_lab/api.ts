@@ -16,32 +16,34 @@ const createdSchema = z.object({
 /** The response to creating a lab. Anyone who holds `key` has the teacher's rights. */
 export type CreatedLab = z.infer<typeof createdSchema>;
 
-const refusalSchema = z.object({ error: z.object({ code: z.enum(apiErrorCodes), message: z.string() }) });
-const away: ApiError = { code: "UNAVAILABLE", message: "The lab server cannot be reached." };
+const errorResponseSchema = z.object({
+  error: z.object({ code: z.enum(apiErrorCodes), message: z.string() }),
+});
+const unavailableError: ApiError = { code: "UNAVAILABLE", message: "The lab server cannot be reached." };
 
 /** A lab runs either a lesson or a preset on its own. */
-export type LabWish =
+export type NewLabRequest =
   | { readonly lesson: string | Lesson }
   | { readonly title?: string; readonly preset: string; readonly sites: number };
 
 /** `serverKey` is needed only if the operator has restricted lab creation. */
-export function createLab(wish: LabWish, serverKey: string): Promise<Result<CreatedLab, ApiError>> {
+export function createLab(request: NewLabRequest, serverKey: string): Promise<Result<CreatedLab, ApiError>> {
   const key = serverKey.trim() === "" ? {} : { authorization: `Bearer ${serverKey.trim()}` };
   const headers = { "content-type": "application/json", ...key };
-  return call("/api/labs", { method: "POST", headers, body: JSON.stringify(wish) }, createdSchema);
+  return fetchJson("/api/labs", { method: "POST", headers, body: JSON.stringify(request) }, createdSchema);
 }
 
 const publicSchema = z.object({ code: z.string(), joinUrls: z.optional(z.array(z.string())) });
 
 /** Fetches a lab's public details, for example to validate a code before navigating to it. */
 export function findLab(code: string): Promise<Result<z.infer<typeof publicSchema>, ApiError>> {
-  return call(`/api/labs/${encodeURIComponent(code)}`, {}, publicSchema);
+  return fetchJson(`/api/labs/${encodeURIComponent(code)}`, {}, publicSchema);
 }
 
 /** Fetches the class report. `token` is the one given to participants. */
 export function readReport(code: string, token: string): Promise<Result<ClassReport, ApiError>> {
   const headers = { authorization: `Bearer ${token}` };
-  return call(`/api/labs/${encodeURIComponent(code)}/lesson-report`, { headers }, classReportSchema);
+  return fetchJson(`/api/labs/${encodeURIComponent(code)}/lesson-report`, { headers }, classReportSchema);
 }
 
 /** What students have typed, filtered by text or city. */
@@ -51,24 +53,24 @@ export function readStudentText(
   query: string,
 ): Promise<Result<StudentText, ApiError>> {
   const path = `/api/labs/${encodeURIComponent(code)}/student-text?${new URLSearchParams({ q: query })}`;
-  return call(path, { headers: { authorization: `Bearer ${key}` } }, studentTextSchema);
+  return fetchJson(path, { headers: { authorization: `Bearer ${key}` } }, studentTextSchema);
 }
 
 /** Permanently deletes a lab and all its data. */
 export function eraseLab(code: string, key: string): Promise<Result<unknown, ApiError>> {
   const headers = { authorization: `Bearer ${key}` };
-  return call(`/api/labs/${encodeURIComponent(code)}`, { method: "DELETE", headers }, z.unknown());
+  return fetchJson(`/api/labs/${encodeURIComponent(code)}`, { method: "DELETE", headers }, z.unknown());
 }
 
 /** Lists a lab's recordings. `token` must grant replay access. */
 export function readRecordings(code: string, token: string): Promise<Result<Recordings, ApiError>> {
   const headers = { authorization: `Bearer ${token}` };
-  return call(`/api/labs/${encodeURIComponent(code)}/recordings`, { headers }, recordingsSchema);
+  return fetchJson(`/api/labs/${encodeURIComponent(code)}/recordings`, { headers }, recordingsSchema);
 }
 
 /** Fetches a pod's trace, even while its act is still running. */
 export function readTrace(code: string, token: string, pod: string): Promise<Result<Blob, ApiError>> {
-  return readFile(code, token, pod, "trace", (answer) => answer.blob());
+  return fetchPodFile(code, token, pod, "trace", (response) => response.blob());
 }
 
 export type LabFile = "trace" | "report";
@@ -80,40 +82,40 @@ export function readLabFile(
   pod: string,
   file: LabFile,
 ): Promise<Result<string, ApiError>> {
-  return readFile(code, key, pod, file, (answer) => answer.text());
+  return fetchPodFile(code, key, pod, file, (response) => response.text());
 }
 
-async function readFile<T>(
+async function fetchPodFile<T>(
   code: string,
   key: string,
   pod: string,
   file: LabFile,
-  take: (answer: Response) => Promise<T>,
+  readBody: (response: Response) => Promise<T>,
 ): Promise<Result<T, ApiError>> {
   const path = `/api/labs/${encodeURIComponent(code)}/${file}?pod=${encodeURIComponent(pod)}`;
   try {
-    const answer = await fetch(path, { headers: { authorization: `Bearer ${key}` } });
-    if (answer.ok) return ok(await take(answer));
-    const refusal = refusalSchema.safeParse(await answer.json().catch(() => null));
-    return err(refusal.success ? refusal.data.error : away);
+    const response = await fetch(path, { headers: { authorization: `Bearer ${key}` } });
+    if (response.ok) return ok(await readBody(response));
+    const errorResponse = errorResponseSchema.safeParse(await response.json().catch(() => null));
+    return err(errorResponse.success ? errorResponse.data.error : unavailableError);
   } catch {
-    return err(away);
+    return err(unavailableError);
   }
 }
 
-async function call<T>(
+async function fetchJson<T>(
   path: string,
   init: RequestInit,
   schema: z.ZodMiniType<T>,
 ): Promise<Result<T, ApiError>> {
   try {
-    const answer = await fetch(path, init);
-    const body: unknown = await answer.json().catch(() => null);
-    const refusal = refusalSchema.safeParse(body);
-    if (refusal.success) return err(refusal.data.error);
+    const response = await fetch(path, init);
+    const body: unknown = await response.json().catch(() => null);
+    const errorResponse = errorResponseSchema.safeParse(body);
+    if (errorResponse.success) return err(errorResponse.data.error);
     const parsed = schema.safeParse(body);
-    return answer.ok && parsed.success ? ok(parsed.data) : err(away);
+    return response.ok && parsed.success ? ok(parsed.data) : err(unavailableError);
   } catch {
-    return err(away);
+    return err(unavailableError);
   }
 }

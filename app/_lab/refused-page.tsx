@@ -3,27 +3,27 @@ import type { ApiError, ApiErrorCode } from "@/lib/protocol/lab/wire";
 import { buttonClass } from "../_kit/button";
 import { MessagePage } from "../_kit/message-page";
 
-type Copy = {
+type ErrorText = {
   readonly title: (code: ReactNode) => ReactNode;
   readonly next: string;
   readonly again: boolean;
 };
 
-const unexpected: Copy = {
+const unexpected: ErrorText = {
   title: () => "That did not work",
   next: "Try again. If it keeps happening, ask the person who runs the lab.",
   again: true,
 };
 
 /** `LAB_NOT_FOUND` for the console and projector, which are opened by link, so a typo is unlikely. */
-const ended: Copy = {
+const ended: ErrorText = {
   title: (code) => <>There is no lab {code}</>,
   next: "It may have expired or been deleted, along with its data. You can start a new one.",
   again: false,
 };
 
 /** Title, advice (`next`) and whether a retry may help (`again`), by error code. */
-const copy: Partial<Record<ApiErrorCode, Copy>> = {
+const errorTexts: Partial<Record<ApiErrorCode, ErrorText>> = {
   LAB_NOT_FOUND: {
     title: (code) => <>There is no lab {code}</>,
     next: "Check the six-character code on the projector. You cannot join a lab that has ended.",
@@ -72,7 +72,7 @@ export function RefusedPage({
   readonly page: "lab" | "console" | "screen";
 }) {
   const { title, next, again } =
-    error.code === "LAB_NOT_FOUND" && page !== "lab" ? ended : (copy[error.code] ?? unexpected);
+    error.code === "LAB_NOT_FOUND" && page !== "lab" ? ended : (errorTexts[error.code] ?? unexpected);
   return (
     <MessagePage
       title={title(<span translate="no">{code}</span>)}

@@ -4,9 +4,9 @@ import { createRedactor, type Redactor } from "@/lib/protocol/lab/redaction";
 import type { RunningSeat, SeatView } from "@/lib/session/view-model";
 
 /** Null while the teacher has removed nothing. */
-export function useRedactor(picture: RunningSeat["picture"]): Redactor | null {
+export function useRedactor(snapshot: RunningSeat["picture"]): Redactor | null {
   // Every update brings a new array, and the redactor's cache has to outlive it.
-  const ids = picture?.removedText?.join() ?? "";
+  const ids = snapshot?.removedText?.join() ?? "";
   return useMemo(() => (ids === "" ? null : createRedactor(ids.split(","))), [ids]);
 }
 

@@ -1,20 +1,20 @@
 import { type Act, type BreakVerb, canBeByHand, type PlacedVerb } from "@/lib/lesson/schema";
-import { accidentWords, usualAccidents } from "@/lib/lesson/words";
-import { capital } from "@/lib/protocol/words";
-import { type Control, changed, type Option, type Phrase, type Sentence } from "./phrase";
+import { commonFaults, faultPhraseOf } from "@/lib/lesson/words";
+import { capitalise } from "@/lib/protocol/words";
+import { type Control, customiseAct, type Option, type Phrase, type Sentence } from "./phrase";
 
 /**
  * Default trigger of an act's first fault. It waits for acknowledged writes; without them the outage would go
  * unnoticed.
  */
-const onceBegun: Pick<BreakVerb, "afterMs" | "when"> = {
+const firstFaultTrigger: Pick<BreakVerb, "afterMs" | "when"> = {
   afterMs: 6000,
   when: { saved: 10, fromCities: 3, byMs: 15_000 },
 };
-const linesMost = 100;
+const maxFaults = 100;
 
 /** The act's fault schedule as an editable sentence, with one phrase per fault. */
-export function accidentSentence(act: Act): Sentence {
+export function faultSentence(act: Act): Sentence {
   const { break: lines } = act;
   if (lines.length === 0)
     return [
@@ -22,26 +22,26 @@ export function accidentSentence(act: Act): Sentence {
       " breaks.",
     ];
   const parts = lines.flatMap((line, i): Sentence => {
-    const { subject } = accidentWords(line);
+    const { subject } = faultPhraseOf(line);
     const before = lines[i - 1];
-    const isSame = before !== undefined && accidentWords(before).subject === subject;
-    const joint = i === 0 ? "Then " : i === lines.length - 1 ? ", and " : ", ";
-    return [`${joint}${isSame ? "" : `${subject} `}`, linePhrase(act, i)];
+    const isSame = before !== undefined && faultPhraseOf(before).subject === subject;
+    const conjunction = i === 0 ? "Then " : i === lines.length - 1 ? ", and " : ", ";
+    return [`${conjunction}${isSame ? "" : `${subject} `}`, faultPhrase(act, i)];
   });
   return [...parts, "."];
 }
 
-function linePhrase(act: Act, at: number): Phrase {
+function faultPhrase(act: Act, at: number): Phrase {
   const line = act.break[at] as BreakVerb;
-  const { happens } = accidentWords(line);
-  const later = at > 0 && line.afterMs > 0 ? ` after ${line.afterMs / 1000} s` : "";
+  const { happens } = faultPhraseOf(line);
+  const delayText = at > 0 && line.afterMs > 0 ? ` after ${line.afterMs / 1000} s` : "";
   const withLine = (next: BreakVerb) =>
-    changed(act, { break: act.break.map((each, i) => (i === at ? next : each)) });
+    customiseAct(act, { break: act.break.map((each, i) => (i === at ? next : each)) });
   const controls: readonly Control[] = [
     {
       kind: "one",
       label: "What happens",
-      options: offered(line).map((verb): Option => {
+      options: faultOptions(line).map((verb): Option => {
         const { afterMs, when, byHand } = line;
         return {
           text: textOf(verb),
@@ -63,11 +63,11 @@ function linePhrase(act: Act, at: number): Phrase {
       kind: "one",
       label: "Also wait for",
       options: [
-        { text: "Nothing else", isOn: line.when === undefined, act: withLine(without(line)) },
+        { text: "Nothing else", isOn: line.when === undefined, act: withLine(withoutCondition(line)) },
         {
-          text: waitWords(line.when ?? onceBegun.when),
+          text: describeCondition(line.when ?? firstFaultTrigger.when),
           isOn: line.when !== undefined,
-          act: withLine({ ...line, when: line.when ?? onceBegun.when }),
+          act: withLine({ ...line, when: line.when ?? firstFaultTrigger.when }),
         },
       ],
     },
@@ -79,13 +79,13 @@ function linePhrase(act: Act, at: number): Phrase {
     {
       kind: "deeds",
       deeds: [
-        { text: "Remove this step", act: changed(act, { break: act.break.filter((_, i) => i !== at) }) },
+        { text: "Remove this step", act: customiseAct(act, { break: act.break.filter((_, i) => i !== at) }) },
       ],
     },
   ];
   return {
     ask: `What happens in step ${at + 1}?`,
-    words: `${happens}${line.byHand === undefined ? "" : " by hand"}${later}`,
+    words: `${happens}${line.byHand === undefined ? "" : " by hand"}${delayText}`,
     controls,
   };
 }
@@ -123,22 +123,22 @@ function byHandControls(
 
 /** The faults that could be inserted after the first `after` lines. */
 function next(act: Act, after: number) {
-  if (act.break.length >= linesMost) return [];
-  const start = after === 0 ? onceBegun : { afterMs: 5000 };
-  return usualAccidents.map((verb) => {
+  if (act.break.length >= maxFaults) return [];
+  const start = after === 0 ? firstFaultTrigger : { afterMs: 5000 };
+  return commonFaults.map((verb) => {
     const lines = [...act.break.slice(0, after), { ...verb, ...start }, ...act.break.slice(after)];
-    return { text: textOf(verb), act: changed(act, { break: lines }) };
+    return { text: textOf(verb), act: customiseAct(act, { break: lines }) };
   });
 }
 
 /** The common faults, preceded by the current one if it is not among them. */
-function offered(line: BreakVerb): readonly PlacedVerb[] {
-  return usualAccidents.some((verb) => isSame(verb, line)) ? usualAccidents : [line, ...usualAccidents];
+function faultOptions(line: BreakVerb): readonly PlacedVerb[] {
+  return commonFaults.some((verb) => isSame(verb, line)) ? commonFaults : [line, ...commonFaults];
 }
 
 function textOf(verb: PlacedVerb): string {
-  const { subject, happens } = accidentWords(verb);
-  return capital(`${subject} ${happens}`);
+  const { subject, happens } = faultPhraseOf(verb);
+  return capitalise(`${subject} ${happens}`);
 }
 
 const isSame = (verb: PlacedVerb, line: PlacedVerb) =>
@@ -146,11 +146,11 @@ const isSame = (verb: PlacedVerb, line: PlacedVerb) =>
     return JSON.stringify(value) === JSON.stringify(line[field as keyof PlacedVerb]);
   });
 
-function without({ when: _, ...line }: BreakVerb): BreakVerb {
+function withoutCondition({ when: _, ...line }: BreakVerb): BreakVerb {
   return line;
 }
 
-function waitWords(when: BreakVerb["when"]): string {
+function describeCondition(when: BreakVerb["when"]): string {
   const { saved = 1, fromCities = 1 } = when ?? {};
   return `${saved} acknowledged ${saved === 1 ? "write" : "writes"} from ${fromCities} ${fromCities === 1 ? "city" : "cities"}`;
 }

@@ -2,7 +2,7 @@
 import { useId, useState } from "react";
 import type { Act } from "@/lib/lesson/schema";
 import { TextField } from "../_kit/field";
-import { PhraseButton, PhraseMenuFrame, stopOf } from "../_kit/phrase";
+import { leadingPunctuationOf, PhraseButton, PhraseMenuFrame } from "../_kit/phrase";
 import { GrowingField } from "./growing-field";
 import type { Control, Phrase, Sentence } from "./phrase";
 
@@ -41,13 +41,13 @@ function Paragraph({
       <p className="mb-5.5">
         {sentence.map((part, i) =>
           typeof part === "string" ? (
-            part.slice(i === 0 ? 0 : stopOf(part).length)
+            part.slice(i === 0 ? 0 : leadingPunctuationOf(part).length)
           ) : (
             <PhraseButton
               key={part.ask}
               words={[part.words]}
               lang={part.isOwn === true ? lang : undefined}
-              stop={stopOf(sentence[i + 1])}
+              stop={leadingPunctuationOf(sentence[i + 1])}
               isOpen={part === opened}
               menu={id}
               onOpen={() => setOpen(part === opened ? null : part.ask)}
@@ -90,18 +90,18 @@ function Controls({
   return controls.map((control, i) => (
     // Labels are not unique, and the order is stable while a menu is open.
     // biome-ignore lint/suspicious/noArrayIndexKey: see above.
-    <OneControl key={i} control={control} {...rest} />
+    <MenuControl key={i} control={control} {...rest} />
   ));
 }
 
-function OneControl({ control, lang, onChange, onDone }: ControlProps) {
+function MenuControl({ control, lang, onChange, onDone }: ControlProps) {
   switch (control.kind) {
     case "one":
       return <Options control={control} onChange={onChange} />;
     case "text":
-      return <OwnText control={control} lang={lang} onChange={onChange} />;
+      return <TextControl control={control} lang={lang} onChange={onChange} />;
     case "number":
-      return <OwnNumber control={control} onChange={onChange} />;
+      return <NumberControl control={control} onChange={onChange} />;
     case "deeds":
       if (control.deeds.length === 0) return null;
       return (
@@ -131,18 +131,20 @@ function OneControl({ control, lang, onChange, onDone }: ControlProps) {
   }
 }
 
-type Of<Kind extends Control["kind"]> = {
+type PropsOf<Kind extends Control["kind"]> = {
   readonly control: Extract<Control, { kind: Kind }>;
   readonly onChange: ControlProps["onChange"];
 };
 
 /** Longer lists use two columns, so that the sentence above stays visible. */
-const columnMost = 5;
+const maxSingleColumnOptions = 5;
 
-function Options({ control: { label, options }, onChange }: Of<"one">) {
+function Options({ control: { label, options }, onChange }: PropsOf<"one">) {
   const name = useId();
   return (
-    <fieldset className={`min-w-0 ${options.length > columnMost ? "lg:grid lg:grid-cols-2" : ""}`}>
+    <fieldset
+      className={`min-w-0 ${options.length > maxSingleColumnOptions ? "lg:grid lg:grid-cols-2" : ""}`}
+    >
       <legend className="px-3 pt-2 pb-1 text-note text-muted lg:px-4">{label}</legend>
       {options.map((option) => (
         <label
@@ -165,8 +167,8 @@ function Options({ control: { label, options }, onChange }: Of<"one">) {
   );
 }
 
-function OwnText({ control, lang, onChange }: Of<"text"> & { readonly lang: string }) {
-  const { label, value, most, mayBeEmpty, note, change } = control;
+function TextControl({ control, lang, onChange }: PropsOf<"text"> & { readonly lang: string }) {
+  const { label, value, most: max, mayBeEmpty, note, change } = control;
   return (
     <div className="px-3 py-1.5 lg:px-4">
       <GrowingField
@@ -174,7 +176,7 @@ function OwnText({ control, lang, onChange }: Of<"text"> & { readonly lang: stri
         note={note}
         lang={lang}
         value={value}
-        maxLength={most}
+        maxLength={max}
         mayBeEmpty={mayBeEmpty}
         onChange={(text) => onChange(change(text), label)}
       />
@@ -182,9 +184,9 @@ function OwnText({ control, lang, onChange }: Of<"text"> & { readonly lang: stri
   );
 }
 
-function OwnNumber({ control, onChange }: Of<"number">) {
+function NumberControl({ control, onChange }: PropsOf<"number">) {
   const { label, unit, value, range, change } = control;
-  const [least, most] = range;
+  const [min, max] = range;
   const [typed, setTyped] = useState<string | null>(null);
   return (
     <TextField
@@ -192,14 +194,14 @@ function OwnNumber({ control, onChange }: Of<"number">) {
       label={unit === "" ? label : `${label} (${unit})`}
       type="number"
       step="any"
-      min={least}
-      max={most}
+      min={min}
+      max={max}
       value={typed ?? String(value)}
       onBlur={() => setTyped(null)}
       onChange={({ target }) => {
         setTyped(target.value);
         const next = target.valueAsNumber;
-        if (next >= least && next <= most) onChange(change(next), label);
+        if (next >= min && next <= max) onChange(change(next), label);
       }}
     />
   );

@@ -1,11 +1,11 @@
 "use client";
-import { actsToTake } from "@/lib/lesson/bundled/all";
+import { importableActs } from "@/lib/lesson/bundled/all";
 import { newAct } from "@/lib/lesson/mended";
 import { type Act, type Lesson, languageOf } from "@/lib/lesson/schema";
-import { systemWords } from "@/lib/lesson/system-words";
+import { actSystemLabel } from "@/lib/lesson/system-words";
 import { Button } from "../_kit/button";
 import type { LessonChange } from "./draft";
-import { keptLessons } from "./kept";
+import { listStoredLessons } from "./kept";
 import { isUnparsed } from "./unparsed";
 
 /** The editor's sidebar for selecting or adding an act. */
@@ -26,18 +26,18 @@ export function ActList({
   readonly onAdd: () => void;
 }) {
   const row = "flex min-h-15 w-full items-center gap-3 rounded-2xl px-4 py-2 text-left text-lg";
-  const on = "bg-surface inset-ring-[2.5px] inset-ring-text";
+  const selectedStyle = "bg-surface inset-ring-[2.5px] inset-ring-text";
   return (
     <nav aria-label="Acts">
       <ol>
         {acts.map(({ id, title, minutes }, i) => {
-          const isHere = i === at && !isAdding;
+          const isSelected = i === at && !isAdding;
           return (
-            <li key={id} className={isHere ? `rounded-2xl ${on}` : ""}>
+            <li key={id} className={isSelected ? `rounded-2xl ${selectedStyle}` : ""}>
               <button
                 type="button"
-                aria-current={isHere ? "true" : undefined}
-                className={`${row} ${isHere ? "" : "hover:bg-sunken"}`}
+                aria-current={isSelected ? "true" : undefined}
+                className={`${row} ${isSelected ? "" : "hover:bg-sunken"}`}
                 onClick={() => onChoose(i)}
               >
                 <b
@@ -56,7 +56,7 @@ export function ActList({
       <button
         type="button"
         aria-current={isAdding ? "true" : undefined}
-        className={`${row} font-city ${isAdding ? on : "text-muted hover:bg-sunken"}`}
+        className={`${row} font-city ${isAdding ? selectedStyle : "text-muted hover:bg-sunken"}`}
         onClick={onAdd}
       >
         Add an act
@@ -66,7 +66,7 @@ export function ActList({
 }
 
 /** Buttons that move or remove an act. Hidden for a lesson's only act. */
-export function ActPlace({
+export function ActButtons({
   acts,
   at,
   change,
@@ -104,8 +104,8 @@ export function AddAct({
   readonly without: string;
   readonly onAdd: (act: Act) => void;
 }) {
-  const bundled = actsToTake().map((lesson) => ({ ...lesson, lang: "en" }));
-  const own = keptLessons()
+  const bundled = importableActs().map((lesson) => ({ ...lesson, lang: "en" }));
+  const own = listStoredLessons()
     .filter((kept) => kept.id !== without && !isUnparsed(kept))
     .map(({ id, lesson }) => ({ ...lesson, id, lang: languageOf(lesson) ?? "en" }));
   return (
@@ -149,7 +149,7 @@ function ActRow({
       <b lang={lang} dir="auto" className="font-semibold">
         {title}
       </b>
-      <span className="text-note text-muted">{systemWords(act.cluster)}</span>
+      <span className="text-note text-muted">{actSystemLabel(act.cluster)}</span>
       <span className="ml-auto text-note whitespace-nowrap text-muted">{act.minutes} min</span>
     </button>
   );

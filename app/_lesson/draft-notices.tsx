@@ -4,13 +4,13 @@ import { readSource, sourceWarnings } from "@/lib/tools/lesson/lesson-file";
 import { Button } from "../_kit/button";
 import { Notice } from "../_kit/notice";
 import type { LessonContent } from "./draft";
-import { placeWords } from "./file";
+import { describeProblemPath } from "./file";
 
 /** Likely mistakes that do not stop the lesson from running. */
 export function Warnings({ lesson, source }: LessonContent) {
   const lines = useMemo(() => {
     const warnings = [...(source === undefined ? [] : sourceWarnings(source)), ...unknownCities(lesson)];
-    return [...new Set(warnings.map((warning) => `${placeWords(warning)}: ${warning.expected}`))];
+    return [...new Set(warnings.map((warning) => `${describeProblemPath(warning)}: ${warning.expected}`))];
   }, [lesson, source]);
   if (lines.length === 0) return null;
   return (

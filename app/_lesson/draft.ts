@@ -4,8 +4,8 @@ import type { Problem } from "@/lib/scenario/problem";
 import { readSource, updateSource } from "@/lib/tools/lesson/lesson-file";
 
 /** Limits from the lesson schema. */
-export const actsMost = 30;
-const minutesMost = 180;
+export const maxActs = 30;
+const maxMinutes = 180;
 
 /** The part of a draft that is stored, and that Undo restores. */
 export type LessonContent = {
@@ -47,14 +47,14 @@ export type LessonChange =
   | { readonly do: "discard-invalid" }
   | { readonly do: "undo" };
 
-const undoMost = 100;
+const maxUndoSteps = 100;
 
 export function problemsIn({ source }: LessonContent): readonly Problem[] {
   const read = source === undefined ? null : readSource(source);
   return read?.ok ? read.value.problems : [];
 }
 
-export function changedDraft(draft: Draft, change: LessonChange): Draft {
+export function lessonDraftReducer(draft: Draft, change: LessonChange): Draft {
   const { lesson, source, invalidSource, at, before } = draft;
   const { acts } = lesson;
   const withContent = (next: LessonContent, nextAt = at, typing: string | null = null): Draft => ({
@@ -64,10 +64,10 @@ export function changedDraft(draft: Draft, change: LessonChange): Draft {
     before:
       typing !== null && typing === draft.typing
         ? before
-        : [{ lesson, source, invalidSource }, ...before].slice(0, undoMost),
+        : [{ lesson, source, invalidSource }, ...before].slice(0, maxUndoSteps),
     typing,
   });
-  const to = (next: Lesson, nextAt = at, typing: string | null = null): Draft =>
+  const withLesson = (next: Lesson, nextAt = at, typing: string | null = null): Draft =>
     withContent(
       { lesson: next, source: source && updateSource(source, lesson, next), invalidSource },
       nextAt,
@@ -79,12 +79,12 @@ export function changedDraft(draft: Draft, change: LessonChange): Draft {
     case "act": {
       const others = acts.filter((_, i) => i !== at);
       const act = { ...change.act, id: freeId(change.act.id, others) };
-      const was = acts[at]?.id;
-      const follow = (each: Act) => (each.runs === was ? { ...each, runs: act.id } : each);
-      return to(
+      const previousId = acts[at]?.id;
+      const updateReference = (each: Act) => (each.runs === previousId ? { ...each, runs: act.id } : each);
+      return withLesson(
         withActs(
           lesson,
-          acts.map((each, i) => (i === at ? act : follow(each))),
+          acts.map((each, i) => (i === at ? act : updateReference(each))),
         ),
         at,
         change.typing,
@@ -92,29 +92,29 @@ export function changedDraft(draft: Draft, change: LessonChange): Draft {
     }
     case "add": {
       const act = { ...change.act, id: freeId(change.act.id, acts) };
-      return to(withActs(lesson, [...acts.slice(0, at + 1), act, ...acts.slice(at + 1)]), at + 1);
+      return withLesson(withActs(lesson, [...acts.slice(0, at + 1), act, ...acts.slice(at + 1)]), at + 1);
     }
     case "move": {
       const rest = acts.filter((_, i) => i !== change.from);
       const moved = acts.slice(change.from, change.from + 1);
-      return to(
+      return withLesson(
         withActs(lesson, [...rest.slice(0, change.to), ...moved, ...rest.slice(change.to)]),
         change.to,
       );
     }
     case "remove":
-      return to(
+      return withLesson(
         withActs(
           lesson,
           acts.filter((_, i) => i !== change.at),
         ),
       );
     case "name":
-      return to({ ...lesson, name: change.name }, at, "name");
+      return withLesson({ ...lesson, name: change.name }, at, "name");
     case "lang":
-      return to({ ...lesson, lang: change.lang });
+      return withLesson({ ...lesson, lang: change.lang });
     case "list":
-      return to({ ...lesson, [change.field]: change.items }, at, change.typing);
+      return withLesson({ ...lesson, [change.field]: change.items }, at, change.typing);
     case "file": {
       const read = readSource(change.text);
       const next = read.ok
@@ -135,13 +135,13 @@ export function changedDraft(draft: Draft, change: LessonChange): Draft {
 function withActs(lesson: Lesson, acts: readonly Act[]): Lesson {
   const sum = (each: readonly Act[]) => each.reduce((minutes, act) => minutes + act.minutes, 0);
   const minutes = lesson.minutes + sum(acts) - sum(lesson.acts);
-  return { ...lesson, acts: acts.map(withoutLink), minutes: Math.max(1, Math.min(minutesMost, minutes)) };
+  return { ...lesson, acts: acts.map(dropInvalidRuns), minutes: Math.max(1, Math.min(maxMinutes, minutes)) };
 }
 
 /** Drops `runs` unless it names an earlier merge exercise whose function this act can use. */
-function withoutLink(act: Act, at: number, acts: readonly Act[]): Act {
-  const { runs, ...alone } = act;
-  const isWritten = acts.slice(0, at).some(({ id, task }) => id === runs && task.do === "merge");
-  const isFit = ["vote", "write", "cart"].includes(act.task.do) && act.cluster.merge === "app";
-  return runs === undefined || (isWritten && isFit) ? act : alone;
+function dropInvalidRuns(act: Act, at: number, acts: readonly Act[]): Act {
+  const { runs, ...unlinked } = act;
+  const hasEarlierExercise = acts.slice(0, at).some(({ id, task }) => id === runs && task.do === "merge");
+  const isCompatible = ["vote", "write", "cart"].includes(act.task.do) && act.cluster.merge === "app";
+  return runs === undefined || (hasEarlierExercise && isCompatible) ? act : unlinked;
 }

@@ -1,24 +1,24 @@
 "use client";
 import { useId, useReducer, useState } from "react";
 import { must } from "@/lib/kernel/assert";
-import type { Mended } from "@/lib/lesson/mended";
+import type { RepairedLesson } from "@/lib/lesson/mended";
 import { type Act, languageOf } from "@/lib/lesson/schema";
-import { fileOf } from "@/lib/tools/lesson/lesson-file";
+import { lessonToYaml } from "@/lib/tools/lesson/lesson-file";
 import { useCreateLab } from "../_join/start-lesson";
 import { buttonClass } from "../_kit/button";
 import { ConfirmButton } from "../_kit/confirm";
 import { CopyLink } from "../_kit/copy-link";
 import { download } from "../_kit/download";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { Notice } from "../_kit/notice";
 import { ActText } from "./act-text";
-import { ActList, ActPlace, AddAct } from "./acts";
-import { actsMost, changedDraft, type LessonChange } from "./draft";
+import { ActButtons, ActList, AddAct } from "./acts";
+import { type LessonChange, lessonDraftReducer, maxActs } from "./draft";
 import { InvalidSource, Warnings } from "./draft-notices";
 import { FileView, Problems } from "./file";
-import type { KeptLesson } from "./kept";
+import type { StoredLessonDraft } from "./kept";
 import { linkOf, linkTo } from "./link";
-import { titleChars } from "./phrase";
+import { maxTitleChars } from "./phrase";
 import { sentencesOf } from "./sentences";
 import { TopicsAndObjectives } from "./topics-and-objectives";
 import { TrialPanel } from "./trial-panel";
@@ -26,29 +26,29 @@ import { isUnparsed } from "./unparsed";
 import { useAutosave } from "./use-autosave";
 import { useTrial } from "./use-trial";
 
-const Rehearsal = later(async () => (await import("../_replay/rehearsal")).Rehearsal);
+const Rehearsal = lazyComponent(async () => (await import("../_replay/rehearsal")).Rehearsal);
 
-const bar =
+const toolbarButton =
   "inline-flex min-h-11 items-center rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap inset-ring-[1.5px] inset-ring-outline hover:bg-sunken aria-pressed:bg-text aria-pressed:text-canvas";
 
 /** The content of the central pane. */
 type View = "act" | "add" | "topics" | "file";
 
 /** The lesson editor. Acts are edited as sentences or as YAML, and simulated as they change. */
-export function Editor({
+export function LessonEditor({
   opened,
   from,
 }: {
-  readonly opened: KeptLesson & Mended;
+  readonly opened: StoredLessonDraft & RepairedLesson;
   /** `somebody`: it came in a link or a file, so a summary of it is shown first. */
   readonly from: "somebody" | "here";
 }) {
-  const [draft, dispatch] = useReducer(changedDraft, { ...opened, at: 0, before: [], typing: null });
+  const [draft, dispatch] = useReducer(lessonDraftReducer, { ...opened, at: 0, before: [], typing: null });
   const hasLesson = !isUnparsed(draft);
   const [chosenView, setView] = useState<View>(hasLesson ? "act" : "file");
   const view = hasLesson ? chosenView : "file";
   const [open, setOpen] = useState<string | null>(null);
-  const [isWatched, setWatched] = useState(false);
+  const [isRehearsing, setRehearsing] = useState(false);
   const { lesson, source, invalidSource, at, problems, before } = draft;
   const lang = languageOf(lesson) ?? "en";
   const act = must(lesson.acts[at], "an act is looked at");
@@ -57,7 +57,7 @@ export function Editor({
   const { id, hasFailed, isCopy, save } = useAutosave(opened, draft);
   const { isBusy, create, problem, keyField } = useCreateLab();
 
-  const fileText = () => invalidSource ?? source ?? fileOf(lesson);
+  const fileText = () => invalidSource ?? source ?? lessonToYaml(lesson);
   const saveFile = () => download(`${fileNameOf(lesson.name)}.yaml`, fileText(), "application/yaml");
   function change(next: LessonChange): void {
     // An edit cannot be written into unreadable YAML, so it would be lost once the YAML is fixed.
@@ -72,7 +72,7 @@ export function Editor({
     save();
     void create({ lesson });
   }
-  function alter(next: LessonChange): void {
+  function changeAndCloseMenu(next: LessonChange): void {
     change(next);
     if (next.do !== "act") setOpen(null);
   }
@@ -89,9 +89,9 @@ export function Editor({
       <Warnings lesson={lesson} source={source} />
     </>
   );
-  if (isWatched)
+  if (isRehearsing)
     return (
-      <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setWatched(false)} />
+      <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setRehearsing(false)} />
     );
   return (
     <main className="board grid min-h-page grid-cols-[minmax(0,1fr)] lg:h-page lg:grid-cols-[minmax(0,1fr)_26.25rem]">
@@ -104,7 +104,7 @@ export function Editor({
             <button
               type="button"
               className={buttonClass("quiet", "normal")}
-              onClick={() => alter({ do: "undo" })}
+              onClick={() => changeAndCloseMenu({ do: "undo" })}
             >
               Undo
             </button>
@@ -112,14 +112,14 @@ export function Editor({
           <button
             type="button"
             aria-pressed={view === "file"}
-            className={bar}
+            className={toolbarButton}
             onClick={() => setView(view === "file" ? "act" : "file")}
           >
             File
           </button>
-          <CopyLink link={link} of={hasLesson ? lesson : invalidSource} className={bar} />
+          <CopyLink link={link} of={hasLesson ? lesson : invalidSource} className={toolbarButton} />
           {invalidSource === undefined ? (
-            <button type="button" className={bar} onClick={saveFile}>
+            <button type="button" className={toolbarButton} onClick={saveFile}>
               Save
             </button>
           ) : (
@@ -160,14 +160,14 @@ export function Editor({
               isAdding={view === "add"}
               onChoose={(next) => {
                 setView("act");
-                alter({ do: "look", at: next });
+                changeAndCloseMenu({ do: "look", at: next });
               }}
               onAdd={() => setView(view === "add" ? "act" : "add")}
             />
             <button
               type="button"
               aria-pressed={view === "topics"}
-              className={`${bar} mt-2`}
+              className={`${toolbarButton} mt-2`}
               onClick={() => setView(view === "topics" ? "act" : "topics")}
             >
               Topics and objectives
@@ -183,16 +183,16 @@ export function Editor({
             )}
             {view === "topics" && <TopicsAndObjectives lesson={lesson} lang={lang} onChange={change} />}
             {view === "add" &&
-              (lesson.acts.length < actsMost ? (
+              (lesson.acts.length < maxActs ? (
                 <AddAct
                   without={id}
                   onAdd={(added) => {
                     setView("act");
-                    alter({ do: "add", act: added });
+                    changeAndCloseMenu({ do: "add", act: added });
                   }}
                 />
               ) : (
-                <p>A lesson has at most {actsMost} acts.</p>
+                <p>A lesson has at most {maxActs} acts.</p>
               ))}
             {view === "act" && (
               <>
@@ -205,14 +205,20 @@ export function Editor({
                   {...{ lang, open, setOpen }}
                   onChange={changeAct}
                 />
-                <ActPlace acts={lesson.acts} at={at} change={alter} />
+                <ActButtons acts={lesson.acts} at={at} change={changeAndCloseMenu} />
               </>
             )}
           </article>
         </div>
       </div>
       {hasLesson && (
-        <TrialPanel act={act} trial={trial} lang={lang} onChange={changeAct} onWatch={() => setWatched(true)}>
+        <TrialPanel
+          act={act}
+          trial={trial}
+          lang={lang}
+          onChange={changeAct}
+          onWatch={() => setRehearsing(true)}
+        >
           {keyField && <div className="mb-3">{keyField}</div>}
           <p role="alert" className="mb-2 text-note empty:hidden">
             {problem}
@@ -247,7 +253,7 @@ function NameField({
       aria-label="Name of the lesson"
       lang={lang}
       dir="auto"
-      maxLength={titleChars}
+      maxLength={maxTitleChars}
       value={blank ?? name}
       onBlur={() => setBlank(null)}
       onChange={({ target: { value } }) => {
@@ -267,7 +273,7 @@ function fileNameOf(name: string): string {
 }
 
 /** Common languages of instruction. A lesson file may specify any other. */
-const common = [
+const commonLanguages = [
   ...["en", "zh", "hi", "es", "ar", "fr", "bn", "pt", "ru", "ur", "id", "de", "ja", "sw", "tr", "vi", "ko"],
   ...["fa", "it", "ta", "te", "mr", "th", "pl", "uk", "nl", "ro", "el", "he", "cs", "hu", "sv"],
 ];
@@ -280,7 +286,7 @@ function LanguageField({
   readonly onChange: (lang: string) => void;
 }) {
   const id = useId();
-  const known = common.includes(lang) ? common : [lang, ...common];
+  const known = commonLanguages.includes(lang) ? commonLanguages : [lang, ...commonLanguages];
   return (
     <p className="flex items-center gap-1 px-4 text-label text-muted">
       <label htmlFor={id}>Written in</label>
@@ -292,7 +298,7 @@ function LanguageField({
       >
         {known.map((each) => (
           <option key={each} value={each} lang={each}>
-            {nameOf(each)}
+            {nativeNameOf(each)}
           </option>
         ))}
       </select>
@@ -301,7 +307,7 @@ function LanguageField({
 }
 
 /** The language's name in that language. */
-function nameOf(lang: string): string {
+function nativeNameOf(lang: string): string {
   try {
     return new Intl.DisplayNames([lang], { type: "language" }).of(lang) ?? lang;
   } catch {

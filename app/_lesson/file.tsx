@@ -34,28 +34,28 @@ export function FileView({
   );
 }
 
-const shownMost = 6;
+const maxListedProblems = 6;
 
 /**
  * Shortens a validation message: omits the allowed values, which the phrase's menu lists, and rewords the type error
  * for a missing field.
  */
-const shortly = ({ expected }: Problem) =>
+const shortMessage = ({ expected }: Problem) =>
   expected.replace(/, one of .*$/s, "").replace(/^expected \w+, found nothing$/, "this field is missing");
 
 /** Lists a file's invalid fields. */
 export function Problems({ problems }: { readonly problems: readonly Problem[] }) {
   if (problems.length === 0) return null;
-  const more = problems.length - shownMost;
+  const more = problems.length - maxListedProblems;
   return (
     <Notice
       look="warn"
       title={problems.length === 1 ? "One field is invalid" : `${problems.length} fields are invalid`}
     >
       <ul>
-        {problems.slice(0, shownMost).map((problem) => (
+        {problems.slice(0, maxListedProblems).map((problem) => (
           <li key={problem.path}>
-            <b className="font-medium text-text">{placeWords(problem)}:</b> {shortly(problem)}
+            <b className="font-medium text-text">{describeProblemPath(problem)}:</b> {shortMessage(problem)}
           </li>
         ))}
       </ul>
@@ -69,7 +69,7 @@ export function Problems({ problems }: { readonly problems: readonly Problem[] }
 }
 
 /** Labels for the fields whose key is not self-explanatory. */
-const parts: Readonly<Record<string, string>> = {
+const fieldLabels: Readonly<Record<string, string>> = {
   name: "lesson name",
   minutes: "duration",
   lang: "language",
@@ -85,12 +85,12 @@ const parts: Readonly<Record<string, string>> = {
 };
 
 /** A readable form of an error's path, such as "Act 3, prediction, answers". */
-export function placeWords({ path }: Pick<Problem, "path">): string {
+export function describeProblemPath({ path }: Pick<Problem, "path">): string {
   const [first, at, ...rest] = stepsOf(path);
-  if (first !== "acts" || typeof at !== "number") return partOf(first);
-  return [`Act ${at + 1}`, ...rest.flatMap((step) => (typeof step === "number" ? [] : [partOf(step)]))].join(
+  if (first !== "acts" || typeof at !== "number") return labelOf(first);
+  return [`Act ${at + 1}`, ...rest.flatMap((step) => (typeof step === "number" ? [] : [labelOf(step)]))].join(
     ", ",
   );
 }
 
-const partOf = (step: string | number | undefined) => parts[String(step)] ?? String(step ?? "lesson");
+const labelOf = (step: string | number | undefined) => fieldLabels[String(step)] ?? String(step ?? "lesson");

@@ -1,13 +1,13 @@
 "use client";
 import { useEffect, useState } from "react";
-import { later } from "../_kit/later";
-import { hasKept } from "./kept-place";
+import { lazyComponent } from "../_kit/later";
+import { hasStoredLessons } from "./kept-place";
 
-const KeptList = later(async () => (await import("./kept-list")).KeptList);
+const StoredLessonList = lazyComponent(async () => (await import("./kept-list")).StoredLessonList);
 
 /** The lessons stored in this browser. The list's code is loaded only if there are any. */
-export function KeptLessons() {
+export function StoredLessons() {
   const [isShown, setShown] = useState(false);
-  useEffect(() => setShown(hasKept()), []);
-  return isShown && <KeptList />;
+  useEffect(() => setShown(hasStoredLessons()), []);
+  return isShown && <StoredLessonList />;
 }

@@ -3,27 +3,27 @@ import { useState } from "react";
 import { languageOf } from "@/lib/lesson/schema";
 import { LessonRow } from "../_join/lesson-row";
 import { ConfirmButton } from "../_kit/confirm";
-import { forgetLesson, type KeptLesson, keptLessons } from "./kept";
+import { deleteStoredLesson, listStoredLessons, type StoredLessonDraft } from "./kept";
 import { isUnparsed } from "./unparsed";
 
 /** Lists the lessons stored in this browser, with Start, Edit and Delete. */
-export function KeptList() {
-  const [kept, setKept] = useState<readonly KeptLesson[]>(keptLessons);
-  if (kept.length === 0) return null;
+export function StoredLessonList() {
+  const [lessons, setLessons] = useState<readonly StoredLessonDraft[]>(listStoredLessons);
+  if (lessons.length === 0) return null;
   function remove(id: string): void {
-    forgetLesson(id);
-    setKept(keptLessons());
+    deleteStoredLesson(id);
+    setLessons(listStoredLessons());
   }
   return (
     <ul aria-label="Your lessons" className="mb-8 border-b border-line">
-      {kept.map((draft) => (
+      {lessons.map((draft) => (
         <DraftRow key={draft.id} draft={draft} onDelete={() => remove(draft.id)} />
       ))}
     </ul>
   );
 }
 
-function DraftRow({ draft, onDelete }: { readonly draft: KeptLesson; readonly onDelete: () => void }) {
+function DraftRow({ draft, onDelete }: { readonly draft: StoredLessonDraft; readonly onDelete: () => void }) {
   const { id, lesson } = draft;
   const actions = (
     <>

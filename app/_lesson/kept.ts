@@ -1,12 +1,12 @@
 import * as z from "zod/mini";
-import { mendedLesson } from "@/lib/lesson/mended";
+import { repairLesson } from "@/lib/lesson/mended";
 import { lessonVersion, plainLesson } from "@/lib/lesson/read";
 import { readItem, writeItem } from "../_drafts/storage";
 import { type DraftRef, deleteDraft, listDrafts, saveDraft } from "../_drafts/store";
 import type { LessonContent } from "./draft";
 import { legacyKey } from "./kept-place";
 
-export type KeptLesson = DraftRef & LessonContent;
+export type StoredLessonDraft = DraftRef & LessonContent;
 
 const contentSchema = z.object({
   lesson: z.unknown(),
@@ -18,16 +18,19 @@ const legacySchema = z.array(z.object({ id: z.string(), lesson: z.unknown() }));
 const legacyLessons = () => legacySchema.safeParse(readItem(legacyKey)).data ?? [];
 
 /** The lessons stored in this browser, newest first. A draft hides the legacy entry that it was edited from. */
-export function keptLessons(): readonly KeptLesson[] {
+export function listStoredLessons(): readonly StoredLessonDraft[] {
   const drafts = listDrafts("lesson", contentSchema);
   const legacy = legacyLessons().filter(({ id }) => !drafts.some((draft) => draft.id === id));
   return [...drafts, ...legacy].flatMap((stored) => {
-    const read = mendedLesson(stored.lesson);
+    const read = repairLesson(stored.lesson);
     return read.ok ? [{ revision: null, ...stored, lesson: read.value.lesson }] : [];
   });
 }
 
-export function keepLesson(ref: DraftRef, { lesson, source, invalidSource }: LessonContent): DraftRef | null {
+export function saveLessonDraft(
+  ref: DraftRef,
+  { lesson, source, invalidSource }: LessonContent,
+): DraftRef | null {
   return saveDraft("lesson", ref, {
     lesson: { version: lessonVersion, ...plainLesson(lesson) },
     source,
@@ -35,7 +38,7 @@ export function keepLesson(ref: DraftRef, { lesson, source, invalidSource }: Les
   });
 }
 
-export function forgetLesson(id: string): void {
+export function deleteStoredLesson(id: string): void {
   deleteDraft("lesson", id);
   const legacy = legacyLessons();
   const others = legacy.filter((each) => each.id !== id);

@@ -2,36 +2,39 @@
 import { useEffect, useState } from "react";
 import { ok, type Result } from "@/lib/kernel/result";
 import { lessonNamed } from "@/lib/lesson/bundled/all";
-import { type Mended, newAct } from "@/lib/lesson/mended";
+import { newAct, type RepairedLesson } from "@/lib/lesson/mended";
 import type { Lesson } from "@/lib/lesson/schema";
-import { fileOf } from "@/lib/tools/lesson/lesson-file";
+import { lessonToYaml } from "@/lib/tools/lesson/lesson-file";
 import { newDraftRef } from "../_drafts/store";
 import { buttonClass } from "../_kit/button";
 import { MessagePage } from "../_kit/message-page";
-import { Opening } from "../_kit/opening";
+import { PagePlaceholder } from "../_kit/opening";
 import { trimLink } from "../_kit/trim-link";
 import { problemsIn } from "./draft";
-import { Editor } from "./editor";
-import { type KeptLesson, keptLessons } from "./kept";
+import { LessonEditor } from "./editor";
+import { listStoredLessons, type StoredLessonDraft } from "./kept";
 import { lessonInLink } from "./link";
 
-type Wanted = { readonly opened: KeptLesson & Mended; readonly from: "somebody" | "here" };
+type LoadedLesson = {
+  readonly opened: StoredLessonDraft & RepairedLesson;
+  readonly from: "somebody" | "here";
+};
 
 /** Entry point of the lesson editor. The page is static, so the lesson is read from the URL in the browser. */
 export function LessonEntry() {
-  const [wanted, setWanted] = useState<Result<Wanted, string> | null>(null);
+  const [loaded, setLoaded] = useState<Result<LoadedLesson, string> | null>(null);
   useEffect(() => {
     const read = () => {
       // Unmounts the editor, whose state belongs to the previous address.
-      setWanted(null);
-      void lessonWanted().then(setWanted);
+      setLoaded(null);
+      void lessonFromUrl().then(setLoaded);
     };
     read();
     addEventListener("hashchange", read);
     return () => removeEventListener("hashchange", read);
   }, []);
-  if (wanted === null) return <Opening title="Lesson editor" />;
-  if (wanted.ok) return <Editor {...wanted.value} />;
+  if (loaded === null) return <PagePlaceholder title="Lesson editor" />;
+  if (loaded.ok) return <LessonEditor {...loaded.value} />;
   return (
     <MessagePage
       title="This lesson cannot be opened"
@@ -41,45 +44,50 @@ export function LessonEntry() {
         </a>
       }
     >
-      <p role="alert">{wanted.error}</p>
+      <p role="alert">{loaded.error}</p>
     </MessagePage>
   );
 }
 
 const blank: Lesson = { name: "My lesson", minutes: newAct.minutes, acts: [newAct] };
-const own = (kept: KeptLesson): Wanted => ({ opened: { ...kept, problems: problemsIn(kept) }, from: "here" });
+const openLocal = (kept: StoredLessonDraft): LoadedLesson => ({
+  opened: { ...kept, problems: problemsIn(kept) },
+  from: "here",
+});
 
 /** The lesson in the fragment, else a stored one (`?kept=`), else a bundled one (`?from=`), else a blank one. */
-async function lessonWanted(): Promise<Result<Wanted, string>> {
+async function lessonFromUrl(): Promise<Result<LoadedLesson, string>> {
   const fragment = location.hash.slice(1);
   if (fragment !== "") {
     const read = await lessonInLink(fragment);
     if (!read.ok) return read;
     // Copy link leaves the link in the address bar. Reloading it must resume the draft, not duplicate it.
     const { lesson, source, invalidSource } = read.value;
-    const same = keptLessons().find((kept) =>
+    const same = listStoredLessons().find((kept) =>
       source === undefined
-        ? fileOf(kept.lesson) === fileOf(lesson)
+        ? lessonToYaml(kept.lesson) === lessonToYaml(lesson)
         : (invalidSource ?? source) === (kept.invalidSource ?? kept.source),
     );
     return ok(
-      same === undefined ? { opened: { ...newDraftRef(), ...read.value }, from: "somebody" } : own(same),
+      same === undefined
+        ? { opened: { ...newDraftRef(), ...read.value }, from: "somebody" }
+        : openLocal(same),
     );
   }
-  const asked = new URLSearchParams(trimLink(location.search));
-  const [kept, name] = [asked.get("kept"), asked.get("from")];
+  const params = new URLSearchParams(trimLink(location.search));
+  const [kept, name] = [params.get("kept"), params.get("from")];
   if (kept !== null) {
-    const found = keptLessons().find((each) => each.id === kept);
+    const found = listStoredLessons().find((each) => each.id === kept);
     return found === undefined
       ? {
           ok: false,
           error:
             "This lesson is not stored in this browser. Ask its author for the file, or for a link made with Copy link.",
         }
-      : ok(own(found));
+      : ok(openLocal(found));
   }
   const bundled = name === null ? blank : lessonNamed(name);
   return bundled === null
     ? { ok: false, error: `There is no lesson called ${name?.slice(0, 60)}.` }
-    : ok(own({ ...newDraftRef(), lesson: bundled }));
+    : ok(openLocal({ ...newDraftRef(), lesson: bundled }));
 }

@@ -1,5 +1,5 @@
 import { err, ok, type Result } from "@/lib/kernel/result";
-import { type Mended, mendedLesson } from "@/lib/lesson/mended";
+import { type RepairedLesson, repairLesson } from "@/lib/lesson/mended";
 import { lessonVersion, plainLesson } from "@/lib/lesson/read";
 import type { Lesson } from "@/lib/lesson/schema";
 import { limits } from "@/lib/protocol/limits";
@@ -9,7 +9,7 @@ import type { LessonContent } from "./draft";
 import { unparsedFile } from "./unparsed";
 
 /** The fragment's first character, which lets later releases read old links. */
-const written = "1";
+const formatVersion = "1";
 
 /** Compresses a lesson into a URL fragment, which browsers never send to the server. */
 export function linkOf(lesson: Lesson): Promise<string> {
@@ -19,17 +19,19 @@ export function linkOf(lesson: Lesson): Promise<string> {
 /** A link to unvalidated lesson data, or to the text of a YAML file. */
 export async function linkTo(plain: unknown): Promise<string> {
   const link = new URL("/lesson", location.href);
-  link.hash = `${written}${await toFragment(plain)}`;
+  link.hash = `${formatVersion}${await toFragment(plain)}`;
   return link.href;
 }
 
 /** Decodes the fragment of a lesson link. Errors are user-facing messages. */
-export async function lessonInLink(fragment: string): Promise<Result<Mended & LessonContent, string>> {
-  if (!fragment.startsWith(written)) return err("This link was made by a newer version of Faultline.");
+export async function lessonInLink(
+  fragment: string,
+): Promise<Result<RepairedLesson & LessonContent, string>> {
+  if (!fragment.startsWith(formatVersion)) return err("This link was made by a newer version of Faultline.");
   try {
     // Escaping a file's text as JSON can double its size.
     const content = await fromFragment(fragment.slice(1), 2 * limits.lessonBytes);
-    if (typeof content !== "string") return mendedLesson(content);
+    if (typeof content !== "string") return repairLesson(content);
     const read = readSource(content);
     if (read.ok) return ok({ ...read.value, source: content });
     return hasSyntaxError(content) ? ok({ ...unparsedFile(content), problems: [] }) : read;

@@ -1,9 +1,9 @@
 import { stringify } from "yaml";
 import { ok, type Result } from "@/lib/kernel/result";
 import { limits } from "@/lib/protocol/limits";
-import { hasSyntaxError, readSource, tooLong } from "@/lib/tools/lesson/lesson-file";
+import { hasSyntaxError, lessonTooLargeText, readSource } from "@/lib/tools/lesson/lesson-file";
 import { readValueOf } from "@/lib/tools/reading/document";
-import { textIn } from "../_kit/file-text";
+import { readFileText } from "../_kit/file-text";
 import { linkTo } from "./link";
 
 /**
@@ -11,7 +11,7 @@ import { linkTo } from "./link";
  * messages.
  */
 export async function linkOfFile(file: Blob): Promise<Result<string, string>> {
-  const text = await textIn(file, limits.lessonBytes, tooLong);
+  const text = await readFileText(file, limits.lessonBytes, lessonTooLargeText);
   if (!text.ok) return text;
   // The editor shows and saves YAML.
   const json = readValueOf(text.value, true);

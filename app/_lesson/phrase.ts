@@ -1,15 +1,15 @@
 import type { Act, Prediction } from "@/lib/lesson/schema";
 
 /** The schema's length limits, enforced by the text fields. */
-export const textChars = 300;
-export const titleChars = 100;
+export const maxTextChars = 300;
+export const maxTitleChars = 100;
 
 /**
  * Applies a change that makes the act a different experiment. It gets a custom id, since textbook claims refer to
  * acts by id, and loses its expectations. Changing the cluster also drops the explanations of wrong answers.
  */
-export function changed(act: Act, change: Partial<Act>): Act {
-  const id = act.id.startsWith(own) ? act.id : `${own}${act.id}`.slice(0, idChars);
+export function customiseAct(act: Act, change: Partial<Act>): Act {
+  const id = act.id.startsWith(customIdPrefix) ? act.id : `${customIdPrefix}${act.id}`.slice(0, maxIdChars);
   const predict =
     change.cluster === undefined || act.predict === null ? act.predict : withoutWhy(act.predict);
   return { ...act, predict, ...change, id, expect: [] };
@@ -17,8 +17,8 @@ export function changed(act: Act, change: Partial<Act>): Act {
 
 const withoutWhy = ({ whyNot: _, ...question }: Prediction): Prediction => question;
 
-const own = "own-";
-const idChars = 60;
+const customIdPrefix = "own-";
+const maxIdChars = 60;
 
 /**
  * A menu option and the act that results from it. If the option is disabled, `act` is null and `why` gives the

@@ -1,22 +1,29 @@
-import { truthOf } from "@/lib/lesson/answers";
+import { correctAnswerOf } from "@/lib/lesson/answers";
 import { boundsFor } from "@/lib/lesson/mended";
 import type { Act, Prediction } from "@/lib/lesson/schema";
 import { type MeasureName, measureNames } from "@/lib/protocol/lab/measures";
-import type { Tried } from "@/lib/tools/lesson/play";
-import { type Control, changed, type Phrase, type Sentence, textChars, titleChars } from "./phrase";
+import type { ActTrial } from "@/lib/tools/lesson/play";
+import {
+  type Control,
+  customiseAct,
+  maxTextChars,
+  maxTitleChars,
+  type Phrase,
+  type Sentence,
+} from "./phrase";
 
 /** An act's completed simulations. Each has every metric, so changing the question needs no rerun. */
-export type Runs = readonly Tried[];
+export type Runs = readonly ActTrial[];
 
 /** Counts the runs in which each answer was correct, and those in which none was. */
-export function rightIn({ predict }: Pick<Act, "predict">, runs: Runs) {
-  const truths = predict === null ? [] : runs.map(({ measures }) => truthOf(predict, measures));
+export function countCorrectAnswers({ predict }: Pick<Act, "predict">, runs: Runs) {
+  const truths = predict === null ? [] : runs.map(({ measures }) => correctAnswerOf(predict, measures));
   const countOf = (truth: number | null) => truths.filter((each) => each === truth).length;
   return { answers: (predict?.answers ?? []).map((_, i) => countOf(i)), none: countOf(null) };
 }
 
-const answersMost = 4;
-const answersLeast = 2;
+const maxAnswers = 4;
+const minAnswers = 2;
 
 /** The prediction question as an editable sentence. The simulated runs show which answer is correct. */
 export function questionSentence(act: Act, runs: Runs): Sentence {
@@ -39,12 +46,15 @@ export function questionSentence(act: Act, runs: Runs): Sentence {
 
 function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control[] {
   const { answers, truth, whyNot = [] } = predict;
-  const { unit, times } = askedMeasures[truth.metric];
-  const right = rightIn(act, runs);
-  const asking = (change: Partial<Prediction>): Act => ({ ...act, predict: { ...predict, ...change } });
+  const { unit, times } = predictionMetrics[truth.metric];
+  const right = countCorrectAnswers(act, runs);
+  const withPrediction = (change: Partial<Prediction>): Act => ({
+    ...act,
+    predict: { ...predict, ...change },
+  });
   /** Keeps one upper bound per answer, preserving the existing bounds. */
-  const answering = (next: readonly string[]) =>
-    asking({
+  const withAnswers = (next: readonly string[]) =>
+    withPrediction({
       answers: [...next],
       truth: { ...truth, upTo: [...boundsFor(next, truth.upTo)] },
       whyNot: predict.whyNot?.slice(0, next.length),
@@ -54,8 +64,8 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
       kind: "text",
       label: "Question",
       value: predict.ask,
-      most: textChars,
-      change: (ask) => asking({ ask }),
+      most: maxTextChars,
+      change: (ask) => withPrediction({ ask }),
     },
     ...answers.map((answer, i): Control => {
       const count = right.answers[i] ?? 0;
@@ -63,24 +73,24 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
         kind: "text",
         label: `Answer ${"ABCD"[i]}`,
         value: answer,
-        most: titleChars,
+        most: maxTitleChars,
         note:
           runs.length === 0
             ? undefined
             : count === 0
               ? "not correct in any run"
               : `correct in ${count} of ${runs.length} runs`,
-        change: (text) => asking({ answers: answers.map((each, n) => (n === i ? text : each)) }),
+        change: (text) => withPrediction({ answers: answers.map((each, n) => (n === i ? text : each)) }),
       };
     }),
     {
       kind: "deeds",
       deeds: [
-        ...(answers.length < answersMost
-          ? [{ text: "Add an answer", act: answering([...answers, "Something else"]) }]
+        ...(answers.length < maxAnswers
+          ? [{ text: "Add an answer", act: withAnswers([...answers, "Something else"]) }]
           : []),
-        ...(answers.length > answersLeast
-          ? [{ text: "Remove the last answer", act: answering(answers.slice(0, -1)) }]
+        ...(answers.length > minAnswers
+          ? [{ text: "Remove the last answer", act: withAnswers(answers.slice(0, -1)) }]
           : []),
         { text: "Remove the question", act: { ...act, predict: null } },
       ],
@@ -92,9 +102,10 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
         kind: "text",
         label: `Not “${answer}”, because`,
         value: whyNot[i] ?? "",
-        most: titleChars,
+        most: maxTitleChars,
         mayBeEmpty: true,
-        change: (text) => asking({ whyNot: answers.map((_, n) => (n === i ? text : (whyNot[n] ?? ""))) }),
+        change: (text) =>
+          withPrediction({ whyNot: answers.map((_, n) => (n === i ? text : (whyNot[n] ?? ""))) }),
       })),
     },
     {
@@ -108,7 +119,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
         range: [round((truth.upTo[i - 1] ?? 0) * times), 1e9],
         change: (value) => {
           const upTo = truth.upTo.map((each, n) => (n === i ? value / times : each));
-          return asking({ truth: { ...truth, upTo: [...boundsFor(answers, upTo)] } });
+          return withPrediction({ truth: { ...truth, upTo: [...boundsFor(answers, upTo)] } });
         },
       })),
     },
@@ -122,15 +133,15 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
 
 function questionsAbout(act: Act) {
   return measureNames.map((name) => {
-    const { about, question } = askedMeasures[name];
-    return { text: about, act: changed(act, { predict: question }) };
+    const { about, question } = predictionMetrics[name];
+    return { text: about, act: customiseAct(act, { predict: question }) };
   });
 }
 
 /** Hides the floating-point noise of converting to seconds and percentages. */
 const round = (value: number) => Number(value.toFixed(3));
 
-type Asked = {
+type PredictionMetric = {
   /** The metric's label in the menu. */
   readonly about: string;
   /** Display unit of the bounds. `times` is the conversion factor: fraction to per cent, or ms to seconds. */
@@ -148,15 +159,15 @@ type Asked = {
 const percent = { unit: "%", times: 100 } as const;
 const time = { unit: "s", times: 0.001 } as const;
 const plain = { unit: "", times: 1 } as const;
-const some = (measured: number) => measured > 0;
-const aWhile = (measured: number) => measured >= 1000;
+const isPositive = (measured: number) => measured > 0;
+const isAtLeastOneSecond = (measured: number) => measured >= 1000;
 
 /** The metrics that a prediction can be about, each with a default question. */
-export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
+export const predictionMetrics: Readonly<Record<MeasureName, PredictionMetric>> = {
   lostShare: {
     ...percent,
     about: "Whether saved votes are lost",
-    isSeen: some,
+    isSeen: isPositive,
     isLoss: true,
     seen: "votes are lost",
     unseen: "no vote is lost",
@@ -169,7 +180,7 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   lostBySide: {
     ...plain,
     about: "Which side of a partition loses votes",
-    isSeen: some,
+    isSeen: isPositive,
     isLoss: true,
     seen: "one side loses its votes",
     unseen: "neither side loses a vote",
@@ -182,7 +193,7 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   downMs: {
     ...time,
     about: "How long the downtime lasts",
-    isSeen: aWhile,
+    isSeen: isAtLeastOneSecond,
     isLoss: false,
     seen: "writes are unavailable for a while",
     unseen: "downtime stays under a second",
@@ -208,7 +219,7 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   customersWaitMs: {
     ...time,
     about: "How long clients wait",
-    isSeen: aWhile,
+    isSeen: isAtLeastOneSecond,
     isLoss: false,
     seen: "clients wait",
     unseen: "no client waits",
@@ -234,7 +245,7 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   staleShare: {
     ...percent,
     about: "Whether there are stale reads",
-    isSeen: some,
+    isSeen: isPositive,
     isLoss: true,
     seen: "some reads are stale",
     unseen: "no read is stale",
@@ -247,7 +258,7 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   refusedShare: {
     ...percent,
     about: "Whether requests are rejected",
-    isSeen: some,
+    isSeen: isPositive,
     isLoss: false,
     seen: "some requests are rejected",
     unseen: "no request is rejected",
@@ -260,7 +271,7 @@ export const askedMeasures: Readonly<Record<MeasureName, Asked>> = {
   failovers: {
     ...plain,
     about: "How many failovers happen",
-    isSeen: some,
+    isSeen: isPositive,
     isLoss: false,
     seen: "a failover happens",
     unseen: "no failover happens",

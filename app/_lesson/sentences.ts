@@ -1,11 +1,11 @@
 import type { Act } from "@/lib/lesson/schema";
-import { sitesAtLeast } from "@/lib/lesson/sizes";
-import { systemWords } from "@/lib/lesson/system-words";
+import { minSitesFor } from "@/lib/lesson/sizes";
+import { actSystemLabel } from "@/lib/lesson/system-words";
 import { limits } from "@/lib/protocol/limits";
-import { capital } from "@/lib/protocol/words";
+import { capitalise } from "@/lib/protocol/words";
 import { groupsBy, whoWrites } from "../_presets/questions";
-import { accidentSentence } from "./accidents";
-import { changed, type Option, type Phrase, type Sentence, textChars, titleChars } from "./phrase";
+import { faultSentence } from "./accidents";
+import { customiseAct, maxTextChars, maxTitleChars, type Option, type Phrase, type Sentence } from "./phrase";
 import { questionSentence, type Runs } from "./question";
 import { takeawaySentence } from "./takeaway";
 
@@ -15,50 +15,50 @@ export function sentencesOf(act: Act, runs: Runs): readonly Sentence[] {
     systemSentence(act),
     taskSentence(act),
     questionSentence(act, runs),
-    accidentSentence(act),
+    faultSentence(act),
     ["You say: ", sayPhrase(act)],
     ...endSentences(act),
   ];
 }
 
 const numbers = ["", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
-const usualCities = [2, 3, 4, 5, 6, 8, 12];
+const commonCityCounts = [2, 3, 4, 5, 6, 8, 12];
 
 function systemSentence(act: Act): Sentence {
   const system: Phrase = {
     ask: "Which system?",
-    words: systemWords(act.cluster),
+    words: actSystemLabel(act.cluster),
     controls: groupsBy(whoWrites).map(({ label, presets }) => ({
       kind: "one",
       label,
       options: presets.map(({ name }): Option => {
-        const text = systemWords({ preset: name });
-        const least = sitesAtLeast({ preset: name }) ?? 1;
-        const cities = act.cities === undefined ? undefined : Math.max(act.cities, least);
+        const text = actSystemLabel({ preset: name });
+        const minSites = minSitesFor({ preset: name }) ?? 1;
+        const cities = act.cities === undefined ? undefined : Math.max(act.cities, minSites);
         return {
           text,
-          isOn: text === systemWords(act.cluster),
-          act: changed(act, { cluster: { preset: name }, cities }),
+          isOn: text === actSystemLabel(act.cluster),
+          act: customiseAct(act, { cluster: { preset: name }, cities }),
         };
       }),
     })),
   };
   if (act.cluster.preset === "single") return ["One city stores all the data: ", system, "."];
-  const least = sitesAtLeast(act.cluster) ?? 1;
-  const cityWords = (count: number | undefined) =>
+  const least = minSitesFor(act.cluster) ?? 1;
+  const cityCountLabel = (count: number | undefined) =>
     count === undefined ? "everybody" : `${numbers[count] ?? count} cities`;
   const cities: Phrase = {
     ask: "How many cities store the data?",
-    words: capital(cityWords(act.cities)),
+    words: capitalise(cityCountLabel(act.cities)),
     controls: [
       {
         kind: "one",
         label: "The rest of the class are clients",
-        options: [undefined, ...new Set([...usualCities, act.cities ?? 2])].map((count): Option => {
-          const option = { text: capital(cityWords(count)), isOn: count === act.cities };
+        options: [undefined, ...new Set([...commonCityCounts, act.cities ?? 2])].map((count): Option => {
+          const option = { text: capitalise(cityCountLabel(count)), isOn: count === act.cities };
           return (count ?? least) < least
             ? { ...option, act: null, why: `This system needs at least ${least}.` }
-            : { ...option, act: changed(act, { cities: count }) };
+            : { ...option, act: customiseAct(act, { cities: count }) };
         }),
       },
     ],
@@ -74,11 +74,11 @@ const tasks: Readonly<Record<Act["task"]["do"], string>> = {
   merge: "writes a merge function",
   none: "watches",
 };
-const wherebouts = { route: "Wherever the application routes them", site: "In their own city" } as const;
+const routingLabels = { route: "Wherever the application routes them", site: "In their own city" } as const;
 
 function taskSentence(act: Act): Sentence {
   const { task } = act;
-  const deed: Phrase = {
+  const action: Phrase = {
     ask: "What does everybody do?",
     words: tasks[task.do],
     controls: [
@@ -87,25 +87,25 @@ function taskSentence(act: Act): Sentence {
         label: "Everybody",
         options: Object.entries(tasks)
           // A `merge` task names its exercise, which this menu cannot choose.
-          .filter(([wanted]) => wanted !== "merge" || task.do === "merge")
-          .map(([wanted, text]) => ({
+          .filter(([kind]) => kind !== "merge" || task.do === "merge")
+          .map(([kind, text]) => ({
             text,
-            isOn: wanted === task.do,
-            act: changed(act, { task: { ...task, do: wanted as Act["task"]["do"] } }),
+            isOn: kind === task.do,
+            act: customiseAct(act, { task: { ...task, do: kind as Act["task"]["do"] } }),
           })),
       },
       {
         kind: "one",
         label: "Where?",
         options: (["route", "site"] as const).map((by) => ({
-          text: wherebouts[by],
+          text: routingLabels[by],
           isOn: by === task.by,
-          act: changed(act, { task: { ...task, by } }),
+          act: customiseAct(act, { task: { ...task, by } }),
         })),
       },
     ],
   };
-  if (task.do === "none") return ["Everybody ", deed, "."];
+  if (task.do === "none") return ["Everybody ", action, "."];
   const ask: Phrase = {
     ask: "What is the prompt?",
     words: task.ask === "" ? "add a prompt" : task.ask,
@@ -115,16 +115,16 @@ function taskSentence(act: Act): Sentence {
         kind: "text",
         label: "Prompt on students’ phones",
         value: task.ask,
-        most: textChars,
+        most: maxTextChars,
         mayBeEmpty: true,
         change: (text) => ({ ...act, task: { ...task, ask: text } }),
       },
     ],
   };
-  return ["Everybody ", deed, ": ", ask];
+  return ["Everybody ", action, ": ", ask];
 }
 
-const says = {
+const speakerNoteLabels = {
   predict: "During the prediction",
   break: "When the fault starts",
   see: "While the class watches",
@@ -138,9 +138,9 @@ function sayPhrase(act: Act): Phrase {
     isOwn: true,
     controls: (["predict", "break", "see", "explain"] as const).map((step) => ({
       kind: "text",
-      label: says[step],
+      label: speakerNoteLabels[step],
       value: act.say[step],
-      most: textChars,
+      most: maxTextChars,
       change: (text) => ({ ...act, say: { ...act.say, [step]: text } }),
     })),
   };
@@ -163,7 +163,7 @@ function endSentences(act: Act): readonly Sentence[] {
         unit: "s",
         value: act.seeMs / 1000,
         range: [0, 600],
-        change: (value) => changed(act, { seeMs: value * 1000 }),
+        change: (value) => customiseAct(act, { seeMs: value * 1000 }),
       },
     ],
   };
@@ -181,7 +181,7 @@ function endSentences(act: Act): readonly Sentence[] {
         options: heals.map(([value, text]) => ({
           text,
           isOn: value === act.heal,
-          act: changed(act, { heal: value }),
+          act: customiseAct(act, { heal: value }),
         })),
       },
     ],
@@ -224,7 +224,7 @@ function endSentences(act: Act): readonly Sentence[] {
         kind: "text",
         label: "Name of the act",
         value: act.title,
-        most: titleChars,
+        most: maxTitleChars,
         change: (text) => ({ ...act, title: text }),
       },
     ],
@@ -238,5 +238,5 @@ function endSentences(act: Act): readonly Sentence[] {
 
 /** The number of bots that simulate an act: enough for its cluster, but few enough to run quickly. */
 export function botsFor({ cities, cluster }: Act): number {
-  return Math.min(limits.sitesPerPod, Math.max(5, cities ?? 0, sitesAtLeast(cluster) ?? 0));
+  return Math.min(limits.sitesPerPod, Math.max(5, cities ?? 0, minSitesFor(cluster) ?? 0));
 }

@@ -2,8 +2,8 @@ import { glossary, glossarySections } from "@/lib/glossary/glossary";
 import { splitAtTerms } from "@/lib/glossary/lookup";
 import type { Term } from "@/lib/glossary/term";
 import type { Act } from "@/lib/lesson/schema";
-import { systemWords } from "@/lib/lesson/system-words";
-import { type Control, type Sentence, textChars, titleChars } from "./phrase";
+import { actSystemLabel } from "@/lib/lesson/system-words";
+import { type Control, maxTextChars, maxTitleChars, type Sentence } from "./phrase";
 
 const maxSuggestions = 5;
 
@@ -25,7 +25,7 @@ export function takeawaySentence(act: Act): Sentence {
       kind: "text",
       label: "Concept",
       value: takeaway?.term ?? "",
-      most: titleChars,
+      most: maxTitleChars,
       change: (term) => ({ ...act, takeaway: { ...current, term } }),
     },
     choices("Suggestions from the glossary", suggestionsFor(act)),
@@ -33,7 +33,7 @@ export function takeawaySentence(act: Act): Sentence {
       kind: "text",
       label: "One-sentence definition",
       value: takeaway?.text ?? "",
-      most: textChars,
+      most: maxTextChars,
       change: (text) => ({ ...act, takeaway: { ...current, text } }),
     },
     {
@@ -60,7 +60,7 @@ function suggestionsFor({ takeaway, title, say, cluster }: Act): readonly Term[]
   const matching = glossary.filter(
     ({ name, synonyms }) => typed && [name, ...synonyms].some((each) => each.toLowerCase().includes(typed)),
   );
-  const text = [title, say.explain, say.see, say.break, say.predict, systemWords(cluster)].join("\n");
+  const text = [title, say.explain, say.see, say.break, say.predict, actSystemLabel(cluster)].join("\n");
   const mentioned = splitAtTerms(text).flatMap(({ term }) => term ?? []);
   return [...new Set([...matching, ...mentioned])]
     .filter(({ name, definition }) => name !== takeaway?.term || definition !== takeaway.text)

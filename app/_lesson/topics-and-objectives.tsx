@@ -3,7 +3,7 @@ import type { Lesson } from "@/lib/lesson/schema";
 import { Button } from "../_kit/button";
 import type { LessonChange } from "./draft";
 import { GrowingField } from "./growing-field";
-import { textChars, titleChars } from "./phrase";
+import { maxTextChars, maxTitleChars } from "./phrase";
 
 /** The schema's limit for both lists. */
 const maxItems = 20;
@@ -12,13 +12,13 @@ const lists = {
     title: "Topics",
     item: "Topic",
     hint: "The terms that this lesson covers, such as failover or quorum.",
-    maxLength: titleChars,
+    maxLength: maxTitleChars,
   },
   objectives: {
     title: "Learning objectives",
     item: "Objective",
     hint: "What students should be able to do afterwards.",
-    maxLength: textChars,
+    maxLength: maxTextChars,
   },
 } as const;
 

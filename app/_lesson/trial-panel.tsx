@@ -1,19 +1,19 @@
 "use client";
 import { type ReactNode, useMemo } from "react";
 import type { Act } from "@/lib/lesson/schema";
-import { sized } from "@/lib/lesson/sizes";
+import { resolveSizes } from "@/lib/lesson/sizes";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { seconds } from "../_kit/format";
 import { quotable } from "../_kit/own-words";
-import { mapOf } from "../_map/of-lab";
+import { mapModelOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
-import { availabilityLabel, ServedStrip } from "../_solo/served-strip";
-import { changed } from "./phrase";
-import { askedMeasures, type Runs, rightIn } from "./question";
+import { AvailabilityStrip, availabilityLabel } from "../_solo/served-strip";
+import { customiseAct } from "./phrase";
+import { countCorrectAnswers, predictionMetrics, type Runs } from "./question";
 import { botsFor } from "./sentences";
-import { runsMost, type Trial } from "./use-trial";
+import { runsPerTrial, type Trial } from "./use-trial";
 
-const room = { top: 1, right: 1, bottom: 1, left: 1 };
+const padding = { top: 1, right: 1, bottom: 1, left: 1 };
 
 /** Shows the act's simulation results, so that the author can check the experiment before class. */
 export function TrialPanel({
@@ -33,7 +33,7 @@ export function TrialPanel({
   /** Action buttons for the lesson. */
   readonly children: ReactNode;
 }) {
-  const facts = useMemo(() => (shown === null ? null : mapOf([], shown.picture)), [shown]);
+  const facts = useMemo(() => (shown === null ? null : mapModelOf([], shown.picture)), [shown]);
   return (
     <aside
       aria-label="Simulation results"
@@ -45,12 +45,12 @@ export function TrialPanel({
           <p className="mt-2 text-words text-muted">{problem}</p>
         </section>
       ) : (
-        <Counted {...{ act, runs, lang, onChange }} />
+        <RunSummary {...{ act, runs, lang, onChange }} />
       )}
       {shown !== null && facts !== null && problem === null && (
         <section>
           <h2 className="mb-3.5 text-lead font-strong tracking-[-0.03em]">What the class sees</h2>
-          <ServedStrip served={shown.served} className="h-11.5 w-full" />
+          <AvailabilityStrip served={shown.served} className="h-11.5 w-full" />
           <p className="mt-1 text-caption text-muted">{availabilityLabel}</p>
           <p className="mt-3 text-words text-muted">
             {shown.downMs < 100 ? (
@@ -69,7 +69,7 @@ export function TrialPanel({
             </button>
           </p>
           <div className="mt-3 h-42 overflow-hidden rounded-2xl bg-canvas text-note">
-            <WorldMap {...facts} room={room} mark={0.6} />
+            <WorldMap {...facts} room={padding} mark={0.6} />
           </div>
         </section>
       )}
@@ -78,37 +78,37 @@ export function TrialPanel({
   );
 }
 
-function Counted({
+function RunSummary({
   act,
   runs,
   lang,
   onChange,
 }: Pick<Parameters<typeof TrialPanel>[0], "act" | "lang" | "onChange"> & { readonly runs: Runs }) {
-  const asked = askedMeasures[act.predict?.truth.metric ?? "lostShare"];
+  const metricInfo = predictionMetrics[act.predict?.truth.metric ?? "lostShare"];
   const metric = act.predict?.truth.metric ?? "lostShare";
-  const seen = runs.map(({ measures }) => asked.isSeen(measures[metric] ?? 0));
+  const seen = runs.map(({ measures }) => metricInfo.isSeen(measures[metric] ?? 0));
   const count = seen.filter(Boolean).length;
-  const advice = runs.length === runsMost ? adviceFor(act, count) : null;
-  const isOver = runs.length === runsMost;
+  const advice = runs.length === runsPerTrial ? adviceFor(act, count) : null;
+  const isOver = runs.length === runsPerTrial;
   // If no run showed the effect, the headline counts the runs without it.
-  const told = count === 0 ? runs.length : count;
+  const headlineCount = count === 0 ? runs.length : count;
   return (
     <section aria-busy={!isOver}>
       <h2 className="text-lead font-strong tracking-[-0.03em]">
-        {isOver ? `Simulated ${runsMost} times with bots` : "Simulating with bots…"}
+        {isOver ? `Simulated ${runsPerTrial} times with bots` : "Simulating with bots…"}
       </h2>
       <p
         className="mt-2.5 mb-3 text-2xl leading-tight font-semibold tracking-[-0.02em]"
         aria-live={isOver ? "polite" : "off"}
       >
         <strong className="mr-1.5 text-[4rem] leading-none font-strong tracking-[-0.05em]">
-          {runs.length === 0 ? "…" : told}
+          {runs.length === 0 ? "…" : headlineCount}
         </strong>
         {runs.length > 0 &&
-          `${told === 1 ? "run" : "runs"} in which ${count === 0 ? asked.unseen : asked.seen}`}
+          `${headlineCount === 1 ? "run" : "runs"} in which ${count === 0 ? metricInfo.unseen : metricInfo.seen}`}
       </p>
-      <Marks seen={seen} isLoss={asked.isLoss} />
-      {runs.length > 0 && <Truth act={act} runs={runs} lang={lang} />}
+      <Marks seen={seen} isLoss={metricInfo.isLoss} />
+      {runs.length > 0 && <CorrectAnswers act={act} runs={runs} lang={lang} />}
       {advice !== null && (
         <p className="mt-3 text-words">
           {advice.why}{" "}
@@ -121,7 +121,7 @@ function Counted({
           </button>
         </p>
       )}
-      <Broken runs={runs} />
+      <FailedExpectations runs={runs} />
     </section>
   );
 }
@@ -132,7 +132,7 @@ function Marks({ seen, isLoss }: { readonly seen: readonly boolean[]; readonly i
   const marks = [...seen].sort((a, b) => Number(b) - Number(a));
   return (
     <div aria-hidden="true" className="grid grid-cols-25 gap-y-1.5">
-      {Array.from({ length: runsMost }, (_, i) => (
+      {Array.from({ length: runsPerTrial }, (_, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: marks have no identity.
         <span key={i} className="grid h-2.5 place-items-center">
           <i
@@ -151,10 +151,18 @@ function Marks({ seen, isLoss }: { readonly seen: readonly boolean[]; readonly i
 }
 
 /** Reports which answers were correct, and in how many runs. */
-function Truth({ act, runs, lang }: { readonly act: Act; readonly runs: Runs; readonly lang: string }) {
+function CorrectAnswers({
+  act,
+  runs,
+  lang,
+}: {
+  readonly act: Act;
+  readonly runs: Runs;
+  readonly lang: string;
+}) {
   const { predict } = act;
   if (predict === null) return null;
-  const { answers, none } = rightIn(act, runs);
+  const { answers, none } = countCorrectAnswers(act, runs);
   const right = answers.flatMap((count, i) =>
     count > 0 ? [{ count, answer: predict.answers[i] ?? "" }] : [],
   );
@@ -186,7 +194,7 @@ function Truth({ act, runs, lang }: { readonly act: Act; readonly runs: Runs; re
 }
 
 /** Reports the first of the act's expectations that failed in any run. */
-function Broken({ runs }: { readonly runs: Runs }) {
+function FailedExpectations({ runs }: { readonly runs: Runs }) {
   const broken = runs.filter((run) => run.broken.length > 0);
   const [first] = broken.flatMap((run) => run.broken);
   if (first === undefined) return null;
@@ -208,25 +216,27 @@ type Advice = { readonly why: string; readonly cure: string; readonly act: Act }
  * first.
  */
 export function adviceFor(act: Act, seen: number): Advice | null {
-  if (act.predict?.truth.metric !== "lostShare" || seen > runsMost / 2) return null;
+  if (act.predict?.truth.metric !== "lostShare" || seen > runsPerTrial / 2) return null;
   const at = act.break.findIndex((line) => line.do === "crash" && line.site === "$leader");
   const crash = act.break[at];
-  const isAlone = act.break.slice(0, at).every((line) => line.do !== "partition" && line.do !== "isolate");
-  if (crash === undefined || !isAlone || !copiesLater(act)) return null;
+  const hasNoEarlierPartition = act.break
+    .slice(0, at)
+    .every((line) => line.do !== "partition" && line.do !== "isolate");
+  if (crash === undefined || !hasNoEarlierPartition || !replicatesAsynchronously(act)) return null;
   const { afterMs, when } = crash;
-  const cut = { do: "partition", groups: [["$leader"]], afterMs, when } as const;
+  const partition = { do: "partition", groups: [["$leader"]], afterMs, when } as const;
   const lines = act.break.map((line) => (line === crash ? { ...line, afterMs: 5000 } : line));
   return {
     why:
       seen === 0
         ? "Every write is replicated before the crash."
-        : `Only ${seen} of ${runsMost} runs lose a write.`,
+        : `Only ${seen} of ${runsPerTrial} runs lose a write.`,
     cure: "Cut off the primary first",
-    act: changed(act, { break: [...lines.slice(0, at), cut, ...lines.slice(at)] as Act["break"] }),
+    act: customiseAct(act, { break: [...lines.slice(0, at), partition, ...lines.slice(at)] as Act["break"] }),
   };
 }
 
-function copiesLater(act: Act): boolean {
-  const cluster = resolveCluster(sized(act.cluster, botsFor(act)));
+function replicatesAsynchronously(act: Act): boolean {
+  const cluster = resolveCluster(resolveSizes(act.cluster, botsFor(act)));
   return cluster.ok && cluster.value.mode === "active-passive" && cluster.value.ack === "async";
 }

@@ -1,9 +1,9 @@
 import type { Lesson } from "@/lib/lesson/schema";
-import { type Tried, tryAct } from "@/lib/tools/lesson/play";
-import { type ActShown, showAct } from "@/lib/tools/lesson/trial";
-import { openForAct } from "../_replay/for-act";
+import { type ActTrial, tryAct } from "@/lib/tools/lesson/play";
+import { type ActPreviewData, previewAct } from "@/lib/tools/lesson/trial";
+import { loadRuntimeForAct } from "../_replay/for-act";
 
-export type TrialQuestion = {
+export type TrialRequest = {
   readonly lesson: Lesson;
   readonly at: number;
   readonly students: number;
@@ -11,33 +11,33 @@ export type TrialQuestion = {
   /** Also produce the one detailed run that the panel draws. */
   readonly isShown: boolean;
 };
-export type TrialAnswer =
-  | { readonly shown: ActShown }
-  | { readonly runs: readonly Tried[] }
+export type TrialResponse =
+  | { readonly shown: ActPreviewData }
+  | { readonly runs: readonly ActTrial[] }
   /** Why the act cannot run. */
   | { readonly problem: string };
 
 /** Results are posted at most this often: progress stays visible, without a message for each run. */
-const tellEveryMs = 100;
-const tell = (answer: TrialAnswer) => self.postMessage(answer);
+const postIntervalMs = 100;
+const post = (answer: TrialResponse) => self.postMessage(answer);
 
-self.onmessage = async ({ data }: MessageEvent<TrialQuestion>) => {
+self.onmessage = async ({ data }: MessageEvent<TrialRequest>) => {
   const { lesson, at, students, seeds, isShown } = data;
-  await openForAct(lesson.acts[at]);
+  await loadRuntimeForAct(lesson.acts[at]);
   if (isShown) {
-    const shown = showAct(lesson, at, { seed: 1, students });
-    if (!shown.ok) return tell({ problem: shown.error });
-    tell({ shown: shown.value });
+    const shown = previewAct(lesson, at, { seed: 1, students });
+    if (!shown.ok) return post({ problem: shown.error });
+    post({ shown: shown.value });
   }
-  let runs: Tried[] = [];
-  let toldAt = performance.now();
+  let runs: ActTrial[] = [];
+  let postedAt = performance.now();
   for (const seed of seeds) {
-    const tried = tryAct(lesson, at, { seed, students });
-    if (!tried.ok) return tell({ problem: tried.error });
-    runs.push(tried.value);
-    if (performance.now() - toldAt < tellEveryMs && seed !== seeds.at(-1)) continue;
-    toldAt = performance.now();
-    tell({ runs });
+    const result = tryAct(lesson, at, { seed, students });
+    if (!result.ok) return post({ problem: result.error });
+    runs.push(result.value);
+    if (performance.now() - postedAt < postIntervalMs && seed !== seeds.at(-1)) continue;
+    postedAt = performance.now();
+    post({ runs });
     runs = [];
   }
 };

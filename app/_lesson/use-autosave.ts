@@ -2,7 +2,7 @@ import { useLayoutEffect, useRef, useState } from "react";
 import { replaceQuery } from "../_drafts/address";
 import type { DraftRef } from "../_drafts/store";
 import type { LessonContent } from "./draft";
-import { keepLesson } from "./kept";
+import { saveLessonDraft } from "./kept";
 
 /** Saves every edit at once. Opening or leaving the page writes nothing, so an idle tab cannot undo another's work. */
 export function useAutosave(opened: DraftRef, content: LessonContent) {
@@ -12,7 +12,7 @@ export function useAutosave(opened: DraftRef, content: LessonContent) {
   const [hasFailed, setFailed] = useState(false);
 
   function save(): void {
-    const saved = keepLesson(ref.current, content);
+    const saved = saveLessonDraft(ref.current, content);
     setFailed(saved === null);
     if (saved === null) return;
     ref.current = saved;

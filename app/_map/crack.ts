@@ -1,7 +1,7 @@
 import type { Box, Frame, Point } from "./place";
 
 /** A box that the crack must keep on its own side: a city marker or a side's caption. */
-export type Body = Frame & {
+export type CrackObstacle = Frame & {
   readonly side: number;
   /** Preferred vertical clearance, in label heights. Leaves space for a label above or below a marker. */
   readonly near?: number;
@@ -16,14 +16,14 @@ export type Crack = readonly Point[];
 /** Size of the search grid. Rows extend past the top and bottom by `overscan`, a fraction of the height. */
 const columns = 96;
 const rows = 76;
-const beyond = 0.06;
+const overscan = 0.06;
 
 /**
  * Routes a crack between each pair of adjacent `sides`, listed from top to bottom. Each takes the straightest route
  * that keeps every obstacle on its side. `unit` is the height of a city label.
  */
 export function cracksBetween(
-  bodies: readonly Body[],
+  obstacles: readonly CrackObstacle[],
   sides: readonly number[],
   box: Box,
   unit: number,
@@ -31,41 +31,41 @@ export function cracksBetween(
   const cracks: Crack[] = [];
   for (let above = 1; above < sides.length; above += 1) {
     const over = new Set(sides.slice(0, above));
-    const split = bodies.map((body) => ({ ...body, isAbove: over.has(body.side) }));
-    const course = courseBetween(split, box, unit, cracks.at(-1));
-    cracks.push(kinked(course.line, split, box, unit));
+    const split = obstacles.map((obstacle) => ({ ...obstacle, isAbove: over.has(obstacle.side) }));
+    const route = findRoute(split, box, unit, cracks.at(-1));
+    cracks.push(addKinks(route.line, split, box, unit));
   }
   return cracks;
 }
 
 /** Orders sides from top to bottom by mean position. Two sides are swapped if that gives a clearly cheaper crack. */
 export function orderOfSides(
-  bodies: readonly Body[],
+  obstacles: readonly CrackObstacle[],
   count: number,
   box: Box,
   unit: number,
 ): readonly number[] {
   const middle = (side: number) => {
-    const own = bodies.filter((body) => body.side === side);
-    return own.reduce((sum, body) => sum + body.top + body.bottom, 0) / Math.max(1, own.length);
+    const own = obstacles.filter((obstacle) => obstacle.side === side);
+    return own.reduce((sum, obstacle) => sum + obstacle.top + obstacle.bottom, 0) / Math.max(1, own.length);
   };
-  const byPlace = Array.from({ length: count }, (_, side) => side).sort((a, b) => middle(a) - middle(b));
-  if (count !== 2) return byPlace;
+  const byPosition = Array.from({ length: count }, (_, side) => side).sort((a, b) => middle(a) - middle(b));
+  if (count !== 2) return byPosition;
   const cost = (order: readonly number[]) =>
-    courseBetween(
-      bodies.map((body) => ({ ...body, isAbove: body.side === order[0] })),
+    findRoute(
+      obstacles.map((obstacle) => ({ ...obstacle, isAbove: obstacle.side === order[0] })),
       box,
       unit,
     ).cost;
-  const turned = [...byPlace].reverse();
-  return cost(turned) < cost(byPlace) * 0.8 ? turned : byPlace;
+  const reversed = [...byPosition].reverse();
+  return cost(reversed) < cost(byPosition) * 0.8 ? reversed : byPosition;
 }
 
-type Split = Omit<Body, "side"> & { readonly isAbove: boolean };
+type SidedObstacle = Omit<CrackObstacle, "side"> & { readonly isAbove: boolean };
 
 /** Finds the minimum-cost path across the grid by dynamic programming, one column at a time. */
-function courseBetween(
-  bodies: readonly Split[],
+function findRoute(
+  obstacles: readonly SidedObstacle[],
   box: Box,
   unit: number,
   previous?: Crack,
@@ -73,22 +73,22 @@ function courseBetween(
   const xs = Array.from({ length: columns + 1 }, (_, i) => (i / columns) * box.width);
   const ys = Array.from(
     { length: rows + 1 },
-    (_, j) => ((j / rows) * (1 + 2 * beyond) - beyond) * box.height,
+    (_, j) => ((j / rows) * (1 + 2 * overscan) - overscan) * box.height,
   );
   const step = (riseCost * (ys[1] ?? 0) - riseCost * (ys[0] ?? 0)) / unit;
-  const ways: number[][] = [];
-  let costs = ys.map(costInColumn(xs[0] ?? 0, bodies, box, unit, previous));
+  const predecessors: number[][] = [];
+  let costs = ys.map(costInColumn(xs[0] ?? 0, obstacles, box, unit, previous));
   for (const x of xs.slice(1)) {
     const { from, least } = cheapestRows(costs, step);
-    ways.push(from);
-    const costAt = costInColumn(x, bodies, box, unit, previous);
+    predecessors.push(from);
+    const costAt = costInColumn(x, obstacles, box, unit, previous);
     costs = ys.map((y, j) => (least[j] ?? 0) + costAt(y));
   }
   const cost = Math.min(...costs);
   let row = costs.indexOf(cost);
   const line = [{ x: box.width, y: ys[row] ?? 0 }];
-  for (let i = ways.length - 1; i >= 0; i -= 1) {
-    row = ways[i]?.[row] ?? row;
+  for (let i = predecessors.length - 1; i >= 0; i -= 1) {
+    row = predecessors[i]?.[row] ?? row;
     line.unshift({ x: xs[i] ?? 0, y: ys[row] ?? 0 });
   }
   return { line, cost };
@@ -124,14 +124,14 @@ function cheapestRows(
 /** Cost of crossing column `x` at each height: high inside an obstacle or on its wrong side, low merely near it. */
 function costInColumn(
   x: number,
-  bodies: readonly Split[],
+  obstacles: readonly SidedObstacle[],
   box: Box,
   unit: number,
   previous?: Crack,
 ): (y: number) => number {
   const edge = box.height * 0.1;
   const ceiling = previous === undefined ? Number.NEGATIVE_INFINITY : heightAt(previous, x);
-  const inTheWay = bodies
+  const inTheWay = obstacles
     .filter(({ left, right, beside = 0.7 }) => x >= left - unit * beside && x <= right + unit * beside)
     .map(({ left, right, top, bottom, isAbove, isFirm, near = 2.6 }) => {
       const isBeside = x < left || x > right;
@@ -140,10 +140,10 @@ function costInColumn(
   return (y) => {
     let cost = y < edge || y > box.height - edge ? 0.6 : 0;
     for (const { top, bottom, isAbove, near, weight } of inTheWay) {
-      const clear = (isAbove ? y - bottom : top - y) / unit;
+      const clearance = (isAbove ? y - bottom : top - y) / unit;
       // The cost grows with depth, so the line runs midway between two obstacles that leave no gap.
-      if (clear < 0.25) cost += weight * (1 + (0.25 - clear) ** 2);
-      else if (clear < near) cost += 0.5 * (near - clear) ** 2;
+      if (clearance < 0.25) cost += weight * (1 + (0.25 - clearance) ** 2);
+      else if (clearance < near) cost += 0.5 * (near - clearance) ** 2;
     }
     const clear = (y - ceiling) / unit;
     return clear < 2.5 ? cost + 40 * (1 + 2.5 - clear) : cost;
@@ -206,27 +206,27 @@ const kinks: readonly (readonly [along: number, off: number])[] = [
 ];
 
 /** Adds the zigzag to a route, except on steep stretches and where it would put a city on the wrong side. */
-function kinked(course: Crack, bodies: readonly Split[], box: Box, unit: number): Crack {
-  const slope = slanted(course, bodies, unit);
+function addKinks(route: Crack, obstacles: readonly SidedObstacle[], box: Box, unit: number): Crack {
+  const slope = slantSteps(route, obstacles, unit);
   const offsets: Point[] = [{ x: -2 * unit, y: 0 }];
   for (let i = 0; (offsets.at(-1)?.x ?? 0) < box.width + 2 * unit; i += 1) {
     const [along, off] = kinks[i % kinks.length] ?? [1, 0];
     const x = (offsets.at(-1)?.x ?? 0) + along * unit;
-    const isCalm = Math.abs(heightAt(slope, x + unit) - heightAt(slope, x - unit)) < unit * 0.8;
+    const isLevel = Math.abs(heightAt(slope, x + unit) - heightAt(slope, x - unit)) < unit * 0.8;
     const kink = { x, y: heightAt(slope, x) + off * unit };
-    offsets.push({ x, y: isCalm && keepsSides(kink, bodies, unit) ? off * unit : 0 });
+    offsets.push({ x, y: isLevel && keepsSides(kink, obstacles, unit) ? off * unit : 0 });
   }
   const xs = [...offsets, ...slope.slice(1, -1)].map(({ x }) => x).sort((a, b) => a - b);
   return xs.map((x) => ({ x, y: heightAt(slope, x) + heightAt(offsets, x) }));
 }
 
 /** Whether a point leaves every obstacle on its own side, with a small margin. */
-function keepsSides({ x, y }: Point, bodies: readonly Split[], unit: number): boolean {
-  return bodies.every(
-    (body) =>
-      x < body.left - unit * 0.4 ||
-      x > body.right + unit * 0.4 ||
-      (body.isAbove ? y > body.bottom + unit * 0.2 : y < body.top - unit * 0.2),
+function keepsSides({ x, y }: Point, obstacles: readonly SidedObstacle[], unit: number): boolean {
+  return obstacles.every(
+    (obstacle) =>
+      x < obstacle.left - unit * 0.4 ||
+      x > obstacle.right + unit * 0.4 ||
+      (obstacle.isAbove ? y > obstacle.bottom + unit * 0.2 : y < obstacle.top - unit * 0.2),
   );
 }
 
@@ -238,13 +238,13 @@ const leans = [1.3, 0.9, 0.6, 0.4, 0.25].flatMap((lean) => [0, 1, -1].map((aside
 const upright = { lean: 0.05, aside: 0 };
 
 /** Reduces a route to its corners and slants each vertical step as far as its neighbours and the obstacles allow. */
-function slanted(course: Crack, bodies: readonly Split[], unit: number): Crack {
-  const steps = course.flatMap((to, i) => {
-    const from = course[i - 1];
+function slantSteps(route: Crack, obstacles: readonly SidedObstacle[], unit: number): Crack {
+  const steps = route.flatMap((to, i) => {
+    const from = route[i - 1];
     return from === undefined || from.y === to.y ? [] : [{ x: (from.x + to.x) / 2, from: from.y, to: to.y }];
   });
-  const first = course[0] ?? { x: 0, y: 0 };
-  const last = course.at(-1) ?? first;
+  const first = route[0] ?? { x: 0, y: 0 };
+  const last = route.at(-1) ?? first;
   const line: Point[] = [{ x: first.x - 3 * unit, y: first.y }];
   for (const [i, { x, from, to }] of steps.entries()) {
     const ends = ({ lean, aside }: typeof upright): readonly [Point, Point] => {
@@ -263,7 +263,7 @@ function slanted(course: Crack, bodies: readonly Split[], unit: number): Crack {
         x: a.x + ((b.x - a.x) * n) / count,
         y: a.y + ((b.y - a.y) * n) / count,
       }));
-      return isFree && between.every((point) => keepsSides(point, bodies, unit));
+      return isFree && between.every((point) => keepsSides(point, obstacles, unit));
     });
     line.push(...ends(fits ?? upright));
   }

@@ -17,7 +17,7 @@ type CutProps = Box & {
 };
 
 /** A shorter pointer movement counts as a click. */
-const pressed = 8;
+const dragThresholdPx = 8;
 const keyStep = 0.04;
 
 /**
@@ -30,20 +30,20 @@ export function useCutLine({ layout, width, height, cut, onCut }: CutProps) {
     const drawn = line.map(({ x, y }) => ({ x: x * width, y: y * height }));
     onCut({ line, sides: sidesOfLine(drawn, spots, { width, height }) });
   }
-  function at(event: PointerEvent<SVGSVGElement>): Point {
+  function pointerPosition(event: PointerEvent<SVGSVGElement>): Point {
     const { left, top } = event.currentTarget.getBoundingClientRect();
     return { x: (event.clientX - left) / width, y: (event.clientY - top) / height };
   }
   const drawing = {
     onPointerDown(event: PointerEvent<SVGSVGElement>) {
-      if (event.button === 0) from.current = { start: at(event), line: [] };
+      if (event.button === 0) from.current = { start: pointerPosition(event), line: [] };
     },
     onPointerMove(event: PointerEvent<SVGSVGElement>) {
       if (from.current === null) return;
       const { start, line } = from.current;
-      const to = at(event);
+      const to = pointerPosition(event);
       const last = line.at(-1) ?? start;
-      if (Math.hypot((to.x - last.x) * width, (to.y - last.y) * height) < pressed) return;
+      if (Math.hypot((to.x - last.x) * width, (to.y - last.y) * height) < dragThresholdPx) return;
       // Capture only once dragging has started, or clicks would never reach the cities.
       event.currentTarget.setPointerCapture(event.pointerId);
       from.current = { start, line: [...(line.length === 0 ? [start] : line), to] };
@@ -68,17 +68,17 @@ export function useCutLine({ layout, width, height, cut, onCut }: CutProps) {
     if (move === undefined) return;
     event.preventDefault();
     const [left, right] = cut === null ? [0.5, 0.5] : [cut.line[0]?.y ?? 0.5, cut.line.at(-1)?.y ?? 0.5];
-    const within = (y: number) => Math.min(0.98, Math.max(0.02, y));
+    const clampY = (y: number) => Math.min(0.98, Math.max(0.02, y));
     propose([
-      { x: 0, y: within(left + (cut === null ? 0 : move[0])) },
-      { x: 1, y: within(right + (cut === null ? 0 : move[1])) },
+      { x: 0, y: clampY(left + (cut === null ? 0 : move[0])) },
+      { x: 1, y: clampY(right + (cut === null ? 0 : move[1])) },
     ]);
   }
   return { drawing, onKeyDown };
 }
 
 /** The name and city count of each side. */
-export function sideWords({ sides }: CutLine): readonly string[] {
+export function cutSideLabels({ sides }: CutLine): readonly string[] {
   const parts = sides.map((ids) => known.filter(({ id }) => ids.includes(id)));
   const names = sideNames(parts);
   return sides.map((ids, i) =>
@@ -88,12 +88,12 @@ export function sideWords({ sides }: CutLine): readonly string[] {
 
 /** SVG paths for the areas on either side of the line, used to tint the land. */
 export function halvesOf(cut: CutLine, box: Box): readonly [string, string] {
-  const line = lengthened(drawnOn(cut, box), box);
+  const line = extendStroke(toPixels(cut, box), box);
   const [first, last] = [line[0], line.at(-1)];
   if (first === undefined || last === undefined) return ["", ""];
-  const away = awayFrom(line);
-  const outline = (way: number) => {
-    const [dx, dy] = [away.x * way * (box.width + box.height), away.y * way * (box.width + box.height)];
+  const normal = normalOf(line);
+  const outline = (sign: number) => {
+    const [dx, dy] = [normal.x * sign * (box.width + box.height), normal.y * sign * (box.width + box.height)];
     const far = [
       { x: last.x + dx, y: last.y + dy },
       { x: first.x + dx, y: first.y + dy },
@@ -103,7 +103,7 @@ export function halvesOf(cut: CutLine, box: Box): readonly [string, string] {
   return [outline(1), outline(-1)];
 }
 
-const drawnOn = ({ line }: CutLine, { width, height }: Box) =>
+const toPixels = ({ line }: CutLine, { width, height }: Box) =>
   line.map(({ x, y }) => ({ x: x * width, y: y * height }));
 
 /**
@@ -115,22 +115,22 @@ export function CutLineDrawing({
   height,
   em,
 }: Box & { readonly cut: CutLine; readonly em: number }) {
-  const drawn = drawnOn(cut, { width, height });
+  const drawn = toPixels(cut, { width, height });
   const path = (points: readonly Point[]) =>
     `M${points.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`).join("L")}`;
   const end = drawn.at(-1);
   const [begin] = [...drawn].sort((a, b) => a.x - b.x || a.y - b.y);
   if (end === undefined || begin === undefined) return null;
-  const [first = "", second = ""] = sideWords(cut);
+  const [first = "", second = ""] = cutSideLabels(cut);
   const from = {
     x: Math.min(Math.max(begin.x, em), width * 0.7),
     y: Math.min(Math.max(begin.y, em * 3), height - em * 3),
   };
-  const away = awayFrom(drawn);
+  const normal = normalOf(drawn);
   return (
     <g className="pointer-events-none fill-none" strokeLinejoin="round">
       <path
-        d={path(lengthened(drawn, { width, height }))}
+        d={path(extendStroke(drawn, { width, height }))}
         className="stroke-text"
         strokeWidth="2"
         strokeDasharray="3 8"
@@ -145,16 +145,16 @@ export function CutLineDrawing({
         strokeWidth={em * 0.4}
         className="fill-text stroke-canvas font-strong tracking-[-0.02em] [paint-order:stroke]"
       >
-        {[first, second].map((words, i) => {
-          const way = i === 0 ? 1 : -1;
+        {[first, second].map((label, i) => {
+          const sign = i === 0 ? 1 : -1;
           return (
             <text
-              key={way}
-              x={from.x + away.x * way * em}
-              y={from.y + away.y * way * em * 1.7 + em * 0.5}
-              textAnchor={away.x * way < -0.5 ? "end" : "start"}
+              key={sign}
+              x={from.x + normal.x * sign * em}
+              y={from.y + normal.y * sign * em * 1.7 + em * 0.5}
+              textAnchor={normal.x * sign < -0.5 ? "end" : "start"}
             >
-              {words}
+              {label}
             </text>
           );
         })}
@@ -172,13 +172,13 @@ export function sidesOfLine(
   spots: readonly CitySpot[],
   box: Box,
 ): readonly [readonly string[], readonly string[]] {
-  const line = lengthened(stroke, box);
+  const line = extendStroke(stroke, box);
   if (line.length === 0) return [spots.map(({ id }) => id), []];
-  const away = awayFrom(line);
+  const normal = normalOf(line);
   const reach = 4 * (box.width + box.height);
   const isFirst = (spot: CitySpot) => {
-    const far = { x: spot.x + away.x * reach, y: spot.y + away.y * reach };
-    const crossings = line.slice(1).filter((end, i) => crosses(spot, far, line[i] ?? end, end));
+    const far = { x: spot.x + normal.x * reach, y: spot.y + normal.y * reach };
+    const crossings = line.slice(1).filter((end, i) => segmentsIntersect(spot, far, line[i] ?? end, end));
     return crossings.length % 2 === 0;
   };
   return [
@@ -188,7 +188,7 @@ export function sidesOfLine(
 }
 
 /** Unit normal towards the first side. Points up for a horizontal line, whichever way it was drawn. */
-function awayFrom(line: readonly Point[]): Point {
+function normalOf(line: readonly Point[]): Point {
   const [first, last] = [line[0], line.at(-1)];
   if (first === undefined || last === undefined) return { x: 0, y: -1 };
   const turn = last.x < first.x || (last.x === first.x && last.y > first.y) ? -1 : 1;
@@ -197,7 +197,7 @@ function awayFrom(line: readonly Point[]): Point {
 }
 
 /** Extends both ends of a stroke past the map's edges, along its overall direction. */
-function lengthened(stroke: readonly Point[], box: Box): readonly Point[] {
+function extendStroke(stroke: readonly Point[], box: Box): readonly Point[] {
   const [first, last] = [stroke[0], stroke.at(-1)];
   if (first === undefined || last === undefined) return [];
   const length = Math.hypot(last.x - first.x, last.y - first.y);
@@ -208,8 +208,9 @@ function lengthened(stroke: readonly Point[], box: Box): readonly Point[] {
 }
 
 /** Whether segments `ab` and `cd` intersect. */
-function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
-  return turns(a, b, c) !== turns(a, b, d) && turns(c, d, a) !== turns(c, d, b);
+function segmentsIntersect(a: Point, b: Point, c: Point, d: Point): boolean {
+  return isClockwise(a, b, c) !== isClockwise(a, b, d) && isClockwise(c, d, a) !== isClockwise(c, d, b);
 }
 
-const turns = (a: Point, b: Point, c: Point) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 0;
+const isClockwise = (a: Point, b: Point, c: Point) =>
+  (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 0;

@@ -1,26 +1,26 @@
 import type { GeoProjection } from "d3-geo";
 import { isBetween } from "./crack";
-import { type Name, overlap, type PlacedName, placeNames } from "./names";
+import { type MapLabel, overlap, type PlacedLabel, placeLabels } from "./names";
 import {
   type MapCity,
   type MapLink,
+  type MapMargins,
   type MapSide,
-  markReach,
+  markRadius,
   markScale,
-  mostSides,
-  type Room,
+  maxDrawnSides,
 } from "./parts";
-import { type Box, type CitySpot, type Frame, placeMarks, pointsOn, projectionFor } from "./place";
+import { type Box, type CitySpot, type Frame, placeMarks, projectionFor, sampleLink } from "./place";
 import {
-  aloneIn,
   gapOf,
   type Island,
   islandOf,
-  islandReach,
-  type Part,
-  partsAround,
+  islandPieces,
+  islandRadius,
+  isolatedSideOf,
+  type RiftPiece,
   slipOf,
-  tear,
+  splitMap,
   titleHeight,
   titleWidth,
 } from "./rift";
@@ -30,23 +30,23 @@ export type Layout = {
   /** The equator's y coordinate. */
   readonly equator: number;
   readonly spots: ReadonlyMap<string, CitySpot>;
-  readonly names: readonly PlacedName[];
+  readonly names: readonly PlacedLabel[];
   /** The sides of a partition from top to bottom; empty if there is no partition. */
-  readonly parts: readonly Part[];
+  readonly parts: readonly RiftPiece[];
   readonly gap: number;
 };
 
 /** Radius of the outage marker that replaces a crashed single server, in label heights. */
-const holeReach = 5.2;
+const holeRadius = 5.2;
 
 /** `em` is the height of a city label in pixels; `mark` is a replica marker's radius in label heights. */
 export type Scale = Box & { readonly em: number; readonly mark: number };
 
-export type Facts = {
+export type MapLayoutInput = {
   readonly cities: readonly MapCity[];
   readonly links: readonly MapLink[];
   readonly sides: readonly MapSide[];
-  readonly room: Room;
+  readonly room: MapMargins;
   /** The crashed single server, if any, which is drawn as a large outage marker. */
   readonly hole: string | null;
 };
@@ -54,46 +54,46 @@ export type Facts = {
 /**
  * Computes the projection and the positions of all markers, labels and partition cracks. Pure, so it can be memoised.
  */
-export function layOut(facts: Facts, { em, mark, ...box }: Scale): Layout {
-  const { cities, links, hole } = facts;
-  const sides = facts.sides.length <= mostSides ? facts.sides : [];
-  const isTorn = sides.length > 1;
-  const gap = isTorn ? gapOf(box) : 0;
-  const free = freeFrame(facts.room, box, em, gap);
-  const alone = aloneIn(sides);
+export function layOut(input: MapLayoutInput, { em, mark, ...box }: Scale): Layout {
+  const { cities, links, hole } = input;
+  const sides = input.sides.length <= maxDrawnSides ? input.sides : [];
+  const isPartitioned = sides.length > 1;
+  const gap = isPartitioned ? gapOf(box) : 0;
+  const free = freeFrame(input.room, box, em, gap);
+  const isolatedSide = isolatedSideOf(sides);
   const sideOf = (id: string) =>
     Math.max(
       0,
       sides.findIndex((side) => side.cities.includes(id)),
     );
   // With many primaries none needs to stand out, and enlarged markers would not fit.
-  const isCrowned = cities.filter(({ state }) => state === "primary").length <= 4;
+  const enlargesPrimaries = cities.filter(({ state }) => state === "primary").length <= 4;
   const marks = cities.map(({ id, lat, lon, state, isNews }) => {
-    const scale = isNews === true ? 2 : state === "primary" && !isCrowned ? 1 : markScale[state];
-    const r = mark * em * scale * (markReach[state] / 9);
+    const scale = isNews === true ? 2 : state === "primary" && !enlargesPrimaries ? 1 : markScale[state];
+    const r = mark * em * scale * (markRadius[state] / 9);
     const place = { id, lat, lon, side: sideOf(id) };
-    if (id === hole) return { ...place, r: em * holeReach, own: r };
-    if (alone?.cities[0] === id) return { ...place, r: islandReach(alone, em, box), own: r };
+    if (id === hole) return { ...place, r: em * holeRadius, own: r };
+    if (isolatedSide?.cities[0] === id) return { ...place, r: islandRadius(isolatedSide, em, box), own: r };
     return { ...place, r, own: r };
   });
-  const frame = isTorn
+  const frame = isPartitioned
     ? besideTitles(
         free,
-        sides.filter((side) => side !== alone),
+        sides.filter((side) => side !== isolatedSide),
         box,
         em,
       )
     : free;
   const projection = projectionFor(marks, frame, box);
-  const placed = placeMarks(marks, projection, frame, isTorn ? em * 1.2 : 0);
-  const texts = new Map(cities.map((city) => [city.id, nameOf(city, em)]));
+  const placed = placeMarks(marks, projection, frame, isPartitioned ? em * 1.2 : 0);
+  const texts = new Map(cities.map((city) => [city.id, labelOf(city, em)]));
   const sheet = { box, free, em, gap };
-  const island = alone === null ? null : islandFor(alone, { marks, spots: placed, texts, em });
+  const island = isolatedSide === null ? null : islandFor(isolatedSide, { marks, spots: placed, texts, em });
   const { parts, spots } =
-    island !== null && alone !== null
-      ? { parts: partsAround(island, sides.indexOf(alone), sides, sheet), spots: placed }
-      : isTorn
-        ? tear(placed, sides, texts, sheet)
+    island !== null && isolatedSide !== null
+      ? { parts: islandPieces(island, sides.indexOf(isolatedSide), sides, sheet), spots: placed }
+      : isPartitioned
+        ? splitMap(placed, sides, texts, sheet)
         : { parts: [], spots: placed };
   const partOf = new Map(parts.map((part) => [part.side, part]));
   const allows = (id: string, name: Frame) => {
@@ -105,28 +105,28 @@ export function layOut(facts: Facts, { em, mark, ...box }: Scale): Layout {
     const isFree = parts.every(({ title }) => !overlap(shown, title, em * 0.5));
     return isFree && isBetween(name, part.over, part.under, em * 0.15);
   };
-  const at = new Map(spots.map((spot) => [spot.id, spot]));
+  const spotsById = new Map(spots.map((spot) => [spot.id, spot]));
   const equator = projection([0, 0])?.[1] ?? 0;
   const lines = links.flatMap(({ from, to }) => {
-    const [a, b] = [at.get(from), at.get(to)];
-    return a === undefined || b === undefined || a.side !== b.side ? [] : [pointsOn(a, b, equator)];
+    const [a, b] = [spotsById.get(from), spotsById.get(to)];
+    return a === undefined || b === undefined || a.side !== b.side ? [] : [sampleLink(a, b, equator)];
   });
-  const written = [...texts.values()].filter(({ id }) => id !== hole && id !== island?.spot.id);
-  const names = placeNames(written, spots, free, { allows, lines });
-  if (island === null) return { projection, equator, spots: at, names, parts, gap };
-  at.set(island.spot.id, { ...island.spot, side: sideOf(island.spot.id) });
-  return { projection, equator, spots: at, names: [...names, island.name], parts, gap };
+  const labelsToPlace = [...texts.values()].filter(({ id }) => id !== hole && id !== island?.spot.id);
+  const names = placeLabels(labelsToPlace, spots, free, { allows, lines });
+  if (island === null) return { projection, equator, spots: spotsById, names, parts, gap };
+  spotsById.set(island.spot.id, { ...island.spot, side: sideOf(island.spot.id) });
+  return { projection, equator, spots: spotsById, names: [...names, island.name], parts, gap };
 }
 
 type Placed = {
   readonly marks: readonly { readonly id: string; readonly own: number }[];
   readonly spots: readonly CitySpot[];
-  readonly texts: ReadonlyMap<string, Name>;
+  readonly texts: ReadonlyMap<string, MapLabel>;
   readonly em: number;
 };
 
-function islandFor(alone: MapSide, { marks, spots, texts, em }: Placed): Island | null {
-  const [id = ""] = alone.cities;
+function islandFor(isolatedSide: MapSide, { marks, spots, texts, em }: Placed): Island | null {
+  const [id = ""] = isolatedSide.cities;
   const [place, name, mark] = [
     spots.find((spot) => spot.id === id),
     texts.get(id),
@@ -134,16 +134,16 @@ function islandFor(alone: MapSide, { marks, spots, texts, em }: Placed): Island 
   ];
   return place === undefined || name === undefined || mark === undefined
     ? null
-    : islandOf(place, alone, name, mark.own, em);
+    : islandOf(place, isolatedSide, name, mark.own, em);
 }
 
-function nameOf({ id, name, label, isNews }: MapCity, em: number): Name {
+function labelOf({ id, name, label, isNews }: MapCity, em: number): MapLabel {
   const size = em * (isNews === true ? 1.6 : label === undefined ? 1 : 1.26);
   return { id, text: label ?? name, size };
 }
 
 /** The area inside the margins, narrowed so that the sides of a partition stay visible when they slide apart. */
-function freeFrame(room: Room, box: Box, em: number, gap: number): Frame {
+function freeFrame(room: MapMargins, box: Box, em: number, gap: number): Frame {
   return {
     left: room.left * em + slipOf(gap),
     top: room.top * em,

@@ -1,8 +1,8 @@
 import { SiteMark } from "../_site/site-mark";
 import type { Layout } from "./layout";
-import { nearestIn, type PlacedName } from "./names";
-import { type MapCity, type MapLink, markReach } from "./parts";
-import { bendOf, type CitySpot } from "./place";
+import { nearestIn, type PlacedLabel } from "./names";
+import { type MapCity, type MapLink, markRadius } from "./parts";
+import { type CitySpot, controlPointOf } from "./place";
 
 /** A city's marker. With `onChoose` it is also a button. */
 export function CityMark({
@@ -18,13 +18,13 @@ export function CityMark({
 }) {
   const at = `translate(${round(spot.x)} ${round(spot.y)})`;
   const mark = (
-    <g transform={`scale(${round(spot.r / markReach[city.state])})`}>
+    <g transform={`scale(${round(spot.r / markRadius[city.state])})`}>
       <SiteMark state={city.state} />
     </g>
   );
   if (onChoose === undefined) return <g transform={at}>{mark}</g>;
   // Touch targets are at least 44 px wide.
-  const reach = Math.max(22, spot.r + 4);
+  const hitRadius = Math.max(22, spot.r + 4);
   return (
     // biome-ignore lint/a11y/useSemanticElements: an HTML button cannot be nested in SVG.
     <g
@@ -41,7 +41,7 @@ export function CityMark({
         onChoose(city.id);
       }}
     >
-      <circle r={reach} fill="transparent" />
+      <circle r={hitRadius} fill="transparent" />
       <circle
         r={spot.r + 7}
         strokeWidth="3"
@@ -53,7 +53,7 @@ export function CityMark({
 }
 
 /** Leader line from a marker to a label that did not fit beside it. */
-export function NameLine({ name, spot }: { readonly name: PlacedName; readonly spot: CitySpot }) {
+export function LeaderLine({ name, spot }: { readonly name: PlacedLabel; readonly spot: CitySpot }) {
   if (!name.isFar) return null;
   const end = nearestIn(name.box, spot);
   return (
@@ -73,7 +73,7 @@ export function CityName({
   isQuiet,
   halo,
 }: {
-  readonly name: PlacedName;
+  readonly name: PlacedLabel;
   readonly spot: CitySpot;
   readonly isStrong: boolean;
   readonly isQuiet: boolean;
@@ -99,7 +99,7 @@ export function CityName({
 const round = (value: number) => Math.round(value * 10) / 10;
 
 /** Screen-reader alternative to the map. */
-export function CitiesAloud({ cities }: { readonly cities: readonly MapCity[] }) {
+export function ScreenReaderCities({ cities }: { readonly cities: readonly MapCity[] }) {
   return (
     <div className="sr-only">
       {cities.map(({ id, name, says }) => (
@@ -145,7 +145,7 @@ export function LinkLine(props: LinkProps) {
       }}
     >
       <path
-        d={arc(from, to, equator)}
+        d={arcPath(from, to, equator)}
         strokeWidth="18"
         className="fill-none stroke-transparent group-focus-visible:stroke-accent/40"
       />
@@ -157,13 +157,15 @@ export function LinkLine(props: LinkProps) {
 function Line({ look, from, to, em, equator, colour }: LinkProps) {
   switch (look) {
     case "copies":
-      return <path d={arc(from, to, equator)} strokeWidth={em * 0.105} className={`fill-none ${colour}`} />;
+      return (
+        <path d={arcPath(from, to, equator)} strokeWidth={em * 0.105} className={`fill-none ${colour}`} />
+      );
     case "serves":
-      return <path d={straight(from, to, 0, 0)} strokeWidth={em * 0.18} className="stroke-outage" />;
+      return <path d={straightPath(from, to, 0, 0)} strokeWidth={em * 0.18} className="stroke-outage" />;
     case "waits":
       return (
         <path
-          d={straight(from, to, from.r + em * 0.35, to.r * 1.5)}
+          d={straightPath(from, to, from.r + em * 0.35, to.r * 1.5)}
           strokeWidth={em * 0.11}
           strokeDasharray={`${em * 0.02} ${em * 0.36}`}
           strokeLinecap="round"
@@ -173,7 +175,7 @@ function Line({ look, from, to, em, equator, colour }: LinkProps) {
     case "cut":
       return (
         <path
-          d={straight(from, to, from.r + em * 0.3, to.r + em * 0.3)}
+          d={straightPath(from, to, from.r + em * 0.3, to.r + em * 0.3)}
           strokeWidth={em * 0.08}
           strokeDasharray={`${em * 0.5} ${em * 0.4}`}
           className="stroke-text"
@@ -182,13 +184,13 @@ function Line({ look, from, to, em, equator, colour }: LinkProps) {
   }
 }
 
-function arc(from: CitySpot, to: CitySpot, equator: number): string {
-  const bend = bendOf(from, to, equator);
+function arcPath(from: CitySpot, to: CitySpot, equator: number): string {
+  const bend = controlPointOf(from, to, equator);
   return `M${round(from.x)} ${round(from.y)}Q${round(bend.x)} ${round(bend.y)} ${round(to.x)} ${round(to.y)}`;
 }
 
 /** SVG path for a straight line, shortened by `start` and `end`. */
-function straight(from: CitySpot, to: CitySpot, start: number, end: number): string {
+function straightPath(from: CitySpot, to: CitySpot, start: number, end: number): string {
   const length = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
   const at = (part: number) =>
     `${round(from.x + (to.x - from.x) * part)} ${round(from.y + (to.y - from.y) * part)}`;
@@ -196,7 +198,7 @@ function straight(from: CitySpot, to: CitySpot, start: number, end: number): str
 }
 
 /** A glow on the land around each city. The latest to join gets a larger glow and rings. */
-export function Lights({
+export function CityLights({
   id,
   layout,
   cities,
@@ -239,7 +241,7 @@ export function Lights({
 }
 
 /** Outage marker for a crashed single server: a large hexagon that shows the downtime. */
-export function HoleMark({
+export function OutageMark({
   spot,
   value,
   unit,

@@ -1,10 +1,10 @@
 import type { Box, CitySpot, Frame, Point } from "./place";
 
 /** A city label to be placed; `size` is its font size. */
-export type Name = { readonly id: string; readonly text: string; readonly size: number };
+export type MapLabel = { readonly id: string; readonly text: string; readonly size: number };
 /** A label with its bounding box. `isFar` means that it needs a leader line. */
-export type PlacedName = Name & { readonly box: Frame; readonly isFar: boolean };
-type Ground = {
+export type PlacedLabel = MapLabel & { readonly box: Frame; readonly isFar: boolean };
+type LabelConstraints = {
   /** Hard constraint, such as staying on the right side of a crack and clear of other text. */
   readonly allows?: (id: string, box: Frame) => boolean;
   /** Soft constraint: lines that labels should not cover. */
@@ -15,7 +15,7 @@ const lineHeight = 1.16;
 /**
  * Candidate distances from the marker, in multiples of the font size. All tiers after the first need a leader line.
  */
-const reaches = [
+const distanceTiers = [
   [0.28, 0.7],
   [1.4, 2.2, 3.2],
   [4.4, 6],
@@ -23,10 +23,10 @@ const reaches = [
   [15, 20],
 ];
 /** Penalty for a leader line, in the same units as distance. */
-const lineCost = 3;
-const rounds = 12;
+const leaderLineCost = 3;
+const maxRounds = 12;
 /** In order of preference: beside the marker, below and above it, then diagonal. */
-const ways: readonly Point[] = [
+const directions: readonly Point[] = [
   { x: 1, y: 0 },
   { x: -1, y: 0 },
   { x: 0, y: 1 },
@@ -61,48 +61,48 @@ export function textWidth(text: string): number {
  * Places each label near its marker without overlapping any label or marker. Larger labels go first, then those in
  * the densest areas. If they do not all fit, it shrinks them and retries.
  */
-export function placeNames(
-  names: readonly Name[],
+export function placeLabels(
+  names: readonly MapLabel[],
   spots: readonly CitySpot[],
   frame: Frame,
-  ground: Ground = {},
-): PlacedName[] {
+  constraints: LabelConstraints = {},
+): PlacedLabel[] {
   for (let scale = 1; scale > 0.2; scale *= 0.9) {
     const smaller = names.map((name) => ({ ...name, size: name.size * scale }));
-    const placed = tryToPlace(smaller, spots, frame, ground);
+    const placed = tryToPlace(smaller, spots, frame, constraints);
     if (placed !== null) return placed;
   }
   return [];
 }
 
-type Place = { readonly name: PlacedName; readonly cost: number };
+type Candidate = { readonly name: PlacedLabel; readonly cost: number };
 /** Returns a label's valid positions within one distance tier, cheapest first. */
-type Seeker = (reach: number) => readonly Place[];
+type CandidateSource = (tier: number) => readonly Candidate[];
 
 /**
  * Squeaky wheel optimisation: labels are placed greedily, and any that ends up far from its marker goes earlier in
  * the next round. Returns the best round, or null if they do not fit.
  */
 function tryToPlace(
-  names: readonly Name[],
+  names: readonly MapLabel[],
   spots: readonly CitySpot[],
   frame: Frame,
-  ground: Ground,
-): PlacedName[] | null {
+  constraints: LabelConstraints,
+): PlacedLabel[] | null {
   const queue = names.flatMap((name) => {
     const spot = spots.find(({ id }) => id === name.id);
     if (spot === undefined) return [];
     return {
       ...name,
       blame: 0,
-      crowd: crowdAround(spot, spots),
-      seek: seekerOf(name, spot, spots, frame, ground),
+      crowd: densityAround(spot, spots),
+      seek: createCandidateSource(name, spot, spots, frame, constraints),
     };
   });
-  let best: { readonly names: PlacedName[]; readonly cost: number } | null = null;
-  for (let round = 0; round < rounds; round += 1) {
+  let best: { readonly names: PlacedLabel[]; readonly cost: number } | null = null;
+  for (let round = 0; round < maxRounds; round += 1) {
     queue.sort((a, b) => b.size - a.size || b.blame - a.blame || b.crowd - a.crowd || (a.id < b.id ? -1 : 1));
-    const places = inTurn(queue.map(({ seek }) => seek));
+    const places = placeGreedily(queue.map(({ seek }) => seek));
     if (places === null) break;
     const cost = [...places.values()].reduce((sum, place) => sum + place.cost, 0);
     if (best === null || cost < best.cost)
@@ -117,66 +117,70 @@ function tryToPlace(
 }
 
 /** Places as many labels as possible in each distance tier before trying the next. Null if any is left over. */
-function inTurn(seekers: readonly Seeker[]): ReadonlyMap<Seeker, Place> | null {
-  const places = new Map<Seeker, Place>();
+function placeGreedily(sources: readonly CandidateSource[]): ReadonlyMap<CandidateSource, Candidate> | null {
+  const places = new Map<CandidateSource, Candidate>();
   const taken: Frame[] = [];
-  const isFree = ({ name }: Place) => !taken.some((box) => overlap(name.box, box, name.size * 0.12));
-  for (const reach of reaches.keys()) {
-    for (const seek of seekers) {
-      const place = places.has(seek) ? undefined : seek(reach).find(isFree);
+  const isFree = ({ name }: Candidate) => !taken.some((box) => overlap(name.box, box, name.size * 0.12));
+  for (const tier of distanceTiers.keys()) {
+    for (const seek of sources) {
+      const place = places.has(seek) ? undefined : seek(tier).find(isFree);
       if (place === undefined) continue;
       places.set(seek, place);
       taken.push(place.name.box);
     }
   }
-  return places.size === seekers.length ? places : null;
+  return places.size === sources.length ? places : null;
 }
 
 /** A position's cost does not depend on other labels, so each tier is computed on demand and cached. */
-function seekerOf(
-  name: Name,
+function createCandidateSource(
+  name: MapLabel,
   spot: CitySpot,
   spots: readonly CitySpot[],
   frame: Frame,
-  { allows = () => true, lines = [] }: Ground,
-): Seeker {
+  { allows = () => true, lines = [] }: LabelConstraints,
+): CandidateSource {
   const { id, text, size } = name;
   const extent = { width: textWidth(text) * size, height: size * lineHeight };
   const others = spots.filter((other) => other !== spot);
-  const known: (readonly Place[])[] = [];
+  const cache: (readonly Candidate[])[] = [];
 
-  function placesAt(ring: number, isFar: boolean): Place[] {
+  function placesAt(ring: number, isFar: boolean): Candidate[] {
     const [wide, high] = [spot.r + ring * size + extent.width, spot.r + ring * size + extent.height];
     const within = { left: spot.x - wide, right: spot.x + wide, top: spot.y - high, bottom: spot.y + high };
     const passing = lines
       .map((line) => line.filter((point) => isIn(point, within)))
       .filter(({ length }) => length > 0);
-    return ways.flatMap((way, i) => {
-      const box = boxAt(extent, spot, way, ring * size);
+    return directions.flatMap((direction, i) => {
+      const box = boxAt(extent, spot, direction, ring * size);
       if (!isInside(box, frame) || spots.some((any) => touchesMark(box, any)) || !allows(id, box)) return [];
-      const around = grown(box, size * 0.9);
-      const hidden = passing.filter((line) => line.some((point) => isIn(point, box))).length;
-      const mistaken = others.filter((other) => touchesMark(around, other)).length;
+      const around = expand(box, size * 0.9);
+      const coveredLines = passing.filter((line) => line.some((point) => isIn(point, box))).length;
+      const nearbyMarkers = others.filter((other) => touchesMark(around, other)).length;
       const end = nearestIn(box, spot);
       const line = isFar
-        ? lineCost * (1 + others.filter((other) => crossesMark(spot, end, other)).length)
+        ? leaderLineCost * (1 + others.filter((other) => crossesMark(spot, end, other)).length)
         : 0;
-      return { name: { id, text, size, box, isFar }, cost: ring + i * 0.05 + hidden * 0.8 + mistaken + line };
+      return {
+        name: { id, text, size, box, isFar },
+        cost: ring + i * 0.05 + coveredLines * 0.8 + nearbyMarkers + line,
+      };
     });
   }
 
-  return (reach) => {
-    known[reach] ??= (reaches[reach] ?? [])
-      .flatMap((ring) => placesAt(ring, reach > 0))
+  return (tier) => {
+    cache[tier] ??= (distanceTiers[tier] ?? [])
+      .flatMap((ring) => placesAt(ring, tier > 0))
       .sort((a, b) => a.cost - b.cost);
-    return known[reach];
+    return cache[tier];
   };
 }
 
 /** Bounding box of a label placed `gap` away from its marker in the given direction. */
-function boxAt({ width, height }: Box, { x, y, r }: CitySpot, way: Point, gap: number): Frame {
-  const middleX = x + way.x * (Math.abs(way.x) === 1 ? r + gap + width / 2 : width / 2);
-  const middleY = y + way.y * (Math.abs(way.x) === 1 ? gap + height / 2 : r + gap * 0.6 + height / 2);
+function boxAt({ width, height }: Box, { x, y, r }: CitySpot, direction: Point, gap: number): Frame {
+  const middleX = x + direction.x * (Math.abs(direction.x) === 1 ? r + gap + width / 2 : width / 2);
+  const middleY =
+    y + direction.y * (Math.abs(direction.x) === 1 ? gap + height / 2 : r + gap * 0.6 + height / 2);
   return {
     left: middleX - width / 2,
     right: middleX + width / 2,
@@ -186,12 +190,12 @@ function boxAt({ width, height }: Box, { x, y, r }: CitySpot, way: Point, gap: n
 }
 
 /** Sum of inverse distances to the other markers. */
-function crowdAround({ x, y, r }: CitySpot, spots: readonly CitySpot[]): number {
+function densityAround({ x, y, r }: CitySpot, spots: readonly CitySpot[]): number {
   return spots.reduce((sum, other) => sum + 1 / (r + Math.hypot(x - other.x, y - other.y)), -1 / r);
 }
 
 const isIn = ({ x, y }: Point, box: Frame) => x > box.left && x < box.right && y > box.top && y < box.bottom;
-const grown = ({ left, right, top, bottom }: Frame, by: number): Frame => ({
+const expand = ({ left, right, top, bottom }: Frame, by: number): Frame => ({
   left: left - by,
   right: right + by,
   top: top - by * 0.4,

@@ -44,7 +44,7 @@ export type MapSide = {
 };
 
 /** Space left for text at each edge of the map, in label heights (the font size of a city's name). */
-export type Room = {
+export type MapMargins = {
   readonly top: number;
   readonly right: number;
   readonly bottom: number;
@@ -64,7 +64,7 @@ export const markScale: Record<SiteState, number> = {
   empty: 0.8,
 };
 /** Radius of each marker shape in its own SVG units. */
-export const markReach: Record<SiteState, number> = {
+export const markRadius: Record<SiteState, number> = {
   primary: 13.2,
   replica: 9,
   learner: 5.4,
@@ -77,4 +77,4 @@ export const markReach: Record<SiteState, number> = {
 };
 
 /** A partition with more sides than this is drawn on an unbroken map. */
-export const mostSides = 4;
+export const maxDrawnSides = 4;

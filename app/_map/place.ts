@@ -16,10 +16,10 @@ export type CitySpot = Point & { readonly id: string; readonly r: number };
 export type SideSpot = CitySpot & { readonly side: number };
 
 /** Limits the zoom, so that the map remains recognisable as a world map. */
-const closest = 1 / 1.9;
+const maxScalePerWidth = 1 / 1.9;
 
 /** Default extent when there are no cities: the populated latitudes and longitudes. */
-const everywhere: readonly Omit<MappedCity, "id">[] = [
+const defaultExtent: readonly Omit<MappedCity, "id">[] = [
   { lat: 62, lon: -125 },
   { lat: -42, lon: 155 },
 ];
@@ -29,7 +29,7 @@ const everywhere: readonly Omit<MappedCity, "id">[] = [
  * shown across the Pacific, not at opposite edges.
  */
 export function projectionFor(cities: readonly MappedCity[], frame: Frame, box: Box): GeoProjection {
-  const places = cities.length === 0 ? everywhere : cities;
+  const places = cities.length === 0 ? defaultExtent : cities;
   const projection = geoNaturalEarth1().rotate([-middleLongitude(places.map(({ lon }) => lon)), 0]);
   const spots = { type: "MultiPoint" as const, coordinates: places.map(({ lon, lat }) => [lon, lat]) };
   projection.fitExtent(
@@ -39,7 +39,7 @@ export function projectionFor(cities: readonly MappedCity[], frame: Frame, box: 
     ],
     spots,
   );
-  const widest = box.width * closest;
+  const widest = box.width * maxScalePerWidth;
   if (!(projection.scale() <= widest)) {
     const [[left, top], [right, bottom]] = geoPath(projection.scale(widest).translate([0, 0])).bounds(spots);
     projection.translate([
@@ -51,7 +51,7 @@ export function projectionFor(cities: readonly MappedCity[], frame: Frame, box: 
 }
 
 /** Lessons split the class and name sides by the conventional map, so a rotation must save at least this much. */
-const worthTurning = 60;
+const minRotationGainDegrees = 60;
 
 /** The central meridian: opposite the widest gap between the longitudes, favouring the gap at the date line. */
 export function middleLongitude(longitudes: readonly number[]): number {
@@ -59,7 +59,7 @@ export function middleLongitude(longitudes: readonly number[]): number {
   const gaps = sorted.map((after, i) => {
     const next = sorted[i + 1];
     const gap = (next ?? (sorted[0] ?? 0) + 360) - after;
-    return { after, gap, worth: next === undefined ? gap + worthTurning : gap };
+    return { after, gap, worth: next === undefined ? gap + minRotationGainDegrees : gap };
   });
   const widest = gaps.reduce((best, each) => (each.worth > best.worth ? each : best));
   const middle = widest.after + widest.gap / 2 + 180;
@@ -86,30 +86,30 @@ export function placeMarks(
     const [x, y] = projection([lon, lat]) ?? [(frame.left + frame.right) / 2, (frame.top + frame.bottom) / 2];
     return { id, x, y, r, side };
   });
-  return settled(spots, frame, (moving) => pushApart(moving, rift));
+  return relax(spots, frame, (moving) => pushApart(moving, rift));
 }
 
 /**
  * Where a city lies below one from a lower side, the crack must make a vertical step between them. Moves such pairs
  * apart horizontally until the step fits. `order` lists the sides from top to bottom.
  */
-export function withRoomForCliffs(
+export function spaceForCrackSteps(
   spots: readonly SideSpot[],
   order: readonly number[],
   frame: Frame,
   rift: number,
 ): SideSpot[] {
-  return settled(spots, frame, (moving) => {
+  return relax(spots, frame, (moving) => {
     const isPushed = pushAside(moving, order, rift);
     return pushApart(moving, rift) || isPushed;
   });
 }
 
 /** Repeats `push` until it returns false (nothing moved), keeping the markers inside the frame. */
-function settled(
+function relax(
   given: readonly SideSpot[],
   frame: Frame,
-  push: (spots: readonly Moving[]) => boolean,
+  push: (spots: readonly MutableSpot[]) => boolean,
 ): SideSpot[] {
   const spots = given.map(({ id, x, y, r, side }) => ({ id, x, y, r, side }));
   for (let round = 0; round < 400; round += 1) {
@@ -124,21 +124,21 @@ function settled(
   return spots;
 }
 
-type Moving = { x: number; y: number; readonly r: number; readonly side: number };
+type MutableSpot = { x: number; y: number; readonly r: number; readonly side: number };
 
 /** One round of overlap removal; returns whether anything moved. Larger markers move less. */
-function pushApart(spots: readonly Moving[], rift: number): boolean {
+function pushApart(spots: readonly MutableSpot[], rift: number): boolean {
   let moved = false;
   spots.forEach((a, i) => {
     for (const b of spots.slice(i + 1)) {
-      const least = (a.r + b.r) * 1.12 + (a.side === b.side ? 0 : rift);
+      const minDistance = (a.r + b.r) * 1.12 + (a.side === b.side ? 0 : rift);
       // Coincident markers separate in a fixed direction, so that the layout is deterministic.
       const dx = b.x - a.x || 0.01;
       const dy = b.y - a.y || 0.005;
-      const apart = Math.hypot(dx, dy);
-      if (apart >= least) continue;
+      const distance = Math.hypot(dx, dy);
+      if (distance >= minDistance) continue;
       moved = true;
-      const step = ((least - apart) * 0.5 + 0.05) / apart;
+      const step = ((minDistance - distance) * 0.5 + 0.05) / distance;
       const share = b.r / (a.r + b.r);
       a.x -= dx * step * 2 * share;
       a.y -= dy * step * 2 * share;
@@ -150,19 +150,19 @@ function pushApart(spots: readonly Moving[], rift: number): boolean {
 }
 
 /** Whether `upper` belongs to a higher side than `lower` but does not lie above it. */
-export function isReversed(upper: Moving, lower: Moving, order: readonly number[]): boolean {
+export function isReversed(upper: MutableSpot, lower: MutableSpot, order: readonly number[]): boolean {
   return order.indexOf(upper.side) < order.indexOf(lower.side) && upper.y + upper.r > lower.y - lower.r;
 }
 
-function pushAside(spots: readonly Moving[], order: readonly number[], rift: number): boolean {
+function pushAside(spots: readonly MutableSpot[], order: readonly number[], rift: number): boolean {
   let moved = false;
   for (const upper of spots)
     for (const lower of spots) {
       if (!isReversed(upper, lower, order)) continue;
-      const lacks = upper.r + lower.r + 2 * rift - Math.abs(upper.x - lower.x);
-      if (lacks <= 0) continue;
+      const shortfall = upper.r + lower.r + 2 * rift - Math.abs(upper.x - lower.x);
+      if (shortfall <= 0) continue;
       moved = true;
-      const step = (lacks / 2 + 0.05) * (upper.x < lower.x ? -1 : 1);
+      const step = (shortfall / 2 + 0.05) * (upper.x < lower.x ? -1 : 1);
       upper.x += step;
       lower.x -= step;
     }
@@ -170,15 +170,15 @@ function pushAside(spots: readonly Moving[], order: readonly number[], rift: num
 }
 
 /** Bézier control point for a link. It curves away from the equator, like a great circle. */
-export function bendOf(from: Point, to: Point, equator: number): Point {
+export function controlPointOf(from: Point, to: Point, equator: number): Point {
   const y = (from.y + to.y) / 2;
   const bow = Math.abs(to.x - from.x) * 0.06;
   return { x: (from.x + to.x) / 2, y: y < equator ? y - bow : y + bow };
 }
 
 /** Samples a link's curve, for testing it against labels. */
-export function pointsOn(from: Point, to: Point, equator: number): readonly Point[] {
-  const bend = bendOf(from, to, equator);
+export function sampleLink(from: Point, to: Point, equator: number): readonly Point[] {
+  const bend = controlPointOf(from, to, equator);
   const steps = Math.max(4, Math.round(Math.hypot(to.x - from.x, to.y - from.y) / 24));
   return Array.from({ length: steps + 1 }, (_, i) => {
     const [t, u] = [i / steps, 1 - i / steps];

@@ -1,5 +1,5 @@
-import { type Body, type Crack, cracksBetween, orderOfSides } from "./crack";
-import { type Name, type PlacedName, textWidth } from "./names";
+import { type Crack, type CrackObstacle, cracksBetween, orderOfSides } from "./crack";
+import { type MapLabel, type PlacedLabel, textWidth } from "./names";
 import type { MapSide } from "./parts";
 import {
   type Box,
@@ -8,11 +8,11 @@ import {
   isReversed,
   type Point,
   type SideSpot,
-  withRoomForCliffs,
+  spaceForCrackSteps,
 } from "./place";
 
 /** The piece of the map that holds one side of a partition: the cracks above and below it, and its offset. */
-export type Part = {
+export type RiftPiece = {
   readonly side: number;
   readonly over: Crack | undefined;
   readonly under: Crack | undefined;
@@ -25,7 +25,7 @@ export type Part = {
   readonly island?: Island;
 };
 
-type Sheet = {
+type Canvas = {
   readonly box: Box;
   /** The area inside the margins. */
   readonly free: Frame;
@@ -58,29 +58,29 @@ export function titleWidth({ name, figure }: MapSide): number {
 }
 
 /** Splits the map into one piece per side, each with space for its cities, their labels and its caption. */
-export function tear(
+export function splitMap(
   placed: readonly SideSpot[],
   sides: readonly MapSide[],
-  names: ReadonlyMap<string, Name>,
-  sheet: Sheet,
-): { readonly parts: readonly Part[]; readonly spots: readonly SideSpot[] } {
-  const { box, em, gap } = sheet;
-  const asPlaced = placed.flatMap((spot) => bodiesOf(spot, names.get(spot.id), [], sheet));
+  names: ReadonlyMap<string, MapLabel>,
+  canvas: Canvas,
+): { readonly parts: readonly RiftPiece[]; readonly spots: readonly SideSpot[] } {
+  const { box, em, gap } = canvas;
+  const asPlaced = placed.flatMap((spot) => obstaclesOf(spot, names.get(spot.id), [], canvas));
   const order = orderOfSides(asPlaced, sides.length, box, em);
-  const spots = withRoomForCliffs(placed, order, sheet.free, em * 1.2);
-  const bodies = spots.flatMap((spot) => {
+  const spots = spaceForCrackSteps(placed, order, canvas.free, em * 1.2);
+  const obstacles = spots.flatMap((spot) => {
     const inTheWay = spots.filter(
       (other) => isReversed(spot, other, order) || isReversed(other, spot, order),
     );
-    return bodiesOf(spot, names.get(spot.id), inTheWay, sheet);
+    return obstaclesOf(spot, names.get(spot.id), inTheWay, canvas);
   });
   const parts = order.map((side, i) => ({
     side,
     sunk: gap * (i - (sides.length - 1) / 2 + 0.19),
-    title: titleOf(sides[side], i, sides.length, sheet),
+    title: titleOf(sides[side], i, sides.length, canvas),
   }));
   // Captions stay fixed while their pieces move, so compensate for the offset.
-  const words = parts
+  const captionObstacles = parts
     .filter(({ title }) => title.right > title.left)
     .map(({ side, sunk, title }) => ({
       left: 0,
@@ -91,13 +91,14 @@ export function tear(
       // A page's own text is large and needs extra clearance for the zigzag.
       near: sides[side]?.keeps === undefined ? 0.8 : 2,
     }));
-  const cracks = cracksBetween([...bodies, ...words], order, box, em);
+  const cracks = cracksBetween([...obstacles, ...captionObstacles], order, box, em);
   const slipsAt = (slip: number, i: number) => (i % 2 === 0 ? -slip : slip);
-  const narrowsOver = (i: number, slip: number) => narrowsOf(cracks[i - 1] ?? [], 2 * slipsAt(slip, i), gap);
+  const narrowsOver = (i: number, slip: number) =>
+    closedStretchesOf(cracks[i - 1] ?? [], 2 * slipsAt(slip, i), gap);
   // Sliding towards a tall step in the crack would hide both the step and the cities beside it.
-  const shutsKinksOnly = (way: number) =>
+  const keepsStepsOpen = (way: number) =>
     parts.every((_, i) => narrowsOver(i, way).every((run) => heightOf(run) <= 2 * em));
-  const slip = [slipOf(gap), -slipOf(gap)].find(shutsKinksOnly) ?? 0;
+  const slip = [slipOf(gap), -slipOf(gap)].find(keepsStepsOpen) ?? 0;
   return {
     spots,
     parts: parts.map(({ side, sunk, title }, i) => ({
@@ -108,7 +109,7 @@ export function tear(
 }
 
 /** The stretches of a crack that stay closed when the piece below moves down by `gap` and sideways by `slip`. */
-function narrowsOf(crack: Crack, slip: number, gap: number): readonly Crack[] {
+function closedStretchesOf(crack: Crack, slip: number, gap: number): readonly Crack[] {
   const runs: Point[][] = [];
   crack.forEach((to, i) => {
     const from = crack[i - 1] ?? to;
@@ -123,13 +124,18 @@ function narrowsOf(crack: Crack, slip: number, gap: number): readonly Crack[] {
 const heightOf = (run: Crack) => Math.max(...run.map(({ y }) => y)) - Math.min(...run.map(({ y }) => y));
 
 /** The two pieces for a single isolated city: the rest of the map, and the island. */
-export function partsAround(island: Island, alone: number, sides: readonly MapSide[], sheet: Sheet): Part[] {
+export function islandPieces(
+  island: Island,
+  isolated: number,
+  sides: readonly MapSide[],
+  canvas: Canvas,
+): RiftPiece[] {
   const whole = { over: undefined, under: undefined, narrows: [] };
-  const rest = 1 - alone;
-  const slip = { x: -slipOf(sheet.gap) * 0.5, y: -sheet.gap * 0.2 };
+  const rest = 1 - isolated;
+  const slip = { x: -slipOf(canvas.gap) * 0.5, y: -canvas.gap * 0.2 };
   return [
-    { ...whole, side: rest, moved: { x: 0, y: 0 }, title: titleOf(sides[rest], 0, 2, sheet) },
-    { ...whole, side: alone, moved: slip, title: island.title, island },
+    { ...whole, side: rest, moved: { x: 0, y: 0 }, title: titleOf(sides[rest], 0, 2, canvas) },
+    { ...whole, side: isolated, moved: slip, title: island.title, island },
   ];
 }
 
@@ -137,12 +143,12 @@ export function partsAround(island: Island, alone: number, sides: readonly MapSi
  * A city's two obstacles: its marker (firm) and the space for its label (preferred). No label space is reserved above
  * or below a city that the crack must step around (`inTheWay`).
  */
-function bodiesOf(
+function obstaclesOf(
   { x, y, r, side }: SideSpot,
-  name: Name | undefined,
+  name: MapLabel | undefined,
   inTheWay: readonly CitySpot[],
-  { em, free }: Sheet,
-): Body[] {
+  { em, free }: Canvas,
+): CrackObstacle[] {
   const mark = { left: x - r, right: x + r, top: y - r, bottom: y + r, side };
   const wide = name === undefined || name.size <= em ? 0 : textWidth(name.text) * name.size + em * 0.4;
   const half = name === undefined || wide > 0 ? 0 : textWidth(name.text) / 2 - r / em;
@@ -162,7 +168,7 @@ function bodiesOf(
 }
 
 /** Caption box of the nth side: the space that the page reserves, or a slot spaced evenly down the left edge. */
-function titleOf(side: MapSide | undefined, n: number, count: number, { box, free, em, gap }: Sheet): Frame {
+function titleOf(side: MapSide | undefined, n: number, count: number, { box, free, em, gap }: Canvas): Frame {
   const keeps = side?.keeps;
   if (keeps !== undefined) {
     const [right, height] = [keeps.width * em, keeps.height * em];
@@ -185,20 +191,20 @@ export type Island = {
   readonly shore: readonly Point[];
   readonly edge: readonly Point[];
   readonly spot: CitySpot;
-  readonly name: PlacedName;
+  readonly name: PlacedLabel;
   /** Box for the side's figure. */
   readonly title: Frame;
 };
 
 /** The side to draw as an island: one city isolated from several others, unless the page reserves space for text. */
-export function aloneIn(sides: readonly MapSide[]): MapSide | null {
-  const [alone, ...more] = sides.filter(({ cities }) => cities.length === 1);
+export function isolatedSideOf(sides: readonly MapSide[]): MapSide | null {
+  const [isolated, ...more] = sides.filter(({ cities }) => cities.length === 1);
   const isPlain = sides.every(({ keeps }) => keeps === undefined);
-  return sides.length === 2 && more.length === 0 && isPlain ? (alone ?? null) : null;
+  return sides.length === 2 && more.length === 0 && isPlain ? (isolated ?? null) : null;
 }
 
 /** Includes the crack. Capped so that the other cities still fit on a small map. */
-export const islandReach = ({ figure }: MapSide, em: number, { width }: Box) =>
+export const islandRadius = ({ figure }: MapSide, em: number, { width }: Box) =>
   Math.min(em * (figure === undefined ? 4.8 : 6), width * 0.13);
 
 /** A jagged outline around the unit circle. */
@@ -233,7 +239,7 @@ const kinks: readonly (readonly [x: number, y: number])[] = [
 export function islandOf(
   place: CitySpot,
   side: MapSide,
-  { id, text: label, size }: Name,
+  { id, text: label, size }: MapLabel,
   r: number,
   em: number,
 ): Island {
@@ -241,11 +247,11 @@ export function islandOf(
   const around = (radius: number) => kinks.map(([dx, dy]) => ({ x: x + dx * radius, y: y + dy * radius }));
   const hasFigure = side.figure !== undefined;
   const width = place.r * 1.5;
-  const least = em * 0.9;
+  const minSize = em * 0.9;
   // A phone has space only for the city's name. A long name may overflow the island rather than become unreadable.
-  const isCramped = textWidth(label) * least > place.r * 2 && label.includes(side.name);
+  const isCramped = textWidth(label) * minSize > place.r * 2 && label.includes(side.name);
   const text = isCramped ? side.name : label;
-  const height = Math.min(size, Math.max(least, width / textWidth(text)));
+  const height = Math.min(size, Math.max(minSize, width / textWidth(text)));
   const top = y + em * (hasFigure ? -1.15 : 0.2);
   const half = (textWidth(text) * height) / 2;
   return {

@@ -2,10 +2,10 @@ import type { Crack } from "./crack";
 import { textWidth } from "./names";
 import type { MapSide } from "./parts";
 import type { Box, Frame } from "./place";
-import { type Part, titleHeight, titleScale, unitLines } from "./rift";
+import { type RiftPiece, titleHeight, titleScale, unitLines } from "./rift";
 
 /** CSS classes for one side. `cliff` is the piece's exposed lower edge; `halo` is the outline behind labels. */
-export type Ground = {
+export type SidePalette = {
   readonly sea: string;
   readonly land: string;
   readonly cliff: string;
@@ -13,21 +13,21 @@ export type Ground = {
   readonly halo: string;
 };
 
-export const wholeGround: Ground = {
+export const defaultPalette: SidePalette = {
   sea: "fill-none",
   land: "fill-land",
   cliff: "fill-outline",
   line: "stroke-outline",
   halo: "stroke-canvas",
 };
-const ice: Ground = {
+const ice: SidePalette = {
   sea: "fill-ice",
   land: "fill-ice-land",
   cliff: "fill-ice-cliff",
   line: "stroke-ice-cliff",
   halo: "stroke-ice-land",
 };
-const grounds: readonly Ground[] = [
+const palettes: readonly SidePalette[] = [
   ice,
   {
     sea: "fill-sand",
@@ -46,14 +46,14 @@ const grounds: readonly Ground[] = [
 ];
 
 /** The nth side's palette. A side that cannot write gets a dark sea. */
-export function groundOf(n: number, canWrite: boolean): Ground {
-  const ground = grounds[n % grounds.length] ?? ice;
-  return canWrite ? ground : { ...ground, sea: "fill-canvas", halo: "stroke-canvas" };
+export function sidePaletteOf(n: number, canWrite: boolean): SidePalette {
+  const palette = palettes[n % palettes.length] ?? ice;
+  return canWrite ? palette : { ...palette, sea: "fill-canvas", halo: "stroke-canvas" };
 }
 
 /** SVG path of a piece. It extends past the viewport wherever no crack bounds it. */
-export function outlineOf({ over, under, island }: Part, box: Box): string {
-  if (island !== undefined) return closed(island.shore);
+export function outlineOf({ over, under, island }: RiftPiece, box: Box): string {
+  if (island !== undefined) return closedPathOf(island.shore);
   const far = box.width + box.height;
   const edge = (y: number): Crack => [
     { x: -far, y },
@@ -61,12 +61,12 @@ export function outlineOf({ over, under, island }: Part, box: Box): string {
   ];
   const top = over ?? edge(-far);
   const bottom = [...(under ?? edge(box.height + far))].reverse();
-  return closed([...top, ...bottom]);
+  return closedPathOf([...top, ...bottom]);
 }
 
 export const pathOf = (line: Crack) =>
   `M${line.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`).join("L")}`;
-export const closed = (line: Crack) => `${pathOf(line)}Z`;
+export const closedPathOf = (line: Crack) => `${pathOf(line)}Z`;
 
 /** A side's name and figure, scaled to fit `frame`. */
 export function SideTitle({ side, frame }: { readonly side: MapSide; readonly frame: Frame }) {
@@ -89,19 +89,19 @@ export function SideTitle({ side, frame }: { readonly side: MapSide; readonly fr
 export function IslandFigure({ side: { figure }, frame }: { readonly side: MapSide; readonly frame: Frame }) {
   if (figure === undefined) return null;
   const unit = 0.32;
-  const width = textWidth(figure.value) + between + unitWidth(figure) * unit;
-  const size = Math.min((frame.bottom - frame.top) / capital, (frame.right - frame.left) / width);
+  const width = textWidth(figure.value) + unitGap + unitWidth(figure) * unit;
+  const size = Math.min((frame.bottom - frame.top) / capHeight, (frame.right - frame.left) / width);
   const left = (frame.left + frame.right - width * size) / 2;
   return (
-    <g className="fill-text" transform={`translate(${left} ${frame.top + size * capital})`}>
+    <g className="fill-text" transform={`translate(${left} ${frame.top + size * capHeight})`}>
       <Figure figure={figure} size={size} unit={unit} />
     </g>
   );
 }
 
 /** Digit height and the gap before the unit, as fractions of the font size. */
-const capital = 0.74;
-const between = 0.1;
+const capHeight = 0.74;
+const unitGap = 0.1;
 
 type Count = NonNullable<MapSide["figure"]>;
 const unitWidth = ({ unit }: Count) => Math.max(...unitLines(unit).map(textWidth));
@@ -123,7 +123,7 @@ function Figure({
       {lines.map((line, i) => (
         <tspan
           key={line}
-          x={(textWidth(figure.value) + between) * size}
+          x={(textWidth(figure.value) + unitGap) * size}
           y={(i - lines.length + 1) * size * unit * 1.15}
           fontSize={size * unit}
           className="font-medium tracking-normal"

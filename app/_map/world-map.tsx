@@ -12,25 +12,25 @@ import {
   useState,
 } from "react";
 import { type Size, useSize } from "../_kit/use-size";
-import { type CutLine, CutLineDrawing, halvesOf, sideWords, useCutLine } from "./cut-line";
-import { type Facts, type Layout, layOut } from "./layout";
-import { CityMark, CityName, HoleMark, Lights, LinkLine, NameLine } from "./marks";
-import type { MapCity, MapLink, MapSide, Room } from "./parts";
+import { type CutLine, CutLineDrawing, cutSideLabels, halvesOf, useCutLine } from "./cut-line";
+import { type Layout, layOut, type MapLayoutInput } from "./layout";
+import { CityLights, CityMark, CityName, LeaderLine, LinkLine, OutageMark } from "./marks";
+import type { MapCity, MapLink, MapMargins, MapSide } from "./parts";
 import type { Box } from "./place";
-import type { Part } from "./rift";
+import type { RiftPiece } from "./rift";
 import {
-  closed,
-  type Ground,
-  groundOf,
+  closedPathOf,
+  defaultPalette,
   IslandFigure,
   outlineOf,
   pathOf,
+  type SidePalette,
   SideTitle,
-  wholeGround,
+  sidePaletteOf,
 } from "./side";
 
 const Land = lazy(() => import("./land").then((file) => ({ default: file.Land })));
-const snug: Room = { top: 2, right: 2, bottom: 2, left: 2 };
+const defaultMargins: MapMargins = { top: 2, right: 2, bottom: 2, left: 2 };
 
 type Hole = { readonly city: string; readonly value: string; readonly unit: string; readonly words: string };
 
@@ -40,7 +40,7 @@ type MapProps = {
   /** The sides of a network partition. With two or more, the map splits along a rift. */
   readonly sides?: readonly MapSide[];
   /** Margins for text at the edges. */
-  readonly room?: Room;
+  readonly room?: MapMargins;
   /** Radius of a replica's marker in label heights: small on the projector, larger where it is a touch target. */
   readonly mark?: number;
   /** Overlays at the top and bottom, coloured to contrast with the side beneath them. */
@@ -68,7 +68,7 @@ type MapProps = {
 export function WorldMap(props: MapProps) {
   const frame = useRef<HTMLDivElement>(null);
   const size = useSize(frame);
-  const { shown, isClosing } = useClosing(props);
+  const { shown, isClosing } = useHealAnimation(props);
   return (
     <div
       ref={frame}
@@ -82,23 +82,34 @@ export function WorldMap(props: MapProps) {
 }
 
 function Drawing(props: MapProps & Size) {
-  const { cities, links, sides = [], room = snug, mark = 0.52, width, height, em, head, foot } = props;
+  const {
+    cities,
+    links,
+    sides = [],
+    room = defaultMargins,
+    mark = 0.52,
+    width,
+    height,
+    em,
+    head,
+    foot,
+  } = props;
   const id = useId();
   // Layout is expensive, so memoise it by value and not per snapshot or vote.
   const hole = props.hole?.city ?? null;
-  const facts = JSON.stringify({ cities, links, sides: sides.map(withoutCount), room, hole });
+  const layoutKey = JSON.stringify({ cities, links, sides: sides.map(withoutCount), room, hole });
   const layout = useMemo(() => {
-    const known = JSON.parse(facts) as Facts;
-    return layOut(known, { width, height, em, mark });
-  }, [facts, width, height, em, mark]);
+    const input = JSON.parse(layoutKey) as MapLayoutInput;
+    return layOut(input, { width, height, em, mark });
+  }, [layoutKey, width, height, em, mark]);
   // The overlays never lie on an island.
-  const grounds = layout.parts.filter(({ island }) => island === undefined);
-  const [first, last] = [grounds[0], grounds.at(-1)];
-  const lights = (part: Part | undefined) =>
+  const mainlandPieces = layout.parts.filter(({ island }) => island === undefined);
+  const [first, last] = [mainlandPieces[0], mainlandPieces.at(-1)];
+  const overlayClass = (part: RiftPiece | undefined) =>
     part !== undefined && sides[part.side]?.canWrite === false ? "lights-out text-text" : "text-text";
   const { cut = null, onCut = () => undefined } = props;
   const line = useCutLine({ layout, width, height, cut, onCut });
-  const isTool = props.onCut !== undefined;
+  const canDrawPartition = props.onCut !== undefined;
   return (
     <>
       {/* biome-ignore lint/a11y/useSemanticElements: an SVG with buttons, not a set of form fields. */}
@@ -107,8 +118,8 @@ function Drawing(props: MapProps & Size) {
         role="group"
         aria-label="Map"
         aria-hidden={props.onChoose === undefined}
-        className={`absolute inset-0 size-full select-none ${layout.parts.length > 0 ? "bg-rift" : ""} ${isTool ? "touch-none" : ""}`}
-        {...(isTool ? line.drawing : {})}
+        className={`absolute inset-0 size-full select-none ${layout.parts.length > 0 ? "bg-rift" : ""} ${canDrawPartition ? "touch-none" : ""}`}
+        {...(canDrawPartition ? line.drawing : {})}
       >
         <defs>
           <Suspense>
@@ -118,15 +129,15 @@ function Drawing(props: MapProps & Size) {
         {layout.parts.length === 0 && (
           <>
             <WholeLand id={id} cut={cut} width={width} height={height} />
-            {props.isLit === true && <Lights id={id} layout={layout} cities={cities} em={em} />}
-            <Cities {...props} layout={layout} ids={null} ground={wholeGround} />
+            {props.isLit === true && <CityLights id={id} layout={layout} cities={cities} em={em} />}
+            <Cities {...props} layout={layout} ids={null} ground={defaultPalette} />
             {props.hole !== undefined && (
-              <HoleMark {...props.hole} spot={layout.spots.get(props.hole.city)} />
+              <OutageMark {...props.hole} spot={layout.spots.get(props.hole.city)} />
             )}
           </>
         )}
         {layout.parts.map((part, i) => (
-          <TornPart key={part.side} {...props} layout={layout} part={part} n={i} id={id} />
+          <SidePiece key={part.side} {...props} layout={layout} part={part} n={i} id={id} />
         ))}
         {layout.parts.map(({ side, under }) => (
           <path
@@ -139,10 +150,10 @@ function Drawing(props: MapProps & Size) {
         ))}
         {cut !== null && <CutLineDrawing cut={cut} width={width} height={height} em={em} />}
       </svg>
-      {isTool && <CutHandle cut={cut} onKeyDown={line.onKeyDown} />}
-      {props.card && <Beside card={props.card} layout={layout} size={props} />}
-      <div className={`absolute inset-x-0 top-0 ${lights(first)}`}>{head}</div>
-      <div className={`absolute inset-x-0 bottom-0 ${lights(last)}`}>{foot}</div>
+      {canDrawPartition && <CutHandle cut={cut} onKeyDown={line.onKeyDown} />}
+      {props.card && <AnchoredCard card={props.card} layout={layout} size={props} />}
+      <div className={`absolute inset-x-0 top-0 ${overlayClass(first)}`}>{head}</div>
+      <div className={`absolute inset-x-0 bottom-0 ${overlayClass(last)}`}>{foot}</div>
     </>
   );
 }
@@ -157,9 +168,9 @@ function withoutCount({ name, cities, canWrite, keeps, figure }: MapSide): MapSi
 
 /** The unpartitioned land, tinted on either side of a partition line while one is being drawn. */
 function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cut: CutLine | null }) {
-  if (cut === null) return <use href={`#${id}land`} className={wholeGround.land} />;
+  if (cut === null) return <use href={`#${id}land`} className={defaultPalette.land} />;
   return halvesOf(cut, box).map((outline, i) => {
-    const { land } = groundOf(i, true);
+    const { land } = sidePaletteOf(i, true);
     return (
       <g key={land}>
         <clipPath id={`${id}half${i}`}>
@@ -173,20 +184,24 @@ function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cu
   });
 }
 
-type Drawn = MapProps & Box & { readonly em: number; readonly layout: Layout };
+type DrawingProps = MapProps & Box & { readonly em: number; readonly layout: Layout };
 
 /** One side of a partitioned map, offset from its neighbours, with a cliff along its lower edge. */
-function TornPart(props: Drawn & { readonly part: Part; readonly n: number; readonly id: string }) {
+function SidePiece(
+  props: DrawingProps & { readonly part: RiftPiece; readonly n: number; readonly id: string },
+) {
   const { part, n, id, layout, sides = [], width, height } = props;
   const side = sides[part.side];
   if (side === undefined) return null;
   // Chosen by side index and not by position, to match the tint on that side's phones.
-  const ground = groundOf(part.side, side.canWrite);
+  const ground = sidePaletteOf(part.side, side.canWrite);
   const outline = outlineOf(part, { width, height });
   const { x, y } = part.moved;
   return (
     <>
-      {part.island !== undefined && <path d={closed(part.island.edge)} className="rift-moat fill-rift" />}
+      {part.island !== undefined && (
+        <path d={closedPathOf(part.island.edge)} className="rift-moat fill-rift" />
+      )}
       <g className={`rift-part ${side.canWrite ? "" : "lights-out"}`} transform={`translate(${x} ${y})`}>
         <clipPath id={`${id}part${n}`}>
           <path d={outline} />
@@ -230,14 +245,14 @@ function Cities({
   onChooseLink,
   hole,
   within,
-}: Drawn & {
+}: DrawingProps & {
   readonly ids: readonly string[] | null;
-  readonly ground: Ground;
+  readonly ground: SidePalette;
   /** Clip path of the piece, which hides a link where it passes over another side. */
   readonly within?: string;
 }) {
-  const isHere = (id: string) => ids === null || ids.includes(id);
-  const own = cities.filter(({ id }) => isHere(id) && id !== hole?.city);
+  const isOnThisSide = (id: string) => ids === null || ids.includes(id);
+  const own = cities.filter(({ id }) => isOnThisSide(id) && id !== hole?.city);
   const nameOf = (city: string) => cities.find(({ id }) => id === city)?.name ?? city;
   const named = layout.names.flatMap((name) => {
     const [spot, city] = [layout.spots.get(name.id), own.find(({ id }) => id === name.id)];
@@ -249,7 +264,7 @@ function Cities({
         {links.map(({ from, to, look }) => {
           const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
           // Links between sides are not drawn.
-          if (a === undefined || b === undefined || !isHere(from) || !isHere(to)) return null;
+          if (a === undefined || b === undefined || !isOnThisSide(from) || !isOnThisSide(to)) return null;
           return (
             <LinkLine
               key={`${from} ${to}`}
@@ -266,7 +281,7 @@ function Cities({
         })}
       </g>
       {named.map(({ name, spot }) => (
-        <NameLine key={name.id} name={name} spot={spot} />
+        <LeaderLine key={name.id} name={name} spot={spot} />
       ))}
       {own.map((city) => {
         const spot = layout.spots.get(city.id);
@@ -287,13 +302,13 @@ function Cities({
 type Card = { readonly at: readonly string[]; readonly content: ReactNode };
 
 const cardWidth = 276;
-const edge = 8;
+const cardMargin = 8;
 
 /**
  * Positions a card below cities in the map's upper half and above those in the lower half. On a phone it is pinned to
  * the bottom of the window.
  */
-function Beside({
+function AnchoredCard({
   card,
   layout,
   size: box,
@@ -305,14 +320,17 @@ function Beside({
   const spots = card.at.flatMap((id) => layout.spots.get(id) ?? []);
   if (spots.length === 0) return null;
   const moved = layout.parts.map(({ moved }) => moved);
-  const middle = (of: (spot: (typeof spots)[number]) => number) =>
+  const mean = (of: (spot: (typeof spots)[number]) => number) =>
     spots.reduce((sum, spot) => sum + of(spot), 0) / spots.length;
-  const [x, y] = [middle((spot) => spot.x), middle((spot) => spot.y)];
+  const [x, y] = [mean((spot) => spot.x), mean((spot) => spot.y)];
   // Allow for the offset of the pieces during a partition.
-  const away = 18 + middle(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
+  const clearance = 18 + mean(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
   const width = cardWidth * box.zoom;
-  const left = Math.min(Math.max(edge, x - width / 2), Math.max(edge, box.width - width - edge));
-  const place = y < box.height * 0.55 ? { top: y + away } : { bottom: box.height - y + away };
+  const left = Math.min(
+    Math.max(cardMargin, x - width / 2),
+    Math.max(cardMargin, box.width - width - cardMargin),
+  );
+  const place = y < box.height * 0.55 ? { top: y + clearance } : { bottom: box.height - y + clearance };
   return (
     <div
       className="absolute z-10 max-sm:fixed! max-sm:inset-x-4! max-sm:top-auto! max-sm:bottom-26! max-sm:z-30 max-sm:w-auto!"
@@ -331,7 +349,7 @@ function CutHandle({
   readonly cut: CutLine | null;
   readonly onKeyDown: (event: KeyboardEvent) => void;
 }) {
-  const words = cut === null ? "not drawn" : sideWords(cut).join("; ");
+  const valueText = cut === null ? "not drawn" : cutSideLabels(cut).join("; ");
   return (
     <div
       role="slider"
@@ -341,7 +359,7 @@ function CutHandle({
       aria-valuemin={0}
       aria-valuemax={100}
       aria-valuenow={Math.round((cut?.line[0]?.y ?? 0.5) * 100)}
-      aria-valuetext={words}
+      aria-valuetext={valueText}
       onKeyDown={onKeyDown}
       className="sr-only focus:not-sr-only focus:absolute focus:inset-x-0 focus:bottom-20 focus:mx-auto focus:w-fit focus:rounded-lg focus:bg-surface focus:px-3 focus:py-2 focus:text-note"
     >
@@ -354,25 +372,25 @@ function CutHandle({
 const closingMs = 1100;
 
 /** After a heal, keeps returning the last partitioned props until the closing animation ends. */
-function useClosing<Props extends { readonly sides?: readonly MapSide[] }>(
+function useHealAnimation<Props extends { readonly sides?: readonly MapSide[] }>(
   props: Props,
 ): { readonly shown: Props; readonly isClosing: boolean } {
-  const isTorn = (props.sides?.length ?? 0) > 1;
-  const torn = useRef<Props | null>(null);
+  const isPartitioned = (props.sides?.length ?? 0) > 1;
+  const lastPartitioned = useRef<Props | null>(null);
   const [closing, setClosing] = useState<Props | null>(null);
   useEffect(() => {
-    if (isTorn) torn.current = props;
+    if (isPartitioned) lastPartitioned.current = props;
   });
   // Must run before paint, or the healed map would flash for a frame.
   useLayoutEffect(() => {
-    if (isTorn || torn.current === null) return;
+    if (isPartitioned || lastPartitioned.current === null) return;
     if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-    setClosing(torn.current);
-    torn.current = null;
+    setClosing(lastPartitioned.current);
+    lastPartitioned.current = null;
     const timer = setTimeout(() => setClosing(null), closingMs);
     return () => clearTimeout(timer);
-  }, [isTorn]);
-  return closing === null || isTorn
+  }, [isPartitioned]);
+  return closing === null || isPartitioned
     ? { shown: props, isClosing: false }
     : { shown: closing, isClosing: true };
 }

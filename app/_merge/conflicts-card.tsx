@@ -3,21 +3,21 @@ import { useMemo } from "react";
 import type { EngineSnapshot, KeyState } from "@/lib/engine/types";
 import { keepsUnread } from "@/lib/history/writes/write-kind";
 import type { Receipt } from "@/lib/merge/receipts";
-import { rulesAbout, ruleWords } from "@/lib/merge/rules/app";
+import { describeAppRules, rulesForKey } from "@/lib/merge/rules/app";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import type { Seat } from "@/lib/session/view-model";
 import { LazyTerms } from "../_glossary/lazy-terms";
 import { shortValue } from "../_kit/format";
 import { Section } from "../_kit/section";
-import { inWords } from "../_site/in-words";
+import { humaniseIds } from "../_site/in-words";
 import type { NameOf } from "../_site/names";
 import { LossMark } from "../_site/site-mark";
-import { SettleForm } from "./settle-form";
+import { ResolveConflictForm } from "./settle-form";
 import { choicesOf } from "./siblings";
 
-const openShown = 10;
-const decidedShown = 8;
+const maxListedKeys = 10;
+const maxListedDecisions = 8;
 
 /** Lists conflicts that need manual resolution, keys merged by application rules, and recent merge decisions. */
 export function ConflictsCard({
@@ -32,18 +32,18 @@ export function ConflictsCard({
   readonly nameOf: NameOf;
 }) {
   const { merge } = cluster;
-  const several = useMemo(
+  const conflictedKeys = useMemo(
     () => Object.entries(engine.keys).filter(([, { beside }]) => beside !== undefined),
     [engine.keys],
   );
-  const open = several.flatMap(([name, state]) => {
+  const unresolved = conflictedKeys.flatMap(([name, state]) => {
     const values = choicesOf(state, merge);
     return values === null ? [] : [{ name, state, values }];
   });
-  const byRule = several.filter(([, state]) => choicesOf(state, merge) === null);
-  const decided = decisionsOf(engine.receipts, merge);
+  const byRule = conflictedKeys.filter(([, state]) => choicesOf(state, merge) === null);
+  const decisions = decisionsOf(engine.receipts, merge);
   const keepsAll = keepsUnread(merge);
-  if (!keepsAll && decided.length === 0) return null;
+  if (!keepsAll && decisions.length === 0) return null;
   return (
     <Section
       title={keepsAll ? "Conflicts to resolve" : "Conflicts"}
@@ -53,31 +53,33 @@ export function ConflictsCard({
         </p>
       }
     >
-      {keepsAll && open.length === 0 && (
+      {keepsAll && unresolved.length === 0 && (
         <p className="text-muted">
           No key has conflicting values. To create a conflict, write the same key in two cities at once
           {merge === "revision-tree" ? "" : ", or without reading it first"}.
         </p>
       )}
-      {open.slice(0, openShown).map(({ name, state, values }) => (
-        <SettleForm
+      {unresolved.slice(0, maxListedKeys).map(({ name, state, values }) => (
+        <ResolveConflictForm
           key={name}
           name={name}
           values={values}
           state={state}
-          unfit={merge === "app" ? ruleWords(rulesAbout(cluster.app.rules, name)) : ""}
+          unfit={merge === "app" ? describeAppRules(rulesForKey(cluster.app.rules, name)) : ""}
           run={run}
           nameOf={nameOf}
         />
       ))}
-      {open.length > openShown && <p className="text-muted">and {open.length - openShown} more keys</p>}
-      {merge === "app" && <ByRule keys={byRule} cluster={cluster} />}
-      {decided.length > 0 && <DecidedLast receipts={decided} nameOf={nameOf} />}
+      {unresolved.length > maxListedKeys && (
+        <p className="text-muted">and {unresolved.length - maxListedKeys} more keys</p>
+      )}
+      {merge === "app" && <MergedByRules keys={byRule} cluster={cluster} />}
+      {decisions.length > 0 && <RecentConflicts receipts={decisions} nameOf={nameOf} />}
     </Section>
   );
 }
 
-function DecidedLast({
+function RecentConflicts({
   receipts,
   nameOf,
 }: {
@@ -104,9 +106,9 @@ function DecidedLast({
                 {receipt.outcome === "overwritten" && receipt.unseen && (
                   <LossMark className="mr-1.5 inline size-3" />
                 )}
-                {inWords(receipt.op, nameOf)} {outcomeWords[receipt.outcome]}.
+                {humaniseIds(receipt.op, nameOf)} {outcomeLabels[receipt.outcome]}.
               </span>{" "}
-              <span className="text-muted">{inWords(receipt.why, nameOf)}</span>
+              <span className="text-muted">{humaniseIds(receipt.why, nameOf)}</span>
             </span>
           </li>
         ))}
@@ -115,7 +117,7 @@ function DecidedLast({
   );
 }
 
-const outcomeWords: Readonly<Record<Receipt["outcome"], string>> = {
+const outcomeLabels: Readonly<Record<Receipt["outcome"], string>> = {
   kept: "was kept",
   overwritten: "was overwritten",
   merged: "was merged",
@@ -128,21 +130,23 @@ const outcomeWords: Readonly<Record<Receipt["outcome"], string>> = {
  * loser's already covers, and any repeated explanation.
  */
 function decisionsOf(receipts: readonly Receipt[], merge: Receipt["merge"]): readonly Receipt[] {
-  const inForce = receipts.filter((receipt) => receipt.merge === merge);
-  const winners = new Set(inForce.flatMap(({ outcome, by }) => (outcome === "kept" ? [] : (by ?? []))));
-  const told = new Set<string>();
-  const decided: Receipt[] = [];
-  for (const receipt of inForce) {
+  const currentRuleReceipts = receipts.filter((receipt) => receipt.merge === merge);
+  const winners = new Set(
+    currentRuleReceipts.flatMap(({ outcome, by }) => (outcome === "kept" ? [] : (by ?? []))),
+  );
+  const seen = new Set<string>();
+  const decisions: Receipt[] = [];
+  for (const receipt of currentRuleReceipts) {
     const name = `${receipt.key} ${receipt.why}`;
-    if (told.has(name) || (receipt.outcome === "kept" && winners.has(receipt.op))) continue;
-    told.add(name);
-    decided.push(receipt);
-    if (decided.length === decidedShown) break;
+    if (seen.has(name) || (receipt.outcome === "kept" && winners.has(receipt.op))) continue;
+    seen.add(name);
+    decisions.push(receipt);
+    if (decisions.length === maxListedDecisions) break;
   }
-  return decided;
+  return decisions;
 }
 
-function ByRule({
+function MergedByRules({
   keys,
   cluster,
 }: {
@@ -154,7 +158,7 @@ function ByRule({
     <section aria-label="Merged by application rules" className="mt-3 border-t border-line pt-3">
       <h3 className="text-caption font-medium">Merged by application rules</h3>
       <ul className="mt-1 space-y-1 text-caption">
-        {keys.slice(0, openShown).map(([name, { value, beside }]) => (
+        {keys.slice(0, maxListedKeys).map(([name, { value, beside }]) => (
           <li key={name} className="wrap-anywhere">
             <span translate="no" className="font-mono">
               {name} = {shortValue(value, 120)}
@@ -162,7 +166,7 @@ function ByRule({
             <span className="text-muted">
               {" "}
               merged from {beside?.length} writes:{" "}
-              {ruleWords(rulesAbout(cluster.app.rules, name)) || "the values are identical"}
+              {describeAppRules(rulesForKey(cluster.app.rules, name)) || "the values are identical"}
             </span>
           </li>
         ))}

@@ -6,12 +6,12 @@ import type { Seat } from "@/lib/session/view-model";
 import { Button } from "../_kit/button";
 import { TextField } from "../_kit/field";
 import { parseValue, shortValue } from "../_kit/format";
-import { inWords } from "../_site/in-words";
+import { humaniseIds } from "../_site/in-words";
 import type { NameOf } from "../_site/names";
-import { settle, siblingsOf } from "./siblings";
+import { resolveConflict, siblingsOf } from "./siblings";
 
 /** Resolves a key's conflict by choosing one of its values or entering a new one. */
-export function SettleForm({
+export function ResolveConflictForm({
   name,
   values,
   state,
@@ -30,7 +30,7 @@ export function SettleForm({
 }) {
   const [draft, setDraft] = useState("");
   const [busy, setBusy] = useState(false);
-  const [refused, setRefused] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   const isTree = siblingsOf(state) === null;
   const hidden = (state.beside?.length ?? 0) - 1;
   // A deletion has no value, so writes and values may not correspond one to one.
@@ -38,7 +38,7 @@ export function SettleForm({
 
   async function choose(value: Json): Promise<void> {
     setBusy(true);
-    setRefused(await settle(run, name, { seen: state, value }));
+    setError(await resolveConflict(run, name, { seen: state, value }));
     setBusy(false);
   }
 
@@ -67,7 +67,7 @@ export function SettleForm({
               {shortValue(value, 200)}
             </span>
             {writers !== null && (
-              <span className="text-caption text-muted">{inWords(writers[i] ?? "", nameOf)}</span>
+              <span className="text-caption text-muted">{humaniseIds(writers[i] ?? "", nameOf)}</span>
             )}
             {isTree && <span className="text-caption text-muted">{i === 0 ? "winner" : "hidden"}</span>}
             <Button
@@ -106,7 +106,7 @@ export function SettleForm({
         </Button>
       </form>
       <p role="status" className="text-note not-empty:mt-2">
-        {refused !== null && `Could not resolve the conflict: ${refused}`}
+        {error !== null && `Could not resolve the conflict: ${error}`}
       </p>
     </section>
   );

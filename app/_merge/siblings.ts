@@ -1,12 +1,12 @@
 import type { KeyState } from "@/lib/engine/types";
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Cluster } from "@/lib/protocol/cluster";
-import { valuesIn } from "@/lib/protocol/siblings";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import type { Seat } from "@/lib/session/view-model";
 
 /** A key's sibling values; null if it has only one, or a rule has merged them. */
 export function siblingsOf({ value, beside }: KeyState): readonly Json[] | null {
-  return beside === undefined ? null : valuesIn(value);
+  return beside === undefined ? null : siblingValuesOf(value);
 }
 
 /** The values to choose from when resolving a conflict manually; null if there is nothing to resolve. */
@@ -24,20 +24,20 @@ export function choicesOf(state: KeyState, merge: Cluster["merge"]): readonly Js
  * what the user saw, or an unseen sibling would be discarded. A revision tree is resolved by a write that supersedes
  * every leaf at this site.
  */
-export async function settle(
+export async function resolveConflict(
   run: Seat["run"],
   key: string,
   { seen, value }: { readonly seen: KeyState; readonly value: Json },
 ): Promise<string | null> {
   const put = { f: "put", key, value } as const;
-  if (siblingsOf(seen) === null) return whyNot(await run(put, "held"));
+  if (siblingsOf(seen) === null) return failureReason(await run(put, "held"));
   const read = await run({ f: "get", key });
   if (read.status !== "ok") return read.why;
   if (canonicalJson(read.value) !== canonicalJson(seen.value))
     return "Another value has just arrived. Review the values and try again.";
-  return whyNot(await run(put));
+  return failureReason(await run(put));
 }
 
-function whyNot(outcome: Awaited<ReturnType<Seat["run"]>>): string | null {
+function failureReason(outcome: Awaited<ReturnType<Seat["run"]>>): string | null {
   return outcome.status === "ok" ? null : outcome.why;
 }

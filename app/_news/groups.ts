@@ -1,15 +1,15 @@
-import { scenarioNamed, smallestScenarios } from "@/lib/scenario/bundled/all";
+import { findBundledScenario, smallestScenarios } from "@/lib/scenario/bundled/all";
 import type { BundledScenario } from "@/lib/scenario/bundled/bundled-scenario";
 import { titleOf } from "../_solo/story-title";
 
 /** A scenario's id and link text. */
-export type Story = { readonly id: string; readonly says: string };
+export type ScenarioLink = { readonly id: string; readonly says: string };
 /** A failure scenario and the scenarios that fix it. */
-export type Row = { readonly fault: Story; readonly cures: readonly Story[] };
+export type Row = { readonly fault: ScenarioLink; readonly cures: readonly ScenarioLink[] };
 export type Group = { readonly title: string; readonly rows: readonly Row[] };
 
 /** Each string lists a failure scenario's id, then those of its fixes. Every bundled scenario must appear here. */
-const lines: Readonly<Record<string, readonly string[]>> = {
+const scenarioIdsByTopic: Readonly<Record<string, readonly string[]>> = {
   "Lost writes": [
     "write-that-vanished write-that-stayed",
     "a1-acknowledged-write-lost a1-prevented",
@@ -69,36 +69,36 @@ const lines: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Drops the "Prevented" prefix, which is redundant next to the failure. */
-function story({ id, scenario }: BundledScenario): Story {
+function linkOf({ id, scenario }: BundledScenario): ScenarioLink {
   return { id, says: titleOf(titleOf(scenario.name).replace(/^Prevented(?:: | )/, "")) };
 }
 
-const named = (id: string): readonly Story[] => {
-  const found = scenarioNamed(id);
-  return found === undefined ? [] : [story(found)];
+const linksById = (id: string): readonly ScenarioLink[] => {
+  const found = findBundledScenario(id);
+  return found === undefined ? [] : [linkOf(found)];
 };
 
-export const groups: readonly Group[] = Object.entries(lines).map(([title, rows]) => ({
+export const groups: readonly Group[] = Object.entries(scenarioIdsByTopic).map(([title, rows]) => ({
   title,
   rows: rows.flatMap((line): readonly Row[] => {
-    const [fault, ...cures] = line.split(" ").flatMap(named);
+    const [fault, ...cures] = line.split(" ").flatMap(linksById);
     return fault === undefined ? [] : [{ fault, cures }];
   }),
 }));
 
 /** Generated counterexamples, one for each guarantee that a kind of cluster does not provide. */
-export const smallest: Group = {
+export const counterexampleGroup: Group = {
   title: "Minimal counterexamples, found by automated search",
-  rows: smallestScenarios.map((each) => ({ fault: story(each), cures: [] })),
+  rows: smallestScenarios.map((each) => ({ fault: linkOf(each), cures: [] })),
 };
 
 /** Keeps the rows that contain every word of the query, in any order, and drops empty groups. */
-export function groupsWith(words: string, all: readonly Group[]): readonly Group[] {
-  const wanted = words.toLowerCase().split(/\s+/).filter(Boolean);
+export function filterGroups(query: string, all: readonly Group[]): readonly Group[] {
+  const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
   return all.flatMap((group) => {
     const rows = group.rows.filter(({ fault, cures }) => {
       const text = [group.title, fault.says, ...cures.map(({ says }) => says)].join(" ").toLowerCase();
-      return wanted.every((word) => text.includes(word));
+      return terms.every((word) => text.includes(word));
     });
     return rows.length === 0 ? [] : [{ ...group, rows }];
   });

@@ -1,23 +1,23 @@
 "use client";
 import { useState } from "react";
-import { pageAt } from "../_kit/pages";
-import { type Group, groups, groupsWith, type Row, type Story, smallest } from "./groups";
+import { pageHref } from "../_kit/pages";
+import { counterexampleGroup, filterGroups, type Group, groups, type Row, type ScenarioLink } from "./groups";
 
 /** A searchable list of the bundled scenarios, with each failure next to its fixes. */
-export function StoryGroups() {
-  const [words, setWords] = useState("");
-  const isSearch = words.trim() !== "";
-  const found = groupsWith(words, isSearch ? [...groups, smallest] : groups);
+export function ScenarioCatalogue() {
+  const [query, setQuery] = useState("");
+  const isSearch = query.trim() !== "";
+  const found = filterGroups(query, isSearch ? [...groups, counterexampleGroup] : groups);
   return (
     <>
       <input
         type="search"
         aria-label="Find a scenario"
         placeholder="Find a scenario: clock, cart, etcd…"
-        value={words}
+        value={query}
         maxLength={60}
         className="min-h-13 w-full rounded-2xl bg-surface px-5 text-words inset-ring-[1.5px] inset-ring-outline placeholder:text-muted lg:max-w-md"
-        onChange={({ target }) => setWords(target.value)}
+        onChange={({ target }) => setQuery(target.value)}
       />
       <p role="status" className={found.length > 0 ? "sr-only" : "mt-6 text-muted"}>
         {found.length === 0
@@ -29,8 +29,8 @@ export function StoryGroups() {
       ))}
       {!isSearch && (
         <details className="mt-10">
-          <summary className="min-h-11 cursor-pointer py-2 font-city">{smallest.title}</summary>
-          <Rows rows={smallest.rows} />
+          <summary className="min-h-11 cursor-pointer py-2 font-city">{counterexampleGroup.title}</summary>
+          <Rows rows={counterexampleGroup.rows} />
         </details>
       )}
     </>
@@ -48,10 +48,10 @@ const Rows = ({ rows }: { readonly rows: readonly Row[] }) => (
   <ul className="divide-y divide-line border-y border-line">
     {rows.map(({ fault, cures }) => (
       <li key={fault.id} className="grid gap-x-10 py-1.5 lg:grid-cols-2">
-        <Way story={fault} />
+        <ScenarioAnchor story={fault} />
         <span>
           {cures.map((cure) => (
-            <Way key={cure.id} story={cure} isCure />
+            <ScenarioAnchor key={cure.id} story={cure} isCure />
           ))}
         </span>
       </li>
@@ -59,9 +59,15 @@ const Rows = ({ rows }: { readonly rows: readonly Row[] }) => (
   </ul>
 );
 
-const Way = ({ story, isCure = false }: { readonly story: Story; readonly isCure?: boolean }) => (
+const ScenarioAnchor = ({
+  story,
+  isCure = false,
+}: {
+  readonly story: ScenarioLink;
+  readonly isCure?: boolean;
+}) => (
   <a
-    href={`${pageAt("solo")}?scenario=${story.id}`}
+    href={`${pageHref("solo")}?scenario=${story.id}`}
     className={`flex min-h-11 items-center gap-3 py-1 hover:underline ${isCure ? "text-muted max-lg:pl-5" : "text-words"}`}
   >
     {isCure && (

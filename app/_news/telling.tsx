@@ -4,10 +4,10 @@ import type { Fact, Outage } from "@/lib/lesson/outages/outage";
 import { WithTerms } from "../_glossary/term";
 import { cx } from "../_kit/cx";
 import { quotable } from "../_kit/own-words";
-import { outageAt, pageAt } from "../_kit/pages";
+import { outageHref, pageHref } from "../_kit/pages";
 
 /** The outage's company, date and title. Unless `isShort`, also its summary and sources. */
-export function Opening({ outage, isShort }: { readonly outage: Outage; readonly isShort: boolean }) {
+export function OutageHeader({ outage, isShort }: { readonly outage: Outage; readonly isShort: boolean }) {
   const { who, when, title, facts } = outage;
   return (
     <header className="bg-surface px-[2.2em] pt-[1.35em] pb-[0.9em] max-lg:px-5 max-lg:pb-4 lg:border-r lg:border-line">
@@ -15,7 +15,7 @@ export function Opening({ outage, isShort }: { readonly outage: Outage; readonly
         <span>
           {who}, {when}
         </span>
-        <a href={pageAt("news")} className="underline-offset-4 hover:underline">
+        <a href={pageHref("news")} className="underline-offset-4 hover:underline">
           All outages
         </a>
       </p>
@@ -119,9 +119,9 @@ export function Question({
 }
 
 /** The original incident, or the same faults with the fix applied. */
-export type Part = "incident" | "cure";
+export type OutageVariant = "incident" | "cure";
 /** A summary of each run's measured result. */
-export type Told = { readonly [part in Part]?: string };
+export type OutageResults = { readonly [part in OutageVariant]?: string };
 
 const button = "min-h-[2.9em] rounded-[0.9em] px-[1em] font-strong";
 const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline hover:bg-sunken`;
@@ -138,9 +138,9 @@ export function Outcome({
 }: {
   readonly outage: Outage;
   readonly answer: number | null;
-  readonly told: Told;
-  readonly part: Part;
-  readonly onPlay: (part: Part) => void;
+  readonly told: OutageResults;
+  readonly part: OutageVariant;
+  readonly onPlay: (part: OutageVariant) => void;
   readonly onWhatIf: () => void;
   readonly onChange: () => void;
 }) {
@@ -160,12 +160,12 @@ export function Outcome({
       )}
       <dl className="grid gap-[0.8em]">
         {!isCure && (
-          <Came where={`At ${who}`}>
+          <ResultRow where={`At ${who}`}>
             <WithTerms text={cameTo.says} />
-          </Came>
+          </ResultRow>
         )}
-        <Came where={isCure ? "Without the fix" : "In this simulation"}>{told.incident}</Came>
-        {isCure && <Came where="With the fix">{told.cure ?? "Running…"}</Came>}
+        <ResultRow where={isCure ? "Without the fix" : "In this simulation"}>{told.incident}</ResultRow>
+        {isCure && <ResultRow where="With the fix">{told.cure ?? "Running…"}</ResultRow>}
       </dl>
       {!isCure && (
         <p className="pt-[0.8em] text-[0.83em] text-muted">
@@ -190,7 +190,7 @@ export function Outcome({
         </button>
         {isCure && (
           <a
-            href={outageAt(outageAfter(outage).id)}
+            href={outageHref(outageAfter(outage).id)}
             className={cx(button, "flex items-center bg-text text-canvas")}
           >
             Next outage
@@ -204,7 +204,7 @@ export function Outcome({
 
 const outageAfter = (outage: Outage) => outages[(outages.indexOf(outage) + 1) % outages.length] ?? outage;
 
-const Came = ({ where, children }: { readonly where: string; readonly children: ReactNode }) => (
+const ResultRow = ({ where, children }: { readonly where: string; readonly children: ReactNode }) => (
   <div className="border-l-4 border-line pl-[0.8em]">
     <dt className="text-[0.83em] text-muted">{where}</dt>
     <dd className="font-city leading-snug">{children}</dd>

@@ -56,7 +56,7 @@ export function createMergedEditor(
   const { text, awareness, undoManager } = shared;
   const isFromYjs = (change: Transaction) => change.annotation(ySyncAnnotation) !== undefined;
 
-  function mirrored({ startState, changes }: Transaction): string {
+  function mirroredText({ startState, changes }: Transaction): string {
     const edits: TextEdit[] = [];
     changes.iterChanges((from, to, _newFrom, _newTo, inserted) =>
       edits.push({ at: from, remove: to - from, insert: inserted.toString() }),
@@ -69,14 +69,14 @@ export function createMergedEditor(
     if (!change.docChanged || isFromYjs(change)) return true;
     const isTooLong =
       exceedsLimit(change.startState.doc.length, change.newDoc.length) ||
-      (isMirrored() && exceedsLimit(draft.read().length, mirrored(change).length));
+      (isMirrored() && exceedsLimit(draft.read().length, mirroredText(change).length));
     onLengthCheck(isTooLong);
     return !isTooLong;
   });
   const mirror = EditorView.updateListener.of(({ transactions }) => {
     for (const change of transactions) {
       const isLocal = !isFromYjs(change) || undoManager.undoing || undoManager.redoing;
-      if (change.docChanged && isLocal && isMirrored()) draft.write(mirrored(change));
+      if (change.docChanged && isLocal && isMirrored()) draft.write(mirroredText(change));
     }
   });
   const hideCursorOnClose = ViewPlugin.define(() => ({

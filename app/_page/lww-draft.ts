@@ -7,9 +7,9 @@ export type LwwDraft = {
   readonly write: (text: string) => void;
 };
 
-const quietMs = 400;
+const debounceMs = 400;
 /** How long to wait for a write to appear in the store before reverting to the stored value. */
-const patienceMs = 2_000;
+const writeTimeoutMs = 2_000;
 
 /**
  * Debounces keystrokes into a write of the whole value, like a form with autosave. The draft is shown optimistically
@@ -19,29 +19,29 @@ export function createLwwDraft(seat: Seat): LwwDraft {
   const listeners = new Set<() => void>();
   let draft: { readonly text: string; readonly over: string } | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let saved = false;
+  let isSubmitted = false;
 
-  function stored(): string {
+  function storedText(): string {
     const view = seat.store.get();
     return view.phase === "running" && view.part === "site" ? view.page.lwwText : "";
   }
-  function tell(): void {
+  function notify(): void {
     for (const listener of listeners) listener();
   }
-  function giveUp(): void {
+  function discardDraft(): void {
     draft = null;
-    tell();
+    notify();
   }
   function save(): void {
     if (draft === null) return;
-    saved = true;
-    draft = { text: draft.text, over: stored() };
+    isSubmitted = true;
+    draft = { text: draft.text, over: storedText() };
     seat.writeLwwPage(draft.text);
-    timer = setTimeout(giveUp, patienceMs);
+    timer = setTimeout(discardDraft, writeTimeoutMs);
   }
   function read(): string {
-    if (draft !== null && saved && stored() !== draft.over) draft = null;
-    return draft?.text ?? stored();
+    if (draft !== null && isSubmitted && storedText() !== draft.over) draft = null;
+    return draft?.text ?? storedText();
   }
   return {
     read,
@@ -54,11 +54,11 @@ export function createLwwDraft(seat: Seat): LwwDraft {
       };
     },
     write(text) {
-      draft = { text, over: stored() };
-      saved = false;
+      draft = { text, over: storedText() };
+      isSubmitted = false;
       clearTimeout(timer);
-      timer = setTimeout(save, quietMs);
-      tell();
+      timer = setTimeout(save, debounceMs);
+      notify();
     },
   };
 }

@@ -2,7 +2,7 @@
 import { type Ref, useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from "react";
 import { limits } from "@/lib/protocol/limits";
 import type { Seat, SharedPageView } from "@/lib/session/view-model";
-import { listWords } from "../_site/names";
+import { joinWithAnd } from "../_site/names";
 import { createLwwEditor, createMergedEditor, editorLabels } from "./editors";
 import { createLwwDraft } from "./lww-draft";
 
@@ -104,5 +104,5 @@ function Pane({
 
 function presenceText({ ready, editors }: SharedPageView): string {
   if (!ready) return "Connecting…";
-  return editors.length === 0 ? "Nobody else is editing." : `Also editing: ${listWords(editors)}.`;
+  return editors.length === 0 ? "Nobody else is editing." : `Also editing: ${joinWithAnd(editors)}.`;
 }

@@ -1,11 +1,11 @@
 "use client";
 import { useState } from "react";
 import type { Seat, SharedPageView } from "@/lib/session/view-model";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { FoldedSection } from "../_kit/section";
 import { useWide } from "../_kit/use-size";
 
-const PagePanes = later(
+const PagePanes = lazyComponent(
   async () => (await import("./page-panes")).PagePanes,
   <p className="text-muted">Loading the editor…</p>,
 );

@@ -1,4 +1,4 @@
-import { isBetweenCharacters, spliced } from "@/lib/kernel/characters";
+import { isGraphemeBoundary, spliceGraphemes } from "@/lib/kernel/characters";
 
 /** Replaces `remove` characters (UTF-16 units) at `at` by `insert`. */
 export type TextEdit = { readonly at: number; readonly remove: number; readonly insert: string };
@@ -9,21 +9,21 @@ export type TextEdit = { readonly at: number; readonly remove: number; readonly 
  */
 export function editBetween(before: string, after: string): TextEdit | null {
   if (before === after) return null;
-  const isBetween = (fromStart: (text: string) => number) =>
-    [before, after].every((text) => isBetweenCharacters(text, fromStart(text)));
+  const isBoundary = (fromStart: (text: string) => number) =>
+    [before, after].every((text) => isGraphemeBoundary(text, fromStart(text)));
   const shortest = Math.min(before.length, after.length);
   let start = 0;
   while (start < shortest && before[start] === after[start]) start += 1;
-  while (!isBetween(() => start)) start -= 1;
+  while (!isBoundary(() => start)) start -= 1;
   let end = 0;
   while (end < shortest - start && before.at(-1 - end) === after.at(-1 - end)) end += 1;
-  while (!isBetween((text) => text.length - end)) end -= 1;
+  while (!isBoundary((text) => text.length - end)) end -= 1;
   return { at: start, remove: before.length - end - start, insert: after.slice(start, after.length - end) };
 }
 
 /** The text after an edit; an edit beyond the end happens at the end. */
 export const applyEdit = (text: string, { at, remove, insert }: TextEdit): string =>
-  spliced(text, at, remove, insert);
+  spliceGraphemes(text, at, remove, insert);
 
 /** Repeats edits to `source`, given in ascending order, at the corresponding places of a copy that may have diverged. */
 export function mirrorEdits(source: string, edits: readonly TextEdit[], copy: string): string {

@@ -1,7 +1,7 @@
 import { questions } from "./questions";
 
 /** `typed` is the search text; `ask` is the selected grouping or sort order. */
-export type Wanted = { readonly typed: string; readonly ask: string };
+export type SystemFilter = { readonly typed: string; readonly ask: string };
 
 const box =
   "min-h-11 min-w-0 rounded-[0.875rem] border-[1.5px] border-outline bg-surface px-4 text-base text-text";
@@ -12,10 +12,10 @@ export function FindSystem({
   first = [],
   onChange,
 }: {
-  readonly wanted: Wanted;
+  readonly wanted: SystemFilter;
   /** Extra sort orders, listed before the groupings. */
   readonly first?: readonly string[];
-  readonly onChange: (wanted: Wanted) => void;
+  readonly onChange: (wanted: SystemFilter) => void;
 }) {
   return (
     <span className="flex min-w-0 flex-wrap gap-2">

@@ -34,7 +34,7 @@ export function PresetField({
 }
 
 /** The preset's summary, with a link to its documentation. */
-export function PresetWords({ name }: { readonly name: string }) {
+export function PresetDescription({ name }: { readonly name: string }) {
   const preset = presets.find((each) => each.name === name);
   if (preset === undefined) return null;
   return (

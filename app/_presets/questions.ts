@@ -1,13 +1,13 @@
 import type { ClusterMode } from "@/lib/protocol/cluster";
 import { expectedOf } from "@/lib/scenario/expected/all";
-import type { Accident, Expectation } from "@/lib/scenario/expected/expected";
+import type { Expectation, StandardFault } from "@/lib/scenario/expected/expected";
 import { presets } from "@/lib/scenario/presets/all";
 import type { Preset } from "@/lib/scenario/presets/preset";
 
 /** A criterion for grouping systems: a question, and each preset's answer to it. */
 export type Question = { readonly ask: string; readonly answerOf: (preset: Preset) => string };
 
-export const writers: Readonly<Record<ClusterMode, string>> = {
+export const replicationModeLabels: Readonly<Record<ClusterMode, string>> = {
   "active-passive": "Active-passive: one primary",
   consensus: "Consensus: a majority commits",
   "active-active": "Active-active: every city",
@@ -20,18 +20,18 @@ export const writers: Readonly<Record<ClusterMode, string>> = {
  * against.
  */
 function byExpectation(
-  answer: (of: (accident: Accident) => Expectation, all: readonly Expectation[]) => string,
+  answer: (of: (fault: StandardFault) => Expectation, all: readonly Expectation[]) => string,
 ): Question["answerOf"] {
   return ({ name }) => {
     const expects = expectedOf(name);
-    return expects === undefined ? "" : answer((accident) => expects[accident], Object.values(expects));
+    return expects === undefined ? "" : answer((fault) => expects[fault], Object.values(expects));
   };
 }
 
 /** The default grouping. */
 export const whoWrites: Question = {
   ask: "Who accepts writes?",
-  answerOf: ({ cluster: { mode } }) => writers[mode],
+  answerOf: ({ cluster: { mode } }) => replicationModeLabels[mode],
 };
 
 export const questions: readonly Question[] = [
@@ -77,7 +77,7 @@ export function systemsLike(name: string | null): readonly string[] {
 }
 
 /** True if every typed word is a prefix of a word in `texts`, as in "post sync". */
-export function isMeant(typed: string, ...texts: readonly string[]): boolean {
+export function matchesSearch(typed: string, ...texts: readonly string[]): boolean {
   const words = texts
     .join(" ")
     .toLowerCase()

@@ -1,13 +1,13 @@
 import { err, type Result } from "@/lib/kernel/result";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { createAnswers } from "../_kit/worker";
-import type { RunAnswers } from "../_solo/desk";
-import type { FromReplay, Question, ShownFile, ToReplay } from "./replay-worker";
+import { createRequestTracker } from "../_kit/worker";
+import type { RunQueries } from "../_solo/desk";
+import type { FromReplay, ReplayQuery, ShownFile, ToReplay } from "./replay-worker";
 
 /** An open replay file. The recording stays in a Worker, which `run` queries. */
 export type OpenFile = {
   readonly shown: ShownFile;
-  readonly run: RunAnswers & {
+  readonly run: RunQueries & {
     /** Converts the recording to a scenario that can be rerun on other systems. */
     readonly again: () => Promise<Script>;
   };
@@ -17,16 +17,16 @@ export type OpenFile = {
 /** Parses the file in a Worker. Errors are user-facing messages. */
 export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> {
   const worker = new Worker(new URL("./replay-worker.ts", import.meta.url), { type: "module" });
-  const answers = createAnswers();
+  const requests = createRequestTracker();
   worker.onmessage = ({ data }: MessageEvent<FromReplay>) => {
-    if ("failed" in data) answers.failed(new Error(data.failed));
-    else answers.came(data.id, data.value);
+    if ("failed" in data) requests.failed(new Error(data.failed));
+    else requests.came(data.id, data.value);
   };
-  worker.onerror = () => answers.failed(new Error("the worker stopped"));
-  function ask<Answer>(question: Question): Promise<Answer> {
-    return answers.ask((id) => worker.postMessage({ id, question } satisfies ToReplay));
+  worker.onerror = () => requests.failed(new Error("the worker stopped"));
+  function request<Answer>(question: ReplayQuery): Promise<Answer> {
+    return requests.ask((id) => worker.postMessage({ id, question } satisfies ToReplay));
   }
-  const opened = await ask<Result<ShownFile, string>>({ of: "file", file }).catch(() =>
+  const opened = await request<Result<ShownFile, string>>({ of: "file", file }).catch(() =>
     err("The browser could not process this file. It may be too large."),
   );
   if (!opened.ok) {
@@ -34,11 +34,11 @@ export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> 
     return opened;
   }
   const run: OpenFile["run"] = {
-    stops: () => ask({ of: "stops" }),
-    checked: () => ask({ of: "checked" }),
-    again: () => ask({ of: "again" }),
-    piece: (piece) => ask({ of: "piece", piece }),
-    save: (format) => ask({ of: "save", format }),
+    stops: () => request({ of: "stops" }),
+    checked: () => request({ of: "checked" }),
+    again: () => request({ of: "again" }),
+    piece: (piece) => request({ of: "piece", piece }),
+    save: (format) => request({ of: "save", format }),
   };
   return { ok: true, value: { shown: opened.value, run, close: () => worker.terminate() } };
 }

@@ -1,8 +1,8 @@
 import type { Act } from "@/lib/lesson/schema";
-import { openForRules, openMergeCalls } from "@/lib/sandbox/for-rules";
+import { loadSandboxIfNeeded, openMergeCalls } from "@/lib/sandbox/for-rules";
 
 /** Loads the merge function runtime, but only if the act uses its own function or one written by the class. */
-export async function openForAct(act: Act | undefined): Promise<void> {
+export async function loadRuntimeForAct(act: Act | undefined): Promise<void> {
   if (act?.runs !== undefined) await openMergeCalls();
-  else await openForRules(act?.cluster.app?.rules ?? []);
+  else await loadSandboxIfNeeded(act?.cluster.app?.rules ?? []);
 }

@@ -5,10 +5,10 @@ import type { SoloCommand } from "@/lib/tools/solo/desk";
 import type { Replay } from "@/lib/tools/solo/recorded-run";
 import { resample } from "@/lib/tools/solo/resample";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { OwnWords } from "../_kit/own-words";
+import { AuthoredText } from "../_kit/own-words";
 import { useWide } from "../_kit/use-size";
-import { CitiesAloud } from "../_map/marks";
-import { mapOf } from "../_map/of-lab";
+import { ScreenReaderCities } from "../_map/marks";
+import { mapModelOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
 import { OutageCard } from "../_solo/outage-card";
 import { SaveMenu } from "../_solo/save-menu";
@@ -17,12 +17,12 @@ import { WhatIf } from "../_solo/what-if";
 import { WhatIfButton } from "../_solo/what-if-button";
 import { Why } from "../_solo/why";
 import type { OpenFile } from "./file";
-import { CutNote } from "./verdicts";
+import { TruncationNote } from "./verdicts";
 
 const tickMs = 100;
 /** Leaves space for the text above the map and the downtime timer on its left. */
-const room = { top: 6.5, right: 2.5, bottom: 5, left: 15 };
-const onPhone = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
+const widePadding = { top: 6.5, right: 2.5, bottom: 5, left: 15 };
+const phonePadding = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 
 /** Plays back a recorded pod on the map, with a timeline and the same analysis views as a live run. */
 export function Recording({
@@ -48,7 +48,7 @@ export function Recording({
   const [atMs, setAtMs] = useState(0);
   const [speed, setSpeed] = useState(1);
   const [isPlaying, setPlaying] = useState(true);
-  const [again, setAgain] = useState<Script | null>(null);
+  const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
   const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
   useEffect(() => {
     if (!isPlaying) return;
@@ -58,7 +58,7 @@ export function Recording({
   const isWide = useWide();
   const isOver = atMs >= endMs;
   const picture = pictures[Math.min(pictures.length - 1, Math.floor(atMs / everyMs))];
-  const facts = useMemo(() => mapOf([], picture ?? null), [picture]);
+  const facts = useMemo(() => mapModelOf([], picture ?? null), [picture]);
   const names = useMemo(
     () => new Map(pictures[0]?.sites.map(({ id, city }) => [id as string, city])),
     [pictures],
@@ -66,8 +66,9 @@ export function Recording({
   const nameOf = useMemo(() => (id: string) => names.get(id) ?? id, [names]);
   // The simulated runs start at the first operation, so the measured strip must start there too.
   const measured = useMemo(
-    () => again && { ...result, served: resample(result.served, 1 - again.durationMs / endMs, 1) },
-    [again, result, endMs],
+    () =>
+      whatIfScript && { ...result, served: resample(result.served, 1 - whatIfScript.durationMs / endMs, 1) },
+    [whatIfScript, result, endMs],
   );
   if (picture === undefined) return null;
 
@@ -80,16 +81,16 @@ export function Recording({
       setPlaying(true);
     }
   }
-  function askWhy(whenMs: number): void {
+  function openDiagram(whenMs: number): void {
     setPlaying(false);
     setWhyAtMs(whenMs);
   }
-  if (again !== null) {
+  if (whatIfScript !== null) {
     return (
       <WhatIf
-        {...{ scenario: again, mine: picture.preset, measured, nameOf }}
+        {...{ scenario: whatIfScript, mine: picture.preset, measured, nameOf }}
         onOpen={onPlay}
-        onClose={() => setAgain(null)}
+        onClose={() => setWhatIfScript(null)}
       />
     );
   }
@@ -114,23 +115,23 @@ export function Recording({
     <main className="board flex min-h-page flex-col bg-canvas">
       <header className="relative flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4">
         <h1 className="font-strong">
-          <OwnWords>{title}</OwnWords>
+          <AuthoredText>{title}</AuthoredText>
         </h1>
         {others}
         <p className="min-w-36 flex-1 text-muted tabular-nums">
           Writes: {writesOk} acknowledged, {lostWrites} lost
         </p>
-        <CutNote line={cutLine} />
+        <TruncationNote line={cutLine} />
         <div className="ml-auto flex flex-wrap gap-2.5">
           <SaveMenu write={run.save} className={quiet} />
-          <button type="button" className={quiet} onClick={() => askWhy(atMs)}>
+          <button type="button" className={quiet} onClick={() => openDiagram(atMs)}>
             Why?
           </button>
           <WhatIfButton
             className={bar}
             onAsk={() => {
               setPlaying(false);
-              void run.again().then(setAgain);
+              void run.again().then(setWhatIfScript);
             }}
           />
         </div>
@@ -138,12 +139,12 @@ export function Recording({
       {takeaway !== undefined && <Takeaway term={takeaway.term} text={takeaway.text} />}
       <div className="relative min-h-60 flex-1 text-says max-sm:text-words">
         <div className="absolute inset-0">
-          <WorldMap {...facts} room={isWide ? room : onPhone} mark={0.68} />
+          <WorldMap {...facts} room={isWide ? widePadding : phonePadding} mark={0.68} />
         </div>
         <OutageCard outage={picture.outage} atMs={atMs} />
       </div>
-      <TimeBar desk={{ do: perform }} state={state} nameOf={nameOf} onWhy={askWhy} isRecorded />
-      <CitiesAloud cities={facts.cities} />
+      <TimeBar desk={{ do: perform }} state={state} nameOf={nameOf} onWhy={openDiagram} isRecorded />
+      <ScreenReaderCities cities={facts.cities} />
     </main>
   );
 }
@@ -151,9 +152,9 @@ export function Recording({
 function Takeaway({ term, text }: NonNullable<Act["takeaway"]>) {
   return (
     <section aria-label="Takeaway" className="px-6 pb-2 wrap-anywhere max-lg:px-4 max-lg:pt-2 lg:text-words">
-      <OwnWords>
+      <AuthoredText>
         <b className="font-strong">{term}:</b> {text}
-      </OwnWords>
+      </AuthoredText>
     </section>
   );
 }

@@ -4,18 +4,21 @@ import type { Result } from "@/lib/kernel/result";
 import type { Act } from "@/lib/lesson/schema";
 import type { Script } from "@/lib/tools/solo/scripts";
 import { Button } from "../_kit/button";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
-import { useOwnWords } from "../_kit/own-words";
-import { Waking } from "../_solo/waking";
+import { useLessonTextAttributes } from "../_kit/own-words";
+import { SimulationLoading } from "../_solo/waking";
 import { type OpenFile, openReplay } from "./file";
 import { Recording } from "./recording";
 import { Verdicts } from "./verdicts";
 
-const SoloPage = later(async () => (await import("../_solo/solo-page")).SoloPage, <Waking />);
+const SoloPage = lazyComponent(
+  async () => (await import("../_solo/solo-page")).SoloPage,
+  <SimulationLoading />,
+);
 
 /** A recording that is loaded on demand. */
-export type Tape = {
+export type RecordingSource = {
   readonly name: string;
   readonly takeaway?: Act["takeaway"];
   readonly read: () => Promise<Result<Blob, string>>;
@@ -30,18 +33,18 @@ export function Recordings({
   onClose,
 }: {
   readonly title: string;
-  readonly tapes: readonly Tape[];
+  readonly tapes: readonly RecordingSource[];
   readonly first?: number;
   /** Label of the close button, when there is a page to return to. */
   readonly back?: string | undefined;
   readonly onClose: () => void;
 }) {
-  const own = useOwnWords();
+  const langAttributes = useLessonTextAttributes();
   const [chosen, setChosen] = useState(first);
   const [opened, setOpened] = useState<Result<OpenFile, string> | null>(null);
-  const [played, setPlayed] = useState<Script | null>(null);
+  const [sandboxScript, setSandboxScript] = useState<Script | null>(null);
   useEffect(() => {
-    let isWanted = true;
+    let isCurrent = true;
     let file: OpenFile | null = null;
     setOpened(null);
     async function open(): Promise<void> {
@@ -49,19 +52,23 @@ export function Recordings({
         (await tapes[chosen]?.read()) ?? ({ ok: false, error: "The recording was not found." } as const);
       const found = read.ok ? await openReplay(read.value) : read;
       file = found.ok ? found.value : null;
-      if (isWanted) setOpened(found);
+      if (isCurrent) setOpened(found);
       else file?.close();
     }
     void open();
     return () => {
-      isWanted = false;
+      isCurrent = false;
       file?.close();
     };
   }, [tapes, chosen]);
 
-  if (played !== null) {
+  if (sandboxScript !== null) {
     return (
-      <SoloPage place={{ scenario: played, atMs: 0 }} isEmbedded={false} onBack={() => setPlayed(null)} />
+      <SoloPage
+        place={{ scenario: sandboxScript, atMs: 0 }}
+        isEmbedded={false}
+        onBack={() => setSandboxScript(null)}
+      />
     );
   }
   if (opened === null) {
@@ -99,7 +106,7 @@ export function Recordings({
       run={run}
       title={title}
       takeaway={tapes[chosen]?.takeaway}
-      onPlay={setPlayed}
+      onPlay={setSandboxScript}
       others={
         <>
           {tapes.length > 1 && (
@@ -111,7 +118,7 @@ export function Recordings({
             >
               {tapes.map(({ name }, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: an act may be played twice.
-                <option key={i} value={i} {...own}>
+                <option key={i} value={i} {...langAttributes}>
                   {name}
                 </option>
               ))}

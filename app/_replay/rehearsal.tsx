@@ -6,8 +6,8 @@ import { type Lesson, languageOf } from "@/lib/lesson/schema";
 import { buttonClass } from "../_kit/button";
 import { MessagePage } from "../_kit/message-page";
 import { LessonLanguage } from "../_kit/own-words";
-import { pageAt } from "../_kit/pages";
-import type { ActAsked } from "./lesson-worker";
+import { pageHref } from "../_kit/pages";
+import type { RehearseActRequest } from "./lesson-worker";
 import { Recordings } from "./recordings";
 
 /** Rehearses a bundled lesson from the act with this id, or from the start if there is no such act. */
@@ -24,13 +24,13 @@ export function NamedRehearsal({
       0,
       lesson.acts.findIndex((each) => each.id === act),
     );
-    return <Rehearsal lesson={lesson} first={first} onClose={() => location.assign(pageAt("solo"))} />;
+    return <Rehearsal lesson={lesson} first={first} onClose={() => location.assign(pageHref("solo"))} />;
   }
   return (
     <MessagePage
       title="Lesson not found"
       actions={
-        <a href={pageAt("solo")} className={buttonClass("main", "normal")}>
+        <a href={pageHref("solo")} className={buttonClass("main", "normal")}>
           Open the sandbox
         </a>
       }
@@ -58,7 +58,7 @@ export function Rehearsal({
       lesson.acts.map(({ title, takeaway }, act) => ({
         name: title,
         takeaway,
-        read: () => play({ lesson, act }),
+        read: () => simulateAct({ lesson, act }),
       })),
     [lesson],
   );
@@ -69,12 +69,12 @@ export function Rehearsal({
   );
 }
 
-function play(asked: ActAsked): Promise<Result<Blob, string>> {
+function simulateAct(request: RehearseActRequest): Promise<Result<Blob, string>> {
   const worker = new Worker(new URL("./lesson-worker.ts", import.meta.url), { type: "module" });
   return new Promise<Result<Blob, string>>((resolve) => {
     worker.onmessage = ({ data }: MessageEvent<Result<Blob, string>>) => resolve(data);
     worker.onerror = () =>
       resolve({ ok: false, error: "This act could not be simulated. Reload the page to try again." });
-    worker.postMessage(asked);
+    worker.postMessage(request);
   }).finally(() => worker.terminate());
 }

@@ -8,9 +8,9 @@ import { LessonLanguage } from "../_kit/own-words";
 import { trimLink } from "../_kit/trim-link";
 import { readRecordings, readTrace } from "../_lab/api";
 import { RefusedPage } from "../_lab/refused-page";
-import { Recordings, type Tape } from "./recordings";
+import { type RecordingSource, Recordings } from "./recordings";
 
-type Chosen = { readonly title: string; readonly tapes: readonly Tape[] };
+type Chosen = { readonly title: string; readonly tapes: readonly RecordingSource[] };
 
 /** The replay page. Opens a dropped or selected file locally, without uploading it. */
 export function ReplayEntry() {
@@ -58,7 +58,7 @@ export function ReplayEntry() {
 }
 
 /** Two sample acts with eight sites, for visitors who have no recording. */
-const sampleClass: { readonly title: string; readonly tapes: readonly Tape[] } = {
+const sampleClass: { readonly title: string; readonly tapes: readonly RecordingSource[] } = {
   title: "A class of eight",
   tapes: [
     { name: "The primary crashes", read: () => read(new URL("./leader-dies.jsonl.gz", import.meta.url)) },
@@ -66,25 +66,29 @@ const sampleClass: { readonly title: string; readonly tapes: readonly Tape[] } =
   ],
 };
 
-async function read(address: URL): Promise<Result<Blob, string>> {
-  const answer = await fetch(address).catch(() => null);
-  if (answer?.ok !== true)
+async function read(url: URL): Promise<Result<Blob, string>> {
+  const response = await fetch(url).catch(() => null);
+  if (response?.ok !== true)
     return { ok: false, error: "The recording could not be downloaded. Please try again." };
-  return { ok: true, value: await answer.blob() };
+  return { ok: true, value: await response.blob() };
 }
 
-type Found = { readonly title: string; readonly lang?: string | undefined; readonly tapes: readonly Tape[] };
+type ClassRecordings = {
+  readonly title: string;
+  readonly lang?: string | undefined;
+  readonly tapes: readonly RecordingSource[];
+};
 
 /** Replays a recorded class act by act. The URL fragment holds the access token. */
 export function ClassEntry({ code }: { readonly code: string }) {
-  const [found, setFound] = useState<Found | ApiError | null>(null);
+  const [found, setFound] = useState<ClassRecordings | ApiError | null>(null);
   const close = useCallback(() => location.reload(), []);
   useEffect(() => {
     const token = trimLink(location.hash).slice(1).split("&")[0] ?? "";
     void readRecordings(code, token).then((read) => {
       if (!read.ok) return setFound(read.error);
       const tapes = read.value.runs.map(
-        ({ name, pod }): Tape => ({
+        ({ name, pod }): RecordingSource => ({
           name,
           read: async () => {
             const trace = await readTrace(code, token, pod);

@@ -1,10 +1,10 @@
 import { Fragment } from "react";
-import type { Judged } from "@/lib/tools/solo/replay";
+import type { HistoryVerdict } from "@/lib/tools/solo/replay";
 import { Button } from "../_kit/button";
-import { meanings, verdictWords } from "../_solo/checks";
+import { guaranteeDescriptions, verdictLabels } from "../_solo/checks";
 
-const asked: Readonly<Record<Judged["check"], string>> = {
-  ...meanings,
+const checkLabels: Readonly<Record<HistoryVerdict["check"], string>> = {
+  ...guaranteeDescriptions,
   serializable: "Serializability (transactions appear to run one at a time)",
   "set-full": "Set (contains exactly what was added)",
   counter: "Counter (every read is a possible total)",
@@ -18,11 +18,11 @@ export function Verdicts({
   cutLine,
   onClose,
 }: {
-  readonly lines: readonly Judged[];
+  readonly lines: readonly HistoryVerdict[];
   readonly cutLine: number | null;
   readonly onClose: () => void;
 }) {
-  const broken = lines.filter(({ verdict }) => verdict === "violated");
+  const violated = lines.filter(({ verdict }) => verdict === "violated");
   const others = lines.filter(({ verdict }) => verdict !== "violated");
   return (
     <main className="mx-auto max-w-5xl px-5 py-6">
@@ -30,9 +30,9 @@ export function Verdicts({
         <h1 className="font-strong text-headline max-lg:text-title">{headlineOf(lines)}</h1>
         <Button onClick={onClose}>Open another file</Button>
       </header>
-      <CutNote line={cutLine} />
-      <List lines={broken} />
-      {broken.length === 0 ? (
+      <TruncationNote line={cutLine} />
+      <List lines={violated} />
+      {violated.length === 0 ? (
         <List lines={others} />
       ) : (
         others.length > 0 && (
@@ -47,28 +47,28 @@ export function Verdicts({
 }
 
 /** Reports "No violations" only if at least one check actually passed. */
-function headlineOf(lines: readonly Judged[]): string {
-  const has = (name: Judged["verdict"]) => lines.some(({ verdict }) => verdict === name);
+function headlineOf(lines: readonly HistoryVerdict[]): string {
+  const has = (name: HistoryVerdict["verdict"]) => lines.some(({ verdict }) => verdict === name);
   if (has("violated")) return "This history violates a guarantee";
   if (has("unknown")) return "Some checks were inconclusive";
   return has("holds") ? "No violations found" : "No guarantee could be tested";
 }
 
-function List({ lines }: { readonly lines: readonly Judged[] }) {
+function List({ lines }: { readonly lines: readonly HistoryVerdict[] }) {
   return (
     <ul className="mt-5 divide-y divide-line">
       {lines.map(({ history, check, verdict, text, proof, circle }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the list is never reordered.
         <li key={i} className="py-4">
           <p className="text-words">
-            <b className="font-strong">{asked[check]}</b>: {verdictWords[verdict]}
+            <b className="font-strong">{checkLabels[check]}</b>: {verdictLabels[verdict]}
           </p>
           <p className="text-note text-muted wrap-anywhere">
             {history !== null && `${history}. `}
             {check}. {text}
           </p>
-          {proof !== null && <ProofPicture proof={proof} />}
-          {circle.length > 0 && <CirclePicture circle={circle} />}
+          {proof !== null && <CounterexampleDiagram proof={proof} />}
+          {circle.length > 0 && <CycleDiagram circle={circle} />}
         </li>
       ))}
     </ul>
@@ -76,7 +76,7 @@ function List({ lines }: { readonly lines: readonly Judged[] }) {
 }
 
 /** A dependency cycle: each transaction must precede the next, and the last must precede the first. */
-function CirclePicture({ circle }: { readonly circle: Judged["circle"] }) {
+function CycleDiagram({ circle }: { readonly circle: HistoryVerdict["circle"] }) {
   return (
     <ol aria-label="Counterexample" className="mt-3 max-w-3xl">
       {circle.map(({ words, why }, i) => (
@@ -96,7 +96,7 @@ function CirclePicture({ circle }: { readonly circle: Judged["circle"] }) {
 }
 
 /** Draws operations as bars from invocation to response. The counterexample is dark, concurrent operations faint. */
-function ProofPicture({ proof }: { readonly proof: NonNullable<Judged["proof"]> }) {
+function CounterexampleDiagram({ proof }: { readonly proof: NonNullable<HistoryVerdict["proof"]> }) {
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be focusable.
     <section aria-label="Counterexample" tabIndex={0} className="mt-3 overflow-x-auto pb-2">
@@ -130,7 +130,7 @@ function ProofPicture({ proof }: { readonly proof: NonNullable<Judged["proof"]> 
 }
 
 /** Warns that the file is truncated. `line` is null for a complete file. */
-export function CutNote({ line }: { readonly line: number | null }) {
+export function TruncationNote({ line }: { readonly line: number | null }) {
   if (line === null) return null;
   return (
     <p role="status" className="text-note text-muted">

@@ -16,15 +16,15 @@ import { csvOf } from "./words";
 /** Loads and shows the class report. The URL fragment holds the access token and, optionally, the reader's city. */
 export function ReportEntry({ code }: { readonly code: string }) {
   const [report, setReport] = useState<ClassReport | ApiError | null>(null);
-  const [mine, setMine] = useState<SiteId | null>(null);
+  const [ownSite, setOwnSite] = useState<SiteId | null>(null);
   const [token, setToken] = useState("");
   const sheet = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const [proof = "", rest] = trimLink(location.hash).slice(1).split("&", 2);
-    setToken(proof);
+    const [linkToken = "", rest] = trimLink(location.hash).slice(1).split("&", 2);
+    setToken(linkToken);
     const city = new URLSearchParams(rest).get("city");
-    if (city !== null) setMine(city as SiteId);
-    void readReport(code, proof).then((read) => setReport(read.ok ? read.value : read.error));
+    if (city !== null) setOwnSite(city as SiteId);
+    void readReport(code, linkToken).then((read) => setReport(read.ok ? read.value : read.error));
   }, [code]);
 
   useEffect(() => {
@@ -43,19 +43,23 @@ export function ReportEntry({ code }: { readonly code: string }) {
       </MessagePage>
     );
   }
-  if ("message" in report) return <NoReport error={report} code={code} />;
+  if ("message" in report) return <ReportError error={report} code={code} />;
 
   const save = () => {
     if (sheet.current !== null)
-      download(`faultline-${code}.html`, pageAsFile(sheet.current, "What your class broke"), "text/html");
+      download(
+        `faultline-${code}.html`,
+        toStandaloneHtml(sheet.current, "What your class broke"),
+        "text/html",
+      );
   };
   return (
     <div ref={sheet}>
       <LessonLanguage lang={report.lang}>
         <ReportSheet
           report={report}
-          mine={mine}
-          onMine={setMine}
+          mine={ownSite}
+          onSelectCity={setOwnSite}
           actions={
             <div data-live className="flex flex-wrap gap-2 print:hidden">
               <a
@@ -78,12 +82,12 @@ export function ReportEntry({ code }: { readonly code: string }) {
 }
 
 /** A missing token and a wrong one get the same message, because the remedy is the same. */
-function NoReport({ error, code }: { readonly error: ApiError; readonly code: string }) {
+function ReportError({ error, code }: { readonly error: ApiError; readonly code: string }) {
   if (error.code === "LAB_NOT_FOUND") return <RefusedPage error={error} code={code} page="lab" />;
-  const isLink = ["UNAUTHORIZED", "FORBIDDEN", "NOT_FOUND"].includes(error.code);
+  const isBadLink = ["UNAUTHORIZED", "FORBIDDEN", "NOT_FOUND"].includes(error.code);
   return (
     <MessagePage
-      title={isLink ? "There is no report at this address" : "The report could not be loaded"}
+      title={isBadLink ? "There is no report at this address" : "The report could not be loaded"}
       actions={
         <>
           <Button tone="main" onClick={() => location.reload()}>
@@ -96,7 +100,7 @@ function NoReport({ error, code }: { readonly error: ApiError; readonly code: st
       }
     >
       <p>
-        {isLink
+        {isBadLink
           ? "Scan the QR code on the projector again, or ask your teacher for the full link."
           : "The lab server is not responding. Are you still on the same network?"}
       </p>
@@ -105,9 +109,9 @@ function NoReport({ error, code }: { readonly error: ApiError; readonly code: st
 }
 
 /** Serialises the report as a standalone HTML file with inline styles and no scripts. */
-function pageAsFile(sheet: HTMLElement, title: string): string {
+function toStandaloneHtml(sheet: HTMLElement, title: string): string {
   const copy = sheet.cloneNode(true) as HTMLElement;
-  for (const gone of copy.querySelectorAll("[data-live]")) gone.remove();
+  for (const control of copy.querySelectorAll("[data-live]")) control.remove();
   // Glossary terms need scripts, so they become plain text.
   for (const term of copy.querySelectorAll("button")) term.replaceWith(...term.childNodes);
   const styles = [...document.styleSheets].flatMap((sheet) => rulesOf(sheet)).join("\n");
@@ -142,9 +146,9 @@ function rulesOf(sheet: CSSStyleSheet): readonly string[] {
 /** Height of an A4 page in px, less an allowance for printer rounding. */
 const paperHeight = 1115;
 /** The rem size at which the desktop layout fills the page's width. */
-const widest = 9.2;
+const maxPrintRemPx = 9.2;
 /** A report that would need a smaller rem than this is printed on several pages instead. */
-const smallest = 7.5;
+const minPrintRemPx = 7.5;
 
 /**
  * Scales the printed report to fit on one page if it can. The measurement needs the desktop layout, so this does
@@ -158,6 +162,9 @@ function fitOnPaper(sheet: HTMLElement): void {
   sheet.style.width = "85.4rem";
   const rems = sheet.scrollHeight / rem;
   sheet.style.width = width;
-  const onOnePage = Math.min(widest, paperHeight / rems);
-  root.style.setProperty("--on-paper", `${(onOnePage < smallest ? widest : onOnePage).toFixed(2)}px`);
+  const onOnePage = Math.min(maxPrintRemPx, paperHeight / rems);
+  root.style.setProperty(
+    "--on-paper",
+    `${(onOnePage < minPrintRemPx ? maxPrintRemPx : onOnePage).toFixed(2)}px`,
+  );
 }

@@ -4,14 +4,14 @@ import { classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { cx } from "../_kit/cx";
-import { OwnWords } from "../_kit/own-words";
+import { AuthoredText } from "../_kit/own-words";
 import { Wordmark } from "../_kit/wordmark";
-import { counted } from "../_screen/words";
-import { HeardMark } from "../_seat/heard";
+import { formatCount } from "../_screen/words";
+import { FeedbackIcon } from "../_seat/heard";
 import { RiftEdge } from "../_seat/side-banner";
-import { ActsTable, Deaths, SystemsTable, Written } from "./tables";
+import { ActsTable, LostWritesByCity, MergeFunctionList, SystemsTable } from "./tables";
 import { hasTakeaway, Takeaways } from "./takeaways";
-import { closing, isPlayed, ownDeeds, unitOf } from "./words";
+import { closingQuestions, isPlayed, ownWriteTallies, unitOf } from "./words";
 
 /**
  * The class report, for screen and print: losses, the reader's own city, each act's result and a system comparison.
@@ -19,13 +19,13 @@ import { closing, isPlayed, ownDeeds, unitOf } from "./words";
 export function ReportSheet({
   report,
   mine,
-  onMine,
+  onSelectCity,
   actions,
 }: {
   readonly report: ClassReport;
   /** The reader's own city; null until chosen. */
   readonly mine: SiteId | null;
-  readonly onMine: (site: SiteId) => void;
+  readonly onSelectCity: (site: SiteId) => void;
   /** Toolbar, hidden in print. */
   readonly actions: ReactNode;
 }) {
@@ -42,9 +42,9 @@ export function ReportSheet({
             <Wordmark className="text-words" />
           </div>
           <p className="order-last mt-5 min-w-0 flex-1 text-muted sheet:order-none sheet:mt-0 print:text-right">
-            <OwnWords>{sentence(report.title || report.lesson)}</OwnWords> {report.students}{" "}
+            <AuthoredText>{withFullStop(report.title || report.lesson)}</AuthoredText> {report.students}{" "}
             {report.students === 1 ? "student" : "students"}
-            {report.bots > 0 && ` and ${counted(report.bots, "bot")}`}, {dayOf(report.beganAt)}.
+            {report.bots > 0 && ` and ${formatCount(report.bots, "bot")}`}, {formatDate(report.beganAt)}.
           </p>
           <div className="order-last mt-3 sheet:order-none sheet:mt-0">{actions}</div>
         </header>
@@ -55,11 +55,11 @@ export function ReportSheet({
               ? acts.some(({ result }) => result.lostWrites > 0)
                 ? `You lost no ${unit}s.`
                 : "Nothing was lost."
-              : `You lost ${counted(lost, unit)}.`}
+              : `You lost ${formatCount(lost, unit)}.`}
             <br />
             {lost === 0 ? "You tried." : "On purpose."}
           </h1>
-          <Mine report={report} mine={mine} onMine={onMine} />
+          <OwnCitySummary report={report} mine={mine} onSelectCity={onSelectCity} />
         </div>
       </div>
       <RiftEdge className="-mx-6 h-29 w-[calc(100%+3rem)] sheet:-mx-[6.4rem] sheet:w-[calc(100%+12.8rem)]" />
@@ -68,31 +68,31 @@ export function ReportSheet({
       )}
       {acts.length > 0 && (
         <>
-          <Part title="What you predicted, and what happened" aside="who was right">
+          <ReportSection title="What you predicted, and what happened" aside="who was right">
             <ActsTable acts={report.acts} cities={report.cities} />
-          </Part>
-          <Part title="What each system cost">
+          </ReportSection>
+          <ReportSection title="What each system cost">
             <SystemsTable acts={report.acts} />
-          </Part>
+          </ReportSection>
         </>
       )}
       {acts.some(hasTakeaway) && (
-        <Part title="Takeaways">
+        <ReportSection title="Takeaways">
           <Takeaways acts={report.acts} />
-        </Part>
+        </ReportSection>
       )}
       {lost > 0 && (
-        <Part title={`Whose ${unit}s were lost`}>
-          <Deaths acts={acts} cities={report.cities} mine={mine} />
-        </Part>
+        <ReportSection title={`Whose ${unit}s were lost`}>
+          <LostWritesByCity acts={acts} cities={report.cities} mine={mine} />
+        </ReportSection>
       )}
       {report.written !== undefined && report.written.length > 0 && (
-        <Part title="Your merge functions">
-          <Written written={report.written} />
-        </Part>
+        <ReportSection title="Your merge functions">
+          <MergeFunctionList written={report.written} />
+        </ReportSection>
       )}
       {claims.length > 0 && (
-        <Part title="What the textbook says, and what you measured">
+        <ReportSection title="What the textbook says, and what you measured">
           <ul>
             {claims.map(({ says, measured }) => (
               <li
@@ -104,11 +104,11 @@ export function ReportSheet({
               </li>
             ))}
           </ul>
-        </Part>
+        </ReportSection>
       )}
-      <Part title="Before you go">
+      <ReportSection title="Before you go">
         <ol className="grid gap-x-9 gap-y-8 sheet:grid-cols-3">
-          {closing.map((question) => (
+          {closingQuestions.map((question) => (
             <li key={question} className="text-field leading-tight font-semibold tracking-[-0.025em]">
               <span className="block sheet:min-h-[2.5em]">{question}</span>
               {/* Ruled lines for answers on the printed page. */}
@@ -117,19 +117,19 @@ export function ReportSheet({
             </li>
           ))}
         </ol>
-      </Part>
+      </ReportSection>
       <p className="mt-10 text-muted">
-        This page is kept until {dayOf(report.expiresAt)}. Then the lab and everything in it are deleted.
+        This page is kept until {formatDate(report.expiresAt)}. Then the lab and everything in it are deleted.
       </p>
     </main>
   );
 }
 
-function dayOf(iso: string): string {
+function formatDate(iso: string): string {
   return new Date(iso).toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
 }
 
-function Part({
+function ReportSection({
   title,
   aside,
   children,
@@ -154,38 +154,38 @@ function Part({
 }
 
 /** The reader's own results. The report identifies cities and not students, so anyone may select any city. */
-function Mine({
+function OwnCitySummary({
   report,
   mine,
-  onMine,
+  onSelectCity,
 }: {
   readonly report: ClassReport;
   readonly mine: SiteId | null;
-  readonly onMine: (site: SiteId) => void;
+  readonly onSelectCity: (site: SiteId) => void;
 }) {
   const city = report.cities.find(({ site }) => site === mine);
-  const deeds = ownDeeds(city?.deeds ?? [], report.acts);
-  const saved = deeds.reduce((sum, deed) => sum + deed.saved, 0);
-  const lost = deeds.reduce((sum, deed) => sum + deed.lost, 0);
-  const ofOthers = (city?.deeds.reduce((sum, deed) => sum + deed.lost, 0) ?? 0) - lost;
+  const tallies = ownWriteTallies(city?.deeds ?? [], report.acts);
+  const saved = tallies.reduce((sum, tally) => sum + tally.saved, 0);
+  const lost = tallies.reduce((sum, tally) => sum + tally.lost, 0);
+  const backgroundLost = (city?.deeds.reduce((sum, tally) => sum + tally.lost, 0) ?? 0) - lost;
   const names = new Map(report.acts.map(({ id, title }) => [id, title]));
   const unit = unitOf(report.acts);
-  const losses = deeds.filter((deed) => deed.lost > 0);
-  const where = losses.map((deed, i) => (
-    <Fragment key={deed.act}>
-      {losses.length > 1 && `${i === 0 ? ":" : ","} ${deed.lost}`} in{" "}
-      <OwnWords>“{names.get(deed.act)}”</OwnWords>
+  const losses = tallies.filter((tally) => tally.lost > 0);
+  const where = losses.map((tally, i) => (
+    <Fragment key={tally.act}>
+      {losses.length > 1 && `${i === 0 ? ":" : ","} ${tally.lost}`} in{" "}
+      <AuthoredText>“{names.get(tally.act)}”</AuthoredText>
     </Fragment>
   ));
   return (
     <div className="mt-6 flex items-center gap-4 text-[min(1.4375rem,5vw)] leading-snug tracking-[-0.015em] paper:mt-32 paper:w-[35.5rem] paper:self-end paper:justify-self-end print:text-field">
-      {saved > 0 && <HeardMark look={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
+      {saved > 0 && <FeedbackIcon look={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
       <p className="min-w-0">
         <label className="font-strong">
           You were{" "}
           <select
             value={mine ?? ""}
-            onChange={(event) => onMine(event.target.value as SiteId)}
+            onChange={(event) => onSelectCity(event.target.value as SiteId)}
             className="cursor-pointer appearance-none bg-transparent [field-sizing:content] font-strong underline decoration-1 underline-offset-4 print:no-underline"
           >
             <option value="" disabled>
@@ -215,7 +215,7 @@ function Mine({
               )}
             </>
           )}
-          {ofOthers > 0 && ` Background traffic in your city lost ${ofOthers}.`}
+          {backgroundLost > 0 && ` Background traffic in your city lost ${backgroundLost}.`}
         </span>
       </p>
     </div>
@@ -223,4 +223,4 @@ function Mine({
 }
 
 /** Adds a full stop unless the text already ends in sentence punctuation. */
-const sentence = (name: string) => (/[.?!؟।。？！…]$/.test(name) ? name : `${name}.`);
+const withFullStop = (name: string) => (/[.?!؟।。？！…]$/.test(name) ? name : `${name}.`);

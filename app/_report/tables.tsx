@@ -1,12 +1,18 @@
-import { backgroundWords, classResultOf } from "@/lib/lesson/class-result";
+import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import { accidents } from "@/lib/protocol/lab/lesson";
+import { mergeTestCount } from "@/lib/protocol/lab/lesson";
 import { cx } from "../_kit/cx";
-import { OwnWords, quotable } from "../_kit/own-words";
-import { unreachableWords, waitedMs, waitName } from "../_screen/words";
-import { HeardMark } from "../_seat/heard";
-import { happened, isOneTotal, isPlayed, mostExpected, type Played } from "./words";
+import { AuthoredText, quotable } from "../_kit/own-words";
+import { describeUnreachable, totalWaitMs, waitColumnLabel } from "../_screen/words";
+import { FeedbackIcon } from "../_seat/heard";
+import {
+  describeActOutcome,
+  isPlayed,
+  lostVotesToSharedTotal,
+  type PlayedAct,
+  topPredictionOf,
+} from "./words";
 
 /** For each act: the most common prediction, the outcome and how many students were right. */
 export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">) {
@@ -26,27 +32,27 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
           >
             <span className="hidden whitespace-nowrap text-muted sheet:block">{i + 1}</span>
             <span>
-              <OwnWords>{title}</OwnWords>
+              <AuthoredText>{title}</AuthoredText>
             </span>
-            <Expected act={act} />
+            <TopPrediction act={act} />
             <span>
-              <b className="font-strong tracking-[-0.02em]">{happened(act, nameOf)}</b>
+              <b className="font-strong tracking-[-0.02em]">{describeActOutcome(act, nameOf)}</b>
               {result.missing && (
                 <span className="text-muted">
                   {" "}
-                  Provisional: {unreachableWords(result.missing.map(nameOf))}.
+                  Provisional: {describeUnreachable(result.missing.map(nameOf))}.
                 </span>
               )}
-              <span className="text-muted"> {backgroundWords(classResultOf(result, act.does))}</span>
+              <span className="text-muted"> {describeBackgroundLoss(classResultOf(result, act.does))}</span>
               {result.isTooShort && <span className="text-muted"> Stopped early.</span>}
-              {isOneTotal(act) && (
+              {lostVotesToSharedTotal(act) && (
                 <span className="text-muted">
                   {" "}
                   Storing each vote in its own row would have kept them all.
                 </span>
               )}
             </span>
-            {right !== null && all > 0 && <Right right={right} all={all} />}
+            {right !== null && all > 0 && <CorrectCount right={right} all={all} />}
           </li>
         );
       })}
@@ -55,24 +61,24 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
 }
 
 /** The most common prediction. Expands to show the question and why each wrong answer is wrong. */
-function Expected({ act: { question, expected, whyNot = [] } }: { readonly act: Played }) {
+function TopPrediction({ act: { question, expected, whyNot = [] } }: { readonly act: PlayedAct }) {
   const answers = question?.answers ?? [];
-  const most = mostExpected(expected, answers);
+  const topAnswer = topPredictionOf(expected, answers);
   const wrong = answers.flatMap((answer, i) => (whyNot[i] ? [{ answer, why: whyNot[i] }] : []));
-  const words = most !== null && <OwnWords>“{quotable(most)}”</OwnWords>;
-  if (wrong.length === 0) return <span className="text-muted">{words}</span>;
+  const quote = topAnswer !== null && <AuthoredText>“{quotable(topAnswer)}”</AuthoredText>;
+  if (wrong.length === 0) return <span className="text-muted">{quote}</span>;
   return (
     <details className="text-muted">
       <summary className="cursor-pointer list-none underline decoration-1 underline-offset-4 print:no-underline">
-        {words || "Nobody answered"}
+        {quote || "Nobody answered"}
       </summary>
       <p className="mt-2 text-words text-text">
-        <OwnWords>{question?.ask}</OwnWords>
+        <AuthoredText>{question?.ask}</AuthoredText>
       </p>
       <ul className="mb-2 text-words leading-snug">
         {wrong.map(({ answer, why }) => (
           <li key={answer} className="mt-2">
-            <OwnWords>“{quotable(answer)}”?</OwnWords> <OwnWords>{why}</OwnWords>
+            <AuthoredText>“{quotable(answer)}”?</AuthoredText> <AuthoredText>{why}</AuthoredText>
           </li>
         ))}
       </ul>
@@ -81,7 +87,7 @@ function Expected({ act: { question, expected, whyNot = [] } }: { readonly act: 
 }
 
 /** One box per student, narrowed into a bar for a large class. A phone shows only the text. */
-function Right({ right, all }: { readonly right: number; readonly all: number }) {
+function CorrectCount({ right, all }: { readonly right: number; readonly all: number }) {
   return (
     <span className="text-base text-muted sheet:flex sheet:items-center sheet:justify-end sheet:gap-2 sheet:text-xl sheet:text-text">
       <b className="font-strong">{right}</b>{" "}
@@ -118,7 +124,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
           <th scope="col" className="font-normal">
             <span className="sr-only">System</span>
           </th>
-          {[waitName(acts), ...columns].map((name) => (
+          {[waitColumnLabel(acts), ...columns].map((name) => (
             <th key={name} scope="col" className="w-[14%] py-1 pl-2 text-right font-normal sheet:w-36">
               {name}
             </th>
@@ -132,7 +138,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
           // Acts that ran the same system are distinguished by title.
           const isShared = acts.some((other) => other !== act && other.system === system);
           const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts } = result;
-          const waited = downMs < 100 ? 0 : waitedMs(result);
+          const waited = downMs < 100 ? 0 : totalWaitMs(result);
           const worst = Math.max(waited, worstMs);
           const values = [secondsOf(waited), secondsOf(worst), lostWrites, staleReads, conflicts];
           return (
@@ -142,7 +148,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                 {system}
                 {isShared && (
                   <span className="ml-3 font-normal wrap-anywhere text-muted max-sm:ml-0 max-sm:block">
-                    <OwnWords>{title}</OwnWords>
+                    <AuthoredText>{title}</AuthoredText>
                   </span>
                 )}
               </th>
@@ -156,7 +162,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                   )}
                 >
                   {i === 2 && lostWrites > 0 && (
-                    <HeardMark look="lost" className="mr-2 inline size-5 align-[-0.125em] max-sm:hidden" />
+                    <FeedbackIcon look="lost" className="mr-2 inline size-5 align-[-0.125em] max-sm:hidden" />
                   )}
                   {value}
                 </td>
@@ -170,15 +176,15 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
 }
 
 /** Larger counts are also shown as a number. */
-const boxesMax = 12;
+const maxBoxes = 12;
 
 /** Lost writes for each act: the total, the cause and a breakdown by city. The reader's own are highlighted. */
-export function Deaths({
+export function LostWritesByCity({
   acts,
   cities,
   mine,
 }: {
-  readonly acts: readonly Played[];
+  readonly acts: readonly PlayedAct[];
   readonly cities: ClassReport["cities"];
   readonly mine: SiteId | null;
 }) {
@@ -198,7 +204,7 @@ export function Deaths({
               {result.lostBy.map(({ site, count }) => (
                 <li key={site} className={cx(site === mine && "font-strong")}>
                   <span aria-hidden="true" className="mb-1 flex h-6.5 items-center gap-1">
-                    {Array.from({ length: Math.min(count, boxesMax) }, (_, i) => (
+                    {Array.from({ length: Math.min(count, maxBoxes) }, (_, i) => (
                       <span
                         // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
                         key={i}
@@ -210,7 +216,7 @@ export function Deaths({
                     ))}
                   </span>
                   {names.get(site) ?? site}
-                  <span className={cx(count <= boxesMax && "sr-only")}> {count}</span>
+                  <span className={cx(count <= maxBoxes && "sr-only")}> {count}</span>
                 </li>
               ))}
             </ul>
@@ -221,18 +227,18 @@ export function Deaths({
 }
 
 /** Per exercise. Functions further down the list are usually one student's each. */
-const shownMost = 4;
+const maxListedFunctions = 4;
 
 /** The class's merge functions by exercise, shown anonymously. Marks the one that ran in every city. */
-export function Written({ written }: { readonly written: NonNullable<ClassReport["written"]> }) {
+export function MergeFunctionList({ written }: { readonly written: NonNullable<ClassReport["written"]> }) {
   return written.map(({ act, ask, tried, solved, functions }) => (
     <section key={act} className="border-t border-line py-4 first:border-t-0">
       <h3 className="text-xl font-strong tracking-[-0.02em]">{ask}</h3>
       <p className="text-words text-muted">
-        {tried} {tried === 1 ? "city" : "cities"} tried, and {solved} passed all {accidents} tests.
+        {tried} {tried === 1 ? "city" : "cities"} tried, and {solved} passed all {mergeTestCount} tests.
       </p>
       <ul className="mt-3 grid grid-cols-1 gap-4 sheet:grid-cols-2">
-        {functions.slice(0, shownMost).map(({ code, cities, wrong, isChosen }) => (
+        {functions.slice(0, maxListedFunctions).map(({ code, cities, wrong, isChosen }) => (
           <li key={code} className="break-inside-avoid">
             <pre
               translate="no"
@@ -242,7 +248,7 @@ export function Written({ written }: { readonly written: NonNullable<ClassReport
             </pre>
             <p className="mt-1.5 text-words">
               <b className="font-strong">{cities === 1 ? "1 city" : `${cities} cities`}.</b>{" "}
-              {wrong === 0 ? "Passes every test." : `Fails ${wrong} of ${accidents} tests.`}
+              {wrong === 0 ? "Passes every test." : `Fails ${wrong} of ${mergeTestCount} tests.`}
               {isChosen && " It ran in every city."}
             </p>
           </li>

@@ -1,7 +1,7 @@
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { WithTerms } from "../_glossary/term";
 
-import { useOwnWords } from "../_kit/own-words";
+import { useLessonTextAttributes } from "../_kit/own-words";
 import { takeawayFigures } from "../_screen/takeaway-figures";
 
 type Act = ClassReport["acts"][number];
@@ -27,7 +27,7 @@ export function Takeaways({ acts }: Pick<ClassReport, "acts">) {
 }
 
 function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
-  const own = useOwnWords();
+  const own = useLessonTextAttributes();
   const summary = takeawayFigures(act);
   return (
     <li className="grid break-inside-avoid grid-cols-1 gap-x-4 gap-y-2 border-t border-line py-3 text-words first:border-t-0 sheet:grid-cols-[1.5rem_minmax(0,1fr)_minmax(0,1fr)] sheet:items-baseline">

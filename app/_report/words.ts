@@ -2,34 +2,34 @@ import { csvTable } from "@/lib/kernel/csv";
 import { classResultOf } from "@/lib/lesson/class-result";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { resultHeadline } from "../_screen/result-words";
-import { counted, foundLaterMs } from "../_screen/words";
+import { formatCount, reroutingDelayMs } from "../_screen/words";
 import type { NameOf } from "../_site/names";
-import { listWords } from "../_site/names";
+import { joinWithAnd } from "../_site/names";
 
 type Act = ClassReport["acts"][number];
-export type Played = Act & { readonly result: NonNullable<Act["result"]> };
+export type PlayedAct = Act & { readonly result: NonNullable<Act["result"]> };
 
-export const isPlayed = (act: Act): act is Played => act.result !== null;
+export const isPlayed = (act: Act): act is PlayedAct => act.result !== null;
 
 /** The noun for the class's writes: "vote" only if every act was a vote. */
 export const unitOf = (acts: readonly Pick<Act, "does">[]): "vote" | "write" =>
   acts.every(({ does }) => does === "vote") ? "vote" : "write";
 
-type Deeds = ClassReport["cities"][number]["deeds"];
+type WriteTallies = ClassReport["cities"][number]["deeds"];
 
 /** A student's write counts as their phone showed them. Background traffic is included only in acts without a task. */
-export function ownDeeds(deeds: Deeds, acts: readonly Act[]): Deeds {
+export function ownWriteTallies(deeds: WriteTallies, acts: readonly Act[]): WriteTallies {
   const isWatched = (act: string) => acts.find(({ id }) => id === act)?.does === "none";
-  return deeds.map((deed) => (isWatched(deed.act) ? deed : { ...deed, ...deed.own }));
+  return deeds.map((tally) => (isWatched(tally.act) ? tally : { ...tally, ...tally.own }));
 }
 
 /** "4.2 s", "21 s". */
-function downWords(ms: number): string {
+function formatDowntime(ms: number): string {
   return ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 1000)} s`;
 }
 
 /** Summarises an act in one sentence: the data loss if there was any, otherwise the downtime. */
-export function happened(act: Played, nameOf: NameOf): string {
+export function describeActOutcome(act: PlayedAct, nameOf: NameOf): string {
   const { shows } = act;
   const result = classResultOf(act.result, act.does);
   const { unknownWrites = 0, gone = [] } = result;
@@ -39,20 +39,20 @@ export function happened(act: Played, nameOf: NameOf): string {
   if (result.lostWrites > 0) {
     const unknown = unknownWrites === 0 ? "" : `, ${unknownWrites} unknown`;
     const [one, ...others] = merges === null ? gone : [];
-    const withWhom = one === undefined || others.length > 0 ? "" : ` when ${nameOf(one)} failed`;
+    const causeText = one === undefined || others.length > 0 ? "" : ` when ${nameOf(one)} failed`;
     return (
-      (merges && mergedWords(merges)) ??
-      `${counted(result.lostWrites, unit)} ${result.lostWrites === 1 ? "was" : "were"} lost${withWhom}${unknown}.`
+      (merges && describeLwwLoss(merges)) ??
+      `${formatCount(result.lostWrites, unit)} ${result.lostWrites === 1 ? "was" : "were"} lost${causeText}${unknown}.`
     );
   }
-  if (unknownWrites > 0) return `${counted(unknownWrites, unit)} may be lost.`;
+  if (unknownWrites > 0) return `${formatCount(unknownWrites, unit)} may be lost.`;
   if (merges !== null && merges.crdt === merges.cast && merges.bySide.length > 1)
-    return `${merges.siblings.length > 3 ? `The counts of ${merges.siblings.length} sides` : listWords(merges.siblings.map(String))} merged into ${merges.crdt} votes.`;
-  return savedWords(act);
+    return `${merges.siblings.length > 3 ? `The counts of ${merges.siblings.length} sides` : joinWithAnd(merges.siblings.map(String))} merged into ${merges.crdt} votes.`;
+  return describeLosslessAct(act);
 }
 
 /** Describes the votes that last-write-wins dropped after a partition; null if it kept them all. */
-function mergedWords({ cast, lww, bySide }: NonNullable<Played["result"]["merges"]>): string | null {
+function describeLwwLoss({ cast, lww, bySide }: NonNullable<PlayedAct["result"]["merges"]>): string | null {
   const kept = bySide.find((side) => side.kept > 0 && side.kept === side.cast);
   const gone = bySide.find((side) => side.kept === 0 && side.cast > 0);
   if (bySide.length === 2 && kept !== undefined && gone !== undefined)
@@ -61,35 +61,35 @@ function mergedWords({ cast, lww, bySide }: NonNullable<Played["result"]["merges
 }
 
 /** Whether votes were lost because they were stored as a single total under last-write-wins. */
-export function isOneTotal({ does, shows, result }: Played): boolean {
+export function lostVotesToSharedTotal({ does, shows, result }: PlayedAct): boolean {
   const { merges, fastClock, lostWrites } = result;
-  const isReplaced = shows === "merge" && merges !== null && mergedWords(merges) !== null;
+  const isReplaced = shows === "merge" && merges !== null && describeLwwLoss(merges) !== null;
   return does === "vote" && lostWrites > 0 && (isReplaced || (fastClock?.beat ?? null) !== null);
 }
 
 /** Summarises an act without losses: its downtime, or the projector's headline if it was about something else. */
-function savedWords(act: Played): string {
+function describeLosslessAct(act: PlayedAct): string {
   const { result, asks } = act;
   const { downMs, phases, leaderChanges = 0 } = result;
   if (downMs < 100 || asks === "sidesThatSaved" || asks === "failovers" || asks === "failoverMs")
     return resultHeadline(act, result, { unit: "write", nameOf: String, isQuorum: true })[0];
-  if (result.isStillDown) return `Still down after ${downWords(downMs)}.`;
-  const laterMs = foundLaterMs(result);
+  if (result.isStillDown) return `Still down after ${formatDowntime(downMs)}.`;
+  const laterMs = reroutingDelayMs(result);
   if (laterMs !== null)
-    return `Back after ${downWords(downMs)}. Most clients waited ${downWords(downMs + laterMs)}.`;
+    return `Back after ${formatDowntime(downMs)}. Most clients waited ${formatDowntime(downMs + laterMs)}.`;
   return phases === null && leaderChanges === 0
-    ? `Down for ${downWords(downMs)}, until it was repaired.`
-    : `Nothing was lost. Down for ${downWords(downMs)}.`;
+    ? `Down for ${formatDowntime(downMs)}, until it was repaired.`
+    : `Nothing was lost. Down for ${formatDowntime(downMs)}.`;
 }
 
 /** The most common prediction; null if there were none. */
-export function mostExpected(counts: readonly number[] | null, answers: readonly string[]): string | null {
+export function topPredictionOf(counts: readonly number[] | null, answers: readonly string[]): string | null {
   const most = Math.max(0, ...(counts ?? []));
   return most === 0 ? null : (answers[(counts ?? []).indexOf(most)] ?? null);
 }
 
 /** Ungraded questions for discussion or written answers. */
-export const closing = [
+export const closingQuestions = [
   "Which of these systems would you trust with your money?",
   "Which one would you use to count votes?",
   "How long would you wait for a write to be safely replicated?",
@@ -119,7 +119,7 @@ export function csvOf({ acts, cities }: ClassReport): string {
         title,
         system,
         question?.ask,
-        mostExpected(expected, answers),
+        topPredictionOf(expected, answers),
         truth === null ? null : answers[truth],
       ],
       ...[truth === null ? null : expected?.[truth], expected?.reduce((sum, n) => sum + n, 0)],
@@ -128,9 +128,9 @@ export function csvOf({ acts, cities }: ClassReport): string {
     ];
   });
   const names = new Map(acts.map(({ id, title }) => [id, title]));
-  const people = cities.flatMap(({ city, isBot, deeds }) =>
+  const cityRows = cities.flatMap(({ city, isBot, deeds }) =>
     deeds.map(({ act, saved, lost }) => [city, isBot ? "bot" : "student", names.get(act), saved, lost]),
   );
-  const lines = [columns, ...rows, [], ["city", "who", "act", "writes saved", "writes lost"], ...people];
+  const lines = [columns, ...rows, [], ["city", "who", "act", "writes saved", "writes lost"], ...cityRows];
   return csvTable(lines);
 }

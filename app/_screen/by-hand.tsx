@@ -1,12 +1,12 @@
 import type { HandStep } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { useTicking } from "../_kit/use-store";
 import { type NameOf, namesOfClass } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { siteStateOf } from "../_site/site-state";
 import { RejoinCode } from "./rejoin";
-import { ActFoot, fitted, Wall } from "./wall";
+import { ActFooter, fitFontSize, ProjectorFrame } from "./wall";
 
 const wording: Readonly<
   Record<
@@ -50,14 +50,14 @@ export function requestLines(
 }
 
 /** Asks students to cause or repair a fault for real, such as by closing their tab. Shows progress and the timeout. */
-export function ByHand({
+export function ManualStep({
   lab,
   step,
   pod,
 }: {
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   readonly step: HandStep;
-  readonly pod: PodPicture;
+  readonly pod: PodSnapshot;
 }) {
   const lines = requestLines(step, namesOfClass(lab));
   const { done, timeout } = wording[step.do];
@@ -68,10 +68,10 @@ export function ByHand({
     .filter(({ id }) => step.sites.includes(id))
     .sort((a, b) => a.city.localeCompare(b.city));
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col">
         <h1
-          style={{ fontSize: fitted(lines, 8.5) }}
+          style={{ fontSize: fitFontSize(lines, 8.5) }}
           className="px-24 pt-18 pb-14 font-strong leading-[1.02] tracking-[-0.045em] portrait:px-10"
         >
           <span className="block">{lines[0]} </span>
@@ -120,13 +120,13 @@ export function ByHand({
           {isRepair && <RejoinCode className="max-w-130" />}
         </div>
       </main>
-      <ActFoot
+      <ActFooter
         lab={lab}
         right={
           goesOnMs === null ? "" : `${timeout} in ${Math.max(0, Math.ceil((goesOnMs - nowMs) / 1000))} s`
         }
       />
-    </Wall>
+    </ProjectorFrame>
   );
 }
 

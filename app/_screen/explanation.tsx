@@ -1,9 +1,9 @@
 import type { ComponentProps, ReactNode } from "react";
 import { votersOf } from "@/lib/protocol/deciders";
-import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { PodSnapshot } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
-import { ClockPicture } from "../_seat/lost/clock-picture";
+import { ClockDiagram } from "../_seat/lost/clock-picture";
 import type { NameOf } from "../_site/names";
 import { VersionVectors } from "./version-vectors";
 
@@ -12,44 +12,45 @@ import { VersionVectors } from "./version-vectors";
  * none applies.
  */
 export function explanationOf(
-  { asks }: Pick<ActPicture, "asks">,
+  { asks }: Pick<ActSnapshot, "asks">,
   result: ActResult,
-  pod: PodPicture | null,
+  pod: PodSnapshot | null,
   nameOf: NameOf,
 ): ReactNode {
   if (result.concurrent !== undefined) return <VersionVectors writes={result.concurrent} nameOf={nameOf} />;
-  const clock = clockOf(result, nameOf);
+  const clock = clockDiagramOf(result, nameOf);
   if (clock !== null || pod === null) return clock;
   const { mode, quorum } = pod.view.cluster;
   if (mode === "quorum" && (asks === "staleShare" || asks === "answeredWithin1sShare"))
-    return <AskedPicture {...quorum} />;
-  const deciding = decidingOf(result, pod);
-  return deciding && <MajorityPicture {...deciding} />;
+    return <QuorumOverlapDiagram {...quorum} />;
+  const voterSplit = voterSplitOf(result, pod);
+  return voterSplit && <MajorityDiagram {...voterSplit} />;
 }
 
 /** How the fault split the voters; null if writes need no quorum or the voters stayed together. */
-export function decidingOf(result: ActResult, pod: PodPicture | null): Deciding | null {
-  const needed = pod && neededOf(pod);
+export function voterSplitOf(result: ActResult, pod: PodSnapshot | null): VoterSplit | null {
+  const needed = pod && quorumSizeOf(pod);
   if (pod === null || needed === null) return null;
-  const parts = partsOf(result, pod, needed);
+  const parts = voterGroupsOf(result, pod, needed);
   return parts && { parts, needed };
 }
 
 /** The same timeline that the affected student sees on their phone. */
-function clockOf({ fastClock }: ActResult, nameOf: NameOf): ReactNode {
-  const told = fastClock && (beatenOn(fastClock, nameOf) ?? learnedOn(fastClock, nameOf));
-  if (told == null) return null;
+function clockDiagramOf({ fastClock }: ActResult, nameOf: NameOf): ReactNode {
+  const timeline =
+    fastClock && (lostWriteTimeline(fastClock, nameOf) ?? adjustedClockTimeline(fastClock, nameOf));
+  if (timeline == null) return null;
   return (
     <div className="min-w-0 flex-1">
-      <ClockPicture {...told} />
+      <ClockDiagram {...timeline} />
     </div>
   );
 }
 
 type FastClock = NonNullable<ActResult["fastClock"]>;
-type Line = ComponentProps<typeof ClockPicture>;
+type ClockTimeline = ComponentProps<typeof ClockDiagram>;
 
-function beatenOn({ site, aheadMs, beat }: FastClock, nameOf: NameOf): Line | null {
+function lostWriteTimeline({ site, aheadMs, beat }: FastClock, nameOf: NameOf): ClockTimeline | null {
   if (beat === null) return null;
   const [fast, slow] = [nameOf(site), nameOf(beat.site)];
   return {
@@ -63,7 +64,7 @@ function beatenOn({ site, aheadMs, beat }: FastClock, nameOf: NameOf): Line | nu
   };
 }
 
-function learnedOn({ site, learned }: FastClock, nameOf: NameOf): Line | null {
+function adjustedClockTimeline({ site, learned }: FastClock, nameOf: NameOf): ClockTimeline | null {
   if (learned === undefined) return null;
   const [fast, slow] = [nameOf(site), nameOf(learned.site)];
   return {
@@ -78,35 +79,38 @@ function learnedOn({ site, learned }: FastClock, nameOf: NameOf): Line | null {
 }
 
 /** Voter counts by side of the partition, or by running and down; null if all voters stayed connected. */
-function partsOf(
+function voterGroupsOf(
   { sides = [], gone = [] }: ActResult,
-  { view }: PodPicture,
+  { view }: PodSnapshot,
   needed: number,
-): Deciding["parts"] | null {
+): VoterSplit["parts"] | null {
   const voters = votersOf(view);
-  const among = (sites: readonly string[]) => voters.filter((site) => sites.includes(site)).length;
-  const living = (name: string, count: number) => ({ name, count, canDecide: count >= needed });
-  if (sides.length > 0) return sides.map(({ name, sites }) => living(name, among(sites)));
-  const away = among(gone);
-  if (away === 0) return null;
-  return [living("Running", voters.length - away), { name: "Down", count: away, canDecide: false }];
+  const countVoters = (sites: readonly string[]) => voters.filter((site) => sites.includes(site)).length;
+  const liveGroup = (name: string, count: number) => ({ name, count, canDecide: count >= needed });
+  if (sides.length > 0) return sides.map(({ name, sites }) => liveGroup(name, countVoters(sites)));
+  const downCount = countVoters(gone);
+  if (downCount === 0) return null;
+  return [
+    liveGroup("Running", voters.length - downCount),
+    { name: "Down", count: downCount, canDecide: false },
+  ];
 }
 
 /** How many voters must accept a write; null unless writes need a fixed quorum of the whole cluster. */
-function neededOf({ view }: PodPicture): number | null {
+function quorumSizeOf({ view }: PodSnapshot): number | null {
   const { mode, quorum } = view.cluster;
   if (mode === "consensus") return Math.floor(votersOf(view).length / 2) + 1;
-  const isEverybody = mode === "quorum" && !quorum.sloppy && quorum.n >= view.members.length;
-  return isEverybody && quorum.w > 1 ? quorum.w : null;
+  const spansAllMembers = mode === "quorum" && !quorum.sloppy && quorum.n >= view.members.length;
+  return spansAllMembers && quorum.w > 1 ? quorum.w : null;
 }
 
-const drawnMost = 9;
+const maxDrawnReplicas = 9;
 
 /**
  * Shows the worst case: the write quorum from one end of the row and the read quorum from the other. If they overlap,
  * reads see the latest acknowledged write. Sloppy quorums may be disjoint even when R + W > N.
  */
-function AskedPicture({
+function QuorumOverlapDiagram({
   n,
   r,
   w,
@@ -118,20 +122,20 @@ function AskedPicture({
   readonly sloppy: boolean;
 }) {
   const all = sloppy ? Math.max(n, r + w) : n;
-  const shared = r + w - all;
-  if (all > drawnMost) return null;
+  const overlap = r + w - all;
+  if (all > maxDrawnReplicas) return null;
   return (
     <section className="min-w-0 flex-1">
       <h2 className="mb-4 text-muted">
-        {shared > 0 ? "R + W > N: the quorums always overlap" : "The quorums may not overlap"}
+        {overlap > 0 ? "R + W > N: the quorums always overlap" : "The quorums may not overlap"}
       </h2>
       <div
         className="grid gap-x-5 gap-y-4 text-wall-says leading-tight"
         style={{ gridTemplateColumns: `repeat(${all}, minmax(0, 1fr))` }}
       >
-        <Span words={`Write to W = ${w}`} from={0} count={w} />
+        <Bracket words={`Write to W = ${w}`} from={0} count={w} />
         {Array.from({ length: all }, (_, i) => {
-          const [hasIt, isAsked] = [i < w, i >= all - r];
+          const [isWritten, isRead] = [i < w, i >= all - r];
           return (
             <i
               // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
@@ -139,20 +143,20 @@ function AskedPicture({
               aria-hidden="true"
               className={cx(
                 "row-start-2 mx-auto size-26 rounded-full",
-                hasIt ? "bg-replica" : "border-5 border-outline",
-                hasIt && isAsked && "outline-8 outline-offset-4 outline-text",
+                isWritten ? "bg-replica" : "border-5 border-outline",
+                isWritten && isRead && "outline-8 outline-offset-4 outline-text",
               )}
             />
           );
         })}
-        <Span words={`Read from R = ${r}`} from={all - r} count={r} isBelow />
+        <Bracket words={`Read from R = ${r}`} from={all - r} count={r} isBelow />
       </div>
     </section>
   );
 }
 
 /** A labelled bracket above or below a range of replicas. */
-function Span({
+function Bracket({
   words,
   from,
   count,
@@ -177,13 +181,13 @@ function Span({
 }
 
 /** The groups into which a fault split the voters, and the quorum size. */
-type Deciding = {
+type VoterSplit = {
   readonly parts: readonly { readonly name: string; readonly count: number; readonly canDecide: boolean }[];
   readonly needed: number;
 };
 
 /** Shows which groups of voters still had a quorum. */
-function MajorityPicture({ parts, needed }: Deciding) {
+function MajorityDiagram({ parts, needed }: VoterSplit) {
   const all = parts.reduce((sum, { count }) => sum + count, 0);
   return (
     <section className="min-w-0 flex-1">

@@ -1,18 +1,18 @@
-import { backgroundWords, classResultOf } from "@/lib/lesson/class-result";
-import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
+import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import { type NameOf, namesOfClass, primaryTerm } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
-import { decidingOf, explanationOf } from "./explanation";
+import { explanationOf, voterSplitOf } from "./explanation";
 import { FailoverTimes, failoversToShow } from "./failover-times";
-import { leaderOf } from "./live-map";
+import { primaryCityNameOf } from "./live-map";
 import { commonMistake, Mistake, Predictions } from "./predictions";
-import { isAboutSaving, resultHeadline } from "./result-words";
+import { isAboutWriteLatency, resultHeadline } from "./result-words";
 import { ShrinkToFit } from "./shrink-to-fit";
-import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
-import { foundLaterMs, unitOf, unitWithTraffic } from "./words";
+import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./wall";
+import { reroutingDelayMs, unitOf, unitWithTraffic } from "./words";
 
-const most = 3;
+const maxListedCities = 3;
 
 /**
  * An act's default result screen: the headline, a breakdown of the downtime, lost writes and the class's predictions.
@@ -22,45 +22,47 @@ export function FailoverResult({
   act,
   pod,
 }: {
-  readonly lab: LabPicture;
-  readonly act: ActPicture;
-  readonly pod: PodPicture | null;
+  readonly lab: LabSnapshot;
+  readonly act: ActSnapshot;
+  readonly pod: PodSnapshot | null;
 }) {
   if (act.result === null) return null;
-  const own = classResultOf(act.result, act.does);
+  const classResult = classResultOf(act.result, act.does);
   // Client rerouting time is shown only in acts that ask about it.
-  const result = act.asks === "customersWaitMs" ? own : { ...own, customersWaitMs: null };
+  const result = act.asks === "customersWaitMs" ? classResult : { ...classResult, customersWaitMs: null };
   const unit = unitOf(lab);
   const nameOf = namesOfClass(lab);
   const isQuorum = pod?.view.cluster.mode === "quorum";
   const headline = resultHeadline(act, result, { unit, unitOfAll: unitWithTraffic(lab), nameOf, isQuorum });
   const failovers = failoversToShow(lab, act);
-  const deciding = decidingOf(result, pod);
-  const isStuck = deciding?.parts.every(({ canDecide }) => !canDecide) === true;
+  const voterSplit = voterSplitOf(result, pod);
+  const hasNoMajority = voterSplit?.parts.every(({ canDecide }) => !canDecide) === true;
   const explanation = explanationOf(act, result, pod, nameOf);
-  const leader = pod === null ? null : leaderOf(pod);
-  const spans = isAboutSaving(act.asks, result, isQuorum)
+  const primaryName = pod === null ? null : primaryCityNameOf(pod);
+  const spans = isAboutWriteLatency(act.asks, result, isQuorum)
     ? []
-    : spansOf(result, unitWithTraffic(lab), nameOf);
+    : downtimeSpansOf(result, unitWithTraffic(lab), nameOf);
   const answers = lab.lesson?.act?.question?.answers ?? [];
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-8 portrait:px-10">
         <ShrinkToFit className="flex flex-col justify-between gap-6">
           {/* Each sentence must fit on one line, or the predictions would be pushed off the screen. */}
           <h1
-            style={{ fontSize: fitted(headline, commonMistake(act) === null ? 9.25 : 8.5) }}
+            style={{ fontSize: fitFontSize(headline, commonMistake(act) === null ? 9.25 : 8.5) }}
             className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
           >
-            <InTurn lines={headline} />
+            <StaggeredLines lines={headline} />
           </h1>
           {failovers.length > 0 ? (
             <FailoverTimes failovers={failovers} nameOf={nameOf} />
           ) : (
-            <Seconds spans={isStuck ? [{ ms: result.downMs, words: "without a majority" }] : spans} />
+            <DowntimeBar
+              spans={hasNoMajority ? [{ ms: result.downMs, words: "without a majority" }] : spans}
+            />
           )}
-          <div className="in-turn flex gap-20 portrait:flex-col" style={inTurn(3)}>
-            {explanation ?? (result.lostBy.length > 0 && <Lost nameOf={nameOf} result={result} />)}
+          <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
+            {explanation ?? (result.lostBy.length > 0 && <LostWrites nameOf={nameOf} result={result} />)}
             <Predictions
               answers={answers}
               act={act}
@@ -70,15 +72,18 @@ export function FailoverResult({
           <Mistake act={act} answers={answers} />
         </ShrinkToFit>
       </main>
-      <ActFoot
+      <ActFooter
         lab={lab}
         right={
-          [backgroundWords(result), pod && leader && `${leader} is now the ${primaryTerm(pod)}`]
+          [
+            describeBackgroundLoss(result),
+            pod && primaryName && `${primaryName} is now the ${primaryTerm(pod)}`,
+          ]
             .filter(Boolean)
             .join(" ") || undefined
         }
       />
-    </Wall>
+    </ProjectorFrame>
   );
 }
 
@@ -87,7 +92,7 @@ const tones = ["border-outage", "border-muted/75", "border-outline/70", "border-
 type Span = { readonly ms: number; readonly words: string };
 
 /** Splits the downtime into failover phases, or returns a single span if there was no failover. */
-function spansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
+function downtimeSpansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
   const { downMs, phases } = result;
   if (downMs < 100) return [];
   if (result.isStillDown) return [{ ms: downMs, words: "and nobody can write yet" }];
@@ -100,20 +105,20 @@ function spansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span
       !result.missing?.includes(gone);
     return [{ ms: downMs, words: isBack ? `until ${nameOf(gone)} was back` : "until writes resumed" }];
   }
-  const laterMs = foundLaterMs(result);
+  const reroutingMs = reroutingDelayMs(result);
   return [
     { ms: phases.noticedMs, words: "detection" },
     { ms: phases.decidedMs, words: "promotion" },
     { ms: phases.savedMs, words: `first ${unit} saved` },
-    ...(laterMs === null ? [] : [{ ms: laterMs, words: "rerouting clients" }]),
+    ...(reroutingMs === null ? [] : [{ ms: reroutingMs, words: "rerouting clients" }]),
   ];
 }
 
 /** Each segment's width is proportional to its duration, but never narrower than its label. */
-function Seconds({ spans }: { readonly spans: readonly Span[] }) {
+function DowntimeBar({ spans }: { readonly spans: readonly Span[] }) {
   if (spans.length === 0) return null;
   return (
-    <ol className="in-turn flex gap-3 portrait:flex-wrap portrait:gap-y-8" style={inTurn(2)}>
+    <ol className="in-turn flex gap-3 portrait:flex-wrap portrait:gap-y-8" style={staggerDelay(2)}>
       {spans.map(({ ms, words }, i) => (
         <li
           key={words}
@@ -131,13 +136,13 @@ function Seconds({ spans }: { readonly spans: readonly Span[] }) {
 }
 
 /** Lost writes by city, under a heading that gives the cause. */
-function Lost({ nameOf, result }: { readonly nameOf: NameOf; readonly result: ActResult }) {
-  const rest = result.lostBy.length - most;
+function LostWrites({ nameOf, result }: { readonly nameOf: NameOf; readonly result: ActResult }) {
+  const rest = result.lostBy.length - maxListedCities;
   return (
     <section className="min-w-0 flex-1">
       <h2 className="mb-4 text-muted">{result.cause}</h2>
       <ul className="font-semibold text-[3.5rem] leading-[1.25] tracking-[-0.02em]">
-        {result.lostBy.slice(0, rest === 1 ? most + 1 : most).map(({ site, count }) => (
+        {result.lostBy.slice(0, rest === 1 ? maxListedCities + 1 : maxListedCities).map(({ site, count }) => (
           <li key={site} className="flex items-center gap-5.5">
             <SiteIcon state="diverged" className="size-15 shrink-0" />
             {nameOf(site)} lost {count}

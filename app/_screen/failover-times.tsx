@@ -1,11 +1,11 @@
-import type { ActPicture, TimedFailover } from "@/lib/protocol/lab/lesson";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { ActSnapshot, TimedFailover } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import type { NameOf } from "../_site/names";
-import { failoverTime } from "./result-words";
-import { inTurn } from "./wall";
+import { formatFailoverTime } from "./result-words";
+import { staggerDelay } from "./wall";
 
 /** The failovers of this act and of the one that it is compared with, oldest first. */
-export function failoversToShow({ lesson }: LabPicture, act: ActPicture): readonly TimedFailover[] {
+export function failoversToShow({ lesson }: LabSnapshot, act: ActSnapshot): readonly TimedFailover[] {
   if (act.asks !== "failoverMs" && act.compareWith === undefined) return [];
   const earlier = lesson?.acts.find(({ id }) => id === act.compareWith && id !== act.id);
   return [earlier, act].flatMap((each) => each?.result?.failover ?? []);
@@ -26,7 +26,7 @@ export function FailoverTimes({
   return (
     <ol
       aria-label="Failover times"
-      style={inTurn(2)}
+      style={staggerDelay(2)}
       className="in-turn grid grid-cols-[max-content_1fr] items-center gap-x-10 gap-y-3 portrait:grid-cols-1"
     >
       {failovers.map((failover) => (
@@ -42,7 +42,7 @@ export function FailoverTimes({
               className="h-13 min-w-2 bg-outage"
             />
             <b className="font-strong text-[4.125rem] leading-none tracking-[-0.04em] whitespace-nowrap">
-              {failoverTime(failover)}
+              {formatFailoverTime(failover)}
             </b>
           </span>
         </li>

@@ -1,13 +1,13 @@
 import { createContext, useContext } from "react";
-import { spokenAddress } from "../_join/join-url";
+import { displayUrl } from "../_join/join-url";
 import { Address, QrCode } from "../_join/qr-code";
 
 /** The origin at which phones reach this server, and the lab code. */
-export const Door = createContext({ origin: "", code: "" });
+export const JoinContext = createContext({ origin: "", code: "" });
 
 /** The QR code, lab code and address. Sized in em: at 1 rem it fills the projector's height. */
 export function HowToJoin({ className }: { readonly className: string }) {
-  const { origin, code } = useContext(Door);
+  const { origin, code } = useContext(JoinContext);
   return (
     <section aria-label="How to join" className={`w-[35em] shrink-0 ${className}`}>
       <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em]" />
@@ -23,11 +23,11 @@ export function HowToJoin({ className }: { readonly className: string }) {
 }
 
 /** One-line joining instructions for latecomers. */
-export function JoinWith() {
-  const { origin, code } = useContext(Door);
+export function JoinHint() {
+  const { origin, code } = useContext(JoinContext);
   return (
     <span className="wrap-anywhere">
-      Join <span translate="no">{spokenAddress(origin)}</span> with{" "}
+      Join <span translate="no">{displayUrl(origin)}</span> with{" "}
       <b translate="no" className="ml-3 font-mono font-strong tracking-[0.06em]">
         {code}
       </b>

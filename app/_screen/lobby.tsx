@@ -1,25 +1,25 @@
 import { useEffect, useRef, useState } from "react";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
-import { OwnWords } from "../_kit/own-words";
-import { CitiesAloud } from "../_map/marks";
-import { mapOf } from "../_map/of-lab";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
+import { AuthoredText } from "../_kit/own-words";
+import { ScreenReaderCities } from "../_map/marks";
+import { mapModelOf } from "../_map/of-lab";
 import type { MapCity } from "../_map/parts";
 import { WorldMap } from "../_map/world-map";
 import { HowToJoin } from "./joining";
-import { Foot, Wall } from "./wall";
+import { ProjectorFooter, ProjectorFrame } from "./wall";
 
-const room = { top: 5.4, right: 3, bottom: 3, left: 3.2 };
+const mapMargins = { top: 5.4, right: 3, bottom: 3, left: 3.2 };
 /** Long enough for a student to find their city on the map. */
-const newsMs = 2600;
+const highlightMs = 2600;
 
 /** Joining instructions beside a map on which each student's city lights up. */
-export function Lobby({ lab }: { readonly lab: LabPicture }) {
-  const { cities } = mapOf(lab.cities, null);
-  const news = useNewest(lab);
-  const shown = cities.map((city): MapCity => (city.id === news ? { ...city, isNews: true } : city));
+export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
+  const { cities } = mapModelOf(lab.cities, null);
+  const newestId = useNewest(lab);
+  const shown = cities.map((city): MapCity => (city.id === newestId ? { ...city, isNews: true } : city));
   const hasBots = cities.some(({ isBot }) => isBot);
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 gap-10 pt-21 pl-24 portrait:flex-col portrait:pl-10">
         <HowToJoin className="text-[1rem]" />
         <section aria-label="Who is here" className="relative min-h-0 min-w-0 flex-1 text-wall-city">
@@ -27,18 +27,18 @@ export function Lobby({ lab }: { readonly lab: LabPicture }) {
             {headline(cities.length)}
           </h1>
           <div className="absolute inset-0 -bottom-8 [mask-composite:intersect] [mask-image:linear-gradient(to_right,transparent,black_8%),linear-gradient(to_top,transparent_2%,black_12%)] portrait:static portrait:h-200">
-            <WorldMap cities={shown} links={[]} room={room} mark={0.75} isLit />
+            <WorldMap cities={shown} links={[]} room={mapMargins} mark={0.75} isLit />
           </div>
-          <CitiesAloud cities={cities} />
+          <ScreenReaderCities cities={cities} />
         </section>
       </main>
-      <Foot
-        left={<OwnWords>{lab.title === "" ? "Faultline" : lab.title}</OwnWords>}
+      <ProjectorFooter
+        left={<AuthoredText>{lab.title === "" ? "Faultline" : lab.title}</AuthoredText>}
         right={
           hasBots ? "Your phone becomes a city. Names in italics are bots." : "Your phone becomes a city"
         }
       />
-    </Wall>
+    </ProjectorFrame>
   );
 }
 
@@ -48,18 +48,18 @@ function headline(count: number): string {
 }
 
 /** The id of the last city to join, until its highlight expires. */
-function useNewest({ cities }: LabPicture): string | null {
+function useNewest({ cities }: LabSnapshot): string | null {
   const present = cities.filter(({ isHere }) => isHere);
   const newest = present.reduce<(typeof present)[number] | null>(
     (last, city) => (last === null || city.joinedMs > last.joinedMs ? city : last),
     null,
   );
   const key = newest === null ? null : `${newest.site} ${newest.joinedMs}`;
-  const [old, setOld] = useState<string | null>(null);
+  const [expiredKey, setExpiredKey] = useState<string | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
   useEffect(() => {
-    timer.current = setTimeout(() => setOld(key), newsMs);
+    timer.current = setTimeout(() => setExpiredKey(key), highlightMs);
     return () => clearTimeout(timer.current);
   }, [key]);
-  return key === old || newest === null ? null : newest.site;
+  return key === expiredKey || newest === null ? null : newest.site;
 }

@@ -1,21 +1,21 @@
-import { lostUnder, thingsIn, thingsOf } from "@/lib/history/act/merged";
+import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/history/act/merged";
 import { classResultOf } from "@/lib/lesson/class-result";
-import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
 import { textWidth } from "../_map/names";
-import { listWords } from "../_site/names";
+import { joinWithAnd } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { ShrinkToFit } from "./shrink-to-fit";
-import { ActFoot, fitted, InTurn, inTurn, Wall } from "./wall";
-import { counted } from "./words";
+import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./wall";
+import { formatCount } from "./words";
 
 type Merges = NonNullable<ActResult["merges"]>;
 const tones = ["bg-ice-cliff", "bg-sand-vote", "bg-heath-cliff"] as const;
 const toneOf = (i: number) => tones[i % tones.length] ?? tones[0];
 
 /** Compares how last-write-wins, a CRDT and siblings handle the votes cast during a partition. */
-export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly act: ActPicture }) {
+export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly act: ActSnapshot }) {
   const merges = act.result?.merges;
   if (act.result === null || merges == null) return null;
   const { cast, lww, crdt } = merges;
@@ -34,25 +34,25 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
   ];
   const lines = [<>{cast} votes were cast.</>, ...(isCompared ? kept.reverse() : kept)];
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col justify-between gap-8">
           <p className="sr-only">{act.title}</p>
           <h1 className="-ml-1.5 font-strong text-[9.25rem] leading-[1.02] tracking-[-0.045em]">
-            <InTurn lines={lines} />
+            <StaggeredLines lines={lines} />
           </h1>
-          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
-            <Rule name="Last-write-wins" words={lwwWords(merges)}>
+          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
+            <RuleColumn name="Last-write-wins" words={lwwCaption(merges)}>
               {rows.map((side, i) => (
                 <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
               ))}
-            </Rule>
-            <Rule name="CRDT" words={crdtWords(merges)}>
+            </RuleColumn>
+            <RuleColumn name="CRDT" words={crdtCaption(merges)}>
               {rows.map((side, i) => (
                 <Votes key={side.name} cast={side.cast} kept={side.cast} widest={widest} tone={toneOf(i)} />
               ))}
-            </Rule>
-            <Rule
+            </RuleColumn>
+            <RuleColumn
               name="Siblings"
               words={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
             >
@@ -62,16 +62,16 @@ export function MergeResult({ lab, act }: { readonly lab: LabPicture; readonly a
                   <Votes cast={count} kept={count} widest={widest} tone={toneOf(i)} isLow />
                 </div>
               ))}
-            </Rule>
+            </RuleColumn>
           </section>
-          <Losers lab={lab} result={result} isMore={result.lostWrites > cast - lww} />
+          <LostVotesByCity lab={lab} result={result} isMore={result.lostWrites > cast - lww} />
         </ShrinkToFit>
       </main>
-      <ActFoot
+      <ActFooter
         lab={lab}
         right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The partition has healed"}
       />
-    </Wall>
+    </ProjectorFrame>
   );
 }
 
@@ -85,18 +85,18 @@ function rowsOf({ bySide, cast, lww }: Merges): Merges["bySide"] {
   return [largest, { name: "The other sides", cast: cast - largest.cast, kept: lww - largest.kept }];
 }
 
-function crdtWords({ cast, crdt, siblings }: Merges): string {
+function crdtCaption({ cast, crdt, siblings }: Merges): string {
   if (crdt < cast) return `${cast - crdt} never reached another site.`;
   return siblings.length > maxRows
     ? `${siblings.length} sides add up to ${crdt}.`
-    : `${listWords(siblings.map(String))} add up to ${crdt}.`;
+    : `${joinWithAnd(siblings.map(String))} add up to ${crdt}.`;
 }
 
 function Kept({ count, of }: { readonly count: number; readonly of: number }) {
   return <span className={count < of ? "text-diverged" : ""}>{count}</span>;
 }
 
-function lwwWords({ cast, lww, bySide }: Merges): string {
+function lwwCaption({ cast, lww, bySide }: Merges): string {
   const [loser, winner] = [
     bySide.find(({ kept }) => kept === 0),
     bySide.find(({ kept, cast: own }) => kept === own),
@@ -105,10 +105,10 @@ function lwwWords({ cast, lww, bySide }: Merges): string {
     return `One shared total: ${winner.name}’s ${winner.cast} overwrote ${loser.name}’s ${loser.cast}.`;
   return cast === lww
     ? "Nothing was overwritten."
-    : `${counted(cast - lww, "vote was", "votes were")} overwritten.`;
+    : `${formatCount(cast - lww, "vote was", "votes were")} overwritten.`;
 }
 
-function Rule({
+function RuleColumn({
   name,
   words,
   children,
@@ -143,7 +143,7 @@ function Votes({
   readonly isLow?: boolean;
 }) {
   const height = isLow ? "h-7.5" : "h-11.5";
-  const gone = "border-4 border-dashed border-diverged";
+  const lostClass = "border-4 border-dashed border-diverged";
   if (most > 20) {
     const share = (count: number) => ({ width: `${(count / most) * 100}%` });
     return (
@@ -151,7 +151,7 @@ function Votes({
         <i style={share(kept)} className={`${height} rounded-lg ${tone} ${kept === 0 ? "hidden" : ""}`} />
         <i
           style={share(cast - kept)}
-          className={`${height} rounded-lg ${gone} ${kept === cast ? "hidden" : ""}`}
+          className={`${height} rounded-lg ${lostClass} ${kept === cast ? "hidden" : ""}`}
         />
       </div>
     );
@@ -163,40 +163,40 @@ function Votes({
     >
       {Array.from({ length: cast }, (_, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-        <i key={i} className={`${height} rounded-[0.44rem] ${i < kept ? tone : gone}`} />
+        <i key={i} className={`${height} rounded-[0.44rem] ${i < kept ? tone : lostClass}`} />
       ))}
     </div>
   );
 }
 
-const oneLine = 41.5;
+const maxLineWidthEm = 41.5;
 
 /**
  * The cities that lost the most votes, as many as fit on one line. `isMore` means that some were lost outside the
  * partition: given real latency, last-write-wins drops concurrent votes on a healthy network too.
  */
-function Losers({
+function LostVotesByCity({
   lab,
   result,
   isMore,
 }: {
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   readonly result: ActResult;
   readonly isMore: boolean;
 }) {
   if (result.lostBy.length === 0) return null;
   const nameOf = (id: string) => lab.cities.find(({ site }) => site === id)?.city ?? id;
-  const told = (count: number) => {
+  const listCities = (count: number) => {
     const rest = result.lostBy.length - count;
     const shown = result.lostBy.slice(0, count).map(({ site, count: lost }) => `${nameOf(site)} ${lost}`);
     return `${shown.join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
   };
   const title = isMore ? "Lost in the whole act:" : "Lost:";
   const fitting = result.lostBy
-    .map((_, i) => told(i + 1))
-    .filter((line) => textWidth(title) + textWidth(line) < oneLine);
+    .map((_, i) => listCities(i + 1))
+    .filter((line) => textWidth(title) + textWidth(line) < maxLineWidthEm);
   return (
-    <p className="in-turn flex items-center gap-5" style={inTurn(4)}>
+    <p className="in-turn flex items-center gap-5" style={staggerDelay(4)}>
       <SiteIcon state="diverged" className="size-15 shrink-0" />
       <span>
         <b className="font-strong">{title}</b> {fitting.at(-1)}
@@ -211,69 +211,69 @@ const rules = [
   { of: "lww", name: "Last-write-wins", keeps: "keeps", loses: "loses" },
   { of: "crdt", name: "The CRDT", keeps: "keeps", loses: "loses" },
 ] as const;
-type RuleWords = (typeof rules)[number];
+type RuleLabels = (typeof rules)[number];
 
-const shownMost = 14;
+const maxListedItems = 14;
 
 /** Compares the class's merge function with last-write-wins and a CRDT on the same writes. */
-export function OwnMerge({
+export function CustomMergeResult({
   lab,
   act,
   merged,
 }: {
-  readonly lab: LabPicture;
-  readonly act: ActPicture;
+  readonly lab: LabSnapshot;
+  readonly act: ActSnapshot;
   readonly merged: Merged;
 }) {
-  const all = thingsOf(merged);
-  const headline = rules.map((rule) => ownMergeWords(merged, rule));
+  const all = mergedItemsOf(merged);
+  const headline = rules.map((rule) => ruleHeadline(merged, rule));
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col justify-between gap-8">
           <p className="sr-only">{act.title}</p>
           <h1
-            style={{ fontSize: fitted(headline, 9.25) }}
+            style={{ fontSize: fitFontSize(headline, 9.25) }}
             className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
           >
-            <InTurn lines={headline} />
+            <StaggeredLines lines={headline} />
           </h1>
-          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={inTurn(3)}>
+          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
             {rules.map(({ of, name }) => (
               <div key={of}>
                 <h2 className="mb-5 font-strong text-wall-says tracking-[-0.02em]">{name}</h2>
-                <Things all={all} kept={thingsIn(merged[of])} lost={lostUnder(merged, of)} />
-                <p className="mt-5 text-wall-city text-muted">{backWords(merged, of)}</p>
+                <ItemList all={all} kept={itemsInValue(merged[of])} lost={lostUnder(merged, of)} />
+                <p className="mt-5 text-wall-city text-muted">{describeResurrected(merged, of)}</p>
               </div>
             ))}
           </section>
         </ShrinkToFit>
       </main>
-      <ActFoot
+      <ActFooter
         lab={lab}
         right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The partition has healed"}
       />
-    </Wall>
+    </ProjectorFrame>
   );
 }
 
 /** Reports items lost rather than items kept, because a deliberate removal is not a loss. */
-function ownMergeWords(merged: Merged, { of, name, keeps, loses }: RuleWords): string {
+function ruleHeadline(merged: Merged, { of, name, keeps, loses }: RuleLabels): string {
   const value = merged[of];
   if (typeof value === "number") return `${name} counts ${value}.`;
   // Results stored by older versions do not record removals.
-  if (merged.takenOut === undefined) return `${name} ${keeps} ${thingsIn(value).length}.`;
+  if (merged.takenOut === undefined) return `${name} ${keeps} ${itemsInValue(value).length}.`;
   return `${name} ${loses} ${lostUnder(merged, of).length || "nothing"}.`;
 }
 
 /** Lists items that survived the merge although one side removed them. */
-function backWords({ takenOut = [], ...merged }: Merged, of: RuleWords["of"]): string | null {
-  const back = thingsIn(merged[of]).filter((thing) => takenOut.includes(thing));
-  return back.length === 0 ? null : `Removed, but still there: ${listWords(back)}.`;
+function describeResurrected({ takenOut = [], ...merged }: Merged, of: RuleLabels["of"]): string | null {
+  const resurrected = itemsInValue(merged[of]).filter((item) => takenOut.includes(item));
+  return resurrected.length === 0 ? null : `Removed, but still there: ${joinWithAnd(resurrected)}.`;
 }
 
 /** Items have the same position under every rule, so that missing ones stand out. */
-function Things({
+function ItemList({
   all,
   kept,
   lost,
@@ -285,24 +285,24 @@ function Things({
   if (all.length === 0) return <p className="text-wall-city text-muted">Empty</p>;
   return (
     <ul className="flex flex-wrap gap-3">
-      {all.slice(0, shownMost).map((thing) => (
+      {all.slice(0, maxListedItems).map((item) => (
         <li
-          key={thing}
+          key={item}
           className={cx(
             "max-w-full truncate rounded-[1.4rem] border-3 px-6 py-2 text-wall-city font-strong",
-            kept.includes(thing) ? "border-text bg-surface" : "border-dashed line-through",
-            !kept.includes(thing) &&
-              (lost.includes(thing) ? "border-diverged text-diverged" : "border-outline text-muted"),
+            kept.includes(item) ? "border-text bg-surface" : "border-dashed line-through",
+            !kept.includes(item) &&
+              (lost.includes(item) ? "border-diverged text-diverged" : "border-outline text-muted"),
           )}
         >
-          {!kept.includes(thing) && (
-            <span className="sr-only">{lost.includes(thing) ? "lost: " : "removed: "}</span>
+          {!kept.includes(item) && (
+            <span className="sr-only">{lost.includes(item) ? "lost: " : "removed: "}</span>
           )}
-          {thing}
+          {item}
         </li>
       ))}
-      {all.length > shownMost && (
-        <li className="px-2 py-2 text-wall-city text-muted">and {all.length - shownMost} more</li>
+      {all.length > maxListedItems && (
+        <li className="px-2 py-2 text-wall-city text-muted">and {all.length - maxListedItems} more</li>
       )}
     </ul>
   );

@@ -1,13 +1,13 @@
 import { exercises } from "@/lib/exercise/exercises";
 import firstStories from "@/lib/exercise/first-stories.json" with { type: "json" };
-import type { LessonPicture } from "@/lib/protocol/lab/lesson";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import type { Merge } from "@/lib/tools/exercise";
 import { ForkAndJoin } from "../_exercise/fork-and-join";
-import { ActFoot, fitted, Wall } from "./wall";
+import { ActFooter, fitFontSize, ProjectorFrame } from "./wall";
 
-type Told = { readonly played: { readonly merges: readonly Merge[]; readonly wrong: string | null } };
-const stories = firstStories as unknown as Readonly<Record<string, Told>>;
+type Example = { readonly played: { readonly merges: readonly Merge[]; readonly wrong: string | null } };
+const examples = firstStories as unknown as Readonly<Record<string, Example>>;
 
 /**
  * The projector during a merge exercise: an example conflict and an anonymous count of students who have solved it.
@@ -17,21 +17,21 @@ export function Merging({
   lab,
   act,
 }: {
-  readonly lab: LabPicture;
-  readonly act: NonNullable<LessonPicture["act"]>;
+  readonly lab: LabSnapshot;
+  readonly act: NonNullable<LessonSnapshot["act"]>;
 }) {
   const exercise = exercises.find(({ id }) => id === act.task.exercise);
   if (exercise === undefined) return null;
   const { title, principle } = exercise;
-  const story = stories[exercise.id]?.played;
-  const merge = story?.merges.at(-1);
-  const isTold = act.step === "explain";
-  const here = lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
-  const solved = Math.min(here, act.solved ?? 0);
+  const example = examples[exercise.id]?.played;
+  const merge = example?.merges.at(-1);
+  const isExplaining = act.step === "explain";
+  const studentCount = lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
+  const solved = Math.min(studentCount, act.solved ?? 0);
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col gap-10 px-24 pt-12 pb-8 portrait:px-10">
-        {isTold ? (
+        {isExplaining ? (
           <>
             <h1 className="-ml-1 font-strong text-[7.5rem] leading-[1.04] tracking-[-0.045em] text-balance">
               {principle.text}
@@ -44,28 +44,28 @@ export function Merging({
           <>
             <h1
               className="-ml-1 font-strong leading-[1.02] tracking-[-0.045em]"
-              style={{ fontSize: fitted([title], 8.5) }}
+              style={{ fontSize: fitFontSize([title], 8.5) }}
             >
               {title}
             </h1>
             {merge !== undefined && (
               <div className="min-h-0 flex-1">
-                <ForkAndJoin merge={merge} wrong={story?.wrong ?? null} isWall />
+                <ForkAndJoin merge={merge} wrong={example?.wrong ?? null} isWall />
               </div>
             )}
           </>
         )}
-        {here > 0 && (
+        {studentCount > 0 && (
           <div className="mt-auto flex items-center justify-between gap-16 portrait:flex-col portrait:items-start">
             <p className="shrink-0 text-wall-says">
-              <strong className="text-wall-answer font-strong">{solved}</strong> of {here}{" "}
-              {here === 1 ? "city has solved it" : "cities have solved it"}
+              <strong className="text-wall-answer font-strong">{solved}</strong> of {studentCount}{" "}
+              {studentCount === 1 ? "city has solved it" : "cities have solved it"}
             </p>
             <span
               aria-hidden="true"
               className="flex w-full max-w-232 justify-end gap-[max(0.1rem,min(0.6rem,20%))]"
             >
-              {Array.from({ length: here }, (_, i) => (
+              {Array.from({ length: studentCount }, (_, i) => (
                 <span
                   // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
                   key={i}
@@ -76,7 +76,7 @@ export function Merging({
           </div>
         )}
       </main>
-      <ActFoot lab={lab} />
-    </Wall>
+      <ActFooter lab={lab} />
+    </ProjectorFrame>
   );
 }

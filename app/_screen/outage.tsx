@@ -1,30 +1,30 @@
 import { useEffect, useRef, useState } from "react";
-import { whomAllWaitFor } from "@/lib/picture/hints";
+import { describeSeedWait } from "@/lib/picture/hints";
 import type { Cluster } from "@/lib/protocol/cluster";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import { useTicking } from "../_kit/use-store";
-import { CitiesAloud } from "../_map/marks";
-import { mapOf } from "../_map/of-lab";
+import { ScreenReaderCities } from "../_map/marks";
+import { mapModelOf } from "../_map/of-lab";
 import type { MapCity, MapLink } from "../_map/parts";
 import { WorldMap } from "../_map/world-map";
-import { noMajorityWords } from "../_site/majority";
+import { describeNoMajority } from "../_site/majority";
 import { primaryTerm } from "../_site/names";
-import { ActFoot, Headline, Wall } from "./wall";
+import { ActFooter, Headline, ProjectorFrame } from "./wall";
 
 /** Status text for clusters without automatic failover. */
-const choosing: Partial<Readonly<Record<Cluster["failover"], string>>> = {
+const noAutoFailoverText: Partial<Readonly<Record<Cluster["failover"], string>>> = {
   manual: "Waiting for a manual failover.",
   none: "Failover is turned off.",
 };
 
 type OutageProps = {
-  readonly lab: LabPicture;
-  readonly pod: PodPicture;
-  readonly outage: NonNullable<PodPicture["outage"]>;
+  readonly lab: LabSnapshot;
+  readonly pod: PodSnapshot;
+  readonly outage: NonNullable<PodSnapshot["outage"]>;
 };
 
 /** Formats the time since the last acknowledged write. Stops counting at the next one. */
-function useOutage({ pod, outage }: OutageProps): { readonly value: string; readonly unit: string } {
+function useDowntime({ pod, outage }: OutageProps): { readonly value: string; readonly unit: string } {
   const now = useTicking(pod.nowMs, outage.firstOkMs === null);
   const ms = Math.max(0, (outage.firstOkMs ?? now) - outage.lastOkMs);
   if (ms < 100_000) return { value: (Math.floor(ms / 100) / 10).toFixed(1), unit: "s" };
@@ -33,41 +33,41 @@ function useOutage({ pod, outage }: OutageProps): { readonly value: string; read
 }
 
 /** How long the failure took to detect; null unless this page saw the detection happen. */
-function useNoticed(isGone: boolean, { pod, outage }: OutageProps): number | null {
-  const silent = useRef(false);
-  const [noticedMs, setNoticedMs] = useState<number | null>(null);
+function useDetectionMs(isGone: boolean, { pod, outage }: OutageProps): number | null {
+  const sawUndetected = useRef(false);
+  const [detectionMs, setDetectionMs] = useState<number | null>(null);
   useEffect(() => {
-    if (!isGone) silent.current = true;
-    else if (silent.current && noticedMs === null) setNoticedMs(pod.nowMs - outage.lastOkMs);
-  }, [isGone, noticedMs, pod.nowMs, outage.lastOkMs]);
-  return noticedMs;
+    if (!isGone) sawUndetected.current = true;
+    else if (sawUndetected.current && detectionMs === null) setDetectionMs(pod.nowMs - outage.lastOkMs);
+  }, [isGone, detectionMs, pod.nowMs, outage.lastOkMs]);
+  return detectionMs;
 }
 
 /** The "Nobody can write" screen: a large downtime counter above a map that follows the failover. */
 export function Outage(props: OutageProps) {
   const { lab, pod, outage } = props;
-  const { value, unit } = useOutage(props);
-  const { cities } = mapOf(lab.cities, pod);
+  const { value, unit } = useDowntime(props);
+  const { cities } = mapModelOf(lab.cities, pod);
   // Captured on mount, because the primary may change before the outage ends.
-  const [before] = useState(() => lastLeader(pod));
-  const leader = cities.find(({ id }) => id === before);
+  const [oldPrimaryId] = useState(() => lastPrimaryOf(pod));
+  const oldPrimary = cities.find(({ id }) => id === oldPrimaryId);
   const isOver = outage.firstOkMs !== null;
-  const next = cities.find(
-    ({ id, state }) => id === pod.view.primary && state !== "dead" && (isOver || id !== before),
+  const newPrimary = cities.find(
+    ({ id, state }) => id === pod.view.primary && state !== "dead" && (isOver || id !== oldPrimaryId),
   );
   const isGone = pod.sites.some(
-    ({ id, status }) => id === before && (status === "dead" || status === "asleep"),
+    ({ id, status }) => id === oldPrimaryId && (status === "dead" || status === "asleep"),
   );
-  const isUnreachable = pod.sites.some((site) => site.id === before && site.isUnreachable);
-  const noticedMs = useNoticed(isGone, props);
-  const noticed = noticedMs === null ? "" : `Detected after ${(noticedMs / 1000).toFixed(1)} s. `;
+  const isUnreachable = pod.sites.some((site) => site.id === oldPrimaryId && site.isUnreachable);
+  const detectionMs = useDetectionMs(isGone, props);
+  const detectionText = detectionMs === null ? "" : `Detected after ${(detectionMs / 1000).toFixed(1)} s. `;
   const term = primaryTerm(pod);
-  const noMajority = noMajorityWords(pod);
+  const noMajority = describeNoMajority(pod);
   // If a partition leaves no majority, the leader has not failed: its own side can still reach it.
-  const isHalved = noMajority !== null && pod.sides.length > 0;
+  const isSplitWithoutMajority = noMajority !== null && pod.sides.length > 0;
   const shown = cities.map(({ label: _, ...city }): MapCity => {
-    if (city.id === next?.id) return { ...city, label: `${city.name} (${term})`, isNews: true };
-    if (city.id !== leader?.id || next !== undefined || isHalved) return city;
+    if (city.id === newPrimary?.id) return { ...city, label: `${city.name} (${term})`, isNews: true };
+    if (city.id !== oldPrimary?.id || newPrimary !== undefined || isSplitWithoutMajority) return city;
     return {
       ...city,
       state: "dead",
@@ -76,20 +76,24 @@ export function Outage(props: OutageProps) {
     };
   });
   const links = cities.flatMap(({ id, state }): MapLink | [] =>
-    leader === undefined || next !== undefined || isHalved || id === leader.id || state === "dead"
+    oldPrimary === undefined ||
+    newPrimary !== undefined ||
+    isSplitWithoutMajority ||
+    id === oldPrimary.id ||
+    state === "dead"
       ? []
-      : { from: id, to: leader.id, look: "waits" },
+      : { from: id, to: oldPrimary.id, look: "waits" },
   );
-  const deciding =
-    choosing[pod.view.cluster.failover] ??
+  const failoverText =
+    noAutoFailoverText[pod.view.cluster.failover] ??
     (term === "leader" ? "Electing a new leader." : "Promoting a replica.");
-  const waiting = isGone ? `${noticed}${deciding}` : "No failure detected yet.";
-  const news =
-    next === undefined
+  const waiting = isGone ? `${detectionText}${failoverText}` : "No failure detected yet.";
+  const statusText =
+    newPrimary === undefined
       ? (noMajority ?? waiting)
-      : `${next.name} ${next.id === before ? "is back" : `is the new ${term}`}.`;
+      : `${newPrimary.name} ${newPrimary.id === oldPrimaryId ? "is back" : `is the new ${term}`}.`;
   return (
-    <Wall>
+    <ProjectorFrame>
       <main className="flex min-h-0 flex-1 flex-col">
         <div
           role="timer"
@@ -113,12 +117,17 @@ export function Outage(props: OutageProps) {
             cities={shown}
             links={links}
             room={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
-            foot={<ActFoot lab={lab} right={whomAllWaitFor(pod) ?? (leader === undefined ? "" : news)} />}
+            foot={
+              <ActFooter
+                lab={lab}
+                right={describeSeedWait(pod) ?? (oldPrimary === undefined ? "" : statusText)}
+              />
+            }
           />
-          <CitiesAloud cities={cities} />
+          <ScreenReaderCities cities={cities} />
         </div>
       </main>
-    </Wall>
+    </ProjectorFrame>
   );
 }
 
@@ -126,21 +135,21 @@ export function Outage(props: OutageProps) {
  * The current or most recent primary. A crashed primary keeps its role until it is replaced, unless it lost its disk;
  * then it is identified as the only dead site.
  */
-function lastLeader({ view, sites }: PodPicture): string | null {
-  const crowned = sites.filter(({ role }) => role === "primary");
-  const [one, ...others] = crowned.length > 0 ? crowned : sites.filter(({ status }) => status === "dead");
+function lastPrimaryOf({ view, sites }: PodSnapshot): string | null {
+  const primaries = sites.filter(({ role }) => role === "primary");
+  const [one, ...others] = primaries.length > 0 ? primaries : sites.filter(({ status }) => status === "dead");
   return view.primary ?? (others.length > 0 ? null : (one?.id ?? null));
 }
 
 /** The outage screen for a single server: every client's link ends at a marker that counts the downtime. */
-export function Customers(props: OutageProps) {
+export function SingleServerOutage(props: OutageProps) {
   const { lab, pod } = props;
-  const { value, unit } = useOutage(props);
-  const { cities, links } = mapOf(lab.cities, pod);
+  const { value, unit } = useDowntime(props);
+  const { cities, links } = mapModelOf(lab.cities, pod);
   const server = pod.sites.find(({ status }) => status !== "empty");
-  const customers = cities.filter(({ state }) => state === "customer").length;
+  const clientCount = cities.filter(({ state }) => state === "customer").length;
   return (
-    <Wall>
+    <ProjectorFrame>
       <main className="min-h-0 flex-1 text-wall-city">
         <WorldMap
           cities={cities}
@@ -150,14 +159,14 @@ export function Customers(props: OutageProps) {
           hole={{ city: server?.id ?? "", value, unit, words: "nobody can write" }}
           head={<Headline>{`Everything was in ${server?.city}.`}</Headline>}
           foot={
-            <ActFoot
+            <ActFooter
               lab={lab}
-              right={`${customers === 1 ? "1 client" : `${customers} clients`}, no replica`}
+              right={`${clientCount === 1 ? "1 client" : `${clientCount} clients`}, no replica`}
             />
           }
         />
-        <CitiesAloud cities={cities} />
+        <ScreenReaderCities cities={cities} />
       </main>
-    </Wall>
+    </ProjectorFrame>
   );
 }

@@ -1,52 +1,52 @@
 import type { CSSProperties } from "react";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import { useLandscape } from "../_kit/use-size";
 import { useTicking } from "../_kit/use-store";
-import { CitiesAloud } from "../_map/marks";
-import { mapOf } from "../_map/of-lab";
+import { ScreenReaderCities } from "../_map/marks";
+import { mapModelOf } from "../_map/of-lab";
 import { WorldMap } from "../_map/world-map";
 import { HowToJoin } from "./joining";
-import { calmHeadline, lostWords } from "./live-map";
-import { isGathering } from "./scene";
-import { ActFoot, Wall } from "./wall";
-import { riftHeadline } from "./words";
+import { connectedHeadline, describeLiveLosses } from "./live-map";
+import { isAwaitingStudents } from "./scene";
+import { ActFooter, ProjectorFrame } from "./wall";
+import { partitionHeadline } from "./words";
 
-const room = { top: 1.5, right: 1.5, bottom: 1.5, left: 1.5 };
+const mapMargins = { top: 1.5, right: 1.5, bottom: 1.5, left: 1.5 };
 
 /** Several pods side by side, each with its own headline and map. */
-export function Pods({ lab, pods }: { readonly lab: LabPicture; readonly pods: readonly PodPicture[] }) {
-  const isOpen = useLandscape() && isGathering(lab);
+export function Pods({ lab, pods }: { readonly lab: LabSnapshot; readonly pods: readonly PodSnapshot[] }) {
+  const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 gap-18 px-24 py-12 portrait:px-10">
         <h1 className="sr-only">{pods.length} clusters side by side</h1>
-        {isOpen && <HowToJoin className="self-center text-[0.74rem]" />}
+        {showsJoinPanel && <HowToJoin className="self-center text-[0.74rem]" />}
         <div
           style={{ "--columns": Math.ceil(Math.sqrt(pods.length)) } as CSSProperties}
           className="grid min-w-0 flex-1 auto-rows-fr grid-cols-[repeat(var(--columns),minmax(0,1fr))] gap-x-10 gap-y-6 portrait:grid-cols-1"
         >
           {pods.map((pod) => (
-            <OnePod key={pod.id} lab={lab} pod={pod} />
+            <PodPanel key={pod.id} lab={lab} pod={pod} />
           ))}
         </div>
       </main>
-      <ActFoot lab={lab} right={isOpen ? "" : undefined} />
-    </Wall>
+      <ActFooter lab={lab} right={showsJoinPanel ? "" : undefined} />
+    </ProjectorFrame>
   );
 }
 
-function OnePod({ lab, pod }: { readonly lab: LabPicture; readonly pod: PodPicture }) {
-  const own = new Set<string>(pod.sites.map(({ id }) => id));
-  const customers = lab.cities.filter(({ servedBy }) => servedBy !== null && own.has(servedBy));
-  const { cities, links, sides } = mapOf(customers, pod);
+function PodPanel({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
+  const siteIds = new Set<string>(pod.sites.map(({ id }) => id));
+  const clients = lab.cities.filter(({ servedBy }) => servedBy !== null && siteIds.has(servedBy));
+  const { cities, links, sides } = mapModelOf(clients, pod);
   const { outage } = pod;
   const isDown = outage !== null && outage.firstOkMs === null;
   const now = useTicking(pod.nowMs, isDown);
-  const words = isDown
+  const headline = isDown
     ? `Nobody can write: ${((now - outage.lastOkMs) / 1000).toFixed(1)} s`
     : sides.length > 1
-      ? riftHeadline(pod.sides)
-      : calmHeadline(pod);
+      ? partitionHeadline(pod.sides)
+      : connectedHeadline(pod);
   return (
     <section aria-label={pod.id} className="@container flex min-h-0 flex-col">
       <h2
@@ -55,12 +55,15 @@ function OnePod({ lab, pod }: { readonly lab: LabPicture; readonly pod: PodPictu
         <span translate="no" className={`mr-[0.3em] font-medium ${isDown ? "" : "text-muted"}`}>
           {pod.id}
         </span>
-        {words} <span className={`inline-block ${isDown ? "" : "text-diverged"}`}>{lostWords(lab, pod)}</span>
+        {headline}{" "}
+        <span className={`inline-block ${isDown ? "" : "text-diverged"}`}>
+          {describeLiveLosses(lab, pod)}
+        </span>
       </h2>
       <div className="min-h-0 flex-1 text-section portrait:h-120 portrait:flex-none">
-        <WorldMap cities={cities} links={links} sides={sides} room={room} />
+        <WorldMap cities={cities} links={links} sides={sides} room={mapMargins} />
       </div>
-      <CitiesAloud cities={cities} />
+      <ScreenReaderCities cities={cities} />
     </section>
   );
 }

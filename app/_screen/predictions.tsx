@@ -1,10 +1,10 @@
-import type { ActPicture } from "@/lib/protocol/lab/lesson";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { cx } from "../_kit/cx";
-import { OwnWords, quotable, useOwnWords } from "../_kit/own-words";
+import { AuthoredText, quotable, useLessonTextAttributes } from "../_kit/own-words";
 import { textWidth } from "../_map/names";
-import { inTurn } from "./wall";
+import { staggerDelay } from "./wall";
 
-type Props = { readonly act: ActPicture; readonly answers: readonly string[] };
+type Props = { readonly act: ActSnapshot; readonly answers: readonly string[] };
 
 export const answerLetters = "ABCD";
 
@@ -13,20 +13,20 @@ const maxShortWidth = 28;
 const areLong = (answers: readonly string[]) => answers.some((answer) => textWidth(answer) > maxShortWidth);
 
 /** The index of the most popular wrong answer for which the lesson has an explanation. */
-export function commonMistake({ expected, whyNot = [] }: ActPicture): number | null {
+export function commonMistake({ expected, whyNot = [] }: ActSnapshot): number | null {
   const counts = whyNot.map((why, i) => (why === "" ? 0 : (expected?.[i] ?? 0)));
-  const most = Math.max(0, ...counts);
-  return most === 0 ? null : counts.indexOf(most);
+  const maxCount = Math.max(0, ...counts);
+  return maxCount === 0 ? null : counts.indexOf(maxCount);
 }
 
 /** Explains the class's most common wrong prediction. */
 export function Mistake({ act, answers }: Props) {
-  const own = useOwnWords();
+  const langProps = useLessonTextAttributes();
   const index = commonMistake(act) ?? -1;
   const answer = answers[index];
   if (answer === undefined) return null;
   return (
-    <p {...own} className="in-turn text-wall-foot leading-tight" style={inTurn(4)}>
+    <p {...langProps} className="in-turn text-wall-foot leading-tight" style={staggerDelay(4)}>
       {areLong(answers) ? <b translate="no">{answerLetters[index]}?</b> : `“${quotable(answer)}”?`}{" "}
       <span className="text-muted">{act.whyNot?.[index]}</span>
     </p>
@@ -78,7 +78,7 @@ function LetteredList({ rows }: { readonly rows: readonly Row[] }) {
         <li key={row.letter} className={cx("contents", row.isRight && "font-strong")}>
           <b translate="no">{row.letter}</b>
           <span>
-            <OwnWords>{row.answer}</OwnWords>
+            <AuthoredText>{row.answer}</AuthoredText>
           </span>
           <Count row={row} />
         </li>
@@ -90,7 +90,7 @@ function LetteredList({ rows }: { readonly rows: readonly Row[] }) {
 function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly isWide: boolean }) {
   const largest = Math.max(...rows.map(({ count }) => count));
   const isFull = rows.length > 3;
-  const look = isWide
+  const classes = isWide
     ? {
         list: `grid grid-cols-[fit-content(60%)_minmax(0,1fr)] items-center gap-x-14 ${isFull ? "gap-y-3.5 text-[3rem]" : "gap-y-6 text-[3.5rem]"} portrait:grid-cols-1`,
         row: "contents",
@@ -98,11 +98,11 @@ function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly is
       }
     : { list: "text-wall-foot", row: "mb-1.5 block", bar: "h-7 rounded-lg" };
   return (
-    <ul className={look.list}>
+    <ul className={classes.list}>
       {rows.map((row) => (
-        <li key={row.letter} className={cx(look.row, row.isRight && "font-strong")}>
+        <li key={row.letter} className={cx(classes.row, row.isRight && "font-strong")}>
           <span className="block leading-[1.1] wrap-anywhere">
-            <OwnWords>{row.answer}</OwnWords>
+            <AuthoredText>{row.answer}</AuthoredText>
           </span>
           <span className="flex items-center gap-4.5">
             {row.count > 0 && (
@@ -110,7 +110,11 @@ function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly is
                 aria-hidden="true"
                 // The longest bar leaves room for "40 were right".
                 style={{ width: `calc(min(62%, 100% - 7em) * ${row.count / largest})` }}
-                className={cx("border-4", look.bar, row.isRight ? "border-text bg-text" : "border-outline")}
+                className={cx(
+                  "border-4",
+                  classes.bar,
+                  row.isRight ? "border-text bg-text" : "border-outline",
+                )}
               />
             )}
             <Count row={row} />
@@ -128,7 +132,7 @@ function RightAnswer({ answer }: { readonly answer: string | undefined }) {
     <section className="min-w-0 flex-1">
       <h2 className="mb-4 text-muted">The answer</h2>
       <p className="text-[3.5rem] leading-[1.1] font-strong">
-        <OwnWords>{answer}</OwnWords>
+        <AuthoredText>{answer}</AuthoredText>
       </p>
     </section>
   );

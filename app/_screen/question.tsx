@@ -1,12 +1,12 @@
-import type { LessonPicture } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
-import { isTall, useOwnWords } from "../_kit/own-words";
-import { leadersOf } from "../_map/of-lab";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
+import { hasTallScript, useLessonTextAttributes } from "../_kit/own-words";
+import { currentPrimariesOf } from "../_map/of-lab";
 import { primaryTerm } from "../_site/names";
 import { SiteIcon } from "../_site/site-mark";
 import { answerLetters } from "./predictions";
 import { ShrinkToFit } from "./shrink-to-fit";
-import { ActFoot, Wall } from "./wall";
+import { ActFooter, ProjectorFrame } from "./wall";
 
 /** The prediction question. Shows how many students have answered, but not what they chose. */
 export function Question({
@@ -14,42 +14,45 @@ export function Question({
   act,
   pod,
 }: {
-  readonly lab: LabPicture;
-  readonly act: NonNullable<LessonPicture["act"]>;
-  readonly pod: PodPicture | null;
+  readonly lab: LabSnapshot;
+  readonly act: NonNullable<LessonSnapshot["act"]>;
+  readonly pod: PodSnapshot | null;
 }) {
   const { question, answered } = act;
-  const own = useOwnWords();
+  const langProps = useLessonTextAttributes();
   // A student who answered and is reloading the page still counts.
   const here = Math.max(answered, lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length);
   // Four answers need a compact layout.
-  const isFull = (question?.answers.length ?? 0) > 3;
-  const leaders = pod === null ? [] : leadersOf(pod);
-  const leader = leaders.length === 1 ? pod?.sites.find(({ id }) => id === leaders[0]) : undefined;
+  const isCompact = (question?.answers.length ?? 0) > 3;
+  const primaries = pod === null ? [] : currentPrimariesOf(pod);
+  const primary = primaries.length === 1 ? pod?.sites.find(({ id }) => id === primaries[0]) : undefined;
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-19 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col">
           <p className="flex items-center gap-5 text-[3.25rem] leading-none">
-            {leader !== undefined && <SiteIcon state="primary" className="size-21 shrink-0" />}
-            {pod === null || leader === undefined
+            {primary !== undefined && <SiteIcon state="primary" className="size-21 shrink-0" />}
+            {pod === null || primary === undefined
               ? `${lab.lesson?.acts[act.index]?.system}.`
-              : `${leader.city} is the ${primaryTerm(pod)}.`}{" "}
+              : `${primary.city} is the ${primaryTerm(pod)}.`}{" "}
             {question?.soon}
           </p>
-          <h1 {...own} className={`mt-5 -ml-2 font-strong text-balance ${sizeOf(question?.ask ?? "")}`}>
+          <h1
+            {...langProps}
+            className={`mt-5 -ml-2 font-strong text-balance ${questionSizeClass(question?.ask ?? "")}`}
+          >
             {question?.ask}
           </h1>
           <div className="mt-auto flex items-end justify-between gap-16 pt-8 portrait:flex-col portrait:items-stretch">
-            <ol {...own} className={`grid ${isFull ? "gap-3" : "gap-5"}`}>
+            <ol {...langProps} className={`grid ${isCompact ? "gap-3" : "gap-5"}`}>
               {question?.answers.map((answer, i) => (
                 <li
                   key={answerLetters[i]}
-                  className={`flex items-center gap-9 font-semibold ${isFull ? "text-[3.75rem]" : "text-wall-answer"}`}
+                  className={`flex items-center gap-9 font-semibold ${isCompact ? "text-[3.75rem]" : "text-wall-answer"}`}
                 >
                   <b
                     translate="no"
-                    className={`grid shrink-0 place-items-center border-6 border-text font-strong ${isFull ? "size-20 rounded-2xl text-[3rem]" : "size-25 rounded-3xl text-[3.75rem]"}`}
+                    className={`grid shrink-0 place-items-center border-6 border-text font-strong ${isCompact ? "size-20 rounded-2xl text-[3rem]" : "size-25 rounded-3xl text-[3.75rem]"}`}
                   >
                     {answerLetters[i]}
                   </b>
@@ -64,26 +67,26 @@ export function Question({
                   {answered}
                 </strong>
                 <span className="mt-5.5 block">of {here} have answered</span>
-                <Seats here={here} answered={answered} />
+                <AnswerProgress here={here} answered={answered} />
               </p>
             )}
           </div>
         </ShrinkToFit>
       </main>
-      <ActFoot lab={lab} />
-    </Wall>
+      <ActFooter lab={lab} />
+    </ProjectorFrame>
   );
 }
 
 /** Longer questions get a smaller font, to leave space for the answers. */
-function sizeOf(ask: string): string {
-  if (ask.length <= 42 && !isTall(ask)) return "text-wall-question";
+function questionSizeClass(ask: string): string {
+  if (ask.length <= 42 && !hasTallScript(ask)) return "text-wall-question";
   if (ask.length <= 75) return "text-wall-headline";
   if (ask.length > 150) return "text-[5rem] leading-[1.1] tracking-[-0.03em]";
   return `${ask.length <= 92 ? "text-[6.75rem]" : "text-[6rem]"} leading-[1.02] tracking-[-0.04em]`;
 }
 
-function Seats({ here, answered }: { readonly here: number; readonly answered: number }) {
+function AnswerProgress({ here, answered }: { readonly here: number; readonly answered: number }) {
   return (
     <span aria-hidden="true" className="mt-6.5 flex gap-[max(0.1rem,min(0.5rem,20%))]">
       {Array.from({ length: here }, (_, i) => (

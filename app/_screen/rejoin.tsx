@@ -1,14 +1,14 @@
 import { type ReactNode, useContext } from "react";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
-import { spokenAddress } from "../_join/join-url";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
+import { displayUrl } from "../_join/join-url";
 import { QrCode } from "../_join/qr-code";
 import { cx } from "../_kit/cx";
-import { Door, JoinWith } from "./joining";
-import { unreachableWords } from "./words";
+import { JoinContext, JoinHint } from "./joining";
+import { describeUnreachable } from "./words";
 
 /** QR code and address for students who have closed their tab. */
 export function RejoinCode({ className }: { readonly className: string }) {
-  const { origin, code } = useContext(Door);
+  const { origin, code } = useContext(JoinContext);
   return (
     <section aria-label="How to rejoin" className={`shrink-0 text-center ${className}`}>
       <QrCode text={`${origin}/lab/${code}`} quiet={2} className="mx-auto size-84" />
@@ -16,14 +16,14 @@ export function RejoinCode({ className }: { readonly className: string }) {
         {code}
       </p>
       <p translate="no" className="mt-2 text-[2.25rem] leading-tight tracking-tight wrap-anywhere">
-        {spokenAddress(origin)}
+        {displayUrl(origin)}
       </p>
     </section>
   );
 }
 
 /** A one-line banner that names unreachable cities and says how to rejoin. */
-export function RejoinBar({ lab }: { readonly lab: LabPicture }) {
+export function RejoinBar({ lab }: { readonly lab: LabSnapshot }) {
   const sites = lab.pods.flatMap((pod) => pod.sites).filter(({ isUnreachable }) => isUnreachable);
   // An unlocked lab shows its code in the footer, which is enough for a student without a site.
   const others = lab.locked ? lab.cities.filter(({ isHere, isBot }) => !isHere && !isBot) : [];
@@ -34,8 +34,8 @@ export function RejoinBar({ lab }: { readonly lab: LabPicture }) {
       aria-label="How to rejoin"
       className="fixed inset-x-0 top-0 z-10 flex flex-wrap justify-between gap-x-10 bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10"
     >
-      <span>{unreachableWords(names)}</span>
-      <JoinWith />
+      <span>{describeUnreachable(names)}</span>
+      <JoinHint />
     </aside>
   );
 }
@@ -54,7 +54,7 @@ export function Provisional({
       {missing.length > 0 && (
         <aside className="inset-y-0 right-0 flex flex-col justify-center gap-8 bg-sand px-6 py-10 text-[2.25rem] leading-tight font-medium text-text landscape:fixed landscape:w-[22%]">
           <h2 className="font-strong text-[3.75rem] tracking-[-0.04em]">Provisional</h2>
-          <p>{unreachableWords(missing)}. Reconnect now, or scan the code again.</p>
+          <p>{describeUnreachable(missing)}. Reconnect now, or scan the code again.</p>
           <RejoinCode className="w-full" />
         </aside>
       )}

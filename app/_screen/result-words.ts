@@ -1,11 +1,16 @@
-import { ownAnswer } from "@/lib/lesson/answers";
-import { type ActPicture, type ActResult, ledAfterMs, type TimedFailover } from "@/lib/protocol/lab/lesson";
-import { sideInside } from "@/lib/protocol/words";
+import { actSpecificAnswer } from "@/lib/lesson/answers";
+import {
+  type ActResult,
+  type ActSnapshot,
+  type TimedFailover,
+  timeToPromotionMs,
+} from "@/lib/protocol/lab/lesson";
+import { sideNameMidSentence } from "@/lib/protocol/words";
 import type { NameOf } from "../_site/names";
-import { listWords } from "../_site/names";
-import { failoverHeadline, secondsWords } from "./words";
+import { joinWithAnd } from "../_site/names";
+import { failoverHeadline, formatSpokenDuration } from "./words";
 
-type Told = {
+type HeadlineOptions = {
   readonly unit: string;
   /** The unit for counts that include background traffic. */
   readonly unitOfAll?: string;
@@ -18,101 +23,105 @@ type Sentences = readonly [string, string];
 
 /** An act's result in two sentences, chosen to answer its prediction question. */
 export function resultHeadline(
-  { id, asks }: Pick<ActPicture, "id" | "asks">,
+  { id, asks }: Pick<ActSnapshot, "id" | "asks">,
   result: ActResult,
-  { unit, unitOfAll = unit, nameOf, isQuorum }: Told,
+  { unit, unitOfAll = unit, nameOf, isQuorum }: HeadlineOptions,
 ): Sentences {
-  const [cost, kept] = failoverHeadline(result, unit);
+  const [downtimeText, lossText] = failoverHeadline(result, unit);
   const { fastClock, leaderChanges, sides = [] } = result;
   if (result.concurrent !== undefined) {
-    const values = listWords(result.concurrent.siblings.map(({ value }) => String(value)));
+    const values = joinWithAnd(result.concurrent.siblings.map(({ value }) => String(value)));
     return [`${values} were concurrent.`, "Both were kept, as siblings."];
   }
-  const own = ownAnswer(id, result);
+  const own = actSpecificAnswer(id, result);
   if (fastClock !== undefined) {
     const clock = `${nameOf(fastClock.site)}’s clock was ${Math.round(fastClock.aheadMs / 1000)} s fast.`;
-    return [clock, own ?? othersWords(result, unit) ?? kept];
+    return [clock, own ?? describeSkewLosses(result, unit) ?? lossText];
   }
-  if (own !== null) return result.downMs < 100 ? [own, kept] : [cost, own];
-  const whoSaved = sides.length === 0 ? null : sidesWords(sides);
+  if (own !== null) return result.downMs < 100 ? [own, lossText] : [downtimeText, own];
+  const sidesText = sides.length === 0 ? null : describeWritableSides(sides);
   switch (asks) {
     case "failoverMs":
       return [
         result.failover === undefined
           ? "There was no failover."
-          : `Failover took ${failoverTime(result.failover)}.`,
-        kept,
+          : `Failover took ${formatFailoverTime(result.failover)}.`,
+        lossText,
       ];
     case "failovers":
-      return [leaderChanges === 0 ? "There was no failover." : cost, kept];
+      return [leaderChanges === 0 ? "There was no failover." : downtimeText, lossText];
     case "sidesThatSaved":
-      return [whoSaved ?? cost, kept];
+      return [sidesText ?? downtimeText, lossText];
     case "staleShare":
-      return [oldWords(result), whoSaved ?? saveWords(result)];
+      return [describeStaleReads(result), sidesText ?? describeWriteLatency(result)];
     case "answeredWithin1sShare":
       return [
-        atOnceWords(result, unitOfAll),
-        isAboutSaving(asks, result, isQuorum) ? oldWords(result) : kept,
+        describeFastWrites(result, unitOfAll),
+        isAboutWriteLatency(asks, result, isQuorum) ? describeStaleReads(result) : lossText,
       ];
     case "customersWaitMs":
-      return [cost, ledWords(result) ?? kept];
+      return [downtimeText, describePromotionTime(result) ?? lossText];
     case "refusedShare":
-      return [refusedWords(result, unitOfAll), kept];
+      return [describeRejectedWrites(result, unitOfAll), lossText];
     default:
-      return [cost, kept];
+      return [downtimeText, lossText];
   }
 }
 
 /** Whether the act measures write latency rather than a failover. */
-export function isAboutSaving(asks: ActPicture["asks"], result: ActResult, isQuorum: boolean): boolean {
+export function isAboutWriteLatency(
+  asks: ActSnapshot["asks"],
+  result: ActResult,
+  isQuorum: boolean,
+): boolean {
   return asks === "answeredWithin1sShare" && (isQuorum || result.leaderChanges === 0);
 }
 
-export function failoverTime({ tookMs }: TimedFailover): string {
+export function formatFailoverTime({ tookMs }: TimedFailover): string {
   return tookMs < 950 ? `${Math.max(1, Math.round(tookMs))} ms` : `${(tookMs / 1000).toFixed(1)} s`;
 }
 
-function sidesWords(sides: NonNullable<ActResult["sides"]>): string {
-  const saving = sides.filter(({ canSave }) => canSave).map(({ name }) => name);
-  if (saving.length === sides.length) return `${sides.length === 2 ? "Both" : "All"} sides could write.`;
-  return saving.length === 0
+function describeWritableSides(sides: NonNullable<ActResult["sides"]>): string {
+  const writable = sides.filter(({ canSave }) => canSave).map(({ name }) => name);
+  if (writable.length === sides.length) return `${sides.length === 2 ? "Both" : "All"} sides could write.`;
+  return writable.length === 0
     ? "Neither side could write."
-    : `Only ${listWords(saving.map(sideInside))} could write.`;
+    : `Only ${joinWithAnd(writable.map(sideNameMidSentence))} could write.`;
 }
 
-function oldWords({ staleReads, reads = 0 }: ActResult): string {
+function describeStaleReads({ staleReads, reads = 0 }: ActResult): string {
   return staleReads === 0
     ? "No stale reads."
     : `${staleReads} of ${reads} reads ${staleReads === 1 ? "was" : "were"} stale.`;
 }
 
-function saveWords({ writeP50Ms }: ActResult): string {
+function describeWriteLatency({ writeP50Ms }: ActResult): string {
   if (writeP50Ms === null) return "No write succeeded.";
   const ms = Math.max(1, Math.round(writeP50Ms));
-  return `A write took ${ms < 950 ? `${ms} ms` : secondsWords(ms)}.`;
+  return `A write took ${ms < 950 ? `${ms} ms` : formatSpokenDuration(ms)}.`;
 }
 
 /** How many writes were acknowledged within a second. Falls back to the median latency if none were counted. */
-function atOnceWords(result: ActResult, unit: string): string {
+function describeFastWrites(result: ActResult, unit: string): string {
   const { asked = 0, saved = 0 } = result.atOnce ?? {};
-  if (asked === 0) return saveWords(result);
+  if (asked === 0) return describeWriteLatency(result);
   const whole = saved === 0 ? `No ${unit} was` : saved === asked ? `Every ${unit} was` : null;
   return `${whole ?? `${saved} of ${asked} ${unit}s were`} saved within a second.`;
 }
 
-function refusedWords({ refused = 0, saved }: ActResult, unit: string): string {
+function describeRejectedWrites({ refused = 0, saved }: ActResult, unit: string): string {
   return refused === 0
     ? `No ${unit} was rejected.`
     : `${refused} of ${refused + saved} ${unit}s ${refused === 1 ? "was" : "were"} rejected.`;
 }
 
 /** Time until a new primary was promoted; null without a failover. */
-function ledWords({ phases }: ActResult): string | null {
-  return phases === null ? null : `Failover took ${(ledAfterMs(phases) / 1000).toFixed(1)} s.`;
+function describePromotionTime({ phases }: ActResult): string | null {
+  return phases === null ? null : `Failover took ${(timeToPromotionMs(phases) / 1000).toFixed(1)} s.`;
 }
 
 /** Contrasts the total loss with that of the city with the fast clock, which loses few writes or none. */
-function othersWords({ fastClock, lostWrites, lostBy }: ActResult, unit: string): string | null {
+function describeSkewLosses({ fastClock, lostWrites, lostBy }: ActResult, unit: string): string | null {
   const own = lostBy.find(({ site }) => site === fastClock?.site)?.count ?? 0;
   if (lostWrites < 2) return null;
   return `${lostWrites} saved ${unit}s are gone, ${own === 0 ? "none" : own} from that city.`;

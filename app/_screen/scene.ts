@@ -1,32 +1,32 @@
-import type { ActPicture, ActResult, HandStep, LessonPicture, Takeaway } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 
-type ActNow = NonNullable<LessonPicture["act"]>;
+type CurrentAct = NonNullable<LessonSnapshot["act"]>;
 
 /** The screen that the projector shows, with the data that it needs. */
 export type Scene =
   | { readonly show: "lobby" }
   /** Students are writing merge functions. */
-  | { readonly show: "merging"; readonly act: ActNow }
+  | { readonly show: "merging"; readonly act: CurrentAct }
   /** The result of running the class's merge function. */
-  | { readonly show: "own-merge"; readonly act: ActPicture; readonly merged: Merged }
-  | { readonly show: "question"; readonly act: ActNow; readonly pod: PodPicture | null }
+  | { readonly show: "own-merge"; readonly act: ActSnapshot; readonly merged: Merged }
+  | { readonly show: "question"; readonly act: CurrentAct; readonly pod: PodSnapshot | null }
   /** Waiting for students to cause or repair a fault. */
-  | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodPicture }
+  | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodSnapshot }
   /** No write succeeds anywhere. */
-  | { readonly show: "outage"; readonly pod: PodPicture; readonly outage: Outage }
+  | { readonly show: "outage"; readonly pod: PodSnapshot; readonly outage: Outage }
   /** An outage of a single server that has clients. */
-  | { readonly show: "customers"; readonly pod: PodPicture; readonly outage: Outage }
-  | { readonly show: "rift"; readonly pod: PodPicture }
-  | { readonly show: "calm"; readonly pod: PodPicture }
-  | { readonly show: "failover" | "merge"; readonly act: ActPicture; readonly pod: PodPicture | null }
-  | { readonly show: "takeaway"; readonly act: ActPicture; readonly takeaway: Takeaway }
-  | { readonly show: "systems"; readonly acts: readonly ActPicture[] }
+  | { readonly show: "customers"; readonly pod: PodSnapshot; readonly outage: Outage }
+  | { readonly show: "rift"; readonly pod: PodSnapshot }
+  | { readonly show: "calm"; readonly pod: PodSnapshot }
+  | { readonly show: "failover" | "merge"; readonly act: ActSnapshot; readonly pod: PodSnapshot | null }
+  | { readonly show: "takeaway"; readonly act: ActSnapshot; readonly takeaway: Takeaway }
+  | { readonly show: "systems"; readonly acts: readonly ActSnapshot[] }
   /** Several pods side by side. */
-  | { readonly show: "pods"; readonly pods: readonly PodPicture[] };
+  | { readonly show: "pods"; readonly pods: readonly PodSnapshot[] };
 
 type Merged = NonNullable<ActResult["merged"]>;
-type Outage = NonNullable<PodPicture["outage"]>;
+type Outage = NonNullable<PodSnapshot["outage"]>;
 
 /** How long a finished outage stays on screen, so that the class can read its duration. */
 const lingerMs = 1500;
@@ -34,15 +34,15 @@ const lingerMs = 1500;
 const noticeableMs = 500;
 
 /** Chooses the projector's screen. A pure function of the lab snapshot. */
-export function sceneOf(lab: LabPicture): Scene {
+export function sceneOf(lab: LabSnapshot): Scene {
   const { lesson, pods } = lab;
-  const working = pods.filter(({ sites }) => sites.some(({ status }) => status !== "empty"));
-  const [pod = null, second] = working;
+  const occupiedPods = pods.filter(({ sites }) => sites.some(({ status }) => status !== "empty"));
+  const [pod = null, second] = occupiedPods;
   if (lesson === null) {
     if (pod === null) return { show: "lobby" };
-    return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: working };
+    return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: occupiedPods };
   }
-  if (lesson.isOver) return { show: "systems", acts: playedOf(lesson) };
+  if (lesson.isOver) return { show: "systems", acts: playedActsOf(lesson) };
   if (lesson.act === null) return { show: "lobby" };
   const { index, step, question, task, showsTakeaway } = lesson.act;
   const act = lesson.acts[index];
@@ -51,7 +51,7 @@ export function sceneOf(lab: LabPicture): Scene {
   if (step === "predict" && question !== null) return { show: "question", act: lesson.act, pod };
   if (step === "explain" && act?.result != null) return resultScene(act, lesson, pod);
   if (pod === null) return { show: "lobby" };
-  if (second !== undefined) return { show: "pods", pods: working };
+  if (second !== undefined) return { show: "pods", pods: occupiedPods };
   const live = liveScene(pod, lab);
   const { byHand } = lesson.act;
   // A primary that goes offline stops the writes before the lab has noticed that the step is done.
@@ -63,16 +63,16 @@ export function sceneOf(lab: LabPicture): Scene {
  * Whether to keep showing joining instructions in a lab without a lesson, which has no Next to end its lobby. True
  * until the lab is locked or something breaks.
  */
-export function isGathering({ lesson, locked, pods }: LabPicture): boolean {
+export function isAwaitingStudents({ lesson, locked, pods }: LabSnapshot): boolean {
   return lesson === null && !locked && pods.every(isUntouched);
 }
 
-function isUntouched({ faults, figures, sides }: PodPicture): boolean {
-  const broken = faults.links.length + faults.sites.length + faults.isolated.length + sides.length;
-  return broken + figures.failovers === 0;
+function isUntouched({ faults, figures, sides }: PodSnapshot): boolean {
+  const faultCount = faults.links.length + faults.sites.length + faults.isolated.length + sides.length;
+  return faultCount + figures.failovers === 0;
 }
 
-function liveScene(pod: PodPicture, { cities }: LabPicture): Scene {
+function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
   const { outage, nowMs } = pod;
   const isShown =
     outage !== null &&
@@ -80,17 +80,17 @@ function liveScene(pod: PodPicture, { cities }: LabPicture): Scene {
     (outage.firstOkMs === null || nowMs - outage.firstOkMs < lingerMs);
   if (isShown) {
     const isOneServer = pod.sites.filter(({ status }) => status !== "empty").length === 1;
-    const hasCustomers = cities.some(({ part, isHere }) => part === "customer" && isHere);
-    return { show: isOneServer && hasCustomers ? "customers" : "outage", pod, outage };
+    const hasClients = cities.some(({ part, isHere }) => part === "customer" && isHere);
+    return { show: isOneServer && hasClients ? "customers" : "outage", pod, outage };
   }
   return { show: pod.sides.length > 0 ? "rift" : "calm", pod };
 }
 
-function resultScene(act: ActPicture, lesson: LessonPicture, pod: PodPicture | null): Scene {
+function resultScene(act: ActSnapshot, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {
   if (act.result?.merged !== undefined) return { show: "own-merge", act, merged: act.result.merged };
-  if (act.shows === "systems") return { show: "systems", acts: playedOf(lesson) };
+  if (act.shows === "systems") return { show: "systems", acts: playedActsOf(lesson) };
   // The merge comparison needs votes from several sides. Otherwise show downtime and loss.
   return { show: act.shows === "merge" && act.result?.merges != null ? "merge" : "failover", act, pod };
 }
 
-const playedOf = ({ acts }: LessonPicture) => acts.filter(({ result }) => result !== null);
+const playedActsOf = ({ acts }: LessonSnapshot) => acts.filter(({ result }) => result !== null);

@@ -3,13 +3,13 @@ import { useEffect, useState } from "react";
 import { createLabClient } from "@/lib/session/server/lab-client";
 import type { LabClient } from "@/lib/session/view-model";
 import { joinOrigin, useJoinOrigins } from "../_join/join-origins";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { MessagePage } from "../_kit/message-page";
 import { openOnce } from "../_lab/open-once";
 import { rememberTheme, screenThemeCookie } from "../_theme/theme";
 import { chosenOrigin } from "./chosen-origin";
 
-const ScreenPage = later(
+const ScreenPage = lazyComponent(
   async () => (await import("./screen-page")).ScreenPage,
   <MessagePage title="Opening the projector">
     <p role="status">Loading the map.</p>
@@ -26,8 +26,8 @@ export function ScreenEntry({ code }: { readonly code: string }) {
     null,
   );
   useEffect(() => {
-    const asked = chosenOrigin(location.search);
-    setOpened({ client: openScreen(code), at: asked });
+    const requestedOrigin = chosenOrigin(location.search);
+    setOpened({ client: openScreen(code), at: requestedOrigin });
   }, [code]);
   if (opened !== null)
     return <ScreenPage client={opened.client} code={code} joinOrigin={joinOrigin(origins, opened.at)} />;

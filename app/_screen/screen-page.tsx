@@ -67,12 +67,12 @@ function keepAwake(): () => void {
       // Denied, for example on low battery. The page works without it.
     }
   }
-  const again = () => void acquire();
-  document.addEventListener("visibilitychange", again);
-  again();
+  const requestLock = () => void acquire();
+  document.addEventListener("visibilitychange", requestLock);
+  requestLock();
   return () => {
     stopped = true;
-    document.removeEventListener("visibilitychange", again);
+    document.removeEventListener("visibilitychange", requestLock);
     release?.();
   };
 }

@@ -1,29 +1,29 @@
 "use client";
 import { unreachable } from "@/lib/kernel/assert";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
-import { later } from "../_kit/later";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
+import { lazyComponent } from "../_kit/later";
 import { Narrator } from "../_kit/narrator";
 import { namesOfClass } from "../_site/names";
-import { ByHand, requestLines } from "./by-hand";
+import { ManualStep, requestLines } from "./by-hand";
 import { FailoverResult } from "./failover-result";
-import { Door } from "./joining";
-import { calmHeadline, LiveMap } from "./live-map";
+import { JoinContext } from "./joining";
+import { connectedHeadline, LiveMap } from "./live-map";
 import { Lobby } from "./lobby";
-import { MergeResult, OwnMerge } from "./merge-result";
-import { Customers, Outage } from "./outage";
+import { CustomMergeResult, MergeResult } from "./merge-result";
+import { Outage, SingleServerOutage } from "./outage";
 import { Pods } from "./pods";
 import { Question } from "./question";
 import { Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
 import { Systems } from "./systems";
 import { TakeawayScreen } from "./takeaway";
-import { riftHeadline, systemsHeadline } from "./words";
+import { partitionHeadline, systemsHeadline } from "./words";
 
 /** Loaded lazily, because only merge lessons need the exercises. */
-const Merging = later(async () => (await import("./merging")).Merging);
+const Merging = lazyComponent(async () => (await import("./merging")).Merging);
 
 type ScreenProps = {
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   readonly server: "connected" | "away";
   /** The origin at which phones reach this server. */
   readonly origin: string;
@@ -34,7 +34,7 @@ export function ScreenView({ lab, server, origin }: ScreenProps) {
   const scene = sceneOf(lab);
   const missing = missingFrom(scene).map(namesOfClass(lab));
   return (
-    <Door.Provider value={{ origin, code: lab.code }}>
+    <JoinContext.Provider value={{ origin, code: lab.code }}>
       {missing.length === 0 && scene.show !== "by-hand" && <RejoinBar lab={lab} />}
       <Provisional missing={missing}>
         <SceneView scene={scene} lab={lab} origin={origin} />
@@ -49,8 +49,8 @@ export function ScreenView({ lab, server, origin }: ScreenProps) {
             : "Paused by the teacher"}
         </p>
       )}
-      <Narrator sentences={[told(scene, lab)]} />
-    </Door.Provider>
+      <Narrator sentences={[announcementOf(scene, lab)]} />
+    </JoinContext.Provider>
   );
 }
 
@@ -68,15 +68,15 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
     case "question":
       return <Question lab={lab} act={scene.act} pod={scene.pod} />;
     case "by-hand":
-      return <ByHand lab={lab} step={scene.step} pod={scene.pod} />;
+      return <ManualStep lab={lab} step={scene.step} pod={scene.pod} />;
     case "merging":
       return <Merging lab={lab} act={scene.act} />;
     case "own-merge":
-      return <OwnMerge lab={lab} act={scene.act} merged={scene.merged} />;
+      return <CustomMergeResult lab={lab} act={scene.act} merged={scene.merged} />;
     case "outage":
       return <Outage lab={lab} pod={scene.pod} outage={scene.outage} />;
     case "customers":
-      return <Customers lab={lab} pod={scene.pod} outage={scene.outage} />;
+      return <SingleServerOutage lab={lab} pod={scene.pod} outage={scene.outage} />;
     case "rift":
     case "calm":
       return <LiveMap lab={lab} pod={scene.pod} />;
@@ -96,7 +96,7 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
 }
 
 /** The screen-reader announcement for a scene. Act results have none, because they are ordinary text on the page. */
-function told(scene: Scene, lab: LabPicture): string {
+function announcementOf(scene: Scene, lab: LabSnapshot): string {
   switch (scene.show) {
     case "by-hand":
       return requestLines(scene.step, namesOfClass(lab)).join(" ");
@@ -104,9 +104,9 @@ function told(scene: Scene, lab: LabPicture): string {
     case "customers":
       return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
     case "rift":
-      return riftHeadline(scene.pod.sides);
+      return partitionHeadline(scene.pod.sides);
     case "calm":
-      return calmHeadline(scene.pod, lab.cities);
+      return connectedHeadline(scene.pod, lab.cities);
     case "systems":
       return systemsHeadline(scene.acts);
     case "takeaway":

@@ -1,15 +1,15 @@
-import type { ActPicture } from "@/lib/protocol/lab/lesson";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import { QrCode } from "../_join/qr-code";
 import { SiteIcon } from "../_site/site-mark";
 import { ShrinkToFit } from "./shrink-to-fit";
-import { ActFoot, Headline, Wall } from "./wall";
-import { isSlow, rowNameOf, systemsHeadline, waitedMs, waitName } from "./words";
+import { ActFooter, Headline, ProjectorFrame } from "./wall";
+import { hasSlowWrites, rowNameOf, systemsHeadline, totalWaitMs, waitColumnLabel } from "./words";
 
 /** Write latency replaces the conflicts column if some act had slow writes and none merged votes. */
-function isAboutSpeed(acts: readonly ActPicture[]): boolean {
+function comparesLatency(acts: readonly ActSnapshot[]): boolean {
   const results = acts.flatMap(({ result }) => result ?? []);
-  return results.some(isSlow) && results.every(({ merges }) => merges === null);
+  return results.some(hasSlowWrites) && results.every(({ merges }) => merges === null);
 }
 
 /** More rows would be too small to read from the back of the room. */
@@ -21,27 +21,32 @@ export function Systems({
   acts,
   origin,
 }: {
-  readonly lab: LabPicture;
-  readonly acts: readonly ActPicture[];
+  readonly lab: LabSnapshot;
+  readonly acts: readonly ActSnapshot[];
   /** The origin at which phones reach this server. */
   readonly origin: string;
 }) {
-  const played = lab.lesson?.acts ?? [];
+  const allActs = lab.lesson?.acts ?? [];
   const token = lab.lesson?.isOver === true ? lab.lesson.reportToken : undefined;
   const nameOf = rowNameOf(acts);
-  const hasSpeed = isAboutSpeed(acts);
-  const columns = [waitName(acts), "writes lost", "stale reads", hasSpeed ? "write latency" : "conflicts"];
-  const newest = lab.lesson?.act == null ? acts.at(-1) : played[lab.lesson.act.index];
+  const hasSpeed = comparesLatency(acts);
+  const columns = [
+    waitColumnLabel(acts),
+    "writes lost",
+    "stale reads",
+    hasSpeed ? "write latency" : "conflicts",
+  ];
+  const newest = lab.lesson?.act == null ? acts.at(-1) : allActs[lab.lesson.act.index];
   const first = Math.max(0, acts.findIndex(({ id }) => id === newest?.id) + 1 - maxRows);
   const shown = acts.slice(first, first + maxRows);
   // Rows shrink to fit a fixed total height.
   const row = { height: `${Math.min(7, (token === undefined ? 42 : 36) / Math.max(1, shown.length))}rem` };
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col pb-6 portrait:overflow-x-auto">
         <div className="flex items-start justify-between">
           <Headline>{systemsHeadline(acts)}</Headline>
-          {token !== undefined && <Report url={`${origin}/report/${lab.code}#${token}`} />}
+          {token !== undefined && <ReportCode url={`${origin}/report/${lab.code}#${token}`} />}
         </div>
         <ShrinkToFit>
           <table className="mx-18 mt-6 w-[calc(100%-9rem)] border-separate border-spacing-0 portrait:mx-4 portrait:w-[calc(100%-2rem)]">
@@ -73,7 +78,7 @@ export function Systems({
                   act={act}
                   name={nameOf(act)}
                   hasSpeed={hasSpeed}
-                  nth={played.indexOf(act) + 1}
+                  nth={allActs.indexOf(act) + 1}
                   isNew={act.id === newest?.id}
                   style={row}
                 />
@@ -82,13 +87,13 @@ export function Systems({
           </table>
         </ShrinkToFit>
       </main>
-      <ActFoot lab={lab} />
-    </Wall>
+      <ActFooter lab={lab} />
+    </ProjectorFrame>
   );
 }
 
 /** QR code for the class report, shown after the last act. */
-function Report({ url }: { readonly url: string }) {
+function ReportCode({ url }: { readonly url: string }) {
   return (
     <p className="flex shrink-0 items-center gap-6 pt-12 pr-24 text-right text-wall-foot portrait:hidden">
       Scan for
@@ -107,7 +112,7 @@ function Row({
   isNew,
   style,
 }: {
-  readonly act: ActPicture;
+  readonly act: ActSnapshot;
   readonly name: string;
   readonly hasSpeed: boolean;
   readonly nth: number;
@@ -120,18 +125,18 @@ function Row({
     !isNew
       ? "border-t-3 border-line"
       : `border-y-7 border-text ${place === "first" ? "rounded-l-3xl border-l-7 pl-[1.0625rem]" : place === "last" ? "rounded-r-3xl border-r-7 pr-[1.0625rem]" : ""}`;
-  const down = result.downMs < 100 ? 0 : waitedMs(result) / 1000;
+  const down = result.downMs < 100 ? 0 : totalWaitMs(result) / 1000;
   // "?" marks a lower bound: some writes are unaccounted for.
   const lost = `${result.lostWrites}${result.unknownWrites === undefined ? "" : "?"}`;
-  const saveMs = result.writeP50Ms ?? 0;
+  const latencyMs = result.writeP50Ms ?? 0;
   const cells = [
     { value: down, text: down === 0 ? "0" : down.toFixed(1), isLoss: false },
     { value: result.lostWrites, text: lost, isLoss: result.lostWrites > 0 },
     { value: result.staleReads, text: String(result.staleReads), isLoss: false },
     hasSpeed
       ? {
-          value: isSlow(result) ? saveMs : 0,
-          text: `${(saveMs / 1000).toFixed(saveMs < 95 ? 2 : 1)} s`,
+          value: hasSlowWrites(result) ? latencyMs : 0,
+          text: `${(latencyMs / 1000).toFixed(latencyMs < 95 ? 2 : 1)} s`,
           isLoss: false,
         }
       : { value: result.conflicts, text: String(result.conflicts), isLoss: false },

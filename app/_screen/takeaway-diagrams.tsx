@@ -2,7 +2,7 @@ import type { ClassResult } from "@/lib/lesson/class-result";
 import { cx } from "../_kit/cx";
 import { LossMark } from "../_site/site-mark";
 import { minDowntimeMs, wasUnavailable } from "./takeaway-figures";
-import { counted } from "./words";
+import { formatCount } from "./words";
 
 const maxLossMarks = 8;
 
@@ -71,7 +71,7 @@ export function PartitionSides({ result }: { readonly result: ClassResult }) {
           )}
         >
           <b className="font-strong text-wall-says tracking-[-0.03em]">{name}</b>{" "}
-          {counted(sites.length, "city", "cities")}
+          {formatCount(sites.length, "city", "cities")}
           {isKnown && (
             <span className="mt-auto pt-4"> {canSave ? "accepted writes" : "stopped writing"}</span>
           )}

@@ -1,7 +1,7 @@
 import { lostUnder } from "@/lib/history/act/merged";
-import { backgroundWords, type ClassResult, classResultOf } from "@/lib/lesson/class-result";
-import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
-import { counted, unitOfTask } from "./words";
+import { type ClassResult, classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
+import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { formatCount, unitOfTask } from "./words";
 
 export type Figure = {
   /** The measurement: "3 votes lost". */
@@ -22,7 +22,7 @@ export type TakeawayFigures = {
   readonly caveat: string | null;
 };
 
-type Act = Pick<ActPicture, "asks" | "does" | "result">;
+type Act = Pick<ActSnapshot, "asks" | "does" | "result">;
 
 /** The class's own figures for an act's takeaway, shared by the projector, phones and the report. */
 export function takeawayFigures(act: Act): TakeawayFigures | null {
@@ -62,7 +62,7 @@ const deniedMs = 1000;
 
 const duration = (ms: number) =>
   ms < 950 ? `${Math.max(1, Math.round(ms))} ms` : `${(ms / 1000).toFixed(1)} s`;
-const countOrNo = (count: number, unit: string) => (count === 0 ? `No ${unit}s` : counted(count, unit));
+const countOrNo = (count: number, unit: string) => (count === 0 ? `No ${unit}s` : formatCount(count, unit));
 const writingSides = ({ sides = [] }: ActResult) => sides.filter(({ canSave }) => canSave);
 
 function kindOf({ asks }: Act, result: ActResult): TakeawayFigures["kind"] {
@@ -116,7 +116,7 @@ export function wasUnavailable(result: ActResult): boolean {
 
 /** A run can refute linearizability but never prove it. Overwriting a concurrent write does not refute it. */
 function violationIn({ staleReads, lostWrites, conflicts, missing }: ActResult): string | null {
-  if (staleReads > 0) return `${counted(staleReads, "read was", "reads were")} stale`;
+  if (staleReads > 0) return `${formatCount(staleReads, "read was", "reads were")} stale`;
   return lostWrites > 0 && conflicts === 0 && missing === undefined ? "acknowledged data was lost" : null;
 }
 
@@ -145,7 +145,7 @@ function partitionFigures({ asks }: Act, result: ActResult, loss: Figure): Takea
   const { merged, concurrent, sides = [] } = result;
   if (concurrent !== undefined)
     return [
-      { value: counted(concurrent.siblings.length, "sibling"), caption: "kept from concurrent writes" },
+      { value: formatCount(concurrent.siblings.length, "sibling"), caption: "kept from concurrent writes" },
       loss,
     ];
   if (merged !== undefined) return mergeFigures(merged);
@@ -181,7 +181,7 @@ function mergeFigures(merged: NonNullable<ActResult["merged"]>): TakeawayFigures
 }
 
 function staleFigure({ staleReads, reads }: ActResult): Figure {
-  const caption = reads === undefined ? "after the fault" : `out of ${counted(reads, "read")}`;
+  const caption = reads === undefined ? "after the fault" : `out of ${formatCount(reads, "read")}`;
   return { value: countOrNo(staleReads, "stale read"), caption };
 }
 
@@ -197,7 +197,7 @@ function failedFigure({ refused = 0, saved }: ActResult): Figure {
 
 function conflictFigure({ conflicts, saved }: ActResult): Figure {
   if (conflicts === 0) return { value: countOrNo(saved, "write"), caption: "acknowledged in this act" };
-  return { value: counted(conflicts, "conflict"), caption: "resolved by discarding a write" };
+  return { value: formatCount(conflicts, "conflict"), caption: "resolved by discarding a write" };
 }
 
 function caveatOf(result: ClassResult): string | null {
@@ -205,8 +205,8 @@ function caveatOf(result: ClassResult): string | null {
   const caveats = [
     missing !== undefined && "These figures are provisional.",
     isTooShort && "The act was stopped early.",
-    unknownWrites > 0 && `${counted(unknownWrites, "write is", "writes are")} unaccounted for.`,
-    backgroundWords(result),
+    unknownWrites > 0 && `${formatCount(unknownWrites, "write is", "writes are")} unaccounted for.`,
+    describeBackgroundLoss(result),
   ];
   return caveats.filter(Boolean).join(" ") || null;
 }

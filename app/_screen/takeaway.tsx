@@ -1,13 +1,13 @@
 import { classResultOf } from "@/lib/lesson/class-result";
-import type { ActPicture, Takeaway } from "@/lib/protocol/lab/lesson";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import { cx } from "../_kit/cx";
-import { useOwnWords } from "../_kit/own-words";
+import { useLessonTextAttributes } from "../_kit/own-words";
 import { ShrinkToFit } from "./shrink-to-fit";
 import { PartitionSides, RecoveryTimeline } from "./takeaway-diagrams";
 import { type Figure, takeawayFigures } from "./takeaway-figures";
-import { ActFoot, fitted, inTurn, Wall } from "./wall";
-import { counted } from "./words";
+import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./wall";
+import { formatCount } from "./words";
 
 /** The last screen of an act: the concept's name and definition over the class's own figures. */
 export function TakeawayScreen({
@@ -15,32 +15,35 @@ export function TakeawayScreen({
   act,
   takeaway: { term, text },
 }: {
-  readonly lab: LabPicture;
-  readonly act: ActPicture;
+  readonly lab: LabSnapshot;
+  readonly act: ActSnapshot;
   readonly takeaway: Takeaway;
 }) {
-  const own = useOwnWords();
+  const langProps = useLessonTextAttributes();
   return (
-    <Wall isLong>
+    <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-16 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col">
           <h1
-            {...own}
-            style={{ fontSize: fitted([term], 8.5) }}
+            {...langProps}
+            style={{ fontSize: fitFontSize([term], 8.5) }}
             className="font-strong leading-[1.08] tracking-[-0.045em]"
           >
             {term}
           </h1>
-          <p {...own} className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-pretty text-muted">
+          <p
+            {...langProps}
+            className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-pretty text-muted"
+          >
             {text}
           </p>
-          <div className="in-turn my-auto pt-10" style={inTurn(1)}>
-            {act.does === "merge" ? <Solved lab={lab} /> : <Measurements act={act} />}
+          <div className="in-turn my-auto pt-10" style={staggerDelay(1)}>
+            {act.does === "merge" ? <SolvedCount lab={lab} /> : <Measurements act={act} />}
           </div>
         </ShrinkToFit>
       </main>
-      <ActFoot lab={lab} right={act.does === "merge" ? undefined : act.system} />
-    </Wall>
+      <ActFooter lab={lab} right={act.does === "merge" ? undefined : act.system} />
+    </ProjectorFrame>
   );
 }
 
@@ -51,7 +54,7 @@ const figureLayouts = {
   other: "flex-1 grid-cols-2 gap-x-12",
 } as const;
 
-function Measurements({ act }: { readonly act: ActPicture }) {
+function Measurements({ act }: { readonly act: ActSnapshot }) {
   const summary = takeawayFigures(act);
   if (act.result === null || summary === null) return null;
   const { kind, figures, conclusion, caveat } = summary;
@@ -74,10 +77,10 @@ function Measurements({ act }: { readonly act: ActPicture }) {
   );
 }
 
-function Solved({ lab: { cities, lesson } }: { readonly lab: LabPicture }) {
+function SolvedCount({ lab: { cities, lesson } }: { readonly lab: LabSnapshot }) {
   const students = cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
   if (students === 0) return null;
-  const value = `${Math.min(students, lesson?.act?.solved ?? 0)} of ${counted(students, "student")}`;
+  const value = `${Math.min(students, lesson?.act?.solved ?? 0)} of ${formatCount(students, "student")}`;
   return <BigFigure figure={{ value, caption: "wrote a merge function that passes every test" }} hasRule />;
 }
 

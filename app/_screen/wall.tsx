@@ -1,16 +1,16 @@
 import type { CSSProperties, ReactNode } from "react";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
-import { OwnWords } from "../_kit/own-words";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
+import { AuthoredText } from "../_kit/own-words";
 import { Mark } from "../_kit/wordmark";
 import { textWidth } from "../_map/names";
-import { JoinWith } from "./joining";
+import { JoinHint } from "./joining";
 import { ShrinkToFit } from "./shrink-to-fit";
 
 /**
  * Full-screen frame for a projector scene; everything in it scales with the viewport's width. `isLong` lets a text
  * scene scroll in portrait. Maps always fit the viewport.
  */
-export function Wall({
+export function ProjectorFrame({
   children,
   isLong = false,
 }: {
@@ -31,7 +31,7 @@ export function Wall({
 export function Headline({ children }: { readonly children: string }) {
   return (
     <h1
-      style={{ "--fitted": fitted([children], 8.5) } as CSSProperties}
+      style={{ "--fitted": fitFontSize([children], 8.5) } as CSSProperties}
       className="px-24 pt-12 font-strong text-(length:--fitted) leading-[1.02] tracking-[-0.045em] portrait:px-10 portrait:text-[5.5rem]"
     >
       {children}
@@ -40,7 +40,7 @@ export function Headline({ children }: { readonly children: string }) {
 }
 
 /** Footer with the lab or act on the left, and a status or joining hint on the right. */
-export function Foot({ left, right }: { readonly left: ReactNode; readonly right?: ReactNode }) {
+export function ProjectorFooter({ left, right }: { readonly left: ReactNode; readonly right?: ReactNode }) {
   return (
     // Tall enough for two lines. The negative margin keeps a single line from taking more room than it needs.
     <footer className="flex shrink-0 flex-col px-24 pb-4 text-wall-foot portrait:px-10 portrait:pb-10 landscape:-mt-6 landscape:h-27">
@@ -56,25 +56,25 @@ export function Foot({ left, right }: { readonly left: ReactNode; readonly right
 }
 
 /** Staggers the nth element's entrance, so that the class can read a result in order. */
-export const inTurn = (n: number) => ({ animationDelay: `${n * 600}ms` });
+export const staggerDelay = (n: number) => ({ animationDelay: `${n * 600}ms` });
 
 /** Reveals lines one by one. They are keyed by position, so a changed figure does not restart the animation. */
-export function InTurn({ lines }: { readonly lines: readonly ReactNode[] }) {
+export function StaggeredLines({ lines }: { readonly lines: readonly ReactNode[] }) {
   return lines.map((line, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified by position.
-    <span key={i} className="in-turn block" style={inTurn(i)}>
+    <span key={i} className="in-turn block" style={staggerDelay(i)}>
       {line}
     </span>
   ));
 }
 
 /** Footer with the act's number and title. `right` defaults to the joining hint unless the lab is locked. */
-export function ActFoot({
+export function ActFooter({
   lab,
   more,
   right,
 }: {
-  readonly lab: LabPicture;
+  readonly lab: LabSnapshot;
   /** Suffix for the title, such as ", partitioned for 0:38". */
   readonly more?: string;
   readonly right?: ReactNode;
@@ -84,36 +84,36 @@ export function ActFoot({
   const name =
     act === undefined ? (
       <b className="font-strong">
-        <OwnWords>{lesson?.name ?? (lab.title === "" ? "Faultline" : lab.title)}</OwnWords>
+        <AuthoredText>{lesson?.name ?? (lab.title === "" ? "Faultline" : lab.title)}</AuthoredText>
       </b>
     ) : (
       <>
         Act {(lesson?.act?.index ?? 0) + 1}{" "}
         <b className="ml-3 font-strong">
-          <OwnWords>{act.title}</OwnWords>
+          <AuthoredText>{act.title}</AuthoredText>
         </b>
       </>
     );
   return (
-    <Foot
+    <ProjectorFooter
       left={
         <>
           {name}
           {more}
         </>
       }
-      right={right ?? (!lab.locked && <JoinWith />)}
+      right={right ?? (!lab.locked && <JoinHint />)}
     />
   );
 }
 
 /** The projector's width without its margins. */
-const free = 108;
+const contentWidthRem = 108;
 /** Upper estimate of a headline's width in em. Headlines have tighter letter spacing than map labels. */
-const taken = (line: string) => (textWidth(line) - 0.045 * line.length) * 0.97;
+const headlineWidth = (line: string) => (textWidth(line) - 0.045 * line.length) * 0.97;
 
 /** The font size at which the longest line fits the projector, between 5 rem and `largest` rem. */
-export function fitted(lines: readonly string[], largest: number): string {
-  const size = Math.min(largest, free / Math.max(...lines.map(taken)));
+export function fitFontSize(lines: readonly string[], largest: number): string {
+  const size = Math.min(largest, contentWidthRem / Math.max(...lines.map(headlineWidth)));
   return `${Math.max(5, Math.floor(size * 20) / 20)}rem`;
 }

@@ -11,7 +11,7 @@ const sizes = {
 } as const;
 
 /** The main button of a student's page. Drawn in the text colour, because blue is reserved for the primary. */
-export function DoButton({
+export function MainButton({
   size,
   className,
   ...rest
@@ -31,7 +31,7 @@ export function DoButton({
 }
 
 /** A link styled as a `MainButton`. */
-export function DoLink({ href, children }: { readonly href: string; readonly children: ReactNode }) {
+export function MainLink({ href, children }: { readonly href: string; readonly children: ReactNode }) {
   return (
     <a
       href={href}

@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { cx } from "../_kit/cx";
-import { isTall, useOwnWords } from "../_kit/own-words";
+import { hasTallScript, useLessonTextAttributes } from "../_kit/own-words";
 import { type Tone, toneClasses } from "./tone";
 
 /**
@@ -92,14 +92,14 @@ export function Headline({
   readonly size?: "auto" | "huge" | "column" | "lines";
   readonly className?: string;
 }) {
-  const own = useOwnWords();
+  const langProps = useLessonTextAttributes();
   return (
     <h1
-      {...(isOwn ? own : {})}
+      {...(isOwn ? langProps : {})}
       className={cx(
         "font-[650] text-balance",
         sizes[size === "auto" ? sizeOf(children) : size === "column" ? columnSizeOf(children) : size],
-        className ?? (children.length > longChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)]"),
+        className ?? (children.length > longHeadlineChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)]"),
       )}
     >
       {markup ?? children}
@@ -122,22 +122,28 @@ const sizes = {
 } as const;
 
 /** A longer headline is set like a paragraph. */
-export const longChars = 90;
+export const longHeadlineChars = 90;
 
 function columnSizeOf(text: string): keyof typeof sizes {
-  return text.length > longChars / 2 ? "longInColumn" : "column";
+  return text.length > longHeadlineChars / 2 ? "longInColumn" : "column";
 }
 
 function sizeOf(text: string): keyof typeof sizes {
-  if (text.length > longChars) return "long";
+  if (text.length > longHeadlineChars) return "long";
   const longest = Math.max(...text.split(/\s+/).map((word) => word.length));
-  if (isTall(text)) return text.length <= 30 ? "normal" : "small";
+  if (hasTallScript(text)) return text.length <= 30 ? "normal" : "small";
   if (text.length <= 22 && longest <= 9) return "large";
   return text.length <= 60 && longest <= 12 ? "normal" : "small";
 }
 
 /** Muted supporting text under the headline. */
-export function Say({ children, className }: { readonly children: ReactNode; readonly className?: string }) {
+export function Subtext({
+  children,
+  className,
+}: {
+  readonly children: ReactNode;
+  readonly className?: string;
+}) {
   return (
     <p className={cx("mt-3 text-aside leading-[1.4] text-pretty text-muted wide:text-lead", className)}>
       {children}

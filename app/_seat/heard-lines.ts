@@ -1,18 +1,18 @@
 import type { ErrorCode } from "@/lib/protocol/error-code";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
-import { sideInside } from "@/lib/protocol/words";
+import { sideNameMidSentence } from "@/lib/protocol/words";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
 import { shortValue } from "../_kit/format";
-import { listWords, type NameOf, primaryTerm } from "../_site/names";
-import type { HeardLine } from "./heard";
-import { type Cut, onlyServer, sideOf } from "./standing";
+import { joinWithAnd, type NameOf, primaryTerm } from "../_site/names";
+import type { FeedbackLine } from "./heard";
+import { type SeatPartition, sideOf, singleServerOf } from "./standing";
 import { lineOf } from "./tasks/lines";
 import { isTooEarly } from "./tasks/too-early";
 
-type Hearing = {
+type FeedbackOptions = {
   readonly nameOf: NameOf;
-  readonly cut: Cut | null;
+  readonly cut: SeatPartition | null;
   /** When the partition began, on the same clock as `OpLine.startedAt`. */
   readonly cutSince: number | null;
 };
@@ -21,7 +21,10 @@ type Hearing = {
  * Feedback on the student's latest write, or the latest two during a partition. Starts with a notice if the lab
  * server is unreachable.
  */
-export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing): readonly HeardLine[] {
+export function feedbackLines(
+  view: RunningSeat,
+  { nameOf, cut, cutSince }: FeedbackOptions,
+): readonly FeedbackLine[] {
   // Once the site is running, hide writes that failed while it was switching acts: "is down" would be misleading.
   const isUp = view.part === "site" && view.state === "running" && view.act?.task.by !== "route";
   const writes = view.ops.filter(
@@ -31,12 +34,12 @@ export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing
   const isAway = view.server === "away" && view.offline === null;
   // The booking and cart grids leave space for only one line, and show earlier results themselves.
   const isGrid = view.act?.task.do === "book" || view.act?.task.do === "cart";
-  const told = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
-  const lines = told.map((line, i) => {
-    const isApart = cut !== null && cutSince !== null && line.startedAt >= cutSince;
-    const more = isApart ? whoDoesNotKnow(line, cut) : countWords(line, view);
-    const only = onlyServer(view.podPicture);
-    const heard = heardOf(line, {
+  const recentWrites = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
+  const lines = recentWrites.map((line, i) => {
+    const isDuringPartition = cut !== null && cutSince !== null && line.startedAt >= cutSince;
+    const more = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
+    const only = singleServerOf(view.podPicture);
+    const feedback = describeOutcome(line, {
       me: view.site,
       nameOf,
       only,
@@ -44,34 +47,34 @@ export function heardLines(view: RunningSeat, { nameOf, cut, cutSince }: Hearing
       primary: primaryTerm(view.podPicture),
       task: view.act?.task ?? null,
     });
-    return i < told.length - 1 ? { ...heard, isEarlier: true } : heard;
+    return i < recentWrites.length - 1 ? { ...feedback, isEarlier: true } : feedback;
   });
-  if (isAway) return [awayLine, ...lines];
-  return isTooEarly(view) ? [earlyLine] : lines;
+  if (isAway) return [serverUnreachableLine, ...lines];
+  return isTooEarly(view) ? [startingLine] : lines;
 }
 
 /** Names the sides that are cut off from the acknowledging site, which need not be on the student's side. */
-function whoDoesNotKnow({ outcome }: OpLine, { sides }: Cut): string | null {
+function describeUnreachedSides({ outcome }: OpLine, { sides }: SeatPartition): string | null {
   if (outcome?.status !== "ok") return null;
-  const saver = sideOf(sides, outcome.servedBy);
-  const names = sides.map(({ name }) => name).filter((name) => name !== saver);
-  return `Not yet replicated to ${listWords(names.map(sideInside))}`;
+  const servingSide = sideOf(sides, outcome.servedBy);
+  const names = sides.map(({ name }) => name).filter((name) => name !== servingSide);
+  return `Not yet replicated to ${joinWithAnd(names.map(sideNameMidSentence))}`;
 }
 
-const earlyLine: HeardLine = {
+const startingLine: FeedbackLine = {
   look: "waiting",
   text: "One moment",
   more: "The cluster is starting.",
 };
 
-const awayLine: HeardLine = {
+const serverUnreachableLine: FeedbackLine = {
   look: "unknown",
   text: "The lab server is unreachable",
   more: "This page will reconnect automatically.",
 };
 
 /** "Your 3rd vote"; null once the operation log has been truncated. */
-function countWords(line: OpLine, { ops, hasAllOps }: RunningSeat): string | null {
+function describeVoteCount(line: OpLine, { ops, hasAllOps }: RunningSeat): string | null {
   if (line.op.f !== "increment" || !hasAllOps) return null;
   const { key } = line.op;
   const saved = ops
@@ -81,7 +84,7 @@ function countWords(line: OpLine, { ops, hasAllOps }: RunningSeat): string | nul
 }
 
 /** Short reasons for a rejected write. Other codes use the outcome's own message. Vendor error text is in Details. */
-const refusals = (primary: string): Partial<Readonly<Record<ErrorCode, string>>> => ({
+const rejectionReasons = (primary: string): Partial<Readonly<Record<ErrorCode, string>>> => ({
   NOT_PRIMARY: "your city is a replica",
   NO_PRIMARY: `there is no ${primary}`,
   NO_LEASE: `the ${primary}’s lease expired`,
@@ -101,7 +104,7 @@ const refusals = (primary: string): Partial<Readonly<Record<ErrorCode, string>>>
   CLOCK_AHEAD: "the clock is too far ahead",
 });
 
-type Telling = {
+type OutcomeContext = {
   readonly me: string;
   /** What this cluster calls its primary: "leader" under consensus. */
   readonly primary: string;
@@ -115,21 +118,21 @@ type Telling = {
 };
 
 /** Describes one operation's outcome to the student. */
-function heardOf(
+function describeOutcome(
   { op, outcome, tookMs }: OpLine,
-  { me, nameOf, only, more, task, primary }: Telling,
-): HeardLine {
+  { me, nameOf, only, more, task, primary }: OutcomeContext,
+): FeedbackLine {
   if (outcome === null) return { look: "waiting", text: "Sending…", more: null };
-  const took = tookMs === null ? "" : ` in ${msWords(tookMs)}`;
+  const took = tookMs === null ? "" : ` in ${formatDuration(tookMs)}`;
   switch (outcome.status) {
     case "ok": {
       const by = outcome.servedBy === me ? "here" : `by ${nameOf(outcome.servedBy)}`;
       if (op.f === "get")
         return { look: "saved", text: `${shortValue(outcome.value, 60)}`, more: `Read ${by}${took}` };
-      return { look: "saved", text: savedWords(deedOf(op, task), `${by}${took}`), more };
+      return { look: "saved", text: describeAcknowledged(taskWriteOf(op, task), `${by}${took}`), more };
     }
     case "fail":
-      return refused(op, outcome, { me, nameOf, only, task, primary });
+      return describeFailure(op, outcome, { me, nameOf, only, task, primary });
     case "unknown":
       return { look: "unknown", text: `Not acknowledged${took}`, more: "It may or may not have been saved." };
   }
@@ -137,37 +140,37 @@ function heardOf(
 
 /** Names a write as the subject of a sentence: "“Torches”", "Seat 12", "Your vote". */
 export function nameOfWrite(op: Operation, task: ActTask | null): string {
-  const deed = deedOf(op, task);
-  if (deed?.is === "seat") return `Seat ${deed.name}`;
-  if (deed?.is === "line" || deed?.is === "in") return `“${shortened(deed.name)}”`;
+  const write = taskWriteOf(op, task);
+  if (write?.is === "seat") return `Seat ${write.name}`;
+  if (write?.is === "line" || write?.is === "in") return `“${truncate(write.name)}”`;
   return op.f === "increment" ? "Your vote" : "Your write";
 }
 
 /** Describes a write that a site rejected, or that failed because it was routed to a site that is down. */
-function refused(
+function describeFailure(
   op: Operation,
   { error, why, servedBy }: Exclude<Outcome, { status: "ok" }>,
-  { me, nameOf, only, task, primary }: Omit<Telling, "more">,
-): HeardLine {
-  const missed = missedWords(op, task);
+  { me, nameOf, only, task, primary }: Omit<OutcomeContext, "more">,
+): FeedbackLine {
+  const consequence = describeConsequence(op, task);
   const isGone = error === "NO_PRIMARY" || error === "SITE_DOWN";
   if (isGone && only !== null) {
     const who = only === me ? "your city" : nameOf(only);
-    return { look: "refused", text: `Failed: ${who} is not responding`, more: missed };
+    return { look: "refused", text: `Failed: ${who} is not responding`, more: consequence };
   }
   if (error === "SITE_DOWN") return { look: "refused", text: "Failed: the data centre is down", more: why };
   if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)
-    return { look: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, more: missed };
-  const words = refusals(primary)[error];
-  return words === undefined
+    return { look: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, more: consequence };
+  const reason = rejectionReasons(primary)[error];
+  return reason === undefined
     ? { look: "refused", text: "Rejected", more: why }
-    : { look: "refused", text: `Rejected: ${words}`, more: missed };
+    : { look: "refused", text: `Rejected: ${reason}`, more: consequence };
 }
 
 /** An operation in the task's terms: a line written, a seat booked, or an item put in or taken out of the cart. */
-type Deed = { readonly is: "line" | "seat" | "in" | "out"; readonly name: string } | null;
+type TaskWrite = { readonly is: "line" | "seat" | "in" | "out"; readonly name: string } | null;
 
-function deedOf(op: Operation, task: ActTask | null): Deed {
+function taskWriteOf(op: Operation, task: ActTask | null): TaskWrite {
   if (task === null || !op.key.startsWith(task.key)) return null;
   if (task.do === "book" && op.f === "cas") return { is: "seat", name: op.key.slice(task.key.length + 1) };
   if (op.f !== "add" && op.f !== "remove") return null;
@@ -176,33 +179,33 @@ function deedOf(op: Operation, task: ActTask | null): Deed {
 }
 
 /** Uses the past tense, because the write may have been lost since. */
-function savedWords(deed: Deed, how: string): string {
-  switch (deed?.is) {
+function describeAcknowledged(write: TaskWrite, how: string): string {
+  switch (write?.is) {
     case "line":
-      return `“${shortened(deed.name)}” was saved ${how}`;
+      return `“${truncate(write.name)}” was saved ${how}`;
     case "seat":
-      return `You booked seat ${deed.name}. Saved ${how}`;
+      return `You booked seat ${write.name}. Saved ${how}`;
     case "in":
-      return `${deed.name} added. Saved ${how}`;
+      return `${write.name} added. Saved ${how}`;
     case "out":
-      return `${deed.name} removed. Saved ${how}`;
+      return `${write.name} removed. Saved ${how}`;
     default:
       return `Saved ${how}`;
   }
 }
 
 /** What a failed write means for the student. */
-function missedWords(op: Operation, task: ActTask | null): string {
-  const deed = deedOf(op, task);
-  if (deed?.is === "seat") return `Seat ${deed.name} was not booked.`;
+function describeConsequence(op: Operation, task: ActTask | null): string {
+  const write = taskWriteOf(op, task);
+  if (write?.is === "seat") return `Seat ${write.name} was not booked.`;
   return op.f === "increment" ? "This vote was not counted." : "It was not saved.";
 }
 
-function shortened(line: string): string {
+function truncate(line: string): string {
   return line.length <= 24 ? line : `${line.slice(0, 22).trimEnd()}…`;
 }
 
-function msWords(ms: number): string {
+function formatDuration(ms: number): string {
   return ms < 1_000 ? `${Math.max(1, Math.round(ms))} ms` : `${(ms / 1000).toFixed(1)} s`;
 }
 

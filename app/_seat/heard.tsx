@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import { cx } from "../_kit/cx";
 
 /** Feedback on one operation. `look` selects an icon that does not rely on colour; `more` is a muted second line. */
-export type HeardLine = {
+export type FeedbackLine = {
   readonly look: "saved" | "refused" | "unknown" | "waiting" | "lost";
   readonly text: string;
   readonly more: string | null;
@@ -13,7 +13,7 @@ export type HeardLine = {
 /**
  * Outcomes of the latest writes, newest last. Placed above the button so that the student's hand does not cover them.
  */
-export function Heard({ lines }: { readonly lines: readonly HeardLine[] }) {
+export function Feedback({ lines }: { readonly lines: readonly FeedbackLine[] }) {
   return (
     <div role="status" className="flex shrink-0 flex-col gap-3">
       {lines.map((line, i) => (
@@ -25,7 +25,7 @@ export function Heard({ lines }: { readonly lines: readonly HeardLine[] }) {
             line.isEarlier === true && "short:hidden",
           )}
         >
-          <HeardMark look={line.look} />
+          <FeedbackIcon look={line.look} />
           <span>
             {line.text}
             {line.more !== null && (
@@ -38,7 +38,7 @@ export function Heard({ lines }: { readonly lines: readonly HeardLine[] }) {
   );
 }
 
-const marks: Readonly<Record<HeardLine["look"], ReactNode>> = {
+const marks: Readonly<Record<FeedbackLine["look"], ReactNode>> = {
   saved: (
     <>
       <circle cx="18" cy="18" r="18" className="fill-replica" />
@@ -92,11 +92,11 @@ const marks: Readonly<Record<HeardLine["look"], ReactNode>> = {
   ),
 };
 
-export function HeardMark({
+export function FeedbackIcon({
   look,
   className = "size-9",
 }: {
-  readonly look: HeardLine["look"];
+  readonly look: FeedbackLine["look"];
   readonly className?: string;
 }) {
   return (

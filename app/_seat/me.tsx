@@ -5,7 +5,7 @@ import { SiteIcon } from "../_site/site-mark";
 import type { SiteState } from "../_site/site-state";
 
 /** Header of a student's page: a role icon, the city's name and an optional note such as its side. */
-export function Me({
+export function CityHeader({
   city,
   mark,
   note,
@@ -25,17 +25,17 @@ export function Me({
 }
 
 /** The icon for the student's own city, matching the map. The red `diverged` icon is used only if writes were lost. */
-export function markOf(view: RunningSeat): "primary" | "replica" | "learner" | "diverged" | "customer" {
+export function ownMarkOf(view: RunningSeat): "primary" | "replica" | "learner" | "diverged" | "customer" {
   if (view.part === "customer") return "customer";
-  const mine = view.podPicture?.sites.find(({ id }) => id === view.site);
+  const ownSite = view.podPicture?.sites.find(({ id }) => id === view.site);
   const hasLost = (view.podPicture?.figures.lostWrites ?? 0) > 0;
-  if (mine?.status === "diverged" && hasLost) return "diverged";
+  if (ownSite?.status === "diverged" && hasLost) return "diverged";
   if (view.part === "site" && view.engine.role === "primary") return "primary";
   // With a single server, the other sites are its clients and not cluster members.
   if (view.podPicture?.view.members.includes(view.site) === false) return "customer";
-  return isWithoutVote(view) ? "learner" : "replica";
+  return isNonVoting(view) ? "learner" : "replica";
 }
 
-function isWithoutVote({ podPicture, site }: Pick<RunningSeat, "podPicture" | "site">): boolean {
+function isNonVoting({ podPicture, site }: Pick<RunningSeat, "podPicture" | "site">): boolean {
   return podPicture !== null && isLearner(site, podPicture.view);
 }

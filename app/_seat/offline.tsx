@@ -4,14 +4,14 @@ import type { RunningSeat } from "@/lib/session/view-model";
 import { cx } from "../_kit/cx";
 import { clockTime } from "../_kit/format";
 import { useTicking } from "../_kit/use-store";
-import { counted, unitOfTask } from "../_screen/words";
+import { formatCount, unitOfTask } from "../_screen/words";
 import { AssistButton } from "./do-button";
-import { Headline, Say } from "./frame";
+import { Headline, Subtext } from "./frame";
 
 type Offline = NonNullable<RunningSeat["offline"]>;
 
 /** Whether this device can acknowledge the task's writes without a network. */
-export function savesOffline(view: RunningSeat, task: ActTask): boolean {
+export function acceptsWritesOffline(view: RunningSeat, task: ActTask): boolean {
   return (
     view.part === "site" && task.by === "site" && view.cannotWrite === null && view.engine.role === "primary"
   );
@@ -23,7 +23,7 @@ export function OfflineFor({ sinceMs }: Pick<Offline, "sinceMs">) {
 }
 
 /** Replaces the task's headline while the phone is offline. */
-export function OfflineTop({
+export function OfflineHeadline({
   view,
   task,
   onAssist,
@@ -39,23 +39,23 @@ export function OfflineTop({
         {view.server === "connected" ? (
           <AssistButton onClick={onAssist}>Reconnect me</AssistButton>
         ) : (
-          <Say>Turn Wi-Fi back on, and keep this page open.</Say>
+          <Subtext>Turn Wi-Fi back on, and keep this page open.</Subtext>
         )}
       </>
     );
-  const canSave = savesOffline(view, task);
-  const isAsked = view.picture?.lesson?.act?.offlineForMs !== undefined;
+  const canSave = acceptsWritesOffline(view, task);
+  const isPartOfLesson = view.picture?.lesson?.act?.offlineForMs !== undefined;
   return (
     <>
       <Headline size="lines">{`You’re offline.${canSave ? `\nKeep ${task.do === "vote" ? "voting" : "writing"}.` : ""}`}</Headline>
-      <Say>
+      <Subtext>
         {canSave
           ? "Your data centre still accepts writes."
           : "This system needs a connection to accept writes."}{" "}
-        {isAsked
+        {isPartOfLesson
           ? "Keep this page open, and reconnect when the projector says so."
           : "Keep this page open: it reconnects as soon as it can reach the lab server."}
-      </Say>
+      </Subtext>
     </>
   );
 }
@@ -79,15 +79,15 @@ export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readon
 }
 
 /** Compares last-write-wins and a CRDT on the votes cast during a partition, using the projector's figures. */
-export function mergeWords({ cast, lww, crdt }: NonNullable<ActResult["merges"]>): string {
-  return `Of ${counted(cast, "vote")} cast during the partition, last-write-wins keeps ${lww} and a CRDT keeps ${crdt}.`;
+export function describeVoteMerge({ cast, lww, crdt }: NonNullable<ActResult["merges"]>): string {
+  return `Of ${formatCount(cast, "vote")} cast during the partition, last-write-wins keeps ${lww} and a CRDT keeps ${crdt}.`;
 }
 
 /** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
 export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): string | null {
   const { shows, result } = view.picture?.lesson?.acts.find(({ id }) => id === view.act?.id) ?? {};
   if (shows === "merge" && result?.merges != null)
-    return `${mergeWords(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
+    return `${describeVoteMerge(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
   if (!wasOffline || view.part !== "site") return null;
   const [lww, crdt] = [view.engine.merges.lww?.[key], view.engine.merges.crdt?.[key]];
   return typeof lww === "number" && typeof crdt === "number"

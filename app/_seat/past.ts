@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from "react";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-picture";
-import { isHere } from "@/lib/protocol/view";
+import { isSiteRunning } from "@/lib/protocol/view";
 import type { RunningSeat } from "@/lib/session/view-model";
 import type { NameOf } from "../_site/names";
 
 /** What a seat remembers about the current act, because server snapshots describe only the present. */
-export type Past = {
+export type SeatHistory = {
   /** The act and pod ids. The history resets when they change. */
   readonly of: string;
   readonly leader: string | null;
@@ -17,7 +17,10 @@ export type Past = {
 };
 
 /** Returns the same object if nothing has changed. */
-export function pastOf(past: Past | null, { act, podPicture, offline }: RunningSeat): Past {
+export function updateSeatHistory(
+  past: SeatHistory | null,
+  { act, podPicture, offline }: RunningSeat,
+): SeatHistory {
   const of = `${act?.id} ${podPicture?.id}`;
   const known = past?.of === of ? past : { of, leader: null, before: null, sides: [], wasOffline: false };
   const wasOffline = known.wasOffline || offline !== null;
@@ -31,37 +34,37 @@ export function pastOf(past: Past | null, { act, podPicture, offline }: RunningS
  * Says what happened to the previous primary. It has not necessarily failed: with `failback: preempt`, a site takes
  * over from a healthy one.
  */
-export function beforeWords(
-  { before }: Pick<Past, "before">,
+export function describePreviousPrimary(
+  { before }: Pick<SeatHistory, "before">,
   pod: Pick<SeatPod, "sites"> | null,
   nameOf: NameOf,
 ): string | null {
   if (before === null) return null;
-  const isThere = pod?.sites.some((site) => site.id === before && isHere(site)) === true;
-  return isThere ? `You took over from ${nameOf(before)}.` : `${nameOf(before)} stopped responding.`;
+  const isAlive = pod?.sites.some((site) => site.id === before && isSiteRunning(site)) === true;
+  return isAlive ? `You took over from ${nameOf(before)}.` : `${nameOf(before)} stopped responding.`;
 }
 
 /** Accumulates the act's history across scene changes. */
-export function usePast(view: RunningSeat): Past {
-  const [past, setPast] = useState<Past | null>(null);
-  const now = pastOf(past, view);
+export function useSeatHistory(view: RunningSeat): SeatHistory {
+  const [past, setPast] = useState<SeatHistory | null>(null);
+  const now = updateSeatHistory(past, view);
   if (now !== past) setPast(now);
   return now;
 }
 
 /** The `performance.now()` at which the condition became true; null while it is false. */
-export function useSince(is: boolean): number | null {
+export function useSince(condition: boolean): number | null {
   const [since, setSince] = useState<number | null>(null);
-  useEffect(() => setSince(is ? performance.now() : null), [is]);
+  useEffect(() => setSince(condition ? performance.now() : null), [condition]);
   return since;
 }
 
 /** Vibrates once when this site becomes primary, but not if it already is when the page opens. */
-export function useBuzz(leads: boolean): void {
-  const led = useRef(leads);
+export function useVibrateOnPromotion(isPrimary: boolean): void {
+  const wasPrimary = useRef(isPrimary);
   useEffect(() => {
     // Browsers block vibration and log a warning until the user has interacted with the page.
-    if (leads && !led.current && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(180);
-    led.current = leads;
-  }, [leads]);
+    if (isPrimary && !wasPrimary.current && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(180);
+    wasPrimary.current = isPrimary;
+  }, [isPrimary]);
 }

@@ -3,8 +3,8 @@ import type { RunningSeat } from "@/lib/session/view-model";
 import { unitOfTask } from "../_screen/words";
 import { primaryTerm } from "../_site/names";
 import { AssistButton } from "./do-button";
-import { Frame, Headline, Say } from "./frame";
-import { Me } from "./me";
+import { Frame, Headline, Subtext } from "./frame";
+import { CityHeader } from "./me";
 
 /**
  * Asks this student to cause a fault in a `byHand` step. Says how to return, and offers to simulate the fault
@@ -27,7 +27,7 @@ export function PromptScene({
     <Frame
       tone={isPrimary ? "leads" : "sand"}
       header={
-        <Me
+        <CityHeader
           city={view.city}
           mark={null}
           note={isPrimary ? <span className="capitalize">{primaryTerm(view.podPicture)}</span> : undefined}
@@ -38,16 +38,16 @@ export function PromptScene({
           <>
             <BrowserTab title={view.city} />
             <Headline size="huge">Close this tab now.</Headline>
-            <Say>
+            <Subtext>
               {isPrimary && `Every ${unit} goes through you. `}Close the tab, then watch the projector.
-            </Say>
-            <Say>To come back, scan the code again. You will still be {view.city}.</Say>
+            </Subtext>
+            <Subtext>To come back, scan the code again. You will still be {view.city}.</Subtext>
           </>
         ) : (
           <>
             <Headline size="huge">Go offline now.</Headline>
-            <Say>Turn off Wi-Fi and mobile data. Keep this page open, and do not reload it.</Say>
-            <Say>The projector will tell you when to reconnect.</Say>
+            <Subtext>Turn off Wi-Fi and mobile data. Keep this page open, and do not reload it.</Subtext>
+            <Subtext>The projector will tell you when to reconnect.</Subtext>
           </>
         )
       }

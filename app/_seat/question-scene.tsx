@@ -2,11 +2,11 @@
 import { useEffect, useState } from "react";
 import type { ActQuestion } from "@/lib/protocol/lab/lesson";
 import { cx } from "../_kit/cx";
-import { useOwnWords } from "../_kit/own-words";
-import { Headline, Say } from "./frame";
+import { useLessonTextAttributes } from "../_kit/own-words";
+import { Headline, Subtext } from "./frame";
 
 /** The prediction question, asked before the fault is injected. */
-export function QuestionTop({
+export function QuestionHeadline({
   question,
   leader,
 }: {
@@ -17,10 +17,10 @@ export function QuestionTop({
   return (
     <>
       <Headline isOwn>{question.ask}</Headline>
-      <Say className="short:mt-2 short:text-base short:leading-tight">
+      <Subtext className="short:mt-2 short:text-base short:leading-tight">
         {leader !== null && `${leader}. `}
         {question.soon}
-      </Say>
+      </Subtext>
     </>
   );
 }
@@ -45,21 +45,21 @@ export function Answers({
   readonly onAnswer: (index: number) => Promise<boolean>;
 }) {
   const [chosen, setChosen] = useState(answer);
-  const [isHeard, setHeard] = useState(true);
+  const [isDelivered, setDelivered] = useState(true);
   const isLong = question.answers.some((text) => text.length > 40);
   useEffect(() => setChosen(answer), [answer]);
 
   async function choose(index: number): Promise<void> {
     setChosen(index);
-    const heard = await onAnswer(index);
-    setHeard(heard);
-    if (!heard) setChosen(answer);
+    const delivered = await onAnswer(index);
+    setDelivered(delivered);
+    if (!delivered) setChosen(answer);
   }
 
   return (
     <div className="flex shrink-0 grow-1000 flex-col justify-end gap-3 short:gap-2">
       <p role="status" className="min-h-12 shrink-0 text-xl leading-tight font-[550]">
-        {isHeard
+        {isDelivered
           ? chosen === null
             ? `Choose one of ${question.answers.length} answers.`
             : `You predict ${letters[chosen]}.`
@@ -67,7 +67,7 @@ export function Answers({
         <small className="block text-base font-normal text-muted">
           {isAway
             ? "No connection to the lab. Reconnecting…"
-            : isHeard
+            : isDelivered
               ? "You can change it until we start."
               : "Try again."}
         </small>
@@ -101,7 +101,7 @@ function AnswerButton({
   readonly isChosen: boolean;
   readonly onClick: () => void;
 }) {
-  const own = useOwnWords();
+  const langProps = useLessonTextAttributes();
   return (
     <button
       type="button"
@@ -109,7 +109,7 @@ function AnswerButton({
       aria-label={`${letter}: ${text}`}
       aria-pressed={isChosen}
       onClick={onClick}
-      {...own}
+      {...langProps}
       className={cx(
         "flex w-full shrink-0 items-center border-2 text-start",
         isLong

@@ -1,7 +1,7 @@
-import type { ActPicture } from "@/lib/protocol/lab/lesson";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
-import { type TwiceBooked, twiceBooked } from "./tasks/booked";
+import { type DoubleBooking, findDoubleBooking } from "./tasks/booked";
 
 /** The screen that a student's page shows. */
 export type Scene =
@@ -39,13 +39,13 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.part === "waiting") return "lobby";
   const { act } = view;
   if (act !== null && act.step === "predict" && act.question !== null) return "question";
-  if (view.offline !== null || !isCalm(view)) return "task";
-  if (unseenTwice(view, seen) !== null) return "booked-twice";
+  if (view.offline !== null || !isFaultOver(view)) return "task";
+  if (unseenDoubleBooking(view, seen) !== null) return "booked-twice";
   return shownLosses(view, seen).length > 0 ? "lost" : "task";
 }
 
 /** The act whose takeaway the class is reading, unless this student must first reconnect or catch up. */
-export function actInTakeaway({ picture, act, offline, missedAct }: RunningSeat): ActPicture | undefined {
+export function actInTakeaway({ picture, act, offline, missedAct }: RunningSeat): ActSnapshot | undefined {
   if (!picture?.lesson?.act?.showsTakeaway || act?.prompt || offline !== null || missedAct !== null)
     return undefined;
   return picture.lesson.acts.find(({ id, takeaway }) => id === act?.id && takeaway !== undefined);
@@ -56,9 +56,9 @@ export function unseenLosses({ lost }: RunningSeat, seen: Seen): readonly LostWr
 }
 
 /** A double booking that the student has not yet dismissed. */
-export function unseenTwice(view: RunningSeat, seen: Seen): TwiceBooked | null {
-  const twice = view.act?.task.do === "book" ? twiceBooked(view, view.act.task.key) : null;
-  return twice === null || seen.has(twice.place) ? null : twice;
+export function unseenDoubleBooking(view: RunningSeat, seen: Seen): DoubleBooking | null {
+  const booking = view.act?.task.do === "book" ? findDoubleBooking(view, view.act.task.key) : null;
+  return booking === null || seen.has(booking.place) ? null : booking;
 }
 
 /** Losses that get a full screen. Without a lesson only the first ones do; later ones get a link in the footer. */
@@ -67,7 +67,7 @@ function shownLosses(view: RunningSeat, seen: Seen): readonly LostWrite[] {
 }
 
 /** There is no partition, and any act is past its `break` step. */
-function isCalm({ act, podPicture }: RunningSeat): boolean {
-  const isWhole = podPicture === null || podPicture.sides.length === 0;
-  return isWhole && (act === null || act.step === "see" || act.step === "explain");
+function isFaultOver({ act, podPicture }: RunningSeat): boolean {
+  const isConnected = podPicture === null || podPicture.sides.length === 0;
+  return isConnected && (act === null || act.step === "see" || act.step === "explain");
 }

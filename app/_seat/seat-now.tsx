@@ -1,32 +1,32 @@
 "use client";
 import { useState } from "react";
 import { unreachable } from "@/lib/kernel/assert";
-import { sideInside } from "@/lib/protocol/words";
+import { sideNameMidSentence } from "@/lib/protocol/words";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { useSettled } from "../_kit/use-settled";
 import { type NameOf, primaryTerm } from "../_site/names";
-import { DoButton, FooterButton } from "./do-button";
+import { FooterButton, MainButton } from "./do-button";
 import { Frame, Headline } from "./frame";
-import { Me, markOf } from "./me";
-import { usePast } from "./past";
+import { CityHeader, ownMarkOf } from "./me";
+import { useSeatHistory } from "./past";
 import { PromptScene } from "./prompt-scene";
-import { Answers, QuestionTop } from "./question-scene";
-import { Down, LessonOver, Lobby, StandsStill } from "./quiet-scenes";
-import { type Seen, sceneOf, unseenLosses, unseenTwice } from "./scene";
+import { Answers, QuestionHeadline } from "./question-scene";
+import { CrashedScene, LessonOver, Lobby, PausedScene } from "./quiet-scenes";
+import { type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { sideOf } from "./standing";
-import { FreeScene, TaskScene } from "./task-scene";
+import { FreePlayScene, TaskScene } from "./task-scene";
 import { usePreload } from "./use-preload";
 
 /** Loaded lazily so that a phone can make its first write sooner; nothing can be lost before then. */
-const LostScene = later(async () => (await import("./preloaded-views")).LostScene);
-const MissedActScene = later(async () => (await import("./preloaded-views")).MissedActScene);
-const TakeawayScene = later(async () => (await import("./takeaway-scene")).TakeawayScene);
+const LostScene = lazyComponent(async () => (await import("./preloaded-views")).LostScene);
+const MissedActScene = lazyComponent(async () => (await import("./preloaded-views")).MissedActScene);
+const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
-const MergeScene = later(async () => (await import("./merge-scene")).MergeScene);
+const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
 
 /** Renders the student's current scene and tracks which losses they have dismissed. */
-export function SeatNow({
+export function CurrentScene({
   seat,
   view,
   nameOf,
@@ -42,12 +42,12 @@ export function SeatNow({
 }) {
   const [seen, setSeen] = useState<Seen>(new Set());
   const scene = sceneOf(view, seen);
-  const past = usePast(view);
+  const past = useSeatHistory(view);
   const settled = useSettled(scene);
-  const see = (names: readonly string[]) => setSeen(new Set([...seen, ...names]));
+  const markSeen = (names: readonly string[]) => setSeen(new Set([...seen, ...names]));
   const footer = <FooterButton onClick={() => onDetails()}>Details</FooterButton>;
   const losses = unseenLosses(view, seen);
-  const hide = () => see(losses.map(({ op }) => op));
+  const dismissLosses = () => markSeen(losses.map(({ op }) => op));
   usePreload(LostScene);
   usePreload(TakeawayScene, view.act?.step === "explain");
 
@@ -63,13 +63,13 @@ export function SeatNow({
             act={view.missedAct}
             nameOf={nameOf}
             settled={settled}
-            onGoOn={seat.dismissMissedAct}
+            onContinue={seat.dismissMissedAct}
           />
         )
       );
     case "down":
       return (
-        <Down
+        <CrashedScene
           view={view}
           byHand={crashedByHand}
           settled={settled}
@@ -79,7 +79,7 @@ export function SeatNow({
       );
     case "paused":
     case "frozen":
-      return <StandsStill city={view.city} all={scene === "frozen"} footer={footer} />;
+      return <PausedScene city={view.city} all={scene === "frozen"} footer={footer} />;
     case "takeaway":
       return <TakeawayScene view={view} nameOf={nameOf} footer={footer} />;
     case "lobby":
@@ -89,16 +89,16 @@ export function SeatNow({
     case "question": {
       const question = view.act?.question;
       if (question === null || question === undefined) return null;
-      const leader = view.podPicture?.view.primary ?? null;
-      const leads =
-        leader &&
-        `${leader === view.site ? "You are" : `${nameOf(leader)} is`} the ${primaryTerm(view.podPicture)}`;
+      const primary = view.podPicture?.view.primary ?? null;
+      const primaryText =
+        primary &&
+        `${primary === view.site ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podPicture)}`;
       return (
         <Frame
           grows
-          tone={leader === view.site ? "leads" : "plain"}
-          header={<Me city={view.city} mark={leader === view.site ? null : markOf(view)} />}
-          top={<QuestionTop question={question} leader={leads} />}
+          tone={primary === view.site ? "leads" : "plain"}
+          header={<CityHeader city={view.city} mark={primary === view.site ? null : ownMarkOf(view)} />}
+          top={<QuestionHeadline question={question} leader={primaryText} />}
           footer={footer}
         >
           <Answers
@@ -111,22 +111,22 @@ export function SeatNow({
       );
     }
     case "booked-twice": {
-      const twice = unseenTwice(view, seen);
-      if (twice === null) return null;
-      const other = nameOf(twice.other);
+      const booking = unseenDoubleBooking(view, seen);
+      if (booking === null) return null;
+      const other = nameOf(booking.other);
       return (
         <Frame
-          header={<Me city={view.city} mark={markOf(view)} />}
+          header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
           top={
             <Headline size="lines" className="mt-[min(2.125rem,4dvh)]">
-              {`Seat ${twice.place} is yours.\nAnd ${other}’s.`}
+              {`Seat ${booking.place} is yours.\nAnd ${other}’s.`}
             </Headline>
           }
           middle={
             <TornSeat
-              place={twice.place}
+              place={booking.place}
               other={other}
-              sides={[sideOf(past.sides, twice.other), sideOf(past.sides, view.site)]}
+              sides={[sideOf(past.sides, booking.other), sideOf(past.sides, view.site)]}
             />
           }
           footer={footer}
@@ -136,13 +136,13 @@ export function SeatNow({
             <br />
             The seat is double-booked.
           </p>
-          <DoButton
+          <MainButton
             size="plain"
             disabled={!settled}
-            onClick={() => see([twice.place, ...losses.map(({ op }) => op)])}
+            onClick={() => markSeen([booking.place, ...losses.map(({ op }) => op)])}
           >
             Pick another seat
-          </DoButton>
+          </MainButton>
         </Frame>
       );
     }
@@ -150,21 +150,21 @@ export function SeatNow({
       return (
         <LostScene
           {...{ view, nameOf, losses, settled, footer }}
-          onGoOn={hide}
+          onContinue={dismissLosses}
           onCompare={() => {
-            hide();
+            dismissLosses();
             onDetails(losses[0]?.what.key);
           }}
         />
       );
     case "task": {
-      const why = losses.length > 0 && view.act === null && (
+      const lossesButton = losses.length > 0 && view.act === null && (
         <FooterButton onClick={() => setSeen(new Set())}>{`${losses.length} lost. Why?`}</FooterButton>
       );
-      const foot = (
+      const taskFooter = (
         <>
           {footer}
-          {why}
+          {lossesButton}
         </>
       );
       const { act } = view;
@@ -180,9 +180,9 @@ export function SeatNow({
           />
         );
       return act === null ? (
-        <FreeScene {...{ seat, view, past, nameOf }} footer={foot} />
+        <FreePlayScene {...{ seat, view, past, nameOf }} footer={taskFooter} />
       ) : (
-        <TaskScene {...{ seat, view, past, nameOf }} task={act.task} footer={foot} />
+        <TaskScene {...{ seat, view, past, nameOf }} task={act.task} footer={taskFooter} />
       );
     }
     default:
@@ -269,7 +269,7 @@ function SavedIn({ side, y }: { readonly side: string | null; readonly y: number
   if (side === null) return null;
   return (
     <text x="314" y={y} textAnchor="end" fontSize="17" className="fill-text">
-      saved in {sideInside(side)}
+      saved in {sideNameMidSentence(side)}
     </text>
   );
 }

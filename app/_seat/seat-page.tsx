@@ -5,7 +5,7 @@ import type { ApiError } from "@/lib/protocol/lab/wire";
 import { installSeatScript } from "@/lib/session/scripting";
 import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { LessonLanguage } from "../_kit/own-words";
 import { trimLink } from "../_kit/trim-link";
 import { useStore } from "../_kit/use-store";
@@ -14,10 +14,10 @@ import { openOnce } from "../_lab/open-once";
 import { RefusedPage } from "../_lab/refused-page";
 import { useRedacted } from "../_lab/use-redacted";
 import { namesOfClass } from "../_site/names";
-import { DoLink } from "./do-button";
-import { Frame, Headline, Say } from "./frame";
+import { MainLink } from "./do-button";
+import { Frame, Headline, Subtext } from "./frame";
 import { cancelLoadWatchdog } from "./load-watchdog";
-import { SeatNow } from "./seat-now";
+import { CurrentScene } from "./seat-now";
 import { usePreload } from "./use-preload";
 
 /** Takes the seat that the URL asks for. The fragment may name a seat to resume. */
@@ -25,8 +25,8 @@ const openSeat = openOnce((code): Seat => {
   const asked = new URLSearchParams(trimLink(location.search));
   const site = asked.get("site");
   const pod = asked.get("pod");
-  const wish = { ...(site === null ? {} : { site }), ...(pod === null ? {} : { pod }) };
-  const seat = createSeat({ code, wish });
+  const preference = { ...(site === null ? {} : { site }), ...(pod === null ? {} : { pod }) };
+  const seat = createSeat({ code, wish: preference });
   installSeatScript(seat);
   return seat;
 });
@@ -85,14 +85,14 @@ function Joining({ code, trouble = null }: { readonly code: string; readonly tro
               </>
             }
           >{`Joining ${code}`}</Headline>
-          <Say>{trouble?.message ?? "You are about to become a city. This takes a few seconds."}</Say>
+          <Subtext>{trouble?.message ?? "You are about to become a city. This takes a few seconds."}</Subtext>
         </>
       }
     />
   );
 }
 
-const overCopy = {
+const endMessages = {
   kicked: {
     title: "The teacher has removed you from the lab",
     text: "Your city is now free for someone else. Ask the teacher whether you should join again.",
@@ -107,31 +107,31 @@ const overCopy = {
   },
 } as const;
 
-function OverPage({ why, code }: { readonly why: keyof typeof overCopy; readonly code: string }) {
-  const { title, text } = overCopy[why];
+function OverPage({ why, code }: { readonly why: keyof typeof endMessages; readonly code: string }) {
+  const { title, text } = endMessages[why];
   return (
     <Frame
       header={<Wordmark className="text-words" />}
       top={
         <>
           <Headline>{title}</Headline>
-          <Say>{text}</Say>
+          <Subtext>{text}</Subtext>
         </>
       }
       footer={why !== "lab-ended" && <a href="/">Go to the home page</a>}
     >
-      <DoLink
+      <MainLink
         // A full page load, so that a new seat is claimed.
         href={why === "lab-ended" ? "/" : `/lab/${code}`}
       >
         {why === "lab-ended" ? "Go to the home page" : "Join as a new city"}
-      </DoLink>
+      </MainLink>
     </Frame>
   );
 }
 
-const Details = later(async () => (await import("./preloaded-views")).Details);
-const CustomerDetails = later(async () => (await import("./preloaded-views")).CustomerDetails);
+const Details = lazyComponent(async () => (await import("./preloaded-views")).Details);
+const CustomerDetails = lazyComponent(async () => (await import("./preloaded-views")).CustomerDetails);
 
 /** A running seat. The current scene stays mounted but hidden while Details is open. */
 function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
@@ -139,7 +139,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   usePreload(Details);
   usePreload(CustomerDetails);
   const [crashedByHand, setCrashedByHand] = useState(false);
-  const crashing = useMemo<Seat>(
+  const seatTrackingCrashes = useMemo<Seat>(
     () => ({
       ...seat,
       crash(disk) {
@@ -165,13 +165,13 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   return (
     <>
       {hasDetails && view.part === "site" && (
-        <Details seat={crashing} {...{ view, nameOf }} asked={details.asked} onClose={close} />
+        <Details seat={seatTrackingCrashes} {...{ view, nameOf }} asked={details.asked} onClose={close} />
       )}
       {hasDetails && view.part === "customer" && (
         <CustomerDetails view={view} nameOf={nameOf} onClose={close} />
       )}
       <div hidden={hasDetails}>
-        <SeatNow
+        <CurrentScene
           crashedByHand={crashedByHand}
           seat={seat}
           view={view}

@@ -1,35 +1,35 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
-import { sideInside } from "@/lib/protocol/words";
-import { riftHeadline } from "../_screen/words";
-import { listWords, type NameOf } from "../_site/names";
+import { sideNameMidSentence } from "@/lib/protocol/words";
+import { partitionHeadline } from "../_screen/words";
+import { joinWithAnd, type NameOf } from "../_site/names";
 import { SiteMark } from "../_site/site-mark";
-import { Headline, Say } from "./frame";
+import { Headline, Subtext } from "./frame";
 import { SideBanner } from "./side-banner";
-import { type Cut, cutOf, type Standing, toneOfSide } from "./standing";
+import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./standing";
 
 /** Banner naming the sides that this city cannot reach. */
-export function CutBanner({ standing }: { readonly standing: Standing }) {
-  const cut = cutOf(standing);
+export function PartitionBanner({ standing }: { readonly standing: CitySituation }) {
+  const cut = seatPartitionOf(standing);
   if (cut === null) return null;
   const [first] = cut.others;
   if (first === undefined) return null;
   const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);
   return (
-    <SideBanner name={listWords(cut.others.map(({ name }) => name))} tone={toneOfSide(cut.sides, first)}>
+    <SideBanner name={joinWithAnd(cut.others.map(({ name }) => name))} tone={toneOfSide(cut.sides, first)}>
       {`${count} ${count === 1 ? "city" : "cities"} unreachable`}
     </SideBanner>
   );
 }
 
 /** Headline for a city that is primary, partitioned or in an outage. Otherwise null, and the task provides one. */
-export function StandTop({
+export function SituationHeadline({
   standing,
   primary,
   before,
   isTight,
   nameOf,
 }: {
-  readonly standing: Standing;
+  readonly standing: CitySituation;
   /** What this cluster calls its primary: "leader" under consensus. */
   readonly primary: string;
   /** A sentence about the previous primary, if one is known. */
@@ -49,14 +49,16 @@ export function StandTop({
         return (
           <>
             <Headline className="mt-4">
-              {isAlone ? `You are an isolated ${primary}.` : `You are ${primary} for ${sideInside(name)}.`}
+              {isAlone
+                ? `You are an isolated ${primary}.`
+                : `You are ${primary} for ${sideNameMidSentence(name)}.`}
             </Headline>
             {isAlone && (
-              <Say>
+              <Subtext>
                 {canWrite
                   ? "Your writes are not being replicated."
                   : "You cannot acknowledge writes while you are cut off."}
-              </Say>
+              </Subtext>
             )}
           </>
         );
@@ -75,22 +77,22 @@ export function StandTop({
           <Headline className="mt-[min(1.625rem,2.6dvh)]">
             {standing.alone ? "You are the server." : `You are the ${primary}.`}
           </Headline>
-          <Say className="text-[1.3125rem]">
+          <Subtext className="text-[1.3125rem]">
             {standing.alone
               ? "You hold all the data. There is no replica."
               : `${before === null ? "" : `${before} `}Every write now goes through you.`}
-          </Say>
+          </Subtext>
         </div>
       );
     }
     case "cut": {
       const { sides, mine, others } = standing.cut;
-      if (isServedAcross(mine)) return <Headline className="mt-4">{riftHeadline(sides)}</Headline>;
-      const apart = listWords(others.map(({ name }) => sideInside(name)));
+      if (isServedAcross(mine)) return <Headline className="mt-4">{partitionHeadline(sides)}</Headline>;
+      const otherSides = joinWithAnd(others.map(({ name }) => sideNameMidSentence(name)));
       return (
         <>
-          <Headline className="mt-4">{`You are cut off from ${apart}.`}</Headline>
-          {!mine.canWrite && <Say>{heldUpWords(standing.cut)}</Say>}
+          <Headline className="mt-4">{`You are cut off from ${otherSides}.`}</Headline>
+          {!mine.canWrite && <Subtext>{describeBlockedSide(standing.cut)}</Subtext>}
         </>
       );
     }
@@ -98,23 +100,23 @@ export function StandTop({
       return (
         <>
           <Headline size="huge">Nobody can write.</Headline>
-          <Say>{`Keep trying. ${hopeWords(standing, primary, nameOf)}`}</Say>
+          <Subtext>{`Keep trying. ${describeOutage(standing, primary, nameOf)}`}</Subtext>
         </>
       );
   }
 }
 
 /** Why this side cannot write. A client-only seat may still be routed to a side that can. */
-function heldUpWords({ mine, others, hasSite }: Cut): string {
+function describeBlockedSide({ mine, others, hasSite }: SeatPartition): string {
   const serving = others.find(({ canWrite }) => canWrite);
   if (!hasSite && serving !== undefined)
-    return `This side cannot accept writes. Yours may be routed to ${sideInside(serving.name)}.`;
+    return `This side cannot accept writes. Yours may be routed to ${sideNameMidSentence(serving.name)}.`;
   return `Nobody here can write.${mine.why === null ? "" : ` ${mine.why}.`}`;
 }
 
 /** Explains why nobody can write. */
-function hopeWords(
-  { only, next, noMajority }: Extract<Standing, { is: "dark" }>,
+function describeOutage(
+  { only, next, noMajority }: Extract<CitySituation, { is: "dark" }>,
   primary: string,
   nameOf: NameOf,
 ): string {

@@ -1,11 +1,11 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-picture";
-import { noMajorityWords } from "../_site/majority";
+import { describeNoMajority } from "../_site/majority";
 import type { Tone } from "./tone";
 
 /** A network partition from one city's point of view. */
-export type Cut = {
+export type SeatPartition = {
   readonly sides: readonly SeatSide[];
   readonly mine: SeatSide;
   readonly others: readonly SeatSide[];
@@ -14,11 +14,11 @@ export type Cut = {
 };
 
 /** A city's situation in its cluster, which determines the phone's colour and headline. */
-export type Standing =
+export type CitySituation =
   | { readonly is: "plain" }
   /** This site is primary. `alone`: it is a single server with no replicas. */
-  | { readonly is: "leads"; readonly alone: boolean; readonly cut: Cut | null }
-  | { readonly is: "cut"; readonly cut: Cut }
+  | { readonly is: "leads"; readonly alone: boolean; readonly cut: SeatPartition | null }
+  | { readonly is: "cut"; readonly cut: SeatPartition }
   /**
    * No site can write, on any side.
    * `only`: the server, in single-server mode.
@@ -33,28 +33,33 @@ export type Standing =
     };
 
 /** The server's site id in single-server mode, otherwise null. */
-export function onlyServer(pod: SeatPod | null): string | null {
+export function singleServerOf(pod: SeatPod | null): string | null {
   return pod?.view.cluster.mode === "single" ? (pod.view.members[0] ?? null) : null;
 }
 
 /** `isPrimary` comes from this tab's engine, which learns of a promotion before the server's snapshot does. */
-export function standingOf(pod: SeatPod | null, city: SiteId, leads: boolean): Standing {
+export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolean): CitySituation {
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
-  const cut = cutSeenFrom(pod, city);
+  const cut = partitionSeenFrom(pod, city);
   // The primary role means nothing when every site accepts writes.
-  if (leads && mode !== "active-active" && mode !== "quorum")
+  if (isPrimary && mode !== "active-active" && mode !== "quorum")
     return { is: "leads", alone: mode === "single", cut };
   // The projector reports the same outage.
   if (pod.outage !== null && pod.outage.firstOkMs === null) {
     const next =
       cut === null ? pod.sites.find(({ id, status }) => id === pod.view.primary && status === "alive") : null;
-    return { is: "dark", only: onlyServer(pod), next: next?.id ?? null, noMajority: noMajorityWords(pod) };
+    return {
+      is: "dark",
+      only: singleServerOf(pod),
+      next: next?.id ?? null,
+      noMajority: describeNoMajority(pod),
+    };
   }
   return cut === null ? { is: "plain" } : { is: "cut", cut };
 }
 
-function cutSeenFrom({ sides, sites }: SeatPod, city: SiteId): Cut | null {
+function partitionSeenFrom({ sides, sites }: SeatPod, city: SiteId): SeatPartition | null {
   const side = sides.find(({ cities }) => cities.includes(city));
   if (side === undefined) return null;
   const hasSite = sites.some(({ id }) => id === city);
@@ -63,19 +68,19 @@ function cutSeenFrom({ sides, sites }: SeatPod, city: SiteId): Cut | null {
 }
 
 /** Null without a partition, and during a total outage. */
-export function cutOf(standing: Standing): Cut | null {
-  return standing.is === "cut" || standing.is === "leads" ? standing.cut : null;
+export function seatPartitionOf(situation: CitySituation): SeatPartition | null {
+  return situation.is === "cut" || situation.is === "leads" ? situation.cut : null;
 }
 
 /** The phone's colour: dark if this city's side cannot write. */
-export function toneOf(standing: Standing): Tone {
-  switch (standing.is) {
+export function toneOf(situation: CitySituation): Tone {
+  switch (situation.is) {
     case "plain":
       return "plain";
     case "leads":
       return "leads";
     case "cut":
-      return standing.cut.mine.canWrite ? toneOfSide(standing.cut.sides, standing.cut.mine) : "dark";
+      return situation.cut.mine.canWrite ? toneOfSide(situation.cut.sides, situation.cut.mine) : "dark";
     case "dark":
       return "dark";
   }

@@ -3,14 +3,14 @@ import { type ReactNode, useState } from "react";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { WithTerms } from "../_glossary/term";
 import { cx } from "../_kit/cx";
-import { useOwnWords } from "../_kit/own-words";
+import { useLessonTextAttributes } from "../_kit/own-words";
 import { type TakeawayFigures, takeawayFigures } from "../_screen/takeaway-figures";
-import { counted, unitOfTask } from "../_screen/words";
+import { formatCount, unitOfTask } from "../_screen/words";
 import type { NameOf } from "../_site/names";
 import { Frame, Headline } from "./frame";
-import { HeardMark } from "./heard";
+import { FeedbackIcon } from "./heard";
 import { LostScene } from "./lost/lost-scene";
-import { Me, markOf } from "./me";
+import { CityHeader, ownMarkOf } from "./me";
 import { actInTakeaway } from "./scene";
 
 /** The concept that the act taught, with the class's figures. The student's own lost writes stay one tap away. */
@@ -24,7 +24,7 @@ export function TakeawayScene({
   readonly footer: ReactNode;
 }) {
   const [showsReceipt, setShowsReceipt] = useState(false);
-  const own = useOwnWords();
+  const langProps = useLessonTextAttributes();
   const act = actInTakeaway(view);
   if (act?.takeaway === undefined) return null;
   const hasLosses = view.lost.length > 0;
@@ -36,7 +36,7 @@ export function TakeawayScene({
         nameOf={nameOf}
         settled
         footer={footer}
-        onGoOn={() => setShowsReceipt(false)}
+        onContinue={() => setShowsReceipt(false)}
       />
     );
   const { term, text } = act.takeaway;
@@ -45,13 +45,13 @@ export function TakeawayScene({
   return (
     <Frame
       grows
-      header={<Me city={view.city} mark={isDown ? "dead" : markOf(view)} note="Takeaway" />}
+      header={<CityHeader city={view.city} mark={isDown ? "dead" : ownMarkOf(view)} note="Takeaway" />}
       top={
         <>
           <Headline isOwn markup={<WithTerms text={term} />} className="mt-[min(3.25rem,3dvh)]">
             {term}
           </Headline>
-          <p {...own} className="mt-3 text-aside leading-[1.35] wide:mt-6 wide:text-section">
+          <p {...langProps} className="mt-3 text-aside leading-[1.35] wide:mt-6 wide:text-section">
             <WithTerms text={text} />
           </p>
           {hasLosses && (
@@ -60,8 +60,8 @@ export function TakeawayScene({
               onClick={() => setShowsReceipt(true)}
               className="mt-4 flex min-h-12 items-center gap-3 rounded-2xl border-2 border-text px-4 text-start text-words font-semibold wide:mt-8 wide:w-fit"
             >
-              <HeardMark look="lost" className="size-6 shrink-0" />
-              {`You lost ${counted(view.lostCount, unitOfTask(view.act?.task.do))}. Why?`}
+              <FeedbackIcon look="lost" className="size-6 shrink-0" />
+              {`You lost ${formatCount(view.lostCount, unitOfTask(view.act?.task.do))}. Why?`}
             </button>
           )}
         </>

@@ -2,19 +2,19 @@
 import { type ReactNode, useState } from "react";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
-import { OwnWords, quotable } from "../_kit/own-words";
+import { AuthoredText, quotable } from "../_kit/own-words";
 import { type NameOf, primaryTerm } from "../_site/names";
-import { DoButton, FooterButton } from "./do-button";
-import { Frame, Headline, Say } from "./frame";
-import { Heard } from "./heard";
-import { heardLines } from "./heard-lines";
-import { Me, markOf } from "./me";
-import { comparisonOf, OfflineFor, OfflineTop, SavedHereOnly, savesOffline } from "./offline";
-import { beforeWords, type Past, useBuzz, useSince } from "./past";
-import { CutBanner, StandTop } from "./stand-top";
-import { cutOf, type Standing, standingOf, toneOf } from "./standing";
-import { KeyBox, TaskControl } from "./tasks/task-control";
-import { taskParts, totalWords, useTaskValue } from "./tasks/task-parts";
+import { FooterButton, MainButton } from "./do-button";
+import { Frame, Headline, Subtext } from "./frame";
+import { Feedback } from "./heard";
+import { feedbackLines } from "./heard-lines";
+import { CityHeader, ownMarkOf } from "./me";
+import { acceptsWritesOffline, comparisonOf, OfflineFor, OfflineHeadline, SavedHereOnly } from "./offline";
+import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./past";
+import { PartitionBanner, SituationHeadline } from "./stand-top";
+import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./standing";
+import { KeyValueForm, TaskControl } from "./tasks/task-control";
+import { describeLocalTotal, taskParts, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
 
 /**
@@ -31,35 +31,37 @@ export function TaskScene({
 }: {
   readonly seat: Seat;
   readonly view: RunningSeat;
-  readonly past: Past;
+  readonly past: SeatHistory;
   readonly task: ActTask;
   /** Replaces the task's default control. */
   readonly control?: ReactNode;
   readonly nameOf: NameOf;
   readonly footer: ReactNode;
 }) {
-  const leads = view.part === "site" && view.engine.role === "primary";
-  const isEarly = view.offline === null && isTooEarly(view);
-  const standing = standingIn(view, leads, isEarly);
-  const cut = cutOf(standing);
+  const isPrimary = view.part === "site" && view.engine.role === "primary";
+  const isStarting = view.offline === null && isTooEarly(view);
+  const situation = displayedSituation(view, isPrimary, isStarting);
+  const cut = seatPartitionOf(situation);
   const cutSince = useSince(cut !== null);
   const shown = useTaskValue(seat, view, task);
-  useBuzz(standing.is === "leads");
+  useVibrateOnPromotion(situation.is === "leads");
   const { say, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
-  const judged = judgedAnswer(view);
+  const predictionText = predictionFeedback(view);
   const { offline } = view;
   const comparison = comparisonOf(view, task.key, past.wasOffline);
   // Lets students on different sides of a partition compare their totals.
-  const count =
-    standing.is === "cut" && cut?.mine.canWrite && task.do === "vote" ? totalWords(shown.value) : null;
+  const totalText =
+    situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
+      ? describeLocalTotal(shown.value)
+      : null;
   return (
     <Frame
-      tone={offline === null ? toneOf(standing) : "sand"}
-      banner={<CutBanner standing={standing} />}
+      tone={offline === null ? toneOf(situation) : "sand"}
+      banner={<PartitionBanner standing={situation} />}
       header={
-        <Me
+        <CityHeader
           city={view.city}
-          mark={standing.is === "leads" || offline !== null ? null : markOf(view)}
+          mark={situation.is === "leads" || offline !== null ? null : ownMarkOf(view)}
           note={
             offline === null ? (
               (podName(view) ?? (cut?.mine.cities.length === 1 ? undefined : cut?.mine.name))
@@ -71,48 +73,54 @@ export function TaskScene({
       }
       top={
         offline !== null ? (
-          <OfflineTop view={view} task={task} onAssist={seat.assist} />
-        ) : standing.is === "plain" ? (
+          <OfflineHeadline view={view} task={task} onAssist={seat.assist} />
+        ) : situation.is === "plain" ? (
           <>
             <Headline isOwn={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
               {task.ask || "Watch the projector."}
             </Headline>
-            {judged === null ? say !== null && !isEarly && <Say>{say}</Say> : <Say>{judged}</Say>}
-            {comparison !== null && <Say className={judged === null ? "" : "short:hidden"}>{comparison}</Say>}
+            {predictionText === null ? (
+              say !== null && !isStarting && <Subtext>{say}</Subtext>
+            ) : (
+              <Subtext>{predictionText}</Subtext>
+            )}
+            {comparison !== null && (
+              <Subtext className={predictionText === null ? "" : "short:hidden"}>{comparison}</Subtext>
+            )}
           </>
         ) : (
           <>
-            <StandTop
-              standing={standing}
+            <SituationHeadline
+              standing={situation}
               nameOf={nameOf}
               primary={primaryTerm(view.podPicture)}
-              before={beforeWords(past, view.podPicture, nameOf)}
+              before={describePreviousPrimary(past, view.podPicture, nameOf)}
               isTight={task.do !== "vote"}
             />
-            {count !== null && <Say>{count}</Say>}
-            {(judged !== null || needsAsking(task, standing)) && (
-              <Say className={cutOf(standing) === null ? "text-center wide:text-left" : ""}>
-                {judged ?? <OwnWords>{task.ask}</OwnWords>}
-              </Say>
+            {totalText !== null && <Subtext>{totalText}</Subtext>}
+            {(predictionText !== null || needsPrompt(task, situation)) && (
+              <Subtext className={seatPartitionOf(situation) === null ? "text-center wide:text-left" : ""}>
+                {predictionText ?? <AuthoredText>{task.ask}</AuthoredText>}
+              </Subtext>
             )}
           </>
         )
       }
       middle={middle}
-      beside={standing.is === "leads" ? undefined : beside}
+      beside={situation.is === "leads" ? undefined : beside}
       footer={footer}
     >
-      {offline !== null && savesOffline(view, task) ? (
+      {offline !== null && acceptsWritesOffline(view, task) ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (
-        <Heard lines={heardLines(view, { nameOf, cut, cutSince })} />
+        <Feedback lines={feedbackLines(view, { nameOf, cut, cutSince })} />
       )}
-      <fieldset disabled={isEarly} className="contents">
+      <fieldset disabled={isStarting} className="contents">
         {control ?? (
           <TaskControl
             {...{ view, task, nameOf }}
             value={shown.value}
-            onDo={(deed) => void seat.perform(deed)}
+            onDo={(action) => void seat.perform(action)}
           />
         )}
       </fieldset>
@@ -127,42 +135,47 @@ function podName({ act, picture, podPicture }: RunningSeat): string | undefined 
 }
 
 /** Feedback on the student's prediction once the result is revealed; null if there is none. */
-function judgedAnswer({ act, picture }: RunningSeat): ReactNode {
-  const told = picture?.lesson?.acts.find(({ id }) => id === act?.id);
-  if (act === null || act.answer === null || told == null || told.expected === null) return null;
-  if (act.answer === told.result?.truth) return "Your prediction was right.";
-  const why = told.whyNot?.[act.answer] ?? "";
+function predictionFeedback({ act, picture }: RunningSeat): ReactNode {
+  const actSnapshot = picture?.lesson?.acts.find(({ id }) => id === act?.id);
+  if (act === null || act.answer === null || actSnapshot == null || actSnapshot.expected === null)
+    return null;
+  if (act.answer === actSnapshot.result?.truth) return "Your prediction was right.";
+  const why = actSnapshot.whyNot?.[act.answer] ?? "";
   if (why === "") return null;
   return (
     <>
-      You predicted “<OwnWords>{quotable(act.question?.answers[act.answer] ?? "")}</OwnWords>”.{" "}
-      <OwnWords>{why}</OwnWords>
+      You predicted “<AuthoredText>{quotable(act.question?.answers[act.answer] ?? "")}</AuthoredText>”.{" "}
+      <AuthoredText>{why}</AuthoredText>
     </>
   );
 }
 
 /** Having no primary while an act's cluster is starting does not count as an outage. */
-function standingIn({ podPicture, site, offline }: RunningSeat, leads: boolean, isEarly: boolean): Standing {
+function displayedSituation(
+  { podPicture, site, offline }: RunningSeat,
+  isPrimary: boolean,
+  isStarting: boolean,
+): CitySituation {
   // An offline phone's last snapshot is stale.
   if (offline !== null) return { is: "plain" };
-  const standing = standingOf(podPicture, site, leads);
-  return isEarly && standing.is === "dark" ? { is: "plain" } : standing;
+  const situation = situationOf(podPicture, site, isPrimary);
+  return isStarting && situation.is === "dark" ? { is: "plain" } : situation;
 }
 
 /**
  * Whether to repeat the prompt when the city's situation has replaced it. Booking and cart grids are unclear without
  * it.
  */
-function needsAsking({ do: deed, ask }: ActTask, standing: Standing): boolean {
-  const canWrite = standing.is === "leads" || (standing.is === "cut" && standing.cut.mine.canWrite);
-  return canWrite && ask !== "" && (deed === "book" || deed === "cart");
+function needsPrompt({ do: action, ask }: ActTask, situation: CitySituation): boolean {
+  const canWrite = situation.is === "leads" || (situation.is === "cut" && situation.cut.mine.canWrite);
+  return canWrite && ask !== "" && (action === "book" || action === "cart");
 }
 
-const vote: ActTask = { do: "vote", ask: "Vote, and see which city saves it.", key: "votes", by: "site" };
-const write: ActTask = { do: "none", ask: "Write, and see which city saves it.", key: "", by: "site" };
+const voteTask: ActTask = { do: "vote", ask: "Vote, and see which city saves it.", key: "votes", by: "site" };
+const writeTask: ActTask = { do: "none", ask: "Write, and see which city saves it.", key: "", by: "site" };
 
 /** The task screen of a lab without a lesson: vote on a shared counter, or write any key. */
-export function FreeScene({
+export function FreePlayScene({
   seat,
   view,
   past,
@@ -171,28 +184,31 @@ export function FreeScene({
 }: {
   readonly seat: Seat;
   readonly view: RunningSeat;
-  readonly past: Past;
+  readonly past: SeatHistory;
   readonly nameOf: NameOf;
   readonly footer: ReactNode;
 }) {
-  const [task, setTask] = useState(vote);
-  const isVote = task === vote;
+  const [task, setTask] = useState(voteTask);
+  const isVote = task === voteTask;
   return (
     <TaskScene
       {...{ seat, view, past, task, nameOf }}
       control={
         isVote ? (
-          <DoButton size="thumb" onClick={() => void seat.run({ f: "increment", key: vote.key, by: 1 })}>
+          <MainButton
+            size="thumb"
+            onClick={() => void seat.run({ f: "increment", key: voteTask.key, by: 1 })}
+          >
             Vote
-          </DoButton>
+          </MainButton>
         ) : (
-          <KeyBox onRun={(op) => void seat.run(op)} />
+          <KeyValueForm onRun={(op) => void seat.run(op)} />
         )
       }
       footer={
         <>
           {footer}
-          <FooterButton onClick={() => setTask(isVote ? write : vote)}>
+          <FooterButton onClick={() => setTask(isVote ? writeTask : voteTask)}>
             {isVote ? "Write a key" : "Vote"}
           </FooterButton>
         </>

@@ -1,12 +1,12 @@
 import type { Json } from "@/lib/kernel/json";
-import type { SeatPicture, SeatPod } from "@/lib/protocol/lab/seat-picture";
-import { valuesIn } from "@/lib/protocol/siblings";
+import type { SeatPod, SeatSnapshot } from "@/lib/protocol/lab/seat-picture";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import { shortValue } from "../_kit/format";
 
 /** Maps a node id (a site, the coordinator or the edge) to its display name. */
 export type NameOf = (node: string) => string;
 
-const outsiders: Readonly<Record<string, string>> = {
+const externalNodeNames: Readonly<Record<string, string>> = {
   coordinator: "the coordinator",
   edge: "external clients",
 };
@@ -14,11 +14,11 @@ const outsiders: Readonly<Record<string, string>> = {
 /** Display names for a pod's nodes. Unknown ids are returned unchanged. */
 export function namesOf(pod: SeatPod | null): NameOf {
   const cities = new Map(pod?.sites.map((site) => [site.id as string, site.city]) ?? []);
-  return (node) => cities.get(node) ?? outsiders[node] ?? node;
+  return (node) => cities.get(node) ?? externalNodeNames[node] ?? node;
 }
 
 /** Display names for a whole lab, including client-only cities. */
-export function namesOfClass(lab: SeatPicture | null): NameOf {
+export function namesOfClass(lab: SeatSnapshot | null): NameOf {
   const cities = new Map(lab?.cities.map(({ site, city }) => [site as string, city]) ?? []);
   const inPods = lab?.pods.map(namesOf) ?? [];
   return (node) => {
@@ -34,15 +34,16 @@ export function primaryTerm(pod: Pick<SeatPod, "view"> | null): "leader" | "prim
 }
 
 /** "Mumbai, Pune and Delhi". */
-export function listWords(words: readonly string[]): string {
+export function joinWithAnd(words: readonly string[]): string {
   if (words.length < 2) return words[0] ?? "";
   return `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
 }
 
 /** Formats a value for students: a set as a list, a page as its line count and a site id as its city. */
-export function valueWords(value: Json, nameOf: NameOf, chars = 240): string {
-  const beside = valuesIn(value);
-  if (beside !== null) return beside.map((each) => valueWords(each, nameOf, chars / 2)).join(" or ");
+export function formatValueForDisplay(value: Json, nameOf: NameOf, chars = 240): string {
+  const siblings = siblingValuesOf(value);
+  if (siblings !== null)
+    return siblings.map((each) => formatValueForDisplay(each, nameOf, chars / 2)).join(" or ");
   if (typeof value === "string") return shortValue(nameOf(value), chars);
   if (!Array.isArray(value)) return shortValue(value, chars);
   if (value.length === 0) return "nothing";

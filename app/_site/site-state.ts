@@ -1,5 +1,5 @@
 import { isLearner } from "@/lib/protocol/deciders";
-import type { SitePicture } from "@/lib/protocol/lab/picture";
+import type { PodSiteSnapshot } from "@/lib/protocol/lab/picture";
 import type { Role, Status, View } from "@/lib/protocol/view";
 
 /** A site's role and status, reduced to the one symbol that represents it. */
@@ -32,7 +32,7 @@ export function siteStateOf({
   role,
   status,
   isUnreachable,
-}: Pick<SitePicture, "role" | "status" | "isUnreachable">): SiteState {
+}: Pick<PodSiteSnapshot, "role" | "status" | "isUnreachable">): SiteState {
   if (isUnreachable) return "dead";
   const byStatus: Record<Status, SiteState> = {
     alive: byRole[role],
@@ -48,7 +48,7 @@ export function siteStateOf({
 
 /** Like `siteStateOf`, but uses the view to distinguish learners and non-members from replicas. */
 export function siteStateIn(
-  site: Pick<SitePicture, "id" | "role" | "status" | "isUnreachable">,
+  site: Pick<PodSiteSnapshot, "id" | "role" | "status" | "isUnreachable">,
   view: View,
 ): SiteState {
   const state = siteStateOf(site);
@@ -58,16 +58,18 @@ export function siteStateIn(
 }
 
 /** "Mumbai, primary, epoch 3", followed by the status unless the site is alive. */
-export function siteSentence(site: SitePicture, view: View): string {
+export function describeSite(site: PodSiteSnapshot, view: View): string {
   const vote = isLearner(site.id, view) ? ", non-voting" : "";
-  return `${site.city}, ${siteWords(site)}${vote}`;
+  return `${site.city}, ${describeSiteStatus(site)}${vote}`;
 }
 
 /** Role, epoch and status, without the city's name. */
-export function siteWords(site: Pick<SitePicture, "role" | "status" | "epoch" | "isUnreachable">): string {
+export function describeSiteStatus(
+  site: Pick<PodSiteSnapshot, "role" | "status" | "epoch" | "isUnreachable">,
+): string {
   if (site.status === "empty") return "nobody here yet";
-  const matter = site.status === "alive" ? "" : `, ${site.status}`;
-  return `${site.role}, epoch ${site.epoch}${site.isUnreachable ? ", unreachable" : matter}`;
+  const statusSuffix = site.status === "alive" ? "" : `, ${site.status}`;
+  return `${site.role}, epoch ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }
 
 /** CSS classes for each state; `ink` is for the glyph. */
@@ -83,7 +85,7 @@ export const stateColours: Record<SiteState, { fill: string; stroke: string; ink
   empty: { fill: "fill-none", stroke: "stroke-outline", ink: "fill-outline" },
 };
 
-export const stateWords: Record<SiteState, string> = {
+export const stateLegend: Record<SiteState, string> = {
   primary: "primary or leader: accepts writes",
   replica: "replica: holds a copy of the data",
   learner: "learner: a non-voting replica",

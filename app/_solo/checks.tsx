@@ -1,11 +1,11 @@
 "use client";
-import { promises } from "@/lib/history/checks/promises";
+import { guaranteesByCheck } from "@/lib/history/checks/promises";
 import type { CheckName, CheckResult, VerdictName } from "@/lib/protocol/report";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import type { Proof } from "../_diagram/stops";
 import { WithTerms } from "../_glossary/term";
 
-export const meanings: Readonly<Record<CheckName, string>> = {
+export const guaranteeDescriptions: Readonly<Record<CheckName, string>> = {
   linearizable: "Linearizability (every read sees the latest write)",
   sequential: "Sequential consistency (all clients see one order)",
   causal: "Causal consistency (causes are seen before effects)",
@@ -18,14 +18,14 @@ export const meanings: Readonly<Record<CheckName, string>> = {
   "split-brain": "No split brain (one primary at a time)",
   "lost-update": "No lost updates (no write is silently overwritten)",
 };
-export const verdictWords: Readonly<Record<VerdictName, string>> = {
+export const verdictLabels: Readonly<Record<VerdictName, string>> = {
   holds: "held",
   violated: "violated",
   unknown: "undecided",
   "no-evidence": "not tested",
   "not-promised": "not applicable",
 };
-const promised = { yes: "guaranteed by this system", no: "not guaranteed", meaningless: "" } as const;
+const guaranteeLabels = { yes: "guaranteed by this system", no: "not guaranteed", meaningless: "" } as const;
 
 /** Checks the run against every consistency guarantee. Each violation links to its counterexample. */
 export function Checks({
@@ -36,7 +36,7 @@ export function Checks({
   readonly checked: CheckedRun | "asked" | null;
   readonly onAsk: () => void;
   /** Called with an index into `proofsOf(checked)`. */
-  readonly onOpen: (place: number) => void;
+  readonly onOpen: (index: number) => void;
 }) {
   if (checked === null || checked === "asked") {
     return (
@@ -82,27 +82,27 @@ function Verdict({
   readonly config: CheckedRun["config"];
   /** Index of the counterexample, or -1 if there is none. */
   readonly proof: number;
-  readonly onOpen: (place: number) => void;
+  readonly onOpen: (index: number) => void;
 }) {
   const { check, verdict, text } = result;
-  const promise = promised[promises[check](config)];
+  const guaranteeLabel = guaranteeLabels[guaranteesByCheck[check](config)];
   return (
     <li className="flex flex-wrap items-center gap-x-6 gap-y-1 py-3">
       <p className="w-96 max-w-full">
         <span className="block font-city text-words">
-          <WithTerms text={meanings[check]} />
+          <WithTerms text={guaranteeDescriptions[check]} />
         </span>
         <span className="text-note text-muted">{check}</span>
       </p>
       <p className="w-44">
-        <span className={verdict === "violated" ? "font-strong" : ""}>{verdictWords[verdict]}</span>
-        {promise !== "" && <span className="block text-note text-muted">{promise}</span>}
+        <span className={verdict === "violated" ? "font-strong" : ""}>{verdictLabels[verdict]}</span>
+        {guaranteeLabel !== "" && <span className="block text-note text-muted">{guaranteeLabel}</span>}
       </p>
       <p className="min-w-64 flex-1 text-note wrap-anywhere">{text}</p>
       {proof !== -1 && (
         <button
           type="button"
-          aria-label={`Show me: ${meanings[check]}`}
+          aria-label={`Show me: ${guaranteeDescriptions[check]}`}
           className="min-h-11 rounded-[0.875rem] bg-sunken px-4 font-strong"
           onClick={() => onOpen(proof)}
         >
@@ -116,12 +116,16 @@ function Verdict({
 /** The witness operations and their time range, for each violated check that has any. */
 export function proofsOf({ checks, ops }: CheckedRun): readonly (Proof & { readonly check: CheckName })[] {
   return checks.flatMap(({ check, witness }) => {
-    const shown = ops.filter(({ id }) => witness?.ops.includes(id));
-    if (shown.length === 0) return [];
+    const witnessOps = ops.filter(({ id }) => witness?.ops.includes(id));
+    if (witnessOps.length === 0) return [];
     return {
-      ...{ check, title: ["Guarantee violated:", `${meanings[check]}.`], ops: shown.map(({ id }) => id) },
-      fromMs: Math.min(...shown.map(({ callMs }) => callMs)),
-      toMs: Math.max(...shown.map(({ callMs, retMs }) => retMs ?? callMs)),
+      ...{
+        check,
+        title: ["Guarantee violated:", `${guaranteeDescriptions[check]}.`],
+        ops: witnessOps.map(({ id }) => id),
+      },
+      fromMs: Math.min(...witnessOps.map(({ callMs }) => callMs)),
+      toMs: Math.max(...witnessOps.map(({ callMs, retMs }) => retMs ?? callMs)),
     };
   });
 }

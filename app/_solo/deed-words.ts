@@ -1,11 +1,11 @@
 import { faultOf, isFault } from "@/lib/faults/all";
-import type { TimedDeed } from "@/lib/tools/solo/scripts";
+import type { TimedAction } from "@/lib/tools/solo/scripts";
 
-type Named = (site: string) => string;
+type NameOf = (site: string) => string;
 
 /** The timeline label of an action, or null if it is not marked there. */
-export function deedWords(deed: TimedDeed, nameOf: Named): string | null {
-  if (isFault(deed)) return faultOf(deed.do).done(deed, nameOf);
-  if (deed.do === "promote") return `${nameOf(deed.site)} promoted`;
-  return deed.do === "configure" ? "settings changed" : null;
+export function timelineLabelOf(action: TimedAction, nameOf: NameOf): string | null {
+  if (isFault(action)) return faultOf(action.do).done(action, nameOf);
+  if (action.do === "promote") return `${nameOf(action.site)} promoted`;
+  return action.do === "configure" ? "settings changed" : null;
 }

@@ -1,100 +1,105 @@
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { Stops } from "@/lib/history/space-time/losses";
-import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import { unreachable } from "@/lib/kernel/assert";
 import type { Command } from "@/lib/protocol/lab/command";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { Report } from "@/lib/protocol/report";
 import { type Verb, verbSchema } from "@/lib/protocol/verb";
-import { openForRules } from "@/lib/sandbox/for-rules";
-import { writers } from "@/lib/tools/export/formats";
+import { loadSandboxIfNeeded } from "@/lib/sandbox/for-rules";
+import { exporters } from "@/lib/tools/export/formats";
 import type { FormatName } from "@/lib/tools/export/names";
-import { createSoloDesk, type SoloCommand, type SoloDesk, type SoloState } from "@/lib/tools/solo/desk";
+import {
+  createSoloController,
+  type SoloCommand,
+  type SoloController,
+  type SoloState,
+} from "@/lib/tools/solo/desk";
 import type { Script } from "@/lib/tools/solo/scripts";
 import type { SoloRun } from "@/lib/tools/solo/solo";
 
 /** Messages from the page to the Worker that runs the sandbox simulation. */
-export type ToDesk =
+export type ToSoloWorker =
   | { readonly ask: "command"; readonly command: SoloCommand }
   /** The map's controls are shared with the console. Commands that are not scenario verbs are ignored. */
   | { readonly ask: "perform"; readonly commands: readonly Command[] }
   /** Selects the site to inspect, if any. */
   | { readonly ask: "look"; readonly site: string | null }
-  | { readonly ask: "question"; readonly question: Question; readonly id: number };
+  | { readonly ask: "question"; readonly question: SoloQuery; readonly id: number };
 
 /** On-demand queries, whose results are too large to send with every state update. */
-export type Question =
+export type SoloQuery =
   | { readonly of: "scenario" | "report" | "stops" }
   /** A time slice for the space-time diagram. */
-  | { readonly of: "piece"; readonly piece: PieceAsked }
+  | { readonly of: "piece"; readonly piece: SpaceTimeQuery }
   /** Exports the run so far. */
   | { readonly of: "save"; readonly format: FormatName };
-type Answer = string | Script | Report | Stops | SpaceTimePiece;
-export type FromDesk =
+type QueryResult = string | Script | Report | Stops | SpaceTimeWindow;
+export type FromSoloWorker =
   | {
       readonly is: "state";
       readonly state: Omit<SoloState, "picture">;
       /** Null if unchanged since the previous message. */
-      readonly picture: PodPicture | null;
+      readonly picture: PodSnapshot | null;
       readonly site: EngineSnapshot | null;
     }
-  | { readonly is: "answer"; readonly id: number; readonly value: Answer }
+  | { readonly is: "answer"; readonly id: number; readonly value: QueryResult }
   | { readonly is: "failed"; readonly why: string };
 
 const tickMs = 100;
-let desk: SoloDesk | null = null;
-let looksAt: string | null = null;
-let shown: PodPicture | null = null;
-let tickedAt = performance.now();
+let controller: SoloController | null = null;
+let inspectedSite: string | null = null;
+let lastSentSnapshot: PodSnapshot | null = null;
+let lastTickAt = performance.now();
 
-function send(message: FromDesk): void {
+function send(message: FromSoloWorker): void {
   self.postMessage(message);
 }
 
-function show(): void {
-  if (desk === null) return;
-  const site = looksAt === null ? null : desk.run().site(looksAt);
-  const { picture, ...state } = desk.state();
-  send({ is: "state", state, picture: picture === shown ? null : picture, site });
-  shown = picture;
+function publishState(): void {
+  if (controller === null) return;
+  const site = inspectedSite === null ? null : controller.run().site(inspectedSite);
+  const { picture, ...state } = controller.state();
+  send({ is: "state", state, picture: picture === lastSentSnapshot ? null : picture, site });
+  lastSentSnapshot = picture;
 }
 
 /** Advances the run by the elapsed time, capped at four ticks so that it does not jump after the Worker stalls. */
 function tick(): void {
   const now = performance.now();
-  const wasPlaying = desk?.state().isPlaying ?? false;
-  desk?.tick(Math.min(now - tickedAt, 4 * tickMs));
-  tickedAt = now;
-  if (wasPlaying) show();
+  const wasPlaying = controller?.state().isPlaying ?? false;
+  controller?.tick(Math.min(now - lastTickAt, 4 * tickMs));
+  lastTickAt = now;
+  if (wasPlaying) publishState();
 }
 
-function answer(message: ToDesk): void {
+function handleMessage(message: ToSoloWorker): void {
   switch (message.ask) {
     case "command":
-      if (message.command.do === "open" && desk === null) {
-        desk = createSoloDesk(message.command.scenario, message.command.atMs);
-      } else desk?.perform(message.command);
-      show();
+      if (message.command.do === "open" && controller === null) {
+        controller = createSoloController(message.command.scenario, message.command.atMs);
+      } else controller?.perform(message.command);
+      publishState();
       break;
     case "perform":
-      desk?.perform({ do: "perform", verbs: message.commands.flatMap(verbIn) });
-      show();
+      controller?.perform({ do: "perform", verbs: message.commands.flatMap(toVerb) });
+      publishState();
       break;
     case "look":
-      looksAt = message.site;
-      show();
+      inspectedSite = message.site;
+      publishState();
       break;
     case "question":
-      if (desk !== null)
-        send({ is: "answer", id: message.id, value: answerTo(message.question, desk.run()) });
+      if (controller !== null)
+        send({ is: "answer", id: message.id, value: runQuery(message.question, controller.run()) });
   }
 }
 
-function verbIn(command: Command): Verb | [] {
+function toVerb(command: Command): Verb | [] {
   return verbSchema.safeParse(command).data ?? [];
 }
 
-function answerTo(question: Question, run: SoloRun): Answer {
+function runQuery(question: SoloQuery, run: SoloRun): QueryResult {
   switch (question.of) {
     case "scenario":
       return run.scenario();
@@ -105,28 +110,28 @@ function answerTo(question: Question, run: SoloRun): Answer {
     case "piece":
       return run.spaceTime().piece(question.piece);
     case "save":
-      return writers[question.format](run.recording());
+      return exporters[question.format](run.recording());
     default:
       return unreachable(question);
   }
 }
 
 /** Serialises message handling, because `open` may have to wait for the merge function runtime. */
-let turn = Promise.resolve();
-self.onmessage = ({ data }: MessageEvent<ToDesk>) => {
-  turn = turn
-    .then(() => prepared(data))
-    .then(answer)
-    .catch(tellFailure);
+let queue = Promise.resolve();
+self.onmessage = ({ data }: MessageEvent<ToSoloWorker>) => {
+  queue = queue
+    .then(() => loadRuntimeFor(data))
+    .then(handleMessage)
+    .catch(reportFailure);
 };
 
-async function prepared(message: ToDesk): Promise<ToDesk> {
+async function loadRuntimeFor(message: ToSoloWorker): Promise<ToSoloWorker> {
   if (message.ask === "command" && message.command.do === "open")
-    await openForRules(message.command.scenario.cluster?.app?.rules);
+    await loadSandboxIfNeeded(message.command.scenario.cluster?.app?.rules);
   return message;
 }
 
-function tellFailure(error: unknown): void {
+function reportFailure(error: unknown): void {
   send({ is: "failed", why: error instanceof Error ? error.message : String(error) });
 }
 setInterval(tick, tickMs);

@@ -1,6 +1,6 @@
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { Stops } from "@/lib/history/space-time/losses";
-import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { Report } from "@/lib/protocol/report";
 import type { Store } from "@/lib/session/view-model";
@@ -8,9 +8,9 @@ import type { FormatName } from "@/lib/tools/export/names";
 import type { SoloCommand, SoloState } from "@/lib/tools/solo/desk";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { createAnswers } from "../_kit/worker";
-import type { FromDesk, Question, ToDesk } from "./desk-worker";
-import { linkOf, type SharedMoment, seenIn } from "./link";
+import { createRequestTracker } from "../_kit/worker";
+import type { FromSoloWorker, SoloQuery, ToSoloWorker } from "./desk-worker";
+import { encodeRunLink, type SharedMoment, sharedWriteCountsOf } from "./link";
 
 /** The page's view of the run. Null until the first snapshot. */
 export type SoloView = {
@@ -22,18 +22,18 @@ export type SoloView = {
 } | null;
 
 /** Queries supported by both live and recorded runs. */
-export type RunAnswers = {
+export type RunQueries = {
   readonly stops: () => Promise<Stops>;
   /** Runs the consistency checks. */
   readonly checked: () => Promise<CheckedRun>;
   /** A time slice for the space-time diagram. */
-  readonly piece: (piece: PieceAsked) => Promise<SpaceTimePiece>;
+  readonly piece: (piece: SpaceTimeQuery) => Promise<SpaceTimeWindow>;
   /** Exports the run so far. */
   readonly save: (format: FormatName) => Promise<string>;
 };
 
 /** The page's handle on a simulation that runs in a Worker. */
-export type Desk = RunAnswers & {
+export type SoloClient = RunQueries & {
   readonly store: Store<SoloView>;
   readonly do: (command: SoloCommand) => void;
   /** Applies commands from the map's controls. */
@@ -46,47 +46,47 @@ export type Desk = RunAnswers & {
   readonly close: () => void;
 };
 
-const hire = () => new Worker(new URL("./desk-worker.ts", import.meta.url), { type: "module" });
+const createWorker = () => new Worker(new URL("./desk-worker.ts", import.meta.url), { type: "module" });
 
 /** Started early, so that it loads in parallel with the page. */
-let woken: Worker | null = null;
+let preloadedWorker: Worker | null = null;
 
-export function wakeDesk(): void {
-  woken ??= hire();
+export function preloadSoloWorker(): void {
+  preloadedWorker ??= createWorker();
 }
 
 /** Starts a simulation in a Worker. `first` is a precomputed initial state to show until the Worker responds. */
-export function openDesk({ scenario, atMs }: SharedMoment, first: SoloState | null = null): Desk {
-  const worker = woken ?? hire();
-  woken = null;
+export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloState | null = null): SoloClient {
+  const worker = preloadedWorker ?? createWorker();
+  preloadedWorker = null;
   const listeners = new Set<() => void>();
-  const answers = createAnswers();
+  const requests = createRequestTracker();
   let view: SoloView = first && { state: first, site: null, failed: null };
 
-  const post = (message: ToDesk) => worker.postMessage(message);
-  const order = (command: SoloCommand) => post({ ask: "command", command });
-  function ask<Answer>(question: Question): Promise<Answer> {
-    return answers.ask((id) => post({ ask: "question", question, id }));
+  const post = (message: ToSoloWorker) => worker.postMessage(message);
+  const sendCommand = (command: SoloCommand) => post({ ask: "command", command });
+  function query<Answer>(question: SoloQuery): Promise<Answer> {
+    return requests.ask((id) => post({ ask: "question", question, id }));
   }
 
-  worker.onmessage = ({ data }: MessageEvent<FromDesk>) => {
+  worker.onmessage = ({ data }: MessageEvent<FromSoloWorker>) => {
     if (data.is === "answer") {
-      answers.came(data.id, data.value);
+      requests.came(data.id, data.value);
       return;
     }
     if (data.is === "state") {
       const picture = data.picture ?? view?.state.picture;
       if (picture !== undefined) view = { state: { ...data.state, picture }, site: data.site, failed: null };
     } else {
-      answers.failed(new Error(data.why));
+      requests.failed(new Error(data.why));
       if (view !== null) view = { ...view, failed: data.why };
     }
     for (const listener of listeners) listener();
   };
-  order({ do: "open", scenario, atMs });
+  sendCommand({ do: "open", scenario, atMs });
 
-  const script = () => ask<Script>({ of: "scenario" });
-  const report = () => ask<Report>({ of: "report" });
+  const script = () => query<Script>({ of: "scenario" });
+  const report = () => query<Report>({ of: "report" });
   return {
     store: {
       get: () => view,
@@ -95,20 +95,20 @@ export function openDesk({ scenario, atMs }: SharedMoment, first: SoloState | nu
         return () => listeners.delete(listener);
       },
     },
-    do: order,
+    do: sendCommand,
     perform: (commands) => post({ ask: "perform", commands }),
     look: (site) => post({ ask: "look", site }),
     scenario: script,
     report,
     checked: report,
-    stops: () => ask({ of: "stops" }),
-    piece: (piece) => ask({ of: "piece", piece }),
-    save: (format) => ask({ of: "save", format }),
+    stops: () => query({ of: "stops" }),
+    piece: (piece) => query({ of: "piece", piece }),
+    save: (format) => query({ of: "save", format }),
     async link() {
       const scenario = await script();
-      if (view === null) return linkOf({ scenario, atMs: 0 });
+      if (view === null) return encodeRunLink({ scenario, atMs: 0 });
       const { atMs, picture } = view.state;
-      return linkOf({ scenario, atMs, seen: seenIn(picture.figures) });
+      return encodeRunLink({ scenario, atMs, seen: sharedWriteCountsOf(picture.figures) });
     },
     close: () => worker.terminate(),
   };

@@ -1,15 +1,15 @@
-import type { SpaceTimePiece } from "@/lib/history/space-time/space-time";
-import { momentsOf, type PrimaryNoun } from "../_diagram/stops";
+import type { SpaceTimeWindow } from "@/lib/history/space-time/space-time";
+import { diagramEventsOf, type PrimaryNoun } from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
 
 /** A text alternative to the diagram. Events on a node can be selected, as in the diagram. */
-export function Moments({
+export function DiagramEventList({
   piece,
   nameOf,
   primary,
   onChoose,
 }: {
-  readonly piece: SpaceTimePiece;
+  readonly piece: SpaceTimeWindow;
   readonly nameOf: (node: string) => string;
   readonly primary: PrimaryNoun;
   readonly onChoose: (node: string, atMs: number) => void;
@@ -18,7 +18,7 @@ export function Moments({
     <details className="mt-5">
       <summary className="min-h-11 cursor-pointer py-2 font-city">Show these events as a list</summary>
       <ol className="mt-1">
-        {momentsOf(piece, nameOf, primary).map(({ atMs, text, node }) => (
+        {diagramEventsOf(piece, nameOf, primary).map(({ atMs, text, node }) => (
           <li key={`${atMs} ${text}`} className="flex min-h-9 items-center">
             <span className="mr-3 text-muted tabular-nums">
               {clockTime(atMs)}.{String(Math.floor(atMs % 1000)).padStart(3, "0")}

@@ -1,7 +1,7 @@
-export const ownSystem = "Custom settings";
+export const customSystemLabel = "Custom settings";
 
 /** Stands in for the system selector until it loads. `onReach` fires on hover, to start loading. */
-export function OneSystem({
+export function SystemChoicePlaceholder({
   name,
   className,
   onReach,
@@ -12,7 +12,7 @@ export function OneSystem({
 }) {
   return (
     <select aria-label="System" className={className} onPointerEnter={onReach}>
-      <option>{name ?? ownSystem}</option>
+      <option>{name ?? customSystemLabel}</option>
     </select>
   );
 }

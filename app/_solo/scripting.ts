@@ -1,34 +1,34 @@
 import type { Verb } from "@/lib/protocol/verb";
 import type { WhatIfRow } from "@/lib/tools/solo/what-if";
-import type { Desk } from "./desk";
-import { soloAddress } from "./link";
+import type { SoloClient } from "./desk";
+import { soloUrl } from "./link";
 
 /** The sandbox's `window.faultline` API, which mirrors its controls. */
-function scriptOf(desk: Desk) {
+function createScriptingApi(client: SoloClient) {
   const started = new Promise<void>((resolve) => {
-    const stop = desk.store.subscribe(() => {
-      if (desk.store.get() === null) return;
+    const stop = client.store.subscribe(() => {
+      if (client.store.get() === null) return;
       stop();
       resolve();
     });
   });
   return {
     ready: started,
-    perform: (verb: Verb) => desk.do({ do: "perform", verbs: [verb] }),
-    scenario: desk.scenario,
-    link: async () => `${soloAddress()}#${await desk.link()}`,
-    goTo: (ms: number) => desk.do({ do: "go", atMs: ms }),
-    pause: () => desk.do({ do: "pause" }),
-    play: (speed = 1) => desk.do({ do: "play", speed }),
-    report: desk.report,
+    perform: (verb: Verb) => client.do({ do: "perform", verbs: [verb] }),
+    scenario: client.scenario,
+    link: async () => `${soloUrl()}#${await client.link()}`,
+    goTo: (ms: number) => client.do({ do: "go", atMs: ms }),
+    pause: () => client.do({ do: "pause" }),
+    play: (speed = 1) => client.do({ do: "play", speed }),
+    report: client.report,
     async whatIf(presets?: readonly string[]): Promise<readonly WhatIfRow[]> {
-      const { askAll, changesOf } = await import("./behind");
-      const [systems] = changesOf(await desk.scenario(), null);
-      const asked = systems?.variants.filter(({ id }) => presets?.includes(id) ?? true) ?? [];
+      const { simulateVariants, comparisonAxesOf } = await import("./behind");
+      const [systems] = comparisonAxesOf(await client.scenario(), null);
+      const variants = systems?.variants.filter(({ id }) => presets?.includes(id) ?? true) ?? [];
       const rows: WhatIfRow[] = [];
       return new Promise((resolve) => {
-        askAll(
-          asked,
+        simulateVariants(
+          variants,
           (row) => rows.push(row),
           () => resolve(rows),
         );
@@ -38,10 +38,10 @@ function scriptOf(desk: Desk) {
 }
 
 /** Installs `window.faultline`. Returns a function that removes it. */
-export function installSoloScript(desk: Desk): () => void {
-  const script = scriptOf(desk);
-  Object.assign(window, { faultline: script });
+export function installSoloScript(client: SoloClient): () => void {
+  const api = createScriptingApi(client);
+  Object.assign(window, { faultline: api });
   return () => {
-    if ((Reflect.get(window, "faultline") as unknown) === script) Reflect.deleteProperty(window, "faultline");
+    if ((Reflect.get(window, "faultline") as unknown) === api) Reflect.deleteProperty(window, "faultline");
   };
 }

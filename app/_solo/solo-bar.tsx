@@ -1,32 +1,32 @@
 import { Link } from "lucide-react";
 import { lazy, Suspense, useEffect, useState } from "react";
 import { repairsOf } from "@/lib/faults/reducer";
-import { whomAllWaitFor } from "@/lib/picture/hints";
+import { describeSeedWait } from "@/lib/picture/hints";
 import type { Command } from "@/lib/protocol/lab/command";
-import type { PodPicture } from "@/lib/protocol/lab/picture";
+import type { PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { SoloState } from "@/lib/tools/solo/desk";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { groupsOf } from "../_console/instrument";
+import { partitionGroupsOf } from "../_console/instrument";
 import { copyText } from "../_kit/clipboard";
 import { cx } from "../_kit/cx";
 import { download } from "../_kit/download";
-import { isSingleFile, pageAt } from "../_kit/pages";
+import { isSingleFile, pageHref } from "../_kit/pages";
 import { Wordmark } from "../_kit/wordmark";
 import type { CutLine } from "../_map/cut-line";
-import type { Desk } from "./desk";
-import { soloAddress } from "./link";
-import { OneSystem } from "./one-system";
+import type { SoloClient } from "./desk";
+import { soloUrl } from "./link";
+import { SystemChoicePlaceholder } from "./one-system";
 import { SaveMenu } from "./save-menu";
-import { calmAfterMs, WhatIfButton } from "./what-if-button";
+import { preloadDelayMs, WhatIfButton } from "./what-if-button";
 
 const button =
   "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
 const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline`;
 /** On a phone these buttons sit beside the hint. An extra row would shift the map mid-gesture. */
-const comesAndGoes =
+const transientButtonClass =
   "max-sm:absolute max-sm:right-4 max-sm:bottom-3 max-sm:w-24 max-sm:justify-center max-sm:text-note max-sm:leading-tight max-sm:whitespace-normal";
 /** A fixed width prevents a layout shift when the options load. On a phone the selector has its own row. */
-const systems = `${button} w-72 max-sm:w-full bg-surface inset-ring-[1.5px] inset-ring-outline`;
+const selectorClass = `${button} w-72 max-sm:w-full bg-surface inset-ring-[1.5px] inset-ring-outline`;
 
 /** Loaded lazily because it imports the data of every preset. */
 const SystemChoice = lazy(async () => ({ default: (await import("./behind")).SystemChoice }));
@@ -43,7 +43,7 @@ export function SoloBar({
   onWhy,
   onWhatIf,
 }: {
-  readonly desk: Desk;
+  readonly desk: SoloClient;
   readonly state: SoloState;
   readonly failed: string | null;
   /** A partition line that has been drawn but not yet applied. */
@@ -54,9 +54,9 @@ export function SoloBar({
   readonly onWhy: () => void;
   readonly onWhatIf: (scenario: Script) => void;
 }) {
-  const [isWanted, setIsWanted] = useState(false);
+  const [shouldLoadPresets, setShouldLoadPresets] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setIsWanted(true), calmAfterMs);
+    const timer = setTimeout(() => setShouldLoadPresets(true), preloadDelayMs);
     return () => clearTimeout(timer);
   }, []);
   const pod = state.picture;
@@ -71,11 +71,15 @@ export function SoloBar({
           Back
         </button>
       )}
-      <Suspense fallback={<OneSystem name={state.system} className={systems} />}>
-        {isWanted ? (
-          <SystemChoice desk={desk} preset={pod.preset} className={systems} />
+      <Suspense fallback={<SystemChoicePlaceholder name={state.system} className={selectorClass} />}>
+        {shouldLoadPresets ? (
+          <SystemChoice desk={desk} preset={pod.preset} className={selectorClass} />
         ) : (
-          <OneSystem name={state.system} className={systems} onReach={() => setIsWanted(true)} />
+          <SystemChoicePlaceholder
+            name={state.system}
+            className={selectorClass}
+            onReach={() => setShouldLoadPresets(true)}
+          />
         )}
       </Suspense>
       <p
@@ -87,7 +91,7 @@ export function SoloBar({
       >
         {failed ?? hintOf(pod, line)}{" "}
         {state.deeds.length === 0 && (
-          <a href={pageAt("news") || `${soloAddress()}?scenario`} className="whitespace-nowrap underline">
+          <a href={pageHref("news") || `${soloUrl()}?scenario`} className="whitespace-nowrap underline">
             Or watch an example.
           </a>
         )}
@@ -96,10 +100,10 @@ export function SoloBar({
         {line !== null ? (
           <button
             type="button"
-            className={`${button} ${comesAndGoes} bg-text font-strong text-canvas`}
+            className={`${button} ${transientButtonClass} bg-text font-strong text-canvas`}
             onClick={() => {
               onCut();
-              void perform({ do: "partition", groups: groupsOf(line, pod) });
+              void perform({ do: "partition", groups: partitionGroupsOf(line, pod) });
             }}
           >
             Partition along the line
@@ -108,7 +112,7 @@ export function SoloBar({
           repairs.length > 0 && (
             <button
               type="button"
-              className={`${button} ${comesAndGoes} bg-surface font-strong inset-ring-3 inset-ring-text`}
+              className={`${button} ${transientButtonClass} bg-surface font-strong inset-ring-3 inset-ring-text`}
               onClick={() => void perform(...repairs)}
             >
               Heal everything
@@ -148,10 +152,10 @@ export function SoloBar({
   );
 }
 
-function hintOf(pod: PodPicture, line: CutLine | null): string {
+function hintOf(pod: PodSnapshot, line: CutLine | null): string {
   if (line !== null) return "The line shows the two sides of the partition. Press Escape to cancel.";
   return (
-    whomAllWaitFor(pod) ??
+    describeSeedWait(pod) ??
     pod.hints[0] ??
     pod.waitingFor ??
     "Click a city to break it, or drag a line to partition the network."
@@ -159,46 +163,46 @@ function hintOf(pod: PodPicture, line: CutLine | null): string {
 }
 
 /** The template element that holds the encoded run. */
-const place = /(<script type="text\/plain" id="run">)[^<]*(<\/script>)/;
+const runSlotPattern = /(<script type="text\/plain" id="run">)[^<]*(<\/script>)/;
 
 /** Downloads the run as a self-contained HTML page that works offline. */
 async function saveOneFile(link: string): Promise<void> {
-  const page = (await ownText()) ?? (await fetched());
-  download("faultline.html", page.replace(place, `$1${link}$2`), "text/html");
+  const page = (await templateFromDocument()) ?? (await fetchTemplate());
+  download("faultline.html", page.replace(runSlotPattern, `$1${link}$2`), "text/html");
 }
 
 /** A saved page is its own template, once the rendered content is removed. Null on any other page. */
-async function ownText(): Promise<string | null> {
-  if (pageAt("solo") !== "") return null;
+async function templateFromDocument(): Promise<string | null> {
+  if (pageHref("solo") !== "") return null;
   const page = document.documentElement.cloneNode(true) as HTMLElement;
   page.querySelector("#page")?.replaceChildren();
   return `<!doctype html>\n${page.outerHTML}`;
 }
 
-async function fetched(): Promise<string> {
-  const answer = await fetch(new URL("one-file.html", `${soloAddress().replace(/\/(index\.html)?$/, "")}/`));
-  if (!answer.ok) throw new Error(`Could not load the page template: ${answer.status}`);
-  return answer.text();
+async function fetchTemplate(): Promise<string> {
+  const response = await fetch(new URL("one-file.html", `${soloUrl().replace(/\/(index\.html)?$/, "")}/`));
+  if (!response.ok) throw new Error(`Could not load the page template: ${response.status}`);
+  return response.text();
 }
 
 /** Copies a link to the run and also puts it in the address bar, in case copying fails. */
-function ShareButton({ desk, className }: { readonly desk: Desk; readonly className: string }) {
-  const [said, setSaid] = useState<string | null>(null);
+function ShareButton({ desk, className }: { readonly desk: SoloClient; readonly className: string }) {
+  const [status, setStatus] = useState<string | null>(null);
   async function share(): Promise<void> {
-    const link = desk.link().then((fragment) => `${soloAddress()}#${fragment}`);
+    const link = desk.link().then((fragment) => `${soloUrl()}#${fragment}`);
     const copying = copyText(link);
     const address = await link;
     const isHere = address.split("#")[0] === location.href.split(/[?#]/)[0];
     if (isHere) history.replaceState(null, "", address);
     const isCopied = await copying;
     if (!isCopied && !isHere) location.assign(address);
-    setSaid(isCopied ? "Copied" : "Link is in the address bar");
-    setTimeout(() => setSaid(null), 2500);
+    setStatus(isCopied ? "Copied" : "Link is in the address bar");
+    setTimeout(() => setStatus(null), 2500);
   }
   return (
     <button type="button" className={className} onClick={() => void share()}>
       <Link aria-hidden="true" className="size-4 max-sm:hidden" />
-      <span aria-live="polite">{said ?? "Copy link"}</span>
+      <span aria-live="polite">{status ?? "Copy link"}</span>
     </button>
   );
 }

@@ -3,41 +3,41 @@ import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } fr
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { SessionId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
-import type { SitePicture } from "@/lib/protocol/lab/picture";
+import type { PodSiteSnapshot } from "@/lib/protocol/lab/picture";
 import { cities } from "@/lib/scenario/cities";
-import type { KeptRun, SoloResult, SoloState } from "@/lib/tools/solo/desk";
+import type { ArchivedRun, SoloResult, SoloState } from "@/lib/tools/solo/desk";
 import { firstRun } from "@/lib/tools/solo/first-run";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { type Chosen, Instrument } from "../_console/instrument";
+import { FaultMap, type MapSelection } from "../_console/instrument";
 import { seconds, shortValue } from "../_kit/format";
-import { later } from "../_kit/later";
+import { lazyComponent } from "../_kit/later";
 import { Narrator } from "../_kit/narrator";
 import { useStore } from "../_kit/use-store";
 import type { CutLine } from "../_map/cut-line";
-import { CitiesAloud } from "../_map/marks";
-import { mapOf } from "../_map/of-lab";
+import { ScreenReaderCities } from "../_map/marks";
+import { mapModelOf } from "../_map/of-lab";
 import { VersionsKept } from "../_merge/versions-kept";
-import { siteWords } from "../_site/site-state";
-import { type Desk, openDesk, type SoloView } from "./desk";
-import { differenceOf, type SharedMoment } from "./link";
+import { describeSiteStatus } from "../_site/site-state";
+import { openSoloClient, type SoloClient, type SoloView } from "./desk";
+import { describeVersionMismatch, type SharedMoment } from "./link";
 import { OutageCard } from "./outage-card";
 import { installSoloScript } from "./scripting";
-import { ServedStrip } from "./served-strip";
+import { AvailabilityStrip } from "./served-strip";
 import { SoloBar } from "./solo-bar";
 import { titleOf } from "./story-title";
 import { TimeBar } from "./time-bar";
-import { Waking } from "./waking";
+import { SimulationLoading } from "./waking";
 
 /** How often the run is saved to the URL, in simulated time. A reload loses at most this much. */
-const keepEveryMs = 3000;
+const urlSaveIntervalMs = 3000;
 const noLab = { cities: [] };
 
-const behind = () => import("./behind");
-const StorySoFar = later(async () => (await behind()).StorySoFar);
-const WhatIf = later(async () => (await behind()).WhatIf, <Waking />);
-const Why = later(async () => (await behind()).Why, <Waking />);
+const loadDeferredChunk = () => import("./behind");
+const StorySoFar = lazyComponent(async () => (await loadDeferredChunk()).ScenarioNarration);
+const WhatIf = lazyComponent(async () => (await loadDeferredChunk()).WhatIf, <SimulationLoading />);
+const Why = lazyComponent(async () => (await loadDeferredChunk()).Why, <SimulationLoading />);
 /** Space left of the map for the downtime timer, in city label heights. */
-const besideCard = 15;
+const outageCardWidth = 15;
 
 /** The single-user sandbox: a simulated cluster on an interactive map, with a timeline below it. */
 export function SoloPage({
@@ -53,10 +53,10 @@ export function SoloPage({
   /** Returns to the page that opened this run. When set, the run is not saved to the URL. */
   readonly onBack?: () => void;
 }) {
-  const [desk, setDesk] = useState<Desk | null>(null);
+  const [desk, setDesk] = useState<SoloClient | null>(null);
   // A layout effect, so that the first paint already shows the run.
   useLayoutEffect(() => {
-    const opened = openDesk(place, first);
+    const opened = openSoloClient(place, first);
     const remove = installSoloScript(opened);
     setDesk(opened);
     return () => {
@@ -65,38 +65,38 @@ export function SoloPage({
     };
   }, [place, first]);
   return desk === null ? (
-    <Waking />
+    <SimulationLoading />
   ) : (
-    <Table desk={desk} isEmbedded={isEmbedded} onBack={onBack ?? null} place={place} />
+    <SandboxView desk={desk} isEmbedded={isEmbedded} onBack={onBack ?? null} place={place} />
   );
 }
 
-function Table({
+function SandboxView({
   desk,
   isEmbedded,
   onBack,
   place,
 }: {
-  readonly desk: Desk;
+  readonly desk: SoloClient;
   readonly isEmbedded: boolean;
   readonly onBack: (() => void) | null;
   readonly place: SharedMoment;
 }) {
   const view = useStore(desk.store);
-  const [chosen, setChosen] = useState<Chosen | null>(null);
+  const [chosen, setChosen] = useState<MapSelection | null>(null);
   const [line, setLine] = useState<CutLine | null>(null);
   const [inside, setInside] = useState<string | null>(null);
-  const [asked, setAsked] = useState<Script | null>(null);
+  const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
   const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
-  const difference = useDifference(place.seen ?? null, view);
+  const difference = useVersionMismatch(place.seen ?? null, view);
   const deeds = view?.state.deeds.length ?? 0;
-  const isKept = deeds > 0 && onBack === null;
-  const moment = Math.floor((view?.state.atMs ?? 0) / keepEveryMs);
+  const shouldSaveToUrl = deeds > 0 && onBack === null;
+  const saveTick = Math.floor((view?.state.atMs ?? 0) / urlSaveIntervalMs);
   // Store the run in the URL, so that it survives a reload and can be bookmarked.
   // biome-ignore lint/correctness/useExhaustiveDependencies: saves after every action, and periodically.
   useEffect(() => {
-    if (isKept) void desk.link().then((link) => history.replaceState(null, "", `#${link}`));
-  }, [desk, deeds, moment, isKept]);
+    if (shouldSaveToUrl) void desk.link().then((link) => history.replaceState(null, "", `#${link}`));
+  }, [desk, deeds, saveTick, shouldSaveToUrl]);
   const perform = useCallback(
     (...commands: readonly Command[]): Promise<boolean> => {
       desk.perform(commands);
@@ -104,7 +104,7 @@ function Table({
     },
     [desk],
   );
-  const look = useCallback(
+  const inspect = useCallback(
     (id: string | null) => {
       setInside(id);
       setChosen(null);
@@ -112,53 +112,55 @@ function Table({
     },
     [desk],
   );
-  const shown = view?.state.picture ?? null;
+  const snapshot = view?.state.picture ?? null;
   // The clock updates ten times a second, but the map changes far less often.
   const map = useMemo(
     () => (
-      <Instrument
+      <FaultMap
         lab={noLab}
-        pod={shown}
+        pod={snapshot}
         run={(_, ...commands) => perform(...commands)}
         chosen={chosen}
         onChoose={setChosen}
         cut={line}
         onCut={setLine}
-        onDetails={() => look(chosen?.[0] ?? null)}
-        aside={besideCard}
+        onDetails={() => inspect(chosen?.[0] ?? null)}
+        aside={outageCardWidth}
       />
     ),
-    [shown, chosen, line, perform, look],
+    [snapshot, chosen, line, perform, inspect],
   );
-  if (view === null) return <Waking />;
+  if (view === null) return <SimulationLoading />;
   const { state, site, failed } = view;
   const pod = state.picture;
   const nameOf = (id: string) => pod.sites.find((each) => each.id === id)?.city ?? id;
 
-  if (asked !== null) {
+  if (whatIfScript !== null) {
     const open = (script: Script) => {
       desk.do({ do: "open", scenario: script, atMs: state.headMs });
-      setAsked(null);
+      setWhatIfScript(null);
     };
-    const close = () => setAsked(null);
-    return <WhatIf scenario={asked} mine={pod.preset} nameOf={cityName} onOpen={open} onClose={close} />;
+    const close = () => setWhatIfScript(null);
+    return (
+      <WhatIf scenario={whatIfScript} mine={pod.preset} nameOf={cityName} onOpen={open} onClose={close} />
+    );
   }
   if (whyAtMs !== null) {
     return <Why run={desk} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;
   }
-  function askWhy(atMs: number): void {
+  function openDiagram(atMs: number): void {
     desk.do({ do: "pause" });
     setWhyAtMs(atMs);
   }
-  const insideSite = pod.sites.find(({ id }) => id === inside);
+  const inspectedSite = pod.sites.find(({ id }) => id === inside);
   return (
     <main className="board flex h-page min-h-[34rem] flex-col bg-canvas">
       {!isEmbedded && (
         <SoloBar
           {...{ desk, state, failed, line, perform, onBack }}
           onCut={() => setLine(null)}
-          onWhy={() => askWhy(state.atMs)}
-          onWhatIf={setAsked}
+          onWhy={() => openDiagram(state.atMs)}
+          onWhatIf={setWhatIfScript}
         />
       )}
       {state.name !== firstRun.name && !isEmbedded && (
@@ -166,7 +168,7 @@ function Table({
           {titleOf(state.name)}
         </p>
       )}
-      {isStory(place, state) && (
+      {isUnalteredScenario(place, state) && (
         <StorySoFar desk={desk} script={place.scenario} atMs={state.atMs} nameOf={nameOf} />
       )}
       {difference !== null && (
@@ -177,26 +179,26 @@ function Table({
       <div className="relative min-h-0 flex-1 text-says max-sm:text-words">
         {map}
         <OutageCard outage={pod.outage} atMs={state.atMs} />
-        {insideSite !== undefined && (
-          <CityInside desk={desk} site={insideSite} inside={site} onClose={() => look(null)} />
+        {inspectedSite !== undefined && (
+          <SiteInspector desk={desk} site={inspectedSite} inside={site} onClose={() => inspect(null)} />
         )}
       </div>
-      {!isEmbedded && <KeptRuns desk={desk} state={state} />}
-      <TimeBar desk={desk} state={state} nameOf={nameOf} onWhy={askWhy} />
-      <CitiesAloud cities={mapOf([], pod).cities} />
+      {!isEmbedded && <PreviousRuns desk={desk} state={state} />}
+      <TimeBar desk={desk} state={state} nameOf={nameOf} onWhy={openDiagram} />
+      <ScreenReaderCities cities={mapModelOf([], pod).cities} />
       <Narrator sentences={[pod.waitingFor, pod.conflicts[0]?.text ?? null]} />
     </main>
   );
 }
 
 /** Warns if the run's initial metrics differ from those that the link's author saw. */
-function useDifference(seen: SharedMoment["seen"] | null, view: SoloView): string | null {
+function useVersionMismatch(seen: SharedMoment["seen"] | null, view: SoloView): string | null {
   const [difference, setDifference] = useState<string | null>(null);
   const isCompared = useRef(false);
   useEffect(() => {
     if (view === null || isCompared.current) return;
     isCompared.current = true;
-    if (seen) setDifference(differenceOf(seen, view.state.picture.figures));
+    if (seen) setDifference(describeVersionMismatch(seen, view.state.picture.figures));
   }, [view, seen]);
   return difference;
 }
@@ -205,7 +207,7 @@ function useDifference(seen: SharedMoment["seen"] | null, view: SoloView): strin
  * True for an authored scenario that the user has not altered. A link into the middle of one is recognised by its
  * expectations, which interactive runs lack.
  */
-function isStory({ scenario, atMs }: SharedMoment, { deeds, kept }: SoloState): boolean {
+function isUnalteredScenario({ scenario, atMs }: SharedMoment, { deeds, kept }: SoloState): boolean {
   const { timeline = [], expect = [] } = scenario;
   const isWritten = timeline.length > 0 && (atMs === 0 || expect.length > 0);
   return isWritten && deeds.length === timeline.length && kept.length === 0;
@@ -214,22 +216,22 @@ function isStory({ scenario, atMs }: SharedMoment, { deeds, kept }: SoloState): 
 /** Uses the built-in list, because "What if?" may add cities that this run does not have. */
 const cityName = (id: string) => cities.find((city) => city.id === id)?.city ?? id;
 
-const me = "you" as SessionId;
-const keysShown = 8;
+const userSession = "you" as SessionId;
+const maxKeysShown = 8;
 
 /** A site as its student would see it: its role, its data and a vote button. */
-function CityInside({
+function SiteInspector({
   desk,
   site,
   inside,
   onClose,
 }: {
-  readonly desk: Desk;
-  readonly site: SitePicture;
+  readonly desk: SoloClient;
+  readonly site: PodSiteSnapshot;
   readonly inside: EngineSnapshot | null;
   readonly onClose: () => void;
 }) {
-  const keys = Object.entries(inside?.keys ?? {}).slice(0, keysShown);
+  const keys = Object.entries(inside?.keys ?? {}).slice(0, maxKeysShown);
   const rules = Object.entries(inside?.merges ?? {});
   return (
     <aside
@@ -243,7 +245,7 @@ function CityInside({
         </button>
       </div>
       <p className="text-muted">
-        {siteWords(site)}
+        {describeSiteStatus(site)}
         {inside !== null &&
           `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${inside.lagOps} ${inside.lagOps === 1 ? "write" : "writes"} behind`}`}
       </p>
@@ -283,7 +285,7 @@ function CityInside({
             verbs: [
               {
                 do: "op",
-                session: me,
+                session: userSession,
                 site: site.id,
                 op: { f: "increment", key: keys[0]?.[0] ?? "pizza", by: 1 },
               },
@@ -298,7 +300,7 @@ function CityInside({
 }
 
 /** Compares earlier runs with the current one and lets the user return to them. */
-function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloState }) {
+function PreviousRuns({ desk, state }: { readonly desk: SoloClient; readonly state: SoloState }) {
   const [last] = state.kept;
   if (last === undefined) return null;
   const others = state.kept.length - 1;
@@ -308,11 +310,11 @@ function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloSt
       className="flex flex-wrap items-center gap-x-6 gap-y-2 border-t border-line bg-surface px-6 py-2 max-lg:px-4"
     >
       <p>
-        <b className="font-strong">Previous run:</b> {systemOf(last)}, {costOf(last.result)}.
+        <b className="font-strong">Previous run:</b> {systemOf(last)}, {describeResult(last.result)}.
       </p>
-      <ServedStrip served={last.served} className="h-6 w-60" />
+      <AvailabilityStrip served={last.served} className="h-6 w-60" />
       <p>
-        <b className="font-strong">This run:</b> {costOf(state.result)}.
+        <b className="font-strong">This run:</b> {describeResult(state.result)}.
       </p>
       <button
         type="button"
@@ -334,7 +336,7 @@ function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloSt
           {state.kept.slice(1).map((run, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: previous runs are identified by index.
             <option key={i} value={i + 1}>
-              {systemOf(run)}: {costOf(run.result)}
+              {systemOf(run)}: {describeResult(run.result)}
             </option>
           ))}
         </select>
@@ -343,8 +345,8 @@ function KeptRuns({ desk, state }: { readonly desk: Desk; readonly state: SoloSt
   );
 }
 
-const systemOf = ({ system }: KeptRun) => system ?? "Custom settings";
+const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
 
-function costOf({ lostWrites, downMs }: SoloResult): string {
+function describeResult({ lostWrites, downMs }: SoloResult): string {
   return `${lostWrites} ${lostWrites === 1 ? "write" : "writes"} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}`;
 }

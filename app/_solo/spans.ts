@@ -1,24 +1,24 @@
-import { lastingFaults } from "@/lib/faults/holding";
+import { faultIntervalsOf } from "@/lib/faults/holding";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { deedWords } from "./deed-words";
+import { timelineLabelOf } from "./deed-words";
 
 /** A labelled interval from a fault's injection to its repair. */
-export type Span = { readonly words: string; readonly fromMs: number; readonly toMs: number };
+export type LabelledFaultSpan = { readonly words: string; readonly fromMs: number; readonly toMs: number };
 
 /** The fault intervals of a scenario. Of overlapping faults, only the first is included. */
-export function spansOf(
+export function labelledFaultSpansOf(
   { timeline = [], sites, durationMs }: Pick<Script, "timeline" | "sites" | "durationMs">,
   nameOf: (site: string) => string,
-): readonly Span[] {
-  const deeds = timeline.map((deed) => {
+): readonly LabelledFaultSpan[] {
+  const actions = timeline.map((deed) => {
     const { atMs, do: verb, ...fields } = deed;
     return { atMs, verb, fields, deed };
   });
   const ids = sites.map((site) => (typeof site === "string" ? site : site.id) as SiteId);
-  const spans: Span[] = [];
-  for (const { deed, fromMs, toMs } of lastingFaults(deeds, ids)) {
-    const words = deedWords(deed.deed, nameOf);
+  const spans: LabelledFaultSpan[] = [];
+  for (const { deed, fromMs, toMs } of faultIntervalsOf(actions, ids)) {
+    const words = timelineLabelOf(deed.deed, nameOf);
     if (words !== null && fromMs >= (spans.at(-1)?.toMs ?? 0))
       spans.push({ words, fromMs, toMs: Math.min(toMs ?? durationMs, durationMs) });
   }

@@ -1,20 +1,20 @@
-import { pageAt } from "../_kit/pages";
-import { StoryGroups } from "../_news/story-groups";
+import { pageHref } from "../_kit/pages";
+import { ScenarioCatalogue } from "../_news/story-groups";
 
 /** Lists every bundled scenario. */
-export function Stories() {
+export function ScenarioListPage() {
   return (
     <main className="mx-auto max-w-[90rem] px-10 py-6 max-lg:px-5">
       <h1 className="mb-5 font-strong text-headline max-lg:text-title">What can go wrong</h1>
-      {pageAt("news") !== "" && (
+      {pageHref("news") !== "" && (
         <p className="-mt-3 mb-5">
-          <a href={pageAt("news")} className="underline underline-offset-4">
+          <a href={pageHref("news")} className="underline underline-offset-4">
             Replay a real outage that made the news.
           </a>
         </p>
       )}
       <h2 className="sr-only">All scenarios</h2>
-      <StoryGroups />
+      <ScenarioCatalogue />
     </main>
   );
 }

@@ -1,5 +1,5 @@
-import { capital } from "@/lib/protocol/words";
+import { capitalise } from "@/lib/protocol/words";
 import { scenarioTitle } from "@/lib/scenario/bundled/titles";
 
 /** A scenario's title without its number in the catalogue of anomalies. */
-export const titleOf = (name: string) => capital(scenarioTitle(name).replace(/^A\d+ /, ""));
+export const titleOf = (name: string) => capitalise(scenarioTitle(name).replace(/^A\d+ /, ""));

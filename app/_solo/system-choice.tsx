@@ -1,8 +1,8 @@
-import { presetWords } from "@/lib/lesson/system-words";
+import { presetLabel } from "@/lib/lesson/system-words";
 import { underPreset } from "@/lib/tools/solo/scripts";
 import { groupsBy, whoWrites } from "../_presets/questions";
-import type { Desk } from "./desk";
-import { ownSystem } from "./one-system";
+import type { SoloClient } from "./desk";
+import { customSystemLabel } from "./one-system";
 
 /** Selects a preset and restarts the same scenario with it. */
 export function SystemChoice({
@@ -10,7 +10,7 @@ export function SystemChoice({
   preset,
   className,
 }: {
-  readonly desk: Desk;
+  readonly desk: SoloClient;
   readonly preset: string | null;
   readonly className: string;
 }) {
@@ -26,12 +26,12 @@ export function SystemChoice({
           .then((old) => desk.do({ do: "open", scenario: underPreset(old, value), atMs: 0 }))
       }
     >
-      {preset === null && <option value="">{ownSystem}</option>}
+      {preset === null && <option value="">{customSystemLabel}</option>}
       {groupsBy(whoWrites).map(({ label, presets }) => (
         <optgroup key={label} label={label}>
           {presets.map(({ name }) => (
             <option key={name} value={name}>
-              {presetWords(name)}
+              {presetLabel(name)}
             </option>
           ))}
         </optgroup>

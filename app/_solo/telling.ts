@@ -3,83 +3,95 @@ import type { Stops } from "@/lib/history/space-time/losses";
 import type { Json } from "@/lib/kernel/json";
 import { primaryTerm } from "@/lib/protocol/primary-term";
 import type { Report, ReportOp } from "@/lib/protocol/report";
-import { capital } from "@/lib/protocol/words";
+import { capitalise } from "@/lib/protocol/words";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { stopsBySort } from "../_diagram/stops";
+import { groupStopsByKind } from "../_diagram/stops";
 import { shortValue } from "../_kit/format";
 import { proofsOf } from "./checks";
-import { deedWords } from "./deed-words";
+import { timelineLabelOf } from "./deed-words";
 
-export type Told = { readonly atMs: number; readonly text: string };
+export type NarrationLine = { readonly atMs: number; readonly text: string };
 
 /** Describes the notable events of a completed run in time order, without repeated sentences. */
-export function tellingOf(
+export function narrateRun(
   { timeline = [], expect = [], durationMs }: Script,
   stops: Stops,
   report: Report,
   cityOf: (site: string) => string,
-): readonly Told[] {
+): readonly NarrationLine[] {
   // Scripted operations are narrated. Background traffic is not.
-  const people = new Set<string>(timeline.flatMap((deed) => (deed.do === "op" ? [deed.session] : [])));
-  const clients = new Set(report.ops.map(({ session }) => session).filter((session) => !people.has(session)));
+  const scriptedSessions = new Set<string>(
+    timeline.flatMap((action) => (action.do === "op" ? [action.session] : [])),
+  );
+  const backgroundSessions = new Set(
+    report.ops.map(({ session }) => session).filter((session) => !scriptedSessions.has(session)),
+  );
   // Scripted sessions have first names, which are lower case in scenario files.
-  const nameOf = (id: string) => (clients.has(id) ? "A client" : capital(cityOf(id)));
-  const done = timeline.flatMap((deed): readonly Told[] => {
-    const words = deedWords(deed, nameOf);
-    return words === null ? [] : [{ atMs: deed.atMs, text: `${capital(words)}.` }];
+  const nameOf = (id: string) => (backgroundSessions.has(id) ? "A client" : capitalise(cityOf(id)));
+  const actionLines = timeline.flatMap((action): readonly NarrationLine[] => {
+    const label = timelineLabelOf(action, nameOf);
+    return label === null ? [] : [{ atMs: action.atMs, text: `${capitalise(label)}.` }];
   });
-  const asked = report.ops.flatMap((op): readonly Told[] =>
-    people.has(op.session) ? [{ atMs: op.retMs ?? op.callMs, text: operationWords(op, nameOf) }] : [],
+  const operationLines = report.ops.flatMap((op): readonly NarrationLine[] =>
+    scriptedSessions.has(op.session)
+      ? [{ atMs: op.retMs ?? op.callMs, text: describeOperation(op, nameOf) }]
+      : [],
   );
   // Most runs violate several guarantees. Mention only those that the scenario expects to be violated.
-  const about = new Set(
+  const expectedViolations = new Set(
     expect.flatMap((each) => ("check" in each && each.verdict === "violated" ? [each.check] : [])),
   );
-  const proofs = proofsOf(report).filter(({ check }) => about.has(check));
-  const { losses, ...others } = stopsBySort(stops, proofs, nameOf, primaryTerm(report.config.mode));
-  const lost = losses.map(({ atMs, say }, i) => {
+  const proofs = proofsOf(report).filter(({ check }) => expectedViolations.has(check));
+  const { losses, ...others } = groupStopsByKind(stops, proofs, nameOf, primaryTerm(report.config.mode));
+  const lossLines = losses.map(({ atMs, say }, i) => {
     const count = stops.losses[i]?.count ?? 1;
     return {
       atMs,
       text: [`${count} acknowledged ${count === 1 ? "write" : "writes"} lost.`, ...say(null)].join(" "),
     };
   });
-  const seen = Object.values(others).flatMap((each) =>
+  const eventLines = Object.values(others).flatMap((each) =>
     each.map(({ atMs, say }) => ({ atMs, text: say(null).join(" ") })),
   );
-  const end = expect.flatMap((each, i): readonly Told[] =>
+  const end = expect.flatMap((each, i): readonly NarrationLine[] =>
     "everywhere" in each && report.expect[i]?.ok === true
-      ? [{ atMs: durationMs, text: `Every site ends with ${each.key} = ${shown(each.everywhere)}.` }]
+      ? [{ atMs: durationMs, text: `Every site ends with ${each.key} = ${formatValue(each.everywhere)}.` }]
       : [],
   );
-  const telling = [...done, ...asked, ...seen, ...lost, ...end].sort((a, b) => a.atMs - b.atMs);
-  const first = new Map(telling.toReversed().map((told) => [told.text, told]));
-  return telling.filter((told) => first.get(told.text) === told);
+  const lines = [...actionLines, ...operationLines, ...eventLines, ...lossLines, ...end].sort(
+    (a, b) => a.atMs - b.atMs,
+  );
+  const first = new Map(lines.toReversed().map((line) => [line.text, line]));
+  return lines.filter((line) => first.get(line.text) === line);
 }
 
-const answers = { ok: "acknowledged", fail: "rejected", unknown: "timed out" } as const;
+const statusLabels = { ok: "acknowledged", fail: "rejected", unknown: "timed out" } as const;
 
-function operationWords(
+function describeOperation(
   { session, f, key, arg, value, status, servedBy }: ReportOp,
   nameOf: (site: string) => string,
 ): string {
   const where = servedBy === null ? "" : ` in ${nameOf(servedBy)}`;
   if (f === "get")
-    return `${nameOf(session)} reads ${key}${where}: ${status === "ok" ? shown(value) : answers[status]}.`;
+    return `${nameOf(session)} reads ${key}${where}: ${status === "ok" ? formatValue(value) : statusLabels[status]}.`;
   const what =
-    f === "put" ? `writes ${key} = ${shown(arg)}` : f === "delete" ? `deletes ${key}` : `changes ${key}`;
-  return `${nameOf(session)} ${what}${where}: ${answers[status]}.`;
+    f === "put"
+      ? `writes ${key} = ${formatValue(arg)}`
+      : f === "delete"
+        ? `deletes ${key}`
+        : `changes ${key}`;
+  return `${nameOf(session)} ${what}${where}: ${statusLabels[status]}.`;
 }
 
 const siblingsSchema = z.object({ siblings: z.array(z.json()) });
 
 /** Formats a value as prose, without JSON punctuation. */
-function shown(value: Json | undefined): string {
+function formatValue(value: Json | undefined): string {
   const several = siblingsSchema.safeParse(value);
-  if (several.success) return several.data.siblings.map(shown).join(" alongside ");
-  if (Array.isArray(value)) return value.map(shown).join(" and ") || "nothing";
+  if (several.success) return several.data.siblings.map(formatValue).join(" alongside ");
+  if (Array.isArray(value)) return value.map(formatValue).join(" and ") || "nothing";
   if (typeof value !== "object" || value === null) return shortValue(value, 40);
   return Object.entries(value)
-    .map(([name, each]) => `${name} ${shown(each)}`)
+    .map(([name, each]) => `${name} ${formatValue(each)}`)
     .join(", ");
 }

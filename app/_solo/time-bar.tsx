@@ -7,15 +7,15 @@ import { speeds, stripMs } from "@/lib/tools/solo/time";
 import { cx } from "../_kit/cx";
 import { clockTime } from "../_kit/format";
 import { useDrawnWidth } from "../_kit/use-size";
-import { deedWords } from "./deed-words";
-import type { Desk } from "./desk";
-import { availabilityLabel, ServedStrip } from "./served-strip";
+import { timelineLabelOf } from "./deed-words";
+import type { SoloClient } from "./desk";
+import { AvailabilityStrip, availabilityLabel } from "./served-strip";
 
 /** The minimum span, so that a run that has just started does not fill the bar. */
-const shortestMs = 30_000;
+const minSpanMs = 30_000;
 /** A label closer than this to the previous one is omitted. Its marker stays. */
-const wordsApart = 118;
-const lostApart = 80;
+const labelGapPx = 118;
+const lossLabelGapPx = 80;
 
 /** The state that the timeline needs, from a live or recorded run. */
 export type TimeState = Pick<
@@ -30,10 +30,10 @@ export function TimeBar({
   nameOf,
   onWhy,
   isRecorded = false,
-  lengthMs = shortestMs,
+  lengthMs = minSpanMs,
   then = null,
 }: {
-  readonly desk: Pick<Desk, "do">;
+  readonly desk: Pick<SoloClient, "do">;
   readonly state: TimeState;
   readonly nameOf: (site: string) => string;
   /** Called when a loss marker is clicked. Null makes the markers non-interactive. */
@@ -46,7 +46,7 @@ export function TimeBar({
   readonly then?: { readonly clock: string; readonly pace: string } | null;
 }) {
   const { atMs, headMs, isPlaying, speed } = state;
-  const faster = speeds[(speeds.indexOf(speed as (typeof speeds)[number]) + 1) % speeds.length] ?? 1;
+  const nextSpeed = speeds[(speeds.indexOf(speed as (typeof speeds)[number]) + 1) % speeds.length] ?? 1;
   const button = "flex min-h-13 min-w-13 items-center justify-center rounded-[0.875rem] font-strong";
   return (
     <section
@@ -80,9 +80,9 @@ export function TimeBar({
         </button>
         <button
           type="button"
-          aria-label={`Speed ${speed} times; press for ${faster} times`}
+          aria-label={`Speed ${speed} times; press for ${nextSpeed} times`}
           className={`${button} bg-sunken tabular-nums`}
-          onClick={() => desk.do({ do: "play", speed: faster })}
+          onClick={() => desk.do({ do: "play", speed: nextSpeed })}
         >
           {speed}×
         </button>
@@ -144,7 +144,7 @@ function Strip({
   const x = (ms: number) => (ms / endMs) * width;
   return (
     <div ref={frame} className="relative h-30">
-      <ServedStrip
+      <AvailabilityStrip
         served={resample(state.served, 0, endMs / state.headMs)}
         className="absolute top-11.5 h-11 w-full"
       />
@@ -174,7 +174,7 @@ function Strip({
         }}
       />
       {onWhy !== null &&
-        apart(state.mishaps, x, lostApart).map(({ atMs, lost }) => (
+        withoutOverlaps(state.mishaps, x, lossLabelGapPx).map(({ atMs, lost }) => (
           <button
             key={atMs}
             type="button"
@@ -197,22 +197,22 @@ function Marks({
   readonly x: (ms: number) => number;
   readonly nameOf: (site: string) => string;
 }) {
-  const done = state.deeds.flatMap((deed) => {
-    const words = deedWords(deed, nameOf);
-    return words === null || deed.atMs > state.headMs ? [] : { atMs: deed.atMs, words };
+  const actionMarks = state.deeds.flatMap((action) => {
+    const words = timelineLabelOf(action, nameOf);
+    return words === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, words };
   });
   const lost = state.mishaps.map(({ atMs, lost: count }) => ({ atMs, words: `${count} lost` }));
   return (
     <>
-      {done.map(({ atMs }) => (
+      {actionMarks.map(({ atMs }) => (
         <path key={atMs} d={`M${x(atMs)} 24V92`} className="stroke-text" strokeWidth="2" />
       ))}
-      {apart(done, x).map(({ atMs, words }) => (
+      {withoutOverlaps(actionMarks, x).map(({ atMs, words }) => (
         <text key={atMs} x={x(atMs) - 3} y="14" fontSize="14" className="fill-text font-city">
           {words}
         </text>
       ))}
-      {apart(lost, x, lostApart).map(({ atMs, words }) => (
+      {withoutOverlaps(lost, x, lossLabelGapPx).map(({ atMs, words }) => (
         <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
           <path d="M0-8 8 0 0 8-8 0Z" className="fill-diverged" />
           <path d="M-3-1.4H3M-3 1.4H3M1.8-3.4-1.8 3.4" className="stroke-diverged-ink" strokeWidth="1.1" />
@@ -226,14 +226,14 @@ function Marks({
 }
 
 /** Drops marks whose labels would overlap. */
-function apart<Mark extends { readonly atMs: number }>(
+function withoutOverlaps<Mark extends { readonly atMs: number }>(
   marks: readonly Mark[],
   x: (ms: number) => number,
-  room = wordsApart,
+  minGapPx = labelGapPx,
 ): readonly Mark[] {
   let last = Number.NEGATIVE_INFINITY;
   return marks.filter(({ atMs }) => {
-    if (x(atMs) - last < room) return false;
+    if (x(atMs) - last < minGapPx) return false;
     last = x(atMs);
     return true;
   });

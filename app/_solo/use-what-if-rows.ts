@@ -1,13 +1,13 @@
 import { useEffect, useState } from "react";
 import type { WhatIfRow } from "@/lib/tools/solo/what-if";
 import { withoutFaults } from "@/lib/tools/solo/workload";
-import { askAll } from "./ask-all";
+import { simulateVariants } from "./ask-all";
 import type { Variant } from "./variants";
-import { byPrice } from "./what-if-groups";
-import type { Told } from "./what-if-words";
+import { compareOutcomes } from "./what-if-groups";
+import type { VariantResult } from "./what-if-words";
 
 export type Measured = Omit<WhatIfRow, "preset">;
-type Progress = { readonly rows: readonly Told[]; readonly phase: "systems" | "controls" | "done" };
+type Progress = { readonly rows: readonly VariantResult[]; readonly phase: "systems" | "controls" | "done" };
 
 const starting: Progress = { rows: [], phase: "systems" };
 /** Rendering competes with the simulations for a core, so only the user's own row is shown the moment it arrives. */
@@ -49,7 +49,7 @@ function compare(
       const lostWithoutFaults = results.get(controlId(variant))?.lostWrites ?? null;
       return row === undefined ? [] : { row, variant, lostWithoutFaults };
     });
-    onProgress({ rows: rows.sort(byPrice), phase });
+    onProgress({ rows: rows.sort(compareOutcomes), phase });
   }
   function onRow(row: WhatIfRow): void {
     results.set(row.preset, row);
@@ -59,7 +59,7 @@ function compare(
     phase = "controls";
     publish();
     const lossy = variants.filter((each) => each !== own && (results.get(each.id)?.lostWrites ?? 0) > 0);
-    cancel = askAll(lossy.map(controlOf), onRow, () => {
+    cancel = simulateVariants(lossy.map(controlOf), onRow, () => {
       phase = "done";
       publish();
     });
@@ -68,7 +68,11 @@ function compare(
   publish();
   const timer = setInterval(() => results.size > published && publish(), renderEveryMs);
   const pending = variants.filter(({ id }) => !results.has(id));
-  let cancel = askAll(own === undefined ? pending : [...pending, controlOf(own)], onRow, runControls);
+  let cancel = simulateVariants(
+    own === undefined ? pending : [...pending, controlOf(own)],
+    onRow,
+    runControls,
+  );
   return () => {
     clearInterval(timer);
     cancel();

@@ -1,13 +1,13 @@
-import { systemWords } from "@/lib/lesson/system-words";
-import { type Cluster, type ClusterPatch, isFunction } from "@/lib/protocol/cluster";
-import { capital } from "@/lib/protocol/words";
+import { actSystemLabel } from "@/lib/lesson/system-words";
+import { type Cluster, type ClusterPatch, isCodeRule } from "@/lib/protocol/cluster";
+import { capitalise } from "@/lib/protocol/words";
 import { planOf } from "@/lib/scenario/plan";
 import { presetOf } from "@/lib/scenario/preset-of";
 import { presets } from "@/lib/scenario/presets/all";
 import { type Script, underPreset } from "@/lib/tools/solo/scripts";
 import { systemsLike } from "../_presets/questions";
-import { after, isChosen, type Phrase, type Subject } from "../_workbench/phrase";
-import { readAloud } from "../_workbench/sentences";
+import { type ClusterContext, isChosen, type Phrase, tryClusterPatch } from "../_workbench/phrase";
+import { clusterSentencesOf } from "../_workbench/sentences";
 
 /** The same scenario with a different system or setting. */
 export type Variant = {
@@ -23,28 +23,28 @@ export type Variant = {
   readonly isFirst: boolean;
 };
 /** One dimension of comparison. `ask` is its label. */
-export type Change = { readonly ask: string; readonly variants: readonly Variant[] };
+export type ComparisonAxis = { readonly ask: string; readonly variants: readonly Variant[] };
 
-export const everySystem = "Compare all systems";
+export const allSystemsLabel = "Compare all systems";
 
 /** All comparisons for a run: across systems, and across the workbench's options for each setting. */
-export function changesOf(scenario: Script, mine: string | null): readonly Change[] {
+export function comparisonAxesOf(scenario: Script, baseline: string | null): readonly ComparisonAxis[] {
   const plan = planOf(scenario);
-  const systems = { ask: everySystem, variants: systemsFor(scenario, mine) };
+  const systems = { ask: allSystemsLabel, variants: systemsFor(scenario, baseline) };
   if (!plan.ok) return [systems];
-  const subject: Subject = plan.value;
-  const { main, finePrint } = readAloud(subject);
+  const subject: ClusterContext = plan.value;
+  const { main, finePrint } = clusterSentencesOf(subject);
   const phrases = [...main, ...finePrint].flat().filter((part) => typeof part !== "string");
-  const questions = new Map(phrases.map((phrase) => [phrase.ask, answersOf(subject.cluster, phrase)]));
+  const questions = new Map(phrases.map((phrase) => [phrase.ask, optionsOf(subject.cluster, phrase)]));
   const verbatim = phrases.flatMap((phrase) =>
     phrase.kind === "one" && phrase.isVerbatim === true ? [phrase.ask] : [],
   );
   const changes = [...questions].map(([ask, answers]) => {
     const variants = answers.flatMap(({ text, patch, isMine }): readonly Variant[] => {
-      const cluster = after(subject, patch);
+      const cluster = tryClusterPatch(subject, patch);
       if (!cluster.ok) return [];
       const script = withCluster(scenario, cluster.value);
-      const name = verbatim.includes(ask) ? text : capital(text);
+      const name = verbatim.includes(ask) ? text : capitalise(text);
       return [{ id: text, name, detail: "", called: `“${text}”`, script, isMine, isFirst: isMine }];
     });
     return { ask, variants };
@@ -53,14 +53,17 @@ export function changesOf(scenario: Script, mine: string | null): readonly Chang
 }
 
 /** True if the initial configuration, or a later one, has a user-written merge function. */
-function hasFunction({ cluster, timeline = [] }: Script): boolean {
-  const clusters = [cluster, ...timeline.map((deed) => (deed.do === "configure" ? deed.cluster : undefined))];
-  return clusters.some((each) => each?.app?.rules.some(isFunction));
+function hasCustomMerge({ cluster, timeline = [] }: Script): boolean {
+  const clusters = [
+    cluster,
+    ...timeline.map((action) => (action.do === "configure" ? action.cluster : undefined)),
+  ];
+  return clusters.some((each) => each?.app?.rules.some(isCodeRule));
 }
 
 /** Lists the user's merge function, if any, before the presets. */
 function systemsFor(scenario: Script, preset: string | null): readonly Variant[] {
-  const isOwn = hasFunction(scenario);
+  const isOwn = hasCustomMerge(scenario);
   const script = { ...scenario, expect: [] };
   const name = "Your merge";
   const own: Variant = {
@@ -76,27 +79,27 @@ function systemsFor(scenario: Script, preset: string | null): readonly Variant[]
 }
 
 /** Order: the baseline, etcd (the most familiar), systems similar to the baseline, then the rest. */
-function presetsFor(scenario: Script, mine: string | null): readonly Variant[] {
+function presetsFor(scenario: Script, baseline: string | null): readonly Variant[] {
   const names = presets.map(({ name }) => name);
-  const own = names.filter((name) => name === mine);
-  const first = new Set([...own, "etcd-raft", ...systemsLike(mine)]);
+  const own = names.filter((name) => name === baseline);
+  const first = new Set([...own, "etcd-raft", ...systemsLike(baseline)]);
   return [...new Set([...first, ...names])].map((id) => {
-    const [name = "", detail = ""] = systemWords({ preset: id }).split(", ");
+    const [name = "", detail = ""] = actSystemLabel({ preset: id }).split(", ");
     return {
       id,
       name,
       detail,
       called: name,
       script: underPreset(scenario, id),
-      isMine: id === mine,
+      isMine: id === baseline,
       isFirst: first.has(id),
     };
   });
 }
 
-type Answered = { readonly text: string; readonly patch: ClusterPatch; readonly isMine: boolean };
+type SettingOption = { readonly text: string; readonly patch: ClusterPatch; readonly isMine: boolean };
 
-function answersOf(cluster: Cluster, phrase: Phrase): readonly Answered[] {
+function optionsOf(cluster: Cluster, phrase: Phrase): readonly SettingOption[] {
   if (phrase.kind === "one") {
     return phrase.answers.map((answer) => ({ ...answer, isMine: isChosen(cluster, answer) }));
   }
@@ -108,6 +111,6 @@ function answersOf(cluster: Cluster, phrase: Phrase): readonly Answered[] {
 
 function withCluster(scenario: Script, cluster: Cluster): Script {
   const preset = presetOf(cluster);
-  const timeline = (scenario.timeline ?? []).filter((deed) => deed.do !== "configure");
+  const timeline = (scenario.timeline ?? []).filter((action) => action.do !== "configure");
   return { ...scenario, cluster: preset === null ? cluster : { preset }, timeline, expect: [] };
 }

@@ -1,7 +1,7 @@
 import { MessagePage } from "../_kit/message-page";
 
 /** Shown until the run's first snapshot arrives. */
-export function Waking() {
+export function SimulationLoading() {
   return (
     <MessagePage title="Starting the simulation">
       <p role="status">The whole cluster runs in this tab.</p>

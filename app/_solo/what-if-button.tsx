@@ -1,12 +1,12 @@
 import { useEffect } from "react";
-import { wakeWorkers } from "./ask-all";
+import { warmUpWorkers } from "./ask-all";
 
 /** Preloading waits this long, so that it does not compete with page start-up. */
-export const calmAfterMs = 3000;
+export const preloadDelayMs = 3000;
 
 /** Warms up the Workers and fetches the comparison page. */
-function wake(): void {
-  wakeWorkers();
+function preload(): void {
+  warmUpWorkers();
   void import("./behind");
 }
 
@@ -19,15 +19,15 @@ export function WhatIfButton({
   readonly onAsk: () => void;
 }) {
   useEffect(() => {
-    const timer = setTimeout(wake, calmAfterMs);
+    const timer = setTimeout(preload, preloadDelayMs);
     return () => clearTimeout(timer);
   }, []);
   return (
     <button
       type="button"
       className={`${className} bg-text font-strong text-canvas`}
-      onPointerEnter={wake}
-      onFocus={wake}
+      onPointerEnter={preload}
+      onFocus={preload}
       onClick={onAsk}
     >
       What if?

@@ -4,11 +4,11 @@ import { Term } from "../_glossary/term";
 import { cx } from "../_kit/cx";
 import { seconds } from "../_kit/format";
 import { SiteMark } from "../_site/site-mark";
-import { availabilityLabel, ServedStrip } from "./served-strip";
-import type { Span } from "./spans";
+import { AvailabilityStrip, availabilityLabel } from "./served-strip";
+import type { LabelledFaultSpan } from "./spans";
 import type { Variant } from "./variants";
 import type { RowGroup } from "./what-if-groups";
-import type { Told, Whose } from "./what-if-words";
+import type { BaselineOwner, VariantResult } from "./what-if-words";
 
 /** A phone shows the first three columns without scrolling. */
 const columns: readonly { readonly head: string; readonly term?: TermId }[] = [
@@ -30,9 +30,9 @@ export function WhatIfTable({
   onOpen,
 }: {
   readonly groups: readonly RowGroup[];
-  readonly spans: readonly Span[];
+  readonly spans: readonly LabelledFaultSpan[];
   readonly durationMs: number;
-  readonly whose: Whose;
+  readonly whose: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
   return (
@@ -47,7 +47,7 @@ export function WhatIfTable({
               </th>
               <th className="relative h-14 text-left align-top whitespace-nowrap max-sm:hidden">
                 <Term id="availability">{availabilityLabel}</Term>
-                <Spans spans={spans} durationMs={durationMs} />
+                <FaultBrackets spans={spans} durationMs={durationMs} />
               </th>
               {columns.map(({ head, term }) => (
                 <th key={head} className="whitespace-pre">
@@ -86,15 +86,21 @@ export function WhatIfTable({
 }
 
 /** Marks the fault intervals above the availability strips. */
-function Spans({ spans, durationMs }: { readonly spans: readonly Span[]; readonly durationMs: number }) {
+function FaultBrackets({
+  spans,
+  durationMs,
+}: {
+  readonly spans: readonly LabelledFaultSpan[];
+  readonly durationMs: number;
+}) {
   const pct = (ms: number) => `${(100 * ms) / durationMs}%`;
-  let free = 0;
+  let nextFreeFraction = 0;
   return (
     <span aria-hidden="true" className="absolute inset-x-2.5 bottom-0.5 block h-7">
       {spans.map(({ words, fromMs, toMs }) => {
         // Omit a label that would overlap the previous one. Its bracket is still drawn.
-        const hasRoom = fromMs / durationMs >= free;
-        if (hasRoom) free = fromMs / durationMs + 0.3;
+        const hasRoom = fromMs / durationMs >= nextFreeFraction;
+        if (hasRoom) nextFreeFraction = fromMs / durationMs + 0.3;
         return (
           <span key={fromMs}>
             <span
@@ -121,8 +127,8 @@ function Row({
   whose,
   onOpen,
 }: {
-  readonly told: Told;
-  readonly whose: Whose;
+  readonly told: VariantResult;
+  readonly whose: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
   const { name, detail, isMine } = variant;
@@ -139,34 +145,36 @@ function Row({
             </span>
           )}
         </button>
-        <ServedStrip served={row.served} className="mt-1 h-5 w-30 sm:hidden" />
+        <AvailabilityStrip served={row.served} className="mt-1 h-5 w-30 sm:hidden" />
       </th>
       <td className="w-[27rem] px-2.5 max-sm:hidden">
-        <ServedStrip served={row.served} className="h-5.5 w-full" />
+        <AvailabilityStrip served={row.served} className="h-5.5 w-full" />
       </td>
-      <Figure isNone={row.lostWrites === 0}>
+      <MetricCell isNone={row.lostWrites === 0}>
         {row.lostWrites > 0 && (
           <svg viewBox="-12 -12 24 24" aria-hidden="true" className="mr-1 inline size-4 align-[-0.1em]">
             <SiteMark state="diverged" />
           </svg>
         )}
         {row.lostWrites}
-      </Figure>
-      <Figure isNone={!lostWithoutFaults}>{lostWithoutFaults ?? (row.lostWrites > 0 ? "…" : "–")}</Figure>
-      <Figure isNone={row.worstMs === 0}>{row.worstMs === 0 ? 0 : seconds(row.worstMs)}</Figure>
-      <Figure isNone={row.downMs === 0}>{row.downMs === 0 ? 0 : seconds(row.downMs)}</Figure>
-      <Figure isNone={row.conflicts === 0}>{row.conflicts}</Figure>
-      <Figure isNone={row.staleReads === 0}>{row.staleReads}</Figure>
-      <Figure isNone={row.unknownOps === 0}>{row.unknownOps}</Figure>
-      <Figure isNone={row.writeP50Ms === null}>
+      </MetricCell>
+      <MetricCell isNone={!lostWithoutFaults}>
+        {lostWithoutFaults ?? (row.lostWrites > 0 ? "…" : "–")}
+      </MetricCell>
+      <MetricCell isNone={row.worstMs === 0}>{row.worstMs === 0 ? 0 : seconds(row.worstMs)}</MetricCell>
+      <MetricCell isNone={row.downMs === 0}>{row.downMs === 0 ? 0 : seconds(row.downMs)}</MetricCell>
+      <MetricCell isNone={row.conflicts === 0}>{row.conflicts}</MetricCell>
+      <MetricCell isNone={row.staleReads === 0}>{row.staleReads}</MetricCell>
+      <MetricCell isNone={row.unknownOps === 0}>{row.unknownOps}</MetricCell>
+      <MetricCell isNone={row.writeP50Ms === null}>
         {row.writeP50Ms === null ? "–" : Math.max(1, Math.round(row.writeP50Ms))}{" "}
         <small className="text-note font-normal text-muted">ms</small>
-      </Figure>
+      </MetricCell>
     </tr>
   );
 }
 
-const Figure = ({ isNone, children }: { readonly isNone: boolean; readonly children: ReactNode }) => (
+const MetricCell = ({ isNone, children }: { readonly isNone: boolean; readonly children: ReactNode }) => (
   <td className={cx("px-1.5 text-words whitespace-nowrap sm:px-2.5", isNone ? "text-muted" : "font-strong")}>
     {children}
   </td>

@@ -5,7 +5,7 @@ import { seconds } from "../_kit/format";
 import type { Variant } from "./variants";
 
 /** A variant and its result. */
-export type Told = {
+export type VariantResult = {
   readonly row: WhatIfRow;
   readonly variant: Variant;
   /** Writes lost by the same workload with no faults, or null if that has not been simulated. */
@@ -13,11 +13,11 @@ export type Told = {
 };
 
 /** Whose run is the baseline. */
-export type Whose = "mine" | "class";
+export type BaselineOwner = "mine" | "class";
 
 const count = (n: number, noun: string) => `${n} ${noun}${n === 1 ? "" : "s"}`;
 
-function lost({ row, lostWithoutFaults }: Told, nothing: string): string {
+function describeLosses({ row, lostWithoutFaults }: VariantResult, nothing: string): string {
   if (row.lostWrites === 0) return nothing;
   const writes = count(row.lostWrites, "write");
   return lostWithoutFaults ? `${writes} (${lostWithoutFaults} with no fault)` : writes;
@@ -43,33 +43,36 @@ const verbFor: Readonly<Record<string, string>> = {
 };
 
 /** Describes the longest wait, which is what a system pays for not losing writes. */
-function waited({ worstMs, worstCity }: WhatIfRow, nameOf: (site: string) => string): string {
+function describeWait({ worstMs, worstCity }: WhatIfRow, nameOf: (site: string) => string): string {
   if (worstMs === 0) return "kept nobody waiting";
   return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
 }
 
 /** Up to two sentences: the baseline's result, and that of a contrasting system. */
 export function headlineOf(
-  rows: readonly Told[],
+  rows: readonly VariantResult[],
   isDone: boolean,
-  whose: Whose,
+  whose: BaselineOwner,
   nameOf: (site: string) => string,
 ): readonly string[] {
   const own = rows.find(({ variant }) => variant.isMine);
   if (own === undefined) return [isDone ? "The same run on every system." : "Simulating your run…"];
   const subject = whose === "class" ? "Your class" : "Your system";
-  const first = `${subject} lost ${lost(own, "nothing")} and ${waited(own.row, nameOf)}.`;
-  const other = otherOf(rows, own.row);
+  const first = `${subject} lost ${describeLosses(own, "nothing")} and ${describeWait(own.row, nameOf)}.`;
+  const other = pickContrast(rows, own.row);
   if (other === undefined) return [first];
   const { row, variant } = other;
-  return [first, `${variant.called} would have lost ${lost(other, "none")} and ${waited(row, nameOf)}.`];
+  return [
+    first,
+    `${variant.called} would have lost ${describeLosses(other, "none")} and ${describeWait(row, nameOf)}.`,
+  ];
 }
 
 /**
  * Prefers etcd, the most familiar system, if it lost fewer writes. Otherwise the first that lost fewer, or else the
  * first that lost more.
  */
-function otherOf(rows: readonly Told[], own: WhatIfRow): Told | undefined {
+function pickContrast(rows: readonly VariantResult[], own: WhatIfRow): VariantResult | undefined {
   const others = rows.filter(({ row, variant }) => !variant.isMine && row.lostWrites !== own.lostWrites);
   const better = others.filter(({ row }) => row.lostWrites < own.lostWrites);
   return better.find(({ variant }) => variant.id === "etcd-raft") ?? better[0] ?? others[0];

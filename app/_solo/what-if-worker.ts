@@ -1,8 +1,8 @@
-import { openForRules } from "@/lib/sandbox/for-rules";
-import { anotherTime, type Script } from "@/lib/tools/solo/scripts";
+import { loadSandboxIfNeeded } from "@/lib/sandbox/for-rules";
+import { type Script, withTimingJitter } from "@/lib/tools/solo/scripts";
 import { type WhatIfRow, whatIf } from "@/lib/tools/solo/what-if";
 
-export type Question = {
+export type WhatIfRequest = {
   /** Echoed in the response. */
   readonly id: number;
   readonly scenario: Script;
@@ -11,15 +11,18 @@ export type Question = {
   readonly chance: number | null;
 };
 /** `row` is null where the system cannot run this scenario. */
-export type WhatIfAnswer = Pick<Question, "id"> & { readonly row: WhatIfRow | null };
+export type WhatIfResponse = Pick<WhatIfRequest, "id"> & { readonly row: WhatIfRow | null };
 
-self.onmessage = async ({ data: { id, scenario, preset, chance } }: MessageEvent<Question>) => {
-  await openForRules(scenario.cluster?.app?.rules);
-  self.postMessage({ id, row: rowOf(chance === null ? scenario : anotherTime(scenario, chance), preset) });
+self.onmessage = async ({ data: { id, scenario, preset, chance } }: MessageEvent<WhatIfRequest>) => {
+  await loadSandboxIfNeeded(scenario.cluster?.app?.rules);
+  self.postMessage({
+    id,
+    row: rowOf(chance === null ? scenario : withTimingJitter(scenario, chance), preset),
+  });
 };
 
 /** Returns null if the simulation fails, so that the other rows are unaffected. */
-function rowOf(scenario: Script, preset: string): WhatIfAnswer["row"] {
+function rowOf(scenario: Script, preset: string): WhatIfResponse["row"] {
   try {
     const row = whatIf(scenario, preset);
     return row.ok ? row.value : null;

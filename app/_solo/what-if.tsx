@@ -5,18 +5,18 @@ import type { Script } from "@/lib/tools/solo/scripts";
 import { withKeyPerClient } from "@/lib/tools/solo/workload";
 import { cx } from "../_kit/cx";
 import { useEscape } from "../_kit/use-escape";
-import { FindSystem, type Wanted } from "../_presets/find-system";
+import { FindSystem, type SystemFilter } from "../_presets/find-system";
 import { systemsLike } from "../_presets/questions";
-import { askOften } from "./ask-all";
-import { spansOf } from "./spans";
+import { simulateSeeds } from "./ask-all";
+import { labelledFaultSpansOf } from "./spans";
 import { type Measured, useWhatIfRows } from "./use-what-if-rows";
-import { type Change, changesOf, everySystem } from "./variants";
-import { byLoss, grouped, likeMine } from "./what-if-groups";
+import { allSystemsLabel, type ComparisonAxis, comparisonAxesOf } from "./variants";
+import { fewestLostLabel, filterAndGroupRows, similarFirstLabel } from "./what-if-groups";
 import { WhatIfTable } from "./what-if-table";
-import { headlineOf, type Whose } from "./what-if-words";
+import { type BaselineOwner, headlineOf } from "./what-if-words";
 import { WorkloadNote } from "./workload-note";
 
-const anything: Wanted = { typed: "", ask: byLoss };
+const noFilter: SystemFilter = { typed: "", ask: fewestLostLabel };
 
 const control =
   "min-h-11 shrink-0 rounded-[0.875rem] bg-surface px-4 font-city inset-ring-[1.5px] inset-ring-outline";
@@ -42,25 +42,32 @@ export function WhatIf({ scenario: original, mine, measured = null, nameOf, onOp
   const [isKeyPerClient, setKeyPerClient] = useState(false);
   const rekeyed = useMemo(() => withKeyPerClient(original), [original]);
   const scenario = isKeyPerClient && rekeyed !== null ? rekeyed : original;
-  const whose: Whose = measured === null || isKeyPerClient ? "mine" : "class";
-  const changes = useMemo(() => changesOf(scenario, mine), [scenario, mine]);
-  const [ask, setAsk] = useState<string>(everySystem);
+  const whose: BaselineOwner = measured === null || isKeyPerClient ? "mine" : "class";
+  const changes = useMemo(() => comparisonAxesOf(scenario, mine), [scenario, mine]);
+  const [ask, setAsk] = useState<string>(allSystemsLabel);
   const variants = useMemo(() => changes.find((each) => each.ask === ask)?.variants ?? [], [changes, ask]);
   const { rows, phase } = useWhatIfRows(variants, whose === "class" ? measured : null);
-  const isSystems = ask === everySystem;
-  const hasLikes = systemsLike(mine).length > 0;
-  const [wanted, setWanted] = useState<Wanted>({ typed: "", ask: hasLikes ? likeMine : byLoss });
-  const groups = grouped(rows, isSystems ? wanted : anything, mine);
+  const isSystems = ask === allSystemsLabel;
+  const hasSimilarSystems = systemsLike(mine).length > 0;
+  const [filter, setFilter] = useState<SystemFilter>({
+    typed: "",
+    ask: hasSimilarSystems ? similarFirstLabel : fewestLostLabel,
+  });
+  const groups = filterAndGroupRows(rows, isSystems ? filter : noFilter, mine);
   const hasOthers = groups.some((group) => group.rows.some(({ variant }) => !variant.isMine));
   const own = variants.find(({ isMine }) => isMine);
-  const spans = useMemo(() => spansOf(scenario, nameOf), [scenario, nameOf]);
+  const spans = useMemo(() => labelledFaultSpansOf(scenario, nameOf), [scenario, nameOf]);
   return (
     <main className="board mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
       <Header headline={headlineOf(rows, phase !== "systems", whose, nameOf)} onClose={onClose} />
       <div className="mt-2 flex flex-wrap items-center gap-2">
         <SettingChoice changes={changes} value={ask} onChange={setAsk} />
         {isSystems && (
-          <FindSystem wanted={wanted} first={hasLikes ? [likeMine, byLoss] : [byLoss]} onChange={setWanted} />
+          <FindSystem
+            wanted={filter}
+            first={hasSimilarSystems ? [similarFirstLabel, fewestLostLabel] : [fewestLostLabel]}
+            onChange={setFilter}
+          />
         )}
         {rekeyed !== null && (
           <label className="flex min-h-11 items-center gap-2 px-2 text-base font-city">
@@ -89,7 +96,7 @@ export function WhatIf({ scenario: original, mine, measured = null, nameOf, onOp
         </p>
       )}
       {phase === "done" && own !== undefined && (
-        <HowSure
+        <RepeatedRuns
           key={`${ask} ${own.id}`}
           scenario={own.script}
           system={own.detail === "" ? own.name : `${own.name}, ${own.detail}`}
@@ -127,7 +134,7 @@ function SettingChoice({
   value,
   onChange,
 }: {
-  readonly changes: readonly Change[];
+  readonly changes: readonly ComparisonAxis[];
   readonly value: string;
   readonly onChange: (ask: string) => void;
 }) {
@@ -147,10 +154,10 @@ function SettingChoice({
   );
 }
 
-const times = 100;
+const repeatCount = 100;
 
 /** Repeats the run with different seeds and shows how many runs lost acknowledged writes. */
-function HowSure({ scenario, system }: { readonly scenario: Script; readonly system: string }) {
+function RepeatedRuns({ scenario, system }: { readonly scenario: Script; readonly system: string }) {
   const [lost, setLost] = useState<readonly number[] | null>(null);
   const stop = useRef(() => {});
   useEffect(() => () => stop.current(), []);
@@ -161,31 +168,31 @@ function HowSure({ scenario, system }: { readonly scenario: Script; readonly sys
         className="mt-5 min-h-12 rounded-[1.125rem] bg-surface px-5 font-strong inset-ring-[1.5px] inset-ring-outline"
         onClick={() => {
           setLost([]);
-          stop.current = askOften(scenario, times, (row) =>
+          stop.current = simulateSeeds(scenario, repeatCount, (row) =>
             setLost((old) => [...(old ?? []), row.lostWrites]),
           );
         }}
       >
-        Repeat your run {times} times
+        Repeat your run {repeatCount} times
       </button>
     );
   }
-  const died = lost.filter((count) => count > 0).length;
-  const most = Math.max(0, ...lost);
+  const lossyRuns = lost.filter((count) => count > 0).length;
+  const maxLost = Math.max(0, ...lost);
   return (
     <section aria-label="Repeated runs" className="mt-6">
       <p role="status" className="text-words">
         <b className="font-strong">
-          {system}: {died} of {lost.length} runs lost acknowledged writes
-          {most > 0 && `, at most ${most} in one run`}.
+          {system}: {lossyRuns} of {lost.length} runs lost acknowledged writes
+          {maxLost > 0 && `, at most ${maxLost} in one run`}.
         </b>{" "}
         <span className="text-muted">
           Each run has the same faults, with slightly different timing
-          {lost.length < times && `. ${times - lost.length} to go`}.
+          {lost.length < repeatCount && `. ${repeatCount - lost.length} to go`}.
         </span>
       </p>
       <div aria-hidden="true" className="mt-2 flex h-6.5 gap-px">
-        {Array.from({ length: times }, (_, i) => {
+        {Array.from({ length: repeatCount }, (_, i) => {
           const count = [...lost].sort((a, b) => b - a)[i];
           return (
             <span

@@ -2,29 +2,36 @@
 import { ChevronLeft, Minus, Plus } from "lucide-react";
 import { useEffect, useMemo, useRef, useState } from "react";
 import type { Loss, Stops } from "@/lib/history/space-time/losses";
-import type { PieceAsked, SpaceTimePiece } from "@/lib/history/space-time/space-time";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { primaryTerm } from "@/lib/protocol/primary-term";
 import type { CheckedRun } from "@/lib/tools/solo/recorded-run";
 import { SpaceTimeDiagram } from "../_diagram/space-time-diagram";
-import { type Sort, type Stop, type StopsBySort, sorts, stopAt, stopsBySort } from "../_diagram/stops";
+import {
+  groupStopsByKind,
+  type Stop,
+  type StopKind,
+  type StopsByKind,
+  stopAt,
+  stopKinds,
+} from "../_diagram/stops";
 import { clockTime } from "../_kit/format";
-import { Opening } from "../_kit/opening";
+import { PagePlaceholder } from "../_kit/opening";
 import { useEscape } from "../_kit/use-escape";
 import { useDrawnWidth } from "../_kit/use-size";
 import { Checks, proofsOf } from "./checks";
-import type { RunAnswers } from "./desk";
-import { Moments } from "./moments";
-import { availabilityLabel, ServedStrip } from "./served-strip";
+import type { RunQueries } from "./desk";
+import { DiagramEventList } from "./moments";
+import { AvailabilityStrip, availabilityLabel } from "./served-strip";
 import type { TimeState } from "./time-bar";
 
-const shortestMs = 100;
+const minSpanMs = 100;
 /** The span shown when the run has no stops. */
-const lastMs = 4000;
+const defaultSpanMs = 4000;
 const noStops: Stops = { losses: [], oldReads: [], newLeaders: [] };
 
 /** What the diagram shows: a stop, or a point that the user selected (`place` is then null). */
-type Look = Pick<Stop, "asked" | "say"> & { readonly sort: Sort; readonly place: number | null };
+type DiagramFocus = Pick<Stop, "asked" | "say"> & { readonly sort: StopKind; readonly place: number | null };
 
 /** The "Why?" page: explains lost writes, stale reads, failovers and violations on a space-time diagram. */
 export function Why({
@@ -34,7 +41,7 @@ export function Why({
   nameOf,
   onClose,
 }: {
-  readonly run: RunAnswers;
+  readonly run: RunQueries;
   readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
   /** The page opens at the stop nearest to this time. */
   readonly atMs: number;
@@ -44,47 +51,47 @@ export function Why({
   useEscape(onClose);
   const [found, setFound] = useState<Stops | null>(null);
   const [checked, setChecked] = useState<CheckedRun | "asked" | null>(null);
-  const [look, setLook] = useState<Look | null>(null);
-  const piece = usePiece(run, look?.asked ?? null);
+  const [focus, setFocus] = useState<DiagramFocus | null>(null);
+  const piece = useDiagramSlice(run, focus?.asked ?? null);
   const primary = primaryTerm(state.picture.view.cluster.mode);
   const names = useRef(nameOf);
   names.current = nameOf;
   const stops = useMemo(() => {
     const proofs = checked === null || checked === "asked" ? [] : proofsOf(checked);
-    return stopsBySort(found ?? noStops, proofs, (site) => names.current(site), primary);
+    return groupStopsByKind(found ?? noStops, proofs, (site) => names.current(site), primary);
   }, [found, checked, primary]);
   const endMs = state.headMs;
   useEffect(() => {
     void run.stops().then((all) => {
       setFound(all);
-      const by = stopsBySort(all, [], (site) => names.current(site), primary);
+      const by = groupStopsByKind(all, [], (site) => names.current(site), primary);
       const first = stopAt(by, all, atMs);
       const stop = first === null ? undefined : by[first.sort][first.place];
-      const fromMs = Math.max(0, atMs - lastMs);
-      const asked = { fromMs, toMs: fromMs + lastMs, ops: [], areLost: false };
+      const fromMs = Math.max(0, atMs - defaultSpanMs);
+      const asked = { fromMs, toMs: fromMs + defaultSpanMs, ops: [], areLost: false };
       const nothing = {
         asked,
         say: () => ["No writes were lost in this run."],
         sort: "losses",
         place: null,
       } as const;
-      setLook(first === null || stop === undefined ? nothing : { ...stop, ...first });
+      setFocus(first === null || stop === undefined ? nothing : { ...stop, ...first });
     });
   }, [run, atMs, primary]);
-  if (found === null || look === null) return <Opening title="Why?" />;
+  if (found === null || focus === null) return <PagePlaceholder title="Why?" />;
 
-  const { asked, sort, place } = look;
+  const { asked, sort, place } = focus;
   const loss = sort === "losses" && place !== null ? found.losses[place] : undefined;
   const lineName = (node: string) =>
     node === "edge" ? "Clients" : node === "coordinator" ? "Coordinator" : nameOf(node);
 
-  function goTo(next: Sort, at: number): void {
+  function goTo(next: StopKind, at: number): void {
     const stop = stops[next][at];
-    if (stop !== undefined) setLook({ ...stop, sort: next, place: at });
+    if (stop !== undefined) setFocus({ ...stop, sort: next, place: at });
   }
   function choose(node: string, chosenMs: number): void {
     const title = [`${lineName(node)} at ${clockTime(chosenMs)}:`, "its causes and effects."];
-    setLook((old) =>
+    setFocus((old) =>
       old === null
         ? old
         : {
@@ -96,9 +103,9 @@ export function Why({
     );
   }
   function pan(fromMs: number, toMs: number): void {
-    const span = Math.min(Math.max(shortestMs, toMs - fromMs), endMs);
+    const span = Math.min(Math.max(minSpanMs, toMs - fromMs), endMs);
     const start = Math.min(Math.max(0, fromMs), endMs - span);
-    setLook((old) => old && { ...old, asked: { ...old.asked, fromMs: start, toMs: start + span } });
+    setFocus((old) => old && { ...old, asked: { ...old.asked, fromMs: start, toMs: start + span } });
   }
   function zoom(by: number): void {
     const [middle, half] = [(asked.fromMs + asked.toMs) / 2, ((asked.toMs - asked.fromMs) / 2) * by];
@@ -111,7 +118,7 @@ export function Why({
           className="min-h-[2em] font-strong text-headline max-lg:text-title min-[112rem]:text-[3.5rem]"
           aria-live="polite"
         >
-          {look.say(piece).map((sentence) => (
+          {focus.say(piece).map((sentence) => (
             <span key={sentence} className="block">
               {sentence}
             </span>
@@ -139,7 +146,7 @@ export function Why({
             piece={piece}
             sites={state.picture.sites.map(({ id }) => id)}
             primary={primary}
-            isLedByAll={everySiteWrites(state.picture.view.cluster.mode)}
+            isEverySiteWritable={everySiteWrites(state.picture.view.cluster.mode)}
             nameOf={lineName}
             onChoose={choose}
             onMove={(byMs) => pan(asked.fromMs + byMs, asked.toMs + byMs)}
@@ -158,9 +165,11 @@ export function Why({
         >
           <Plus aria-hidden="true" className="size-5" />
         </button>
-        <WindowBar state={state} losses={found.losses} shown={asked} onLook={pan} />
+        <OverviewBar state={state} losses={found.losses} shown={asked} onLook={pan} />
       </div>
-      {piece !== null && <Moments piece={piece} primary={primary} nameOf={lineName} onChoose={choose} />}
+      {piece !== null && (
+        <DiagramEventList piece={piece} primary={primary} nameOf={lineName} onChoose={choose} />
+      )}
       <Checks
         checked={checked}
         onAsk={() => {
@@ -177,23 +186,23 @@ export function Why({
 }
 
 /** Fetches a slice of the diagram. One request is in flight at a time, and only the latest is queued. */
-function usePiece(run: RunAnswers, asked: PieceAsked | null): SpaceTimePiece | null {
-  const [piece, setPiece] = useState<SpaceTimePiece | null>(null);
-  const wish = useRef<PieceAsked | null>(null);
-  const isAsking = useRef(false);
+function useDiagramSlice(run: RunQueries, asked: SpaceTimeQuery | null): SpaceTimeWindow | null {
+  const [piece, setPiece] = useState<SpaceTimeWindow | null>(null);
+  const queued = useRef<SpaceTimeQuery | null>(null);
+  const isFetching = useRef(false);
   useEffect(() => {
-    wish.current = asked;
-    async function ask(): Promise<void> {
-      if (isAsking.current) return;
-      isAsking.current = true;
-      while (wish.current !== null) {
-        const next = wish.current;
-        wish.current = null;
+    queued.current = asked;
+    async function fetchQueued(): Promise<void> {
+      if (isFetching.current) return;
+      isFetching.current = true;
+      while (queued.current !== null) {
+        const next = queued.current;
+        queued.current = null;
         setPiece(await run.piece(next));
       }
-      isAsking.current = false;
+      isFetching.current = false;
     }
-    void ask();
+    void fetchQueued();
   }, [run, asked]);
   return piece;
 }
@@ -208,16 +217,16 @@ function StopNav({
   place,
   onStop,
 }: {
-  readonly stops: StopsBySort;
-  readonly sort: Sort;
+  readonly stops: StopsByKind;
+  readonly sort: StopKind;
   /** Index of the current stop, or null if none is shown. */
   readonly place: number | null;
-  readonly onStop: (sort: Sort, place: number) => void;
+  readonly onStop: (sort: StopKind, place: number) => void;
 }) {
-  const present = (Object.keys(sorts) as readonly Sort[]).filter((each) => stops[each].length > 0);
+  const present = (Object.keys(stopKinds) as readonly StopKind[]).filter((each) => stops[each].length > 0);
   const count = stops[sort].length;
   if (count === 0) return null;
-  const { one } = sorts[sort];
+  const { one } = stopKinds[sort];
   const go = (by: number) => onStop(sort, ((place ?? (by > 0 ? -1 : 0)) + by + count) % count);
   return (
     <>
@@ -231,11 +240,11 @@ function StopNav({
           aria-label="Type of event"
           value={sort}
           className="min-h-12 rounded-[1.125rem] bg-surface px-3 font-city inset-ring-[1.5px] inset-ring-outline"
-          onChange={({ target }) => onStop(target.value as Sort, 0)}
+          onChange={({ target }) => onStop(target.value as StopKind, 0)}
         >
           {present.map((each) => (
             <option key={each} value={each}>
-              {sorts[each].many} ({stops[each].length})
+              {stopKinds[each].many} ({stops[each].length})
             </option>
           ))}
         </select>
@@ -260,7 +269,7 @@ function StopNav({
 }
 
 /** An overview of the whole run: availability, lost writes and the range that the diagram shows. */
-function WindowBar({
+function OverviewBar({
   state,
   losses,
   shown,
@@ -277,7 +286,7 @@ function WindowBar({
   const half = (shown.toMs - shown.fromMs) / 2;
   return (
     <div ref={frame} className="relative mb-4 h-16 min-w-0 flex-1">
-      <ServedStrip served={state.served} className="absolute top-2 h-7 w-full" />
+      <AvailabilityStrip served={state.served} className="absolute top-2 h-7 w-full" />
       <p className="absolute top-full right-0 text-caption whitespace-nowrap text-muted">
         {availabilityLabel}
       </p>

@@ -6,9 +6,9 @@ import { rememberTheme, themeCookie } from "./theme";
 export function ThemeToggle() {
   function toggle(): void {
     const root = document.documentElement;
-    const dark =
+    const current =
       root.dataset.theme ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
-    const next = dark === "dark" ? "light" : "dark";
+    const next = current === "dark" ? "light" : "dark";
     root.dataset.theme = next;
     rememberTheme(themeCookie, next);
   }

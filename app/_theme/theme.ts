@@ -15,7 +15,7 @@ export function rememberTheme(cookie: string, theme: PageTheme | ScreenTheme): v
 
 /** An inline script that applies the remembered theme before the first paint. `otherwise` is the page's default. */
 export function themeScript(cookie: string, otherwise?: ScreenTheme): string {
-  const kept = `document.cookie.match(/(?:^|; )${cookie}=([a-z-]+)/)?.[1]`;
-  const chosen = otherwise === undefined ? kept : `${kept} ?? "${otherwise}"`;
+  const stored = `document.cookie.match(/(?:^|; )${cookie}=([a-z-]+)/)?.[1]`;
+  const chosen = otherwise === undefined ? stored : `${stored} ?? "${otherwise}"`;
   return `{ const theme = ${chosen}; if (theme) document.documentElement.dataset.theme = theme; }`;
 }

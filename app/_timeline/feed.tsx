@@ -1,11 +1,11 @@
 import { isDisruptive } from "@/lib/faults/all";
 import { unreachable } from "@/lib/kernel/assert";
 import type { Json } from "@/lib/kernel/json";
-import { presetWords } from "@/lib/lesson/system-words";
+import { presetLabel } from "@/lib/lesson/system-words";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import { clockTime } from "../_kit/format";
-import { inWords } from "../_site/in-words";
-import { listWords, type NameOf } from "../_site/names";
+import { humaniseIds } from "../_site/in-words";
+import { joinWithAnd, type NameOf } from "../_site/names";
 
 /** A timestamped list of events as sentences, in the order given. */
 export function Feed({
@@ -17,8 +17,8 @@ export function Feed({
   readonly nameOf: NameOf;
   readonly count?: number;
 }) {
-  const told = tellable(events, nameOf, count);
-  if (told.length === 0) return <p className="text-muted">No events yet.</p>;
+  const entries = describedEvents(events, nameOf, count);
+  if (entries.length === 0) return <p className="text-muted">No events yet.</p>;
   return (
     <ol
       // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling list must be reachable by keyboard.
@@ -26,7 +26,7 @@ export function Feed({
       aria-label="Events, newest first"
       className="-mx-1 max-h-96 overflow-y-auto px-1 text-note"
     >
-      {told.map(({ event, sentence }) => (
+      {entries.map(({ event, sentence }) => (
         <li key={`${event.site}:${event.e}:${event.atMs}`} className="flex gap-3 py-1">
           <span className="w-11 shrink-0 text-right font-mono text-caption leading-[1.6rem] text-muted">
             {clockTime(event.atMs)}
@@ -39,22 +39,22 @@ export function Feed({
 }
 
 /** Returns null for events that should be omitted. */
-type Teller = (event: TraceEvent, nameOf: NameOf) => string | null;
+type EventDescriber = (event: TraceEvent, nameOf: NameOf) => string | null;
 
 /** The first `count` events that have a description, without consecutive duplicates. */
-export function tellable(
+export function describedEvents(
   events: readonly TraceEvent[],
   nameOf: NameOf,
   count: number,
-  tell: Teller = describeEvent,
+  describe: EventDescriber = describeEvent,
 ): { readonly event: TraceEvent; readonly sentence: string }[] {
-  const told: { event: TraceEvent; sentence: string }[] = [];
+  const entries: { event: TraceEvent; sentence: string }[] = [];
   for (const event of events) {
-    if (told.length === count) break;
-    const sentence = tell(event, nameOf);
-    if (sentence !== null && sentence !== told.at(-1)?.sentence) told.push({ event, sentence });
+    if (entries.length === count) break;
+    const sentence = describe(event, nameOf);
+    if (sentence !== null && sentence !== entries.at(-1)?.sentence) entries.push({ event, sentence });
   }
-  return told;
+  return entries;
 }
 
 /** Describes cluster-level events. Operations, messages and storage events return null. */
@@ -62,17 +62,17 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
   const site = nameOf(event.site);
   switch (event.kind) {
     case "role":
-      return `${site} is ${event.role} in epoch ${event.epoch}: ${reasonWords(event.reason)}`;
+      return `${site} is ${event.role} in epoch ${event.epoch}: ${formatReason(event.reason)}`;
     case "view":
       return event.primary === null
-        ? `View ${event.number}, epoch ${event.epoch}: ${reasonWords(event.reason)}`
-        : `View ${event.number}, epoch ${event.epoch}, ${nameOf(event.primary)} is primary: ${reasonWords(event.reason)}`;
+        ? `View ${event.number}, epoch ${event.epoch}: ${formatReason(event.reason)}`
+        : `View ${event.number}, epoch ${event.epoch}, ${nameOf(event.primary)} is primary: ${formatReason(event.reason)}`;
     case "detect":
-      return `${nameOf(event.target)} is ${detected[event.state]}: ${event.evidence}`;
+      return `${nameOf(event.target)} is ${detectionLabels[event.state]}: ${event.evidence}`;
     case "fault":
-      return `${faultSentence(event.verb, event.fields, nameOf)}${causes[event.cause]}`;
+      return `${faultSentence(event.verb, event.fields, nameOf)}${causeSuffixes[event.cause]}`;
     case "discard":
-      return `${site} discarded ${inWords(event.op, nameOf)} (key ${event.key}): ${inWords(event.why, nameOf)}`;
+      return `${site} discarded ${humaniseIds(event.op, nameOf)} (key ${event.key}): ${humaniseIds(event.why, nameOf)}`;
     case "note":
       return event.text;
     case "invoke":
@@ -93,21 +93,25 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
 }
 
 /** Replaces the preset ids in the coordinator's "Switched from postgres-async to etcd-raft: …" with display names. */
-function reasonWords(reason: string): string {
+function formatReason(reason: string): string {
   return reason.replace(
     /^Switched from (.+?) to ([^\s.,:]+)/,
-    (_, from: string, to: string) => `Switched from ${quoted(from)} to ${quoted(to)}`,
+    (_, from: string, to: string) => `Switched from ${quotePreset(from)} to ${quotePreset(to)}`,
   );
 }
 
-function quoted(preset: string): string {
-  const words = presetWords(preset);
-  return words === preset ? preset : `“${words}”`;
+function quotePreset(preset: string): string {
+  const label = presetLabel(preset);
+  return label === preset ? preset : `“${label}”`;
 }
 
-const causes = { planned: "", accident: " (unplanned)", reaction: " (powered off by fencing)" } as const;
+const causeSuffixes = {
+  planned: "",
+  accident: " (unplanned)",
+  reaction: " (powered off by fencing)",
+} as const;
 
-const detected = {
+const detectionLabels = {
   alive: "responding",
   suspect: "suspected down",
   dead: "declared dead",
@@ -128,7 +132,7 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
     restart: () => `${name("site")} restarted`,
     pause: () => `${name("site")} is paused`,
     resume: () => `${name("site")} resumed`,
-    partition: () => `The network is partitioned: ${groupWords(fields.groups, nameOf)}`,
+    partition: () => `The network is partitioned: ${describeGroups(fields.groups, nameOf)}`,
     cut: () => `Link cut: ${pair()}`,
     mend: () => `Link restored: ${pair()}`,
     pull: () => `Cable pulled: ${pair()}`,
@@ -136,14 +140,14 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
     isolate: () => `${name("site")} is isolated`,
     reconnect: () => `${name("site")} reconnected`,
     heal: () => "The network is healed",
-    link: () => `${pair()}: ${conditionWords(fields)}`,
-    clock: () => `${name("site")}’s clock ${clockWords(fields)}`,
-    disk: () => `${name("site")}’s disk ${diskWords(fields.delayMs)}`,
-    apply: () => `${name("site")} ${applyWords(fields.opsPerSec)}`,
+    link: () => `${pair()}: ${describeLinkCondition(fields)}`,
+    clock: () => `${name("site")}’s clock ${describeClock(fields)}`,
+    disk: () => `${name("site")}’s disk ${describeDisk(fields.delayMs)}`,
+    apply: () => `${name("site")} ${describeApplyRate(fields.opsPerSec)}`,
     promote: () => `Manual promotion of ${name("site")}`,
     failback: () => `Manual failback to ${name("site")}`,
     rejoin: () => `Manual rejoin of ${name("site")}`,
-    configure: () => configureWords(fields),
+    configure: () => describeReconfiguration(fields),
     reset: () => "All data and faults are reset",
   };
   // The server gives a reason only for a connection that it lost, and then it does not know what happened.
@@ -151,15 +155,15 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
   return sentences[verb]?.() ?? `${verb} ${"site" in fields ? name("site") : ""}`.trim();
 }
 
-function groupWords(groups: Json | undefined, nameOf: NameOf): string {
+function describeGroups(groups: Json | undefined, nameOf: NameOf): string {
   if (!Array.isArray(groups)) return "in groups";
   const sides = groups.map((group) =>
-    Array.isArray(group) ? listWords(group.map((node) => nameOf(String(node)))) : String(group),
+    Array.isArray(group) ? joinWithAnd(group.map((node) => nameOf(String(node)))) : String(group),
   );
   return sides.length === 1 ? `${sides[0]} | everybody else` : sides.join(" | ");
 }
 
-function conditionWords(fields: Fields): string {
+function describeLinkCondition(fields: Fields): string {
   const parts = [
     typeof fields.delayMs === "number" && `${fields.delayMs} ms delay`,
     typeof fields.jitterMs === "number" && `± ${fields.jitterMs} ms`,
@@ -171,38 +175,38 @@ function conditionWords(fields: Fields): string {
   return parts.length === 0 ? "unchanged" : parts.join(", ");
 }
 
-function clockWords(fields: Fields): string {
+function describeClock(fields: Fields): string {
   const skew = fields.skewMs;
-  if (typeof skew === "number") return skew === 0 ? "is correct again" : `${secondsWords(skew)} from now on`;
+  if (typeof skew === "number") return skew === 0 ? "is correct again" : `${describeSkew(skew)} from now on`;
   const jump = fields.jumpMs;
-  return typeof jump === "number" ? `jumped and ${secondsWords(jump)}` : "drifts";
+  return typeof jump === "number" ? `jumped and ${describeSkew(jump)}` : "drifts";
 }
 
-function diskWords(delayMs: Json | undefined): string {
+function describeDisk(delayMs: Json | undefined): string {
   return typeof delayMs === "number" && delayMs > 0
     ? `takes ${delayMs} ms per write`
     : "is back to full speed";
 }
 
-function applyWords(opsPerSec: Json | undefined): string {
+function describeApplyRate(opsPerSec: Json | undefined): string {
   return typeof opsPerSec === "number"
     ? `applies at most ${opsPerSec} writes per second`
     : "applies writes at full speed again";
 }
 
 /** Names the preset and any changed settings. The view event that follows describes the effect. */
-function configureWords({ preset, ...axes }: Fields): string {
-  const changed = listWords(Object.entries(axes).map(([axis, value]) => axisWords(axis, value)));
+function describeReconfiguration({ preset, ...axes }: Fields): string {
+  const changed = joinWithAnd(Object.entries(axes).map(([axis, value]) => describeAxis(axis, value)));
   if (typeof preset !== "string") return `The cluster is reconfigured: ${changed}`;
-  return `The cluster is reconfigured: ${presetWords(preset)}${changed === "" ? "" : `, with changes to ${changed}`}`;
+  return `The cluster is reconfigured: ${presetLabel(preset)}${changed === "" ? "" : `, with changes to ${changed}`}`;
 }
 
 /** `merge: siblings`, or just the name if the value is an object. */
-function axisWords(axis: string, value: Json): string {
+function describeAxis(axis: string, value: Json): string {
   return typeof value === "object" ? axis : `${axis}: ${value}`;
 }
 
 /** "is 2 s ahead", "is 0.5 s behind". */
-function secondsWords(ms: number): string {
+function describeSkew(ms: number): string {
   return `is ${Math.abs(ms) / 1000} s ${ms < 0 ? "behind" : "ahead"}`;
 }

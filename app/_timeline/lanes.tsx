@@ -1,8 +1,8 @@
 "use client";
 import { useRef } from "react";
-import { lastingFaults } from "@/lib/faults/holding";
+import { faultIntervalsOf } from "@/lib/faults/holding";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { Role } from "@/lib/protocol/view";
 import { clockTime } from "../_kit/format";
@@ -33,7 +33,13 @@ const barHeight: Record<SiteState, number> = {
  * epochs, brackets mark cut links and a band marks the latest outage. Hidden from screen readers, which get the event
  * feed instead.
  */
-export function Lanes({ pod, events }: { readonly pod: PodPicture; readonly events: readonly TraceEvent[] }) {
+export function Lanes({
+  pod,
+  events,
+}: {
+  readonly pod: PodSnapshot;
+  readonly events: readonly TraceEvent[];
+}) {
   const frame = useRef<HTMLDivElement>(null);
   const width = useDrawnWidth(frame);
   const sites = pod.sites.filter((site) => site.status !== "empty");
@@ -71,14 +77,14 @@ export function Lanes({ pod, events }: { readonly pod: PodPicture; readonly even
               {site.city}
             </text>
             <path d={`M${nameWidth} ${rowHeight / 2}H${width}`} className="stroke-line" />
-            {stretchesOf(events, site, pod.nowMs)
+            {stateIntervalsOf(events, site, pod.nowMs)
               .filter((stretch) => stretch.toMs > from)
               .map((stretch) => (
                 <Bar key={stretch.fromMs} stretch={stretch} x={x} />
               ))}
           </g>
         ))}
-        <CutTimes pod={pod} events={events} from={from} x={x} height={height} />
+        <CutBrackets pod={pod} events={events} from={from} x={x} height={height} />
         <EpochRules events={events} from={from} x={x} height={height} />
       </svg>
     </div>
@@ -118,14 +124,14 @@ function EpochRules({
 }
 
 /** A bracket over each period with cut links, labelled unless an epoch label is in the way. */
-function CutTimes({
+function CutBrackets({
   pod: { nowMs, sites },
   events,
   from,
   x,
   height,
 }: {
-  readonly pod: PodPicture;
+  readonly pod: PodSnapshot;
   readonly events: readonly TraceEvent[];
   readonly from: number;
   readonly x: Scale;
@@ -133,7 +139,7 @@ function CutTimes({
 }) {
   const names = epochsOf(events).filter(({ atMs }) => atMs >= from);
   const ids = sites.map(({ id }) => id);
-  return cutTimesOf(events, ids, nowMs)
+  return cutPeriodsOf(events, ids, nowMs)
     .filter(({ toMs }) => toMs > from)
     .map(({ fromMs, toMs }) => {
       const [left, right] = [x(fromMs), x(toMs)];
@@ -158,7 +164,7 @@ function CutTimes({
     });
 }
 
-function Bar({ stretch, x }: { readonly stretch: Stretch; readonly x: Scale }) {
+function Bar({ stretch, x }: { readonly stretch: StateInterval; readonly x: Scale }) {
   const left = x(stretch.fromMs);
   const size = (rowHeight - 4) * barHeight[stretch.state];
   const { fill, stroke } = stateColours[stretch.state];
@@ -181,7 +187,7 @@ function OutageBand({
   x,
   height,
 }: {
-  readonly pod: PodPicture;
+  readonly pod: PodSnapshot;
   readonly x: Scale;
   readonly height: number;
 }) {
@@ -214,19 +220,20 @@ function tickTimes(from: number, to: number): number[] {
 }
 
 /** A period during which a site's state did not change. */
-type Stretch = { readonly state: SiteState; readonly fromMs: number; readonly toMs: number };
+type StateInterval = { readonly state: SiteState; readonly fromMs: number; readonly toMs: number };
 type EpochStart = { readonly atMs: number; readonly epoch: number };
 
-type Known = { role: Role; status: "alive" | "suspect" | "dead" | "asleep" };
+type TrackedState = { role: Role; status: "alive" | "suspect" | "dead" | "asleep" };
 
 /** The site's state after an event; null if the event does not concern it. */
-function learn(event: TraceEvent, site: string, known: Known): Known | null {
+function applyEvent(event: TraceEvent, site: string, known: TrackedState): TrackedState | null {
   if (event.kind === "role" && event.site === site) return { role: event.role, status: "alive" };
   if (event.kind === "detect" && event.target === site) return { ...known, status: event.state };
   if (event.kind !== "fault") return null;
   const fields = event.fields;
-  const about = typeof fields === "object" && fields !== null && "site" in fields && fields.site === site;
-  return about && event.verb === "crash" ? { ...known, status: "dead" } : null;
+  const concernsSite =
+    typeof fields === "object" && fields !== null && "site" in fields && fields.site === site;
+  return concernsSite && event.verb === "crash" ? { ...known, status: "dead" } : null;
 }
 
 /**
@@ -234,24 +241,28 @@ function learn(event: TraceEvent, site: string, known: Known): Known | null {
  * If the first event is a failure, earlier events have been trimmed and the site is assumed to have been alive until
  * then.
  */
-export function stretchesOf(events: readonly TraceEvent[], site: SitePicture, nowMs: number): Stretch[] {
-  const stretches: { state: SiteState; fromMs: number; toMs: number }[] = [];
-  const tellsItsRole = events.some((event) => event.kind === "role" && event.site === site.id);
-  let known: Known = { role: tellsItsRole ? "replica" : site.role, status: "alive" };
+export function stateIntervalsOf(
+  events: readonly TraceEvent[],
+  site: PodSiteSnapshot,
+  nowMs: number,
+): StateInterval[] {
+  const intervals: { state: SiteState; fromMs: number; toMs: number }[] = [];
+  const hasRoleEvent = events.some((event) => event.kind === "role" && event.site === site.id);
+  let known: TrackedState = { role: hasRoleEvent ? "replica" : site.role, status: "alive" };
   for (const event of events) {
-    const next = learn(event, site.id, known);
+    const next = applyEvent(event, site.id, known);
     if (next === null) continue;
-    if (stretches.length === 0 && next.status !== "alive")
-      stretches.push({ state: siteStateOf(known), fromMs: 0, toMs: nowMs });
+    if (intervals.length === 0 && next.status !== "alive")
+      intervals.push({ state: siteStateOf(known), fromMs: 0, toMs: nowMs });
     known = next;
     const state = siteStateOf(known);
-    const last = stretches.at(-1);
+    const last = intervals.at(-1);
     if (last?.state === state) continue;
     if (last !== undefined) last.toMs = event.atMs;
-    stretches.push({ state, fromMs: event.atMs, toMs: nowMs });
+    intervals.push({ state, fromMs: event.atMs, toMs: nowMs });
   }
   const present = siteStateOf(site);
-  if (stretches.length > 0 || present === "empty") return stretches;
+  if (intervals.length > 0 || present === "empty") return intervals;
   return [{ state: present, fromMs: 0, toMs: nowMs }];
 }
 
@@ -266,17 +277,17 @@ export function epochsOf(events: readonly TraceEvent[]): EpochStart[] {
   return starts;
 }
 
-type CutTime = { readonly fromMs: number; readonly toMs: number };
+type CutPeriod = { readonly fromMs: number; readonly toMs: number };
 
 /** Periods in which at least one link was cut or pulled. An ongoing period ends at `nowMs`. */
-export function cutTimesOf(
+export function cutPeriodsOf(
   events: readonly TraceEvent[],
   sites: readonly SiteId[],
   nowMs: number,
-): readonly CutTime[] {
-  const deeds = events.filter((event) => event.kind === "fault");
+): readonly CutPeriod[] {
+  const faultEvents = events.filter((event) => event.kind === "fault");
   const times: { fromMs: number; toMs: number }[] = [];
-  for (const { isCut, fromMs, toMs } of lastingFaults(deeds, sites)) {
+  for (const { isCut, fromMs, toMs } of faultIntervalsOf(faultEvents, sites)) {
     if (!isCut) continue;
     const open = times.at(-1);
     const endMs = toMs ?? nowMs;

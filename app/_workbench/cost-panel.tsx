@@ -1,29 +1,29 @@
 "use client";
 import { Check, Minus } from "lucide-react";
 import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
-import { keepsWhatItAcknowledged, promises } from "@/lib/history/checks/promises";
+import { guaranteesByCheck, preservesAckedWrites } from "@/lib/history/checks/promises";
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { City } from "@/lib/scenario/cities";
 import type { Price } from "@/lib/tools/solo/price";
 import { LossMark } from "../_site/site-mark";
-import type { Trial, Tried } from "./price-worker";
+import type { CostRequest, CostResponse } from "./price-worker";
 
 /** A metric formatted for display. */
-type Figure = { readonly value: string; readonly unit: string };
+type FormattedMetric = { readonly value: string; readonly unit: string };
 
-const vote = ({ voteMs }: Price): Figure =>
+const formatLatency = ({ voteMs }: Price): FormattedMetric =>
   voteMs === null ? { value: "rejected", unit: "" } : { value: String(Math.round(voteMs)), unit: "ms" };
-const down = ({ downMs, watchedMs }: Price): Figure => {
+const formatDowntime = ({ downMs, watchedMs }: Price): FormattedMetric => {
   if (downMs === null) return { value: `> ${watchedMs / 1000}`, unit: "s" };
   return { value: downMs === 0 ? "0" : (downMs / 1000).toFixed(1), unit: "s" };
 };
-const lost = ({ lost }: Price): Figure => ({ value: String(lost), unit: "" });
+const lost = ({ lost }: Price): FormattedMetric => ({ value: String(lost), unit: "" });
 
 const rows = [
-  { of: vote, what: "median write latency" },
-  { of: down, what: "downtime when the first city fails" },
+  { of: formatLatency, what: "median write latency" },
+  { of: formatDowntime, what: "downtime when the first city fails" },
   { of: lost, what: "acknowledged writes lost" },
 ] as const;
 
@@ -70,7 +70,7 @@ export function CostPanel({
       <section>
         <h2 className="text-lead font-strong tracking-[-0.03em]">Guarantees</h2>
         <ul className="mt-2 text-lg font-medium">
-          {promisesOf(wanted).map(({ text, isKept }) => (
+          {guaranteeLinesOf(wanted).map(({ text, isKept }) => (
             <li key={text} className="flex min-h-9 items-center gap-3">
               <span
                 aria-hidden="true"
@@ -97,8 +97,8 @@ function Change({
   before,
   after,
 }: {
-  readonly before: Figure | null | undefined;
-  readonly after: Figure | null | undefined;
+  readonly before: FormattedMetric | null | undefined;
+  readonly after: FormattedMetric | null | undefined;
 }) {
   if (after === undefined) return <span className="text-deed text-muted">measuring…</span>;
   if (after === null) return <span className="text-deed text-muted">–</span>;
@@ -122,7 +122,7 @@ function Change({
 export function PriceTag({ price }: { readonly price: Price | null | undefined }) {
   if (price === undefined) return <span className="text-muted">…</span>;
   if (price === null) return <span className="text-muted">unavailable</span>;
-  const { value, unit } = vote(price);
+  const { value, unit } = formatLatency(price);
   return (
     <span className="flex gap-4 whitespace-nowrap max-lg:text-note max-lg:text-muted">
       <span className="min-w-16 lg:text-right">{`${value} ${unit}`}</span>
@@ -135,19 +135,19 @@ export function PriceTag({ price }: { readonly price: Price | null | undefined }
 }
 
 /** A guarantee, and whether the cluster provides it. */
-type PromiseLine = { readonly text: string; readonly isKept: boolean };
+type GuaranteeLine = { readonly text: string; readonly isKept: boolean };
 
 /** The guarantees that are relevant to this cluster, worded for students. */
-export function promisesOf(cluster: Cluster): readonly PromiseLine[] {
+export function guaranteeLinesOf(cluster: Cluster): readonly GuaranteeLine[] {
   const isMerged = !["lww", "lww-hlc"].includes(cluster.merge);
   const hasManyWriters = everySiteWrites(cluster.mode);
-  const survives = hasManyWriters ? isMerged : keepsWhatItAcknowledged(cluster);
-  const isInOnePlace = placesOf(cluster) === 1;
+  const survives = hasManyWriters ? isMerged : preservesAckedWrites(cluster);
+  const isOnOneReplica = replicasAtAck(cluster) === 1;
   const line = (isKept: boolean, kept: string, broken: string) => ({ text: isKept ? kept : broken, isKept });
   return [
     line(
       survives,
-      isInOnePlace ? "Writes survive if their city does" : "Acknowledged writes survive",
+      isOnOneReplica ? "Writes survive if their city does" : "Acknowledged writes survive",
       // Even without a fault, since writes at distant sites are often concurrent.
       hasManyWriters ? "Conflicting writes are lost" : "Acknowledged writes can be lost",
     ),
@@ -159,10 +159,16 @@ export function promisesOf(cluster: Cluster): readonly PromiseLine[] {
             "Writes depend on other cities",
           ),
         ]
-      : [line(promises["split-brain"](cluster) === "yes", "No split brain", "Split brain is possible")]),
-    line(promises.linearizable(cluster) === "yes", "No stale reads", "Stale reads are possible"),
+      : [
+          line(
+            guaranteesByCheck["split-brain"](cluster) === "yes",
+            "No split brain",
+            "Split brain is possible",
+          ),
+        ]),
+    line(guaranteesByCheck.linearizable(cluster) === "yes", "No stale reads", "Stale reads are possible"),
     line(
-      promises["read-your-writes"](cluster) === "yes",
+      guaranteesByCheck["read-your-writes"](cluster) === "yes",
       "Clients read their own writes",
       "Clients may miss their own writes",
     ),
@@ -173,7 +179,7 @@ export function promisesOf(cluster: Cluster): readonly PromiseLine[] {
  * A lower bound on the replicas that hold a write when it is acknowledged. With only one, a lost disk loses the
  * write.
  */
-function placesOf({ mode, merge, quorum, ack, failover }: Cluster): number {
+function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number {
   if (mode === "consensus" || merge === "certify") return 2;
   if (mode === "quorum") return quorum.w;
   return mode === "active-passive" && !(failover === "none" && ack === "async") ? 2 : 1;
@@ -182,7 +188,7 @@ function placesOf({ mode, merge, quorum, ack, failover }: Cluster): number {
 /** Looks up a configuration's simulated cost: null if it cannot run, `undefined` while pending. */
 export type PriceOf = (cluster: Cluster) => Price | null | undefined;
 
-type Prices = {
+type CostStore = {
   readonly subscribe: (listener: () => void) => () => void;
   /** The number of results, used as the store's snapshot. */
   readonly count: () => number;
@@ -192,17 +198,17 @@ type Prices = {
   readonly close: () => void;
 };
 
-const nameOf = (cluster: Cluster) => canonicalJson(cluster as unknown as Json);
+const cacheKeyOf = (cluster: Cluster) => canonicalJson(cluster as unknown as Json);
 
 /** Simulates configurations one at a time in a Worker and caches the results. */
-function createPrices(sites: readonly City[]): Prices {
-  const known = new Map<string, Price | null>();
+function createCostStore(sites: readonly City[]): CostStore {
+  const cache = new Map<string, Price | null>();
   const listeners = new Set<() => void>();
-  let waiting: readonly Cluster[] = [];
+  let queue: readonly Cluster[] = [];
   let busy = false;
   const worker = new Worker(new URL("./price-worker.ts", import.meta.url), { type: "module" });
-  worker.onmessage = ({ data: { name, price } }: MessageEvent<Tried>) => {
-    known.set(name, price);
+  worker.onmessage = ({ data: { name, price } }: MessageEvent<CostResponse>) => {
+    cache.set(name, price);
     busy = false;
     next();
     for (const listener of listeners) listener();
@@ -210,10 +216,10 @@ function createPrices(sites: readonly City[]): Prices {
 
   function next(): void {
     if (busy) return;
-    const cluster = waiting.find((each) => !known.has(nameOf(each)));
+    const cluster = queue.find((each) => !cache.has(cacheKeyOf(each)));
     if (cluster === undefined) return;
     busy = true;
-    const trial: Trial = { name: nameOf(cluster), cluster, sites };
+    const trial: CostRequest = { name: cacheKeyOf(cluster), cluster, sites };
     worker.postMessage(trial);
   }
 
@@ -222,31 +228,31 @@ function createPrices(sites: readonly City[]): Prices {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    count: () => known.size,
-    priceOf: (cluster) => known.get(nameOf(cluster)),
+    count: () => cache.size,
+    priceOf: (cluster) => cache.get(cacheKeyOf(cluster)),
     want(clusters) {
-      waiting = clusters;
+      queue = clusters;
       next();
     },
     close: () => worker.terminate(),
   };
 }
 
-const nothing = { subscribe: () => () => undefined, count: () => 0 };
+const emptyStore = { subscribe: () => () => undefined, count: () => 0 };
 
 /** Simulates the given configurations in order while the component is mounted. */
 export function usePrices(sites: readonly City[], wanted: readonly Cluster[]): PriceOf {
-  const [prices, setPrices] = useState<Prices | null>(null);
-  const places = sites.map(({ id }) => id).join();
+  const [prices, setPrices] = useState<CostStore | null>(null);
+  const siteIds = sites.map(({ id }) => id).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: every snapshot has a new array, so compare by id.
   useEffect(() => {
-    const made = createPrices(sites);
-    setPrices(made);
-    return made.close;
-  }, [places]);
-  const source = prices ?? nothing;
+    const store = createCostStore(sites);
+    setPrices(store);
+    return store.close;
+  }, [siteIds]);
+  const source = prices ?? emptyStore;
   useSyncExternalStore(source.subscribe, source.count, source.count);
-  const names = wanted.map(nameOf).join();
+  const names = wanted.map(cacheKeyOf).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal configurations need not be queued again.
   useEffect(() => prices?.want(wanted), [prices, names]);
   return prices?.priceOf ?? (() => undefined);

@@ -1,8 +1,15 @@
 import { type Cluster, isMergedByFunction } from "@/lib/protocol/cluster";
-import { count, one, type Phrase, type Sentence, type Subject, time } from "./phrase";
+import {
+  type ClusterContext,
+  choicePhrase,
+  count,
+  durationPhrase,
+  type Phrase,
+  type Sentence,
+} from "./phrase";
 import { route, session } from "./shared-phrases";
 
-const merge = one("How are conflicts resolved?", [
+const merge = choicePhrase("How are conflicts resolved?", [
   ["last-write-wins", { merge: "lww" }],
   ["last-write-wins with hybrid logical clocks", { merge: "lww-hlc" }],
   ["keeping siblings for the client", { merge: "siblings" }],
@@ -14,7 +21,7 @@ const merge = one("How are conflicts resolved?", [
   ["certification (the first committer wins)", { merge: "certify" }],
 ]);
 
-const order = one("How are writes ordered?", [
+const order = choicePhrase("How are writes ordered?", [
   ["wall-clock time", { lww: { order: "time" } }],
   ["timestamp, then delete priority, then value (Cassandra)", { lww: { order: "cassandra" } }],
   ["timestamp, then lowest instance id (Redis)", { lww: { order: "redis" } }],
@@ -24,13 +31,13 @@ const order = one("How are writes ordered?", [
   ["delete priority, then timestamp (pgactive)", { lww: { order: "pgactive" } }],
 ]);
 
-const unit = one("What does a timestamp cover?", [
+const unit = choicePhrase("What does a timestamp cover?", [
   ["the whole value", { lww: { unit: "key" } }],
   ["one field of a record", { lww: { unit: "field" } }],
 ]);
 
-function compare({ repair }: Cluster): Phrase {
-  return time(
+function antiEntropyInterval({ repair }: Cluster): Phrase {
+  return durationPhrase(
     "How often does anti-entropy run?",
     repair.antiEntropyMs,
     [200, 60_000],
@@ -41,18 +48,18 @@ function compare({ repair }: Cluster): Phrase {
 
 /** Tombstone retention, including the grace period if it is fixed. */
 function tombstones({ repair: { tombstoneMs } }: Cluster): Sentence {
-  const forgotten = typeof tombstoneMs === "number" ? tombstoneMs : 30_000;
+  const gracePeriodMs = typeof tombstoneMs === "number" ? tombstoneMs : 30_000;
   return [
     "Tombstones (records of deleted keys) are kept ",
-    one("How long are tombstones kept?", [
+    choicePhrase("How long are tombstones kept?", [
       ["until every city has seen them", { repair: { tombstoneMs: "stable" } }],
-      ["for a fixed grace period", { repair: { tombstoneMs: forgotten } }],
+      ["for a fixed grace period", { repair: { tombstoneMs: gracePeriodMs } }],
       ["forever", { repair: { tombstoneMs: "keep" } }],
     ]),
     ...(typeof tombstoneMs === "number"
       ? [
           " of ",
-          time(
+          durationPhrase(
             "How long is the grace period?",
             tombstoneMs,
             [0, 31_536_000_000],
@@ -67,10 +74,10 @@ function tombstones({ repair: { tombstoneMs } }: Cluster): Sentence {
   ];
 }
 
-function silence({ detector }: Cluster): Sentence {
+function detectorSentence({ detector }: Cluster): Sentence {
   return [
     "The heartbeat interval is ",
-    time(
+    durationPhrase(
       "What is the heartbeat interval?",
       detector.heartbeatMs,
       [100, 10_000],
@@ -80,15 +87,21 @@ function silence({ detector }: Cluster): Sentence {
       }),
     ),
     " and the failure timeout is ",
-    time("What is the failure timeout?", detector.timeoutMs, [800, 60_000], [1000, 3000, 10_000], (ms) => ({
-      detector: { timeoutMs: ms },
-    })),
+    durationPhrase(
+      "What is the failure timeout?",
+      detector.timeoutMs,
+      [800, 60_000],
+      [1000, 3000, 10_000],
+      (ms) => ({
+        detector: { timeoutMs: ms },
+      }),
+    ),
     ".",
   ];
 }
 
 /** Editable sentences for an active-active cluster. */
-export function activeActive({ cluster }: Subject): readonly Sentence[] {
+export function activeActive({ cluster }: ClusterContext): readonly Sentence[] {
   const isCertified = cluster.merge === "certify";
   const rules: Sentence =
     cluster.merge === "app" ? [" You have ", { kind: "rules", ask: "Which merge rules apply?" }, "."] : [];
@@ -99,19 +112,21 @@ export function activeActive({ cluster }: Subject): readonly Sentence[] {
         : "Every city accepts writes and acknowledges them immediately.",
     ],
     ["Conflicting writes are handled by ", merge, ".", ...rules],
-    isCertified ? [] : ["Cities compare and repair their data (anti-entropy) every ", compare(cluster), "."],
+    isCertified
+      ? []
+      : ["Cities compare and repair their data (anti-entropy) every ", antiEntropyInterval(cluster), "."],
     ["Clients connect to ", route(cluster), ". They get ", session(cluster), "."],
-    silence(cluster),
+    detectorSentence(cluster),
   ];
 }
 
-const delivery = one("When is a replicated write applied?", [
+const delivery = choicePhrase("When is a replicated write applied?", [
   ["on arrival", { causal: false }],
   ["in causal order", { causal: true }],
 ]);
 
 /** Advanced active-active settings. */
-export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[] {
+export function activeActiveAdvanced({ cluster }: ClusterContext): readonly Sentence[] {
   const { merge, lww } = cluster;
   return [
     merge === "lww" ? ["The winning write is chosen by ", order, ". Each timestamp covers ", unit, "."] : [],
@@ -119,7 +134,7 @@ export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[]
     merge === "lww-hlc"
       ? [
           "The maximum clock offset is ",
-          time(
+          durationPhrase(
             "What is the maximum clock offset?",
             lww.maxOffsetMs ?? 0,
             [0, 3_600_000],
@@ -139,24 +154,24 @@ export function activeActiveFinePrint({ cluster }: Subject): readonly Sentence[]
 }
 
 /** Editable sentences for a leaderless quorum cluster. */
-export function quorum({ cluster, sites }: Subject): readonly Sentence[] {
+export function quorum({ cluster, sites }: ClusterContext): readonly Sentence[] {
   const { n, r, w, scope } = cluster.quorum;
-  const copies = Math.min(n, sites.length);
-  const meets = r + w > copies;
+  const replicas = Math.min(n, sites.length);
+  const quorumsOverlap = r + w > replicas;
   return [
     [
       "The replication factor is N = ",
       count("What is the replication factor (N)?", n, [1, 12], "cities", (n) => ({ quorum: { n } })),
       ". The write quorum is W = ",
-      count("What is the write quorum (W)?", w, [1, Math.max(w, copies)], "cities", (w) => ({
+      count("What is the write quorum (W)?", w, [1, Math.max(w, replicas)], "cities", (w) => ({
         quorum: { w },
       })),
       " and the read quorum is R = ",
-      count("What is the read quorum (R)?", r, [1, Math.max(r, copies)], "cities", (r) => ({
+      count("What is the read quorum (R)?", r, [1, Math.max(r, replicas)], "cities", (r) => ({
         quorum: { r },
       })),
       scope === "any"
-        ? meets
+        ? quorumsOverlap
           ? cluster.quorum.sloppy
             ? ". The quorums overlap, so a read sees the latest write unless that went to fallback cities."
             : ". The quorums overlap, so a read sees the latest write."
@@ -165,35 +180,35 @@ export function quorum({ cluster, sites }: Subject): readonly Sentence[] {
     ],
     [
       "If a replica is unreachable, requests use ",
-      one("Is the quorum strict or sloppy?", [
+      choicePhrase("Is the quorum strict or sloppy?", [
         ["the remaining replicas (strict quorum)", { quorum: { sloppy: false } }],
         ["a fallback city (sloppy quorum)", { quorum: { sloppy: true } }],
       ]),
       ". Conflicting writes are handled by ",
-      one("How are conflicts resolved?", [
+      choicePhrase("How are conflicts resolved?", [
         ["last-write-wins", { merge: "lww" }],
         ["keeping siblings for the client", { merge: "siblings" }],
       ]),
       ".",
     ],
     ["Clients connect to ", route(cluster), ". They get ", session(cluster), "."],
-    silence(cluster),
+    detectorSentence(cluster),
   ];
 }
 
 /** Advanced quorum settings. */
-export function quorumFinePrint({ cluster }: Subject): readonly Sentence[] {
+export function quorumAdvanced({ cluster }: ClusterContext): readonly Sentence[] {
   const { repair, merge } = cluster;
   return [
     [
       "A quorum is counted ",
-      one("Where is the quorum counted?", [
+      choicePhrase("Where is the quorum counted?", [
         ["across all regions", { quorum: { scope: "any" } }],
         ["in the local region", { quorum: { scope: "local" } }],
         ["as a majority in each region", { quorum: { scope: "each" } }],
       ]),
       ". A read that finds a stale replica ",
-      one("How does read repair work?", [
+      choicePhrase("How does read repair work?", [
         ["does not repair it", { repair: { readRepair: "none" } }],
         ["repairs it in the background", { repair: { readRepair: "async" } }],
         ["repairs it before responding", { repair: { readRepair: "blocking" } }],
@@ -202,7 +217,7 @@ export function quorumFinePrint({ cluster }: Subject): readonly Sentence[] {
     ],
     [
       "Hints (writes held for an unreachable city) are kept for ",
-      time(
+      durationPhrase(
         "How long are hints kept?",
         repair.hintMs,
         [0, 3_600_000],
@@ -210,7 +225,7 @@ export function quorumFinePrint({ cluster }: Subject): readonly Sentence[] {
         (hintMs) => ({ repair: { hintMs } }),
       ),
       ". Cities compare and repair their data (anti-entropy) every ",
-      compare(cluster),
+      antiEntropyInterval(cluster),
       ".",
     ],
     merge === "lww" ? ["Each timestamp covers ", unit, "."] : [],

@@ -1,35 +1,46 @@
 import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
 import { primaryTerm } from "@/lib/protocol/primary-term";
 import type { City } from "@/lib/scenario/cities";
-import { count, one, type Phrase, type Sentence, type Subject, time } from "./phrase";
+import {
+  type ClusterContext,
+  choicePhrase,
+  count,
+  durationPhrase,
+  type Phrase,
+  type Sentence,
+} from "./phrase";
 import { route } from "./shared-phrases";
 
-const acksWithCopies: readonly Cluster["ack"][] = ["remote-write", "sync", "remote-apply"];
+const synchronousAcks: readonly Cluster["ack"][] = ["remote-write", "sync", "remote-apply"];
 
 /** The acknowledgement policy. Synchronous options cover one replica, a majority, all, and the current count. */
-function ack({ cluster, sites }: Subject): Phrase {
-  const copies = Math.max(1, sites.length - 1);
-  const most = Math.floor(copies / 2) + 1;
-  const waiting = acksWithCopies.includes(cluster.ack);
+function ack({ cluster, sites }: ClusterContext): Phrase {
+  const replicaCount = Math.max(1, sites.length - 1);
+  const most = Math.floor(replicaCount / 2) + 1;
+  const isSynchronous = synchronousAcks.includes(cluster.ack);
   const { rule, count } = cluster.sync;
-  const isAll = waiting && rule === "all";
-  const numbers = [...new Set([1, most, copies, ...(waiting && !isAll ? [count] : [])])].sort(
+  const isAll = isSynchronous && rule === "all";
+  const numbers = [...new Set([1, most, replicaCount, ...(isSynchronous && !isAll ? [count] : [])])].sort(
     (a, b) => a - b,
   );
-  const words = (number: number) => {
-    if (number === 1) return copies === 1 ? "the replica has it (sync)" : "one replica has it (sync)";
-    if (number === copies) return "every replica has it";
+  const labelOf = (number: number) => {
+    if (number === 1) return replicaCount === 1 ? "the replica has it (sync)" : "one replica has it (sync)";
+    if (number === replicaCount) return "every replica has it";
     return number === most ? "a majority of replicas have it" : `${number} replicas have it`;
   };
-  return one("When is a write acknowledged?", [
+  return choicePhrase("When is a write acknowledged?", [
     ["the primary has it in memory", { ack: "off" }],
     ["the primary has it (async)", { ack: "async" }],
     ["one replica has it or times out (semi-sync)", { ack: "semi" }],
     ...numbers.map((number): [string, ClusterPatch] => [
-      words(number),
+      labelOf(number),
       {
-        ack: waiting ? cluster.ack : "sync",
-        sync: isAll ? (number === copies ? { rule } : { rule: "first", count: number }) : { count: number },
+        ack: isSynchronous ? cluster.ack : "sync",
+        sync: isAll
+          ? number === replicaCount
+            ? { rule }
+            : { rule: "first", count: number }
+          : { count: number },
       },
     ]),
   ]);
@@ -38,7 +49,7 @@ function ack({ cluster, sites }: Subject): Phrase {
 export function readFrom({ mode, readFrom }: Cluster): Phrase {
   const lag = typeof readFrom === "object" && "maxLagOps" in readFrom ? readFrom.maxLagOps : 20;
   const pin = typeof readFrom === "object" && "pinMs" in readFrom ? readFrom.pinMs : 2000;
-  return one("Where are reads served?", [
+  return choicePhrase("Where are reads served?", [
     ["serve reads", { readFrom: "local" }],
     [`leave reads to the ${primaryTerm(mode)}`, { readFrom: "primary" }],
     ["serve reads after catching up with the session", { readFrom: "token" }],
@@ -66,20 +77,26 @@ export function readFromAmount({ mode, readFrom }: Cluster): Sentence {
       ]
     : [
         `After writing, a client reads from the ${primaryTerm(mode)} for `,
-        time("How long are reads pinned?", readFrom.pinMs, [0, 60_000], [1000, 2000, 5000], (pinMs) => ({
-          readFrom: { pinMs },
-        })),
+        durationPhrase(
+          "How long are reads pinned?",
+          readFrom.pinMs,
+          [0, 60_000],
+          [1000, 2000, 5000],
+          (pinMs) => ({
+            readFrom: { pinMs },
+          }),
+        ),
         ".",
       ];
 }
 
-export const writeAt = one("How do replicas handle writes?", [
+export const writeAt = choicePhrase("How do replicas handle writes?", [
   ["forward writes", { writeAt: "forward" }],
   ["redirect writes", { writeAt: "redirect" }],
   ["reject writes", { writeAt: "reject" }],
 ]);
 
-const failover = one("Who decides on failover?", [
+const failover = choicePhrase("Who decides on failover?", [
   ["the coordinator", { failover: "lease" }],
   ["the monitors", { failover: "votes" }],
   ["an orchestrator", { failover: "topology" }],
@@ -90,7 +107,7 @@ const failover = one("Who decides on failover?", [
 ]);
 
 /** The rest of the failover sentence, by who decides. */
-const decides: Readonly<Record<Cluster["failover"], string>> = {
+const failoverEndings: Readonly<Record<Cluster["failover"], string>> = {
   lease: " promotes the most up-to-date replica.",
   votes: " vote to promote the most up-to-date replica.",
   topology: " promotes the most up-to-date replica.",
@@ -121,14 +138,14 @@ function fencing({ fencing }: Cluster): Phrase {
   };
 }
 
-const rejoin = one("How does the old primary rejoin?", [
+const rejoin = choicePhrase("How does the old primary rejoin?", [
   ["rewinds its log", { rejoin: "rewind" }],
   ["waits for an operator", { rejoin: "follow" }],
   ["rebuilds from a snapshot", { rejoin: "reinit" }],
   ["discards all its data", { rejoin: "discard" }],
 ]);
 
-const failback = one("Is failback automatic?", [
+const failback = choicePhrase("Is failback automatic?", [
   ["stays a replica", { failback: "manual" }],
   ["becomes primary again (failback)", { failback: "preempt" }],
 ]);
@@ -138,28 +155,40 @@ function chainOf(sites: readonly City[]): Record<string, string | null> {
   return Object.fromEntries(sites.slice(1).map(({ id }, i) => [id, i === 0 ? null : (sites[i]?.id ?? null)]));
 }
 
-function follows({ sites }: Subject): Phrase {
+function topologyPhrase({ sites }: ClusterContext): Phrase {
   const star = Object.fromEntries(sites.slice(1).map(({ id }) => [id, null]));
-  return one("What is the replication topology?", [
+  return choicePhrase("What is the replication topology?", [
     ["the primary", { upstream: star }],
     ["each other, in a chain", { upstream: chainOf(sites) as ClusterPatch["upstream"] }],
   ]);
 }
 
-export const pace = ({ detector: { heartbeatMs, timeoutMs } }: Cluster) =>
+export const detectorPhrases = ({ detector: { heartbeatMs, timeoutMs } }: Cluster) =>
   [
-    time("What is the heartbeat interval?", heartbeatMs, [100, 10_000], [200, 500, 1000, 2000], (ms) => ({
-      detector: { heartbeatMs: ms },
-    })),
-    time("What is the failure timeout?", timeoutMs, [800, 60_000], [1000, 3000, 10_000, 30_000], (ms) => ({
-      detector: { timeoutMs: ms },
-    })),
+    durationPhrase(
+      "What is the heartbeat interval?",
+      heartbeatMs,
+      [100, 10_000],
+      [200, 500, 1000, 2000],
+      (ms) => ({
+        detector: { heartbeatMs: ms },
+      }),
+    ),
+    durationPhrase(
+      "What is the failure timeout?",
+      timeoutMs,
+      [800, 60_000],
+      [1000, 3000, 10_000, 30_000],
+      (ms) => ({
+        detector: { timeoutMs: ms },
+      }),
+    ),
   ] as const;
 
 /** Editable sentences for a primary-replica cluster. */
-export function activePassive(subject: Subject): readonly Sentence[] {
+export function activePassive(subject: ClusterContext): readonly Sentence[] {
   const { cluster } = subject;
-  const [heartbeat, timeout] = pace(cluster);
+  const [heartbeat, timeout] = detectorPhrases(cluster);
   const aftermath: Sentence =
     cluster.failover === "none"
       ? []
@@ -182,22 +211,22 @@ export function activePassive(subject: Subject): readonly Sentence[] {
       timeout,
       ". If the primary fails, ",
       failover,
-      decides[cluster.failover],
+      failoverEndings[cluster.failover],
       ...aftermath,
     ],
-    ["Replicas stream from ", follows(subject), ". Clients connect to ", route(cluster), "."],
+    ["Replicas stream from ", topologyPhrase(subject), ". Clients connect to ", route(cluster), "."],
   ];
 }
 
 /** Advanced primary-replica settings. */
-export function activePassiveFinePrint(subject: Subject): readonly Sentence[] {
+export function activePassiveAdvanced(subject: ClusterContext): readonly Sentence[] {
   const { cluster, sites } = subject;
-  const copies = Math.max(1, sites.length - 1);
+  const replicaCount = Math.max(1, sites.length - 1);
   return [
-    ...(acksWithCopies.includes(cluster.ack) ? waitingSentences : []),
+    ...(synchronousAcks.includes(cluster.ack) ? syncSentences : []),
     readFromAmount(cluster),
     ["Replicas are ", standby, ". Failures are detected by ", detectorKind, "."],
-    guardSentence(cluster, copies),
+    guardSentence(cluster, replicaCount),
     ...(sites.length > 2 ? [readOnlySentence(subject)] : []),
     cluster.failover === "votes" ? monitorSentence(cluster, sites.length) : [],
     cluster.failover === "lease" ? storeSentence(subject) : [],
@@ -205,22 +234,22 @@ export function activePassiveFinePrint(subject: Subject): readonly Sentence[] {
   ];
 }
 
-const waitingSentences: readonly Sentence[] = [
+const syncSentences: readonly Sentence[] = [
   [
     "A replica confirms a write once it is ",
-    one("When does a replica confirm a write?", [
+    choicePhrase("When does a replica confirm a write?", [
       ["received", { ack: "remote-write" }],
       ["flushed to disk", { ack: "sync" }],
       ["applied and visible to readers", { ack: "remote-apply" }],
     ]),
     ". The primary waits for ",
-    one("Which replicas are synchronous?", [
+    choicePhrase("Which replicas are synchronous?", [
       ["the first healthy replicas", { sync: { rule: "first" } }],
       ["whichever replicas respond first", { sync: { rule: "any" } }],
       ["all in-sync replicas", { sync: { rule: "all" } }],
     ]),
     ". If too few are available, a write ",
-    one("What if too few replicas are available?", [
+    choicePhrase("What if too few replicas are available?", [
       // The client sees a timeout, and the write may still be committed later.
       ["blocks and may time out", { sync: { strict: true } }],
       ["is acknowledged by the primary alone", { sync: { strict: false } }],
@@ -229,7 +258,7 @@ const waitingSentences: readonly Sentence[] = [
   ],
   [
     "If no surviving replica has every acknowledged write, ",
-    one("Is unclean failover allowed?", [
+    choicePhrase("Is unclean failover allowed?", [
       ["failover waits for one to return", { sync: { unclean: false } }],
       ["a stale replica is promoted and writes are lost", { sync: { unclean: true } }],
     ]),
@@ -237,13 +266,13 @@ const waitingSentences: readonly Sentence[] = [
   ],
 ];
 
-const standby = one("Are standbys hot, warm or cold?", [
+const standby = choicePhrase("Are standbys hot, warm or cold?", [
   ["hot standbys (ready immediately)", { standby: "hot" }],
   ["warm standbys (up to date, but serving no reads)", { standby: "warm" }],
   ["cold standbys (restored from archives)", { standby: "cold" }],
 ]);
 
-const detectorKind = one("How are failures detected?", [
+const detectorKind = choicePhrase("How are failures detected?", [
   ["a fixed timeout", { detector: { kind: "fixed" } }],
   ["a phi accrual detector (Akka)", { detector: { kind: "phi" } }],
   ["a phi accrual detector (Cassandra)", { detector: { kind: "phi-exponential" } }],
@@ -253,15 +282,15 @@ const detectorKind = one("How are failures detected?", [
   ["the monitors", { detector: { kind: "monitors" } }],
 ]);
 
-function guardSentence({ guard }: Cluster, copies: number): Sentence {
+function guardSentence({ guard }: Cluster, replicaCount: number): Sentence {
   const replicas = count(
     "How many replicas must be connected?",
     guard.replicas,
-    [0, Math.min(11, copies)],
+    [0, Math.min(11, replicaCount)],
     "replicas",
     (n) => ({ guard: { replicas: n } }),
   );
-  const within = time(
+  const within = durationPhrase(
     "How recently must they have responded?",
     guard.maxLagMs,
     [0, 3_600_000],
@@ -279,14 +308,14 @@ function guardSentence({ guard }: Cluster, copies: number): Sentence {
       ];
 }
 
-function readOnlySentence({ cluster, sites }: Subject): Sentence {
-  const heirs = Math.min(cluster.mayLead ?? sites.length, sites.length);
+function readOnlySentence({ cluster, sites }: ClusterContext): Sentence {
+  const promotable = Math.min(cluster.mayLead ?? sites.length, sites.length);
   return [
     "The first ",
-    count("How many cities can be promoted?", heirs, [1, sites.length], "cities", (mayLead) => ({
+    count("How many cities can be promoted?", promotable, [1, sites.length], "cities", (mayLead) => ({
       mayLead,
     })),
-    heirs < sites.length
+    promotable < sites.length
       ? " of the cities can become primary. The rest are asynchronous read replicas."
       : " cities (all of them) can become primary.",
   ];
@@ -304,7 +333,7 @@ function monitorSentence({ monitors }: Cluster, sites: number): Sentence {
       monitors: { quorum: n },
     })),
     " of them to declare the primary dead, and ",
-    one("Who authorises a failover?", [
+    choicePhrase("Who authorises a failover?", [
       ["a majority of all monitors", { monitors: { majority: true } }],
       ["the same quorum", { monitors: { majority: false } }],
     ]),
@@ -312,14 +341,14 @@ function monitorSentence({ monitors }: Cluster, sites: number): Sentence {
   ];
 }
 
-function storeSentence({ cluster, sites }: Subject): Sentence {
+function storeSentence({ cluster, sites }: ClusterContext): Sentence {
   const members = (n: number) => sites.slice(0, n).map(({ id }) => id);
   const sizes = [3, 5, 7].filter((n) => n <= sites.length);
   const present = cluster.store.members.length;
   const isUsual = present === 0 || sizes.some((n) => members(n).join() === cluster.store.members.join());
   return [
     "Leases are stored on ",
-    one("Where are leases stored?", [
+    choicePhrase("Where are leases stored?", [
       ["the coordinator", { store: { members: [] } }],
       ...sizes.map((n): [string, ClusterPatch] => [
         `a majority of the first ${n} cities`,
@@ -330,7 +359,7 @@ function storeSentence({ cluster, sites }: Subject): Sentence {
         : [[`a majority of ${present} cities`, { store: { members: cluster.store.members } }] as const]),
     ]),
     ". A primary that cannot reach the lease store ",
-    one("What if the lease store is unreachable?", [
+    choicePhrase("What if the lease store is unreachable?", [
       ["steps down", { store: { failsafe: false } }],
       ["continues while every city confirms it (failsafe)", { store: { failsafe: true } }],
     ]),
@@ -339,12 +368,12 @@ function storeSentence({ cluster, sites }: Subject): Sentence {
 }
 
 /** One sentence per replica for choosing its upstream. */
-function upstreamSentences({ cluster, sites }: Subject): readonly Sentence[] {
+function upstreamSentences({ cluster, sites }: ClusterContext): readonly Sentence[] {
   return sites
     .slice(1)
     .map(({ id, city }) => [
       `${city} replicates from `,
-      one(`Where does ${city} replicate from?`, [
+      choicePhrase(`Where does ${city} replicate from?`, [
         ["the primary", { upstream: { ...cluster.upstream, [id]: null } }],
         ...sites
           .filter((other) => other.id !== id)

@@ -3,18 +3,18 @@ import { type ReactNode, useState } from "react";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { PhraseMenuFrame } from "../_kit/phrase";
 import { type PriceOf, PriceTag } from "./cost-panel";
-import { type Answer, after, isChosen, type Phrase, type Subject } from "./phrase";
+import { type Answer, type ClusterContext, isChosen, type Phrase, tryClusterPatch } from "./phrase";
 
 /** A menu option and the cluster that results from it, or the reason why that configuration is invalid. */
-export type Offer = { readonly text: string; readonly isOn: boolean } & (
+export type ClusterOption = { readonly text: string; readonly isOn: boolean } & (
   | { readonly cluster: Cluster }
   | { readonly cluster: null; readonly why: string }
 );
 
 /** A phrase's options, in menu order. */
-export function offersOf(subject: Subject, phrase: Phrase): readonly Offer[] {
+export function clusterOptionsOf(subject: ClusterContext, phrase: Phrase): readonly ClusterOption[] {
   return answersTo(phrase).map(({ isOn, ...answer }) => {
-    const result = after(subject, answer.patch);
+    const result = tryClusterPatch(subject, answer.patch);
     const on = isOn ?? isChosen(subject.cluster, answer);
     return result.ok
       ? { text: answer.text, isOn: on, cluster: result.value }
@@ -60,7 +60,7 @@ export function PhraseMenu({
   readonly id: string;
   /** The menu's title. */
   readonly ask: string;
-  readonly groups: readonly { readonly label?: string; readonly offers: readonly Offer[] }[];
+  readonly groups: readonly { readonly label?: string; readonly offers: readonly ClusterOption[] }[];
   readonly isOneOf?: boolean;
   readonly priceOf: PriceOf;
   readonly onChoose: (cluster: Cluster) => void;
@@ -76,7 +76,7 @@ export function PhraseMenu({
         <div key={label ?? ask}>
           {label !== undefined && <p className="px-4 pt-3 pb-1 text-note text-muted">{label}</p>}
           {offers.map((offer) => (
-            <OfferRow
+            <OptionRow
               key={offer.text}
               name={id}
               offer={offer}
@@ -92,7 +92,7 @@ export function PhraseMenu({
   );
 }
 
-function OfferRow({
+function OptionRow({
   name,
   offer,
   isOneOf,
@@ -100,7 +100,7 @@ function OfferRow({
   onChoose,
 }: {
   readonly name: string;
-  readonly offer: Offer;
+  readonly offer: ClusterOption;
   readonly isOneOf: boolean;
   readonly priceOf: PriceOf;
   readonly onChoose: (cluster: Cluster) => void;
@@ -132,22 +132,22 @@ function OfferRow({
 }
 
 /** Input for a number that the menu does not list. */
-export function OwnAmount({
+export function CustomAmount({
   subject,
   phrase,
   onChoose,
 }: {
-  readonly subject: Subject;
+  readonly subject: ClusterContext;
   readonly phrase: Extract<Phrase, { kind: "amount" }>;
   readonly onChoose: (cluster: Cluster) => void;
 }) {
   const [typed, setTyped] = useState("");
-  const [least, most] = phrase.range;
+  const [min, max] = phrase.range;
   const value = Number(typed);
-  const isOut = typed !== "" && !(Number.isInteger(value) && value >= least && value <= most);
-  const result = typed === "" || isOut ? null : after(subject, phrase.patch(value));
-  const problem = isOut
-    ? `Enter a whole number from ${least} to ${most}.`
+  const isInvalid = typed !== "" && !(Number.isInteger(value) && value >= min && value <= max);
+  const result = typed === "" || isInvalid ? null : tryClusterPatch(subject, phrase.patch(value));
+  const problem = isInvalid
+    ? `Enter a whole number from ${min} to ${max}.`
     : result?.ok === false
       ? result.error
       : null;

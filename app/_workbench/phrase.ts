@@ -3,10 +3,10 @@ import { err, type Result } from "@/lib/kernel/result";
 import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
-import { unfitFor } from "@/lib/scenario/combinations";
+import { membershipProblem } from "@/lib/scenario/combinations";
 
 /** The configuration being edited and the sites that would run it. */
-export type Subject = { readonly cluster: Cluster; readonly sites: readonly City[] };
+export type ClusterContext = { readonly cluster: Cluster; readonly sites: readonly City[] };
 
 /** An option: its text in the sentence, and the patch that it applies. */
 export type Answer = { readonly text: string; readonly patch: ClusterPatch };
@@ -48,15 +48,15 @@ export type Sentence = readonly (string | Phrase)[];
 
 /** True if the cluster already matches the option's patch. */
 export function isChosen(cluster: Cluster, { patch }: Answer): boolean {
-  return Object.entries(patch).every(([axis, value]) => holds(cluster[axis as keyof Cluster], value));
+  return Object.entries(patch).every(([axis, value]) => matchesPatch(cluster[axis as keyof Cluster], value));
 }
 
-function holds(present: unknown, wanted: unknown): boolean {
-  if (!isPlain(present) || !isPlain(wanted)) return same(present, wanted);
-  return Object.entries(wanted).every(([field, value]) => holds(present[field], value));
+function matchesPatch(present: unknown, wanted: unknown): boolean {
+  if (!isPlainObject(present) || !isPlainObject(wanted)) return same(present, wanted);
+  return Object.entries(wanted).every(([field, value]) => matchesPatch(present[field], value));
 }
 
-function isPlain(value: unknown): value is Readonly<Record<string, unknown>> {
+function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
 
@@ -66,7 +66,7 @@ function same(a: unknown, b: unknown): boolean {
 }
 
 /** The phrase's current text: one string per selected option, without separators. */
-export function wordsOf(cluster: Cluster, phrase: Phrase): readonly string[] {
+export function selectedTextsOf(cluster: Cluster, phrase: Phrase): readonly string[] {
   switch (phrase.kind) {
     case "one":
       return [phrase.answers.find((answer) => isChosen(cluster, answer))?.text ?? "a custom setting"];
@@ -86,10 +86,13 @@ export function wordsOf(cluster: Cluster, phrase: Phrase): readonly string[] {
 }
 
 /** Applies a patch and checks the result against the sites. Errors are user-facing messages. */
-export function after({ cluster, sites }: Subject, patch: ClusterPatch): Result<Cluster, string> {
+export function tryClusterPatch(
+  { cluster, sites }: ClusterContext,
+  patch: ClusterPatch,
+): Result<Cluster, string> {
   const wanted = resolveCluster(patch, cluster);
   const problem = wanted.ok
-    ? unfitFor(
+    ? membershipProblem(
         wanted.value,
         sites.map(({ id }) => id),
       )
@@ -110,12 +113,15 @@ export function duration(ms: number): string {
 }
 
 /** Builds a single-choice phrase. */
-export function one(ask: string, answers: readonly (readonly [text: string, patch: ClusterPatch])[]): Phrase {
+export function choicePhrase(
+  ask: string,
+  answers: readonly (readonly [text: string, patch: ClusterPatch])[],
+): Phrase {
   return { kind: "one", ask, answers: answers.map(([text, patch]) => ({ text, patch })) };
 }
 
 /** Builds a duration phrase. All values are in ms. */
-export function time(
+export function durationPhrase(
   ask: string,
   value: number,
   range: readonly [number, number],
@@ -133,7 +139,7 @@ export function count(
   unit: string,
   patch: (count: number) => ClusterPatch,
 ): Phrase {
-  const [least, most] = range;
-  const usual = Array.from({ length: Math.max(0, Math.min(most, 5) - least + 1) }, (_, i) => least + i);
+  const [min, max] = range;
+  const usual = Array.from({ length: Math.max(0, Math.min(max, 5) - min + 1) }, (_, i) => min + i);
   return { kind: "amount", tell: String, ask, value, range, usual, unit, patch };
 }

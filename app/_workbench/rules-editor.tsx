@@ -4,8 +4,8 @@ import { limits } from "@/lib/protocol/limits";
 import { Button } from "../_kit/button";
 import { SelectField, TextField } from "../_kit/field";
 
-const fresh: AppRule = { key: "", rule: "latest" };
-const rulesAtMost = 50;
+const blankRule: AppRule = { key: "", rule: "latest" };
+const maxRules = 50;
 
 /** Editor for application merge rules, with inline validation. */
 export function RulesEditor({
@@ -40,8 +40,8 @@ export function RulesEditor({
       <Button
         size="small"
         className="mt-2"
-        disabled={rules.length >= rulesAtMost}
-        onClick={() => onChange([...rules, fresh])}
+        disabled={rules.length >= maxRules}
+        onClick={() => onChange([...rules, blankRule])}
       >
         Add a rule
       </Button>
@@ -62,7 +62,7 @@ function RuleRow({
   readonly onChange: (rule: AppRule) => void;
   readonly onRemove: () => void;
 }) {
-  const { field: _, ...whole } = rule;
+  const { field: _, ...withoutField } = rule;
   return (
     <fieldset className="min-w-0 rounded-lg border border-line p-3">
       <legend className="sr-only">Rule {number}</legend>
@@ -79,7 +79,9 @@ function RuleRow({
           mono
           maxLength={limits.keyChars}
           value={rule.field ?? ""}
-          onChange={({ target }) => onChange(target.value === "" ? whole : { ...rule, field: target.value })}
+          onChange={({ target }) =>
+            onChange(target.value === "" ? withoutField : { ...rule, field: target.value })
+          }
         />
         <SelectField
           label="Merge strategy"

@@ -1,6 +1,6 @@
 import type { Cluster } from "@/lib/protocol/cluster";
 import { primaryTerm } from "@/lib/protocol/primary-term";
-import { count, one, type Phrase, type Sentence, time } from "./phrase";
+import { choicePhrase, count, durationPhrase, type Phrase, type Sentence } from "./phrase";
 
 /** The client routing policy. */
 export function route({ mode, route }: Cluster): Phrase {
@@ -9,7 +9,7 @@ export function route({ mode, route }: Cluster): Phrase {
     typeof route === "object" && "proxyCheckMs" in route ? route : { proxyCheckMs: 1000, fall: 3, rise: 2 };
   const leader =
     mode === "active-active" || mode === "quorum" ? "the first city" : `the ${primaryTerm(mode)}`;
-  return one("How are clients routed?", [
+  return choicePhrase("How are clients routed?", [
     [leader, { route: "primary" }],
     ["the nearest city", { route: "local" }],
     ["each city in turn (round robin)", { route: "round-robin" }],
@@ -24,12 +24,12 @@ export function route({ mode, route }: Cluster): Phrase {
 }
 
 /** The parameters of DNS or proxy routing; empty for other policies. */
-export function routeFinePrint({ route }: Cluster): Sentence {
+export function routeAdvanced({ route }: Cluster): Sentence {
   if (typeof route !== "object") return [];
   if ("dnsTtlMs" in route) {
     return [
       "Clients cache DNS records for ",
-      time("What is the DNS TTL?", route.dnsTtlMs, [0, 60_000], [0, 1000, 5000, 30_000], (ms) => ({
+      durationPhrase("What is the DNS TTL?", route.dnsTtlMs, [0, 60_000], [0, 1000, 5000, 30_000], (ms) => ({
         route: { dnsTtlMs: ms },
       })),
       ".",
@@ -37,7 +37,7 @@ export function routeFinePrint({ route }: Cluster): Sentence {
   }
   return [
     "The proxy runs a health check every ",
-    time(
+    durationPhrase(
       "What is the health check interval?",
       route.proxyCheckMs,
       [100, 60_000],

@@ -5,25 +5,25 @@ import type { Cluster } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
 import { presetOf } from "@/lib/scenario/preset-of";
 import { presetDocsAt } from "../_kit/pages";
-import { PhraseButton, stopOf } from "../_kit/phrase";
-import { FindSystem, type Wanted } from "../_presets/find-system";
+import { leadingPunctuationOf, PhraseButton } from "../_kit/phrase";
+import { FindSystem, type SystemFilter } from "../_presets/find-system";
 import { whoWrites } from "../_presets/questions";
 import { CostPanel, type PriceOf, usePrices } from "./cost-panel";
-import { type Phrase, type Sentence, type Subject, wordsOf } from "./phrase";
-import { OwnAmount, offersOf, PhraseMenu } from "./phrase-menu";
+import { type ClusterContext, type Phrase, type Sentence, selectedTextsOf } from "./phrase";
+import { CustomAmount, clusterOptionsOf, PhraseMenu } from "./phrase-menu";
 import { RulesEditor, ruleProblem } from "./rules-editor";
-import { readAloud } from "./sentences";
-import { isSame, shortName, systemName, systemOffers } from "./systems";
+import { clusterSentencesOf } from "./sentences";
+import { isSameCluster, shortName, systemName, systemOptionGroups } from "./systems";
 
 /** The open menu: the system picker, or a phrase identified by its sentence and title. */
-type Open = "system" | { readonly sentence: string; readonly ask: string } | null;
+type OpenMenu = "system" | { readonly sentence: string; readonly ask: string } | null;
 
 /**
  * Edits a cluster's configuration as sentences with selectable phrases, simulating the cost of each visible option.
  * Changes stay in a local draft until applied.
  */
-export function Workbench({
-  cluster: present,
+export function ClusterEditor({
+  cluster: current,
   sites,
   use,
   children,
@@ -36,18 +36,18 @@ export function Workbench({
   readonly children: ReactNode;
 }) {
   const [draft, setDraft] = useState<Cluster | null>(null);
-  const [open, setOpen] = useState<Open>(null);
-  const wanted = draft ?? present;
-  const subject: Subject = { cluster: wanted, sites };
-  const { main, finePrint } = readAloud(subject);
-  const [search, setSearch] = useState<Wanted>({ typed: "", ask: whoWrites.ask });
-  const systems = open === "system" ? systemOffers(subject, search) : [];
-  const priceOf = usePrices(sites, [present, wanted, ...offered(subject, open, systems)]);
-  const isNew = !isSame(wanted, present);
-  const isReady = wanted.app.rules.every((rule) => ruleProblem(rule) === null);
+  const [open, setOpen] = useState<OpenMenu>(null);
+  const edited = draft ?? current;
+  const subject: ClusterContext = { cluster: edited, sites };
+  const { main, finePrint } = clusterSentencesOf(subject);
+  const [search, setSearch] = useState<SystemFilter>({ typed: "", ask: whoWrites.ask });
+  const systems = open === "system" ? systemOptionGroups(subject, search) : [];
+  const priceOf = usePrices(sites, [current, edited, ...candidateClusters(subject, open, systems)]);
+  const isDirty = !isSameCluster(edited, current);
+  const isValid = edited.app.rules.every((rule) => ruleProblem(rule) === null);
   const id = useId();
-  const preset = presetOf(wanted);
-  const name = shortName(systemName(wanted));
+  const preset = presetOf(edited);
+  const name = shortName(systemName(edited));
   const lastWord = name.lastIndexOf(" ") + 1;
   const choose = (cluster: Cluster) => setDraft(cluster);
   const page = { subject, open, setOpen, priceOf, choose };
@@ -111,22 +111,22 @@ export function Workbench({
         </div>
         {children}
       </div>
-      <CostPanel present={present} wanted={wanted} priceOf={priceOf}>
-        {isNew && (
+      <CostPanel present={current} wanted={edited} priceOf={priceOf}>
+        {isDirty && (
           <button type="button" className="mb-2 min-h-10 font-city underline" onClick={() => setDraft(null)}>
             Discard changes
           </button>
         )}
         <button
           type="button"
-          disabled={!isNew || !isReady || use === null}
+          disabled={!isDirty || !isValid || use === null}
           className="min-h-16 w-full rounded-[1.625rem] bg-text text-[2rem] font-strong tracking-[-0.03em] text-canvas disabled:bg-sunken disabled:text-muted lg:min-h-21"
           onClick={() => {
             setOpen(null);
-            void use?.(wanted, systemName(wanted)).then((isUsed) => isUsed && setDraft(null));
+            void use?.(edited, systemName(edited)).then((isApplied) => isApplied && setDraft(null));
           }}
         >
-          {isNew || use === null ? "Apply" : "In use"}
+          {isDirty || use === null ? "Apply" : "In use"}
         </button>
       </CostPanel>
     </div>
@@ -134,9 +134,13 @@ export function Workbench({
 }
 
 /** The valid configurations in the open menu, which need simulating. */
-function offered(subject: Subject, open: Open, systems: ReturnType<typeof systemOffers>): readonly Cluster[] {
+function candidateClusters(
+  subject: ClusterContext,
+  open: OpenMenu,
+  systems: ReturnType<typeof systemOptionGroups>,
+): readonly Cluster[] {
   if (open === null) return [];
-  const { main, finePrint } = readAloud(subject);
+  const { main, finePrint } = clusterSentencesOf(subject);
   const phrase = [...main, ...finePrint]
     .flat()
     .find((part) => typeof part !== "string" && open !== "system" && part.ask === open.ask);
@@ -145,24 +149,24 @@ function offered(subject: Subject, open: Open, systems: ReturnType<typeof system
       ? systems.flatMap((group) => group.offers)
       : phrase === undefined || typeof phrase === "string"
         ? []
-        : offersOf(subject, phrase);
+        : clusterOptionsOf(subject, phrase);
   return offers.flatMap(({ cluster }) => (cluster === null ? [] : [cluster]));
 }
 
 type PageState = {
-  readonly subject: Subject;
-  readonly open: Open;
-  readonly setOpen: (open: Open) => void;
+  readonly subject: ClusterContext;
+  readonly open: OpenMenu;
+  readonly setOpen: (open: OpenMenu) => void;
   readonly priceOf: PriceOf;
   readonly choose: (cluster: Cluster) => void;
 };
 
 function Paragraphs({ sentences, ...page }: PageState & { readonly sentences: readonly Sentence[] }) {
-  return sentences.map((sentence) => <Paragraph key={nameOf(sentence)} sentence={sentence} {...page} />);
+  return sentences.map((sentence) => <Paragraph key={keyOf(sentence)} sentence={sentence} {...page} />);
 }
 
 /** A React key that is stable across selections: the first phrase's title, or else the text. */
-function nameOf(sentence: Sentence): string {
+function keyOf(sentence: Sentence): string {
   const phrase = sentence.find((part): part is Phrase => typeof part !== "string");
   return phrase?.ask ?? sentence.join("");
 }
@@ -170,7 +174,7 @@ function nameOf(sentence: Sentence): string {
 function Paragraph({ sentence, ...page }: PageState & { readonly sentence: Sentence }) {
   const { subject, open, setOpen } = page;
   const id = useId();
-  const name = nameOf(sentence);
+  const name = keyOf(sentence);
   const isOpen = ({ ask }: Phrase) => typeof open === "object" && open?.ask === ask && open.sentence === name;
   const phrase = sentence.find((part): part is Phrase => typeof part !== "string" && isOpen(part));
   return (
@@ -178,13 +182,13 @@ function Paragraph({ sentence, ...page }: PageState & { readonly sentence: Sente
       <p className="mb-3.5">
         {sentence.map((part, i) =>
           typeof part === "string" ? (
-            part.slice(i === 0 ? 0 : stopOf(part).length)
+            part.slice(i === 0 ? 0 : leadingPunctuationOf(part).length)
           ) : (
             <PhraseButton
               key={part.ask}
-              words={wordsOf(subject.cluster, part)}
+              words={selectedTextsOf(subject.cluster, part)}
               joint={part.kind === "several" ? part.joint : ""}
-              stop={stopOf(sentence[i + 1])}
+              stop={leadingPunctuationOf(sentence[i + 1])}
               isOpen={isOpen(part)}
               menu={id}
               onOpen={() => setOpen(isOpen(part) ? null : { sentence: name, ask: part.ask })}
@@ -209,13 +213,13 @@ function OpenPhrase({
     <PhraseMenu
       id={id}
       ask={phrase.ask}
-      groups={[{ offers: offersOf(subject, phrase) }]}
+      groups={[{ offers: clusterOptionsOf(subject, phrase) }]}
       isOneOf={phrase.kind !== "several"}
       priceOf={priceOf}
       onChoose={choose}
       onClose={() => setOpen(null)}
     >
-      {phrase.kind === "amount" && <OwnAmount subject={subject} phrase={phrase} onChoose={choose} />}
+      {phrase.kind === "amount" && <CustomAmount subject={subject} phrase={phrase} onChoose={choose} />}
       {phrase.kind === "rules" && (
         <RulesEditor
           rules={subject.cluster.app.rules}

@@ -3,6 +3,6 @@ import { LessonEntry } from "../_lesson/lesson-entry";
 
 export const metadata: Metadata = { title: "Lesson editor" };
 
-export default function OwnLesson() {
+export default function LessonEditorRoute() {
   return <LessonEntry />;
 }

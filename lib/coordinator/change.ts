@@ -3,20 +3,21 @@ import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import { cityOf, listOf } from "../protocol/words";
 import { finishConfigure, whyInterrupted } from "./configure";
-import { isRaceOver, vacate, whyOver } from "./decider";
-import { begin, busy, isQuiet, isSettled, keepsAuthority, patienceMs } from "./drain";
-import { lacking, whyNot } from "./eligible";
-import { empty } from "./generation";
+import { isPositionPollOver, vacate, whyTenureEnded } from "./decider";
+import { beginDrain, busy, drainTimeoutMs, isQuiet, isSettled, keepsAuthority } from "./drain";
+import { lacking, whyIneligible } from "./eligible";
+import { beginEmptyGeneration } from "./generation";
 import { isAppointed } from "./kind";
 import { isLeaseOver } from "./lease";
-import { type Change, hasObeyed, isUnused, memberOf, type PodState, type Turn } from "./pod";
-import { issue, note } from "./view";
+import { type Change, hasAppliedView, isUnused, memberOf, type PodState, type Turn } from "./pod";
+import { issueView, note } from "./view";
 
 /** Starts erasing every site's data. Returns the reason for refusal, or null. */
 export function reset(turn: Turn): string | null {
   const { pod } = turn;
   if (pod.change !== null) return busy;
-  if (!isUnused(pod)) begin(turn, { kind: "reset" }, "The operator empties the pod: writes pause first.");
+  if (!isUnused(pod))
+    beginDrain(turn, { kind: "reset" }, "The operator empties the pod: writes pause first.");
   return null;
 }
 
@@ -32,7 +33,7 @@ export function promote(turn: Turn, to: SiteId): string | null {
     return "The sites of this cluster decide among themselves who is primary; nobody can be appointed.";
   if (view.cluster.failover === "none" && view.cluster.mode !== "single")
     return "This cluster has no failover: set failover to manual or lease first.";
-  const obstacle = whyNot(pod, memberOf(pod, to));
+  const obstacle = whyIneligible(pod, memberOf(pod, to));
   if (view.primary === to && obstacle === null) return `${city} is already the primary.`;
   if (obstacle === lacking) return `${city} may not be promoted: ${whyLossy(pod)}`;
   if (obstacle !== null) return `${city} may not be promoted: it ${obstacle}.`;
@@ -73,7 +74,7 @@ export function switchOver(
   to: SiteId,
   { reason, wanted }: { readonly reason: string; readonly wanted: string },
 ): void {
-  begin(turn, { kind: "switchover", to, wanted }, reason);
+  beginDrain(turn, { kind: "switchover", to, wanted }, reason);
 }
 
 function byOperator(to: SiteId): string {
@@ -88,19 +89,19 @@ function whyLossy({ reign, syncSet }: PodState): string {
 }
 
 /** Advances the pending change. Returns true while it blocks all other decisions. */
-export function progress(turn: Turn): boolean {
+export function advanceChange(turn: Turn): boolean {
   const { pod, now } = turn;
   const { change } = pod;
   if (change === null) return false;
   const { plan } = change;
-  const interrupted = plan.kind === "switchover" ? whyOver(pod, now) : whyInterrupted(turn, plan);
+  const interrupted = plan.kind === "switchover" ? whyTenureEnded(pod, now) : whyInterrupted(turn, plan);
   if (interrupted !== null) {
     pod.change = null;
     if (plan.kind === "configure") note(turn, `The change is given up: ${interrupted}`);
     return false;
   }
   const settled = isSettled(pod, change);
-  const isDue = settled || now - change.sinceMono >= patienceMs(pod, change);
+  const isDue = settled || now - change.sinceMono >= drainTimeoutMs(pod, change);
   if (!isDue) return true;
   const mayStillWrite = !isQuiet(pod, change, now);
   if (mayStillWrite && waitsForLease(pod, plan)) return true;
@@ -108,18 +109,18 @@ export function progress(turn: Turn): boolean {
   if (mayStillWrite && plan.kind !== "reset") {
     pod.change = null;
     const who = pod.view.primary === null ? "The primary" : cityOf(pod.view.primary);
-    issue(turn, { phase: "serving" }, `The change is given up: ${who} did not pause its writes in time.`);
+    issueView(turn, { phase: "serving" }, `The change is given up: ${who} did not pause its writes in time.`);
     return false;
   }
   if (mayHoldOldLease(pod, plan, now)) return true;
-  const unpaused = whoHasNotPaused(pod, change);
+  const unpaused = unpausedPrimaryOf(pod, change);
   // The silent primary acknowledged writes until its lease ended. The positions that the others report, now that they
   // no longer follow it, show which of those writes they hold.
   if (unpaused !== null) {
     const why = `${cityOf(unpaused)} did not pause its writes, and its lease is over`;
     vacate(turn, `${why}: the others are asked how far their logs reach.`, { phase: "draining" });
   }
-  if (!isRaceOver(pod, now)) return true;
+  if (!isPositionPollOver(pod, now)) return true;
   finish(turn, plan, settled);
   pod.change = null;
   return false;
@@ -135,10 +136,10 @@ function mayHoldOldLease(pod: PodState, plan: Change["plan"], now: number): bool
 }
 
 /** The appointed primary, if it has not reported that it paused its writes; else null. */
-function whoHasNotPaused({ view, sites }: PodState, { plan, viewNumber }: Change): SiteId | null {
+function unpausedPrimaryOf({ view, sites }: PodState, { plan, viewNumber }: Change): SiteId | null {
   if (plan.kind !== "configure" || view.primary === null || isDecidedBySites(view.cluster)) return null;
   const member = sites.get(view.primary);
-  return member === undefined || hasObeyed(member, viewNumber) ? null : view.primary;
+  return member === undefined || hasAppliedView(member, viewNumber) ? null : view.primary;
 }
 
 function finish(turn: Turn, plan: Change["plan"], settled: boolean): void {
@@ -147,7 +148,7 @@ function finish(turn: Turn, plan: Change["plan"], settled: boolean): void {
       finishConfigure(turn, plan, settled);
       return;
     case "reset":
-      empty(turn);
+      beginEmptyGeneration(turn);
       return;
     case "switchover":
       handOver(turn, plan, settled);
@@ -173,7 +174,7 @@ function handOver(
   const { pod } = turn;
   const former = pod.view.primary === null ? "the primary" : cityOf(pod.view.primary);
   if (!settled) {
-    issue(turn, { phase: "serving" }, `${cityOf(to)} did not catch up in time: ${former} stays primary.`);
+    issueView(turn, { phase: "serving" }, `${cityOf(to)} did not catch up in time: ${former} stays primary.`);
     return;
   }
   pod.wish = { site: to, orderly: true, wanted };

@@ -1,14 +1,21 @@
 import type { Cluster } from "../protocol/cluster";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
-import { capital, cityOf } from "../protocol/words";
-import { isGone, vacate, whyOver } from "./decider";
-import { restartCounts } from "./detector";
-import { begin, busy, keepsAuthority } from "./drain";
+import { capitalise, cityOf } from "../protocol/words";
+import { isGone, vacate, whyTenureEnded } from "./decider";
+import { restartSilenceTimers } from "./detector";
+import { beginDrain, busy, keepsAuthority } from "./drain";
 import { changeKind, seedOf, whyNoSeed } from "./generation";
-import { changedAxes, changeWords, isAppointed, isTuning, keepsKind, type PresetNames } from "./kind";
+import {
+  changedAxes,
+  describeClusterChange,
+  isAppointed,
+  isTuning,
+  keepsKind,
+  type PresetNames,
+} from "./kind";
 import { type Change, highestEpoch, isUnused, memberOf, type PodState, type Turn } from "./pod";
-import { firstView, issue } from "./view";
+import { firstView, issueView } from "./view";
 
 type Plan = Extract<Change["plan"], { kind: "configure" }>;
 
@@ -18,64 +25,64 @@ export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): s
   const before = pod.view.cluster;
   if (pod.change !== null) return busy;
   if (changedAxes(before, cluster).length === 0) return null;
-  const words = changeWords(before, cluster, presets);
+  const words = describeClusterChange(before, cluster, presets);
   const reason = `The operator ${words}.`;
   if (isUnused(pod)) {
     const { number: _, reason: __, ...fresh } = firstView(pod.members, cluster);
-    issue(turn, fresh, reason);
+    issueView(turn, fresh, reason);
     return null;
   }
-  const plan: Plan = { kind: "configure", cluster, words: capital(words) };
+  const plan: Plan = { kind: "configure", cluster, words: capitalise(words) };
   if (!keepsKind(before, cluster)) {
     if (seedOf(pod) === null) return `${whyNoSeed(pod)} So nobody can carry the data into another mode.`;
-    begin(turn, plan, `${reason} Writes pause until every site holds the same.`);
+    beginDrain(turn, plan, `${reason} Writes pause until every site holds the same.`);
   } else if (isTuning(before, cluster, presets)) {
-    restartCounts(pod.sites.values(), turn.now);
-    issue(turn, { cluster, members: membersUnder(pod, cluster) }, reason);
-  } else if (isAppointed(cluster) && reigningIn(pod) === null) putInForce(turn, plan);
-  else begin(turn, plan, `${reason} Writes pause until those under way are settled.`);
+    restartSilenceTimers(pod.sites.values(), turn.now);
+    issueView(turn, { cluster, members: membersUnder(pod, cluster) }, reason);
+  } else if (isAppointed(cluster) && livePrimaryOf(pod) === null) applyConfiguration(turn, plan);
+  else beginDrain(turn, plan, `${reason} Writes pause until those under way are settled.`);
   return null;
 }
 
 /** Applies the new configuration in a new epoch, once writes are paused. */
 export function finishConfigure(turn: Turn, plan: Plan, settled: boolean): void {
-  if (keepsAuthority(turn.pod, plan)) putInForce(turn, plan);
+  if (keepsAuthority(turn.pod, plan)) applyConfiguration(turn, plan);
   else changeKind(turn, plan, settled);
 }
 
 /** Why the primary that should have stayed through the change has lost its role, or null. */
 export function whyInterrupted({ pod, now }: Turn, plan: Change["plan"]): string | null {
-  return keepsAuthority(pod, plan) && !isDecidedBySites(pod.view.cluster) ? whyOver(pod, now) : null;
+  return keepsAuthority(pod, plan) && !isDecidedBySites(pod.view.cluster) ? whyTenureEnded(pod, now) : null;
 }
 
 /** Changes the settings without moving data. The current primary, or else the next one, starts a new epoch. */
-function putInForce(turn: Turn, { cluster, words }: Plan): void {
+function applyConfiguration(turn: Turn, { cluster, words }: Plan): void {
   const { pod, now } = turn;
   const before = pod.view.cluster;
   const above = highestEpoch(pod);
   const next = { cluster, members: membersUnder(pod, cluster), change: { above, words } };
   const serving = { ...next, phase: "serving" } as const;
-  const reigning = reigningIn(pod);
-  restartCounts(pod.sites.values(), now);
+  const livePrimary = livePrimaryOf(pod);
+  restartSilenceTimers(pod.sites.values(), now);
   // Anti-flapping counts only recoveries under the current failover policy.
   if (cluster.failover !== before.failover) pod.recoveredMono = null;
   // Without a primary, the last recorded sync set stays valid as long as `ack` and `sync` give the same guarantee.
-  if (reigning !== null || promiseOf(cluster) !== promiseOf(before)) pod.syncSet = [];
-  if (isDecidedBySites(cluster)) issue(turn, serving, `${words}: the sites begin a new epoch.`);
+  if (livePrimary !== null || syncGuaranteeOf(cluster) !== syncGuaranteeOf(before)) pod.syncSet = [];
+  if (isDecidedBySites(cluster)) issueView(turn, serving, `${words}: the sites begin a new epoch.`);
   else if (hasNoLog(cluster))
-    issue(turn, { ...serving, epoch: above + 1 }, `${words}: every site goes on taking writes.`);
-  else if (reigning === null) vacate(turn, `${words}: the next primary begins a new epoch.`, next);
-  else issue(turn, { ...serving, epoch: above + 1 }, `${words}: ${cityOf(reigning)} stays primary.`);
+    issueView(turn, { ...serving, epoch: above + 1 }, `${words}: every site goes on taking writes.`);
+  else if (livePrimary === null) vacate(turn, `${words}: the next primary begins a new epoch.`, next);
+  else issueView(turn, { ...serving, epoch: above + 1 }, `${words}: ${cityOf(livePrimary)} stays primary.`);
 }
 
 /** The primary, whose writes have to be paused for the change; null where there is none or it has failed. */
-function reigningIn(pod: PodState): SiteId | null {
+function livePrimaryOf(pod: PodState): SiteId | null {
   const { primary } = pod.view;
   return primary === null || isGone(memberOf(pod, primary)) ? null : primary;
 }
 
 /** A comparison key for what membership of the sync set guarantees. */
-function promiseOf({ ack, sync: { rule, count } }: Cluster): string {
+function syncGuaranteeOf({ ack, sync: { rule, count } }: Cluster): string {
   return `${ack} ${rule} ${count}`;
 }
 

@@ -3,27 +3,27 @@ import type { Heartbeat, SiteToCoordinator } from "../protocol/coordination/mess
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import { comparePositions, origin } from "../protocol/position";
 import { cityOf, seconds } from "../protocol/words";
-import { failback, progress, promote, rejoin, reset, switchOver } from "./change";
+import { advanceChange, failback, promote, rejoin, reset, switchOver } from "./change";
 import { configure } from "./configure";
-import { decide, waitingFor } from "./decider";
+import { decideFailover, waitingFor } from "./decider";
 import {
+  createArrivalWindow,
+  discountLocalDelay,
   type Finding,
   findSilence,
-  firstRhythm,
-  giveBack,
   isLateTick,
-  keepRhythm,
   latenessOf,
-  restartCounts,
+  recordArrival,
+  restartSilenceTimers,
 } from "./detector";
-import { whyNot } from "./eligible";
-import { replaceSeed, sowAgain } from "./generation";
+import { whyIneligible } from "./eligible";
+import { replaceSeed, reseedAfterDiskLoss } from "./generation";
 import { answerBeat, endLease, onFenced } from "./lease";
 import { epochStep, observe, waitingForClaim } from "./observe";
-import { isReigning, type Member, memberOf, type PodState, type Turn } from "./pod";
-import { heldToRules } from "./rules";
+import { isCurrentPrimary, type Member, memberOf, type PodState, type Turn } from "./pod";
+import { withInvariantChecks } from "./rules";
 import { startPod } from "./start";
-import { needsWitnesses, testimonyOf } from "./testimony";
+import { needsWitnesses, witnessVerdictOf } from "./testimony";
 import { reparent } from "./topology";
 import {
   type Coordinator,
@@ -32,11 +32,11 @@ import {
   type CoordinatorSnapshot,
   tickMs,
 } from "./types";
-import { note, noteOnce, remember, sendView } from "./view";
+import { note, noteOnce, persistMemory, sendView } from "./view";
 
 /** A pod's coordinator (rules: SPEC.md). The first input must be `start`; `mono` never goes back. */
 export function createCoordinator(): Coordinator {
-  return heldToRules(createMachine());
+  return withInvariantChecks(createMachine());
 }
 
 function createMachine(): Coordinator {
@@ -99,13 +99,13 @@ function handle(turn: Turn, input: CoordinatorInput): void {
 
 /** Takes the decisions that are due. Runs after every input. */
 function settle(turn: Turn): void {
-  if (progress(turn)) return;
-  sowAgain(turn);
+  if (advanceChange(turn)) return;
+  reseedAfterDiskLoss(turn);
   const { cluster } = turn.pod.view;
   if (hasNoLog(cluster)) replaceSeed(turn);
   else if (isDecidedBySites(cluster)) observe(turn);
   else {
-    decide(turn);
+    decideFailover(turn);
     reparent(turn);
     preempt(turn);
   }
@@ -122,7 +122,7 @@ function onMessage(turn: Turn, member: Member, message: SiteToCoordinator): void
       if (message.epoch !== turn.pod.view.epoch) return;
       member.left = true;
       endLease(member);
-      doubt(turn, member, "Its page said goodbye.");
+      markSuspect(turn, member, "Its page said goodbye.");
       return;
     default:
       unreachable(message);
@@ -132,10 +132,10 @@ function onMessage(turn: Turn, member: Member, message: SiteToCoordinator): void
 function onHeartbeat(turn: Turn, member: Member, beat: Heartbeat): void {
   const { pod, now } = turn;
   if (!isCredible(pod, beat) || beat.beat <= (member.report?.beat ?? 0)) return;
-  keepRhythm(member, pod.view.cluster.detector, now);
+  recordArrival(member, pod.view.cluster.detector, now);
   if (member.status !== "alive") {
     const silence = `after ${seconds(now - (member.beatMono ?? member.countedFrom))} of silence`;
-    judge(turn, member, { state: "alive", evidence: `A heartbeat arrived ${silence}.` });
+    recordFinding(turn, member, { state: "alive", evidence: `A heartbeat arrived ${silence}.` });
   }
   noteOnce(turn, `witnesses of ${member.site}`, null);
   member.report = beat;
@@ -167,9 +167,12 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
     member.left = false;
     member.report = null;
     member.countedFrom = now;
-    member.rhythm = firstRhythm(pod.view.cluster.detector.heartbeatMs);
+    member.rhythm = createArrivalWindow(pod.view.cluster.detector.heartbeatMs);
     if (member.status !== "alive") {
-      judge(turn, member, { state: "alive", evidence: `Incarnation ${incarnation} of it connected.` });
+      recordFinding(turn, member, {
+        state: "alive",
+        evidence: `Incarnation ${incarnation} of it connected.`,
+      });
     }
   }
   member.connected = true;
@@ -179,14 +182,14 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
 
 function onDisconnected(turn: Turn, member: Member): void {
   member.connected = false;
-  doubt(turn, member, "Its connection closed: a hint, not a proof.");
+  markSuspect(turn, member, "Its connection closed: a hint, not a proof.");
 }
 
-function doubt(turn: Turn, member: Member, evidence: string): void {
-  if (member.status === "alive") judge(turn, member, { state: "suspect", evidence });
+function markSuspect(turn: Turn, member: Member, evidence: string): void {
+  if (member.status === "alive") recordFinding(turn, member, { state: "suspect", evidence });
 }
 
-function judge({ outputs }: Turn, member: Member, { state, evidence }: Finding): void {
+function recordFinding({ outputs }: Turn, member: Member, { state, evidence }: Finding): void {
   member.status = state;
   outputs.push({ type: "record", event: { kind: "detect", target: member.site, state, evidence } });
 }
@@ -197,25 +200,25 @@ function onTick(turn: Turn): void {
   const gapMs = now - pod.lastTick;
   pod.lastTick = now;
   if (isLateTick(gapMs, tickMs, rule)) {
-    restartCounts(pod.sites.values(), now);
+    restartSilenceTimers(pod.sites.values(), now);
     note(turn, `The coordinator itself was away for ${seconds(gapMs)}: nobody is judged by that silence.`);
     return;
   }
   allowForLateness(turn, latenessOf(gapMs, tickMs));
   for (const member of pod.sites.values()) {
     const finding = findingOn(turn, member);
-    if (finding !== null) judge(turn, member, finding);
+    if (finding !== null) recordFinding(turn, member, finding);
   }
 }
 
 /** Lateness is noted again only after punctual ticks for this many times as long as it had lasted. */
-const calmFor = 10;
+const latenessDecayFactor = 10;
 
 /** The server's own lateness does not count as silence of the sites: their heartbeats may be waiting in its inbox. */
 function allowForLateness(turn: Turn, lateMs: number): void {
   const { pod, now } = turn;
-  if (lateMs > 0) giveBack(pod.sites.values(), lateMs, now);
-  pod.behindMs = Math.max(0, pod.behindMs + (lateMs > 0 ? lateMs : -tickMs / calmFor));
+  if (lateMs > 0) discountLocalDelay(pod.sites.values(), lateMs, now);
+  pod.behindMs = Math.max(0, pod.behindMs + (lateMs > 0 ? lateMs : -tickMs / latenessDecayFactor));
   if (pod.behindMs === 0) noteOnce(turn, "lateness", null);
   else if (pod.behindMs > pod.view.cluster.detector.heartbeatMs / 2)
     noteOnce(
@@ -232,7 +235,7 @@ function findingOn(turn: Turn, member: Member): Finding | null {
   const silence = findSilence(member, cluster.detector, now, member.report?.hidden ?? false);
   const isJudged = member.status === "alive" || member.status === "suspect";
   if (!isJudged || !needsWitnesses(cluster)) return silence;
-  const testimony = testimonyOf(pod, member, now, silence);
+  const testimony = witnessVerdictOf(pod, member, now, silence);
   if (testimony.verdict === "gone") return testimony.finding;
   if (testimony.verdict === "none" || silence === null || silence.state === "suspect") return silence;
   const spared = `${cityOf(member.site)} is unreachable from here, but ${testimony.why}: no action.`;
@@ -247,7 +250,7 @@ function onForget(turn: Turn, member: Member): void {
   if (!member.connected) member.status = "empty";
   pod.syncSet = pod.syncSet.filter((site) => site !== member.site);
   if (pod.reign?.primary === member.site) pod.reign = { ...pod.reign, diskLost: true };
-  remember(turn);
+  persistMemory(turn);
   note(turn, `What ${cityOf(member.site)} held is gone and counts for nothing.`);
 }
 
@@ -310,9 +313,9 @@ function preempt(turn: Turn): void {
 function couldTakeOver(pod: PodState, { site, report }: Member): boolean {
   const { primary } = pod.view;
   if (primary === null || primary === site) return false;
-  const reigning = memberOf(pod, primary);
-  if (reigning.status !== "alive" || !isReigning(pod, reigning)) return false;
-  return whyNot(pod, memberOf(pod, site)) === null && report?.upstream?.ok === true;
+  const current = memberOf(pod, primary);
+  if (current.status !== "alive" || !isCurrentPrimary(pod, current)) return false;
+  return whyIneligible(pod, memberOf(pod, site)) === null && report?.upstream?.ok === true;
 }
 
 /**

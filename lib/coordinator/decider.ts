@@ -3,45 +3,46 @@ import type { Cluster } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
 import { origin } from "../protocol/position";
 import type { View } from "../protocol/view";
-import { cityOf, placeOf, seconds } from "../protocol/words";
-import { compareLogs, eligible, furthestAhead, whyNobody, whyNot } from "./eligible";
+import { cityOf, describeLogPosition, seconds } from "../protocol/words";
+import { compareLogs, eligible, furthestAhead, whyIneligible, whyNoCandidate } from "./eligible";
 import { fence, isLeaseOver, whyStoreDown, whyTooEarly, whyUnproven } from "./lease";
-import { hasObeyed, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
+import { hasAppliedView, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { noteSkipped, treeUnder, whyFlapping, whyNotApplied } from "./topology";
 import type { Incumbent } from "./types";
-import { issue, note, noteOnce, waitingForFirst } from "./view";
+import { issueView, note, noteOnce, waitingForFirst } from "./view";
 
 /**
  * How long to collect log positions after a primary is removed. Sites answer a new view with a heartbeat, so this
  * normally takes one round trip; the limit covers silent sites.
  */
-const raceMs = 100;
+const positionPollMs = 100;
 
 type Choice =
   | { readonly winner: Member; readonly reason: string }
   | { readonly winner: null; readonly reason: string };
 
 /** Decides failover: removes a failed primary and promotes a successor once that is safe. Primary-replica only. */
-export function decide(turn: Turn): void {
+export function decideFailover(turn: Turn): void {
   const { pod, now } = turn;
   if (pod.view.primary !== null) {
-    const why = whyOver(pod, now);
+    const why = whyTenureEnded(pod, now);
     const isLeft = why === null && isGone(memberOf(pod, pod.view.primary));
     noteOnce(turn, "flapping", isLeft ? whyFlapping(pod, now) : null);
     if (why === null) return;
     vacate(turn, why);
   }
   if (whyUnnoticed(pod, now) === null) fence(turn);
-  if (whyHeld(pod, now) !== null || !isRaceOver(pod, now)) return;
+  if (whyPromotionBlocked(pod, now) !== null || !isPositionPollOver(pod, now)) return;
   const choice = choose(turn);
   if (choice.winner !== null) {
     if (pod.view.cluster.failover === "topology" && pod.reign !== null) noteSkipped(turn, choice.winner);
     appoint(turn, choice.winner, choice.reason);
-  } else if (!isHeardSoon(pod) && choice.reason !== pod.view.reason) issue(turn, {}, choice.reason);
+  } else if (!awaitsFirstHeartbeat(pod) && choice.reason !== pod.view.reason)
+    issueView(turn, {}, choice.reason);
 }
 
 /** Why the current primary must be removed, or null. */
-export function whyOver(pod: PodState, now: number): string | null {
+export function whyTenureEnded(pod: PodState, now: number): string | null {
   const { view, reign } = pod;
   if (view.primary === null || reign === null) return null;
   const member = memberOf(pod, view.primary);
@@ -65,7 +66,7 @@ function isAutomatic({ failover }: Cluster): boolean {
 }
 
 /** The first safeguard's objection to promoting any site yet, or null. */
-function whyHeld(pod: PodState, now: number): string | null {
+function whyPromotionBlocked(pod: PodState, now: number): string | null {
   return (
     whyStoreDown(pod) ??
     whyTooEarly(pod, now) ??
@@ -89,7 +90,7 @@ export function vacate(turn: Turn, reason: string, change: Partial<View> = {}): 
   pod.vacatedNumber = pod.view.number + 1;
   pod.vacatedMono = now;
   pod.fenceAskedMono = null;
-  issue(turn, { phase: "serving", ...change, primary: null }, reason);
+  issueView(turn, { phase: "serving", ...change, primary: null }, reason);
 }
 
 /** Promotes this incarnation in a new epoch, with an empty sync set. */
@@ -104,16 +105,16 @@ function appoint(turn: Turn, member: Member, reason: string): void {
   pod.wish = null;
   const seed = view.seed === null ? null : member.site;
   const epoch = view.epoch + 1;
-  issue(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason);
+  issueView(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason);
 }
 
 /** True once every live site has left the last primary and reported its position, or `positionPollMs` has passed. */
-export function isRaceOver(pod: PodState, now: number): boolean {
+export function isPositionPollOver(pod: PodState, now: number): boolean {
   const alive = viewMembers(pod).filter(({ status }) => status === "alive");
   return (
     pod.reign === null ||
-    now - pod.vacatedMono >= raceMs ||
-    alive.every((member) => hasObeyed(member, pod.vacatedNumber))
+    now - pod.vacatedMono >= positionPollMs ||
+    alive.every((member) => hasAppliedView(member, pod.vacatedNumber))
   );
 }
 
@@ -121,14 +122,14 @@ export function isRaceOver(pod: PodState, now: number): boolean {
  * True while a newly connected site has not sent its first heartbeat. What the pod waits for may change with it, so
  * no view is issued before.
  */
-function isHeardSoon(pod: PodState): boolean {
+function awaitsFirstHeartbeat(pod: PodState): boolean {
   return viewMembers(pod).some(({ status, report }) => status === "alive" && report === null);
 }
 
 function choose(turn: Turn): Choice {
   const { pod, now } = turn;
   if (pod.wish !== null) {
-    const granted = chooseWish(turn);
+    const granted = chooseRequested(turn);
     if (granted !== null) return granted;
   }
   if (pod.reign === null) return chooseFirst(pod, now);
@@ -153,13 +154,13 @@ function choose(turn: Turn): Choice {
 
 function chooseFurthest(pod: PodState, former: SiteId): Choice {
   const winner = furthestAhead(pod, eligible(pod));
-  if (winner === null) return { winner, reason: whyNobody(pod) };
+  if (winner === null) return { winner, reason: whyNoCandidate(pod) };
   if (winner.site === former) {
     const why = "no site that may be promoted is further ahead";
     return { winner, reason: `${cityOf(former)} reigns again, in a new epoch: ${why}.` };
   }
-  const place = placeOf(winner.report?.position ?? origin);
-  if (whyNot(pod, winner) !== null) {
+  const place = describeLogPosition(winner.report?.position ?? origin);
+  if (whyIneligible(pod, winner) !== null) {
     const why = `nobody who holds every acknowledged write is left, and it reaches furthest (${place})`;
     return { winner, reason: `${cityOf(winner.site)} succeeds ${cityOf(former)}, uncleanly: ${why}.` };
   }
@@ -170,7 +171,7 @@ function chooseFurthest(pod: PodState, former: SiteId): Choice {
 /** Without automatic failover, only the former primary is promoted, if it returns with its disk. */
 function chooseFormer(pod: PodState, { primary, diskLost }: Incumbent, why = whyWaiting(pod)): Choice {
   const winner = memberOf(pod, primary);
-  if (diskLost || whyNot(pod, winner) !== null) return { winner: null, reason: why };
+  if (diskLost || whyIneligible(pod, winner) !== null) return { winner: null, reason: why };
   return { winner, reason: `${cityOf(primary)} is back with its disk and reigns again, in a new epoch.` };
 }
 
@@ -196,13 +197,13 @@ function chooseFirst(pod: PodState, now: number): Choice {
 }
 
 /** The requested primary, if it is still eligible. Otherwise drops the request and records a note. */
-function chooseWish(turn: Turn): Choice | null {
+function chooseRequested(turn: Turn): Choice | null {
   const { pod } = turn;
   const { wish } = pod;
   if (wish === null) return null;
   const member = memberOf(pod, wish.site);
   const city = cityOf(wish.site);
-  const obstacle = whyNot(pod, member);
+  const obstacle = whyIneligible(pod, member);
   const rival = furthestAhead(pod, eligible(pod));
   const isBehind = rival !== null && compareLogs(rival, member) > 0;
   if (obstacle === null && !(wish.orderly && isBehind)) {
@@ -237,9 +238,9 @@ export function waitingFor(pod: PodState, now: number): string | null {
     const down = whyStoreDown(pod) === null ? null : (said.get("store") ?? null);
     return down ?? whyStalled(pod, memberOf(pod, view.primary), now);
   }
-  const early = whyHeld(pod, now);
+  const early = whyPromotionBlocked(pod, now);
   if (early !== null) return early;
-  return isRaceOver(pod, now) ? view.reason : "The sites are being asked how far their logs reach.";
+  return isPositionPollOver(pod, now) ? view.reason : "The sites are being asked how far their logs reach.";
 }
 
 function whyStalled(pod: PodState, primary: Member, now: number): string | null {

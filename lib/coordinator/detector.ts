@@ -9,7 +9,7 @@ import { seconds } from "../protocol/words";
  */
 
 /** The intervals between the latest heartbeats of one site, in ms; at most `windowSize` of them. */
-type Rhythm = {
+type ArrivalWindow = {
   readonly intervals: number[];
   sum: number;
   squares: number;
@@ -29,14 +29,14 @@ const phiThreshold = 8;
 const phiSuspect = 1;
 
 /** Seeds the window with the configured interval ± 25%, as Akka does. */
-export function firstRhythm(heartbeatMs: number): Rhythm {
-  const rhythm: Rhythm = { intervals: [], sum: 0, squares: 0 };
+export function createArrivalWindow(heartbeatMs: number): ArrivalWindow {
+  const rhythm: ArrivalWindow = { intervals: [], sum: 0, squares: 0 };
   add(rhythm, heartbeatMs * 0.75);
   add(rhythm, heartbeatMs * 1.25);
   return rhythm;
 }
 
-export function add(rhythm: Rhythm, ms: number): void {
+export function add(rhythm: ArrivalWindow, ms: number): void {
   const { intervals } = rhythm;
   const oldest = intervals.length === windowSize ? (intervals.shift() ?? 0) : 0;
   intervals.push(ms);
@@ -48,7 +48,7 @@ export function add(rhythm: Rhythm, ms: number): void {
  * Akka's form: intervals are taken as normally distributed, and the normal distribution by its logistic
  * approximation. `pauseMs` of silence are accepted on top of the mean before anything counts.
  */
-export function phiNormal(rhythm: Rhythm, silentMs: number, pauseMs: number): number {
+export function phiNormal(rhythm: ArrivalWindow, silentMs: number, pauseMs: number): number {
   const mean = meanOf(rhythm);
   const variance = rhythm.squares / rhythm.intervals.length - mean * mean;
   const y = (silentMs - mean - pauseMs) / Math.max(minStdMs, Math.sqrt(Math.max(0, variance)));
@@ -56,11 +56,11 @@ export function phiNormal(rhythm: Rhythm, silentMs: number, pauseMs: number): nu
 }
 
 /** Cassandra's form: intervals are taken as exponentially distributed, so only their mean counts. */
-export function phiExponential(rhythm: Rhythm, silentMs: number): number {
+export function phiExponential(rhythm: ArrivalWindow, silentMs: number): number {
   return (silentMs / meanOf(rhythm)) * log10e;
 }
 
-function meanOf({ sum, intervals }: Rhythm): number {
+function meanOf({ sum, intervals }: ArrivalWindow): number {
   return sum / intervals.length;
 }
 
@@ -102,21 +102,21 @@ function logOnePlus(z: number): number {
  * no site dead and restarts all silence timers (like Cassandra's local pause guard); smaller delays are deducted from
  * every site's silence. This applies to every detector kind.
  */
-export type Watched = {
-  status: Judgement;
+export type DetectorState = {
+  status: DetectorStatus;
   /** Start of the silence timer, in ms on the coordinator's clock. */
   countedFrom: number;
   /** Recent heartbeat intervals. */
-  rhythm: Rhythm;
+  rhythm: ArrivalWindow;
   /** Lease expiry, if it holds one. The `lease` detector uses only this. */
   readonly lease: { readonly until: number } | null;
 };
 
 /** `empty` means that no seat has taken the site. */
-export type Judgement = "empty" | "alive" | "suspect" | "dead" | "asleep";
+export type DetectorStatus = "empty" | "alive" | "suspect" | "dead" | "asleep";
 
 /** A status change with user-facing evidence. */
-export type Finding = { readonly state: Exclude<Judgement, "empty">; readonly evidence: string };
+export type Finding = { readonly state: Exclude<DetectorStatus, "empty">; readonly evidence: string };
 
 type Rule = Cluster["detector"];
 
@@ -129,7 +129,12 @@ export function suspectAfterMs(rule: Rule): number {
 type Gauge = { readonly level: "suspect" | "dead"; readonly evidence: () => string };
 
 /** Checks one site on a punctual tick. Returns null if its status is unchanged. */
-export function findSilence(watched: Watched, rule: Rule, now: number, hidden: boolean): Finding | null {
+export function findSilence(
+  watched: DetectorState,
+  rule: Rule,
+  now: number,
+  hidden: boolean,
+): Finding | null {
   if (watched.status !== "alive" && watched.status !== "suspect") return null;
   const found = gauge(watched, rule, now);
   if (found === null) return null;
@@ -143,7 +148,7 @@ export function findSilence(watched: Watched, rule: Rule, now: number, hidden: b
 }
 
 /** Null where nothing is overdue. */
-function gauge(watched: Watched, rule: Rule, now: number): Gauge | null {
+function gauge(watched: DetectorState, rule: Rule, now: number): Gauge | null {
   const silentMs = now - watched.countedFrom;
   switch (rule.kind) {
     case "fixed":
@@ -189,7 +194,7 @@ function gaugeLease(overMs: number): Gauge | null {
  * Samples the interval ending with this heartbeat. Skips extra heartbeats that answer a new view and, like Akka, the
  * first interval after a failure.
  */
-export function keepRhythm(watched: Watched, rule: Rule, now: number): void {
+export function recordArrival(watched: DetectorState, rule: Rule, now: number): void {
   const ms = now - watched.countedFrom;
   const isUsual = watched.status === "alive" || watched.status === "suspect";
   if (isUsual && ms >= rule.heartbeatMs / 2) add(watched.rhythm, ms);
@@ -206,12 +211,12 @@ export function latenessOf(gapMs: number, tickMs: number): number {
 }
 
 /** Deducts the coordinator's own delay from every site's silence. */
-export function giveBack(all: Iterable<Watched>, lateMs: number, now: number): void {
+export function discountLocalDelay(all: Iterable<DetectorState>, lateMs: number, now: number): void {
   for (const watched of all) watched.countedFrom = Math.min(now, watched.countedFrom + lateMs);
 }
 
 /** Restarts the silence timers of alive and suspect sites. Dead ones need a heartbeat to return. */
-export function restartCounts(all: Iterable<Watched>, now: number): void {
+export function restartSilenceTimers(all: Iterable<DetectorState>, now: number): void {
   for (const watched of all) {
     if (watched.status === "alive" || watched.status === "suspect") watched.countedFrom = now;
   }

@@ -2,8 +2,16 @@ import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import { compareLogs } from "./eligible";
 import { keepsKind } from "./kind";
 import { isLeaseOver } from "./lease";
-import { type Change, hasObeyed, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
-import { issue } from "./view";
+import {
+  type Change,
+  hasAppliedView,
+  type Member,
+  memberOf,
+  type PodState,
+  type Turn,
+  viewMembers,
+} from "./pod";
+import { issueView } from "./view";
 
 /** Maximum write pause while waiting for the sites to converge. */
 const drainMs = 3000;
@@ -11,9 +19,9 @@ const drainMs = 3000;
 export const busy = "Another change is under way; try again in a moment.";
 
 /** Pauses the writes for an orderly change. */
-export function begin(turn: Turn, plan: Change["plan"], reason: string): void {
+export function beginDrain(turn: Turn, plan: Change["plan"], reason: string): void {
   const { pod, now } = turn;
-  issue(turn, { phase: "draining" }, reason);
+  issueView(turn, { phase: "draining" }, reason);
   pod.change = { plan, sinceMono: now, viewNumber: pod.view.number };
 }
 
@@ -26,7 +34,7 @@ export function keepsAuthority({ view }: PodState, plan: Change["plan"]): boolea
  * How long an orderly change waits for agreement. One that moves no data only waits for the primary, which answers
  * within two heartbeats.
  */
-export function patienceMs(pod: PodState, { plan }: Change): number {
+export function drainTimeoutMs(pod: PodState, { plan }: Change): number {
   const { heartbeatMs } = pod.view.cluster.detector;
   return keepsAuthority(pod, plan) ? Math.min(drainMs, 2 * heartbeatMs) : drainMs;
 }
@@ -38,12 +46,12 @@ export function patienceMs(pod: PodState, { plan }: Change): number {
 export function isSettled(pod: PodState, { plan, viewNumber }: Change): boolean {
   const primary = pod.view.primary === null ? null : memberOf(pod, pod.view.primary);
   if (keepsAuthority(pod, plan) && primary !== null)
-    return hasObeyed(primary, viewNumber) && hasAnsweredAll(pod, primary);
+    return hasAppliedView(primary, viewNumber) && hasAnsweredAll(pod, primary);
   const concerned =
     plan.kind === "switchover"
       ? viewMembers(pod).filter(({ site }) => site === plan.to || site === pod.view.primary)
       : viewMembers(pod).filter(isAwaited);
-  if (!concerned.every((member) => hasObeyed(member, viewNumber))) return false;
+  if (!concerned.every((member) => hasAppliedView(member, viewNumber))) return false;
   if (plan.kind === "reset" || keepsAuthority(pod, plan)) return true;
   if (hasNoLog(pod.view.cluster)) {
     return new Set(concerned.map(({ report }) => report?.seenDigest)).size <= 1;
@@ -71,10 +79,10 @@ function hasAnsweredAll({ view }: PodState, { report }: Member): boolean {
 export function isQuiet(pod: PodState, { plan, viewNumber }: Change, now: number): boolean {
   const { view, reign } = pod;
   if (isDecidedBySites(view.cluster))
-    return view.primary === null || hasObeyed(memberOf(pod, view.primary), viewNumber);
+    return view.primary === null || hasAppliedView(memberOf(pod, view.primary), viewNumber);
   // A primary that stays through the change must report the pause itself: lease expiry would end its tenure.
   if (!keepsAuthority(pod, plan) && isLeaseOver(pod, now)) return true;
   if (reign === null) return hasNoLog(view.cluster);
   const holder = memberOf(pod, reign.primary);
-  return holder.incarnation === reign.incarnation && hasObeyed(holder, viewNumber);
+  return holder.incarnation === reign.incarnation && hasAppliedView(holder, viewNumber);
 }

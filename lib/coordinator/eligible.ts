@@ -2,15 +2,15 @@ import { unreachable } from "../kernel/assert";
 import { hasSyncSet, isReadOnly } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import { comparePositions, origin } from "../protocol/position";
-import { votersToHear } from "../protocol/quorum";
+import { promotionQuorumSize } from "../protocol/quorum";
 import { cityOf, listOf } from "../protocol/words";
-import { hasObeyed, type Member, memberOf, type PodState, viewMembers } from "./pod";
+import { hasAppliedView, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
 /** The result of `whyIneligible` for a site outside the sync set. */
 export const lacking = "may lack acknowledged writes";
 
 /** Why this site may not become primary, as the end of a sentence; null when it may. */
-export function whyNot(pod: PodState, member: Member): string | null {
+export function whyIneligible(pod: PodState, member: Member): string | null {
   const { site, report } = member;
   if (!pod.view.members.includes(site)) return "is a spare that nothing is replicated to";
   if (isReadOnly(site, pod.view)) return "only serves reads";
@@ -48,20 +48,20 @@ function holdsEverything(pod: PodState, site: SiteId): boolean {
   if (!hasSyncSet(view.cluster) || reign === null) return true;
   if (reign.primary === site && !reign.diskLost) return true;
   if (!syncSet.includes(site)) return false;
-  return view.cluster.sync.rule !== "any" || outranks(pod, site) >= votersNeeded(pod);
+  return view.cluster.sync.rule !== "any" || countVotersNotAhead(pod, site) >= votersNeeded(pod);
 }
 
 /** How many voters must report so that one of them holds every given acknowledged write (Patroni's quorum commit). */
 function votersNeeded({ view, syncSet }: PodState): number {
-  return votersToHear(view.cluster.sync, syncSet.length);
+  return promotionQuorumSize(view.cluster.sync, syncSet.length);
 }
 
 /** Counts the voters, including `site`, that have left the last primary and are not ahead of `site`. */
-function outranks(pod: PodState, site: SiteId): number {
+function countVotersNotAhead(pod: PodState, site: SiteId): number {
   const candidate = memberOf(pod, site);
   return pod.syncSet
     .map((voter) => memberOf(pod, voter))
-    .filter((voter) => hasObeyed(voter, pod.vacatedNumber) && holdsThisData(pod, voter))
+    .filter((voter) => hasAppliedView(voter, pod.vacatedNumber) && holdsThisData(pod, voter))
     .filter((voter) => compareLogs(voter, candidate) <= 0).length;
 }
 
@@ -71,9 +71,9 @@ function holdsThisData({ view }: PodState, { report }: Member): boolean {
 
 /** The sites that may be promoted, in member order. */
 export function eligible(pod: PodState): readonly Member[] {
-  const whole = viewMembers(pod).filter((member) => whyNot(pod, member) === null);
-  if (whole.length > 0 || !mayBeUnclean(pod)) return whole;
-  return viewMembers(pod).filter((member) => whyNot(pod, member) === lacking);
+  const inSync = viewMembers(pod).filter((member) => whyIneligible(pod, member) === null);
+  if (inSync.length > 0 || !mayBeUnclean(pod)) return inSync;
+  return viewMembers(pod).filter((member) => whyIneligible(pod, member) === lacking);
 }
 
 /** True if unclean leader election (Kafka) is enabled and every in-sync site is gone. Suspects are still awaited. */
@@ -82,7 +82,7 @@ export function mayBeUnclean(pod: PodState): boolean {
   if (view.cluster.sync.unclean !== true || !hasSyncSet(view.cluster) || reign === null) return false;
   return [reign.primary, ...syncSet].every((site) => {
     const member = memberOf(pod, site);
-    return member.status === "dead" || member.status === "asleep" || whyNot(pod, member) === lacking;
+    return member.status === "dead" || member.status === "asleep" || whyIneligible(pod, member) === lacking;
   });
 }
 
@@ -102,13 +102,13 @@ export function furthestAhead(pod: PodState, members: readonly Member[]): Member
 }
 
 /** Explains why no site is eligible, and what promoting one would risk. */
-export function whyNobody(pod: PodState): string {
+export function whyNoCandidate(pod: PodState): string {
   const { view, reign, syncSet } = pod;
   if (!hasSyncSet(view.cluster) || reign === null) return `Nobody may be promoted: ${everyReason(pod)}.`;
   const former = cityOf(reign.primary);
-  const tempting = viewMembers(pod).filter((member) => whyNot(pod, member) === lacking);
+  const outOfSync = viewMembers(pod).filter((member) => whyIneligible(pod, member) === lacking);
   const cost =
-    tempting.length === 0 ? "nobody else is here" : `promoting ${cities(tempting)} could lose them`;
+    outOfSync.length === 0 ? "nobody else is here" : `promoting ${cities(outOfSync)} could lose them`;
   // The former primary is known to be gone, so the message names only its replicas.
   if (syncSet.length > 0 && view.cluster.sync.rule === "any") {
     const { count } = view.cluster.sync;
@@ -129,7 +129,7 @@ function everyReason(pod: PodState): string {
 }
 
 function reasonOf(pod: PodState, site: SiteId): string {
-  return whyNot(pod, memberOf(pod, site)) ?? "may be promoted";
+  return whyIneligible(pod, memberOf(pod, site)) ?? "may be promoted";
 }
 
 function cities(members: readonly Member[]): string {

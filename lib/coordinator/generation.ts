@@ -2,18 +2,18 @@ import type { Cluster } from "../protocol/cluster";
 import { hasNoLog, isCertified, isDecidedBySites, isReadOnly, votersOf } from "../protocol/deciders";
 import type { View } from "../protocol/view";
 import { cityOf } from "../protocol/words";
-import { eligible, furthestAhead, whyNobody } from "./eligible";
+import { eligible, furthestAhead, whyNoCandidate } from "./eligible";
 import {
-  hasObeyed,
+  hasAppliedView,
   highestEpoch,
-  isReigning,
+  isCurrentPrimary,
   type Member,
   memberOf,
   type PodState,
   type Turn,
   viewMembers,
 } from "./pod";
-import { issue } from "./view";
+import { issueView } from "./view";
 
 /** Begins a generation with another kind of cluster: the seed keeps its data, and every other site copies it. */
 export function changeKind(
@@ -24,40 +24,45 @@ export function changeKind(
   const { pod } = turn;
   const seed = seedOf(pod);
   if (seed === null) {
-    issue(turn, { phase: "serving" }, `The change is given up: ${whyNoSeed(pod)}`);
+    issueView(turn, { phase: "serving" }, `The change is given up: ${whyNoSeed(pod)}`);
     return;
   }
   const city = cityOf(seed.site);
-  const unsettled = isMajoritys(pod.view.cluster)
+  const unsettled = commitsByMajority(pod.view.cluster)
     ? "of a majority of the sites its log reaches furthest"
     : `not all sites agreed in time, and what ${city} lacks is lost`;
-  const isEverybodyHeard = viewMembers(pod).every(({ status }) => status === "alive");
-  const agreed = isEverybodyHeard ? "all sites agreed" : "all sites that answer agreed";
+  const allAlive = viewMembers(pod).every(({ status }) => status === "alive");
+  const agreed = allAlive ? "all sites agreed" : "all sites that answer agreed";
   const caveat = settled ? agreed : unsettled;
   const members = cluster.mode === "single" ? [seed.site] : pod.members.slice();
   const change = { cluster, members, change: { above: highestEpoch(pod), words } };
-  sow(turn, seed, change, `${words}, with the data of ${city}: ${caveat}.`);
+  seedGeneration(turn, seed, change, `${words}, with the data of ${city}: ${caveat}.`);
 }
 
 /**
  * If the seed lost its disk before any full sync, starts another generation from the data the others still hold.
  * Waits for every site to report that it is waiting: a silent one may have the snapshot and later writes.
  */
-export function sowAgain(turn: Turn): void {
+export function reseedAfterDiskLoss(turn: Turn): void {
   const { pod } = turn;
   const { seed, generation, cluster } = pod.view;
   const isWaiting = ({ status, report }: Member) =>
     status === "alive" && report?.role === "rebuilding" && report.generation < generation;
   if (seed === null || !isWaiting(memberOf(pod, seed))) return;
   const present = viewMembers(pod).filter(({ status }) => status !== "empty");
-  if (!present.every((member) => isWaiting(member) && hasObeyed(member, pod.view.number))) return;
+  if (!present.every((member) => isWaiting(member) && hasAppliedView(member, pod.view.number))) return;
   const holders = present.filter(
     (one) => holdsDataOf(generation - 1, one) && !isReadOnly(one.site, pod.view),
   );
   const next = furthestAhead(pod, holders);
   if (next === null) return;
   const loss = `${cityOf(seed)} lost its disk before anybody had its copy`;
-  sow(turn, next, { cluster }, `${loss}: the cluster goes on with the data of ${cityOf(next.site)}.`);
+  seedGeneration(
+    turn,
+    next,
+    { cluster },
+    `${loss}: the cluster goes on with the data of ${cityOf(next.site)}.`,
+  );
 }
 
 /** A blank disk is at the start of the first generation; a later log begins at zero too, on top of its seed's data. */
@@ -66,7 +71,12 @@ function holdsDataOf(generation: number, { report }: Member): boolean {
 }
 
 /** Starts a generation from `seed`, which also becomes primary if the coordinator appoints primaries. */
-function sow(turn: Turn, seed: Member, change: Partial<View> & Pick<View, "cluster">, reason: string): void {
+function seedGeneration(
+  turn: Turn,
+  seed: Member,
+  change: Partial<View> & Pick<View, "cluster">,
+  reason: string,
+): void {
   const many = hasNoLog(change.cluster);
   turn.pod.reign = many ? null : { primary: seed.site, incarnation: seed.incarnation, diskLost: false };
   const isLed = !many && !isDecidedBySites(change.cluster);
@@ -74,11 +84,11 @@ function sow(turn: Turn, seed: Member, change: Partial<View> & Pick<View, "clust
 }
 
 /** Starts an empty generation. A live primary keeps its role. */
-export function empty(turn: Turn): void {
+export function beginEmptyGeneration(turn: Turn): void {
   const { pod, now } = turn;
   const { view } = pod;
   const primary = view.primary === null ? null : memberOf(pod, view.primary);
-  const stays = primary !== null && primary.status === "alive" && isReigning(pod, primary);
+  const stays = primary !== null && primary.status === "alive" && isCurrentPrimary(pod, primary);
   if (!stays) pod.reign = null;
   pod.waitingSince = now;
   const isLed = stays && !isDecidedBySites(view.cluster);
@@ -95,33 +105,33 @@ function beginGeneration(turn: Turn, change: Partial<View>, reason: string): voi
   const generation = pod.view.generation + 1;
   pod.syncSet = [];
   pod.wish = null;
-  issue(turn, { ...change, epoch, generation, phase: "serving" }, reason);
+  issueView(turn, { ...change, epoch, generation, phase: "serving" }, reason);
 }
 
 /** The site whose data the next generation starts from, or null if none is eligible. */
 export function seedOf(pod: PodState): Member | null {
   const { view } = pod;
   if (hasNoLog(view.cluster)) return largestGroup(eligible(pod))[0] ?? null;
-  if (isMajoritys(view.cluster)) return furthestOfMajority(pod);
+  if (commitsByMajority(view.cluster)) return furthestOfMajority(pod);
   const primary = view.primary === null ? null : memberOf(pod, view.primary);
-  if (primary !== null && primary.status === "alive" && isReigning(pod, primary)) return primary;
+  if (primary !== null && primary.status === "alive" && isCurrentPrimary(pod, primary)) return primary;
   return furthestAhead(pod, eligible(pod));
 }
 
 /** Why `seedOf` finds no site. */
 export function whyNoSeed(pod: PodState): string {
-  if (!isMajoritys(pod.view.cluster)) return whyNobody(pod);
+  if (!commitsByMajority(pod.view.cluster)) return whyNoCandidate(pod);
   return "Only a majority of the sites knows what was acknowledged, and none has told how far its logs reach.";
 }
 
 /** True where a write is acknowledged by being on a majority of the disks, whoever is primary. */
-function isMajoritys(cluster: Cluster): boolean {
+function commitsByMajority(cluster: Cluster): boolean {
   return cluster.mode === "consensus" || isCertified(cluster);
 }
 
 /** Majorities intersect, so the most advanced log in one holds every acknowledged write. */
 function furthestOfMajority(pod: PodState): Member | null {
-  const answering = eligible(pod).filter((member) => hasObeyed(member, pod.change?.viewNumber ?? 0));
+  const answering = eligible(pod).filter((member) => hasAppliedView(member, pod.change?.viewNumber ?? 0));
   const voters = votersOf(pod.view);
   const deciding = answering.filter(({ site }) => voters.includes(site));
   return 2 * deciding.length > voters.length ? furthestAhead(pod, deciding) : null;
@@ -144,5 +154,5 @@ export function replaceSeed(turn: Turn): void {
   if (report !== null && (status === "alive" || status === "suspect")) return;
   const [next] = eligible(pod).filter(({ site }) => site !== seed);
   if (next !== undefined)
-    issue(turn, { seed: next.site }, `${cityOf(next.site)} gives newcomers their copy now.`);
+    issueView(turn, { seed: next.site }, `${cityOf(next.site)} gives newcomers their copy now.`);
 }

@@ -62,7 +62,7 @@ export function isTuning(before: Cluster, after: Cluster, { from, to }: PresetNa
 }
 
 /** For example "switched from postgres-async to etcd-raft" or "changed ack and sync". */
-export function changeWords(before: Cluster, after: Cluster, { from, to }: PresetNames): string {
+export function describeClusterChange(before: Cluster, after: Cluster, { from, to }: PresetNames): string {
   if (to !== null && to !== from) return `switched from ${from ?? "settings of its own"} to ${to}`;
   return `changed ${listOf(changedAxes(before, after))}`;
 }

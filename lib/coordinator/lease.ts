@@ -3,9 +3,9 @@ import type { Heartbeat } from "../protocol/coordination/message";
 import { hasSyncSet, isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import { cityOf, listOf, seconds } from "../protocol/words";
-import { hasObeyed, isReigning, type Member, memberOf, type PodState, type Turn } from "./pod";
+import { hasAppliedView, isCurrentPrimary, type Member, memberOf, type PodState, type Turn } from "./pod";
 import type { Incumbent } from "./types";
-import { note, noteOnce, remember } from "./view";
+import { note, noteOnce, persistMemory } from "./view";
 
 /**
  * Answers a heartbeat. The holder counts its lease from when it sent the beat, we count from now,
@@ -16,7 +16,7 @@ export function answerBeat(turn: Turn, member: Member, beat: Heartbeat): void {
   const { timeoutMs } = pod.view.cluster.detector;
   if (pod.view.primary !== member.site && beat.viewNumber >= (member.demotedBy ?? 0)) endLease(member);
   const reigns =
-    isReigning(pod, member) && beat.epoch === pod.view.epoch && !isDecidedBySites(pod.view.cluster);
+    isCurrentPrimary(pod, member) && beat.epoch === pod.view.epoch && !isDecidedBySites(pod.view.cluster);
   const granted = reigns && mayRenew(turn, member.site);
   if (granted) {
     member.lease = {
@@ -48,7 +48,7 @@ function recordSyncSet(turn: Turn, beat: Heartbeat): void {
   const proposed = view.members.filter((site) => site !== view.primary && beat.syncSet.includes(site));
   if (proposed.join() === pod.syncSet.join()) return;
   pod.syncSet = proposed;
-  remember(turn);
+  persistMemory(turn);
 }
 
 /**
@@ -113,12 +113,12 @@ function mayRenew(turn: Turn, primary: SiteId): boolean {
 
 /** Members unreachable from both the coordinator and the primary. */
 function unconfirmed(pod: PodState, primary: SiteId): readonly SiteId[] {
-  const heard = memberOf(pod, primary).report?.peers ?? [];
+  const peers = memberOf(pod, primary).report?.peers ?? [];
   return pod.view.members.filter(
     (site) =>
       site !== primary &&
       memberOf(pod, site).status !== "alive" &&
-      !heard.some((peer) => peer.site === site && peer.state === "alive"),
+      !peers.some((peer) => peer.site === site && peer.state === "alive"),
   );
 }
 
@@ -132,7 +132,7 @@ function consequence({ view }: PodState, primary: SiteId, missing: readonly Site
 
 /** How long the former primary may step down by itself before it is stopped, and between two attempts, in ms. */
 const graceMs = 200;
-const askAgainMs = 1000;
+const fenceRetryMs = 1000;
 
 /** True if promotion must wait until the former primary is confirmed stopped. */
 export function needsProof({ failover, fencing }: Cluster): boolean {
@@ -154,7 +154,7 @@ export function fence(turn: Turn): void {
   const { pod, now, outputs } = turn;
   const { reign } = pod;
   if (reign === null || whyUnproven(pod) === null || now - pod.vacatedMono < graceMs) return;
-  if (pod.fenceAskedMono !== null && now - pod.fenceAskedMono < askAgainMs) return;
+  if (pod.fenceAskedMono !== null && now - pod.fenceAskedMono < fenceRetryMs) return;
   if (pod.fenceAskedMono === null)
     note(turn, `${cityOf(reign.primary)} is to be stopped from outside before anybody takes over.`);
   pod.fenceAskedMono = now;
@@ -177,5 +177,5 @@ function isStopped(pod: PodState, { primary, incarnation }: Incumbent): boolean 
   const member = memberOf(pod, primary);
   const isProven = stopped?.site === primary && stopped.incarnation === incarnation;
   const isSame = member.incarnation === incarnation;
-  return isProven || (isSame && (member.left || hasObeyed(member, vacatedNumber)));
+  return isProven || (isSame && (member.left || hasAppliedView(member, vacatedNumber)));
 }

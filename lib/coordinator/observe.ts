@@ -2,7 +2,7 @@ import { isCertified } from "../protocol/deciders";
 import type { View } from "../protocol/view";
 import { cityOf, listOf } from "../protocol/words";
 import { type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
-import { issue, nobodyClaims, noteOnce } from "./view";
+import { issueView, nobodyClaims, noteOnce } from "./view";
 
 /**
  * Largest credible epoch jump between reports when sites number epochs. An isolated site keeps incrementing, but a
@@ -29,8 +29,8 @@ export function observe(turn: Turn): void {
   const claimant = best.find(({ site }) => site === view.primary) ?? best[0] ?? null;
   if (claimant?.site === view.primary && highest === view.epoch) return;
   if (claimant !== null) announceClaim(turn, claimant, highest);
-  else if (view.primary !== null && hasTakenBack(pod, memberOf(pod, view.primary)))
-    issue(turn, { primary: null }, `${cityOf(view.primary)} no longer says that it is primary.`);
+  else if (view.primary !== null && hasWithdrawnClaim(pod, memberOf(pod, view.primary)))
+    issueView(turn, { primary: null }, `${cityOf(view.primary)} no longer says that it is primary.`);
 }
 
 /** Every site in the primary component is a primary, so the view mirrors their epoch and names none. */
@@ -39,8 +39,8 @@ function noteComponent(turn: Turn, claims: readonly Member[], highest: number): 
   const [first] = claims.filter((member) => epochOf(member) === highest);
   if (first === undefined || highest === view.epoch) return;
   const seed = view.seed === null ? null : first.site;
-  const reason = `${changed(view)}The primary component of epoch ${highest}: a majority of the sites orders every write.`;
-  issue(turn, { epoch: highest, primary: null, seed }, reason);
+  const reason = `${changePrefixOf(view)}The primary component of epoch ${highest}: a majority of the sites orders every write.`;
+  issueView(turn, { epoch: highest, primary: null, seed }, reason);
 }
 
 const noComponent = "No majority of the sites has formed a primary component yet.";
@@ -64,7 +64,7 @@ function epochOf({ report }: Member): number {
 }
 
 /** True if the site has left, restarted or reported another role. */
-function hasTakenBack({ reign }: PodState, { left, report, incarnation }: Member): boolean {
+function hasWithdrawnClaim({ reign }: PodState, { left, report, incarnation }: Member): boolean {
   if (left || (reign !== null && incarnation > reign.incarnation)) return true;
   return report !== null && report.role !== "primary";
 }
@@ -80,15 +80,15 @@ function announceClaim(turn: Turn, { site, incarnation }: Member, epoch: number)
       : failover === "votes"
         ? "the monitors on the sites made it primary"
         : "nobody with a higher priority advertises itself to it";
-  issue(
+  issueView(
     turn,
     { epoch, primary: site, seed },
-    `${changed(pod.view)}${cityOf(site)} leads epoch ${epoch} by its own word: ${how}.`,
+    `${changePrefixOf(pod.view)}${cityOf(site)} leads epoch ${epoch} by its own word: ${how}.`,
   );
 }
 
 /** Prefix that names a configuration change in the first epoch after it. */
-function changed({ epoch, change }: View): string {
+function changePrefixOf({ epoch, change }: View): string {
   return change !== null && epoch <= change.above ? `${change.words}. ` : "";
 }
 

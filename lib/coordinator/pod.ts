@@ -4,11 +4,11 @@ import type { Heartbeat } from "../protocol/coordination/message";
 import type { SiteId } from "../protocol/ids";
 import type { Position } from "../protocol/position";
 import type { View } from "../protocol/view";
-import type { Watched } from "./detector";
+import type { DetectorState } from "./detector";
 import type { CoordinatorOutput, Incumbent } from "./types";
 
 /** What the coordinator knows of one site of the pod. */
-export type Member = Watched & {
+export type Member = DetectorState & {
   readonly site: SiteId;
   /** The latest incarnation that connected; 0 before the first. */
   incarnation: number;
@@ -48,7 +48,7 @@ export type WantedPrimary = { readonly site: SiteId; readonly orderly: boolean; 
  * How the preferred primary catches up: the position it has to reach next, when that was set, and
  * since when it keeps up.
  */
-export type Chase = {
+export type CatchUpProgress = {
   readonly end: Position;
   readonly setMono: number;
   readonly keptUpSince: number | null;
@@ -83,7 +83,7 @@ export type PodState = {
   /** When a site last took over from one that had failed; not remembered across restarts. */
   recoveredMono: number | null;
   /** The preferred primary's catch-up progress; null while it is ineligible. */
-  chase: Chase | null;
+  chase: CatchUpProgress | null;
   /** The last note on each subject, so that a condition that lasts is noted once. */
   readonly said: Map<string, string>;
 };
@@ -112,7 +112,7 @@ export function isUnused(pod: PodState): boolean {
 }
 
 /** True only for the incarnation that was granted the current epoch. */
-export function isReigning({ view, reign }: PodState, member: Member): boolean {
+export function isCurrentPrimary({ view, reign }: PodState, member: Member): boolean {
   return (
     view.primary === member.site &&
     reign?.primary === member.site &&
@@ -123,6 +123,6 @@ export function isReigning({ view, reign }: PodState, member: Member): boolean {
 }
 
 /** True once the site has reported view `number` or later. */
-export function hasObeyed(member: Member, number: number): boolean {
+export function hasAppliedView(member: Member, number: number): boolean {
   return member.report !== null && member.report.viewNumber >= number;
 }

@@ -7,7 +7,7 @@ import { cityOf } from "../protocol/words";
 import { choose } from "./routes/choosing";
 import { beginChecks, checkEveryMs, checkHealth } from "./routes/health";
 import { createRouting, forgetRoutes } from "./routes/state";
-import { type Choice, none, type Surroundings } from "./routes/surroundings";
+import { type Choice, noRoute, type RoutingEnvironment } from "./routes/surroundings";
 
 /**
  * Routes client requests at the edge, using only the views it has received, site responses and connection failures.
@@ -30,7 +30,7 @@ export type Router = {
 };
 
 /** Creates the router of one pod; it knows no view yet. */
-export function createRouter(around: Surroundings): Router {
+export function createRouter(around: RoutingEnvironment): Router {
   const routing = createRouting(around);
   let view: View | null = null;
   let highestEpoch = 0;
@@ -38,10 +38,10 @@ export function createRouter(around: Surroundings): Router {
   /** Refuses to route to a primary of an older epoch. */
   function fence(choice: Choice): Choice {
     if (choice.site === null || view === null || !view.cluster.fencing.includes("router")) return choice;
-    const said = around.ask(choice.site);
-    if (said?.role !== "primary" || said.epoch >= highestEpoch) return choice;
-    const why = `${cityOf(choice.site)} still reigns in epoch ${said.epoch}, but epoch ${highestEpoch} has begun: the router sends nobody there.`;
-    return none("FENCED", why);
+    const report = around.ask(choice.site);
+    if (report?.role !== "primary" || report.epoch >= highestEpoch) return choice;
+    const why = `${cityOf(choice.site)} still reigns in epoch ${report.epoch}, but epoch ${highestEpoch} has begun: the router sends nobody there.`;
+    return noRoute("FENCED", why);
   }
 
   return {
@@ -53,7 +53,7 @@ export function createRouter(around: Surroundings): Router {
       beginChecks(routing, view);
     },
     route(session, nowMs) {
-      if (view === null) return none("NO_PRIMARY", "The edge has not heard from the coordinator yet.");
+      if (view === null) return noRoute("NO_PRIMARY", "The edge has not heard from the coordinator yet.");
       return fence(choose(routing, view, { session, nowMs }));
     },
     announce(site) {

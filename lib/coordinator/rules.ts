@@ -15,23 +15,23 @@ export const coordinatorRules = {
 } as const;
 
 /** Wraps a coordinator to assert the invariants after every input. */
-export function heldToRules(coordinator: Coordinator): Coordinator {
+export function withInvariantChecks(coordinator: Coordinator): Coordinator {
   /** The last view persisted, and the last one sent. */
   let view: View | null = null;
-  let told: View | null = null;
+  let lastSent: View | null = null;
   /** The last view sent that named a primary. */
-  let reign: View | null = null;
+  let lastWithPrimary: View | null = null;
 
-  function look(output: CoordinatorOutput): void {
+  function checkOutput(output: CoordinatorOutput): void {
     if (output.type === "persist") {
       view = output.memory.view;
-      if (told !== null) follows(told, view);
-      if (reign !== null) assert(!isUsurped(reign, view), coordinatorRules.reigns);
+      if (lastSent !== null) assertMonotonic(lastSent, view);
+      if (lastWithPrimary !== null) assert(!reusesEpoch(lastWithPrimary, view), coordinatorRules.reigns);
       assert(view.primary === null || view.members.includes(view.primary), coordinatorRules.members);
     } else if (output.type === "send" && output.message.type === "view") {
-      told = output.message.view;
-      if (told.primary !== null) reign = told;
-      assert(view !== null && told.number <= view.number, coordinatorRules.stored);
+      lastSent = output.message.view;
+      if (lastSent.primary !== null) lastWithPrimary = lastSent;
+      assert(view !== null && lastSent.number <= view.number, coordinatorRules.stored);
     } else if (output.type === "send" && output.message.type === "beat-reply" && output.message.granted)
       assert(view?.primary === output.to, coordinatorRules.leases);
   }
@@ -41,17 +41,17 @@ export function heldToRules(coordinator: Coordinator): Coordinator {
     step(input) {
       if (input.type === "start") {
         view = input.memory?.view ?? null;
-        told = view;
-        reign = null;
+        lastSent = view;
+        lastWithPrimary = null;
       }
       const outputs = coordinator.step(input);
-      for (const output of outputs) look(output);
+      for (const output of outputs) checkOutput(output);
       return outputs;
     },
   };
 }
 
-function follows(before: View, after: View): void {
+function assertMonotonic(before: View, after: View): void {
   assert(after.number >= before.number, coordinatorRules.views);
   assert(after.epoch >= before.epoch, coordinatorRules.epochs);
   assert(after.generation >= before.generation, coordinatorRules.generations);
@@ -61,6 +61,11 @@ function follows(before: View, after: View): void {
  * True for another primary without a higher epoch. Not checked where the sites elect it: there
  * they number the epochs.
  */
-function isUsurped(reign: View, { primary, epoch, cluster }: View): boolean {
-  return primary !== null && !isDecidedBySites(cluster) && primary !== reign.primary && epoch <= reign.epoch;
+function reusesEpoch(lastWithPrimary: View, { primary, epoch, cluster }: View): boolean {
+  return (
+    primary !== null &&
+    !isDecidedBySites(cluster) &&
+    primary !== lastWithPrimary.primary &&
+    epoch <= lastWithPrimary.epoch
+  );
 }

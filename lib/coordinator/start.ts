@@ -1,9 +1,9 @@
 import type { SiteId } from "../protocol/ids";
 import { seconds } from "../protocol/words";
-import { firstRhythm } from "./detector";
+import { createArrivalWindow } from "./detector";
 import type { Member, PodState } from "./pod";
 import type { CoordinatorInput, CoordinatorMemory, CoordinatorOutput } from "./types";
-import { announce, firstView, issue, note } from "./view";
+import { announce, firstView, issueView, note } from "./view";
 
 type Start = Extract<CoordinatorInput, { type: "start" }>;
 
@@ -17,7 +17,7 @@ export function startPod(start: Start, outputs: CoordinatorOutput[]): PodState {
     note(turn, `The coordinator has restarted: it promotes nobody for ${seconds(memory.quietMs)}.`);
     // Pending changes are not persisted; the operator can request them again.
     if (memory.view.phase === "draining") {
-      issue(
+      issueView(
         turn,
         { phase: "serving" },
         "The coordinator restarted and gave up the change that was under way.",
@@ -66,7 +66,7 @@ function createMember(
     site,
     status: wasHere ? "suspect" : "empty",
     countedFrom: now,
-    rhythm: firstRhythm(heartbeatMs),
+    rhythm: createArrivalWindow(heartbeatMs),
     incarnation: 0,
     connected: false,
     left: false,

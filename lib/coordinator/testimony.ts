@@ -5,7 +5,7 @@ import { type Finding, suspectAfterMs } from "./detector";
 import { type Member, type PodState, viewMembers } from "./pod";
 
 /** The other sites' verdict on a site: failed, alive, or no witnesses. */
-export type SiteTestimony =
+export type WitnessVerdict =
   | { readonly verdict: "gone"; readonly finding: Finding }
   | { readonly verdict: "there"; readonly why: string }
   | { readonly verdict: "none" };
@@ -20,15 +20,15 @@ export function needsWitnesses({ detector, failover }: Cluster): boolean {
  * Consults live sites about `member`. SWIM and monitors count failure reports; other detectors ask its replicas, once
  * `silence` shows it unreachable from the coordinator.
  */
-export function testimonyOf(
+export function witnessVerdictOf(
   pod: PodState,
   member: Member,
   now: number,
   silence: Finding | null,
-): SiteTestimony {
+): WitnessVerdict {
   const { detector, monitors } = pod.view.cluster;
-  if (detector.kind === "swim") return accused(pod, member, now, 1);
-  if (detector.kind === "monitors") return accused(pod, member, now, monitors.quorum);
+  if (detector.kind === "swim") return byPeerReports(pod, member, now, 1);
+  if (detector.kind === "monitors") return byPeerReports(pod, member, now, monitors.quorum);
   const isUnreachable = silence !== null && silence.state !== "suspect";
   return isUnreachable ? byReplicas(pod, member) : { verdict: "none" };
 }
@@ -45,22 +45,22 @@ export function childrenOf({ view }: PodState, site: SiteId): readonly SiteId[] 
  * Replicas as witnesses (orchestrator's DeadMaster): an unreachable site is dead only if all its reachable replicas
  * report broken replication. If none is reachable, nothing is concluded.
  */
-function byReplicas(pod: PodState, { site }: Member): SiteTestimony {
+function byReplicas(pod: PodState, { site }: Member): WitnessVerdict {
   const children = childrenOf(pod, site);
   if (children.length === 0) return { verdict: "none" };
-  const asked = viewMembers(pod).filter((one) => children.includes(one.site) && one.status === "alive");
-  const fine = asked.filter(({ report }) => report?.upstream?.site === site && report.upstream.ok);
-  const broken = asked.filter(({ report }) => report?.upstream?.site === site && !report.upstream.ok);
+  const reachable = viewMembers(pod).filter((one) => children.includes(one.site) && one.status === "alive");
+  const fine = reachable.filter(({ report }) => report?.upstream?.site === site && report.upstream.ok);
+  const broken = reachable.filter(({ report }) => report?.upstream?.site === site && !report.upstream.ok);
   if (fine.length > 0)
-    return { verdict: "there", why: `${cities(fine)} still stream${s(fine)} from it, so it lives` };
-  if (broken.length === 0 || broken.length < asked.length)
+    return { verdict: "there", why: `${cities(fine)} still stream${verbSuffix(fine)} from it, so it lives` };
+  if (broken.length === 0 || broken.length < reachable.length)
     return { verdict: "there", why: "no replica of it says that replication is broken" };
   const evidence = `Unreachable from here, and all its replicas that can be asked (${cities(broken)}) say that replication is broken.`;
   return { verdict: "gone", finding: { state: "dead", evidence } };
 }
 
 /** A site is dead if enough peers report it dead and its heartbeat is overdue here too. */
-function accused(pod: PodState, member: Member, now: number, enough: number): SiteTestimony {
+function byPeerReports(pod: PodState, member: Member, now: number, enough: number): WitnessVerdict {
   const others = viewMembers(pod).filter(({ site }) => site !== member.site);
   if (others.length === 0) return { verdict: "none" };
   const accusers = others.filter(
@@ -78,6 +78,6 @@ function cities(members: readonly Member[]): string {
   return listOf(members.map(({ site }) => cityOf(site)));
 }
 
-function s(members: readonly Member[]): string {
+function verbSuffix(members: readonly Member[]): string {
   return members.length === 1 ? "s" : "";
 }

@@ -5,7 +5,7 @@ import { cityOf, listOf, seconds } from "../protocol/words";
 import { compareLogs } from "./eligible";
 import { type Member, type PodState, type Turn, viewMembers } from "./pod";
 import { childrenOf } from "./testimony";
-import { issue, note } from "./view";
+import { issueView, note } from "./view";
 
 /** Minimum time between automatic recoveries (3,600 s in orchestrator). */
 const antiFlapMs = 60_000;
@@ -30,7 +30,7 @@ export function reparent(turn: Turn): void {
   const orphans = childrenOf(pod, dead.site);
   const above = cluster.upstream[dead.site] ?? null;
   const moved = Object.fromEntries(orphans.map((site) => [site, above]));
-  issue(
+  issueView(
     turn,
     { cluster: { ...cluster, upstream: { ...cluster.upstream, ...moved } } },
     `${cityOf(dead.site)} is dead: ${listOf(orphans.map(cityOf))} now ${orphans.length === 1 ? "streams" : "stream"} from ${cityOf(above ?? primary)}.`,

@@ -1,4 +1,4 @@
-import { type Cluster, isByUpdates, mergeName } from "../protocol/cluster";
+import { type Cluster, mergeName, ordersByUpdateCount } from "../protocol/cluster";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import type { View } from "../protocol/view";
@@ -39,7 +39,11 @@ export function waitingForFirst(first: SiteId | undefined): string {
 }
 
 /** Replaces the view: durable first, then recorded, then sent to everyone who is connected. */
-export function issue(turn: Turn, change: Partial<Omit<View, "number" | "reason">>, reason: string): void {
+export function issueView(
+  turn: Turn,
+  change: Partial<Omit<View, "number" | "reason">>,
+  reason: string,
+): void {
   const { pod } = turn;
   const former = pod.view.primary;
   pod.view = { ...pod.view, ...change, number: pod.view.number + 1, reason };
@@ -50,7 +54,7 @@ export function issue(turn: Turn, change: Partial<Omit<View, "number" | "reason"
 /** Persists and records the present view and sends it to everyone who is connected. */
 export function announce(turn: Turn): void {
   const { pod, outputs } = turn;
-  remember(turn);
+  persistMemory(turn);
   const { number, epoch, generation, seed, primary, members, cluster, phase, reason } = pod.view;
   outputs.push({
     type: "record",
@@ -64,7 +68,7 @@ export function announce(turn: Turn): void {
       members: members.slice(),
       mode: cluster.mode,
       merge: mergeName(cluster),
-      ...(isByUpdates(cluster) && { byUpdates: true }),
+      ...(ordersByUpdateCount(cluster) && { byUpdates: true }),
       phase,
       reason,
     },
@@ -77,7 +81,7 @@ export function sendView({ pod, outputs }: Turn, to: SiteId): void {
 }
 
 /** Emits the durable state. Later outputs depend on it having been stored. */
-export function remember({ pod, now, outputs }: Turn): void {
+export function persistMemory({ pod, now, outputs }: Turn): void {
   outputs.push({ type: "persist", memory: memoryOf(pod, now) });
 }
 

@@ -8,7 +8,7 @@ import type { Position } from "../protocol/position";
 import type { TraceBody } from "../protocol/trace";
 import { mayAcknowledge, siteRules } from "./rules";
 import { cancelTimer, record, type Site, send } from "./site";
-import { type Asker, isAskedAgain, type Request } from "./types";
+import { isRetriedAcrossEpochs, type Request, type Requester } from "./types";
 
 /** Answers `ok`; `version` is the id of the write made or seen, `position` where in a log that stands. */
 export function succeed(
@@ -53,7 +53,7 @@ export function isOpen(site: Site, request: Request): boolean {
  */
 export function finish(site: Site, request: Request, answer: Outcome): void {
   if (!isOpen(site, request)) return;
-  const isDoubtful = answer.status === "fail" && isAskedAgain(request);
+  const isDoubtful = answer.status === "fail" && isRetriedAcrossEpochs(request);
   const outcome: Outcome = isDoubtful ? { ...answer, status: "unknown" } : answer;
   if (outcome.status === "ok" && request.op.f !== "get")
     assert(mayAcknowledge(site, outcome.servedBy), siteRules.right);
@@ -64,29 +64,29 @@ export function finish(site: Site, request: Request, answer: Outcome): void {
     cancelTimer(site, `deadline:${request.opId}`);
     return;
   }
-  if (request.op.f !== "get") remember(site, request.key, outcome);
+  if (request.op.f !== "get") cacheOutcome(site, request.key, outcome);
   replyToSite(site, request.asker, request.opId, outcome);
 }
 
 /** Sends an outcome back to the site that forwarded the operation. */
 export function replyToSite(
   site: Site,
-  asker: Extract<Asker, { kind: "site" }>,
+  asker: Extract<Requester, { kind: "site" }>,
   opId: OpId,
   outcome: Outcome,
 ): void {
   send(site, asker.site, { type: "forward-reply", request: asker.request, opId, outcome }, "stream");
 }
 
-type Asked = Pick<Request, "opId" | "session" | "op">;
+type InvokedOperation = Pick<Request, "opId" | "session" | "op">;
 
 /** The trace event that opens an operation. */
-export function invocation({ opId: id, session, op }: Asked): TraceBody {
+export function invocation({ opId: id, session, op }: InvokedOperation): TraceBody {
   return { kind: "invoke", id, session, f: op.f, key: op.key, arg: argOf(op) };
 }
 
 /** The trace event that ends it. */
-export function completion({ opId: id, session, op }: Asked, outcome: Outcome): TraceBody {
+export function completion({ opId: id, session, op }: InvokedOperation, outcome: Outcome): TraceBody {
   const { f, key } = op;
   const arg = argOf(op);
   if (outcome.status === "ok") {
@@ -102,7 +102,7 @@ function unsuccessful(site: Site, status: "fail" | "unknown", { error, why, valu
   return { status, error, why, value: value ?? null, servedBy, epoch: site.leadership.epoch };
 }
 
-function remember(site: Site, key: string, outcome: Outcome): void {
+function cacheOutcome(site: Site, key: string, outcome: Outcome): void {
   site.answered.set(key, outcome);
   if (site.answered.size <= 2 * limits.pendingOps) return;
   for (const oldest of site.answered.keys()) {

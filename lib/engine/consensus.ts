@@ -6,9 +6,9 @@ import { cityOf, seconds } from "../protocol/words";
 import { fail } from "./answer";
 import { deliver, execute, isCertifying, tickExecuting } from "./consensus/certifying";
 import {
-  alone,
   closesAlone,
   isInComponent,
+  noLeaderRefusal,
   outsideComponent,
   refusesOutside,
   tickComponent,
@@ -17,14 +17,14 @@ import {
   adoptEpoch,
   armElection,
   askForVotes,
-  enter,
+  enterStage,
   onElectionTimer,
   onVote,
   onVoteRequest,
-  renewReign,
+  renewTerm,
   seekElection,
 } from "./consensus/elections";
-import { answerPrimary, follow, lostTo, onCopy, onEntries, refuseOld } from "./consensus/following";
+import { answerPrimary, follow, lostTo, onCopy, onEntries, rejectStaleLeader } from "./consensus/following";
 import { propose, tickWaiting } from "./consensus/leading";
 import { mayReadHere, read, readHere } from "./consensus/reading";
 import { onEntriesReply, resume, ship, startRound, tickShipping } from "./consensus/shipping";
@@ -34,19 +34,34 @@ import {
   createState,
   installLog,
   isVoter,
+  leaderlessFollower,
   majorityOf,
-  nobody,
   shownCopy,
   timeoutMs,
   voters,
 } from "./consensus/state";
 import { compact } from "./journal";
-import { hold, noteAsked, onForwardReply, passOn, resendForwarded, takeUnanswered } from "./log/forwarding";
-import { createShown, storedKeys } from "./log/keys";
-import { appendEntry, endOf, flushTo, fold, holdShown, restartAt, truncate } from "./log/log";
-import type { Mode, ModeSnapshot, RoleStanding } from "./mode";
+import {
+  forwardOrRefuse,
+  onForwardReply,
+  queueForPrimary,
+  recordAttempt,
+  resendForwarded,
+  takeUnanswered,
+} from "./log/forwarding";
+import { memoizeVisibleKeys, storedKeys } from "./log/keys";
+import {
+  appendEntry,
+  assertAppliedWithinLog,
+  compactLog,
+  endOf,
+  flushTo,
+  restartAt,
+  truncate,
+} from "./log/log";
+import type { Mode, ModeSnapshot, RoleStatus } from "./mode";
 import { siteRules } from "./rules";
-import { isFirstLife, isMember, type Site } from "./site";
+import { isFirstIncarnation, isMember, type Site } from "./site";
 import type { JournalRecord, Request } from "./types";
 
 /**
@@ -55,15 +70,15 @@ import type { JournalRecord, Request } from "./types";
  * of etcd-io/raft). An epoch is Raft's term, a primary its leader.
  */
 export function createConsensus(site: Site): Mode {
-  const state: Consensus = createState(site, (held) => ({
+  const state: Consensus = createState(site, (getState) => ({
     compact: () => compact(site, mode),
-    answerPrimary: () => answerPrimary(held()),
-    startRound: () => startRound(held()),
-    ship: () => ship(held()),
-    serveUnanswered: () => serveUnanswered(held()),
+    answerPrimary: () => answerPrimary(getState()),
+    startRound: () => startRound(getState()),
+    ship: () => ship(getState()),
+    serveUnanswered: () => serveUnanswered(getState()),
   }));
   const { log } = state;
-  const shown = createShown(log);
+  const shown = memoizeVisibleKeys(log);
   const mode: Mode = {
     kind: "consensus",
     onRequest: (request) => route(state, request),
@@ -74,8 +89,8 @@ export function createConsensus(site: Site): Mode {
       else tick(state);
     },
     onView(before) {
-      if (!state.begun) begin(state, before !== null || isFirstLife(site));
-      else renewReign(state);
+      if (!state.begun) begin(state, before !== null || isFirstIncarnation(site));
+      else renewTerm(state);
     },
     onRecorded: () => {},
     replay: (record) => replay(state, record),
@@ -98,7 +113,7 @@ export function createConsensus(site: Site): Mode {
       site.shadow = shadow;
     },
     journal() {
-      fold(log);
+      compactLog(log);
       return [
         { type: "ballot", ballot: state.ballot },
         { type: "copy", copy: baseCopy(site, log), generation: site.generation },
@@ -113,8 +128,8 @@ export function createConsensus(site: Site): Mode {
     lostTo: (copy) => lostTo(state, copy),
     snapshot: () => snapshotOf(state, shown.keys()),
     dataDigest: shown.digest,
-    holdToRules() {
-      holdShown(log);
+    checkInvariants() {
+      assertAppliedWithinLog(log);
       assert(log.shownLsn <= state.committed, siteRules.committed);
     },
   };
@@ -134,11 +149,11 @@ function route(state: Consensus, request: Request): void {
   }
   if (certifies && op.f !== "get" && asker.kind === "client") execute(state, request, op);
   if (isOutside && op.f !== "get" && asker.kind === "client") {
-    hold(state, request);
+    queueForPrimary(state, request);
     return;
   }
   if (asker.kind === "client" && closesAlone(state)) {
-    fail(site, request, alone(state));
+    fail(site, request, noLeaderRefusal(state));
     return;
   }
   if (op.f === "get" && isMember(site) && mayReadHere(state, request)) readHere(state, request);
@@ -146,8 +161,8 @@ function route(state: Consensus, request: Request): void {
     if (op.f === "get") read(state, stage, request);
     else propose(state, stage, request, op);
   } else if (asker.kind === "client") {
-    if (holdsBack(state)) hold(state, request);
-    else passOn(state, request, outside);
+    if (queuesUntilElected(state)) queueForPrimary(state, request);
+    else forwardOrRefuse(state, request, outside);
   }
   // Forwarded here by mistake. Drop it: the sender retries at the real leader, and a refusal would be wrong if an
   // earlier attempt is still in this log.
@@ -158,7 +173,7 @@ function route(state: Consensus, request: Request): void {
  * With `writeAt: forward` (etcd), requests are queued while there is no leader, until one is elected or they time
  * out.
  */
-function holdsBack({ site }: Consensus): boolean {
+function queuesUntilElected({ site }: Consensus): boolean {
   return site.leadership.primary === null && site.view?.cluster.writeAt === "forward";
 }
 
@@ -166,7 +181,7 @@ function holdsBack({ site }: Consensus): boolean {
 function serveUnanswered(state: Consensus): void {
   if (state.stage.kind !== "primary") return;
   for (const { request } of takeUnanswered(state)) {
-    noteAsked(state, request);
+    recordAttempt(state, request);
     route(state, request);
   }
 }
@@ -174,13 +189,13 @@ function serveUnanswered(state: Consensus): void {
 function onMessage(state: Consensus, from: SiteId, message: SiteMessage): void {
   const { site } = state;
   if (message.type === "forward-reply") {
-    const told = isCertifying(state)
+    const onOutcome = isCertifying(state)
       ? (request: Request) => deliver(state, request, message.outcome)
       : undefined;
-    onForwardReply(state, from, message, told);
+    onForwardReply(state, from, message, onOutcome);
     return;
   }
-  if (!isOfConsensus(message) || message.generation !== site.generation) return;
+  if (!isConsensusMessage(message) || message.generation !== site.generation) return;
   state.heardFrom.set(from, site.now.mono);
   switch (message.type) {
     case "vote-request":
@@ -201,9 +216,9 @@ function onMessage(state: Consensus, from: SiteId, message: SiteMessage): void {
   }
 }
 
-type OfConsensus = SiteMessageOf<"vote-request" | "vote" | "entries" | "entries-reply" | "copy">;
+type ConsensusMessage = SiteMessageOf<"vote-request" | "vote" | "entries" | "entries-reply" | "copy">;
 
-const ofConsensus: ReadonlySet<SiteMessage["type"]> = new Set<OfConsensus["type"]>([
+const consensusMessageTypes: ReadonlySet<SiteMessage["type"]> = new Set<ConsensusMessage["type"]>([
   "vote-request",
   "vote",
   "entries",
@@ -211,8 +226,8 @@ const ofConsensus: ReadonlySet<SiteMessage["type"]> = new Set<OfConsensus["type"
   "copy",
 ]);
 
-function isOfConsensus(message: SiteMessage): message is OfConsensus {
-  return ofConsensus.has(message.type);
+function isConsensusMessage(message: SiteMessage): message is ConsensusMessage {
+  return consensusMessageTypes.has(message.type);
 }
 
 /** Handles a leader's message: rejects an older term, adopts a newer one. */
@@ -226,7 +241,7 @@ function onPrimary(state: Consensus, from: SiteId, message: SiteMessageOf<"entri
     if (follow(state, from)) onEntries(state, from, message);
     return;
   }
-  refuseOld(state, from, message.round);
+  rejectStaleLeader(state, from, message.round);
 }
 
 function isOfThisEpoch(state: Consensus, from: SiteId, epoch: number): boolean {
@@ -246,7 +261,7 @@ function tick(state: Consensus): void {
   tickWaiting(state);
   tickExecuting(state);
   if (isCertifying(state)) tickComponent(state);
-  renewReign(state);
+  renewTerm(state);
   if (state.stage.kind === "primary") tickShipping(state, state.stage);
   else askForVotes(state);
 }
@@ -262,7 +277,7 @@ function begin(state: Consensus, isNewHere: boolean): void {
   state.begun = true;
   const isNew = ballot.epoch === 0;
   if (isNew) state.ballot = { epoch: view.epoch, votedFor: null };
-  enter(state, { ...nobody }, `${cityOf(identity.site)} has not heard a primary yet.`);
+  enterStage(state, { ...leaderlessFollower }, `${cityOf(identity.site)} has not heard a primary yet.`);
   const deciding = voters(state);
   const first = view.seed !== null && deciding.includes(view.seed) ? view.seed : deciding[0];
   const isFirst = first === identity.site;
@@ -319,7 +334,7 @@ function lagOf({ stage, log }: Consensus): number | null {
 }
 
 /** The role of a consensus site, and why. */
-function standing(state: Consensus): RoleStanding {
+function standing(state: Consensus): RoleStatus {
   const { site, stage } = state;
   const { reason } = site.leadership;
   if (isCertifying(state) && isInComponent(state)) return { role: "primary", reason };
@@ -354,11 +369,12 @@ function whyNoMajority(state: Consensus): string | null {
   const { site, heardFrom } = state;
   const since = site.now.mono - timeoutMs(state);
   const deciding = voters(state);
-  const isNear = (peer: SiteId) => peer === site.identity.site || (heardFrom.get(peer) ?? -Infinity) > since;
-  const near = deciding.filter(isNear).length;
-  if (near >= majorityOf(state)) return null;
+  const isReachable = (peer: SiteId) =>
+    peer === site.identity.site || (heardFrom.get(peer) ?? -Infinity) > since;
+  const reachable = deciding.filter(isReachable).length;
+  if (reachable >= majorityOf(state)) return null;
   const sites = deciding.length === site.view?.members.length ? "sites" : "voters";
-  return `This side has ${near} of ${deciding.length} ${sites}: no majority.`;
+  return `This side has ${reachable} of ${deciding.length} ${sites}: no majority.`;
 }
 
 function whyReplicaCannot(state: Consensus, primary: SiteId): string | null {

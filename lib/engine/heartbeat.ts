@@ -1,12 +1,12 @@
 import type { Configured, CoordinatorToSite } from "../protocol/coordination/message";
 import { isDecidedBySites } from "../protocol/deciders";
 import type { Mode } from "./mode";
-import { coordinate, isQuiet, type Site, setTimer } from "./site";
+import { isJournalFlushed, type Site, sendToCoordinator, setTimer } from "./site";
 
 type BeatReply = Extract<CoordinatorToSite, { type: "beat-reply" }>;
 
 /** Heartbeats that may be unanswered at once; older ones can no longer be granted anything. */
-const openBeats = 64;
+const maxOpenBeats = 64;
 
 /** Sends a heartbeat now and sets the timer of the next. Needs a view and never waits for a disk. */
 export function beat(site: Site, mode: Mode): void {
@@ -14,25 +14,25 @@ export function beat(site: Site, mode: Mode): void {
   if (view === null) return;
   beats.number += 1;
   beats.sentMono.set(beats.number, site.now.mono);
-  beats.sentMono.delete(beats.number - openBeats);
-  const told = mode.beatFields(beats.number);
-  coordinate(site, {
+  beats.sentMono.delete(beats.number - maxOpenBeats);
+  const fields = mode.beatFields(beats.number);
+  sendToCoordinator(site, {
     type: "heartbeat",
     incarnation: identity.incarnation,
     beat: beats.number,
     sentMono: site.now.mono,
     // Report a draining view only once all earlier writes are durable.
-    viewNumber: view.phase === "draining" && !isQuiet(site) ? view.number - 1 : view.number,
+    viewNumber: view.phase === "draining" && !isJournalFlushed(site) ? view.number - 1 : view.number,
     epoch: site.leadership.epoch,
     generation: site.generation,
     role: site.role?.role ?? "replica",
     hidden: site.hidden,
-    position: told.position,
-    seenDigest: told.seenDigest,
-    syncSet: told.syncSet,
-    appliedLsn: told.appliedLsn ?? 0,
-    upstream: told.upstream ?? null,
-    peers: site.peers.length > 0 ? [...site.peers] : (told.peers ?? []),
+    position: fields.position,
+    seenDigest: fields.seenDigest,
+    syncSet: fields.syncSet,
+    appliedLsn: fields.appliedLsn ?? 0,
+    upstream: fields.upstream ?? null,
+    peers: site.peers.length > 0 ? [...site.peers] : (fields.peers ?? []),
     configured: configuredBy(site),
   });
   setTimer(site, "heartbeat", view.cluster.detector.heartbeatMs);
@@ -57,7 +57,7 @@ export function onBeatReply(site: Site, mode: Mode, reply: BeatReply): void {
     beats.granted = true;
     beats.challengedBy = null;
     beats.leaseUntil = sentMono + reply.leaseMs;
-    noteTick(site);
+    checkLeaseOnTick(site);
   }
   mode.onRecorded(reply.beat, reply.syncSet);
 }
@@ -102,7 +102,7 @@ const demotionMs = 200;
  * Checks the lease on a timer. Under `lease-tick` this is the only check, so a paused site briefly acts on an expired
  * lease, like a database paused together with its supervisor.
  */
-export function noteTick(site: Site): void {
+export function checkLeaseOnTick(site: Site): void {
   const { beats, now } = site;
   beats.lapsedMono = isLeaseRunning(site) ? null : (beats.lapsedMono ?? now.mono);
   if (beats.lapsedMono === null) beats.heldAtTick = true;

@@ -3,7 +3,7 @@ import { isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import { origin } from "../protocol/position";
-import type { Copy } from "../protocol/site/message";
+import type { FullSync } from "../protocol/site/message";
 import { cityOf } from "../protocol/words";
 import type { Mode } from "./mode";
 import { persist, record, replaceJournal, type Site } from "./site";
@@ -35,15 +35,15 @@ function metaOf(site: Site): SiteMeta {
 /** Traces each discarded write once, and retains the newest until the student dismisses them. */
 export function noteDiscarded(site: Site, lost: readonly DiscardedWrite[]): void {
   const known = new Set(site.discarded.map(({ opId }) => opId));
-  const news = lost.filter(({ opId }) => !known.has(opId));
-  for (const { opId, op, position, why } of news) {
+  const unreported = lost.filter(({ opId }) => !known.has(opId));
+  for (const { opId, op, position, why } of unreported) {
     record(site, { kind: "discard", op: opId, key: op.key, position, why });
   }
-  site.discarded = [...site.discarded, ...news].slice(-limits.discardedShown);
+  site.discarded = [...site.discarded, ...unreported].slice(-limits.discardedShown);
 }
 
 /** Traces the writes received in a snapshot, which would otherwise appear lost with their original disks. */
-export function noteCopied(site: Site, from: SiteId, copy: Copy): void {
+export function noteCopied(site: Site, from: SiteId, copy: FullSync): void {
   const text = `${cityOf(site.identity.site)} has a full copy from ${cityOf(from)}.`;
   record(site, { kind: "note", text, holds: copy.kind === "merge" ? copy.seen : copy.shadow });
 }
@@ -56,7 +56,7 @@ export const notSettled =
   "Nobody had settled the values of this key, and the new configuration keeps one of them.";
 
 /** Ids of the writes visible in a snapshot. */
-export function versionsIn(copy: Copy): readonly string[] {
+export function versionsIn(copy: FullSync): readonly string[] {
   switch (copy.kind) {
     case "log":
     case "consensus":

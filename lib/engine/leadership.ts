@@ -16,29 +16,29 @@ export const nobodyLeads: Leadership = {
 };
 
 /** Leadership after applying a view. Where the sites elect the primary, only the initial view overrides it. */
-export function leadershipAfter(view: View, believed: Leadership, before: View | null): Leadership {
-  if (!isFirstWord(view, before) && isDecidedBySites(view.cluster)) return believed;
+export function leadershipAfter(view: View, current: Leadership, before: View | null): Leadership {
+  if (!isInitialView(view, before) && isDecidedBySites(view.cluster)) return current;
   return { epoch: view.epoch, primary: view.primary, reason: view.reason };
 }
 
 /** True for the first view under which the sites decide over this generation of the data. */
-export function isFirstWord(view: View, before: View | null): boolean {
+export function isInitialView(view: View, before: View | null): boolean {
   return before?.generation !== view.generation || !isDecidedBySites(before.cluster);
 }
 
 /** True if the configuration changed during this epoch, so the sites must start a new one. */
-export function owesEpoch(view: View | null, { epoch }: Leadership): boolean {
+export function needsNewEpoch(view: View | null, { epoch }: Leadership): boolean {
   return view !== null && view.phase === "serving" && view.change !== null && epoch <= view.change.above;
 }
 
 /** True if a restarted primary resumes its role, as Redis does. With epoch fencing it waits for a new epoch. */
-export function goesOnByMemory(view: View | null): boolean {
+export function resumesAfterRestart(view: View | null): boolean {
   const { mode, failover, fencing } = view?.cluster ?? { mode: "single", failover: "none", fencing: [] };
   return mode === "active-passive" && failover === "votes" && !fencing.includes("epoch");
 }
 
 /** Election state, journalled before any other site can rely on it. */
-export type Decided = {
+export type ElectionState = {
   readonly leadership: Leadership;
   /** The monitor's latest vote; at most one per epoch. */
   readonly vote: { readonly epoch: number; readonly leader: SiteId } | null;
@@ -47,8 +47,8 @@ export type Decided = {
 };
 
 /** The higher epoch wins. Ties, possible only without a majority rule, go to the earlier member. */
-export function outranks(claim: Leadership, believed: Leadership, members: readonly SiteId[]): boolean {
-  if (claim.primary === null || claim.epoch !== believed.epoch) return claim.epoch > believed.epoch;
-  if (believed.primary === null) return true;
-  return members.indexOf(claim.primary) < members.indexOf(believed.primary);
+export function outranks(claim: Leadership, current: Leadership, members: readonly SiteId[]): boolean {
+  if (claim.primary === null || claim.epoch !== current.epoch) return claim.epoch > current.epoch;
+  if (current.primary === null) return true;
+  return members.indexOf(claim.primary) < members.indexOf(current.primary);
 }

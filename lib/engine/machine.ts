@@ -8,25 +8,25 @@ import type { View } from "../protocol/view";
 import { cityOf } from "../protocol/words";
 import { giveUp } from "./answer";
 import { createDecider, type Decider } from "./deciding/decider";
-import { beat, noteTick, onBeatReply } from "./heartbeat";
+import { beat, checkLeaseOnTick, onBeatReply } from "./heartbeat";
 import { compact } from "./journal";
-import { goesOnByMemory, leadershipAfter } from "./leadership";
+import { leadershipAfter, resumesAfterRestart } from "./leadership";
 import type { Mode, ModeKind } from "./mode";
 import { modeKindOfRecord, type Parts } from "./parts";
 import { onDeadline, openClient, openForwarded } from "./requests";
-import { createSiteRules } from "./rules";
+import { createInvariantCheck } from "./rules";
 import {
-  coordinate,
   createSite,
+  isJournalFlushed,
   isMember,
-  isQuiet,
   openGates,
   record,
-  runLastly,
+  runDeferred,
   type Site,
+  sendToCoordinator,
   setTimer,
 } from "./site";
-import { type Shell, settleRole, standingOf } from "./standing";
+import { recordRoleChange, roleStatusOf, type Shell } from "./standing";
 import type {
   Engine,
   EngineIdentity,
@@ -38,7 +38,15 @@ import type {
   SiteMeta,
   TimerId,
 } from "./types";
-import { enterView, hearLate, hearView, installCopy, onCopyRequest, resendMs, retryCopy } from "./views";
+import {
+  applyDeferredView,
+  enterView,
+  installCopy,
+  onCopyRequest,
+  receiveView,
+  resendMs,
+  retryCopy,
+} from "./views";
 
 /**
  * Creates one site's replication engine (rules: SPEC.md). The host gives it one input at a time,
@@ -50,7 +58,7 @@ export function createMachine(identity: EngineIdentity, parts: Parts): Engine {
     must(parts.modes[kind], `the part for ${kind} data was loaded in time`)(site);
   const shell: Shell = { site, createMode, mode: createMode("log"), rebuild: null };
   const decider = createDecider(shell, parts);
-  const holdToRules = createSiteRules(site);
+  const checkInvariants = createInvariantCheck(site);
 
   function step(input: EngineInput): readonly EngineOutput[] {
     if (site.left) return [];
@@ -60,12 +68,12 @@ export function createMachine(identity: EngineIdentity, parts: Parts): Engine {
     const { view } = site;
     handle(shell, input);
     decide(site, decider, input, view);
-    runLastly(site);
+    runDeferred(site);
     // Report a role change at once, unless this input already sent a heartbeat.
-    if (settleRole(shell) && site.beats.number === beats && !site.left) beat(site, shell.mode);
+    if (recordRoleChange(shell) && site.beats.number === beats && !site.left) beat(site, shell.mode);
     if (site.journalRecords > limits.logEntries) compact(site, shell.mode);
-    holdToRules(input);
-    shell.mode.holdToRules();
+    checkInvariants(input);
+    shell.mode.checkInvariants();
     return site.outputs;
   }
 
@@ -134,7 +142,7 @@ function decide(site: Site, decider: Decider, input: EngineInput, before: View |
 }
 
 function onCoordination(shell: Shell, message: CoordinatorToSite): void {
-  if (message.type === "view") hearView(shell, message.view);
+  if (message.type === "view") receiveView(shell, message.view);
   else if (message.type === "beat-reply") onBeatReply(shell.site, shell.mode, message);
   else if (message.viewNumber === shell.site.view?.number) shell.mode.rejoin?.();
 }
@@ -162,8 +170,8 @@ function onTimer(shell: Shell, id: TimerId): void {
   const { site, mode } = shell;
   if (id === "watch") return;
   if (id === "heartbeat" || id === "resend") {
-    noteTick(site);
-    hearLate(shell);
+    checkLeaseOnTick(site);
+    applyDeferredView(shell);
   }
   if (id === "heartbeat") {
     beat(site, mode);
@@ -188,7 +196,7 @@ function onPersisted({ site, mode }: Shell, seq: number): void {
   const records = site.persistedRecords - before;
   if (records > 0) record(site, { kind: "persist", position: mode.position(), records });
   // A drain is waiting to learn that all accepted writes are durable.
-  if (site.view?.phase === "draining" && isQuiet(site) && records > 0) beat(site, mode);
+  if (site.view?.phase === "draining" && isJournalFlushed(site) && records > 0) beat(site, mode);
 }
 
 /** The page is closing: answer what is open, give the lease back, and do nothing more. */
@@ -199,7 +207,7 @@ function leave({ site, mode }: Shell): void {
   }
   if (site.view !== null) {
     const { incarnation } = site.identity;
-    coordinate(site, {
+    sendToCoordinator(site, {
       type: "release",
       incarnation,
       epoch: site.leadership.epoch,
@@ -232,8 +240,8 @@ function recover(shell: Shell, journal: readonly JournalRecord[]): void {
   site.epochAtStart = site.epochSeen;
   // An earlier incarnation that reached a later epoch in this generation has already traced the change.
   const above = site.view?.change?.above ?? null;
-  const hadCome = site.generation === site.view?.generation && site.epochSeen > (above ?? 0);
-  site.changeSaid = hadCome ? above : null;
+  const hadReachedChange = site.generation === site.view?.generation && site.epochSeen > (above ?? 0);
+  site.changeTraced = hadReachedChange ? above : null;
   site.journalRecords = journal.length;
   shell.mode.recovered();
 }
@@ -248,7 +256,7 @@ function recoverLeadership(site: Site, { view, decided }: SiteMeta): void {
   const { epoch, primary } = decided.leadership;
   const me = site.identity.site;
   const reason = `${cityOf(me)} led epoch ${epoch} before it restarted: it is not primary by memory.`;
-  const isForgotten = primary === me && !goesOnByMemory(view);
+  const isForgotten = primary === me && !resumesAfterRestart(view);
   site.leadership = isForgotten ? { epoch, primary: null, reason } : decided.leadership;
   site.vote = decided.vote;
   site.configuration = decided.configuration;
@@ -260,8 +268,8 @@ function recoverLeadership(site: Site, { view, decided }: SiteMeta): void {
  */
 function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSnapshot {
   const { site, mode, rebuild } = shell;
-  const { role } = standingOf(shell);
-  const held = mode.snapshot();
+  const { role } = roleStatusOf(shell);
+  const modeSnapshot = mode.snapshot();
   return Object.freeze({
     site: site.identity.site,
     role,
@@ -270,28 +278,28 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
     primary: site.leadership.primary,
     position: mode.position(),
     reigns: site.history,
-    lagOps: held.lagOps,
+    lagOps: modeSnapshot.lagOps,
     leaseUntilMono: role === "primary" || role === "fenced" ? site.beats.leaseUntil : null,
-    syncSet: held.syncSet,
+    syncSet: modeSnapshot.syncSet,
     // The data on a spare or a rebuilding site is out of date.
-    keys: rebuild === null && isMember(site) ? held.keys : noKeys,
+    keys: rebuild === null && isMember(site) ? modeSnapshot.keys : noKeys,
     get merges() {
-      return held.merges;
+      return modeSnapshot.merges;
     },
     get receipts() {
-      return held.receipts;
+      return modeSnapshot.receipts;
     },
-    seen: held.seen,
-    degraded: held.degraded ?? null,
-    diverged: held.diverged ?? null,
+    seen: modeSnapshot.seen,
+    degraded: modeSnapshot.degraded ?? null,
+    diverged: modeSnapshot.diverged ?? null,
     discarded: site.discarded,
-    owed: held.owed ?? 0,
-    tombstones: held.tombstones ?? 0,
+    owed: modeSnapshot.owed ?? 0,
+    tombstones: modeSnapshot.tombstones ?? 0,
     get versions() {
-      return held.versions ?? null;
+      return modeSnapshot.versions ?? null;
     },
     pendingOps: site.requests.size,
-    cannotWrite: cannotWrite(shell) ?? held.cannotWrite,
+    cannotWrite: cannotWrite(shell) ?? modeSnapshot.cannotWrite,
     monitor,
   });
 }

@@ -10,57 +10,63 @@ import { mergeRules } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import type { Outcome, WriteOperation } from "../protocol/operation";
-import { valuesIn } from "../protocol/siblings";
-import type { Copy, SiteMessage } from "../protocol/site/message";
+import { siblingValuesOf } from "../protocol/siblings";
+import type { FullSync, SiteMessage } from "../protocol/site/message";
 import type { Vector } from "../protocol/vector";
 import { fail, finish } from "./answer";
 import {
-  createForgetting,
   createStamps,
+  createTombstoneGc,
   dataDigestOf,
-  type Forgetting,
-  forgetsInTime,
+  expiresTombstonesByAge,
   type Stamps,
+  type TombstoneGc,
 } from "./many-writers/forgetting";
-import { type Held, ruleOf, streamsOf, traced } from "./many-writers/held";
-import { createIntake, type Intake, refusedFrom } from "./many-writers/intake";
-import { createNewcomer, lostBeside, lostTo, mergeIn, type Newcomer } from "./many-writers/newcomer";
-import { createOffset, type Offset } from "./many-writers/offset";
+import { type ReplicaState, ruleOf, streamsOf, withWriteTrace } from "./many-writers/held";
+import { createIntake, describeRefusal, type Intake } from "./many-writers/intake";
+import {
+  type CatchUpGate,
+  createCatchUpGate,
+  lostSiblingsOf,
+  lostTo,
+  mergeSnapshot,
+} from "./many-writers/newcomer";
+import { type ClockOffsetGuard, createClockOffsetGuard } from "./many-writers/offset";
 import { createOutbox, type Outbox } from "./many-writers/outbox";
 import { createRepair, type Repair } from "./many-writers/repair";
 import { createRights, type Rights } from "./many-writers/rights";
 import { createSessions, type Sessions } from "./many-writers/sessions";
 import type { Mode, ModeSnapshot } from "./mode";
 import { siteRules } from "./rules";
-import { isFirstLife, note, persist, type Site, setTimer, whenDurable } from "./site";
+import { isFirstIncarnation, note, persist, type Site, setTimer, whenDurable } from "./site";
 import type { JournalRecord, Request } from "./types";
 
-type ManyWritersParts = {
+type ActiveActiveParts = {
   readonly site: Site;
-  readonly held: Held;
+  readonly held: ReplicaState;
   readonly outbox: Outbox;
   readonly repair: Repair;
   readonly intake: Intake;
-  readonly offset: Offset;
+  readonly offset: ClockOffsetGuard;
   readonly rights: Rights;
   readonly sessions: Sessions;
   readonly stamps: Stamps;
-  readonly forgetting: Forgetting;
-  readonly newcomer: Newcomer;
+  readonly forgetting: TombstoneGc;
+  readonly newcomer: CatchUpGate;
 };
 
 /**
  * Active-active replication (SPEC.md, rules M). Every site serves reads and writes locally, broadcasts its writes and
  * runs anti-entropy. It needs no lease or coordinator.
  */
-export function createManyWriters(site: Site): Mode {
-  const held = emptyHeld(site, site.identity.incarnation);
-  const offset = createOffset(site);
+export function createActiveActive(site: Site): Mode {
+  const held = emptyReplicaState(site, site.identity.incarnation);
+  const offset = createClockOffsetGuard(site);
   const stamps = createStamps(site);
-  const forgetting = createForgetting(site, held, stamps);
+  const forgetting = createTombstoneGc(site, held, stamps);
   const outbox = createOutbox(site);
   const repair = createRepair(site, held, outbox, offset, forgetting);
-  const parts: ManyWritersParts = {
+  const parts: ActiveActiveParts = {
     site,
     held,
     repair,
@@ -68,7 +74,7 @@ export function createManyWriters(site: Site): Mode {
     offset,
     stamps,
     forgetting,
-    newcomer: createNewcomer(site, held, stamps),
+    newcomer: createCatchUpGate(site, held, stamps),
     intake: createIntake(site, held, repair, offset),
     rights: createRights(site, held, outbox, (request, op) => write(parts, request, op)),
     sessions: createSessions(site, held),
@@ -103,12 +109,12 @@ export function createManyWriters(site: Site): Mode {
       // Anything on disk may already have been advertised to peers.
       held.store.tell();
     },
-    copy: () => ({ ...held.store.copy(), ...bounded(stamps.bound()) }),
+    copy: () => ({ ...held.store.copy(), ...stampFloorField(stamps.bound()) }),
     install: (copy) => install(parts, copy),
     portable: () => ({
       keys: held.store.portable(held.rule),
       shadow: held.store.seen(),
-      lost: lostBeside(site, held),
+      lost: lostSiblingsOf(site, held),
     }),
     adopt: ({ keys, shadow }) => held.store.seed(keys, shadow),
     journal: () => [
@@ -127,16 +133,16 @@ export function createManyWriters(site: Site): Mode {
     lostTo: (copy) => lostTo(site, held, copy),
     snapshot: () => snapshotOf(parts),
     dataDigest: () => dataDigestOf(held),
-    holdToRules: createMergeRules(held),
+    checkInvariants: createMergeInvariants(held),
   };
 }
 
 /** A site starting from this snapshot must not timestamp writes below purged tombstones. */
-function bounded(stampsFrom: number | null): { readonly stampsFrom?: number } {
+function stampFloorField(stampsFrom: number | null): { readonly stampsFrom?: number } {
   return stampsFrom === null ? {} : { stampsFrom };
 }
 
-function emptyHeld(at: Site, life: number): Held {
+function emptyReplicaState(at: Site, life: number): ReplicaState {
   const { view, identity } = at;
   const { site, index, receipts, only } = identity;
   const store = createMergeStore(site, actorOf(index, life), view?.cluster.lww, receipts, only);
@@ -146,10 +152,10 @@ function emptyHeld(at: Site, life: number): Held {
 /** True if this site lost a disk whose acknowledgements may have let others purge tombstones. */
 function isReplaced(site: Site): boolean {
   const { blank, view } = site;
-  return blank && !isFirstLife(site) && view?.cluster.repair.tombstoneMs === "stable";
+  return blank && !isFirstIncarnation(site) && view?.cluster.repair.tombstoneMs === "stable";
 }
 
-function onRequest(parts: ManyWritersParts, request: Request): void {
+function onRequest(parts: ActiveActiveParts, request: Request): void {
   const { op } = request;
   const refusal = parts.newcomer.refusal();
   if (refusal !== null) fail(parts.site, request, refusal);
@@ -158,19 +164,19 @@ function onRequest(parts: ManyWritersParts, request: Request): void {
 }
 
 /** Serves a read locally, once the local writes it saw are durable. */
-function read({ site, held, outbox, sessions }: ManyWritersParts, request: Request): void {
+function read({ site, held, outbox, sessions }: ActiveActiveParts, request: Request): void {
   const { op } = request;
   const { value, version } = held.store.read(held.rule, op.key);
   const context = held.store.context(op.key);
   const mark = sessions.mark(held.store.seen);
   const answer = () => finish(site, request, okHere(site, value, version, { context, ...mark }));
   // A session mark may depend on any write held here.
-  if (outbox.mayVanish(op.key) || mark.mark !== undefined) whenDurable(site, answer);
+  if (outbox.hasUnflushedWrite(op.key) || mark.mark !== undefined) whenDurable(site, answer);
   else answer();
 }
 
 /** Accepts a write, then acknowledges and broadcasts it once it is durable. */
-function write(parts: ManyWritersParts, request: Request, op: WriteOperation): void {
+function write(parts: ActiveActiveParts, request: Request, op: WriteOperation): void {
   const { site, held, outbox, rights, sessions, offset, stamps } = parts;
   const { opId, session, token } = request;
   const tooFast = offset.refusal();
@@ -180,11 +186,11 @@ function write(parts: ManyWritersParts, request: Request, op: WriteOperation): v
   }
   const context = token.context ?? null;
   let value: Json = null;
-  const accepted = traced(site, held, "append", op, () => {
+  const accepted = withWriteTrace(site, held, "append", op, () => {
     const holders = streamsOf(site, held);
     const wall = stamps.wall();
-    const asked = { opId, session, op, wall, context, holders, deps: sessions.depsOf(request) };
-    const result = held.store.accept(asked, held.rule);
+    const proposal = { opId, session, op, wall, context, holders, deps: sessions.depsOf(request) };
+    const result = held.store.accept(proposal, held.rule);
     if (!result.ok) {
       const { error } = result.error;
       const isShort = error === "RIGHTS_EXHAUSTED" && held.rule === "bounded";
@@ -202,38 +208,38 @@ function write(parts: ManyWritersParts, request: Request, op: WriteOperation): v
   outbox.add(accepted);
   whenDurable(site, () => {
     outbox.flush();
-    const told = { ...contextAfter(parts, request, accepted.op.seq), ...mark };
-    finish(site, request, okHere(site, value, opId, told));
+    const sessionFields = { ...contextAfter(parts, request, accepted.op.seq), ...mark };
+    finish(site, request, okHere(site, value, opId, sessionFields));
   });
   warnOfSiblings(site, held, op.key);
 }
 
 /** Under `revision-tree` the writer receives its new revision to build on, as in CouchDB. */
-function contextAfter({ held }: ManyWritersParts, { token: { context } }: Request, seq: number) {
+function contextAfter({ held }: ActiveActiveParts, { token: { context } }: Request, seq: number) {
   if (held.rule !== "revision-tree") return {};
   const known = context === undefined || context === "held" ? {} : context;
   return { context: { ...known, [held.store.stream]: seq } };
 }
 
-function okHere(site: Site, value: Json, version: string | null, told: object): Outcome {
+function okHere(site: Site, value: Json, version: string | null, sessionFields: object): Outcome {
   const { epoch } = site.leadership;
-  return { status: "ok", value, version, servedBy: site.identity.site, epoch, ...told };
+  return { status: "ok", value, version, servedBy: site.identity.site, epoch, ...sessionFields };
 }
 
-function warnOfSiblings(site: Site, held: Held, key: string): void {
+function warnOfSiblings(site: Site, held: ReplicaState, key: string): void {
   if (!isSiblingRule(held.rule)) return;
   const { value, beside } = held.store.read(held.rule, key);
   const count = beside?.length ?? 1;
-  if (valuesIn(value) !== null && count === limits.siblingsWarn)
+  if (siblingValuesOf(value) !== null && count === limits.siblingsWarn)
     note(site, `The key "${key}" now holds ${count} values side by side, and nobody has settled them.`);
 }
 
 /** Ignores messages still in flight from another mode or generation. */
-function onMessage(parts: ManyWritersParts, from: SiteId, message: SiteMessage): void {
+function onMessage(parts: ActiveActiveParts, from: SiteId, message: SiteMessage): void {
   const { site, repair, intake, rights, sessions, offset, newcomer } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
   if (message.type === "ops") intake.receive(from, message.ops);
-  if (message.type === "clock-ahead") offset.onTold(from, message.byMs);
+  if (message.type === "clock-ahead") offset.onResults(from, message.byMs);
   if (message.type === "digest") repair.onDigest(from, message);
   if (message.type === "rights") rights.onAsked(message);
   if (message.type === "copy") mergeCopy(parts, from, message.copy);
@@ -244,16 +250,16 @@ function onMessage(parts: ManyWritersParts, from: SiteId, message: SiteMessage):
 }
 
 /** Merges a full snapshot, sent when the peer's log no longer covers the missing writes. */
-function mergeCopy({ site, held, offset }: ManyWritersParts, from: SiteId, copy: Copy): void {
+function mergeCopy({ site, held, offset }: ActiveActiveParts, from: SiteId, copy: FullSync): void {
   // A snapshot too far in the future is requested again until the local clock catches up.
   if (copy.kind !== "merge" || !offset.isNear(copy.hlc)) return;
-  const refusal = mergeIn(site, held, from, copy);
-  if (refusal !== null) note(site, `Refused a copy from ${refusedFrom(from, refusal)}.`);
+  const refusal = mergeSnapshot(site, held, from, copy);
+  if (refusal !== null) note(site, `Refused a copy from ${describeRefusal(from, refusal)}.`);
   else persist(site, [{ type: "copy", copy, generation: site.generation }]);
 }
 
 /** Runs one anti-entropy round and schedules the next. */
-function antiEntropy({ site, repair, forgetting, newcomer }: ManyWritersParts): void {
+function antiEntropy({ site, repair, forgetting, newcomer }: ActiveActiveParts): void {
   if (site.view === null) return;
   newcomer.look();
   forgetting.round();
@@ -261,11 +267,11 @@ function antiEntropy({ site, repair, forgetting, newcomer }: ManyWritersParts): 
   setTimer(site, "anti-entropy", site.view.cluster.repair.antiEntropyMs);
 }
 
-function recover({ site, held, stamps }: ManyWritersParts, records: readonly JournalRecord[]): void {
+function recover({ site, held, stamps }: ActiveActiveParts, records: readonly JournalRecord[]): void {
   const last = records.findLast((record) => record.type === "life");
-  Object.assign(held, emptyHeld(site, last?.incarnation ?? site.identity.incarnation));
+  Object.assign(held, emptyReplicaState(site, last?.incarnation ?? site.identity.incarnation));
   held.isNew = last?.isNew === true;
-  const forgets = forgetsInTime(site);
+  const forgets = expiresTombstonesByAge(site);
   for (const record of records) {
     if (record.type === "stamps") stamps.restore(record.wallMs);
     if (record.type === "forget") for (const key of record.keys) held.store.bury(key, forgets);
@@ -275,21 +281,21 @@ function recover({ site, held, stamps }: ManyWritersParts, records: readonly Jou
   }
 }
 
-function install({ site, held, stamps }: ManyWritersParts, copy: Copy): void {
+function install({ site, held, stamps }: ActiveActiveParts, copy: FullSync): void {
   if (copy.kind !== "merge") return;
   held.isNew = false;
   if (copy.stampsFrom !== undefined) stamps.restore(copy.stampsFrom);
-  const refusal = held.store.install(copy, site.now.wall, forgetsInTime(site));
+  const refusal = held.store.install(copy, site.now.wall, expiresTombstonesByAge(site));
   if (refusal !== null) note(site, `Could not read the copy: ${refusal}.`);
 }
 
 /** With no single log, the number of writes seen stands in for a position. */
-function positionOf({ site, held }: ManyWritersParts) {
+function positionOf({ site, held }: ActiveActiveParts) {
   const lsn = Object.values(held.store.seen()).reduce((sum, n) => sum + n, 0);
   return { epoch: site.leadership.epoch, lsn };
 }
 
-function snapshotOf({ held: { store, rule }, forgetting, newcomer }: ManyWritersParts): ModeSnapshot {
+function snapshotOf({ held: { store, rule }, forgetting, newcomer }: ActiveActiveParts): ModeSnapshot {
   return {
     lagOps: null,
     syncSet: [],
@@ -310,7 +316,7 @@ function snapshotOf({ held: { store, rule }, forgetting, newcomer }: ManyWriters
 }
 
 /** Asserts after each input that the version vector and the HLC never regress. */
-function createMergeRules(held: Held): () => void {
+function createMergeInvariants(held: ReplicaState): () => void {
   let merged: Vector = {};
   let clock = zeroHlc;
   return () => {

@@ -2,13 +2,13 @@ import type { Heartbeat } from "../protocol/coordination/message";
 import type { SiteId } from "../protocol/ids";
 import type { Position } from "../protocol/position";
 import type { StoredKey } from "../protocol/site/log-entry";
-import type { Copy, SiteMessage } from "../protocol/site/message";
+import type { FullSync, SiteMessage } from "../protocol/site/message";
 import type { Vector } from "../protocol/vector";
 import type { Role, View } from "../protocol/view";
 import type { DiscardedWrite, EngineSnapshot, JournalRecord, Request } from "./types";
 
 /** How a site replicates, by the kind of data it keeps. */
-export type ModeKind = Copy["kind"];
+export type ModeKind = FullSync["kind"];
 
 /** A site's data in a form that belongs to no mode: what is handed over when the mode changes. */
 export type Portable = {
@@ -19,7 +19,7 @@ export type Portable = {
 };
 
 /** The role a mode plays now, and the sentence that explains it. */
-export type RoleStanding = { readonly role: Role; readonly reason: string };
+export type RoleStatus = { readonly role: Role; readonly reason: string };
 
 /** The part of a heartbeat that only the mode knows. */
 type BeatFields = Pick<Heartbeat, "position" | "seenDigest" | "syncSet"> &
@@ -55,24 +55,24 @@ export type Mode = {
   /** At start: every record has been replayed. */
   readonly recovered: () => void;
   /** A snapshot for a full sync. */
-  readonly copy: () => Copy;
+  readonly copy: () => FullSync;
   /** Replaces everything held here. The caller then journals `journal()`. */
-  readonly install: (copy: Copy) => void;
+  readonly install: (copy: FullSync) => void;
   /** The data without the mode, and its inverse at the seed of a new generation. */
   readonly portable: () => Portable;
   readonly adopt: (data: Omit<Portable, "lost">) => void;
   /** The records that, after `meta`, make a compact journal of the present state. */
   readonly journal: () => readonly JournalRecord[];
-  readonly standing: () => RoleStanding;
+  readonly standing: () => RoleStatus;
   /** `beat` is the number of the heartbeat that will carry these. */
   readonly beatFields: (beat: number) => BeatFields;
   readonly position: () => Position;
   /** Where the log ends here, on disk or not; null where there is no one log, or another site orders it. */
   readonly end: () => Position | null;
   /** Writes lost when `copy` replaces what is held here. */
-  readonly lostTo: (copy: Copy) => readonly DiscardedWrite[];
+  readonly lostTo: (copy: FullSync) => readonly DiscardedWrite[];
   readonly snapshot: () => ModeSnapshot;
   readonly dataDigest: () => string;
   /** Runs after every input. */
-  readonly holdToRules: () => void;
+  readonly checkInvariants: () => void;
 };

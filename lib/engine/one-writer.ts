@@ -7,49 +7,49 @@ import { beat, isNamedPrimary, leads, voidGrants } from "./heartbeat";
 import { compact } from "./journal";
 import {
   forwardAgain,
-  noteAsked,
+  forwardOrRefuse,
   onForwardReply,
-  passOn,
+  recordAttempt,
   resendForwarded,
   takeUnanswered,
 } from "./log/forwarding";
-import { createShown, storedKeys } from "./log/keys";
-import { endOf, flushTo, holdShown, restartAt, showTo } from "./log/log";
+import { memoizeVisibleKeys, storedKeys } from "./log/keys";
+import { applyThrough, assertAppliedWithinLog, endOf, flushTo, restartAt } from "./log/log";
 import type { Mode, ModeSnapshot } from "./mode";
-import { cannotWrite, standing, whyOut } from "./one-writer/accepting";
-import { applyFlushed, endPreparing, isDormant, prepareReign, renewBase } from "./one-writer/applying";
-import { childrenOf, parentOf, ships, upstreamOf } from "./one-writer/cascade";
+import { cannotWrite, standing, whyDetached } from "./one-writer/accepting";
+import { applyFlushed, endPreparing, isDormant, prepareTenure, renewBase } from "./one-writer/applying";
+import { canShip, childrenOf, parentOf, upstreamOf } from "./one-writer/cascade";
 import { entriesUnseen, installLog, journalOf, logCopy } from "./one-writer/copy";
 import {
   acknowledgeUpstream,
+  applyWhenDurable,
   askToFollow,
   beginFollowing,
   lostWrites,
   onAppend,
   onCopy,
-  showWhenDurable,
   tickFollowing,
   upstreamHealth,
 } from "./one-writer/following";
-import { acknowledge, beginReign, endReign, tickLeading, write, writeTail } from "./one-writer/leading";
+import { acknowledge, beginTenure, endTenure, tickLeading, write, writeTail } from "./one-writer/leading";
 import { routeRead, wakeReads } from "./one-writer/reads";
-import { appendToReign, rewindTo } from "./one-writer/reigns";
+import { appendWithHistory, rewindTo } from "./one-writer/reigns";
 import { onDiverged, rejoin } from "./one-writer/rejoin";
 import { confirmedBy, onAck, onFollow, resendEntries, resume, ship } from "./one-writer/shipping";
-import { createState, type OneWriter } from "./one-writer/state";
+import { createState, type PrimaryReplica } from "./one-writer/state";
 import { beginSync, isSync, onRecorded, propose, stageOf, whyDegraded } from "./one-writer/sync-set";
 import { archive } from "./one-writer/tail";
 import { type Site, send } from "./site";
 import type { JournalRecord, Request } from "./types";
 
 /** The mode of `single` and `active-passive`: one primary appends to a log, replicas follow it. */
-export function createOneWriter(site: Site): Mode {
-  const writer: OneWriter = createState(site, {
+export function createPrimaryReplica(site: Site): Mode {
+  const writer: PrimaryReplica = createState(site, {
     beatNow: () => beat(site, mode),
     acknowledgeUpstream: () => acknowledgeUpstream(writer),
   });
   const { log } = writer;
-  const shown = createShown(log);
+  const shown = memoizeVisibleKeys(log);
   const mode: Mode = {
     kind: "log",
     onRequest: (request) => route(writer, request),
@@ -58,14 +58,14 @@ export function createOneWriter(site: Site): Mode {
     onTimer(id) {
       if (id === "apply") applyFlushed(writer);
       else tick(writer);
-      recordAlone(writer, mode);
+      selfConfirm(writer, mode);
     },
     onView: (before) => onView(writer, before),
     onRecorded(beatNumber, set) {
       endPreparing(writer);
       if (!leads(site)) return;
       const begins = writer.reign !== site.leadership.epoch;
-      if (begins) beginReign(writer, beatNumber);
+      if (begins) beginTenure(writer, beatNumber);
       onRecorded(writer, beatNumber, set);
       if (begins) serveUnanswered(writer);
       tickLeading(writer);
@@ -74,7 +74,7 @@ export function createOneWriter(site: Site): Mode {
     replay: (record) => replay(writer, record),
     recovered() {
       flushTo(log, endOf(log));
-      if (!isDormant(writer)) showTo(log, endOf(log).lsn, () => {});
+      if (!isDormant(writer)) applyThrough(log, endOf(log).lsn, () => {});
     },
     copy: () => logCopy(site, log),
     install: (copy) => installLog(site, log, copy),
@@ -90,7 +90,7 @@ export function createOneWriter(site: Site): Mode {
     },
     standing: () => standing(writer),
     beatFields: (number) => ({
-      position: claim(writer),
+      position: reportedPosition(writer),
       seenDigest: "",
       syncSet: isNamedPrimary(site) ? [...propose(writer, number)] : [],
       appliedLsn: log.shownLsn,
@@ -102,13 +102,13 @@ export function createOneWriter(site: Site): Mode {
     lostTo: (copy) => lostWrites(writer, entriesUnseen(log, copy)),
     snapshot: () => snapshotOf(writer, shown.keys()),
     dataDigest: shown.digest,
-    holdToRules: () => holdShown(log),
+    checkInvariants: () => assertAppliedWithinLog(log),
   };
   return mode;
 }
 
 /** Where the sites elect the primary, epochs and sync sets take effect without the coordinator's reply. */
-function recordAlone(writer: OneWriter, mode: Mode): void {
+function selfConfirm(writer: PrimaryReplica, mode: Mode): void {
   const { site } = writer;
   if (site.view === null || !isDecidedBySites(site.view.cluster)) return;
   const { number } = site.beats;
@@ -116,17 +116,17 @@ function recordAlone(writer: OneWriter, mode: Mode): void {
   else if (leads(site) && isSync(writer)) mode.onRecorded(number, propose(writer, number));
 }
 
-function onMessage(writer: OneWriter, mode: Mode, from: SiteId, message: SiteMessage): void {
+function onMessage(writer: PrimaryReplica, mode: Mode, from: SiteId, message: SiteMessage): void {
   const { site } = writer;
   if (message.type === "forward-reply") onForwardReply(writer, from, message);
   else if (message.type === "stale") {
     if (message.epoch > site.leadership.epoch) challenge(writer, message.epoch);
-  } else if (isOfReplication(message)) onReplication(writer, mode, from, message);
+  } else if (isReplicationMessage(message)) onReplication(writer, mode, from, message);
 }
 
 type ReplicationMessage = SiteMessageOf<"append" | "diverged" | "copy" | "follow" | "ack">;
 
-const ofReplication: ReadonlySet<SiteMessage["type"]> = new Set<ReplicationMessage["type"]>([
+const replicationMessageTypes: ReadonlySet<SiteMessage["type"]> = new Set<ReplicationMessage["type"]>([
   "append",
   "diverged",
   "copy",
@@ -134,25 +134,29 @@ const ofReplication: ReadonlySet<SiteMessage["type"]> = new Set<ReplicationMessa
   "ack",
 ]);
 
-function isOfReplication(message: SiteMessage): message is ReplicationMessage {
-  return ofReplication.has(message.type);
+function isReplicationMessage(message: SiteMessage): message is ReplicationMessage {
+  return replicationMessageTypes.has(message.type);
 }
 
 /** Processes only messages of the current epoch and generation. */
-function onReplication(writer: OneWriter, mode: Mode, from: SiteId, message: ReplicationMessage): void {
+function onReplication(writer: PrimaryReplica, mode: Mode, from: SiteId, message: ReplicationMessage): void {
   const { site } = writer;
   const { epoch } = site.leadership;
   if (message.epoch > epoch) challenge(writer, message.epoch);
   else if (message.epoch < epoch) answerStale(writer, from);
   else if (message.generation === site.generation) {
-    if (message.type === "follow" || message.type === "ack") lead(writer, from, message);
-    else follow(writer, mode, from, message);
+    if (message.type === "follow" || message.type === "ack") onDownstreamMessage(writer, from, message);
+    else onUpstreamMessage(writer, mode, from, message);
   }
 }
 
-function lead(writer: OneWriter, from: SiteId, message: SiteMessageOf<"follow" | "ack">): void {
+function onDownstreamMessage(
+  writer: PrimaryReplica,
+  from: SiteId,
+  message: SiteMessageOf<"follow" | "ack">,
+): void {
   const { site } = writer;
-  if (!ships(writer) || parentOf(site, from) !== site.identity.site) return;
+  if (!canShip(writer) || parentOf(site, from) !== site.identity.site) return;
   if (message.type === "follow") onFollow(writer, from, message);
   else {
     onAck(writer, from, message);
@@ -160,8 +164,8 @@ function lead(writer: OneWriter, from: SiteId, message: SiteMessageOf<"follow" |
   }
 }
 
-function follow(
-  writer: OneWriter,
+function onUpstreamMessage(
+  writer: PrimaryReplica,
   mode: Mode,
   from: SiteId,
   message: SiteMessageOf<"append" | "diverged" | "copy">,
@@ -171,7 +175,7 @@ function follow(
     if (onDiverged(writer, from, message)) compact(writer.site, mode);
   } else if (onCopy(writer, from, message)) {
     compact(writer.site, mode);
-    showWhenDurable(writer);
+    applyWhenDurable(writer);
     askToFollow(writer);
   }
 }
@@ -180,73 +184,73 @@ function follow(
  * Another site claims a newer epoch. Only the coordinator gives out epochs, so this primary stops and
  * asks it: if the claim is false, the next grant ends the pause.
  */
-function challenge({ site, beatNow }: OneWriter, epoch: number): void {
+function challenge({ site, beatNow }: PrimaryReplica, epoch: number): void {
   const isFencedByEpoch = site.view?.cluster.fencing.includes("epoch") ?? false;
   if (!isFencedByEpoch || !isNamedPrimary(site) || site.beats.challengedBy !== null) return;
   voidGrants(site, epoch);
   beatNow();
 }
 
-function answerStale({ site }: OneWriter, from: SiteId): void {
+function answerStale({ site }: PrimaryReplica, from: SiteId): void {
   if (site.view === null || !site.view.cluster.fencing.includes("epoch")) return;
   send(site, from, { type: "stale", epoch: site.leadership.epoch }, "replication");
 }
 
-function onLink(writer: OneWriter, peer: SiteId, up: boolean): void {
+function onLink(writer: PrimaryReplica, peer: SiteId, up: boolean): void {
   const { site } = writer;
   if (!up) return;
   if (peer === upstreamOf(writer)) askToFollow(writer);
-  else if (ships(writer) && parentOf(site, peer) === site.identity.site) resume(writer, peer);
+  else if (canShip(writer) && parentOf(site, peer) === site.identity.site) resume(writer, peer);
 }
 
-function tick(writer: OneWriter): void {
+function tick(writer: PrimaryReplica): void {
   resendForwarded(writer);
   wakeReads(writer);
   if (leads(writer.site)) writeTail(writer);
   if (leads(writer.site) && archive(writer)) ship(writer);
-  if (ships(writer)) resendEntries(writer);
+  if (canShip(writer)) resendEntries(writer);
   if (leads(writer.site)) tickLeading(writer);
   else tickFollowing(writer);
 }
 
-function onView(writer: OneWriter, before: View | null): void {
+function onView(writer: PrimaryReplica, before: View | null): void {
   const { site } = writer;
   const { view, beats, leadership } = site;
   if (view === null) return;
   writeTail(writer);
-  const isSameReign =
+  const isSameTenure =
     writer.obeyed?.epoch === leadership.epoch && writer.obeyed.primary === leadership.primary;
   writer.obeyed = leadership;
-  if (!isSameReign) {
-    endReign(writer);
-    prepareReign(writer);
+  if (!isSameTenure) {
+    endTenure(writer);
+    prepareTenure(writer);
     // Entries inherited from earlier epochs need no replica's acknowledgement.
-    showWhenDurable(writer);
+    applyWhenDurable(writer);
   }
   const children = childrenOf(site);
   for (const peer of writer.replicas.keys()) if (!children.includes(peer)) writer.replicas.delete(peer);
   if (!isNamedPrimary(site)) {
-    if (!isSameReign || upstreamOf(writer) !== writer.upstream.site) beginFollowing(writer);
-    if (!isSameReign && leadership.primary !== null) forwardAgain(writer, leadership.primary);
+    if (!isSameTenure || upstreamOf(writer) !== writer.upstream.site) beginFollowing(writer);
+    if (!isSameTenure && leadership.primary !== null) forwardAgain(writer, leadership.primary);
     wakeReads(writer);
     return;
   }
   writer.out = null;
-  if (before === null || promiseOf(before) !== promiseOf(view)) beginSync(writer, beats.number + 1);
+  if (before === null || ackGuaranteeOf(before) !== ackGuaranteeOf(view)) beginSync(writer, beats.number + 1);
   acknowledge(writer);
 }
 
 /** A comparison key for the acknowledgement guarantee. A change invalidates the sync set. */
-function promiseOf({ cluster: { mode, ack, sync } }: View): string {
+function ackGuaranteeOf({ cluster: { mode, ack, sync } }: View): string {
   return `${mode} ${ack} ${sync.rule} ${sync.count}`;
 }
 
 /** The flushed position, or the received one on a replica whose acknowledgements mean only receipt. */
-function claim({ site, log }: OneWriter): Position {
+function reportedPosition({ site, log }: PrimaryReplica): Position {
   return stageOf(site) === "received" && !isNamedPrimary(site) ? endOf(log) : log.flushed;
 }
 
-function replay({ site, log }: OneWriter, record: JournalRecord): void {
+function replay({ site, log }: PrimaryReplica, record: JournalRecord): void {
   const me = site.identity.site;
   switch (record.type) {
     case "copy":
@@ -256,7 +260,7 @@ function replay({ site, log }: OneWriter, record: JournalRecord): void {
       const { entry } = record;
       if (entry.lsn !== endOf(log).lsn + 1) return;
       const isMine = (entry.shadow[me] ?? 0) > (site.shadow[me] ?? 0);
-      appendToReign(site, log, entry);
+      appendWithHistory(site, log, entry);
       const logged = log.logged.get(entry.opId);
       // An asynchronous primary has acknowledged what it accepted as soon as it is on its disk.
       if (logged !== undefined) logged.acknowledged = isMine && isAcknowledgedAlone(site);
@@ -277,11 +281,11 @@ function isAcknowledgedAlone({ view }: Site): boolean {
   return view?.cluster.ack === "async" || view?.cluster.ack === "off";
 }
 
-function snapshotOf(writer: OneWriter, keys: ModeSnapshot["keys"]): ModeSnapshot {
+function snapshotOf(writer: PrimaryReplica, keys: ModeSnapshot["keys"]): ModeSnapshot {
   const { site, sync } = writer;
   return {
     lagOps: lagOf(writer),
-    diverged: writer.out?.kind === "diverged" ? (whyOut(writer)?.why ?? null) : null,
+    diverged: writer.out?.kind === "diverged" ? (whyDetached(writer)?.why ?? null) : null,
     syncSet: sync.recorded ?? [],
     keys,
     merges: {},
@@ -292,24 +296,24 @@ function snapshotOf(writer: OneWriter, keys: ModeSnapshot["keys"]): ModeSnapshot
   };
 }
 
-function lagOf({ site, log, upstream }: OneWriter): number | null {
+function lagOf({ site, log, upstream }: PrimaryReplica): number | null {
   if (isNamedPrimary(site)) return 0;
   return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.shownLsn);
 }
 
 /** Serves, forwards or refuses a request. */
-function route(writer: OneWriter, request: Request): void {
+function route(writer: PrimaryReplica, request: Request): void {
   const { site } = writer;
   const { op } = request;
   if (op.f === "get") routeRead(writer, request);
   else if (site.leadership.primary === site.identity.site) write(writer, request, op);
-  else passOn(writer, request, null);
+  else forwardOrRefuse(writer, request, null);
 }
 
 /** As the new primary, serves the requests this site had forwarded to earlier ones. */
-function serveUnanswered(writer: OneWriter): void {
+function serveUnanswered(writer: PrimaryReplica): void {
   for (const { request } of takeUnanswered(writer)) {
-    noteAsked(writer, request);
+    recordAttempt(writer, request);
     route(writer, request);
   }
 }

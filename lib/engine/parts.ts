@@ -1,10 +1,10 @@
-import { type Cluster, type ClusterMode, isFunction } from "../protocol/cluster";
+import { type Cluster, type ClusterMode, isCodeRule } from "../protocol/cluster";
 import { isCertified } from "../protocol/deciders";
-import type { SelfDoubt } from "./deciding/self-doubt";
+import type { PauseGuard } from "./deciding/self-doubt";
 import type { Mode, ModeKind } from "./mode";
 import type { Site } from "./site";
 import type { Shell } from "./standing";
-import type { JournalRecord, Part } from "./types";
+import type { DeciderPart, JournalRecord } from "./types";
 
 /** Election and failure detection protocols that run on the sites. */
 export type DeciderKind = "votes" | "peer" | "swim";
@@ -16,7 +16,7 @@ export type DeciderKind = "votes" | "peer" | "swim";
 export type Parts = {
   /** `log` is what every engine begins with. */
   readonly modes: { readonly [Kind in ModeKind]?: (site: Site) => Mode };
-  readonly deciders: { readonly [Kind in DeciderKind]?: (shell: Shell, doubt: SelfDoubt) => Part };
+  readonly deciders: { readonly [Kind in DeciderKind]?: (shell: Shell, doubt: PauseGuard) => DeciderPart };
 };
 export type PartsNeeded = {
   readonly modes: readonly ModeKind[];
@@ -58,7 +58,7 @@ export function modeKindOfRecord(record: JournalRecord): ModeKind | null {
 
 /** The parts that the sites of a cluster need. */
 export function partsOf(cluster: Cluster): PartsNeeded {
-  const hasFunctions = cluster.app.rules.some(isFunction);
+  const hasFunctions = cluster.app.rules.some(isCodeRule);
   return { modes: [modeKindOf(cluster)], deciders: deciderKindsOf(cluster), hasFunctions };
 }
 

@@ -2,7 +2,7 @@ import { covers, mergeVectors } from "../clock/vector";
 import { assert } from "../kernel/assert";
 import type { OpId, SiteId } from "../protocol/ids";
 import { createRing } from "../protocol/ring";
-import type { Copy, SiteMessage, SiteMessageOf } from "../protocol/site/message";
+import type { FullSync, SiteMessage, SiteMessageOf } from "../protocol/site/message";
 import type { QuorumJournal, Version } from "../protocol/site/quorum";
 import { typedValueSchema } from "../protocol/site/replicated-op";
 import { cityOf, listOf } from "../protocol/words";
@@ -11,22 +11,31 @@ import type { Mode, ModeSnapshot, Portable } from "./mode";
 import { type AntiEntropy, createAntiEntropy } from "./quorum/anti-entropy";
 import { coordinate } from "./quorum/coordinating";
 import { createHints } from "./quorum/hints";
-import { createPost, createReach } from "./quorum/post";
-import { createWaits, quotaOf, type RequestCoordinator } from "./quorum/preference-list";
+import { createReachability, createReplicaRpc } from "./quorum/post";
+import { createWaits, quorumRequirementOf, type RequestCoordinator } from "./quorum/preference-list";
 import {
   createQuorumState,
-  hold,
   isFull,
   isOwner,
   ownersIn,
   type Quorum,
   ruleOf,
+  setVersions,
+  storeVersion,
   streamIn,
-  take,
   versionsHere,
 } from "./quorum/state";
 import { createTombstones, type Tombstones } from "./quorum/tombstones";
-import { contentOf, isGrave, join, none, presentIn, shownOf, type Versions, wholeOf } from "./quorum/version";
+import {
+  contentOf,
+  isFullyDeleted,
+  join,
+  none,
+  presentIn,
+  shownOf,
+  type Versions,
+  wholeOf,
+} from "./quorum/version";
 import { siteRules } from "./rules";
 import { note, type Site, send, setTimer, whenDurable } from "./site";
 import type { DiscardedWrite, JournalRecord } from "./types";
@@ -38,7 +47,7 @@ type QuorumParts = RequestCoordinator & {
 };
 
 /** Timestamp of data inherited from another mode. Any write wins over it. */
-const beginning = -(2 ** 52);
+const inheritedStamp = -(2 ** 52);
 
 /**
  * Leaderless (SPEC.md, E160 to E189; Dynamo, Cassandra, Riak): any site coordinates its clients' requests,
@@ -46,7 +55,7 @@ const beginning = -(2 ** 52);
  */
 export function createQuorum(site: Site): Mode {
   const state = createQuorumState(site);
-  const [post, reach] = [createPost(site), createReach(site)];
+  const [post, reach] = [createReplicaRpc(site), createReachability(site)];
   const hints = createHints(state, post, reach);
   const parts: QuorumParts = {
     site,
@@ -74,7 +83,7 @@ export function createQuorum(site: Site): Mode {
     recovered: () => recover(parts, replayed.splice(0)),
     copy: () => copyOf(state),
     install: (copy) => install(state, copy),
-    portable: () => ({ keys: keysOf(state), shadow: site.shadow, lost: lostBeside(state) }),
+    portable: () => ({ keys: keysOf(state), shadow: site.shadow, lost: lostSiblingsOf(state) }),
     adopt: (data) => adopt(state, data),
     journal: () => journalOf(parts),
     standing: () => ({ role: "primary", reason: "Every site coordinates requests in this mode." }),
@@ -84,7 +93,7 @@ export function createQuorum(site: Site): Mode {
     lostTo: (copy) => lostTo(state, copy),
     snapshot: () => snapshotOf(parts),
     dataDigest: () => state.shown.digest(),
-    holdToRules() {
+    checkInvariants() {
       assert(state.lastStamp >= lastStamp, siteRules.stamps);
       lastStamp = state.lastStamp;
     },
@@ -142,7 +151,7 @@ function onWrite(parts: QuorumParts, from: SiteId, message: SiteMessageOf<"quoru
     else if (!isOwner(state, version.key)) hints.host(version, ownersIn(state, version.key), "repair");
     // An expired tombstone of a key that is absent here changes nothing.
     else if (state.held.has(version.key) || !tombstones.isExpired(version))
-      take(state, version, request === null ? "repair" : "apply");
+      storeVersion(state, version, request === null ? "repair" : "apply");
   }
   if (request === null) return;
   whenDurable(site, () => send(site, from, { type: "quorum-written", generation, request }, "stream"));
@@ -185,13 +194,13 @@ function onView(parts: QuorumParts): void {
   state.merkle.reset();
   for (const [key, versions] of [...state.held]) {
     if (isOwner(state, key)) continue;
-    hold(state, key, none);
+    setVersions(state, key, none);
     for (const version of versions) hints.host(version, ownersIn(state, key), "repair");
   }
   for (const [key, versions] of [...state.guests]) {
     if (!isOwner(state, key)) continue;
     state.guests.delete(key);
-    for (const version of versions) take(state, version, "repair");
+    for (const version of versions) storeVersion(state, version, "repair");
   }
   onTimer(parts, "anti-entropy");
 }
@@ -212,7 +221,7 @@ function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: 
   const key = record.kind === "forget" ? record.key : record.version.key;
   if (record.kind === "forget") {
     const isOther = ({ opId }: Version) => opId !== record.opId;
-    hold(state, key, (state.held.get(key) ?? none).filter(isOther));
+    setVersions(state, key, (state.held.get(key) ?? none).filter(isOther));
     const guests = (state.guests.get(key) ?? none).filter(isOther);
     if (guests.length === 0) state.guests.delete(key);
     else state.guests.set(key, guests);
@@ -223,7 +232,7 @@ function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: 
   state.site.shadow = mergeVectors(state.site.shadow, version.shadow);
   if (version.site === state.site.identity.site) state.lastStamp = Math.max(state.lastStamp, version.stamp);
   if (guest) {
-    hold(state, key, none);
+    setVersions(state, key, none);
     state.guests.set(key, join(state.rule, state.guests.get(key) ?? none, [version]));
   } else {
     state.guests.delete(key);
@@ -237,11 +246,11 @@ function restore(state: Quorum, version: Version): void {
   const before = state.held.get(version.key) ?? none;
   const after = join(state.rule, before, [version]);
   if (after === before) return;
-  hold(state, version.key, after);
+  setVersions(state, version.key, after);
   if (version.site === state.site.identity.site) state.lastStamp = Math.max(state.lastStamp, version.stamp);
 }
 
-function copyOf({ site, held, guests }: Quorum): Copy {
+function copyOf({ site, held, guests }: Quorum): FullSync {
   return {
     kind: "quorum",
     versions: [...held.values(), ...guests.values()].flat(),
@@ -249,7 +258,7 @@ function copyOf({ site, held, guests }: Quorum): Copy {
   };
 }
 
-function install(state: Quorum, copy: Copy): void {
+function install(state: Quorum, copy: FullSync): void {
   if (copy.kind !== "quorum") return;
   for (const version of copy.versions) restore(state, version);
   state.site.shadow = mergeVectors(state.site.shadow, copy.shadow);
@@ -272,7 +281,7 @@ function adopt(state: Quorum, { keys, shadow }: Parameters<Mode["adopt"]>[0]): v
     const typed = type === null ? null : typedValueSchema.safeParse({ type, value });
     if (typed?.success === false) continue;
     restore(state, {
-      ...{ key, opId: version as OpId, op: null, value: typed?.data ?? null, stamp: beginning },
+      ...{ key, opId: version as OpId, op: null, value: typed?.data ?? null, stamp: inheritedStamp },
       ...{ site: site.identity.site, stream: streamIn(state), shadow: {} },
     });
   }
@@ -288,7 +297,7 @@ function journalOf({ site, state, hints }: QuorumParts): readonly JournalRecord[
     for (const version of versionsHere(state, key))
       records.push({ kind: "version", version, guest, owed: owed.slice() });
   }
-  const copy: Copy = { kind: "quorum", versions: [...held.values()].flat(), shadow: site.shadow };
+  const copy: FullSync = { kind: "quorum", versions: [...held.values()].flat(), shadow: site.shadow };
   return [
     { type: "copy", copy, generation: site.generation },
     ...records.map((record) => ({ type: "quorum", record }) as const),
@@ -302,28 +311,31 @@ function positionOf(site: Site) {
 }
 
 /** This site's own writes that the incoming snapshot lacks. */
-function lostTo(state: Quorum, copy: Copy): readonly DiscardedWrite[] {
+function lostTo(state: Quorum, copy: FullSync): readonly DiscardedWrite[] {
   const { held, site } = state;
   const past = copy.kind === "merge" ? copy.past : copy.shadow;
   const isOwn = (version: Version) => version.site === site.identity.site;
   const unreceived = [...held.values()].flat().filter((each) => isOwn(each) && !covers(past, each.shadow));
   const shown = new Set<string>(versionsIn(copy));
-  const beside = lostBeside(state, (version) => isOwn(version) && !shown.has(version.opId));
-  const told = new Set(unreceived.map(({ opId }) => opId));
-  return [...discarded(site, unreceived, notReceived), ...beside.filter(({ opId }) => !told.has(opId))];
+  const beside = lostSiblingsOf(state, (version) => isOwn(version) && !shown.has(version.opId));
+  const reported = new Set(unreceived.map(({ opId }) => opId));
+  return [
+    ...toDiscardedWrites(site, unreceived, notReceived),
+    ...beside.filter(({ opId }) => !reported.has(opId)),
+  ];
 }
 
 /** Siblings that are lost on switching to a single-value mode. */
-function lostBeside(
+function lostSiblingsOf(
   { site, held, rule }: Quorum,
   isLost: (version: Version) => boolean = () => true,
 ): readonly DiscardedWrite[] {
   if (rule === "lww") return [];
   const left = [...held.values()].flatMap((versions) => presentIn(versions).slice(1));
-  return discarded(site, left.filter(isLost), notSettled);
+  return toDiscardedWrites(site, left.filter(isLost), notSettled);
 }
 
-function discarded(site: Site, versions: Versions, why: string): readonly DiscardedWrite[] {
+function toDiscardedWrites(site: Site, versions: Versions, why: string): readonly DiscardedWrite[] {
   const { epoch } = site.leadership;
   return versions.flatMap(({ op, opId, shadow, stream }) =>
     op === null ? [] : [{ opId, op, position: { epoch, lsn: shadow[stream] ?? 0 }, acknowledged: true, why }],
@@ -340,7 +352,7 @@ function snapshotOf(parts: QuorumParts): ModeSnapshot {
     receipts: [],
     seen: site.shadow,
     cannotWrite: cannotWrite(parts),
-    tombstones: [...state.held.values()].filter(isGrave).length,
+    tombstones: [...state.held.values()].filter(isFullyDeleted).length,
     owed: [...parts.hints.debts().values()].reduce((sum, sites) => sum + sites.length, 0),
   };
 }
@@ -351,7 +363,7 @@ function cannotWrite({ site, reach }: QuorumParts): string | null {
   const { members, cluster } = site.view;
   if (cluster.quorum.n < members.length || cluster.quorum.sloppy) return null;
   const up = members.filter(reach.isUp);
-  const needed = quotaOf(site.view, site.identity.site, members, cluster.quorum.w);
+  const needed = quorumRequirementOf(site.view, site.identity.site, members, cluster.quorum.w);
   if (needed.isMet(up)) return null;
   return `A write needs ${needed.words}, and from here only ${listOf(up.map(cityOf))} can be reached.`;
 }

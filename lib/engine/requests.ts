@@ -1,5 +1,5 @@
 import { jsonBytes } from "../kernel/json";
-import { isWholeText } from "../kernel/whole-text";
+import { isWellFormedText } from "../kernel/whole-text";
 import type { Refusal } from "../merge/typed-value";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
@@ -48,7 +48,7 @@ export function openForwarded(shell: Shell, from: SiteId, message: SiteMessageOf
     if (answered.epoch === site.leadership.epoch) replyToSite(site, asker, opId, answered);
     return;
   }
-  if (site.requests.has(key) || !isFirstSeenHere(site, epoch)) return;
+  if (site.requests.has(key) || !canDeduplicate(site, epoch)) return;
   const token = { position: message.token, sinceWriteMs: null };
   const asked = { first: since, last: epoch };
   const request: Request = { key, opId, session, op, asker, token, mayHaveHappened: false, asked };
@@ -60,7 +60,7 @@ export function openForwarded(shell: Shell, from: SiteId, message: SiteMessageOf
  * True if this incarnation would remember an earlier attempt: it leads that epoch, or was running in it, in this
  * generation, without leading. Other requests are dropped, to be retried or to time out.
  */
-function isFirstSeenHere(site: Site, epoch: number): boolean {
+function canDeduplicate(site: Site, epoch: number): boolean {
   const { view, leadership } = site;
   if (view === null || epoch > leadership.epoch || epoch < site.generationSince) return false;
   if (isNamedPrimary(site) && epoch === leadership.epoch) return leads(site);
@@ -107,7 +107,7 @@ function refusalOf(op: Operation): Refusal | null {
   if (op.key.length > limits.keyChars) {
     return { error: "KEY_TOO_LONG", why: `Keys are at most ${limits.keyChars} characters.` };
   }
-  if (!isWholeText(op)) {
+  if (!isWellFormedText(op)) {
     return { error: "BAD_OPERATION", why: "Half of a character (a lone surrogate) is no text." };
   }
   if (valuesOf(op).some((value) => jsonBytes(value) > limits.valueBytes))

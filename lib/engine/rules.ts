@@ -41,7 +41,7 @@ type Past = {
 };
 
 /** Returns a check to run after each input of one incarnation. Recovery may start from any state. */
-export function createSiteRules(site: Site): (input: EngineInput) => void {
+export function createInvariantCheck(site: Site): (input: EngineInput) => void {
   const past: Past = { epochSeen: 0, view: null, generation: 0, shadow: {}, asked: new Set() };
   return (input) => {
     assert(site.epochSeen >= past.epochSeen, siteRules.epochs);
@@ -50,7 +50,7 @@ export function createSiteRules(site: Site): (input: EngineInput) => void {
     assert(site.persistedSeq <= site.persistSeq, siteRules.disk);
     if (site.shadow !== past.shadow) assert(isStillSeen(past, site, input), siteRules.seen);
     assert(settleAnswers(past.asked, site, input), siteRules.answers);
-    assert(site.role?.role !== "primary" || mayReign(site), siteRules.roles);
+    assert(site.role?.role !== "primary" || mayBePrimary(site), siteRules.roles);
     past.epochSeen = site.epochSeen;
     past.view = site.view;
     past.generation = site.generation;
@@ -68,22 +68,22 @@ function isCopy(input: EngineInput): boolean {
   return input.type === "message" && input.message.type === "copy";
 }
 
-function settleAnswers(asked: Set<OpId>, { outputs }: Site, input: EngineInput): boolean {
-  if (input.type === "client") asked.add(input.opId);
-  for (const output of outputs) if (output.type === "reply" && !asked.delete(output.opId)) return false;
+function settleAnswers(pending: Set<OpId>, { outputs }: Site, input: EngineInput): boolean {
+  if (input.type === "client") pending.add(input.opId);
+  for (const output of outputs) if (output.type === "reply" && !pending.delete(output.opId)) return false;
   return true;
 }
 
-function mayReign(site: Site): boolean {
-  return isNamedPrimary(site) || !isLedByOne(site);
+function mayBePrimary(site: Site): boolean {
+  return isNamedPrimary(site) || !isPrimaryReplica(site);
 }
 
 /** True if this site may acknowledge a write. Relaying another site's acknowledgement is always allowed. */
 export function mayAcknowledge(site: Site, servedBy: string): boolean {
-  return !isLedByOne(site) || servedBy !== site.identity.site || mayAct(site);
+  return !isPrimaryReplica(site) || servedBy !== site.identity.site || mayAct(site);
 }
 
 /** True in primary-replica modes. Consensus enforces its single writer through the log. */
-function isLedByOne({ view }: Site): boolean {
+function isPrimaryReplica({ view }: Site): boolean {
   return view !== null && modeKindOf(view.cluster) === "log";
 }

@@ -2,12 +2,12 @@ import { type Random, randomStream } from "../kernel/random";
 import type { PeerBelief, SiteToCoordinator } from "../protocol/coordination/message";
 import type { SiteId } from "../protocol/ids";
 import type { Outcome } from "../protocol/operation";
-import type { Reign } from "../protocol/position";
+import type { Tenure } from "../protocol/position";
 import type { SiteMessage } from "../protocol/site/message";
 import type { TraceBody } from "../protocol/trace";
 import type { Vector } from "../protocol/vector";
 import type { Role, View } from "../protocol/view";
-import { type Decided, type Leadership, nobodyLeads } from "./leadership";
+import { type ElectionState, type Leadership, nobodyLeads } from "./leadership";
 import type {
   DiscardedWrite,
   EngineIdentity,
@@ -57,7 +57,7 @@ export type Site = {
   /** The primary according to the view, or to the sites' own election. */
   leadership: Leadership;
   /** A monitor's last vote and configuration (`failover: votes`). */
-  vote: Decided["vote"];
+  vote: ElectionState["vote"];
   configuration: Leadership | null;
   /** What this site has found out about the others, for the coordinator (`swim`, `monitors`). */
   peers: readonly PeerBelief[];
@@ -74,9 +74,9 @@ export type Site = {
   /** Observer-only: every write this site has seen in this generation, and has numbered itself. */
   shadow: Vector;
   /** The primaries' tenures in this log, oldest first. Primary-replica only. */
-  history: readonly Reign[];
+  history: readonly Tenure[];
   /** `change.above` of the last configuration change traced, or null. */
-  changeSaid: number | null;
+  changeTraced: number | null;
   /** The role and epoch last recorded; null before the first. */
   role: { readonly role: Role; readonly epoch: number } | null;
   hidden: boolean;
@@ -96,7 +96,7 @@ export type Site = {
   /** Bounded cache of outcomes, to deduplicate forwarded writes. */
   readonly answered: Map<string, Outcome>;
   /** Members awaiting a snapshot of a generation that this site has not reached yet. */
-  readonly copyAskers: Set<SiteId>;
+  readonly snapshotRequesters: Set<SiteId>;
   /** Writes held here once that the surviving history does not have, oldest first. Bounded. */
   discarded: readonly DiscardedWrite[];
   /** What the runtime last said of each link; absent means nothing is known. */
@@ -135,7 +135,7 @@ export function createSite(identity: EngineIdentity): Site {
     epochAtStart: 0,
     shadow: {},
     history: [],
-    changeSaid: null,
+    changeTraced: null,
     role: null,
     hidden: false,
     applyPerSec: null,
@@ -157,7 +157,7 @@ export function createSite(identity: EngineIdentity): Site {
     requests: new Map(),
     lastRequest: identity.incarnation * requestsPerIncarnation,
     answered: new Map(),
-    copyAskers: new Set(),
+    snapshotRequesters: new Set(),
     discarded: [],
     linkUp: new Map(),
     outputs: [],
@@ -171,7 +171,7 @@ export function createSite(identity: EngineIdentity): Site {
 }
 
 /** True for the site's first incarnation in this pod, which cannot have lost a disk. */
-export function isFirstLife({ identity: { incarnation, firstLife = 1 } }: Site): boolean {
+export function isFirstIncarnation({ identity: { incarnation, firstLife = 1 } }: Site): boolean {
   return incarnation === firstLife;
 }
 
@@ -179,7 +179,7 @@ export function send(site: Site, to: SiteId, message: SiteMessage, lane: "replic
   site.outputs.push({ type: "send", to, lane, message });
 }
 
-export function coordinate(site: Site, message: SiteToCoordinator): void {
+export function sendToCoordinator(site: Site, message: SiteToCoordinator): void {
   site.outputs.push({ type: "coordinate", message });
 }
 
@@ -221,12 +221,12 @@ function emitPersist(site: Site, records: readonly JournalRecord[], replace: boo
 
 /** Runs `run` once everything persisted so far is on disk; at once when nothing is on its way there. */
 export function whenDurable(site: Site, run: () => void): void {
-  if (isQuiet(site)) run();
+  if (isJournalFlushed(site)) run();
   else site.gates.push({ seq: site.persistSeq, run });
 }
 
 /** True when everything persisted so far is on disk. */
-export function isQuiet(site: Site): boolean {
+export function isJournalFlushed(site: Site): boolean {
   return site.persistedSeq === site.persistSeq;
 }
 
@@ -236,7 +236,7 @@ export function atEnd(site: Site, run: () => void): void {
 }
 
 /** Runs what waited for the end of the input. */
-export function runLastly({ lastly }: Site): void {
+export function runDeferred({ lastly }: Site): void {
   if (lastly.size === 0) return;
   for (const run of lastly) run();
   lastly.clear();
@@ -254,7 +254,7 @@ export function isMember(site: Site): boolean {
 }
 
 /** Retry timeout for a snapshot transfer, which may be megabytes. */
-export function copyPatienceMs(site: Site): number {
+export function fullSyncTimeoutMs(site: Site): number {
   return 3 * (site.view?.cluster.detector.timeoutMs ?? 0);
 }
 

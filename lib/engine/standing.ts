@@ -1,7 +1,7 @@
 import type { SiteId } from "../protocol/ids";
 import type { Role, View } from "../protocol/view";
 import { cityOf } from "../protocol/words";
-import type { Mode, ModeKind, RoleStanding } from "./mode";
+import type { Mode, ModeKind, RoleStatus } from "./mode";
 import { record, type Site } from "./site";
 
 /** A pending full sync: the sites asked so far, the latest one, and when. */
@@ -21,7 +21,7 @@ export type Shell = {
 };
 
 /** The role this site plays now, and why. */
-export function standingOf({ site, mode, rebuild }: Shell): RoleStanding {
+export function roleStatusOf({ site, mode, rebuild }: Shell): RoleStatus {
   if (site.left)
     return { role: "fenced", reason: "The tab of this site was closed and its lease given back." };
   if (site.view === null) return { role: "replica", reason: "Not yet heard from the coordinator." };
@@ -31,25 +31,25 @@ export function standingOf({ site, mode, rebuild }: Shell): RoleStanding {
 }
 
 /** Records a change of role or epoch, and what changed it, once it has happened. True when there was one. */
-export function settleRole(shell: Shell): boolean {
+export function recordRoleChange(shell: Shell): boolean {
   const { site } = shell;
   if (site.view === null) return false;
-  const { role, reason } = standingOf(shell);
+  const { role, reason } = roleStatusOf(shell);
   const { epoch } = site.leadership;
-  const changed = unsaidChange(site, role);
+  const changed = untracedChange(site, role);
   if (site.role?.role === role && site.role.epoch === epoch && changed === null) return false;
   site.role = { role, epoch };
-  if (changed !== null) site.changeSaid = changed.above;
-  const words = changed === null || reason.startsWith(changed.words) ? "" : `${changed.words}. `;
+  if (changed !== null) site.changeTraced = changed.above;
+  const prefix = changed === null || reason.startsWith(changed.words) ? "" : `${changed.words}. `;
   const end = role === "primary" ? shell.mode.end() : null;
-  record(site, { kind: "role", role, epoch, reason: words + reason, ...(end !== null && { end }) });
+  record(site, { kind: "role", role, epoch, reason: prefix + reason, ...(end !== null && { end }) });
   return true;
 }
 
 /** A configuration change in effect but not yet traced. Deferred while the role is `candidate` or `rebuilding`. */
-function unsaidChange(site: Site, role: Role): View["change"] {
+function untracedChange(site: Site, role: Role): View["change"] {
   const change = site.view?.change ?? null;
-  if (change === null || site.leadership.epoch <= change.above || site.changeSaid === change.above)
+  if (change === null || site.leadership.epoch <= change.above || site.changeTraced === change.above)
     return null;
   return role === "candidate" || role === "rebuilding" ? null : change;
 }

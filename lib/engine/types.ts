@@ -5,17 +5,17 @@ import type { MergeRule } from "../protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../protocol/coordination/message";
 import type { OpId, SessionId, SiteId } from "../protocol/ids";
 import type { Operation, Outcome } from "../protocol/operation";
-import type { Position, Reign } from "../protocol/position";
+import type { Position, Tenure } from "../protocol/position";
 import type { SessionToken } from "../protocol/session-token";
 import type { ConsensusEntry } from "../protocol/site/consensus";
 import type { LogEntry } from "../protocol/site/log-entry";
-import type { Copy, SiteMessage } from "../protocol/site/message";
+import type { FullSync, SiteMessage } from "../protocol/site/message";
 import type { QuorumJournal } from "../protocol/site/quorum";
 import type { ReplicatedOp } from "../protocol/site/replicated-op";
 import type { TraceBody } from "../protocol/trace";
 import type { Vector } from "../protocol/vector";
 import type { Role, View } from "../protocol/view";
-import type { Decided } from "./leadership";
+import type { ElectionState } from "./leadership";
 
 /** The time an input carries, in ms. `mono` never goes back and counts sleep; `wall` is skewed by injected faults. */
 export type Now = { readonly mono: number; readonly wall: number };
@@ -40,17 +40,17 @@ export type JournalRecord =
   /** Leaderless: what this site holds, of its own keys and for others. */
   | { readonly type: "quorum"; readonly record: QuorumJournal }
   /** A full snapshot, which supersedes earlier data records. */
-  | { readonly type: "copy"; readonly copy: Copy; readonly generation: number };
+  | { readonly type: "copy"; readonly copy: FullSync; readonly generation: number };
 
 /** The durable facts about a site that are not data. */
 export type SiteMeta = {
   readonly epochSeen: number;
   readonly generation: number;
-  readonly history: readonly Reign[];
+  readonly history: readonly Tenure[];
   /** The last view applied, so that the site can restart without its coordinator. */
   readonly view: View | null;
   /** Present where the sites decide among themselves who is primary. */
-  readonly decided?: Decided;
+  readonly decided?: ElectionState;
 };
 
 /** A write that this site held and the surviving history does not: kept until its student has seen it. */
@@ -179,7 +179,7 @@ export type EngineSnapshot = {
   readonly primary: SiteId | null;
   readonly position: Position;
   /** The primaries' tenures in the log, oldest first. Primary-replica only. */
-  readonly reigns: readonly Reign[];
+  readonly reigns: readonly Tenure[];
   /** Known distance to the primary's end of log, in entries; null where nothing is known or it means nothing. */
   readonly lagOps: number | null;
   /** When the lease ends, on the site's monotonic clock (primary of a leased mode), else null. */
@@ -210,7 +210,7 @@ export type EngineSnapshot = {
 };
 
 /** Who is waiting for an answer: a client at this site, or another site that forwarded. */
-export type Asker =
+export type Requester =
   | { readonly kind: "client" }
   | { readonly kind: "site"; readonly site: SiteId; readonly request: number; readonly hops: number };
 
@@ -221,7 +221,7 @@ export type Request = {
   readonly opId: OpId;
   readonly session: SessionId;
   readonly op: Operation;
-  readonly asker: Asker;
+  readonly asker: Requester;
   /** What the client's session has seen and done before. */
   readonly token: SessionToken;
   /** True once it was appended or sent away: from then on only an answer can prove that it failed. */
@@ -238,7 +238,7 @@ export type Request = {
  * True for a write also sent to an earlier primary. That one may have applied and exposed it, so a later refusal does
  * not prove failure.
  */
-export function isAskedAgain({ asked, op }: Request): boolean {
+export function isRetriedAcrossEpochs({ asked, op }: Request): boolean {
   return asked !== null && asked.first < asked.last && op.f !== "get";
 }
 
@@ -261,7 +261,7 @@ export type MonitorView = {
 };
 
 /** An election or failure detection protocol that runs on a site. */
-export type Part = {
+export type DeciderPart = {
   /** Called after a new view is applied. */
   readonly onView: (before: View | null) => void;
   readonly onMessage: (from: SiteId, message: SiteMessage) => void;

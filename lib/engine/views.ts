@@ -9,8 +9,17 @@ import { beat, mayAct, voidGrants } from "./heartbeat";
 import { compact, noteCopied, noteDiscarded, persistMeta } from "./journal";
 import { leadershipAfter } from "./leadership";
 import { modeKindOf } from "./parts";
-import { atEnd, copyPatienceMs, isFirstLife, isMember, peersOf, record, send, setTimer } from "./site";
-import { type Shell, settleRole } from "./standing";
+import {
+  atEnd,
+  fullSyncTimeoutMs,
+  isFirstIncarnation,
+  isMember,
+  peersOf,
+  record,
+  send,
+  setTimer,
+} from "./site";
+import { recordRoleChange, type Shell } from "./standing";
 
 /** Interval of the retransmission timer. */
 export function resendMs(view: View): number {
@@ -21,36 +30,36 @@ export function resendMs(view: View): number {
  * Receives a view. Under `lease-tick` a primary defers its own demotion until a timer finds the lease expired,
  * modelling a supervisor that gets the news before its database stops.
  */
-export function hearView(shell: Shell, view: View): void {
+export function receiveView(shell: Shell, view: View): void {
   const { site } = shell;
-  const isTold = site.view?.phase !== "serving" || view.generation !== site.generation;
-  const goesOn = site.view?.cluster.fencing.includes("lease-tick") === true && mayAct(site);
-  if (goesOn && !isTold && view.primary !== site.identity.site) site.unheard = view;
-  else obeyView(shell, view);
+  const isPlanned = site.view?.phase !== "serving" || view.generation !== site.generation;
+  const keepsActing = site.view?.cluster.fencing.includes("lease-tick") === true && mayAct(site);
+  if (keepsActing && !isPlanned && view.primary !== site.identity.site) site.unheard = view;
+  else applyView(shell, view);
 }
 
 /** Applies a deferred view once the lease has expired. */
-export function hearLate(shell: Shell): void {
+export function applyDeferredView(shell: Shell): void {
   const { site } = shell;
   const { unheard } = site;
   if (unheard === null || mayAct(site)) return;
   site.unheard = null;
-  obeyView(shell, unheard);
+  applyView(shell, unheard);
 }
 
 /** Ignores views no newer than the current one. */
-function obeyView(shell: Shell, view: View): void {
+function applyView(shell: Shell, view: View): void {
   const { site } = shell;
   const before = site.view;
   if (before !== null && view.number <= before.number) return;
   // After a lost disk, the first view bounds the epochs that earlier incarnations may have used.
-  if (before === null && !isFirstLife(site)) site.epochAtStart = view.epoch;
+  if (before === null && !isFirstIncarnation(site)) site.epochAtStart = view.epoch;
   site.view = view;
-  const led = site.leadership;
-  site.leadership = leadershipAfter(view, led, before);
+  const previous = site.leadership;
+  site.leadership = leadershipAfter(view, previous, before);
   const { epoch, primary } = site.leadership;
   site.epochSeen = Math.max(site.epochSeen, epoch);
-  if (before === null || led.epoch !== epoch || led.primary !== primary) voidGrants(site, null);
+  if (before === null || previous.epoch !== epoch || previous.primary !== primary) voidGrants(site, null);
   enterView(shell, before);
   if (before === null) setTimer(site, "resend", resendMs(view));
 }
@@ -65,7 +74,7 @@ export function enterView(shell: Shell, before: View | null): void {
   else site.blank = false;
   if (shell.rebuild === null) shell.mode.onView(before);
   persistMeta(site);
-  settleRole(shell);
+  recordRoleChange(shell);
   beat(site, shell.mode);
 }
 
@@ -76,22 +85,22 @@ function changeGeneration(shell: Shell, view: View): void {
   site.generationSince = view.epoch;
   shell.rebuild = null;
   const alone = peersOf(site).length === 0;
-  if (!isMember(site)) forget(shell, view);
+  if (!isMember(site)) becomeSpare(shell, view);
   else if (view.seed === null) startEmpty(shell, view);
-  else if (view.seed === me && (alone || !site.blank)) sow(shell, view);
+  else if (view.seed === me && (alone || !site.blank)) startAsSeed(shell, view);
   // A seed that lost its disk must sync from a peer that already has the snapshot.
-  else askForCopy(shell, view.seed === me ? must(peersOf(site)[0], "not alone") : view.seed);
+  else requestSnapshot(shell, view.seed === me ? must(peersOf(site)[0], "not alone") : view.seed);
 }
 
 /** A spare outside the members holds nothing of the new generation; its disk is left as it is. */
-function forget(shell: Shell, view: View): void {
+function becomeSpare(shell: Shell, view: View): void {
   shell.site.gates = [];
   shell.site.blank = true;
   shell.mode = shell.createMode(modeKindOf(view.cluster));
 }
 
 /** The seed keeps its data and traces which writes it holds. All others are lost. */
-function sow(shell: Shell, view: View): void {
+function startAsSeed(shell: Shell, view: View): void {
   const { site } = shell;
   const holds = convert(shell, view);
   const text = `The cluster goes on with the data of ${cityOf(site.identity.site)}.`;
@@ -128,24 +137,24 @@ function beginGeneration(shell: Shell, view: View): void {
   shell.rebuild = null;
   compact(site, shell.mode);
   atEnd(site, () => {
-    const askers = [...site.copyAskers];
-    site.copyAskers.clear();
-    for (const asker of askers) giveCopy(shell, asker);
+    const askers = [...site.snapshotRequesters];
+    site.snapshotRequesters.clear();
+    for (const asker of askers) sendSnapshot(shell, asker);
   });
 }
 
 /** Serves a full sync, or defers it until this site reaches the requested generation. */
 export function onCopyRequest(shell: Shell, from: SiteId, generation: number): void {
-  if (generation === shell.site.generation) giveCopy(shell, from);
-  else if (generation > shell.site.generation) shell.site.copyAskers.add(from);
+  if (generation === shell.site.generation) sendSnapshot(shell, from);
+  else if (generation > shell.site.generation) shell.site.snapshotRequesters.add(from);
 }
 
-function giveCopy({ site, mode }: Shell, to: SiteId): void {
+function sendSnapshot({ site, mode }: Shell, to: SiteId): void {
   const { generation } = site;
   send(site, to, { type: "copy", epoch: site.leadership.epoch, generation, copy: mode.copy() }, "stream");
 }
 
-function askForCopy(shell: Shell, from: SiteId): void {
+function requestSnapshot(shell: Shell, from: SiteId): void {
   const { site } = shell;
   const generation = site.view?.generation ?? 0;
   const asked = [...new Set([...(shell.rebuild?.asked ?? []), from])];
@@ -158,9 +167,9 @@ export function retryCopy(shell: Shell): void {
   const { site, rebuild } = shell;
   const peers = peersOf(site);
   if (rebuild === null || site.view === null || peers.length === 0) return;
-  if (site.now.mono - rebuild.askedMono < copyPatienceMs(site)) return;
+  if (site.now.mono - rebuild.askedMono < fullSyncTimeoutMs(site)) return;
   const next = peers[site.random.below(peers.length)];
-  if (next !== undefined) askForCopy(shell, next);
+  if (next !== undefined) requestSnapshot(shell, next);
 }
 
 /** Completes a full sync. */
@@ -178,7 +187,7 @@ export function installCopy(shell: Shell, from: SiteId, message: SiteMessageOf<"
   noteCopied(site, from, message.copy);
   beginGeneration(shell, view);
   shell.mode.onView(null);
-  settleRole(shell);
+  recordRoleChange(shell);
   beat(site, shell.mode);
 }
 

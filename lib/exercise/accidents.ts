@@ -4,13 +4,13 @@ import type { Verb } from "../protocol/verb";
 import { cityOf, listOf } from "../protocol/words";
 
 /** A client reads the key at a site and then writes it. `luck` holds two random numbers in [0, 1). */
-export type Move = {
+export type ClientTurn = {
   readonly kind: "move";
   readonly atMs: number;
   readonly city: SiteId;
   readonly luck: readonly [number, number];
 };
-type Cut = {
+type Partition = {
   readonly kind: "cut";
   readonly atMs: number;
   readonly untilMs: number;
@@ -28,23 +28,23 @@ type Clock = {
   readonly site: SiteId;
   readonly skewMs: number;
 };
-type Stutter = {
+type FlakyLink = {
   readonly kind: "stutter";
   readonly atMs: number;
   readonly untilMs: number;
   readonly from: SiteId;
   readonly to: SiteId;
 };
-export type Item = Move | Cut | Crash | Clock | Stutter;
+export type TestCaseEvent = ClientTurn | Partition | Crash | Clock | FlakyLink;
 /** A schedule of writes and faults. It is independent of the merge function under test. */
-export type Story = {
+export type MergeTestCase = {
   readonly seed: number;
   readonly sites: readonly SiteId[];
   readonly delayMs: number;
-  readonly items: readonly Item[];
+  readonly items: readonly TestCaseEvent[];
 };
 
-export const storyMs = 11_000;
+export const testCaseMs = 11_000;
 const cities = ["lagos", "tokyo", "lima", "mumbai"].map((city) => city as SiteId);
 const skewsMs = [-3_600_000, -60_000, -5_000, 5_000, 60_000, 3_600_000];
 
@@ -52,18 +52,18 @@ const skewsMs = [-3_600_000, -60_000, -5_000, 5_000, 60_000, 3_600_000];
  * Generates a test case: three or four sites, one or two partitions with writes on every side, clock skew, and
  * possibly a crash and a flaky link.
  */
-export function storyOf(seed: number): Story {
+export function generateTestCase(seed: number): MergeTestCase {
   const random = randomStream(seed, "accident");
   const sites = cities.slice(0, 3 + random.below(2));
   const firstMs = 2_000 + random.below(1_000);
   const healedMs = firstMs + 2_000 + random.below(2_500);
   // The second partition follows at once (50%), follows after a gap (30%) or is omitted.
-  const again = random.below(10);
-  const nextMs = again < 5 ? healedMs + 1 : healedMs + 500 + random.below(500);
-  const lastMs = Math.min(storyMs - 300, nextMs + 1_500 + random.below(2_500));
-  const cuts = [cutOf(random, sites, firstMs, healedMs)];
-  if (again < 8) cuts.push(cutOf(random, sites, nextMs, lastMs));
-  const moves: Move[] = [];
+  const secondPartitionRoll = random.below(10);
+  const nextMs = secondPartitionRoll < 5 ? healedMs + 1 : healedMs + 500 + random.below(500);
+  const lastMs = Math.min(testCaseMs - 300, nextMs + 1_500 + random.below(2_500));
+  const cuts = [randomPartition(random, sites, firstMs, healedMs)];
+  if (secondPartitionRoll < 8) cuts.push(randomPartition(random, sites, nextMs, lastMs));
+  const moves: ClientTurn[] = [];
   const move = (city: SiteId, fromMs: number, toMs: number) => {
     const free = slots(fromMs, toMs).filter((atMs) => !moves.some((other) => other.atMs === atMs));
     const atMs = free[random.below(Math.max(1, free.length))];
@@ -71,15 +71,16 @@ export function storyOf(seed: number): Story {
   };
   for (const site of sites) {
     move(site, firstMs + 50, healedMs);
-    if (again < 5 || (again < 8 && random.below(2) === 0)) move(site, nextMs + 50, lastMs);
-    for (let more = random.below(3); more > 0; more -= 1) move(site, 1_500, storyMs);
+    if (secondPartitionRoll < 5 || (secondPartitionRoll < 8 && random.below(2) === 0))
+      move(site, nextMs + 50, lastMs);
+    for (let more = random.below(3); more > 0; more -= 1) move(site, 1_500, testCaseMs);
   }
   moves.sort((a, b) => a.atMs - b.atMs);
   return {
     seed,
     sites,
     delayMs: 20 + random.below(130),
-    items: [...cuts, ...troubles(random, sites), ...moves],
+    items: [...cuts, ...randomFaults(random, sites), ...moves],
   };
 }
 
@@ -89,7 +90,7 @@ function slots(fromMs: number, toMs: number): readonly number[] {
   return Array.from({ length: Math.max(0, last - first + 1) }, (_, n) => (first + n) * 60);
 }
 
-function cutOf(random: Random, sites: readonly SiteId[], atMs: number, untilMs: number): Cut {
+function randomPartition(random: Random, sites: readonly SiteId[], atMs: number, untilMs: number): Partition {
   const groups: SiteId[][] = Array.from({ length: 2 + random.below(2) }, () => []);
   const rest = [...sites];
   for (let n = 0; rest.length > 0; n += 1) {
@@ -99,12 +100,14 @@ function cutOf(random: Random, sites: readonly SiteId[], atMs: number, untilMs: 
   return { kind: "cut", atMs, untilMs, groups };
 }
 
-function troubles(random: Random, sites: readonly SiteId[]): readonly Item[] {
-  const some = () => sites[random.below(sites.length)] as SiteId;
-  const items: Item[] = [{ kind: "clock", atMs: 100, site: some(), skewMs: skewsMs[random.below(6)] ?? 0 }];
+function randomFaults(random: Random, sites: readonly SiteId[]): readonly TestCaseEvent[] {
+  const randomSite = () => sites[random.below(sites.length)] as SiteId;
+  const items: TestCaseEvent[] = [
+    { kind: "clock", atMs: 100, site: randomSite(), skewMs: skewsMs[random.below(6)] ?? 0 },
+  ];
   if (random.below(10) < 4) {
     const atMs = 2_000 + random.below(6_000);
-    items.push({ kind: "crash", atMs, untilMs: atMs + 500 + random.below(2_500), site: some() });
+    items.push({ kind: "crash", atMs, untilMs: atMs + 500 + random.below(2_500), site: randomSite() });
   }
   if (random.below(2) === 0) {
     const [atMs, from] = [1_500 + random.below(5_000), random.below(sites.length)];
@@ -114,11 +117,11 @@ function troubles(random: Random, sites: readonly SiteId[]): readonly Item[] {
   return items;
 }
 
-const calm = { duplicatePct: 0, reorderPct: 0, lossPct: 0 };
-const wild = { duplicatePct: 50, reorderPct: 30, lossPct: 10 };
+const healthyLink = { duplicatePct: 0, reorderPct: 0, lossPct: 0 };
+const flakyLink = { duplicatePct: 50, reorderPct: 30, lossPct: 10 };
 
 /** The timed verbs that inject a fault and repair it. */
-export function verbsOf(item: Item): readonly (Verb & { readonly atMs: number })[] {
+export function verbsOf(item: TestCaseEvent): readonly (Verb & { readonly atMs: number })[] {
   switch (item.kind) {
     case "move":
       return [];
@@ -139,21 +142,23 @@ export function verbsOf(item: Item): readonly (Verb & { readonly atMs: number })
     default: {
       const link = { do: "link", from: item.from, to: item.to, oneWay: false } as const;
       return [
-        { atMs: item.atMs, ...link, ...wild },
-        { atMs: item.untilMs, ...link, ...calm },
+        { atMs: item.atMs, ...link, ...flakyLink },
+        { atMs: item.untilMs, ...link, ...healthyLink },
       ];
     }
   }
 }
 
 /** Timestamped sentences that describe a fault. */
-export function wordsOf(item: Item): readonly { readonly atMs: number; readonly text: string }[] {
+export function describeTestEvent(
+  item: TestCaseEvent,
+): readonly { readonly atMs: number; readonly text: string }[] {
   switch (item.kind) {
     case "move":
       return [];
     case "cut":
       return [
-        { atMs: item.atMs, text: `The network is partitioned${sidesIn(item.groups)}.` },
+        { atMs: item.atMs, text: `The network is partitioned${describeSides(item.groups)}.` },
         { atMs: item.untilMs, text: "The partition heals." },
       ];
     case "crash":
@@ -175,7 +180,7 @@ export function wordsOf(item: Item): readonly { readonly atMs: number; readonly 
 }
 
 /** Names the sides of a partition, as the tail of a sentence. */
-function sidesIn(groups: readonly (readonly SiteId[])[]): string {
+function describeSides(groups: readonly (readonly SiteId[])[]): string {
   const sides = groups.filter((group) => group.length > 0).map((group) => group.map(cityOf));
   if (sides.length === 2 && sides.every((side) => side.length === 1))
     return ` between ${listOf(sides.flat())}`;

@@ -30,9 +30,9 @@ export function faultOf<Name extends FaultName>(name: Name): Fault<Name> {
 }
 
 /** True for fault and repair verbs, false for client and operator verbs. */
-export function isFault<Done extends { readonly do: string }>(
-  verb: Done,
-): verb is Extract<Done, { readonly do: FaultName }> {
+export function isFault<AnyVerb extends { readonly do: string }>(
+  verb: AnyVerb,
+): verb is Extract<AnyVerb, { readonly do: FaultName }> {
   return Object.hasOwn(faults, verb.do);
 }
 

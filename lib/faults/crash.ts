@@ -1,7 +1,7 @@
 import { votersOf } from "../protocol/deciders";
 import { siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
-import type { PodPicture } from "../protocol/lab/picture";
+import type { PodSnapshot } from "../protocol/lab/picture";
 import { primaryTerm } from "../protocol/primary-term";
 import { type Fault, type NameOf, withSite } from "./fault";
 
@@ -12,7 +12,7 @@ export const crash: Fault<"crash"> = {
   ...{ does: "interrupts", inject: null },
   ahead: ({ site, disk }, who) => (disk === "lost" ? `Destroy ${who(site)}’s disk` : `Crash ${who(site)}`),
   done: ({ site }, nameOf) => `${nameOf(site)} crashed`,
-  follows: ({ site }, pod, nameOf) => afterLoss(pod, site, "is down", nameOf),
+  follows: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is down", nameOf),
 };
 
 export const restart: Fault<"restart"> = {
@@ -20,7 +20,7 @@ export const restart: Fault<"restart"> = {
   ...{ does: "repairs", inject: null },
   ahead: ({ site }, who) => `Restart ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} restarted`,
-  follows: ({ site }, _, nameOf) => afterReturn(site, nameOf),
+  follows: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
 };
 
 /** Stalls a site, like swapping or a long GC pause. With `forMs` it resumes automatically. */
@@ -31,7 +31,7 @@ export const pause: Fault<"pause"> = {
   repair: (site, { paused }) => (paused ? { do: "resume", site } : null),
   ahead: ({ site }, who) => `Pause ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} paused`,
-  follows: ({ site }, pod, nameOf) => afterLoss(pod, site, "is paused", nameOf),
+  follows: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is paused", nameOf),
 };
 
 export const resume: Fault<"resume"> = {
@@ -40,14 +40,14 @@ export const resume: Fault<"resume"> = {
   inject: (faults, { site }) => withSite(faults, site, { paused: false }),
   ahead: ({ site }, who) => `Resume ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} resumed`,
-  follows: ({ site }, _, nameOf) => afterReturn(site, nameOf),
+  follows: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
 };
 
-function afterReturn(site: SiteId, nameOf: NameOf): string {
+function describeRecovery(site: SiteId, nameOf: NameOf): string {
   return `${nameOf(site)} first catches up on the writes it missed.`;
 }
 
-function afterLoss(pod: PodPicture, site: SiteId, how: string, nameOf: NameOf): string {
+function describeSiteLoss(pod: PodSnapshot, site: SiteId, how: string, nameOf: NameOf): string {
   const { view, sites } = pod;
   const city = nameOf(site);
   const { mode, failover, detector } = view.cluster;
@@ -58,7 +58,7 @@ function afterLoss(pod: PodPicture, site: SiteId, how: string, nameOf: NameOf): 
   if (view.primary !== site) {
     return view.primary === null
       ? `${city} ${how}. There is no ${role}, so nobody can write.`
-      : `${city} ${how}. ${nameOf(view.primary)} is still the ${role}. ${goesOnWords(pod)}`;
+      : `${city} ${how}. ${nameOf(view.primary)} is still the ${role}. ${describeWriteAvailability(pod)}`;
   }
   if (failover === "manual" || failover === "none")
     return `${city} ${how}. It was the ${role}, so nobody can write until you promote another city.`;
@@ -67,7 +67,7 @@ function afterLoss(pod: PodPicture, site: SiteId, how: string, nameOf: NameOf): 
 }
 
 /** Explains whether the surviving primary can still accept writes. */
-function goesOnWords({ view, sites, faults }: PodPicture): string {
+function describeWriteAvailability({ view, sites, faults }: PodSnapshot): string {
   const { mode, ack } = view.cluster;
   if (mode === "consensus") {
     const voters = votersOf(view);

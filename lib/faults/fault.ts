@@ -8,7 +8,7 @@ import {
   siteCondition,
 } from "../protocol/faults";
 import type { NodeId, SiteId } from "../protocol/ids";
-import type { PodPicture } from "../protocol/lab/picture";
+import type { PodSnapshot } from "../protocol/lab/picture";
 import type { Verb, VerbOf } from "../protocol/verb";
 
 /** Verbs that inject or repair a fault. A new `Verb` counts as one unless it is excluded here. */
@@ -38,7 +38,7 @@ export type Fault<Name extends FaultName> = {
   /** Label for the timeline marker, or null for no marker. */
   readonly done: (verb: VerbOf<Name>, nameOf: NameOf) => string | null;
   /** Explains the consequences for the pod in a sentence or two. Null if there is nothing to add. */
-  readonly follows: (verb: VerbOf<Name>, pod: PodPicture, nameOf: NameOf) => string | null;
+  readonly follows: (verb: VerbOf<Name>, pod: PodSnapshot, nameOf: NameOf) => string | null;
 };
 
 /** A pod's sites and the baseline link conditions that `heal` restores. */
@@ -72,8 +72,8 @@ export function directions({
   to: NodeId;
   oneWay?: boolean;
 }): readonly Direction[] {
-  const there: Direction = [from, to];
-  return oneWay ? [there] : [there, [to, from]];
+  const forward: Direction = [from, to];
+  return oneWay ? [forward] : [forward, [to, from]];
 }
 
 /** Applies `change` to the given directions. Links that end up healthy are removed from the list. */
@@ -83,10 +83,10 @@ export function withLinks(faults: FaultState, changed: readonly Direction[], cha
   for (const [from, to] of changed) {
     if (from === to) continue;
     const condition = { ...linkCondition(faults, from, to), ...defined };
-    const known = links.findIndex((link) => link.from === from && link.to === to);
-    const isListed = known !== -1;
-    if (!isHealthyLink(condition)) links[isListed ? known : links.length] = { from, to, condition };
-    else if (isListed) links.splice(known, 1);
+    const index = links.findIndex((link) => link.from === from && link.to === to);
+    const isListed = index !== -1;
+    if (!isHealthyLink(condition)) links[isListed ? index : links.length] = { from, to, condition };
+    else if (isListed) links.splice(index, 1);
   }
   return { ...faults, links };
 }

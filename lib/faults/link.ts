@@ -2,7 +2,7 @@ import { everySiteWrites } from "../protocol/deciders";
 import { type FaultState, isHealthyLink, linkCondition } from "../protocol/faults";
 import { type NodeId, outsiders } from "../protocol/ids";
 import { type Direction, directions, type Fault, type Network, withLinks } from "./fault";
-import { afterCut, afterMend } from "./sides";
+import { describeCutEffect, describeMendEffect } from "./sides";
 
 /** Adds latency, a bandwidth limit, loss, duplication or reordering to a link. */
 export const link: Fault<"link"> = {
@@ -34,13 +34,13 @@ export const link: Fault<"link"> = {
 export const heal: Fault<"heal"> = {
   means: "Restores every link. Clock faults, disk faults, pauses and crashes are not affected.",
   does: "repairs",
-  inject: (faults, _, network) => ({ ...faults, links: untouched(network), isolated: [] }),
+  inject: (faults, _, network) => ({ ...faults, links: baselineLinks(network), isolated: [] }),
   ahead: () => "Heal the network",
   done: () => "healed",
-  follows: (_, pod) => afterMend(pod),
+  follows: (_, pod) => describeMendEffect(pod),
 };
 
-function untouched({ sites, baseline }: Network): FaultState["links"] {
+function baselineLinks({ sites, baseline }: Network): FaultState["links"] {
   const nodes: NodeId[] = [...sites, ...outsiders];
   return nodes.flatMap((from) =>
     nodes.flatMap((to) => {
@@ -57,7 +57,7 @@ export const cut: Fault<"cut"> = {
   inject: (faults, verb) => withCut(faults, directions(verb), true),
   ahead: () => "Cut a link",
   done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
-  follows: (_, pod) => afterCut(pod),
+  follows: (_, pod) => describeCutEffect(pod),
 };
 
 export const mend: Fault<"mend"> = {
@@ -66,13 +66,13 @@ export const mend: Fault<"mend"> = {
   inject: (faults, verb) => withCut(faults, directions(verb), false),
   ahead: () => "Restore the link",
   done: () => null,
-  follows: (_, pod) => afterMend(pod),
+  follows: (_, pod) => describeMendEffect(pod),
 };
 
 /** Tears down the connection, like pulling a cable. `plug` undoes it; `mend` does not. */
 export const pull: Fault<"pull"> = {
   means: "Closes the connection itself and refuses new ones.",
-  ...{ does: "interrupts", ahead: () => "Cut a link", follows: (_, pod) => afterCut(pod) },
+  ...{ does: "interrupts", ahead: () => "Cut a link", follows: (_, pod) => describeCutEffect(pod) },
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: true }),
   done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
 };
@@ -80,7 +80,7 @@ export const pull: Fault<"pull"> = {
 export const plug: Fault<"plug"> = {
   means: "Lets a connection that was closed by `pull` reconnect.",
   ...{ does: "repairs", ahead: () => "Restore the link", done: () => null },
-  follows: (_, pod) => afterMend(pod),
+  follows: (_, pod) => describeMendEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: false }),
 };
 
@@ -90,6 +90,6 @@ export const plug: Fault<"plug"> = {
  */
 export function withCut(faults: FaultState, changed: readonly Direction[], isCut: boolean): FaultState {
   const touched = new Set(changed.filter((nodes) => nodes.includes("edge")).flat());
-  const still = faults.isolated.filter((site) => !touched.has(site));
-  return withLinks({ ...faults, isolated: still }, changed, { cut: isCut });
+  const stillIsolated = faults.isolated.filter((site) => !touched.has(site));
+  return withLinks({ ...faults, isolated: stillIsolated }, changed, { cut: isCut });
 }

@@ -2,10 +2,10 @@ import { linkCondition } from "../protocol/faults";
 import { type NodeId, outsiders, type SiteId } from "../protocol/ids";
 import { type Direction, type Fault, withLinks } from "./fault";
 import { withCut } from "./link";
-import { afterMend, afterPartition } from "./sides";
+import { describeMendEffect, describePartitionEffect } from "./sides";
 
 /** Lesson placeholders for a whole side of a partition. */
-const sides: readonly (string | undefined)[] = ["$few", "$many"];
+const sidePlaceholders: readonly (string | undefined)[] = ["$few", "$many"];
 
 /**
  * Cuts every link between groups and restores none. Unlisted sites form one more group. `coordinator` and `edge` keep
@@ -15,16 +15,16 @@ export const partition: Fault<"partition"> = {
   means:
     "Partitions the network, dropping all messages between the groups. Unlisted sites form one more group. `coordinator` and `edge` can reach every site unless they are listed.",
   does: "interrupts",
-  inject: (faults, { groups }, { sites }) => withCut(faults, crossing(groups, sites), true),
+  inject: (faults, { groups }, { sites }) => withCut(faults, directionsBetween(groups, sites), true),
   ahead({ groups: [only, ...others] }, who) {
-    const isCity = others.length === 0 && only?.length === 1 && !sides.includes(only[0]);
+    const isCity = others.length === 0 && only?.length === 1 && !sidePlaceholders.includes(only[0]);
     return isCity ? `Isolate ${who(only[0])}` : "Partition the network";
   },
   done({ groups }, nameOf) {
     const alone = groups.find((group) => group.length === 1)?.[0];
     return alone === undefined ? "split" : `${nameOf(alone)} isolated`;
   },
-  follows: (_, pod) => afterPartition(pod),
+  follows: (_, pod) => describePartitionEffect(pod),
 };
 
 /** Cuts all of a site's links. Its local clients still reach it, unless their link was already cut. */
@@ -32,16 +32,16 @@ export const isolate: Fault<"isolate"> = {
   means: "Isolates the site from everything except its local clients.",
   does: "interrupts",
   inject(faults, { site }, { sites }) {
-    const isSpared =
+    const keepsLocalClients =
       !faults.isolated.includes(site) &&
       !linkCondition(faults, "edge", site).cut &&
       !linkCondition(faults, site, "edge").cut;
-    const next = isSpared ? [...faults.isolated, site] : faults.isolated;
-    return withLinks({ ...faults, isolated: next }, around(site, sites), { cut: true });
+    const next = keepsLocalClients ? [...faults.isolated, site] : faults.isolated;
+    return withLinks({ ...faults, isolated: next }, directionsOfSite(site, sites), { cut: true });
   },
   ahead: ({ site }, who) => `Isolate ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} isolated`,
-  follows: (_, pod) => afterPartition(pod),
+  follows: (_, pod) => describePartitionEffect(pod),
 };
 
 export const reconnect: Fault<"reconnect"> = {
@@ -50,15 +50,15 @@ export const reconnect: Fault<"reconnect"> = {
   inject(faults, { site }, { sites }) {
     const isolated = faults.isolated.filter((other) => other !== site);
     const online = sites.filter((other) => !isolated.includes(other));
-    return withLinks({ ...faults, isolated }, around(site, online), { cut: false });
+    return withLinks({ ...faults, isolated }, directionsOfSite(site, online), { cut: false });
   },
   ahead: ({ site }, who) => `Reconnect ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} reconnected`,
-  follows: (_, pod) => afterMend(pod),
+  follows: (_, pod) => describeMendEffect(pod),
 };
 
 /** Every direction between members of different groups. */
-function crossing(groups: readonly (readonly NodeId[])[], sites: readonly SiteId[]): Direction[] {
+function directionsBetween(groups: readonly (readonly NodeId[])[], sites: readonly SiteId[]): Direction[] {
   const named = new Set(groups.flat());
   const all = [...groups, sites.filter((site) => !named.has(site))];
   return all.flatMap((group, index) =>
@@ -68,7 +68,7 @@ function crossing(groups: readonly (readonly NodeId[])[], sites: readonly SiteId
   );
 }
 
-function around(site: SiteId, sites: readonly SiteId[]): Direction[] {
+function directionsOfSite(site: SiteId, sites: readonly SiteId[]): Direction[] {
   const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   return others.flatMap((other): Direction[] => [
     [site, other],

@@ -1,8 +1,8 @@
 import { isServedAcross } from "../protocol/deciders";
 import { type FaultState, isSevered } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
-import type { SidePicture } from "../protocol/lab/lesson";
-import type { PodPicture } from "../protocol/lab/picture";
+import type { SideSnapshot } from "../protocol/lab/lesson";
+import type { PodSnapshot } from "../protocol/lab/picture";
 import { listOf } from "../protocol/words";
 
 type City = { readonly id: SiteId; readonly city: string; readonly lat: number; readonly lon: number };
@@ -26,7 +26,9 @@ const [north, south, west, east] = directions;
  */
 export function sidesOf(faults: FaultState, cities: readonly City[]): readonly Side[] {
   const cityOf = new Map(cities.map((city) => [city.id, city]));
-  const parts = partsOf(faults, [...cityOf.keys()]).map((part) => part.flatMap((id) => cityOf.get(id) ?? []));
+  const parts = connectedComponents(faults, [...cityOf.keys()]).map((part) =>
+    part.flatMap((id) => cityOf.get(id) ?? []),
+  );
   if (parts.length < 2) return [];
   const names = sideNames(parts);
   const isLater = ({ name }: Side) => Number(name === south.name || name === east.name);
@@ -43,12 +45,15 @@ export function sideNames(parts: readonly (readonly City[])[]): readonly string[
 }
 
 /** Connected components of the sites over links that work in both directions, largest first. */
-export function partsOf(faults: FaultState, sites: readonly SiteId[]): readonly (readonly SiteId[])[] {
+export function connectedComponents(
+  faults: FaultState,
+  sites: readonly SiteId[],
+): readonly (readonly SiteId[])[] {
   if (faults.links.length === 0 && sites.length > 0) return [sites];
-  const canSpeak = (a: SiteId, b: SiteId) => !isSevered(faults, a, b) && !isSevered(faults, b, a);
+  const areLinked = (a: SiteId, b: SiteId) => !isSevered(faults, a, b) && !isSevered(faults, b, a);
   let parts: (readonly SiteId[])[] = [];
   for (const site of sites) {
-    const near = parts.filter((part) => part.some((other) => canSpeak(site, other)));
+    const near = parts.filter((part) => part.some((other) => areLinked(site, other)));
     parts = [...parts.filter((part) => !near.includes(part)), [...near.flat(), site]];
   }
   return parts.sort((a, b) => b.length - a.length);
@@ -62,59 +67,59 @@ function namesOf(groups: readonly (readonly City[])[]): readonly string[] {
     [west, east],
     [east, west],
   ];
-  const ways = groups.length === 2 ? opposites : orders(directions, Math.min(groups.length, 4));
-  const truth = (way: readonly Direction[]) =>
-    way.reduce((sum, direction, i) => sum + shareBehind(groups, i, direction), 0);
-  const [best = []] = [...ways].sort((a, b) => truth(b) - truth(a));
+  const assignments = groups.length === 2 ? opposites : permutations(directions, Math.min(groups.length, 4));
+  const score = (assignment: readonly Direction[]) =>
+    assignment.reduce((sum, direction, i) => sum + directionFit(groups, i, direction), 0);
+  const [best = []] = [...assignments].sort((a, b) => score(b) - score(a));
   return groups.map((group, i) => best[i]?.name ?? `Around ${group[0]?.city}`);
 }
 
 /** The fraction of (own city, other city) pairs in which side `i` lies further in the given direction. */
-function shareBehind(groups: readonly (readonly City[])[], i: number, { towards }: Direction): number {
+function directionFit(groups: readonly (readonly City[])[], i: number, { towards }: Direction): number {
   const own = groups[i] ?? [];
   const others = groups.filter((_, at) => at !== i).flat();
   const pairs = own.flatMap((one) => others.map((other) => towards(one) > towards(other)));
   return pairs.filter(Boolean).length / pairs.length;
 }
 
-function orders<Item>(items: readonly Item[], length: number): readonly (readonly Item[])[] {
+function permutations<Item>(items: readonly Item[], length: number): readonly (readonly Item[])[] {
   if (length === 0) return [[]];
   return items.flatMap((first) =>
-    orders(
+    permutations(
       items.filter((item) => item !== first),
       length - 1,
     ).map((rest) => [first, ...rest]),
   );
 }
 
-export function afterPartition(pod: PodPicture): string {
-  return sidesWords(pod) ?? "No effect: all cities can still reach each other.";
+export function describePartitionEffect(pod: PodSnapshot): string {
+  return describeSides(pod) ?? "No effect: all cities can still reach each other.";
 }
 
 /** Describes the effect of cutting one link. */
-export function afterCut(pod: PodPicture): string {
-  return sidesWords(pod) ?? pod.hints[0] ?? "No effect: this link carries no traffic.";
+export function describeCutEffect(pod: PodSnapshot): string {
+  return describeSides(pod) ?? pod.hints[0] ?? "No effect: this link carries no traffic.";
 }
 
 /**
  * Describes the effect of restoring links. If some remain cut without causing a partition, uses the pod's first hint.
  */
-export function afterMend(pod: PodPicture): string {
-  const isWhole = !pod.faults.links.some(({ condition }) => condition.cut || condition.pulled);
+export function describeMendEffect(pod: PodSnapshot): string {
+  const allLinksUp = !pod.faults.links.some(({ condition }) => condition.cut || condition.pulled);
   return (
-    sidesWords(pod) ??
-    (isWhole ? "All cities can reach each other again." : (pod.hints[0] ?? "Other links are still cut."))
+    describeSides(pod) ??
+    (allLinksUp ? "All cities can reach each other again." : (pod.hints[0] ?? "Other links are still cut."))
   );
 }
 
 /** "North can write. South and Lima cannot: no primary is reachable." Null where there are no sides. */
-function sidesWords({ sides }: PodPicture): string | null {
+function describeSides({ sides }: PodSnapshot): string | null {
   if (sides.length < 2) return null;
-  const nameAll = (some: readonly SidePicture[]) => listOf(some.map(({ name: side }) => side));
+  const nameAll = (some: readonly SideSnapshot[]) => listOf(some.map(({ name: side }) => side));
   const served = sides.filter(isServedAcross);
   const writing = sides.filter((side) => side.canWrite && !served.includes(side));
-  const silent = sides.filter(({ canWrite }) => !canWrite);
-  const reasons = [...new Set(silent.map(({ why }) => why))];
+  const unavailable = sides.filter(({ canWrite }) => !canWrite);
+  const reasons = [...new Set(unavailable.map(({ why }) => why))];
   if (writing.length === sides.length)
     return `${nameAll(writing)} keep accepting writes, but cannot replicate them to each other.`;
   return [
@@ -123,13 +128,13 @@ function sidesWords({ sides }: PodPicture): string | null {
       ? [`${nameAll(served)} cannot replicate; only clients in cities without a site are still served.`]
       : []),
     ...reasons.map((reason) => {
-      const alike = silent.filter(({ why }) => why === reason);
-      return `${nameAll(alike)} cannot${reason === null ? "" : `: ${toldFrom(reason)}`}.`;
+      const alike = unavailable.filter(({ why }) => why === reason);
+      return `${nameAll(alike)} cannot${reason === null ? "" : `: ${asClause(reason)}`}.`;
     }),
   ].join(" ");
 }
 
 /** Fits a reason into the middle of a sentence. Others may start with a city, which keeps its capital. */
-function toldFrom(why: string): string {
+function asClause(why: string): string {
   return why.replace(/^No /, "no ");
 }

@@ -1,7 +1,7 @@
 import { siteCondition } from "../protocol/faults";
 import { type Fault, withSite } from "./fault";
 
-const limitMs = 86_400_000;
+const maxSkewMs = 86_400_000;
 
 /** Clock fault: `skewMs` sets the offset from true time, `jumpMs` adds to it, `driftPpm` changes the rate. */
 export const clock: Fault<"clock"> = {
@@ -12,7 +12,7 @@ export const clock: Fault<"clock"> = {
     const now = siteCondition(faults, site);
     const next = (skewMs ?? now.skewMs) + jumpMs;
     return withSite(faults, site, {
-      skewMs: Math.max(-limitMs, Math.min(limitMs, next)),
+      skewMs: Math.max(-maxSkewMs, Math.min(maxSkewMs, next)),
       driftPpm: driftPpm ?? now.driftPpm,
     });
   },

@@ -30,7 +30,7 @@ export type RunEvidence = {
 };
 
 /** The ids of the sibling writes, for each key that has siblings. */
-export function besideOf(
+export function siblingWritesOf(
   keys: Readonly<Record<string, { readonly beside?: readonly string[] }>>,
 ): Record<string, string[]> {
   return Object.fromEntries(

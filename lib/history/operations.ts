@@ -44,12 +44,12 @@ function operation(call: EventOf<"invoke">, end: Completion | undefined): Report
 }
 
 /** Rebuilds an operation from its trace form, which stores a single argument unwrapped. Null if invalid. */
-export function recordedOperation(said: {
+export function recordedOperation(traced: {
   readonly f: string;
   readonly key: string;
   readonly arg: Json;
 }): Operation | null {
-  const { f, key, arg } = said;
+  const { f, key, arg } = traced;
   const operation = operationSchema.safeParse({ f, key, ...argsOf(f, arg) });
   return operation.success ? operation.data : null;
 }
@@ -62,18 +62,18 @@ function argsOf(f: string, arg: Json): object {
 }
 
 /** A completed operation, as its client saw it. */
-export type Ended = { readonly call: EventOf<"invoke">; readonly end: Completion };
+export type CompletedOp = { readonly call: EventOf<"invoke">; readonly end: Completion };
 
 /** Pairs invocations with completions. */
 type ClientOps = {
   /** Returns the operation that the event completes, at most once. */
-  readonly add: (event: TraceEvent) => Ended | null;
+  readonly add: (event: TraceEvent) => CompletedOp | null;
   /** Pending invocations. */
   readonly open: () => Iterable<EventOf<"invoke">>;
 };
 
 /** A client times out long before this many later calls are made. */
-const callsKept = 20_000;
+const maxTrackedCalls = 20_000;
 
 /**
  * The same operation may be traced at two nodes, the edge and the site that served it: the one that called it
@@ -81,7 +81,7 @@ const callsKept = 20_000;
  */
 export function createClientOps(): ClientOps {
   const open = new Map<string, EventOf<"invoke">>();
-  const calls = createRecent<string, string>(callsKept, (id) => void open.delete(id));
+  const calls = createRecent<string, string>(maxTrackedCalls, (id) => void open.delete(id));
   return {
     add(event) {
       if (event.kind === "invoke") {
@@ -106,7 +106,7 @@ export function createClientOps(): ClientOps {
  */
 export function createClientCompletions(): (event: TraceEvent) => Completion | null {
   /** The client's node, or null once the operation has completed. */
-  const clients = createRecent<string, string | null>(2 * callsKept);
+  const clients = createRecent<string, string | null>(2 * maxTrackedCalls);
   return (event) => {
     if (event.kind === "invoke" && clients.get(event.id) === undefined) clients.set(event.id, event.site);
     if (!isCompletion(event)) return null;

@@ -3,7 +3,7 @@ import type { ErrorCode } from "../protocol/error-code";
 import type { TraceBody, TraceEvent } from "../protocol/trace";
 
 /** Errors caused by the request itself. The cluster responded, so it counts as available. */
-const answers: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const applicationErrors: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   "CAS_MISMATCH",
   "WRONG_TYPE",
   "KEY_TOO_LONG",
@@ -15,7 +15,7 @@ const answers: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
 
 /** True for a success or an application error. */
 export function isServed(status: "ok" | "fail" | "unknown", error: ErrorCode | null): boolean {
-  return status === "ok" || (status === "fail" && error !== null && answers.has(error));
+  return status === "ok" || (status === "fail" && error !== null && applicationErrors.has(error));
 }
 
 /** One kind of trace event, with its stamp. */

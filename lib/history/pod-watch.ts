@@ -1,44 +1,44 @@
-import type { Outage, PodFigures } from "../protocol/lab/picture";
+import type { Outage, PodMetrics } from "../protocol/lab/picture";
 import type { CityLoss } from "../protocol/lab/seat";
-import type { Counted, TraceEvent, TraceKind } from "../protocol/trace";
+import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
-import { type ActFigures, actFiguresOf } from "./act/act-figures";
-import { type CityCounts, createByCity, isStudents } from "./act/by-city";
-import type { Saved } from "./act/by-side";
+import { type ActMetrics, actMetricsOf } from "./act/act-figures";
+import { type CityCounts, createByCity, isStudentWrite } from "./act/by-city";
+import type { AckedWrite } from "./act/by-side";
 import { createFailoverTimer } from "./act/failover-time";
-import { latestOfEach, lossesOf } from "./act/losses";
-import { createSteps } from "./act/phases";
-import { createReigns, type NewLeader, type Reigns } from "./act/reigns";
+import { latestLossesPerCity, lossesOf } from "./act/losses";
+import { createFailoverPhases } from "./act/phases";
+import { createTenures, type PrimaryChange, type Tenures } from "./act/reigns";
 import { createService } from "./act/service";
 import { createVotesUnderLww } from "./act/votes";
-import { createClientOps, type Ended } from "./operations";
+import { type CompletedOp, createClientOps } from "./operations";
 import { type Absences, createAbsences } from "./outages/absences";
-import { type Cut, createCuts } from "./outages/cuts";
+import { createPartitionTracker, type PartitionPeriod } from "./outages/cuts";
 import { createOutages } from "./outages/outages";
 import { createWaits, homeOf } from "./outages/waits";
 import { type EventOf, isDiskLoss, isRead, siteOf } from "./outcomes";
 import { createStaleReads, type StaleRead } from "./reads/stale-reads";
 import { createRecent } from "./recent";
 import { createTally, type Tally } from "./tally";
-import { createJudge, createUnreportedWrites, type Judge, writesKept } from "./writes/judge";
-import { createMeetings, type Meeting } from "./writes/meetings";
+import { createJudge, createUnreportedWrites, type Judge, maxTrackedWrites } from "./writes/judge";
+import { createConflictTracker, type WriteConflict } from "./writes/meetings";
 import { isLoss } from "./writes/standing";
 import { createWinners } from "./writes/winners";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = {
   readonly add: (event: TraceEvent) => void;
-  readonly figures: () => PodFigures;
+  readonly figures: () => PodMetrics;
   /** The subset of metrics that are plain counters, and so cheap to read. */
   readonly tally: Tally["read"];
   readonly hasCaughtUp: Judge["hasCaughtUp"];
   /** The last few conflicts between writers, newest first. */
-  readonly conflicts: (count: number) => readonly Meeting[];
+  readonly conflicts: (count: number) => readonly WriteConflict[];
   readonly outage: (nowMs: number) => Outage | null;
   readonly lastSavedMs: () => number | null;
   /** The current partition, if any. */
-  readonly cut: () => Cut | null;
+  readonly cut: () => PartitionPeriod | null;
   readonly absences: Absences["all"];
   /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: () => ReadonlyMap<string, Role>;
@@ -46,7 +46,7 @@ export type PodWatch = {
   readonly losses: (nowMs: number) => readonly CityLoss[];
   /** A bounded list of stale reads, oldest first. */
   readonly oldReads: () => readonly StaleRead[];
-  readonly newLeaders: () => readonly NewLeader[];
+  readonly newLeaders: () => readonly PrimaryChange[];
   /** Acknowledged writes per originating city. */
   readonly savedBy: () => CityCounts;
   /** The same, excluding background traffic. */
@@ -54,9 +54,9 @@ export type PodWatch = {
   /** Pending operations. */
   readonly unanswered: () => readonly EventOf<"invoke">[];
   /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
-  readonly counted: (nowMs: number) => Counted;
+  readonly counted: (nowMs: number) => TraceTotals;
   /** The results of the pod's act so far. */
-  readonly act: (nowMs: number) => ActFigures;
+  readonly act: (nowMs: number) => ActMetrics;
   /** Write availability in each of `steps` equal intervals up to now. Every availability strip draws this. */
   readonly served: (steps: number, nowMs: number) => readonly number[];
 };
@@ -64,16 +64,16 @@ export type PodWatch = {
 /** `cities` are the pod's sites, in pod order. A reset restarts all counts. */
 export function createPodWatch(cities: readonly City[]): PodWatch {
   const roles = new Map<string, Role>();
-  const reigns = createReigns();
+  const tenures = createTenures();
   const absences = createAbsences();
-  let run = watchRun(cities, roles, reigns, absences.all);
+  let run = watchRun(cities, roles, tenures, absences.all);
   let view: TraceEvent | null = null;
   return {
     add(event) {
       absences.add(event);
       if (event.kind === "view") view = event;
       if (event.kind === "fault" && event.verb === "reset") {
-        run = watchRun(cities, roles, reigns, absences.all);
+        run = watchRun(cities, roles, tenures, absences.all);
         if (view !== null) run.add(view);
       } else run.add(event);
     },
@@ -88,7 +88,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
     oldReads: () => run.oldReads(),
-    newLeaders: reigns.changes,
+    newLeaders: tenures.changes,
     savedBy: () => run.savedBy(),
     savedByStudents: () => run.savedByStudents(),
     unanswered: () => run.unanswered(),
@@ -99,55 +99,61 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
 }
 
 /** About three quarters of a trace. No metric uses these, except to see how far a site has reported. */
-export const plumbing: ReadonlySet<TraceKind> = new Set(["send", "recv", "drop", "duplicate", "persist"]);
+export const lowLevelKinds: ReadonlySet<TraceKind> = new Set([
+  "send",
+  "recv",
+  "drop",
+  "duplicate",
+  "persist",
+]);
 
 /** Analyses the events between two resets. */
 function watchRun(
   cities: readonly City[],
   roles: Map<string, Role>,
-  reigns: Reigns,
+  tenures: Tenures,
   absences: Absences["all"],
 ): PodWatch {
   const judge = createJudge();
-  const meetings = createMeetings(judge.write);
+  const conflictTracker = createConflictTracker(judge.write);
   const tally = createTally();
   const ops = createClientOps();
   const service = createService();
   const sites = cities.map(({ id }) => id);
-  const cuts = createCuts(cities, absences);
+  const partitions = createPartitionTracker(cities, absences);
   const failoverTimer = createFailoverTimer();
   // Injected delays count as usual latency, so that a slow answer is no outage.
-  const usualMs = () => Math.max(service.usualMs(), cuts.slowedMs());
+  const usualMs = () => Math.max(service.usualMs(), partitions.slowedMs());
   const outages = createOutages(ops.open, usualMs);
   const waits = createWaits(sites, ops.open, service.usualMs);
-  const steps = createSteps();
+  const steps = createFailoverPhases();
   const votes = createVotesUnderLww();
-  const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.fateOf(op)), service.sinceMs);
+  const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
   const parts = [
     unreported,
     judge,
-    meetings,
+    conflictTracker,
     tally,
     outages,
     service,
     steps,
-    cuts,
+    partitions,
     votes,
-    reigns,
+    tenures,
     failoverTimer,
   ];
-  const saved = createRecent<string, Saved>(writesKept);
-  const everybody = createByCity(lostWithCity, () => true);
-  const students = createByCity(lostWithCity, isStudents);
+  const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
+  const allClients = createByCity(lostWithCity, () => true);
+  const students = createByCity(lostWithCity, isStudentWrite);
   /** When each site's disk was last lost. */
-  const burntMs = new Map<string, number>();
-  const knownAt = createRecent<string, number>(writesKept);
+  const diskLostMs = new Map<string, number>();
+  const knownAt = createRecent<string, number>(maxTrackedWrites);
   /** Recent losses from a checkpoint, which may predate the retained trace. */
-  let recalled: readonly CityLoss[] = [];
+  let restoredLosses: readonly CityLoss[] = [];
   let merging = { rule: "", isByUpdates: false };
 
-  function onEnd(operation: Ended): void {
+  function onEnd(operation: CompletedOp): void {
     const { call, end } = operation;
     service.ended(operation);
     if (isRead(end.f)) {
@@ -159,26 +165,26 @@ function watchRun(
     if (end.kind !== "ok") return;
     staleReads.saved(operation);
     unreported.saved(operation, judge.write(end.id) !== undefined);
-    cuts.saved(end.servedBy, end.atMs);
+    partitions.saved(end.servedBy, end.atMs);
     const isVote = end.f === "increment";
     const by = homeOf(call, sites);
     const { id, servedBy, atMs } = end;
     saved.set(id, { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs });
     if (by === null) return;
-    everybody.saved(id, by);
+    allClients.saved(id, by);
     students.saved(id, by);
   }
 
   /** Restores a checkpoint. Has an effect only after a restart, when earlier events may be missing. */
-  function goOnFrom(counted: Counted): void {
+  function restore(counted: TraceTotals): void {
     const { figures, outage, wait, losses: gone = [] } = counted;
-    tally.goOnFrom(figures);
-    judge.goOnFrom(figures);
+    tally.restore(figures);
+    judge.restore(figures);
     if (outage !== null) outages.recall(outage);
     if (wait) waits.recall(wait);
-    everybody.goOnFrom(counted);
-    students.goOnFrom(counted.students ?? counted);
-    recalled = gone;
+    allClients.restore(counted);
+    students.restore(counted.students ?? counted);
+    restoredLosses = gone;
     for (const { op, lostAtMs } of gone) if (knownAt.get(op) === undefined) knownAt.set(op, lostAtMs);
   }
 
@@ -194,12 +200,19 @@ function watchRun(
     for (const { op } of lost) if (knownAt.get(op) === undefined) knownAt.set(op, nowMs);
     const found = lossesOf({
       ...merging,
-      ...{ lost, saved: saved.entries, burntMs, winnerOver, cut: cuts.latest(), leaderAfter: reigns.after },
+      ...{
+        lost,
+        saved: saved.entries,
+        diskLostMs,
+        winnerOver,
+        cut: partitions.latest(),
+        leaderAfter: tenures.after,
+      },
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });
     const known = new Set<string>(found.map(({ op }) => op));
-    const isStillLost = (op: string) => isLoss(judge.fateOf(op) ?? "erased");
-    return [...recalled.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
+    const isStillLost = (op: string) => isLoss(judge.writeOutcomeOf(op) ?? "erased");
+    return [...restoredLosses.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
   }
 
   const figures = () => ({ ...tally.read(), ...judge.counts() });
@@ -207,14 +220,14 @@ function watchRun(
   return {
     add(event) {
       staleReads.add(event);
-      if (plumbing.has(event.kind)) return;
+      if (lowLevelKinds.has(event.kind)) return;
       for (const part of parts) part.add(event);
       if (event.kind === "view") merging = { rule: event.merge, isByUpdates: event.byUpdates === true };
       else if (event.kind === "role") roles.set(event.site, event.role);
       else if (event.kind === "fault" && isDiskLoss(event))
-        burntMs.set(siteOf(event.fields) ?? "", event.atMs);
+        diskLostMs.set(siteOf(event.fields) ?? "", event.atMs);
       else if (event.kind === "note" && event.site === "coordinator" && event.counted !== undefined)
-        goOnFrom(event.counted);
+        restore(event.counted);
       const operation = ops.add(event);
       if (operation !== null) onEnd(operation);
     },
@@ -223,36 +236,51 @@ function watchRun(
     hasCaughtUp: judge.hasCaughtUp,
     unanswered: () => [...ops.open()],
     counted: (nowMs) => ({
-      ...{ figures: figures(), outage: outages.longest(nowMs), savedBy: everybody.savedBy() },
-      ...{ lostBy: everybody.lostBy(), losses: latestOfEach(losses(nowMs)), wait: waits.longest(nowMs) },
+      ...{ figures: figures(), outage: outages.longest(nowMs), savedBy: allClients.savedBy() },
+      ...{
+        lostBy: allClients.lostBy(),
+        losses: latestLossesPerCity(losses(nowMs)),
+        wait: waits.longest(nowMs),
+      },
       students: { savedBy: students.savedBy(), lostBy: students.lostBy() },
     }),
     conflicts(count) {
       judge.counts();
-      return meetings.latest(count, (op) => judge.fateOf(op) === "silentlyLost");
+      return conflictTracker.latest(count, (op) => judge.writeOutcomeOf(op) === "silentlyLost");
     },
     outage: outages.latest,
     lastSavedMs: outages.lastSavedMs,
-    cut: cuts.now,
+    cut: partitions.now,
     absences,
     roles: () => roles,
-    savedBy: everybody.savedBy,
+    savedBy: allClients.savedBy,
     savedByStudents: students.savedBy,
     oldReads: staleReads.reads,
-    newLeaders: reigns.changes,
+    newLeaders: tenures.changes,
     losses,
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     act(nowMs) {
       const winnerOver = createWinners(judge.write);
-      return actFiguresOf(
+      return actMetricsOf(
         {
           ...merging,
-          ...{ cities, judge, tally, service, steps, cuts, votes, staleReads, unreported, winnerOver },
+          ...{
+            cities,
+            judge,
+            tally,
+            service,
+            steps,
+            cuts: partitions,
+            votes,
+            staleReads,
+            unreported,
+            winnerOver,
+          },
           ...{ saved: saved.entries, outage: outages.longest(nowMs), wait: waits.longest(nowMs) },
-          ...{ lostBy: everybody.lostBy(), lostByStudents: students.lostBy() },
+          ...{ lostBy: allClients.lostBy(), lostByStudents: students.lostBy() },
           losses: losses(nowMs, winnerOver),
           savedByStudents: students.savedBy(),
-          failover: failoverTimer.first(reigns.changes()),
+          failover: failoverTimer.first(tenures.changes()),
         },
         nowMs,
       );

@@ -29,9 +29,9 @@ export function createRecent<Key, Value>(
         return;
       }
       oldest ??= entries.entries();
-      const [name, gone] = must(oldest.next().value, "a map beyond its limit has an oldest entry");
+      const [name, evicted] = must(oldest.next().value, "a map beyond its limit has an oldest entry");
       entries.delete(name);
-      forget(gone);
+      forget(evicted);
     },
     forget: (key) => void entries.delete(key),
     entries,

@@ -18,13 +18,13 @@ import { incidentsOf } from "./outages/incidents";
 import { createLatencies, quantilesOf } from "./outages/latencies";
 import { createOutages, lengthOf } from "./outages/outages";
 import { splitBrainMs } from "./outages/split-brain";
-import { createWaits, worstOf } from "./outages/waits";
+import { createWaits, worstDowntimeOf } from "./outages/waits";
 import { isArrival, isRead, isServed } from "./outcomes";
 import { writesAndReadsOf } from "./reads/stale-reads";
-import { withKeysApart } from "./resets";
-import { fatesOf } from "./writes/fates";
-import { balance, conflictsOf } from "./writes/ledger";
-import { keysAsTheyStand, keysOf, sitesShowing } from "./writes/standing";
+import { withPreResetKeysRenamed } from "./resets";
+import { writeOutcomesOf } from "./writes/fates";
+import { balanceLedger, conflictsOf } from "./writes/ledger";
+import { keyStatesOf, keysOf, sitesShowing } from "./writes/standing";
 
 /**
  * Builds a run's report, without the expectations and the merge replay (`replayOf`). `checks` selects the consistency
@@ -34,21 +34,21 @@ export function reportOf(
   run: RunEvidence,
   checks: readonly CheckName[] = checkNames,
 ): Omit<Report, "expect"> {
-  const events = withKeysApart(run.events);
+  const events = withPreResetKeysRenamed(run.events);
   const ops = operationsOf(events);
-  const asAsked = events === run.events ? ops : operationsOf(run.events);
+  const originalOps = events === run.events ? ops : operationsOf(run.events);
   const { writes, staleReads } = writesAndReadsOf(events);
-  const finalOf = keysAsTheyStand(run, writes);
-  const fates = fatesOf(writes, finalOf);
-  const { ledger, lost } = balance(ops, writes, fates, finalOf);
+  const finalOf = keyStatesOf(run, writes);
+  const outcomes = writeOutcomesOf(writes, finalOf);
+  const { ledger, lost } = balanceLedger(ops, writes, outcomes, finalOf);
   const failovers = failoversOf(events);
   const siteIds = run.sites.map(({ site }) => site as SiteId);
   const statuses = new Map(ops.map((op) => [op.id, op.status]));
   const metrics: Metrics = {
     ...availabilityOf(ops),
     lostWrites: ledger.silentlyLost + ledger.erased,
-    ...conflictsOf(events, writes, fates, (op) => statuses.get(op)),
-    staleReads: staleReads(fates),
+    ...conflictsOf(events, writes, outcomes, (op) => statuses.get(op)),
+    staleReads: staleReads(outcomes),
     ...downtimeOf(events, siteIds, run.endedMs ?? run.virtualMs),
     unknownOps: ops.filter((op) => op.status === "unknown").length,
     splitBrainMs: splitBrainMs(events, ops),
@@ -66,7 +66,7 @@ export function reportOf(
     config: run.config,
     digest: run.digest,
     virtualMs: run.virtualMs,
-    ops: [...asAsked],
+    ops: [...originalOps],
     roles: [...rolesOf(events)],
     final: Object.fromEntries(run.sites.map(({ site, state }) => [site, state])),
     incidents: [
@@ -80,7 +80,7 @@ export function reportOf(
     ],
     metrics,
     ledger,
-    checks: checksOf(run, asAsked, checks),
+    checks: checksOf(run, originalOps, checks),
   };
 }
 
@@ -173,9 +173,9 @@ export function availabilityOf(ops: readonly ReportOp[]): Availability {
  * −log₁₀ of the unserved share, to two decimals. Capped for short runs, because n requests support no claim beyond 1
  * − 3/n (the rule of three, at 95% confidence).
  */
-export function ninesOf(served: number, asked: number): number | null {
-  if (asked === 0) return null;
-  const share = Math.max(asked - served, 3) / asked;
+export function ninesOf(served: number, total: number): number | null {
+  if (total === 0) return null;
+  const share = Math.max(total - served, 3) / total;
   return share >= 1 ? 0 : minusLog10(share);
 }
 
@@ -215,6 +215,6 @@ function downtimeOf(
   }
   const outage = outages.longest(untilMs);
   const downMs = outage === null ? 0 : lengthOf(outage, untilMs);
-  const { worstMs } = worstOf(waits.longest(untilMs), downMs);
+  const { worstMs } = worstDowntimeOf(waits.longest(untilMs), downMs);
   return { downMs, worstMs };
 }

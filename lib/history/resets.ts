@@ -5,7 +5,7 @@ import type { EventOf } from "./outcomes";
  * Renames the keys used before each reset, so that checkers treat them as separate registers and an empty read
  * afterwards is not stale. Returns the same array if there was no reset.
  */
-export function withKeysApart(events: readonly TraceEvent[]): readonly TraceEvent[] {
+export function withPreResetKeysRenamed(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const resets = resetsIn(events);
   if (resets.length === 0) return events;
   /** By operation, how many resets came before it. */
@@ -29,13 +29,13 @@ const opOf = (event: Extract<TraceEvent, { key: string }>) => ("id" in event ? e
 /** The views at which resets took effect. Each follows its command, once the sites have paused writes. */
 export function resetsIn(events: readonly TraceEvent[]): readonly EventOf<"view">[] {
   const resets: EventOf<"view">[] = [];
-  let isOrdered = false;
+  let isRequested = false;
   let generation = 0;
   for (const event of events) {
-    if (event.kind === "fault" && event.verb === "reset") isOrdered = true;
+    if (event.kind === "fault" && event.verb === "reset") isRequested = true;
     if (event.kind !== "view" || (event.generation ?? 0) <= generation) continue;
-    if (isOrdered) resets.push(event);
-    isOrdered = false;
+    if (isRequested) resets.push(event);
+    isRequested = false;
     generation = event.generation ?? 0;
   }
   return resets;

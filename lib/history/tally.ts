@@ -1,4 +1,4 @@
-import type { PodFigures } from "../protocol/lab/picture";
+import type { PodMetrics } from "../protocol/lab/picture";
 import type { TraceEvent } from "../protocol/trace";
 import { createClientCompletions } from "./operations";
 import { createFailoverWatch } from "./outages/failovers";
@@ -7,9 +7,9 @@ import { isRead, isServed } from "./outcomes";
 /** Counts operation outcomes (once each) and failovers. */
 export type Tally = {
   readonly add: (event: TraceEvent) => void;
-  readonly read: () => Omit<PodFigures, "lostWrites" | "silentConflicts">;
+  readonly read: () => Omit<PodMetrics, "lostWrites" | "silentConflicts">;
   /** Restores a checkpoint. */
-  readonly goOnFrom: (figures: PodFigures) => void;
+  readonly restore: (figures: PodMetrics) => void;
 };
 
 export function createTally(): Tally {
@@ -17,21 +17,21 @@ export function createTally(): Tally {
   const failovers = createFailoverWatch();
   const count = { writesOk: 0, writesFailed: 0, writesUnknown: 0, readsOk: 0, readsFailed: 0, failovers: 0 };
   let served = 0;
-  let asked = 0;
+  let total = 0;
 
   return {
     add(event) {
       if (failovers.add(event) !== null) count.failovers += 1;
       const end = completionIn(event);
       if (end === null) return;
-      asked += 1;
+      total += 1;
       if (isServed(end.kind, end.kind === "ok" ? null : end.error)) served += 1;
       if (isRead(end.f)) count[end.kind === "ok" ? "readsOk" : "readsFailed"] += 1;
       else if (end.kind === "ok") count.writesOk += 1;
       else count[end.kind === "fail" ? "writesFailed" : "writesUnknown"] += 1;
     },
-    read: () => ({ ...count, availabilityPct: asked === 0 ? null : (100 * served) / asked }),
-    goOnFrom({
+    read: () => ({ ...count, availabilityPct: total === 0 ? null : (100 * served) / total }),
+    restore({
       writesOk,
       writesFailed,
       writesUnknown,
@@ -48,8 +48,8 @@ export function createTally(): Tally {
         readsFailed,
         failovers: changes,
       });
-      asked = writesOk + writesFailed + writesUnknown + readsOk + readsFailed;
-      served = ((availabilityPct ?? 0) * asked) / 100;
+      total = writesOk + writesFailed + writesUnknown + readsOk + readsFailed;
+      served = ((availabilityPct ?? 0) * total) / 100;
     },
   };
 }

@@ -4,11 +4,11 @@ const pairs = Array.from(
   { length: 4096 },
   (_, bits) => alphabet.charAt(bits >> 6) + alphabet.charAt(bits & 63),
 );
-const notALetter = 64;
+const invalid = 64;
 /** Lookup table from ASCII code to 6-bit value. */
 const values = Uint8Array.from({ length: 128 }, (_, unit) => {
   const value = alphabet.indexOf(String.fromCharCode(unit));
-  return value === -1 ? notALetter : value;
+  return value === -1 ? invalid : value;
 });
 
 /** Standard base64 with padding. Pure, because the engine may touch neither `btoa` nor `Buffer`. */
@@ -42,8 +42,8 @@ export function decodeBase64(text: string): Uint8Array | null {
   const bytes = new Uint8Array((text.length / 4) * 3 - padding);
   let [word, out] = [0, 0];
   for (let at = 0; at < text.length; at += 1) {
-    const value = at < letters ? (values[text.charCodeAt(at)] ?? notALetter) : 0;
-    if (value === notALetter) return null;
+    const value = at < letters ? (values[text.charCodeAt(at)] ?? invalid) : 0;
+    if (value === invalid) return null;
     word = (word << 6) | value;
     if (at % 4 !== 3) continue;
     // Padding decodes to bytes past the end of the array. Writes there have no effect.

@@ -7,7 +7,7 @@ export type Changes = readonly [unknown?] | { readonly [name: string]: Changes }
 /** Computes the delta, or null if the values are equal. */
 export function changesBetween(before: unknown, after: unknown): Changes | null {
   if (Object.is(before, after)) return null;
-  if (!isInside(before) || !isInside(after) || !haveSameNames(before, after))
+  if (!isContainer(before) || !isContainer(after) || !haveSameKeys(before, after))
     return after === undefined ? [] : [after];
   const changes: [name: string, Changes][] = [];
   for (const name of Object.keys(after)) {
@@ -20,7 +20,7 @@ export function changesBetween(before: unknown, after: unknown): Changes | null 
 /** Applies a delta. It may come from an untrusted sender: members that `before` does not have are ignored. */
 export function withChanges(before: unknown, changes: unknown): unknown {
   if (Array.isArray(changes)) return changes[0];
-  if (!isInside(before) || !isInside(changes)) return before;
+  if (!isContainer(before) || !isContainer(changes)) return before;
   const change = (value: unknown, name: string | number) =>
     Object.hasOwn(changes, name) ? withChanges(value, changes[name]) : value;
   if (Array.isArray(before)) return before.map(change);
@@ -28,12 +28,12 @@ export function withChanges(before: unknown, changes: unknown): unknown {
 }
 
 /** True for an object or array. */
-export function isInside(value: unknown): value is Readonly<Record<string, unknown>> {
+export function isContainer(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null;
 }
 
 /** Compares keys without reading any values. */
-export function haveSameNames(a: object, b: object): boolean {
+export function haveSameKeys(a: object, b: object): boolean {
   const names = Object.keys(a);
   return (
     Array.isArray(a) === Array.isArray(b) &&
@@ -43,7 +43,7 @@ export function haveSameNames(a: object, b: object): boolean {
 }
 
 /** Returns a function that applies successive deltas and returns the current value. */
-export function createFollower(): (changes: unknown) => unknown {
+export function createDeltaDecoder(): (changes: unknown) => unknown {
   let value: unknown = null;
   return (changes) => {
     value = withChanges(value, changes);

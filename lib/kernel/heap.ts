@@ -11,7 +11,7 @@ export function createHeap<T>(before: (a: T, b: T) => boolean): Heap<T> {
   const items: T[] = [];
 
   /** Sifts `item` up from the free place `start`. */
-  function up(start: number, item: T): void {
+  function siftUp(start: number, item: T): void {
     let at = start;
     while (at > 0) {
       const parent = (at - 1) >> 1;
@@ -23,7 +23,7 @@ export function createHeap<T>(before: (a: T, b: T) => boolean): Heap<T> {
     items[at] = item;
   }
 
-  function down(item: T): void {
+  function siftDown(item: T): void {
     const size = items.length;
     let at = 0;
     for (let child = 1; child < size; child = 2 * at + 1) {
@@ -40,12 +40,12 @@ export function createHeap<T>(before: (a: T, b: T) => boolean): Heap<T> {
   return {
     push(item) {
       items.push(item);
-      up(items.length - 1, item);
+      siftUp(items.length - 1, item);
     },
     pop() {
       const first = items[0];
       const last = items.pop();
-      if (items.length > 0 && last !== undefined) down(last);
+      if (items.length > 0 && last !== undefined) siftDown(last);
       return first;
     },
     peek: () => items[0],

@@ -19,11 +19,12 @@ export function canonicalJson(value: unknown): string {
  * True if a parsed value nests deeper than `maxDepth`, recursing no further than that. `JSON.parse` accepts any
  * depth, but code that later walks the value could overflow the stack.
  */
-export function nestsDeeper(value: unknown, most: number): boolean {
+export function nestsDeeper(value: unknown, maxDepth: number): boolean {
   if (typeof value !== "object" || value === null) return false;
-  if (most === 0) return true;
-  if (Array.isArray(value)) return value.some((part) => nestsDeeper(part, most - 1));
-  for (const name in value) if (nestsDeeper((value as Record<string, unknown>)[name], most - 1)) return true;
+  if (maxDepth === 0) return true;
+  if (Array.isArray(value)) return value.some((part) => nestsDeeper(part, maxDepth - 1));
+  for (const name in value)
+    if (nestsDeeper((value as Record<string, unknown>)[name], maxDepth - 1)) return true;
   return false;
 }
 
@@ -35,17 +36,17 @@ export function jsonBytes(value: unknown): number {
   return bytesOf(value, jsonBytes);
 }
 
-const measured = new WeakMap<object, number>();
+const sizeCache = new WeakMap<object, number>();
 
 /**
  * Memoised `jsonBytes` for immutable values, so a write is measured once however many logs and messages contain it.
  */
 export function immutableBytes(value: unknown): number {
   if (typeof value !== "object" || value === null) return jsonBytes(value);
-  const known = measured.get(value);
+  const known = sizeCache.get(value);
   if (known !== undefined) return known;
   const bytes = jsonBytes(value);
-  measured.set(value, bytes);
+  sizeCache.set(value, bytes);
   return bytes;
 }
 

@@ -45,14 +45,14 @@ function avalanche(word: number): number {
  * Counter-based randomness: `unit(counter, draw)` in [0, 1) depends only on seed, name, counter and draw. It is
  * stateless, so skipping or delaying one draw affects no other.
  */
-export type Keyed = {
+export type KeyedRandom = {
   readonly unit: (counter: number, draw: number) => number;
   /** A uniform integer in [0, below). */
   readonly below: (below: number, counter: number, draw: number) => number;
 };
 
 /** Creates the generator for `name`, such as one direction of a link. */
-export function keyed(seed: number, name: string): Keyed {
+export function keyedRandom(seed: number, name: string): KeyedRandom {
   const one = hash32(name, seed);
   const two = hash32(name, seed ^ 0x9e3779b9);
   const unit = (counter: number, draw: number) => {

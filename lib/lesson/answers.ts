@@ -4,7 +4,7 @@ import type { Act, Prediction } from "./schema";
 import type { ActRun } from "./state";
 
 /** Index of the correct answer: the first whose upper bound covers the measured value. Null if there is none. */
-export function truthOf({ truth }: Prediction, measures: Measures): number | null {
+export function correctAnswerOf({ truth }: Prediction, measures: Measures): number | null {
   const measured = measures[truth.metric];
   if (measured === null) return null;
   const answer = truth.upTo.findIndex((bound) => measured <= bound);
@@ -12,13 +12,13 @@ export function truthOf({ truth }: Prediction, measures: Measures): number | nul
 }
 
 /** The answers consistent with the act's `expect` bounds. All qualify if it sets none for the predicted metric. */
-export function promisedAnswers({ predict, expect }: Pick<Act, "predict" | "expect">): readonly number[] {
+export function expectedAnswers({ predict, expect }: Pick<Act, "predict" | "expect">): readonly number[] {
   if (predict === null) return [];
   const { metric, upTo } = predict.truth;
-  const promises = expect.flatMap((each) => ("metric" in each && each.metric === metric ? [each] : []));
+  const expectations = expect.flatMap((each) => ("metric" in each && each.metric === metric ? [each] : []));
   return upTo.flatMap((bound, answer) => {
     const above = upTo[answer - 1] ?? -Infinity;
-    const isAllowed = promises.every(
+    const isAllowed = expectations.every(
       ({ atLeast, atMost, equals }) =>
         (equals ?? atLeast ?? -Infinity) <= bound && (equals ?? atMost ?? Infinity) > above,
     );
@@ -35,17 +35,17 @@ export function verdictOf(
   { step, hurried, isOffScript }: Pick<ActRun, "step" | "hurried" | "isOffScript">,
   measures: Measures,
 ): Pick<ActResult, "truth" | "isTooShort"> {
-  const truth = act.predict && truthOf(act.predict, measures);
-  const isWhole = step === "explain" && hurried === null && !isOffScript;
-  const isEarned = truth === null || isWhole || promisedAnswers(act).includes(truth);
-  return isEarned ? { truth } : { truth: null, isTooShort: true };
+  const truth = act.predict && correctAnswerOf(act.predict, measures);
+  const ranAsPlanned = step === "explain" && hurried === null && !isOffScript;
+  const isConclusive = truth === null || ranAsPlanned || expectedAnswers(act).includes(truth);
+  return isConclusive ? { truth } : { truth: null, isTooShort: true };
 }
 
 /** The yearly downtime budget at five nines. */
-export const yearlyMs = 315_000;
+export const fiveNinesBudgetMs = 315_000;
 
-const aYear = ({ downMs }: ActResult) =>
-  downMs < 1 ? null : `Five nines allow that ${times(Math.floor(yearlyMs / downMs))} a year.`;
+const outagesPerYear = ({ downMs }: ActResult) =>
+  downMs < 1 ? null : `Five nines allow that ${times(Math.floor(fiveNinesBudgetMs / downMs))} a year.`;
 const price = ({ lostWrites }: ActResult) => `The ${lostWrites > 0 ? "older" : "newer"} price wins.`;
 const twoPrimaries = ({ sides = [], leaderChanges = 0 }: ActResult) =>
   leaderChanges > 0 && sides.filter(({ canSave }) => canSave).length > 1 ? "Two primaries at once." : null;
@@ -53,8 +53,8 @@ const tent = ({ lostWrites }: ActResult) => (lostWrites > 0 ? "The tent is back.
 
 /** Result sentences that answer an act's specific question, by act id. */
 const answers: Readonly<Record<string, (result: ActResult) => string | null>> = {
-  "somebody-comes": aYear,
-  "by-itself": aYear,
+  "somebody-comes": outagesPerYear,
+  "by-itself": outagesPerYear,
   "old-price": price,
   "clocks-that-learn": price,
   "the-tent-is-back": tent,
@@ -63,7 +63,7 @@ const answers: Readonly<Record<string, (result: ActResult) => string | null>> = 
 };
 
 /** Null if the standard result metrics already answer the act's question. */
-export function ownAnswer(act: string, result: ActResult): string | null {
+export function actSpecificAnswer(act: string, result: ActResult): string | null {
   return (Object.hasOwn(answers, act) ? answers[act] : undefined)?.(result) ?? null;
 }
 

@@ -3,7 +3,7 @@
 import { isDisruptive } from "../faults/all";
 import type { SiteId } from "../protocol/ids";
 import { type HandStep, pendingIn } from "../protocol/lab/lesson";
-import { type Places, performed } from "./places";
+import { expandStep, type ResolvedPlaceholders } from "./places";
 import type { Act, BreakVerb, Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 
@@ -27,14 +27,14 @@ const hasHappened: Readonly<Record<HandStep["do"], typeof isDown>> = {
   heal: (site, progress) => !isOffline(site, progress),
 };
 
-export function failsLeader(line: BreakVerb): boolean {
+export function failsPrimary(line: BreakVerb): boolean {
   return (line.do === "crash" || line.do === "isolate" || line.do === "pause") && line.site === "$leader";
 }
 
 /** Keeps `$leader` on a primary that fails early, so that the script does not go on to fail its successor too. */
-export function trackLeader(act: Act, run: ActRun, progress: Progress): ActRun {
+export function trackPrimary(act: Act, run: ActRun, progress: Progress): ActRun {
   if (progress.failed === undefined || run.hasLeaderFailed || run.asking !== null) return run;
-  if (act.break.findIndex(failsLeader) < run.done) return run;
+  if (act.break.findIndex(failsPrimary) < run.done) return run;
   if (run.leader !== null && isDown(run.leader, progress))
     return run.step === "predict" ? run : { ...run, hasLeaderFailed: true, isOffScript: true };
   const leader = run.places?.$leader[0] ?? progress.leader ?? run.leader;
@@ -42,22 +42,22 @@ export function trackLeader(act: Act, run: ActRun, progress: Progress): ActRun {
 }
 
 /** Begins to ask the students concerned. For bots, and for sites that a repair can reach anyway, the lab acts at once. */
-export function startAsking(
+export function startManualStep(
   line: BreakVerb & { readonly do: HandStep["do"] },
   run: ActRun,
-  places: Places,
+  places: ResolvedPlaceholders,
   progress: Progress,
 ): RunTurn {
   const sites =
     line.do === "heal"
       ? run.formation.sites.filter((site) => isOffline(site, progress))
-      : performed(line, places).flatMap((verb) =>
+      : expandStep(line, places).flatMap((verb) =>
           run.formation.sites.filter((site) => "site" in verb && verb.site === site),
         );
   const bots = sites.filter((site) => run.sites.some((each) => each.site === site && each.isBot));
   // A phone that went offline just as the lab isolated it should have to reconnect only once.
   const { unreachable, isolated }: NonNullable<Progress["failed"]> = progress.failed ?? noFailures;
-  const twice = line.do === "heal" ? isolated.filter((site) => unreachable.includes(site)) : [];
+  const isolatedAndOffline = line.do === "heal" ? isolated.filter((site) => unreachable.includes(site)) : [];
   const students = sites.filter((site) => !bots.includes(site));
   return {
     run: {
@@ -67,12 +67,12 @@ export function startAsking(
       isOffScript:
         run.isOffScript || (line.do === "restart" && students.some((site) => !isDown(site, progress))),
     },
-    commands: [...bots, ...twice].map((site) => injection(line, site)),
+    commands: [...bots, ...isolatedAndOffline].map((site) => injection(line, site)),
   };
 }
 
 /** Notices who has done the step. `asking` becomes null once all have, or the lab has done it for the rest. */
-export function keepAsking(line: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
+export function pollManualStep(line: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
   const { asking } = run;
   if (asking === null) return { run, commands: [] };
   const pending = pendingIn(asking);
@@ -95,7 +95,11 @@ export function keepAsking(line: BreakVerb, run: ActRun, atMs: number, progress:
 }
 
 /** The button for a student who cannot comply. It does nothing unless that student is being asked for that step. */
-export function assisted(lesson: Lesson, state: LessonState, event: LessonEventOf<"assist">): LessonTurn {
+export function assistStudent(
+  lesson: Lesson,
+  state: LessonState,
+  event: LessonEventOf<"assist">,
+): LessonTurn {
   const { run } = state;
   const line = lesson.acts[run?.index ?? -1]?.break[run?.done ?? -1];
   if (line === undefined || run?.asking?.do !== event.do || !pendingIn(run.asking).includes(event.site))

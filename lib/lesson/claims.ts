@@ -1,5 +1,5 @@
-import { type ActPicture, type ActResult, ledAfterMs } from "../protocol/lab/lesson";
-import { times, yearlyMs } from "./answers";
+import { type ActResult, type ActSnapshot, timeToPromotionMs } from "../protocol/lab/lesson";
+import { fiveNinesBudgetMs, times } from "./answers";
 
 /**
  * A textbook claim that a class can test. `measured` comments on it given an act's result, or returns null if the
@@ -133,7 +133,7 @@ export const claims: readonly Claim[] = [
     measured: ({ phases, customersWaitMs = null }) =>
       customersWaitMs === null || phases === null
         ? null
-        : `It was promoted after ${seconds(ledAfterMs(phases))}, but clients found it after ${seconds(customersWaitMs)}: DNS records are cached.`,
+        : `It was promoted after ${seconds(timeToPromotionMs(phases))}, but clients found it after ${seconds(customersWaitMs)}: DNS records are cached.`,
   },
   {
     says: "Only the primary accepts writes.",
@@ -178,13 +178,13 @@ export const claims: readonly Claim[] = [
     says: "Five nines allow five minutes of downtime a year.",
     acts: ["by-itself", "somebody-comes"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `That covers this outage ${times(Math.floor(yearlyMs / downMs))} a year.` : null,
+      downMs > 0 ? `That covers this outage ${times(Math.floor(fiveNinesBudgetMs / downMs))} a year.` : null,
   },
 ];
 
 /** Pairs each textbook claim with the class's measurement, for the acts played so far. */
 export function measuredClaims(
-  acts: readonly Pick<ActPicture, "id" | "result">[],
+  acts: readonly Pick<ActSnapshot, "id" | "result">[],
 ): readonly { readonly says: string; readonly measured: string }[] {
   return claims.flatMap(({ says, acts: ids, measured }) => {
     const results = ids.flatMap((id) => acts.find((act) => act.id === id)?.result ?? []);

@@ -16,7 +16,7 @@ export function classResultOf(result: ActResult, does: ActTask["do"] | undefined
   return { ...result, lostBy, lostWrites: result.lostWrites - backgroundLost, backgroundLost };
 }
 
-export function backgroundWords({ backgroundLost }: ClassResult): string | null {
+export function describeBackgroundLoss({ backgroundLost }: ClassResult): string | null {
   if (backgroundLost === 0) return null;
   return `Background traffic lost ${backgroundLost} ${backgroundLost === 1 ? "write" : "writes"}.`;
 }

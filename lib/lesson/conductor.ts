@@ -2,8 +2,8 @@ import { unreachable } from "../kernel/assert";
 import { err, ok, type Result } from "../kernel/result";
 import { votersOf } from "../protocol/deciders";
 import type { ActStep } from "../protocol/lab/lesson";
-import { assisted } from "./by-hand";
-import { orderKeys } from "./deeds";
+import { assistStudent } from "./by-hand";
+import { backgroundKeys } from "./deeds";
 import { formationOf } from "./formation";
 import type { Act, Lesson } from "./schema";
 import {
@@ -15,13 +15,13 @@ import {
   type LessonTurn,
   lobby,
 } from "./state";
-import { ticked } from "./ticking";
-import { clusterOf, writingAct } from "./written";
+import { applyTick } from "./ticking";
+import { clusterOf, exerciseActFor } from "./written";
 
-type Here = LessonEventOf<"next">["here"];
+type PresentCities = LessonEventOf<"next">["here"];
 
 /** Next is ignored this soon after an automatic transition, because it was meant for the previous step. */
-const tooSoonMs = 700;
+const nextDebounceMs = 700;
 
 /**
  * The lesson state machine: applies an event and returns the new state and the commands to run. It is pure, so
@@ -30,36 +30,36 @@ const tooSoonMs = 700;
 export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent): Result<LessonTurn, string> {
   switch (event.type) {
     case "next":
-      return next(lesson, going(state, event.atMs), event);
+      return next(lesson, resumeClock(state, event.atMs), event);
     case "back":
-      return back(lesson, going(state, event.atMs), event);
+      return back(lesson, resumeClock(state, event.atMs), event);
     case "skip":
-      return begin(lesson, going(state, event.atMs), event, (state.run?.index ?? -1) + 1, "predict");
+      return begin(lesson, resumeClock(state, event.atMs), event, (state.run?.index ?? -1) + 1, "predict");
     case "act": {
       const index = lesson.acts.findIndex(({ id }) => id === event.id);
       if (index === -1) return err(`This lesson has no act ${event.id}.`);
-      return begin(lesson, going(state, event.atMs), event, index, event.step);
+      return begin(lesson, resumeClock(state, event.atMs), event, index, event.step);
     }
     case "takeaway":
       return showTakeaway(lesson, state, event.show);
     case "tick":
-      return ok(ticked(lesson, state, event));
+      return ok(applyTick(lesson, state, event));
     case "answer":
-      return ok(quiet(answered(lesson, state, event)));
+      return ok(withoutCommands(recordPrediction(lesson, state, event)));
     case "left":
-      return ok(quiet(forgotten(lesson, state, event.seat)));
+      return ok(withoutCommands(withdrawPrediction(lesson, state, event.seat)));
     case "assist":
-      return ok(assisted(lesson, state, event));
+      return ok(assistStudent(lesson, state, event));
     case "tried":
-      return ok(quiet(tried(lesson, state, event)));
+      return ok(withoutCommands(recordAttempt(lesson, state, event)));
     case "choose":
-      return choose(lesson, going(state, event.atMs), event);
+      return choose(lesson, resumeClock(state, event.atMs), event);
     case "stop":
-      return ok(quiet(state.stoppedAtMs === null ? { ...state, stoppedAtMs: event.atMs } : state));
+      return ok(withoutCommands(state.stoppedAtMs === null ? { ...state, stoppedAtMs: event.atMs } : state));
     case "go":
-      return ok(quiet(going(state, event.atMs)));
+      return ok(withoutCommands(resumeClock(state, event.atMs)));
     case "measured":
-      return ok(quiet(measured(state, event)));
+      return ok(withoutCommands(recordResult(state, event)));
     default:
       return unreachable(event);
   }
@@ -73,15 +73,17 @@ export function foldLesson(lesson: Lesson, events: readonly LessonEvent[]): Less
   }, lobby);
 }
 
-function quiet(state: LessonState): LessonTurn {
+function withoutCommands(state: LessonState): LessonTurn {
   return { state, commands: [] };
 }
 
 /** Advances one step: out of the lobby, within an act, or into the next act. */
 function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">): Result<LessonTurn, string> {
   const { run } = state;
-  if (run === null) return state.isOver ? ok(quiet(state)) : begin(lesson, state, event, 0, "predict");
-  if (run.turnedAtMs !== null && event.atMs - run.turnedAtMs < tooSoonMs) return ok(quiet(state));
+  if (run === null)
+    return state.isOver ? ok(withoutCommands(state)) : begin(lesson, state, event, 0, "predict");
+  if (run.turnedAtMs !== null && event.atMs - run.turnedAtMs < nextDebounceMs)
+    return ok(withoutCommands(state));
   const to = (step: ActStep, change: Partial<ActRun> = {}) => ({
     ...state,
     run: { ...run, step, sinceMs: event.atMs, turnedAtMs: null, ...change },
@@ -89,13 +91,15 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
   switch (run.step) {
     case "predict":
       // A merge exercise has no break step, because its test cases contain the faults.
-      if (lesson.acts[run.index]?.task.do === "merge") return ok(quiet(to("explain")));
+      if (lesson.acts[run.index]?.task.do === "merge") return ok(withoutCommands(to("explain")));
       return ok({ state: to("break", { lastMs: event.atMs }), commands: trafficOf(lesson, run.index) });
     case "break":
-      if ((run.done > 0 || run.asking !== null) && event.atMs - run.lastMs < tooSoonMs)
-        return ok(quiet(state));
+      if ((run.done > 0 || run.asking !== null) && event.atMs - run.lastMs < nextDebounceMs)
+        return ok(withoutCommands(state));
       return ok(
-        quiet(to("see", { hurried: run.done, asking: run.asking && { ...run.asking, isOverdue: true } })),
+        withoutCommands(
+          to("see", { hurried: run.done, asking: run.asking && { ...run.asking, isOverdue: true } }),
+        ),
       );
     case "see": {
       const isHealed = lesson.acts[run.index]?.heal === true;
@@ -115,13 +119,15 @@ function showTakeaway(lesson: Lesson, state: LessonState, show: boolean): Result
   const { run } = state;
   if (run?.step !== "explain") return err("The takeaway comes after an act's result.");
   if (lesson.acts[run.index]?.takeaway === undefined) return err("This act has no takeaway.");
-  return ok(quiet({ ...state, run: { ...run, showsTakeaway: show } }));
+  return ok(withoutCommands({ ...state, run: { ...run, showsTakeaway: show } }));
 }
 
 function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">): Result<LessonTurn, string> {
   const { run, isOver } = state;
   if (run === null) {
-    return isOver ? begin(lesson, state, event, lesson.acts.length - 1, "explain") : ok(quiet(state));
+    return isOver
+      ? begin(lesson, state, event, lesson.acts.length - 1, "explain")
+      : ok(withoutCommands(state));
   }
   if (run.step !== "predict") return begin(lesson, state, event, run.index, "predict");
   if (run.index > 0) return begin(lesson, state, event, run.index - 1, "explain");
@@ -132,7 +138,7 @@ function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">):
 function begin(
   lesson: Lesson,
   state: LessonState,
-  { atMs, here }: { readonly atMs: number; readonly here: Here },
+  { atMs, here }: { readonly atMs: number; readonly here: PresentCities },
   index: number,
   step: ActStep,
 ): Result<LessonTurn, string> {
@@ -167,8 +173,11 @@ function begin(
     state: {
       ...state,
       ...{ run, rounds: round, isOver: false },
-      held: counted(state.held, votersOf({ members: [...formation.sites], cluster: formation.cluster })),
-      led: counted(state.led, formation.sites.slice(0, 1)),
+      held: incrementCounts(
+        state.held,
+        votersOf({ members: [...formation.sites], cluster: formation.cluster }),
+      ),
+      led: incrementCounts(state.led, formation.sites.slice(0, 1)),
     },
     commands: [
       { do: "form", act: act.id, round, formation },
@@ -180,7 +189,7 @@ function begin(
 /** Background traffic starts when the students do. Starting earlier would distort the act's metrics. */
 function trafficOf({ acts }: Lesson, index: number): readonly LessonCommand[] {
   const ratePerSec = acts[index]?.traffic?.ratePerSec ?? 0;
-  return ratePerSec === 0 ? [] : [{ do: "traffic", ratePerSec, keys: orderKeys }];
+  return ratePerSec === 0 ? [] : [{ do: "traffic", ratePerSec, keys: backgroundKeys }];
 }
 
 /** Students work on the task at all times except while making a prediction. */
@@ -188,23 +197,30 @@ export function isWorking({ predict }: Pick<Act, "predict">, step: ActStep): boo
   return step !== "predict" || predict === null;
 }
 
-function counted(counts: Readonly<Record<string, number>>, sites: readonly string[]): Record<string, number> {
+function incrementCounts(
+  counts: Readonly<Record<string, number>>,
+  sites: readonly string[],
+): Record<string, number> {
   return { ...counts, ...Object.fromEntries(sites.map((site) => [site, (counts[site] ?? 0) + 1])) };
 }
 
 /** Predictions can be submitted and changed until the break step. */
-function answered(lesson: Lesson, state: LessonState, { seat, index }: LessonEventOf<"answer">): LessonState {
+function recordPrediction(
+  lesson: Lesson,
+  state: LessonState,
+  { seat, index }: LessonEventOf<"answer">,
+): LessonState {
   const act = lesson.acts[state.run?.index ?? -1];
   if (act === undefined || state.run?.step !== "predict") return state;
   const before = state.answers[act.id] ?? {};
-  const isKnown = index < (act.predict?.answers.length ?? 0) && before[seat] !== index;
-  return isKnown
+  const isValidChange = index < (act.predict?.answers.length ?? 0) && before[seat] !== index;
+  return isValidChange
     ? { ...state, answers: { ...state.answers, [act.id]: { ...before, [seat]: index } } }
     : state;
 }
 
 /** Replays a `left` event, so that a stored lesson keeps the prediction counts that its class saw. */
-function forgotten(lesson: Lesson, state: LessonState, seat: string): LessonState {
+function withdrawPrediction(lesson: Lesson, state: LessonState, seat: string): LessonState {
   const act = lesson.acts[state.run?.index ?? -1];
   const before = act === undefined ? undefined : state.answers[act.id];
   if (act === undefined || state.run?.step !== "predict" || before?.[seat] === undefined) return state;
@@ -213,7 +229,7 @@ function forgotten(lesson: Lesson, state: LessonState, seat: string): LessonStat
 }
 
 /** Stores a seat's latest merge function, except that a failing one never replaces a passing one. */
-function tried(
+function recordAttempt(
   lesson: Lesson,
   state: LessonState,
   { seat, act, tried: latest }: LessonEventOf<"tried">,
@@ -233,23 +249,23 @@ function choose(
 ): Result<LessonTurn, string> {
   const index = state.run?.index ?? -1;
   const act = lesson.acts[index];
-  const source = writingAct(lesson, act);
+  const source = exerciseActFor(lesson, act);
   if (act === undefined || source === null) return err("This act does not use a merge function.");
   const next = { ...state, chosen: { ...state.chosen, [source.id]: event.code } };
-  return act === source ? ok(quiet(next)) : begin(lesson, next, event, index, "predict");
+  return act === source ? ok(withoutCommands(next)) : begin(lesson, next, event, index, "predict");
 }
 
 /** Accepts a result only for the latest round in which the act's faults were injected. */
-function measured(state: LessonState, { act, round, result }: LessonEventOf<"measured">): LessonState {
+function recordResult(state: LessonState, { act, round, result }: LessonEventOf<"measured">): LessonState {
   if (state.played[act] !== round) return state;
   return { ...state, results: { ...state.results, [act]: { round, result } } };
 }
 
 /** Resumes the lesson clock, shifting the act's timers by the length of the pause. */
-function going(state: LessonState, atMs: number): LessonState {
+function resumeClock(state: LessonState, atMs: number): LessonState {
   const { run, stoppedAtMs } = state;
   if (stoppedAtMs === null) return state;
-  const stoodMs = atMs - stoppedAtMs;
-  const moved = run && { ...run, sinceMs: run.sinceMs + stoodMs, lastMs: run.lastMs + stoodMs };
+  const pausedMs = atMs - stoppedAtMs;
+  const moved = run && { ...run, sinceMs: run.sinceMs + pausedMs, lastMs: run.lastMs + pausedMs };
   return { ...state, run: moved, stoppedAtMs: null };
 }

@@ -4,7 +4,7 @@ import type { ActTask } from "../protocol/lab/lesson";
 import type { Operation } from "../protocol/operation";
 
 /** A student's action in an act's task. The task decides how it is routed. */
-export type TaskDeed =
+export type TaskAction =
   | { readonly do: "vote" }
   | { readonly do: "write"; readonly line: string }
   | { readonly do: "book"; readonly place: string }
@@ -17,48 +17,50 @@ export function taskAt(task: ActTask, city: SiteId): ActTask {
 }
 
 /** Translates a student's or bot's action into a database operation. */
-export function operationOf(deed: TaskDeed, key: string, city: SiteId): Operation {
-  switch (deed.do) {
+export function operationOf(action: TaskAction, key: string, city: SiteId): Operation {
+  switch (action.do) {
     case "vote":
       return { f: "increment", key, by: 1 };
     case "write":
       // Including the author keeps identical lines from two cities distinct.
-      return { f: "add", key, value: { line: deed.line, by: city } };
+      return { f: "add", key, value: { line: action.line, by: city } };
     case "book":
       // Compare-and-set from null books only a free seat, so the database decides who was first.
-      return { f: "cas", key: `${key}-${deed.place}`, from: null, to: city };
+      return { f: "cas", key: `${key}-${action.place}`, from: null, to: city };
     case "cart":
-      return "add" in deed ? { f: "add", key, value: deed.add } : { f: "remove", key, value: deed.remove };
+      return "add" in action
+        ? { f: "add", key, value: action.add }
+        : { f: "remove", key, value: action.remove };
     default:
-      return unreachable(deed);
+      return unreachable(action);
   }
 }
 
 /** False if the class only watches or writes a merge function. */
-export function hasDeeds(task: ActTask): task is ActTask & { readonly do: TaskDeed["do"] } {
+export function hasActions(task: ActTask): task is ActTask & { readonly do: TaskAction["do"] } {
   return task.do !== "none" && task.do !== "merge";
 }
 
 /** The bookable seats: deliberately fewer than there are students. */
-export const places = ["11", "12", "13", "14", "15", "16"] as const;
+export const bookableSeats = ["11", "12", "13", "14", "15", "16"] as const;
 export const goods = ["Tent", "Rope", "Stove", "Torch", "Water", "Bread"] as const;
 /**
  * Cart items that only one side of a partition can add. Without them, a dozen students would add every item on both
  * sides, and no merge rule could lose any.
  */
-export const finds = ["Skis", "Fins", "Kite", "Drum"] as const;
+export const exclusiveItems = ["Skis", "Fins", "Kite", "Drum"] as const;
 
 /** The exclusive item for this site's side, or null if there is no partition. */
-export function findOf(sides: readonly (readonly SiteId[])[], site: SiteId): string | null {
+export function exclusiveItemOf(sides: readonly (readonly SiteId[])[], site: SiteId): string | null {
   if (sides.length < 2) return null;
   // Pages and bots may list the sides in different orders.
   const firstOf = (side: readonly SiteId[]) => side.toSorted()[0] ?? "";
   const inOrder = sides.toSorted((a, b) => (firstOf(a) < firstOf(b) ? -1 : 1));
-  return finds[inOrder.findIndex((side) => side.includes(site))] ?? null;
+  return exclusiveItems[inOrder.findIndex((side) => side.includes(site))] ?? null;
 }
 
 /** One in this many bot operations is a read. Booking inverts the ratio, so that free seats last for a while. */
-const lookEvery = 4;
+const readEvery = 4;
 
 /** A bot's next operation, live or simulated. Null if the task has no actions. */
 export function botOperation(
@@ -66,41 +68,39 @@ export function botOperation(
   city: SiteId,
   { n, draw, find }: { readonly n: number; readonly draw: () => number; readonly find: string | null },
 ): Operation | null {
-  if (!hasDeeds(task)) return null;
+  if (!hasActions(task)) return null;
   const { do: kind } = task;
   const { key } = taskAt(task, city);
-  const looks = (n % lookEvery === 0) !== (kind === "book");
-  return looks ? { f: "get", key } : operationOf(botDeed(kind, n, draw(), find), key, city);
+  const isRead = (n % readEvery === 0) !== (kind === "book");
+  return isRead ? { f: "get", key } : operationOf(botAction(kind, n, draw(), find), key, city);
 }
 
 /** `draw` is a random number in [0, 1). */
-function botDeed(task: TaskDeed["do"], n: number, draw: number, find: string | null): TaskDeed {
+function botAction(task: TaskAction["do"], n: number, draw: number, find: string | null): TaskAction {
   switch (task) {
     case "vote":
       return { do: "vote" };
     case "write":
       return { do: "write", line: `Line ${n}` };
     case "book":
-      return { do: "book", place: drawn(places, draw) };
+      return { do: "book", place: pick(bookableSeats, draw) };
     case "cart":
       if (find !== null && n % 6 === 1) return { do: "cart", add: find };
-      return n % 3 === 0
-        ? { do: "cart", remove: drawn(goods, draw) }
-        : { do: "cart", add: drawn(goods, draw) };
+      return n % 3 === 0 ? { do: "cart", remove: pick(goods, draw) } : { do: "cart", add: pick(goods, draw) };
     default:
       return unreachable(task);
   }
 }
 
-function drawn(choices: readonly [string, ...string[]], draw: number): string {
+function pick(choices: readonly [string, ...string[]], draw: number): string {
   return choices[Math.floor(draw * choices.length)] ?? choices[0];
 }
 
 /** Each background client writes its own key, so only the act's faults can lose its writes. */
-export const orderKeys = ["order-$client"] as const;
+export const backgroundKeys = ["order-$client"] as const;
 
 /** The next operation of a background client. `draw` returns random numbers in [0, 1). */
-export function orderOf(
+export function backgroundOperation(
   {
     mix,
     keys,

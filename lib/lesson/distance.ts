@@ -6,30 +6,31 @@ export type GlobePoint = Pick<City, "lat" | "lon">;
  * Squared chord length on the unit sphere, for ranking by distance. Avoids `Math.sin` and `Math.cos`, whose results
  * can differ between JavaScript engines.
  */
-export function apart(a: GlobePoint, b: GlobePoint): number {
-  const [p, q] = [onGlobe(a), onGlobe(b)];
+export function squaredChordDistance(a: GlobePoint, b: GlobePoint): number {
+  const [p, q] = [toUnitVector(a), toUnitVector(b)];
   return (p.x - q.x) ** 2 + (p.y - q.y) ** 2 + (p.z - q.z) ** 2;
 }
 
 /** The nearest of `places`. Ties go to the first. */
 export function nearest<Place extends GlobePoint>(places: readonly Place[], to: GlobePoint): Place | null {
   return places.reduce<Place | null>(
-    (best, each) => (best === null || apart(each, to) < apart(best, to) ? each : best),
+    (best, each) =>
+      best === null || squaredChordDistance(each, to) < squaredChordDistance(best, to) ? each : best,
     null,
   );
 }
 
-function onGlobe({ lat, lon }: GlobePoint): { x: number; y: number; z: number } {
-  const round = cosine(lat);
-  return { x: round * cosine(lon), y: round * cosine(90 - lon), z: cosine(90 - lat) };
+function toUnitVector({ lat, lon }: GlobePoint): { x: number; y: number; z: number } {
+  const parallelRadius = cosine(lat);
+  return { x: parallelRadius * cosine(lon), y: parallelRadius * cosine(90 - lon), z: cosine(90 - lat) };
 }
 
 /** Bhaskara's approximation, accurate to 0.002. */
 function cosine(degrees: number): number {
-  const turned = Math.abs(((((degrees + 180) % 360) + 360) % 360) - 180);
-  const square = turned > 90 ? (180 - turned) ** 2 : turned ** 2;
+  const angle = Math.abs(((((degrees + 180) % 360) + 360) % 360) - 180);
+  const square = angle > 90 ? (180 - angle) ** 2 : angle ** 2;
   const value = (32_400 - 4 * square) / (32_400 + square);
-  return turned > 90 ? -value : value;
+  return angle > 90 ? -value : value;
 }
 
 /**
@@ -41,9 +42,14 @@ export function spreadOut<Place extends GlobePoint>(
   count: number,
 ): readonly Place[] {
   const chosen: Place[] = [];
-  for (let room = 0.5; chosen.length < Math.min(count, places.length); room = room < 0.001 ? 0 : room / 2) {
+  for (
+    let minDistance = 0.5;
+    chosen.length < Math.min(count, places.length);
+    minDistance = minDistance < 0.001 ? 0 : minDistance / 2
+  ) {
     for (const place of places) {
-      const isFar = !chosen.includes(place) && chosen.every((other) => apart(place, other) >= room);
+      const isFar =
+        !chosen.includes(place) && chosen.every((other) => squaredChordDistance(place, other) >= minDistance);
       if (isFar && chosen.length < count) chosen.push(place);
     }
   }

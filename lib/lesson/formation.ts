@@ -2,13 +2,13 @@ import { err, ok, type Result } from "../kernel/result";
 import type { Cluster } from "../protocol/cluster";
 import type { SiteId } from "../protocol/ids";
 import { resolveCluster } from "../scenario/cluster";
-import { unfitFor } from "../scenario/combinations";
+import { membershipProblem } from "../scenario/combinations";
 import { type GlobePoint, nearest, spreadOut } from "./distance";
 import type { Act } from "./schema";
-import { sitesAtLeast, sitesAtMost, sized } from "./sizes";
+import { maxSitesFor, minSitesFor, resolveSizes } from "./sizes";
 
 /** A city that is present when an act starts. */
-export type CityHere = GlobePoint & {
+export type PresentCity = GlobePoint & {
   readonly site: SiteId;
   readonly isBot: boolean;
   /** The number of acts in which it held data (`held`) and was primary (`led`). Lower counts are chosen first. */
@@ -35,25 +35,25 @@ export function citiesIn({ sites, customers }: Formation): number {
  */
 export function formationOf(
   { cluster: patch, cities }: Pick<Act, "cluster" | "cities">,
-  here: readonly CityHere[],
+  here: readonly PresentCity[],
 ): Result<Formation, string> {
-  const atLeast = sitesAtLeast(patch);
-  if (atLeast === null) return err(whyNever(patch));
-  if (here.length < atLeast) return err(tooFew(atLeast, here.length));
-  const whole = resolveCluster(sized(patch, here.length));
+  const atLeast = minSitesFor(patch);
+  if (atLeast === null) return err(invalidClusterText(patch));
+  if (here.length < atLeast) return err(tooFewCitiesText(atLeast, here.length));
+  const whole = resolveCluster(resolveSizes(patch, here.length));
   if (!whole.ok) return err(whole.error.expected);
-  const count = howMany(
+  const count = clusterSize(
     whole.value,
-    Math.min(cities ?? here.length, here.length, sitesAtMost(patch, whole.value)),
+    Math.min(cities ?? here.length, here.length, maxSitesFor(patch, whole.value)),
     cities,
   );
-  const chosen = inOrder(here, Math.max(atLeast, count), whole.value);
+  const chosen = chooseSites(here, Math.max(atLeast, count), whole.value);
   const learners = whole.value.mode === "consensus" ? here.filter((city) => !chosen.includes(city)) : [];
   const sites = [...chosen, ...learners].map(({ site }) => site);
   const voting = learners.length === 0 ? {} : { raft: { ...patch.raft, voters: chosen.length } };
-  const cluster = resolveCluster({ ...sized(patch, sites.length), ...voting });
+  const cluster = resolveCluster({ ...resolveSizes(patch, sites.length), ...voting });
   if (!cluster.ok) return err(cluster.error.expected);
-  const unfit = unfitFor(cluster.value, sites);
+  const unfit = membershipProblem(cluster.value, sites);
   if (unfit !== null) return err(unfit.expected);
   const customers = here.flatMap((city) => {
     const servedBy = sites.includes(city.site) ? null : nearest(chosen, city);
@@ -63,31 +63,31 @@ export function formationOf(
 }
 
 /** An even number of voters adds no fault tolerance, so round down to odd unless the act sets the size. */
-function howMany({ mode }: Cluster, count: number, wanted: number | undefined): number {
+function clusterSize({ mode }: Cluster, count: number, wanted: number | undefined): number {
   return mode === "consensus" && wanted === undefined && count % 2 === 0 ? count - 1 : count;
 }
 
 /** Picks sites, preferring students to bots. The primary comes first, and geography decides the other roles. */
-function inOrder(here: readonly CityHere[], count: number, cluster: Cluster): readonly CityHere[] {
+function chooseSites(here: readonly PresentCity[], count: number, cluster: Cluster): readonly PresentCity[] {
   const chosen = [...here]
     .sort((a, b) => Number(a.isBot) - Number(b.isBot) || a.held - b.held || a.led - b.led)
     .slice(0, count)
     .sort((a, b) => Number(a.isBot) - Number(b.isBot) || a.led - b.led);
-  return byDuty(chosen, cluster);
+  return orderForRoles(chosen, cluster);
 }
 
-function tooFew(needed: number, here: number): string {
+function tooFewCitiesText(needed: number, here: number): string {
   const present = here === 1 ? "1 is here" : `${here} are here`;
   return `This act needs ${needed} cities, and ${present}. Add bots, or wait for somebody to join.`;
 }
 
-function whyNever(patch: Act["cluster"]): string {
-  const cluster = resolveCluster(sized(patch, 12));
+function invalidClusterText(patch: Act["cluster"]): string {
+  const cluster = resolveCluster(resolveSizes(patch, 12));
   return cluster.ok ? "This configuration cannot run with any number of cities." : cluster.error.expected;
 }
 
 /** Roles follow member order, so this orders the sites to make the roles legible on the map. A primary stays first. */
-export function byDuty<Place extends GlobePoint>(
+export function orderForRoles<Place extends GlobePoint>(
   sites: readonly Place[],
   { mode, quorum, failover, monitors }: Cluster,
 ): readonly Place[] {
@@ -95,6 +95,6 @@ export function byDuty<Place extends GlobePoint>(
   if (mode === "quorum" && quorum.scope !== "any") return [...sites].sort((a, b) => b.lat - a.lat);
   if (mode !== "active-passive" || failover !== "votes") return sites;
   // The first sites run the monitors. Spread them out so that a straight partition does not cut them all off.
-  const watching = spreadOut(sites, monitors.count);
-  return [...watching, ...sites.filter((site) => !watching.includes(site))];
+  const monitorSites = spreadOut(sites, monitors.count);
+  return [...monitorSites, ...sites.filter((site) => !monitorSites.includes(site))];
 }

@@ -57,13 +57,13 @@ export function freeId(wanted: string, acts: readonly { readonly id?: unknown }[
 }
 
 /** A playable lesson, and the problems that were repaired to get it. */
-export type Mended = { readonly lesson: Lesson; readonly problems: readonly Problem[] };
+export type RepairedLesson = { readonly lesson: Lesson; readonly problems: readonly Problem[] };
 
 /** Repair gives up after this many problems. */
-const problemsMost = 50;
+const maxProblems = 50;
 /** The schema's length limits for strings and lists, largest first. */
-const textChars = [300, 100];
-const listItems = [100, 30, 20, 14, 4];
+const textLimits = [300, 100];
+const listLimits = [100, 30, 20, 14, 4];
 
 const missing = "(missing)";
 /** Stand-ins for required fields. None may look like content, or a class could be shown it as the teacher's own. */
@@ -75,25 +75,25 @@ export const blankAct = {
 };
 const placeholders = { name: missing, minutes: 10, acts: [blankAct] };
 
-type Step = string | number;
+type PathSegment = string | number;
 
 /**
  * Reads a lesson and reports each invalid field. The field is corrected if its meaning is plain; otherwise it is left
  * out or, if required, gets a placeholder. Fails for other kinds of file and for lessons of a later version.
  */
-export function mendedLesson(value: unknown): Result<Mended, string> {
+export function repairLesson(value: unknown): Result<RepairedLesson, string> {
   const problems: Problem[] = [];
   let draft = structuredClone(value);
   let read = lessonOf(draft);
   if (!read.ok && read.error.path === "$.version")
     return err("This lesson was made with a newer version of Faultline.");
   if (!isLessonLike(draft)) return err("This is not a lesson: it has no list of acts.");
-  while (!read.ok && problems.length < problemsMost) {
+  while (!read.ok && problems.length < maxProblems) {
     problems.push(read.error);
-    const mended = withoutProblem(draft, stepsOf(read.error.path));
-    if (mended === null) break;
-    draft = mended.draft;
-    read = mended.read;
+    const repaired = withoutProblem(draft, stepsOf(read.error.path));
+    if (repaired === null) break;
+    draft = repaired.draft;
+    read = repaired.read;
   }
   return read.ok
     ? ok({ lesson: read.value, problems })
@@ -107,22 +107,24 @@ function isLessonLike(value: unknown): boolean {
 type Read = ReturnType<typeof lessonOf>;
 
 /** Tries replacements at the problem's path, then at each enclosing path, until the problem is gone. */
-function withoutProblem(draft: unknown, at: readonly Step[]): { draft: unknown; read: Read } | null {
+function withoutProblem(draft: unknown, at: readonly PathSegment[]): { draft: unknown; read: Read } | null {
   for (let steps = at; steps.length > 0; steps = steps.slice(0, -1)) {
-    const replacements = insteadOf(draft, steps).map((instead) => replaced(draft, steps, instead));
+    const replacements = replacementsFor(draft, steps).map((replacement) =>
+      replaceAt(draft, steps, replacement),
+    );
     for (const next of [...withKeyRecased(draft, steps), ...replacements]) {
       const read = lessonOf(next);
       const left = read.ok ? [] : stepsOf(read.error.path);
       // A deeper problem counts as progress: a truncated list may still contain an invalid item.
-      const isPart = steps === at && left.length > at.length;
-      if (read.ok || isPart || !isWithin(left, steps)) return { draft: next, read };
+      const isNested = steps === at && left.length > at.length;
+      if (read.ok || isNested || !isWithin(left, steps)) return { draft: next, read };
     }
   }
   return null;
 }
 
 /** The draft with a key such as `Answers` renamed, if that is what is missing or unknown at this path. */
-function withKeyRecased(draft: unknown, steps: readonly Step[]): readonly unknown[] {
+function withKeyRecased(draft: unknown, steps: readonly PathSegment[]): readonly unknown[] {
   const key = steps.at(-1);
   if (typeof key !== "string") return [];
   const parent = steps.slice(0, -1);
@@ -131,16 +133,16 @@ function withKeyRecased(draft: unknown, steps: readonly Step[]): readonly unknow
   const found = keys.find((each) => each.toLowerCase() === key.toLowerCase());
   if (found === undefined || keys.includes(wanted)) return [];
   const from = [...parent, found];
-  return [replaced(replaced(draft, from, nothing), [...parent, wanted], valueAt(draft, from))];
+  return [replaceAt(replaceAt(draft, from, removal), [...parent, wanted], valueAt(draft, from))];
 }
 
-const nothing = Symbol("nothing");
+const removal = Symbol("nothing");
 
 /** Replacements for an invalid value, closest to the author's intent first. Removal is the last resort. */
-function insteadOf(draft: unknown, steps: readonly Step[]): readonly unknown[] {
+function replacementsFor(draft: unknown, steps: readonly PathSegment[]): readonly unknown[] {
   const given = valueAt(draft, steps);
   const last = steps.at(-1);
-  const shorter = typeof given === "string" ? textChars.map((most) => given.slice(0, most)) : [];
+  const shorter = typeof given === "string" ? textLimits.map((limit) => given.slice(0, limit)) : [];
   const bounds =
     last === "upTo" ? [boundsFor(valueAt(draft, [...steps.slice(0, -2), "answers"]), given)] : [];
   const placeholder = placeholderAt(draft, steps);
@@ -151,7 +153,7 @@ function insteadOf(draft: unknown, steps: readonly Step[]): readonly unknown[] {
     ...shorthands(steps, given),
     ...(Array.isArray(given) ? listsLike(given, placeholder) : []),
     ...(placeholder === undefined ? [] : [placeholder]),
-    nothing,
+    removal,
   ];
 }
 
@@ -170,7 +172,7 @@ function respellings(given: unknown): readonly unknown[] {
 }
 
 /** What a takeaway, topic or objective means when it is written in another shape than the schema's. */
-function shorthands(steps: readonly Step[], given: unknown): readonly unknown[] {
+function shorthands(steps: readonly PathSegment[], given: unknown): readonly unknown[] {
   if (steps.at(-1) === "takeaway" && typeof given === "string") {
     const known = findTerm(given);
     return [known ? { term: given, text: known.definition } : { term: missing, text: given }];
@@ -188,7 +190,7 @@ function shorthands(steps: readonly Step[], given: unknown): readonly unknown[] 
   );
 }
 
-function placeholderAt(draft: unknown, steps: readonly Step[]): unknown {
+function placeholderAt(draft: unknown, steps: readonly PathSegment[]): unknown {
   const { acts } = draft as { readonly acts: readonly unknown[] };
   const id = freeId(
     "act",
@@ -217,7 +219,7 @@ function placeholderAt(draft: unknown, steps: readonly Step[]): unknown {
 
 /** The same list, cut to a limit or padded with placeholders. */
 function listsLike(given: readonly unknown[], known: unknown): readonly (readonly unknown[])[] {
-  const shorter = listItems.filter((most) => most < given.length).map((most) => given.slice(0, most));
+  const shorter = listLimits.filter((limit) => limit < given.length).map((limit) => given.slice(0, limit));
   return Array.isArray(known) ? [...shorter, [...given, ...known.slice(given.length)]] : shorter;
 }
 
@@ -233,23 +235,23 @@ export function boundsFor(answers: unknown, given: unknown): readonly number[] {
   return bounds;
 }
 
-function isWithin(steps: readonly Step[], place: readonly Step[]): boolean {
+function isWithin(steps: readonly PathSegment[], place: readonly PathSegment[]): boolean {
   return place.every((step, i) => steps[i] === step);
 }
 
-function valueAt(value: unknown, steps: readonly Step[]): unknown {
-  return steps.reduce<unknown>((at, step) => (Object(at) as Record<Step, unknown>)[step], value);
+function valueAt(value: unknown, steps: readonly PathSegment[]): unknown {
+  return steps.reduce<unknown>((at, step) => (Object(at) as Record<PathSegment, unknown>)[step], value);
 }
 
 /** Returns a copy with the value at a path replaced, or deleted if the replacement is `removal`. */
-function replaced(value: unknown, [step, ...rest]: readonly Step[], instead: unknown): unknown {
-  if (step === undefined) return instead;
+function replaceAt(value: unknown, [step, ...rest]: readonly PathSegment[], replacement: unknown): unknown {
+  if (step === undefined) return replacement;
   if (Array.isArray(value)) {
     const index = Number(step);
-    if (rest.length === 0 && instead === nothing) return value.filter((_, i) => i !== index);
-    return value.map((each, i) => (i === index ? replaced(each, rest, instead) : each));
+    if (rest.length === 0 && replacement === removal) return value.filter((_, i) => i !== index);
+    return value.map((each, i) => (i === index ? replaceAt(each, rest, replacement) : each));
   }
-  const { [step]: given, ...others } = Object(value) as Record<Step, unknown>;
-  if (rest.length === 0 && instead === nothing) return others;
-  return { ...Object(value), [step]: replaced(given, rest, instead) };
+  const { [step]: given, ...others } = Object(value) as Record<PathSegment, unknown>;
+  if (rest.length === 0 && replacement === removal) return others;
+  return { ...Object(value), [step]: replaceAt(given, rest, replacement) };
 }

@@ -1,17 +1,17 @@
 import type { SeatId } from "../protocol/ids";
-import type { ActPicture, HandStep, LessonPicture, TeacherPicture } from "../protocol/lab/lesson";
-import { promisedAnswers } from "./answers";
+import type { ActSnapshot, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
+import { expectedAnswers } from "./answers";
 import { offlineForMs } from "./by-hand";
 import { citiesIn } from "./formation";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import { type ActRun, isTakeawayNext, type LessonState, type Progress } from "./state";
-import { systemWords } from "./system-words";
-import { goesOnAt, isOutOfReach, savedSince } from "./ticking";
-import { nextWords, soonWords, untilWords } from "./words";
-import { functionsIn, taskOf, whoHasIt, writingAct } from "./written";
+import { actSystemLabel } from "./system-words";
+import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./ticking";
+import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./words";
+import { exerciseActFor, functionsIn, solvedBy, taskOf } from "./written";
 
 /** The part of the lesson state that every page may see. `podBeganMs` uses the same clock as the events. */
-export function lessonPicture(
+export function lessonSnapshot(
   lesson: Lesson,
   state: LessonState,
   now: {
@@ -19,7 +19,7 @@ export function lessonPicture(
     readonly progress: Progress | null;
     readonly isHere?: (seat: SeatId) => boolean;
   },
-): LessonPicture {
+): LessonSnapshot {
   const { run, isOver } = state;
   const act = lesson.acts[run?.index ?? -1];
   const lang = languageOf(lesson);
@@ -27,7 +27,7 @@ export function lessonPicture(
     name: lesson.name,
     ...(lang !== undefined && { lang }),
     minutes: lesson.minutes,
-    acts: lesson.acts.map((each) => actPicture(each, state, each === act)),
+    acts: lesson.acts.map((each) => actSnapshot(each, state, each === act)),
     act:
       run === null || act === undefined
         ? null
@@ -39,11 +39,11 @@ export function lessonPicture(
             question: act.predict && {
               ask: act.predict.ask,
               answers: [...act.predict.answers],
-              soon: soonWords(act),
+              soon: describeUpcomingFault(act),
             },
             answered: Object.keys(state.answers[act.id] ?? {}).length,
             ...(act.task.do === "merge" && {
-              solved: whoHasIt(state, act.id).filter((seat) => now.isHere?.(seat) ?? true).length,
+              solved: solvedBy(state, act.id).filter((seat) => now.isHere?.(seat) ?? true).length,
             }),
             goesOnMs: goesOnMs(act, state, now),
             isForming: isForming(run, now.progress),
@@ -65,10 +65,10 @@ function handsOn(act: Act, { asking }: ActRun) {
 function goesOnMs(
   act: Act,
   { run, stoppedAtMs }: LessonState,
-  { podBeganMs, progress }: Parameters<typeof lessonPicture>[2],
+  { podBeganMs, progress }: Parameters<typeof lessonSnapshot>[2],
 ): number | null {
   if (run === null || progress === null || stoppedAtMs !== null) return null;
-  const atMs = goesOnAt(act, run, progress);
+  const atMs = nextTransitionAt(act, run, progress);
   return atMs === null ? null : atMs - podBeganMs;
 }
 
@@ -76,16 +76,16 @@ function goesOnMs(
  * The teacher-only state. It includes the prediction counts, which the class sees only after the result. The caller
  * adds the inactive students.
  */
-export function teacherPicture(lesson: Lesson, state: LessonState): Omit<TeacherPicture, "quiet"> {
+export function teacherSnapshot(lesson: Lesson, state: LessonState): Omit<TeacherSnapshot, "quiet"> {
   const { run, isOver } = state;
   const act = lesson.acts[run?.index ?? -1];
-  const source = writingAct(lesson, act);
-  const aside = isOver
+  const source = exerciseActFor(lesson, act);
+  const lobbyScript = isOver
     ? "That is all for today. You can open the report from your phone."
     : "Open the address on the projector. Your phone becomes a city.";
   return {
-    say: run === null || act === undefined ? aside : sayOf(act, run, state),
-    next: nextWords(lesson, state),
+    say: run === null || act === undefined ? lobbyScript : teacherScript(act, run, state),
+    next: nextButtonLabel(lesson, state),
     ...(run !== null && act !== undefined && isTakeawayNext(act, run) && { isTakeawayNext: true }),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
@@ -101,7 +101,7 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   heal: "If you are offline, reconnect now.",
 };
 
-function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
+function teacherScript(act: Act, run: ActRun, { results }: LessonState): string {
   if (run.showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
   const measured = results[act.id];
   const result = run.step === "explain" && measured?.round === run.round ? measured.result : null;
@@ -109,36 +109,37 @@ function sayOf(act: Act, run: ActRun, { results }: LessonState): string {
   // The script's explanation describes the planned outcome, and must not be read out over another one.
   if (result?.isStillDown === true && result.missing !== undefined)
     return "Nobody can write yet: we are still waiting for a site to come back.";
-  if (result?.truth != null && result.system === undefined && !promisedAnswers(act).includes(result.truth))
+  if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
     return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
   if (run.asking !== null) return requests[run.asking.do];
-  return untilWords(act, run) ?? act.say[toldOf(act, run)];
+  return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
 }
 
 /**
  * The step whose script applies. The `see` script assumes that every fault has been injected, so the `break` script
  * stays until then, even if the teacher has moved on.
  */
-function toldOf({ break: lines }: Act, { step, done }: ActRun): ActRun["step"] {
+function scriptStepOf({ break: lines }: Act, { step, done }: ActRun): ActRun["step"] {
   return step === "see" && done < lines.length ? "break" : step;
 }
 
-function actPicture(act: Act, state: LessonState, isNow: boolean): ActPicture {
+function actSnapshot(act: Act, state: LessonState, isCurrent: boolean): ActSnapshot {
   const measured = state.results[act.id];
   // Hide the previous result while the act is being replayed, but show it if the teacher goes back to review it.
-  const isPlaying = isNow && (state.run?.step !== "explain" || state.played[act.id] === state.run.round);
+  const isPlaying = isCurrent && (state.run?.step !== "explain" || state.played[act.id] === state.run.round);
   const isShown = measured !== undefined && (!isPlaying || measured.round === state.run?.round);
-  const isTold = isShown && measured.result.truth !== null && (!isNow || state.run?.step === "explain");
-  const whyNot = isTold ? reasonsIn(act, measured.result.truth) : null;
-  const isExplained = isNow ? state.run?.step === "explain" : isShown;
+  const isRevealed =
+    isShown && measured.result.truth !== null && (!isCurrent || state.run?.step === "explain");
+  const whyNot = isRevealed ? reasonsIn(act, measured.result.truth) : null;
+  const isExplained = isCurrent ? state.run?.step === "explain" : isShown;
   return {
     ...{ id: act.id, title: act.title, minutes: act.minutes },
-    system: (isShown ? measured.result.system?.words : undefined) ?? systemWords(act.cluster, act.runs),
+    system: (isShown ? measured.result.system?.words : undefined) ?? actSystemLabel(act.cluster, act.runs),
     ...{ shows: act.result, asks: act.predict?.truth.metric ?? null },
     does: act.task.do,
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
     result: isShown ? measured.result : null,
-    expected: isTold ? countsOf(act, state) : null,
+    expected: isRevealed ? countsOf(act, state) : null,
     ...(whyNot !== null && { whyNot }),
     ...(isExplained && act.takeaway !== undefined && { takeaway: act.takeaway }),
   };
@@ -170,10 +171,15 @@ function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | 
   if (isForming(run, progress)) return "The cluster is starting up.";
   if (run.asking !== null) return `${run.asking.done.length} of ${run.asking.sites.length} done.`;
   const gate = act.break[run.done]?.when;
-  return gate === undefined || isOutOfReach(gate, run) ? null : gateWords(gate, savedSince(run, progress));
+  return gate === undefined || isGateUnreachable(gate, run)
+    ? null
+    : describeGate(gate, writesSinceLastStep(run, progress));
 }
 
-function gateWords(gate: Gate, { saved, fromCities }: ReturnType<typeof savedSince>): string | null {
+function describeGate(
+  gate: Gate,
+  { saved, fromCities }: ReturnType<typeof writesSinceLastStep>,
+): string | null {
   const more = gate.saved - saved;
   if (more > 0) return more === 1 ? "Waiting for 1 more write." : `Waiting for ${more} more writes.`;
   const cities = gate.fromCities - fromCities;

@@ -3,11 +3,11 @@ import type { Cluster } from "../protocol/cluster";
 import { isCertified, votersOf } from "../protocol/deciders";
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { Verb } from "../protocol/verb";
-import { apart, type GlobePoint } from "./distance";
-import { type BreakVerb, type PlacedVerb, type PlaceName, placeNames } from "./schema";
+import { type GlobePoint, squaredChordDistance } from "./distance";
+import { type BreakVerb, type PlacedVerb, type PlaceholderName, placeholderNames } from "./schema";
 
 /** The sites behind each placeholder. Fixed at the act's first verb, regardless of later failovers. */
-export type Places = Readonly<Record<PlaceName, readonly SiteId[]>>;
+export type ResolvedPlaceholders = Readonly<Record<PlaceholderName, readonly SiteId[]>>;
 
 export type PlacedSite = GlobePoint & { readonly site: SiteId; readonly isBot?: boolean };
 
@@ -16,7 +16,7 @@ export type PlacedSite = GlobePoint & { readonly site: SiteId; readonly isBot?: 
  * half) and `$many`. If there are learners, the split is counted in voters and `$random` is a voter. `chance` seeds
  * `$random`, so that it varies between rounds but is stable on replay.
  */
-export function placesOf(
+export function resolvePlaceholders(
   sites: readonly PlacedSite[],
   options: {
     readonly leader: SiteId | null;
@@ -24,13 +24,13 @@ export function placesOf(
     readonly cluster: Cluster;
     readonly chance: string;
   },
-): Places {
+): ResolvedPlaceholders {
   const all = sites.map(({ site }) => site);
   const leader = options.leader ?? all[0];
   const few = leader === undefined ? [] : smallerSide(sites, leader, options);
   const others = all.filter((site) => site !== leader);
-  const deciding = votersOf({ members: all, cluster: options.cluster }).filter((site) => site !== leader);
-  const random = deciding[hash32(options.chance) % Math.max(1, deciding.length)] ?? leader;
+  const voters = votersOf({ members: all, cluster: options.cluster }).filter((site) => site !== leader);
+  const random = voters[hash32(options.chance) % Math.max(1, voters.length)] ?? leader;
   return {
     $leader: leader === undefined ? [] : [leader],
     $replicas: others,
@@ -41,19 +41,19 @@ export function placesOf(
 }
 
 /** The direction in which a line sweeps the map until it has passed half of the sites. */
-type Way = readonly [north: number, east: number];
+type Direction = readonly [north: number, east: number];
 
 /** Sweeps that give a west-to-east dividing line. */
-const level: readonly Way[] = [
+const horizontal: readonly Direction[] = [
   [1, 0],
   [-1, 0],
 ];
-const upright: readonly Way[] = [
+const vertical: readonly Direction[] = [
   [0, 1],
   [0, -1],
 ];
 /** Used only to get students on both sides. The slopes allow for the cities spanning an area of about 3:1. */
-const tilted: readonly Way[] = [3, -3, 1, -1, 9, -9].flatMap((north): Way[] => [
+const tilted: readonly Direction[] = [3, -3, 1, -1, 9, -9].flatMap((north): Direction[] => [
   [north, 1],
   [north, -1],
 ]);
@@ -61,67 +61,70 @@ const tilted: readonly Way[] = [3, -3, 1, -1, 9, -9].flatMap((north): Way[] => [
 function smallerSide(
   sites: readonly PlacedSite[],
   leader: SiteId,
-  { leaderIn, cluster }: Parameters<typeof placesOf>[1],
+  { leaderIn, cluster }: Parameters<typeof resolvePlaceholders>[1],
 ): readonly SiteId[] {
-  const deciding = votersOf({ members: sites.map(({ site }) => site), cluster });
-  const watched = monitorsOf(sites, cluster);
+  const voters = votersOf({ members: sites.map(({ site }) => site), cluster });
+  const monitorSites = monitorsOf(sites, cluster);
   const isFit = (few: readonly SiteId[]) =>
     (leaderIn === undefined || few.includes(leader) === (leaderIn === "few")) &&
     // The side without the primary needs enough monitors to elect a new one.
-    2 * watched.filter((site) => few.includes(site) === few.includes(leader)).length <=
-      Math.max(1, watched.length);
-  const endsOf = (ways: readonly Way[]) => ways.map((way) => half(inRow(sites, way), deciding)).filter(isFit);
-  const ends = endsOf([...level, ...upright]);
+    2 * monitorSites.filter((site) => few.includes(site) === few.includes(leader)).length <=
+      Math.max(1, monitorSites.length);
+  const endsOf = (directions: readonly Direction[]) =>
+    directions.map((direction) => half(sortAlong(sites, direction), voters)).filter(isFit);
+  const ends = endsOf([...horizontal, ...vertical]);
   // A horizontal line is easiest to read. If majorities do not matter, shift it to get students on both sides.
-  const isCounted = cluster.mode === "consensus" || cluster.mode === "quorum" || isCertified(cluster);
-  const shifts = Array.from({ length: isCounted ? 0 : 1 + Math.floor(sites.length / 6) }, (_, n) => n);
-  const shifted = shifts.flatMap((n) => endsOf(level).map((few) => few.slice(0, few.length - n)));
-  const most = sites.length >> 1;
+  const needsMajority = cluster.mode === "consensus" || cluster.mode === "quorum" || isCertified(cluster);
+  const shifts = Array.from({ length: needsMajority ? 0 : 1 + Math.floor(sites.length / 6) }, (_, n) => n);
+  const shifted = shifts.flatMap((n) => endsOf(horizontal).map((few) => few.slice(0, few.length - n)));
+  const maxSize = sites.length >> 1;
   const fit = [
-    ...[...shifted.filter(isFit), ...ends, ...endsOf(tilted)].filter((few) => partsStudents(few, sites)),
+    ...[...shifted.filter(isFit), ...ends, ...endsOf(tilted)].filter((few) => splitsStudents(few, sites)),
     ...ends,
-    half(around(sites, leader, watched, leaderIn === "many" ? "far" : "near"), deciding),
+    half(sortByDistance(sites, leader, monitorSites, leaderIn === "many" ? "far" : "near"), voters),
   ];
   const [first = []] = fit;
-  return fit.find((few) => few.length <= most) ?? trimmed(first, deciding, most);
+  return fit.find((few) => few.length <= maxSize) ?? trimLearners(first, voters, maxSize);
 }
 
-function inRow(sites: readonly PlacedSite[], [north, east]: Way): readonly SiteId[] {
+function sortAlong(sites: readonly PlacedSite[], [north, east]: Direction): readonly SiteId[] {
   const along = ({ lat, lon }: GlobePoint) => north * lat + east * lon;
   return [...sites].sort((a, b) => along(a) - along(b)).map(({ site }) => site);
 }
 
 /** Students can compare their phones only if there are some on each side. */
-function partsStudents(few: readonly SiteId[], sites: readonly PlacedSite[]): boolean {
+function splitsStudents(few: readonly SiteId[], sites: readonly PlacedSite[]): boolean {
   const students = sites.filter(({ isBot }) => isBot !== true);
   return new Set(students.map(({ site }) => few.includes(site))).size > 1;
 }
 
 /** Moves the last learners to the other side, for layouts in which every line leaves `$few` with most of the class. */
-function trimmed(few: readonly SiteId[], deciding: readonly SiteId[], most: number): readonly SiteId[] {
-  const leaving = few.filter((site) => !deciding.includes(site)).slice(most - few.length);
+function trimLearners(few: readonly SiteId[], voters: readonly SiteId[], maxSize: number): readonly SiteId[] {
+  const leaving = few.filter((site) => !voters.includes(site)).slice(maxSize - few.length);
   return few.filter((site) => !leaving.includes(site));
 }
 
 /** The prefix of `row` with half of the voters, rounded down, and as close as possible to half of all sites. */
-function half(row: readonly SiteId[], deciding: readonly SiteId[]): readonly SiteId[] {
-  const at = row.flatMap((site, place) => (deciding.includes(site) ? [place] : []));
+function half(row: readonly SiteId[], voters: readonly SiteId[]): readonly SiteId[] {
+  const at = row.flatMap((site, place) => (voters.includes(site) ? [place] : []));
   const middle = at.length >> 1;
   const [last = -1, next = row.length] = [at[middle - 1], at[middle]];
   return row.slice(0, Math.min(next, Math.max(last + 1, row.length >> 1)));
 }
 
 /** Orders sites by distance from the primary: the fallback if no line puts it on the required side. */
-function around(
+function sortByDistance(
   sites: readonly PlacedSite[],
   leader: SiteId,
-  watched: readonly SiteId[],
+  monitorSites: readonly SiteId[],
   which: "near" | "far",
 ): readonly SiteId[] {
   const centre = sites.find(({ site }) => site === leader);
   if (centre === undefined) return [];
-  const rank = ({ site }: PlacedSite) => Number(site !== leader && watched.includes(site));
-  const byDistance = [...sites].sort((a, b) => rank(a) - rank(b) || apart(a, centre) - apart(b, centre));
+  const rank = ({ site }: PlacedSite) => Number(site !== leader && monitorSites.includes(site));
+  const byDistance = [...sites].sort(
+    (a, b) => rank(a) - rank(b) || squaredChordDistance(a, centre) - squaredChordDistance(b, centre),
+  );
   const names = byDistance.map(({ site }) => site);
   return which === "near" ? names : names.reverse();
 }
@@ -133,13 +136,13 @@ function monitorsOf(sites: readonly PlacedSite[], { mode, failover, monitors }: 
 }
 
 /** Expands a scripted step into one verb for each site or link that it refers to. */
-export function performed(line: BreakVerb, places: Places): readonly Verb[] {
+export function expandStep(line: BreakVerb, places: ResolvedPlaceholders): readonly Verb[] {
   const { afterMs: _, when: __, byHand: ___, ...verb } = line;
-  return spread(verb as PlacedVerb, places) as readonly Verb[];
+  return expandVerb(verb as PlacedVerb, places) as readonly Verb[];
 }
 
-function spread(verb: PlacedVerb, places: Places): readonly object[] {
-  const cities = (node: string): readonly string[] => (isPlace(node) ? places[node] : [node]);
+function expandVerb(verb: PlacedVerb, places: ResolvedPlaceholders): readonly object[] {
+  const cities = (node: string): readonly string[] => (isPlaceholder(node) ? places[node] : [node]);
   if (verb.do === "partition") {
     const groups = verb.groups.map((group) => group.flatMap(cities)).filter((group) => group.length > 0);
     return groups.length === 0 ? [] : [{ ...verb, groups }];
@@ -158,6 +161,6 @@ function spread(verb: PlacedVerb, places: Places): readonly object[] {
   return (verb.do === "op" ? sites.slice(0, 1) : sites).map((site) => ({ ...verb, site }));
 }
 
-function isPlace(node: NodeId | PlaceName | string): node is PlaceName {
-  return placeNames.some((place) => place === node);
+function isPlaceholder(node: NodeId | PlaceholderName | string): node is PlaceholderName {
+  return placeholderNames.some((place) => place === node);
 }

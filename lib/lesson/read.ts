@@ -3,23 +3,23 @@ import { exercises } from "../exercise/exercises";
 import { canonicalJson, type Json } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
 import { resolveCluster } from "../scenario/cluster";
-import { jsonPath, type Problem, problemOf, withGiven } from "../scenario/problem";
+import { jsonPath, type Problem, problemOf, withFoundValue } from "../scenario/problem";
 import { type Act, type BreakVerb, type Lesson, type LessonInput, lessonSchema } from "./schema";
-import { sitesAtLeast, sized } from "./sizes";
+import { minSitesFor, resolveSizes } from "./sizes";
 
 /** The class size against which an act's cluster is validated if the act sets none. */
-const usualClass = 12;
+const typicalClassSize = 12;
 
 /** The current lesson file version. A file without one is version 1. */
 export const lessonVersion = 1;
 
 /** Validates a lesson from parsed JSON or YAML. An error is the first problem found. */
 export function lessonOf(value: unknown): Result<Lesson, Problem> {
-  const said = versioned.safeParse(value).data;
+  const declared = versioned.safeParse(value).data;
   // Reject newer versions, since the fields we would ignore might matter.
-  if (said !== undefined && said.version > lessonVersion) return err(tooNew);
-  const lesson = lessonFrom(said === undefined ? value : withoutVersion(said));
-  return lesson.ok ? lesson : err(withGiven(lesson.error, value));
+  if (declared !== undefined && declared.version > lessonVersion) return err(tooNew);
+  const lesson = lessonFrom(declared === undefined ? value : withoutVersion(declared));
+  return lesson.ok ? lesson : err(withFoundValue(lesson.error, value));
 }
 
 const versioned = z.looseObject({ version: z.number() });
@@ -35,7 +35,7 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
   const { acts } = parsed.data;
   for (const [i, act] of acts.entries()) {
     const problem =
-      twice(acts, i) ??
+      duplicateIdProblem(acts, i) ??
       clusterProblem(act) ??
       truthProblem(act) ??
       byHandProblem(act) ??
@@ -47,7 +47,7 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
   return ok(parsed.data);
 }
 
-function twice(acts: readonly Act[], i: number): Problem | null {
+function duplicateIdProblem(acts: readonly Act[], i: number): Problem | null {
   const isFirst = acts.findIndex(({ id }) => id === acts[i]?.id) === i;
   return isFirst ? null : { path: "$.id", expected: "expected an id that no earlier act uses" };
 }
@@ -85,10 +85,10 @@ function functionProblem(acts: readonly Act[], i: number): Problem | null {
 }
 
 function clusterProblem({ cluster, cities }: Act): Problem | null {
-  const resolved = resolveCluster(sized(cluster, cities ?? usualClass));
+  const resolved = resolveCluster(resolveSizes(cluster, cities ?? typicalClassSize));
   if (!resolved.ok)
     return { path: `$.cluster${resolved.error.path.slice(1)}`, expected: resolved.error.expected };
-  const atLeast = sitesAtLeast(cluster);
+  const atLeast = minSitesFor(cluster);
   if (atLeast === null)
     return { path: "$.cluster", expected: "expected settings that are valid for at least one cluster size" };
   return cities === undefined || cities >= atLeast
@@ -108,14 +108,16 @@ function truthProblem({ predict }: Act): Problem | null {
   if (truth.upTo.length !== answers.length) {
     return { path, expected: `expected ${answers.length} bounds, one for each answer` };
   }
-  const falls = truth.upTo.findIndex((bound, i) => i > 0 && bound <= (truth.upTo[i - 1] ?? bound));
-  return falls === -1
+  const firstNonIncreasing = truth.upTo.findIndex(
+    (bound, i) => i > 0 && bound <= (truth.upTo[i - 1] ?? bound),
+  );
+  return firstNonIncreasing === -1
     ? null
-    : { path: `${path}[${falls}]`, expected: "expected more than the previous bound" };
+    : { path: `${path}[${firstNonIncreasing}]`, expected: "expected more than the previous bound" };
 }
 
 /** Must match the schema's defaults. */
-const usual: Partial<Act> = {
+const actDefaults: Partial<Act> = {
   cluster: {},
   traffic: null,
   predict: null,
@@ -125,8 +127,8 @@ const usual: Partial<Act> = {
   result: "systems",
   expect: [],
 };
-const usualTask: Partial<Act["task"]> = { ask: "", by: "site" };
-const usualVerb: Readonly<Record<string, unknown>> = { afterMs: 0, disk: "kept", oneWay: false };
+const taskDefaults: Partial<Act["task"]> = { ask: "", by: "site" };
+const verbDefaults: Readonly<Record<string, unknown>> = { afterMs: 0, disk: "kept", oneWay: false };
 
 /** Omits default values, as an author would. Parsing the result gives the same lesson. */
 export function plainLesson({ acts, ...lesson }: Lesson): LessonInput {
@@ -134,20 +136,22 @@ export function plainLesson({ acts, ...lesson }: Lesson): LessonInput {
 }
 
 function plainAct(act: Act): LessonInput["acts"][number] {
-  const plain = without(act, usual);
-  const lines = plain.break?.map((line: BreakVerb) => without(line, usualVerb));
+  const plain = omitDefaults(act, actDefaults);
+  const lines = plain.break?.map((line: BreakVerb) => omitDefaults(line, verbDefaults));
   // Only values that the schema restores are omitted.
-  return { ...plain, task: without(act.task, usualTask), ...(lines && { break: lines }) } as ReturnType<
-    typeof plainAct
-  >;
+  return {
+    ...plain,
+    task: omitDefaults(act.task, taskDefaults),
+    ...(lines && { break: lines }),
+  } as ReturnType<typeof plainAct>;
 }
 
-function without<Whole extends object>(whole: Whole, common: object): Whole {
-  const known = new Map(Object.entries(common).map(([field, value]) => [field, same(value)]));
-  const said = Object.entries(whole).filter(
-    ([field, value]) => value !== undefined && known.get(field) !== same(value),
+function omitDefaults<Whole extends object>(whole: Whole, defaults: object): Whole {
+  const known = new Map(Object.entries(defaults).map(([field, value]) => [field, serialise(value)]));
+  const declared = Object.entries(whole).filter(
+    ([field, value]) => value !== undefined && known.get(field) !== serialise(value),
   );
-  return Object.fromEntries(said) as Whole;
+  return Object.fromEntries(declared) as Whole;
 }
 
-const same = (value: unknown) => canonicalJson((value ?? null) as Json);
+const serialise = (value: unknown) => canonicalJson((value ?? null) as Json);

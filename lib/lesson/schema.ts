@@ -8,9 +8,9 @@ import { type Verb, verbSchema } from "../protocol/verb";
 import { expectSchema } from "../scenario/schema";
 
 /** Placeholders for sites that are unknown until an act runs. See `resolvePlaceholders`. */
-export const placeNames = ["$leader", "$replicas", "$random", "$few", "$many"] as const;
-const placeSchema = z.enum(placeNames);
-export type PlaceName = z.infer<typeof placeSchema>;
+export const placeholderNames = ["$leader", "$replicas", "$random", "$few", "$many"] as const;
+const placeholderSchema = z.enum(placeholderNames);
+export type PlaceholderName = z.infer<typeof placeholderSchema>;
 
 const text = z.string().check(z.minLength(1), z.maxLength(300));
 const title = z.string().check(z.minLength(1), z.maxLength(100));
@@ -22,14 +22,14 @@ const waitMs = z.number().check(z.gte(0), z.lte(600_000));
 const count = z.int().check(z.gte(1), z.lte(10_000));
 
 /** A size that depends on how many cities take part. */
-const sizeWords = z.enum(["majority", "all"]);
+const relativeSize = z.enum(["majority", "all"]);
 const quorum = clusterSchema.shape.quorum;
-const size = z.union([sizeWords, quorum.shape.n]);
+const size = z.union([relativeSize, quorum.shape.n]);
 const actClusterSchema = z.extend(clusterPatchSchema, {
   sync: z.optional(
     z.partial(
       z.extend(clusterSchema.shape.sync, {
-        count: z.union([sizeWords, clusterSchema.shape.sync.shape.count]),
+        count: z.union([relativeSize, clusterSchema.shape.sync.shape.count]),
       }),
     ),
   ),
@@ -41,11 +41,11 @@ export type ActCluster = z.infer<typeof actClusterSchema>;
 type Placed<V> = V extends unknown
   ? {
       readonly [Field in keyof V]: Field extends "site"
-        ? V[Field] | PlaceName
+        ? V[Field] | PlaceholderName
         : Field extends "from" | "to"
-          ? NodeId | PlaceName
+          ? NodeId | PlaceholderName
           : Field extends "groups"
-            ? readonly (readonly (NodeId | PlaceName)[])[]
+            ? readonly (readonly (NodeId | PlaceholderName)[])[]
             : V[Field];
     }
   : never;
@@ -81,8 +81,8 @@ export function isByHand(
   return line.byHand !== undefined && canBeByHand(line.do);
 }
 
-const node = z.union([placeSchema, nodeIdSchema]);
-const site = z.union([placeSchema, siteIdSchema]);
+const node = z.union([placeholderSchema, nodeIdSchema]);
+const site = z.union([placeholderSchema, siteIdSchema]);
 const placedFields = {
   site,
   from: node,

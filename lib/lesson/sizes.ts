@@ -1,16 +1,16 @@
 import type { Cluster, ClusterPatch } from "../protocol/cluster";
 import { limits } from "../protocol/limits";
 import { resolveCluster } from "../scenario/cluster";
-import { unfitFor } from "../scenario/combinations";
+import { membershipProblem } from "../scenario/combinations";
 import { presets } from "../scenario/presets/all";
 import type { ActCluster } from "./schema";
 
 type Size = number | "majority" | "all";
 
 /** Resolves `majority` and `all` to numbers for a cluster of this many sites. */
-export function sized({ sync, quorum, ...patch }: ActCluster, sites: number): ClusterPatch {
-  const copies = quorum?.n === undefined ? defaultCopies(patch) : numberOf(quorum.n, sites);
-  const owners = Math.min(copies, sites);
+export function resolveSizes({ sync, quorum, ...patch }: ActCluster, sites: number): ClusterPatch {
+  const replicas = quorum?.n === undefined ? defaultReplicas(patch) : numberOf(quorum.n, sites);
+  const owners = Math.min(replicas, sites);
   const { count, ...syncRest } = sync ?? {};
   const { n, r, w, ...quorumRest } = quorum ?? {};
   return {
@@ -25,7 +25,7 @@ export function sized({ sync, quorum, ...patch }: ActCluster, sites: number): Cl
     ...(quorum && {
       quorum: {
         ...quorumRest,
-        ...(n && { n: copies }),
+        ...(n && { n: replicas }),
         ...(r && { r: numberOf(r, owners) }),
         ...(w && { w: numberOf(w, owners) }),
       },
@@ -33,7 +33,7 @@ export function sized({ sync, quorum, ...patch }: ActCluster, sites: number): Cl
   };
 }
 
-function defaultCopies(patch: ClusterPatch): number {
+function defaultReplicas(patch: ClusterPatch): number {
   const cluster = resolveCluster(patch);
   return cluster.ok ? cluster.value.quorum.n : 1;
 }
@@ -44,19 +44,19 @@ function numberOf(size: Size, of: number): number {
 }
 
 /** The maximum number of sites, or of voters under consensus. The remaining cities are clients or learners. */
-export function sitesAtMost({ preset }: ActCluster, { mode, failover }: Cluster): number {
+export function maxSitesFor({ preset }: ActCluster, { mode, failover }: Cluster): number {
   if (mode === "single") return 1;
   if (mode === "active-passive" && failover === "peer") return 2;
   // Presets that are a fixed primary and standby pair.
   if (presets.find(({ name }) => name === preset)?.sites === 2) return 2;
-  return mode === "consensus" ? votersAtMost : limits.sitesPerPod;
+  return mode === "consensus" ? maxVoters : limits.sitesPerPod;
 }
 
 /** The usual limit in practice, since every extra voter slows writes. */
-const votersAtMost = 5;
+const maxVoters = 5;
 
 /** The fewest sites that can demonstrate each mode. */
-const least: Readonly<Record<Cluster["mode"], number>> = {
+const minSitesByMode: Readonly<Record<Cluster["mode"], number>> = {
   single: 1,
   "active-passive": 2,
   "active-active": 2,
@@ -65,15 +65,18 @@ const least: Readonly<Record<Cluster["mode"], number>> = {
 };
 
 /** The smallest cluster size for which the configuration is valid, or null if there is none. */
-export function sitesAtLeast(patch: ActCluster): number | null {
+export function minSitesFor(patch: ActCluster): number | null {
   for (let sites = 1; sites <= limits.sitesPerPod; sites += 1) {
-    const cluster = resolveCluster(sized(patch, sites));
-    if (!cluster.ok || sites < least[cluster.value.mode]) continue;
-    if (unfitFor(cluster.value, nameless(sites)) === null) return sites;
+    const cluster = resolveCluster(resolveSizes(patch, sites));
+    if (!cluster.ok || sites < minSitesByMode[cluster.value.mode]) continue;
+    if (membershipProblem(cluster.value, dummySites(sites)) === null) return sites;
   }
   return null;
 }
 
-function nameless(sites: number) {
-  return Array.from({ length: sites }, (_, i) => `city-${i}` as Parameters<typeof unfitFor>[1][number]);
+function dummySites(sites: number) {
+  return Array.from(
+    { length: sites },
+    (_, i) => `city-${i}` as Parameters<typeof membershipProblem>[1][number],
+  );
 }

@@ -6,12 +6,12 @@ import {
   actResultSchema,
   actStepSchema,
   type HandStep,
-  type Tried,
-  triedSchema,
+  type MergeAttempt,
+  mergeAttemptSchema,
 } from "../protocol/lab/lesson";
 import type { Verb } from "../protocol/verb";
 import type { Formation } from "./formation";
-import type { PlacedSite, Places } from "./places";
+import type { PlacedSite, ResolvedPlaceholders } from "./places";
 import type { Act } from "./schema";
 
 const atMs = z.number();
@@ -63,9 +63,9 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   /** A student asks the lab to carry out a `byHand` step for them. */
   z.object({ type: z.literal("assist"), site: siteIdSchema, do: z.string() }),
   /** A student has run a merge function against all test cases. */
-  z.object({ type: z.literal("tried"), seat: seatIdSchema, act: z.string(), tried: triedSchema }),
+  z.object({ type: z.literal("tried"), seat: seatIdSchema, act: z.string(), tried: mergeAttemptSchema }),
   /** The teacher selects the merge function that the class will run. */
-  z.object({ type: z.literal("choose"), atMs, here, code: triedSchema.shape.code }),
+  z.object({ type: z.literal("choose"), atMs, here, code: mergeAttemptSchema.shape.code }),
   /** Pauses the lesson clock, and with it all automatic steps. */
   z.object({ type: z.literal("stop"), atMs }),
   z.object({ type: z.literal("go"), atMs }),
@@ -89,7 +89,7 @@ export type ActRun = {
   /** Faults and timers wait until the pod has been ready once (`at-work`). */
   readonly pod: "unseen" | "awaited" | "at-work";
   /** Null until the first verb of the act needs them. */
-  readonly places: Places | null;
+  readonly places: ResolvedPlaceholders | null;
   /** The number of completed break steps. `lastMs` is the time of the latest, or of the start of the break. */
   readonly done: number;
   readonly lastMs: number;
@@ -122,7 +122,7 @@ export type LessonState = {
   /** The predicted answer's index, by act and seat. */
   readonly answers: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** The latest passing merge function, or else the latest attempt, by act and seat. */
-  readonly written: Readonly<Record<string, Readonly<Record<string, Tried>>>>;
+  readonly written: Readonly<Record<string, Readonly<Record<string, MergeAttempt>>>>;
   /** The teacher's chosen merge function, by the act in which it was written. */
   readonly chosen: Readonly<Record<string, string>>;
   /** The latest round in which faults were injected, by act. */

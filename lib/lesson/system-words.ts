@@ -8,7 +8,7 @@ import type { ActCluster } from "./schema";
 const nameOf = (preset: string | undefined) => presets.find(({ name }) => name === preset)?.plainly;
 
 /** A preset's display name, such as "PostgreSQL, asynchronous". */
-export const presetWords = (preset: string): string => nameOf(preset) ?? preset;
+export const presetLabel = (preset: string): string => nameOf(preset) ?? preset;
 
 const modes: Readonly<Record<Cluster["mode"], string>> = {
   single: "Single server, no replica",
@@ -19,24 +19,24 @@ const modes: Readonly<Record<Cluster["mode"], string>> = {
 };
 
 /** A short label for an act's system. `runs` is set if it uses a student's merge function. */
-export function systemWords(patch: ActCluster, runs?: string): string {
+export function actSystemLabel(patch: ActCluster, runs?: string): string {
   if (runs !== undefined) return "Active-active, custom merge";
   const { preset, mode } = patch;
   const system = nameOf(preset) ?? modes[mode ?? "active-passive"];
-  const special = specialOf(patch);
-  if (special === null) return system;
-  return `${system.split(",")[0]}, ${special}`;
+  const qualifier = qualifierOf(patch);
+  if (qualifier === null) return system;
+  return `${system.split(",")[0]}, ${qualifier}`;
 }
 
 /** Describes a system that the class chose, for the act's result. */
 export function chosenSystem(cluster: Cluster): NonNullable<ActResult["system"]> {
   const preset = presetOf(cluster);
   const { mode, merge } = cluster;
-  return { preset, words: systemWords(preset === null ? { mode, merge } : { preset }) };
+  return { preset, words: actSystemLabel(preset === null ? { mode, merge } : { preset }) };
 }
 
 /** The act's most significant override, which replaces the preset's own qualifier in the label. */
-function specialOf({
+function qualifierOf({
   merge,
   mode,
   quorum,
@@ -54,21 +54,21 @@ function specialOf({
   if (fencing?.length === 0) return "no fencing";
   if (failover === "manual") return "manual failover";
   if (ack === "remote-apply") return "remote apply";
-  if (readFrom !== undefined) return readWords(readFrom);
+  if (readFrom !== undefined) return readRoutingLabel(readFrom);
   if (writeAt === "reject") return "read-only replicas";
-  if (route !== undefined) return routeWords(route);
+  if (route !== undefined) return routeLabel(route);
   if (detector?.timeoutMs !== undefined) return `${detector.timeoutMs / 1000} s failure timeout`;
   return ack === "async" ? "asynchronous" : null;
 }
 
-function readWords(readFrom: Cluster["readFrom"]): string {
+function readRoutingLabel(readFrom: Cluster["readFrom"]): string {
   if (readFrom === "local") return "replica reads";
   if (readFrom === "primary") return "primary reads";
   if (readFrom === "token") return "read-your-writes";
   return "pinMs" in readFrom ? "pinned to primary" : "bounded staleness";
 }
 
-function routeWords(route: Cluster["route"]): string {
+function routeLabel(route: Cluster["route"]): string {
   if (typeof route === "string") return "virtual IP";
   return "dnsTtlMs" in route ? "DNS failover" : "behind a proxy";
 }

@@ -1,9 +1,9 @@
 import { outsiders } from "../protocol/ids";
 import { cities } from "../scenario/cities";
 import { jsonPath, type Problem } from "../scenario/problem";
-import { type BreakVerb, type Lesson, placeNames } from "./schema";
+import { type BreakVerb, type Lesson, placeholderNames } from "./schema";
 
-const siteNames = [...placeNames, ...cities.map(({ id }) => id)];
+const siteNames = [...placeholderNames, ...cities.map(({ id }) => id)];
 const knownNames = new Set<string>([...siteNames, ...outsiders, "route"]);
 const synonyms = new Map([
   ["primary", "$leader"],
@@ -40,7 +40,7 @@ function suggestionFor(name: string): string {
     .sort((a, b) => a.distance - b.distance);
   const match = synonyms.get(name) ?? closest?.known;
   return match === undefined
-    ? `Use a city on the map or one of ${placeNames.join(", ")}.`
+    ? `Use a city on the map or one of ${placeholderNames.join(", ")}.`
     : `Did you mean ${match}?`;
 }
 

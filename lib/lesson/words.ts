@@ -7,9 +7,12 @@ import { isTakeawayNext } from "./state";
 import { modeOf } from "./written";
 
 /** The label of the teacher's Next button. */
-export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "run" | "isOver">): string {
+export function nextButtonLabel(
+  lesson: Lesson,
+  { run, isOver }: Pick<LessonState, "run" | "isOver">,
+): string {
   const act = lesson.acts[run?.index ?? -1];
-  if (run === null || act === undefined) return isOver ? "The lesson is over" : beginWords(lesson, 0);
+  if (run === null || act === undefined) return isOver ? "The lesson is over" : startActLabel(lesson, 0);
   switch (run.step) {
     case "predict":
       if (act.task.do === "merge") return "Show the solution";
@@ -17,44 +20,47 @@ export function nextWords(lesson: Lesson, { run, isOver }: Pick<LessonState, "ru
     case "break":
       if (run.asking !== null)
         return isDisruptive(run.asking.do) ? "Do it for them" : "Stop waiting for them";
-      return breakWords(act, run.done) ?? "Watch";
+      return breakStepLabel(act, run.done) ?? "Watch";
     case "see":
       return act.heal && act.break.length > 0 ? "Heal and show the result" : "Show the result";
     case "explain":
-      return isTakeawayNext(act, run) ? "Show the takeaway" : beginWords(lesson, run.index + 1);
+      return isTakeawayNext(act, run) ? "Show the takeaway" : startActLabel(lesson, run.index + 1);
     default:
       return unreachable(run.step);
   }
 }
 
-function beginWords({ acts }: Lesson, index: number): string {
+function startActLabel({ acts }: Lesson, index: number): string {
   const act = acts[index];
   return act === undefined ? "End the lesson" : `Start act ${index + 1}: ${act.title}`;
 }
 
-function breakWords(act: Act, from: number): string | null {
+function breakStepLabel(act: Act, from: number): string | null {
   const line = act.break[from];
-  return line === undefined ? null : lineWords(line, act.cluster);
+  return line === undefined ? null : describeStep(line, act.cluster);
 }
 
 /** Announces the act's most severe fault. Shown with the prediction question. */
-export function soonWords({ break: lines, cluster }: Act): string | null {
-  const gravest =
+export function describeUpcomingFault({ break: lines, cluster }: Act): string | null {
+  const mostSevere =
     lines.find((line) => line.do === "crash") ??
     lines.find((line) => line.do === "pause") ??
     lines.find((line) => line.do !== "op");
-  return gravest === undefined ? null : inAMoment(gravest, cluster);
+  return mostSevere === undefined ? null : inAMoment(mostSevere, cluster);
 }
 
 /** The teacher's script between the start of the task and the first fault. Null at any other time. */
-export function untilWords({ break: [first], task, cluster }: Act, { step, done }: ActRun): string | null {
+export function scriptBeforeFault(
+  { break: [first], task, cluster }: Act,
+  { step, done }: ActRun,
+): string | null {
   if (step !== "break" || done > 0 || first === undefined) return null;
   // An undelayed fault is about to be injected, and the bookings should come after it.
   const isAtOnce = first.when === undefined && first.afterMs === 0;
-  return `${task.do === "book" && isAtOnce ? "Do not book yet." : begin[task.do]} ${inAMoment(first, cluster)}`;
+  return `${task.do === "book" && isAtOnce ? "Do not book yet." : taskPrompts[task.do]} ${inAMoment(first, cluster)}`;
 }
 
-const begin: Readonly<Record<Act["task"]["do"], string>> = {
+const taskPrompts: Readonly<Record<Act["task"]["do"], string>> = {
   vote: "Vote, and keep voting.",
   write: "Write, and keep writing.",
   book: "Book a seat.",
@@ -64,7 +70,7 @@ const begin: Readonly<Record<Act["task"]["do"], string>> = {
 };
 
 function inAMoment(line: BreakVerb, cluster: Act["cluster"]): string {
-  const words = lineWords(line, cluster);
+  const words = describeStep(line, cluster);
   return `In a moment we ${words.charAt(0).toLowerCase()}${words.slice(1)}.`;
 }
 
@@ -75,9 +81,9 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   heal: "reconnect",
 };
 
-function lineWords(line: BreakVerb, cluster: Act["cluster"]): string {
+function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
   const primary = modeOf(cluster) === "consensus" ? "the leader" : "the primary";
-  const name = (place: string | undefined) => who(place, primary);
+  const name = (place: string | undefined) => describePlaceholder(place, primary);
   if (isByHand(line))
     return `Ask ${"site" in line ? whoIsAsked(line.site, primary) : "everybody"} to ${requests[line.do]}`;
   if (isFault(line)) return faultOf(line.do).ahead(line, name);
@@ -99,11 +105,11 @@ function lineWords(line: BreakVerb, cluster: Act["cluster"]): string {
 }
 
 function whoIsAsked(place: string, primary: string): string {
-  return place === "$few" || place === "$many" ? "half the class" : who(place, primary);
+  return place === "$few" || place === "$many" ? "half the class" : describePlaceholder(place, primary);
 }
 
 /** A placeholder as a noun phrase. */
-function who(place: string | undefined, primary = "the primary"): string {
+function describePlaceholder(place: string | undefined, primary = "the primary"): string {
   switch (place) {
     case "$leader":
       return primary;
@@ -121,28 +127,28 @@ function who(place: string | undefined, primary = "the primary"): string {
 }
 
 /** A fault as the subject and predicate of a sentence. */
-type AccidentWords = { readonly subject: string; readonly happens: string };
+type FaultPhrase = { readonly subject: string; readonly happens: string };
 
 /** For example, "the primary" and "crashes". */
-export function accidentWords(verb: PlacedVerb): AccidentWords {
+export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
   switch (verb.do) {
     case "partition": {
       const [only, ...others] = verb.groups;
       const isOne = others.length === 0 && only?.length === 1 && only[0] !== "$few" && only[0] !== "$many";
-      return isOne ? told(only[0], "is cut off") : { subject: "the network", happens: "is partitioned" };
+      return isOne ? phrase(only[0], "is cut off") : { subject: "the network", happens: "is partitioned" };
     }
     case "isolate":
-      return told(verb.site, "goes offline");
+      return phrase(verb.site, "goes offline");
     case "reconnect":
-      return told(verb.site, "reconnects");
+      return phrase(verb.site, "reconnects");
     case "crash":
-      return told(verb.site, verb.disk === "lost" ? "crashes with disk loss" : "crashes");
+      return phrase(verb.site, verb.disk === "lost" ? "crashes with disk loss" : "crashes");
     case "restart":
-      return told(verb.site, "restarts");
+      return phrase(verb.site, "restarts");
     case "pause":
-      return told(verb.site, "pauses");
+      return phrase(verb.site, "pauses");
     case "resume":
-      return told(verb.site, "resumes");
+      return phrase(verb.site, "resumes");
     case "cut":
     case "pull":
       return { subject: "a link", happens: "fails" };
@@ -154,15 +160,15 @@ export function accidentWords(verb: PlacedVerb): AccidentWords {
     case "link":
       return { subject: "the network", happens: "slows down" };
     case "clock":
-      return told(verb.site, `gets ${Math.abs((verb.skewMs ?? 0) / 1000)} s of clock skew`);
+      return phrase(verb.site, `gets ${Math.abs((verb.skewMs ?? 0) / 1000)} s of clock skew`);
     case "disk":
     case "apply":
-      return told(verb.site, "slows down");
+      return phrase(verb.site, "slows down");
     case "promote":
     case "failback":
-      return told(verb.site, "is promoted");
+      return phrase(verb.site, "is promoted");
     case "rejoin":
-      return told(verb.site, "rejoins");
+      return phrase(verb.site, "rejoins");
     case "op":
     case "resolve":
       return { subject: "a client", happens: "sends a request" };
@@ -173,8 +179,8 @@ export function accidentWords(verb: PlacedVerb): AccidentWords {
   }
 }
 
-function told(place: string | undefined, happens: string): AccidentWords {
-  return { subject: who(place), happens: place === "$replicas" ? plural(happens) : happens };
+function phrase(place: string | undefined, happens: string): FaultPhrase {
+  return { subject: describePlaceholder(place), happens: place === "$replicas" ? plural(happens) : happens };
 }
 
 const plurals: Readonly<Record<string, string>> = { is: "are", crashes: "crash", goes: "go" };
@@ -186,7 +192,7 @@ function plural(happens: string): string {
 }
 
 /** The faults that the lesson editor offers. A lesson file can use any verb. */
-export const usualAccidents: readonly PlacedVerb[] = [
+export const commonFaults: readonly PlacedVerb[] = [
   { do: "partition", groups: [["$leader"]] },
   { do: "crash", site: "$leader", disk: "kept" },
   { do: "crash", site: "$leader", disk: "lost" },

@@ -2,7 +2,7 @@ import { exercises } from "../exercise/exercises";
 import { unreachable } from "../kernel/assert";
 import type { SeatId } from "../protocol/ids";
 import type { ClassReport } from "../protocol/lab/class-report";
-import type { ActTask, ClassFunction, Tried } from "../protocol/lab/lesson";
+import type { ActTask, ClassFunction, MergeAttempt } from "../protocol/lab/lesson";
 import { presets } from "../scenario/presets/all";
 import type { Act, ActCluster, Lesson } from "./schema";
 import type { LessonState } from "./state";
@@ -35,12 +35,12 @@ function keyOf(task: ActTask["do"], isMerged: boolean): string {
 }
 
 /** Only this many of the most common functions are listed. */
-const toldMost = 12;
+const maxListedFunctions = 12;
 
-type Written = Pick<LessonState, "written" | "chosen">;
+type Submissions = Pick<LessonState, "written" | "chosen">;
 
 /** The merge exercise that supplies this act's functions: the act itself, or the one named by `runs`. */
-export function writingAct(lesson: Lesson, act: Act | undefined): Act | null {
+export function exerciseActFor(lesson: Lesson, act: Act | undefined): Act | null {
   if (act === undefined) return null;
   if (act.task.do === "merge") return act;
   return lesson.acts.find(({ id }) => id === act.runs) ?? null;
@@ -50,8 +50,8 @@ export function writingAct(lesson: Lesson, act: Act | undefined): Act | null {
  * The functions submitted in an act, most common first. Those with the same results on every test case are grouped
  * and represented by the shortest source.
  */
-export function functionsIn({ written, chosen }: Written, act: string): readonly ClassFunction[] {
-  const groups = new Map<number, Tried[]>();
+export function functionsIn({ written, chosen }: Submissions, act: string): readonly ClassFunction[] {
+  const groups = new Map<number, MergeAttempt[]>();
   for (const tried of Object.values(written[act] ?? {}))
     groups.set(tried.made, [...(groups.get(tried.made) ?? []), tried]);
   const functions = [...groups.values()].map((same) => {
@@ -63,25 +63,25 @@ export function functionsIn({ written, chosen }: Written, act: string): readonly
     (a, b) => b.cities - a.cities || a.wrong - b.wrong || (a.code < b.code ? -1 : 1),
   );
   const runs = chosen[act] ?? inOrder[0]?.code;
-  return inOrder.slice(0, toldMost).map((each) => ({ ...each, isChosen: each.code === runs }));
+  return inOrder.slice(0, maxListedFunctions).map((each) => ({ ...each, isChosen: each.code === runs }));
 }
 
 /** The seats whose function passes every test case. */
-export function whoHasIt({ written }: Written, act: string): readonly SeatId[] {
+export function solvedBy({ written }: Submissions, act: string): readonly SeatId[] {
   return Object.entries(written[act] ?? {}).flatMap(([seat, { wrong }]) =>
     wrong === 0 ? [seat as SeatId] : [],
   );
 }
 
 /** The submitted functions of each act, for the class report. */
-export function writtenIn({ acts }: Lesson, state: LessonState): NonNullable<ClassReport["written"]> {
+export function submissionsIn({ acts }: Lesson, state: LessonState): NonNullable<ClassReport["written"]> {
   return acts.flatMap(({ id, title, task }) => {
     const tried = Object.keys(state.written[id] ?? {}).length;
     if (tried === 0) return [];
     const hasRun = acts.some(({ id: other, runs }) => runs === id && state.played[other] !== undefined);
     const functions = functionsIn(state, id).map((each) => ({ ...each, isChosen: each.isChosen && hasRun }));
     const ask = exercises.find((exercise) => exercise.id === task.exercise)?.title ?? title;
-    return [{ act: title, ask, tried, solved: whoHasIt(state, id).length, functions }];
+    return [{ act: title, ask, tried, solved: solvedBy(state, id).length, functions }];
   });
 }
 
@@ -89,12 +89,12 @@ export function writtenIn({ acts }: Lesson, state: LessonState): NonNullable<Cla
  * The act's cluster configuration. If it runs a student's function, that is the teacher's choice, or else the most
  * common submission, or else the model answer.
  */
-export function clusterOf(lesson: Lesson, state: Written, act: Act): ActCluster {
+export function clusterOf(lesson: Lesson, state: Submissions, act: Act): ActCluster {
   const { cluster } = act;
-  const source = act.runs === undefined ? null : writingAct(lesson, act);
+  const source = act.runs === undefined ? null : exerciseActFor(lesson, act);
   if (source === null) return cluster;
-  const right = exercises.find(({ id }) => id === source.task.exercise)?.answers[0]?.code;
-  const code = state.chosen[source.id] ?? functionsIn(state, source.id)[0]?.code ?? right;
+  const modelAnswer = exercises.find(({ id }) => id === source.task.exercise)?.answers[0]?.code;
+  const code = state.chosen[source.id] ?? functionsIn(state, source.id)[0]?.code ?? modelAnswer;
   if (code === undefined) return cluster;
   const rules = [{ key: taskOf(act).key, rule: "code" as const, code }, ...(cluster.app?.rules ?? [])];
   return { ...cluster, app: { rules } };

@@ -31,17 +31,17 @@ export function leafOf({ value, write, edits, hash }: Agreed): Leaf {
  * The agreed state after a write that causally follows `held` (undefined for an absent key). Null if some rule might
  * treat the two as concurrent.
  */
-export function succeed(
+export function advanceAgreed(
   held: Agreed | undefined,
-  made: ReplicatedOp,
+  replicated: ReplicatedOp,
   write: Write,
   beats: Beats,
 ): Agreed | null {
-  const { op, context, revision, update } = made;
-  if (made.lwwHlc !== undefined || made.whole !== undefined) return null;
-  if (made.unread || made.apart) return null;
-  const value = valueUnder("lww", made);
-  if (revision === undefined || !liesAlike(value, op)) return null;
+  const { op, context, revision, update } = replicated;
+  if (replicated.lwwHlc !== undefined || replicated.whole !== undefined) return null;
+  if (replicated.unread || replicated.apart) return null;
+  const value = valueUnder("lww", replicated);
+  if (revision === undefined || !isSameInYjs(value, op)) return null;
   if (update === "" && canonicalJson(value) !== canonicalJson(held?.value ?? null)) return null;
   const { edits, hash, upon } = revision;
   const covered = { ...held?.covered, [write.stream]: write.seq };
@@ -52,7 +52,7 @@ export function succeed(
   if (isFresh && held.value === null && supersedes(next, held, beats)) return next;
   const [parent] = upon;
   const isChild = upon.length === 1 && parent?.stream === held.write.stream && parent.seq === held.write.seq;
-  return isChild && hasReadJust(held, context ?? {}) && supersedes(next, held, beats) ? next : null;
+  return isChild && hasReadExactly(held, context ?? {}) && supersedes(next, held, beats) ? next : null;
 }
 
 /** Whether every last-write-wins rule, each by its own clock, prefers `next`. */
@@ -64,7 +64,7 @@ export function supersedes(next: Agreed, held: Agreed, beats: Beats): boolean {
 }
 
 /** True if the writer had read exactly the writes stored here. Seeded data (`seq` 0) counts as read. */
-function hasReadJust({ write, covered }: Agreed, context: ReplicatedOp["shadow"]): boolean {
+function hasReadExactly({ write, covered }: Agreed, context: ReplicatedOp["shadow"]): boolean {
   if (write.seq > 0 && (context[write.stream] ?? -1) < write.seq) return false;
   for (const stream of Object.keys(context))
     if ((covered[stream] ?? -1) < (context[stream] ?? 0)) return false;
@@ -75,7 +75,7 @@ function hasReadJust({ write, covered }: Agreed, context: ReplicatedOp["shadow"]
  * False for an edit of text that contains surrogates: Yjs indexes by code unit but cannot store half a pair, so its
  * result might differ.
  */
-function liesAlike(value: TypedValue | null, op: WriteOperation): boolean {
+function isSameInYjs(value: TypedValue | null, op: WriteOperation): boolean {
   const isEdit = op.f === "insert" || op.f === "erase";
   return !isEdit || value?.type !== "text" || !/[\ud800-\udfff]/.test(value.value);
 }

@@ -22,7 +22,7 @@ type Frontier = {
 type Entry = { latest: Write; heads: readonly KnownWrite[] };
 
 /** Correct sites produce at most one head per stream. More can come only from forged version vectors. */
-const headsAtMost = 64;
+const maxHeads = 64;
 
 /**
  * Detects concurrent writes from their version vectors (`shadow`). Happened-before is transitive, so comparing with
@@ -41,7 +41,7 @@ export function createFrontier(): Frontier {
       if (entry.heads.some((head) => isSame(head.write, write))) return [];
       const unseen = entry.heads.filter((head) => !hasSeen(write.shadow, head.write));
       const isOld = unseen.some((head) => hasSeen(head.write.shadow, write));
-      entry.heads = isOld ? unseen : [...unseen, known].slice(-headsAtMost);
+      entry.heads = isOld ? unseen : [...unseen, known].slice(-maxHeads);
       if (compareLwwHlc(write, entry.latest) > 0) entry.latest = write;
       return unseen.filter((head) => !hasSeen(head.write.shadow, write));
     },

@@ -1,18 +1,18 @@
-import type { MergeCopy, StampedKey, Write } from "../protocol/site/merge-copy";
+import type { MergeFullSync, StampedKey, Write } from "../protocol/site/merge-copy";
 import type { State } from "./store-state";
-import type { Mark } from "./write";
+import type { TombstoneStamp } from "./write";
 
 /** A deleted key and its tombstones under all rules. */
-export type Grave = { readonly key: string; readonly writes: readonly Mark[] };
+export type DeletedKey = { readonly key: string; readonly writes: readonly TombstoneStamp[] };
 
 /** One rule's tombstones for a key, and a function that purges them. */
-type Cell = { readonly writes: readonly Mark[]; readonly bury: () => void };
+type Cell = { readonly writes: readonly TombstoneStamp[]; readonly bury: () => void };
 
 /**
  * All tombstones, by key. A key may be deleted under some rules and present under others. Keys under a `sum` rule are
  * never purged, because the sum includes changes from before the delete.
  */
-export function gravesOf(state: State): readonly Grave[] {
+export function listTombstones(state: State): readonly DeletedKey[] {
   return [...state.graves].flatMap((key) => {
     const cells = cellsOf(state, key);
     if (cells.length === 0) state.graves.delete(key);
@@ -24,7 +24,7 @@ export function gravesOf(state: State): readonly Grave[] {
  * Purges a key's tombstones under every rule, leaving live values. With `fromLog`, also truncates the log up to those
  * writes.
  */
-export function bury(state: State, key: string, fromLog: boolean): void {
+export function purgeTombstones(state: State, key: string, fromLog: boolean): void {
   for (const { writes, bury: forget } of cellsOf(state, key)) {
     forget();
     for (const { stream, seq } of fromLog ? writes : []) state.log.forget(stream, seq);
@@ -35,7 +35,7 @@ export function bury(state: State, key: string, fromLog: boolean): void {
 }
 
 /** The values that a snapshot would resurrect because their tombstones were purged here. */
-export function returningIn({ known, seen }: State, { agreed, lww }: MergeCopy): readonly StampedKey[] {
+export function resurrectedBy({ known, seen }: State, { agreed, lww }: MergeFullSync): readonly StampedKey[] {
   return [...agreed, ...lww].filter(({ key, value, write: { stream, seq } }) => {
     const wasSeen = seq > 0 && seq <= (seen[stream] ?? 0);
     return wasSeen && value !== null && !known.has(key);
@@ -58,10 +58,10 @@ function cellsOf(state: State, key: string): readonly Cell[] {
 
 /** An agreed key has one tombstone, shared by all rules. */
 function agreedCell({ known, agreed, rules }: State, key: string, write: Write): Cell {
-  const bury = () => {
+  const purgeTombstones = () => {
     known.delete(key);
     agreed.touch(key);
     for (const rule of rules.all) rule.forgotten?.(write);
   };
-  return { writes: [write], bury };
+  return { writes: [write], bury: purgeTombstones };
 }

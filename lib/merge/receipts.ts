@@ -31,12 +31,12 @@ export function createReceipts(): Receipts {
   let written: Receipt[] = [];
   let list: readonly Receipt[] | null = null;
 
-  function standing(): Receipt[] {
+  function currentReceipts(): Receipt[] {
     return written.filter((receipt) => latest.get(receipt.merge)?.get(receipt.op) === receipt);
   }
 
-  function forgetOldest(): void {
-    const known = standing();
+  function evictOldest(): void {
+    const known = currentReceipts();
     written = known.slice(-limits.receiptsKept);
     for (const { merge, op } of known.slice(0, -limits.receiptsKept)) latest.get(merge)?.delete(op);
   }
@@ -46,22 +46,28 @@ export function createReceipts(): Receipts {
       latest.get(receipt.merge)?.set(receipt.op, receipt);
       written.push(receipt);
       list = null;
-      if (written.length >= 4 * limits.receiptsKept) forgetOldest();
+      if (written.length >= 4 * limits.receiptsKept) evictOldest();
     },
     outcomeOf: (merge, op) => latest.get(merge)?.get(op)?.outcome ?? null,
     list() {
-      list ??= Object.freeze(standing().slice(-limits.receiptsKept).reverse());
+      list ??= Object.freeze(currentReceipts().slice(-limits.receiptsKept).reverse());
       return list;
     },
   };
 }
 
 /** Receipt for a write that survived a conflict. */
-export function kept(merge: MergeRule, key: string, write: Write, why: string): Receipt {
+export function keptReceipt(merge: MergeRule, key: string, write: Write, why: string): Receipt {
   return { op: write.opId, key, merge, outcome: "kept", by: null, unseen: false, why };
 }
 
 /** Receipt for a write that lost to one that had not seen it. */
-export function overwritten(merge: MergeRule, key: string, write: Write, by: OpId, why: string): Receipt {
+export function overwrittenReceipt(
+  merge: MergeRule,
+  key: string,
+  write: Write,
+  by: OpId,
+  why: string,
+): Receipt {
   return { op: write.opId, key, merge, outcome: "overwritten", by, unseen: true, why };
 }

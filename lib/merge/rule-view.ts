@@ -42,11 +42,11 @@ export function createRuleView(show: (key: string) => ShownValue, base: RuleView
   const stale = new Set<string>();
   const undigested = new Set<string>();
   const digests = new Map<string, Lanes>();
-  let total: Lanes = none;
-  let keys: Made<ShownKey> | null = null;
-  let values: Made<Json> | null = null;
+  let total: Lanes = zeroLanes;
+  let keys: Cached<ShownKey> | null = null;
+  let values: Cached<Json> | null = null;
 
-  function look(key: string): void {
+  function recompute(key: string): void {
     const next = show(key);
     if (isPresent(next)) shown.set(key, next);
     else shown.delete(key);
@@ -55,15 +55,15 @@ export function createRuleView(show: (key: string) => ShownValue, base: RuleView
   }
 
   function refresh(): void {
-    for (const key of stale) look(key);
+    for (const key of stale) recompute(key);
     stale.clear();
   }
 
   /** The digest is a sum over keys, so it can be updated incrementally. */
   function redigest(key: string): void {
     const now = shown.get(key);
-    const next = now === undefined ? none : digestOfKey(key, now);
-    total = add(total, subtract(next, digests.get(key) ?? none));
+    const next = now === undefined ? zeroLanes : digestOfKey(key, now);
+    total = add(total, subtract(next, digests.get(key) ?? zeroLanes));
     if (now === undefined) digests.delete(key);
     else digests.set(key, next);
   }
@@ -78,19 +78,19 @@ export function createRuleView(show: (key: string) => ShownValue, base: RuleView
   return {
     touch: (key) => stale.add(key),
     settle(key) {
-      look(key);
+      recompute(key);
       redigest(key);
       stale.delete(key);
       undigested.delete(key);
     },
     keys() {
       refresh();
-      keys = over(base?.keys() ?? null, keys, shown, (each) => each);
+      keys = overlay(base?.keys() ?? null, keys, shown, (each) => each);
       return keys.all;
     },
     values() {
       refresh();
-      values = over(base?.values() ?? null, values, shown, ({ value }) => value);
+      values = overlay(base?.values() ?? null, values, shown, ({ value }) => value);
       return values.all;
     },
     digest: () => hexOf(lanes()),
@@ -103,25 +103,25 @@ function isPresent(shown: ShownValue): shown is ShownKey {
 }
 
 /** A cached result and the base it was built on. */
-type Made<T> = {
+type Cached<T> = {
   readonly all: Readonly<Record<string, T>>;
   readonly beneath: Readonly<Record<string, T>> | null;
 };
 
 /** Overlays `shown` on `beneath`, reusing `before` if nothing changed. */
-function over<T>(
-  beneath: Made<T>["beneath"],
-  before: Made<T> | null,
+function overlay<T>(
+  beneath: Cached<T>["beneath"],
+  before: Cached<T> | null,
   shown: ReadonlyMap<string, ShownKey>,
   pick: (shown: ShownKey) => T,
-): Made<T> {
+): Cached<T> {
   if (before !== null && before.beneath === beneath) return before;
   if (beneath !== null && shown.size === 0) return { all: beneath, beneath };
   const own = [...shown].map(([key, each]) => [key, pick(each)] as const);
   return { all: Object.freeze({ ...beneath, ...Object.fromEntries(own) }), beneath };
 }
 
-const none: Lanes = [0, 0, 0, 0];
+const zeroLanes: Lanes = [0, 0, 0, 0];
 
 function add(a: Lanes, b: Lanes): Lanes {
   return [(a[0] + b[0]) >>> 0, (a[1] + b[1]) >>> 0, (a[2] + b[2]) >>> 0, (a[3] + b[3]) >>> 0];

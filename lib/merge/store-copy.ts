@@ -2,34 +2,34 @@ import { receiveHlc } from "../clock/hlc";
 import { covers, mergeVectors } from "../clock/vector";
 import type { OpId } from "../protocol/ids";
 import type { StoredKey } from "../protocol/site/log-entry";
-import type { AgreedKey, MergeCopy, Write } from "../protocol/site/merge-copy";
+import type { AgreedKey, MergeFullSync, Write } from "../protocol/site/merge-copy";
 import { typedValueSchema } from "../protocol/site/replicated-op";
 import type { Vector } from "../protocol/vector";
 import { type Agreed, type Beats, supersedes } from "./agreed";
 import { isHeld } from "./graves";
 import type { UpdateRefusal } from "./rules/crdt-guard";
 import { revisionOf } from "./rules/revision-tree";
-import { raise, raised, type State } from "./store-state";
-import { agree, beatsIn, mayAgree, mergeApart, setApart } from "./take";
+import { maxVector, raise, type State } from "./store-state";
+import { beatsIn, mayAgree, mergeIntoSplitKey, setAgreed, splitKey } from "./take";
 import { type Knowledge, knownBy } from "./write";
 
 /** Snapshots the store, for a site that is starting or has fallen behind the log. */
-export function copyState({ seen, past, hlc, known, rules }: State): MergeCopy {
-  const agreed = [...known].flatMap(([key, held]) => (held === null ? [] : [bare(key, held)]));
+export function snapshotStore({ seen, past, hlc, known, rules }: State): MergeFullSync {
+  const agreed = [...known].flatMap(([key, held]) => (held === null ? [] : [toAgreedKey(key, held)]));
   const parts = rules.all.map(({ copies }) => copies.make());
   // Together the rules supply the remaining fields of the schema.
-  return Object.assign({ kind: "merge", seen, past: { ...past }, hlc, agreed }, ...parts) as MergeCopy;
+  return Object.assign({ kind: "merge", seen, past: { ...past }, hlc, agreed }, ...parts) as MergeFullSync;
 }
 
 /**
  * Merges a snapshot. A write that only one side stores survives unless the other side has seen it, which means it was
  * replaced or deleted there. A snapshot that Yjs rejects changes nothing.
  */
-export function installCopy(
+export function mergeStoreSnapshot(
   state: State,
-  copy: MergeCopy,
+  copy: MergeFullSync,
   wall: number,
-  forgets: boolean,
+  tombstonesExpire: boolean,
 ): UpdateRefusal | null {
   const { known, rules } = state;
   for (const { copies } of rules.all) {
@@ -37,28 +37,35 @@ export function installCopy(
     if (refusal !== null) return refusal;
   }
   const isEmpty = known.size === 0 && Object.keys(state.seen).length === 0;
-  const knowledge = forgets ? null : { here: knownBy(state.seen, isEmpty), there: knownBy(copy.seen, false) };
-  const apart = new Set(rules.all.flatMap(({ copies }) => copies.keysIn(copy).map(({ key }) => key)));
-  for (const key of apart) setApart(state, key);
+  const knowledge = tombstonesExpire
+    ? null
+    : { here: knownBy(state.seen, isEmpty), there: knownBy(copy.seen, false) };
+  const splitKeys = new Set(rules.all.flatMap(({ copies }) => copies.keysIn(copy).map(({ key }) => key)));
+  for (const key of splitKeys) splitKey(state, key);
   for (const { key, ...one } of copy.agreed) installAgreed(state, key, { ...one, op: null }, knowledge);
-  if (knowledge !== null) dropAbsent(state, copy, apart, knowledge);
+  if (knowledge !== null) dropAbsent(state, copy, splitKeys, knowledge);
   for (const { copies } of rules.all) copies.install(copy, knowledge);
-  for (const key of [...copy.agreed.map(({ key }) => key), ...apart]) state.graves.add(key);
+  for (const key of [...copy.agreed.map(({ key }) => key), ...splitKeys]) state.graves.add(key);
   for (const key of [...known.keys()]) if (!isHeld(state, key)) known.delete(key);
   for (const [stream, n] of Object.entries(copy.seen)) {
     if (n > (state.seen[stream] ?? 0)) state.log.restart(stream, n);
   }
-  state.seen = raised(state.seen, copy.seen);
+  state.seen = maxVector(state.seen, copy.seen);
   raise(state.past, copy.past);
   state.hlc = receiveHlc(state.hlc, copy.hlc, wall);
   return null;
 }
 
 /** Drops what the sender has seen but no longer stores, because it was replaced, or deleted and purged. */
-function dropAbsent(state: State, copy: MergeCopy, apart: ReadonlySet<string>, knowledge: Knowledge): void {
+function dropAbsent(
+  state: State,
+  copy: MergeFullSync,
+  splitKeys: ReadonlySet<string>,
+  knowledge: Knowledge,
+): void {
   const agreed = new Set(copy.agreed.map(({ key }) => key));
   for (const [key, held] of state.known) {
-    if (held === null || agreed.has(key) || apart.has(key) || !knowledge.there(held.write)) continue;
+    if (held === null || agreed.has(key) || splitKeys.has(key) || !knowledge.there(held.write)) continue;
     state.known.delete(key);
     state.agreed.touch(key);
   }
@@ -72,21 +79,21 @@ function dropAbsent(state: State, copy: MergeCopy, apart: ReadonlySet<string>, k
 function installAgreed(state: State, key: string, theirs: Agreed, knowledge: Knowledge | null): void {
   const ours = state.known.get(key);
   const beats = beatsIn(state);
-  if (ours && isPartOf(theirs, ours, beats)) return;
+  if (ours && isAncestorOf(theirs, ours, beats)) return;
   // Seen here but no longer stored: it was replaced, or deleted and purged.
   if (ours !== null && knowledge?.here(theirs.write)) return;
-  const isOne = ours === undefined || (ours !== null && isPartOf(ours, theirs, beats));
+  const canFastForward = ours === undefined || (ours !== null && isAncestorOf(ours, theirs, beats));
   const isGone = ours && knowledge?.there(ours.write) === true && !isSame(ours, theirs);
-  if ((isOne || isGone) && mayAgree(state, key, theirs.value))
-    agree(state, key, { ...theirs, covered: mergeVectors(ours?.covered ?? {}, theirs.covered) });
+  if ((canFastForward || isGone) && mayAgree(state, key, theirs.value))
+    setAgreed(state, key, { ...theirs, covered: mergeVectors(ours?.covered ?? {}, theirs.covered) });
   else {
-    setApart(state, key);
-    mergeApart(state, key, theirs, knowledge);
+    splitKey(state, key);
+    mergeIntoSplitKey(state, key, theirs, knowledge);
   }
 }
 
 /** True if the history of `late` includes that of `early`. */
-function isPartOf(early: Agreed, late: Agreed, beats: Beats): boolean {
+function isAncestorOf(early: Agreed, late: Agreed, beats: Beats): boolean {
   return covers(late.covered, early.covered) && (isSame(early, late) || supersedes(late, early, beats));
 }
 
@@ -94,12 +101,12 @@ function isSame({ write: a }: Agreed, { write: b }: Agreed): boolean {
   return a.stream === b.stream && a.seq === b.seq;
 }
 
-function bare(key: string, { value, write, covered, edits, hash }: Agreed): AgreedKey {
+function toAgreedKey(key: string, { value, write, covered, edits, hash }: Agreed): AgreedKey {
   return { key, value, write, covered, edits, hash };
 }
 
 /** Lower than the timestamp of any clock. */
-const beginning = -(2 ** 52);
+const seedTimestamp = -(2 ** 52);
 
 /**
  * Imports data on entering active-active mode. Seeded writes count as seen by every site and lose to any later write.
@@ -116,8 +123,8 @@ export function seedKeys(state: State, keys: readonly StoredKey[], shadow: Vecto
       stream,
       seq: 0,
       site,
-      wallMs: beginning,
-      hlc: { l: beginning, c: 0 },
+      wallMs: seedTimestamp,
+      hlc: { l: seedTimestamp, c: 0 },
       shadow: {},
     };
     for (const rule of state.rules.all) rule.seed?.(key, typed.data, write);
@@ -126,6 +133,6 @@ export function seedKeys(state: State, keys: readonly StoredKey[], shadow: Vecto
     installAgreed(state, key, seeded, null);
     state.graves.add(key);
   }
-  state.seen = raised(state.seen, shadow);
+  state.seen = maxVector(state.seen, shadow);
   raise(state.past, shadow);
 }

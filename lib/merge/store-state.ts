@@ -8,7 +8,7 @@ import { createOpLog, type OpLog } from "./op-log";
 import type { Receipts } from "./receipts";
 import { createRuleView, type RuleView, type ShownValue } from "./rule-view";
 import { createRules, type Rules } from "./rules/all";
-import type { StampedBy } from "./rules/rule";
+import type { LwwSettings } from "./rules/rule";
 import { streamOf } from "./write";
 
 /** The data of an active-active site. Only the store's functions mutate it. */
@@ -42,7 +42,7 @@ export type State = {
 export function createState(
   site: SiteId,
   actor: number,
-  { lwwAxis, only }: Pick<State, "only"> & { readonly lwwAxis: StampedBy },
+  { lwwAxis, only }: Pick<State, "only"> & { readonly lwwAxis: LwwSettings },
   receipts: Receipts | null,
 ): State {
   const known: State["known"] = new Map();
@@ -57,7 +57,7 @@ export function createState(
   });
   const agreed = createRuleView((key) => {
     const held = known.get(key) ?? null;
-    return held === null ? nothing : showAgreed(held);
+    return held === null ? absent : showAgreed(held);
   });
   const viewOf = (rule: MergeRule) => [rule, createRuleView(rules.by[rule].show, agreed)] as const;
   const views = Object.fromEntries(mergeRules.map(viewOf)) as State["views"];
@@ -85,7 +85,7 @@ export function readKey({ known, rules }: State, rule: MergeRule, key: string): 
  * The causal context for a read: every write to the key that any rule has applied here. A write rejected by one rule
  * may be visible under another.
  */
-export function readAt({ known, rules }: State, key: string): Vector {
+export function readContextOf({ known, rules }: State, key: string): Vector {
   const agreed = known.get(key) ?? null;
   if (agreed !== null) return agreed.covered;
   return rules.all.reduce<Vector>((read, rule) => mergeVectors(read, rule.read?.(key) ?? {}), {});
@@ -100,10 +100,10 @@ export function raise(vector: Record<string, number>, other: Vector): void {
 }
 
 /** Non-mutating `raise`. */
-export function raised(vector: Vector, other: Vector): Vector {
+export function maxVector(vector: Vector, other: Vector): Vector {
   const both = { ...vector };
   raise(both, other);
   return both;
 }
 
-const nothing: ShownValue = { value: null, type: null, version: null };
+const absent: ShownValue = { value: null, type: null, version: null };

@@ -7,20 +7,20 @@ import { type OpId, opIdOf, type SessionId, type SiteId } from "../protocol/ids"
 import { limits } from "../protocol/limits";
 import type { WriteOperation } from "../protocol/operation";
 import type { StoredKey } from "../protocol/site/log-entry";
-import type { MergeCopy, StampedKey, Write } from "../protocol/site/merge-copy";
+import type { MergeFullSync, StampedKey, Write } from "../protocol/site/merge-copy";
 import { incarnationsPerSite, type ReplicatedOp } from "../protocol/site/replicated-op";
 import type { Hlc, Vector } from "../protocol/vector";
-import { bury, type Grave, gravesOf, returningIn } from "./graves";
+import { type DeletedKey, listTombstones, purgeTombstones, resurrectedBy } from "./graves";
 import type { LoggedOp } from "./op-log";
 import { createReceipts, type Receipt } from "./receipts";
 import type { ShownKey, ShownValue } from "./rule-view";
 import type { UpdateRefusal } from "./rules/crdt-guard";
 import { packValues } from "./rules/lww-value";
-import type { Plan, StampedBy, WantedWrite } from "./rules/rule";
-import { type Context, contextOf, type Present } from "./rules/siblings";
-import { copyState, installCopy, seedKeys } from "./store-copy";
-import { createState, readAt, readKey, type State, versionOf } from "./store-state";
-import { mayAgree, setApart, takeWrite } from "./take";
+import type { LwwSettings, Plan, ProposedWrite } from "./rules/rule";
+import { type Context, contextOf, type LiveSibling } from "./rules/siblings";
+import { mergeStoreSnapshot, seedKeys, snapshotStore } from "./store-copy";
+import { createState, readContextOf, readKey, type State, versionOf } from "./store-state";
+import { applyToRules, mayAgree, splitKey } from "./take";
 import { applyWrite, type Refusal } from "./typed-value";
 import { streamOf } from "./write";
 
@@ -81,7 +81,7 @@ export type MergeStore = {
   readonly context: (key: string) => Vector;
   readonly version: (rule: MergeRule, key: string) => string | null;
   /** The version a write would replace: the field's if versions are per field, otherwise the key's. */
-  readonly versionMet: (rule: MergeRule, op: WriteOperation) => string | null;
+  readonly versionReplacedBy: (rule: MergeRule, op: WriteOperation) => string | null;
   readonly keys: (rule: MergeRule) => Readonly<Record<string, ShownKey>>;
   readonly values: (rule: MergeRule) => Readonly<Record<string, Json>>;
   readonly digest: (rule: MergeRule) => string;
@@ -93,24 +93,24 @@ export type MergeStore = {
   readonly hlc: () => Hlc;
   /** The writes that a peer with this `seen` lacks, in causal order, or "copy" if it needs a snapshot. */
   readonly missingFor: (seen: Vector) => readonly LoggedOp[] | "copy";
-  readonly copy: () => MergeCopy;
+  readonly copy: () => MergeFullSync;
   /** Sets the application rules. Stored values stay, but visible ones may change. */
   readonly setAppRules: (rules: readonly AppRule[]) => void;
   /**
    * Merges a snapshot. Returns null on success and changes nothing on failure. Values that either side has seen but
    * no longer stores are dropped. With `tombstonesExpire` they are resurrected instead.
    */
-  readonly install: (copy: MergeCopy, wall: number, forgets?: boolean) => UpdateRefusal | null;
+  readonly install: (copy: MergeFullSync, wall: number, tombstonesExpire?: boolean) => UpdateRefusal | null;
   /** A snapshot's visible writes under a rule. Covers only agreed keys if the rule merges values. */
-  readonly writesIn: (rule: MergeRule, copy: MergeCopy) => readonly StampedKey[];
+  readonly writesIn: (rule: MergeRule, copy: MergeFullSync) => readonly StampedKey[];
   /** The values that a snapshot would resurrect because their tombstones were purged here. */
-  readonly returning: (copy: MergeCopy) => readonly StampedKey[];
+  readonly returning: (copy: MergeFullSync) => readonly StampedKey[];
   /** The tombstones, by key. */
-  readonly graves: () => readonly Grave[];
+  readonly graves: () => readonly DeletedKey[];
   /** Call when announcing `seen` to peers, which may then prune their merge-function history. */
   readonly tell: () => void;
   /** Prunes versions that precede one that every future writer will have read. */
-  readonly forgetVersions: (isReadByAll: (write: Write) => boolean) => void;
+  readonly pruneVersions: (isReadByAll: (write: Write) => boolean) => void;
   /** Number of versions retained for merge functions that `seen` does not cover. */
   readonly versionsLackedBy: (seen: Vector) => number;
   /** Purges a key's tombstones. `fromLog` also truncates the log, so a peer that lacks them gets a snapshot. */
@@ -120,10 +120,10 @@ export type MergeStore = {
   /** Exports the keys under one rule for primary-replica mode. */
   readonly portable: (rule: MergeRule) => readonly StoredKey[];
   /** The siblings that `portable` omits, since that mode has one value per key. */
-  readonly leftBeside: (rule: MergeRule) => readonly LeftBeside[];
+  readonly droppedSiblings: (rule: MergeRule) => readonly DroppedSibling[];
 };
 
-const byTime: StampedBy = { order: "time", unit: "key" };
+const byTime: LwwSettings = { order: "time", unit: "key" };
 
 /**
  * Creates a site's empty store. `actor` identifies its current disk (`actorOf`). Receipts are for display and take
@@ -142,7 +142,7 @@ export function createMergeStore(
     { lwwAxis: lww, only },
     receipts === "kept" ? createReceipts() : null,
   );
-  state.owners.set(placeOf(actor), site);
+  state.owners.set(podIndexOf(actor), site);
   return {
     accept: (request, served) => accept(state, request, served),
     transfer: (request) => transfer(state, request),
@@ -152,9 +152,9 @@ export function createMergeStore(
     isDue: (op) => isDue(state, op),
     read: (rule, key) => readKey(state, rule, key),
     stalledWrites: (rule, key) => state.rules.by[rule].stalledWrites?.(key) ?? null,
-    context: (key) => readAt(state, key),
+    context: (key) => readContextOf(state, key),
     version: (rule, key) => versionOf(state, rule, key),
-    versionMet: (rule, op) => versionMet(state, rule, op),
+    versionReplacedBy: (rule, op) => versionReplacedBy(state, rule, op),
     keys: (rule) => state.views[rule].keys(),
     values: (rule) => state.views[rule].values(),
     digest: (rule) => state.views[rule].digest(),
@@ -167,27 +167,28 @@ export function createMergeStore(
       const changed = state.rules.all.filter((rule) => rule.follow?.(rules));
       if (changed.length === 0) return;
       for (const [key, held] of state.known) {
-        if (held !== null && !mayAgree(state, key)) setApart(state, key);
+        if (held !== null && !mayAgree(state, key)) splitKey(state, key);
         for (const rule of changed) rule.reconsider?.(key);
       }
     },
-    copy: () => copyState(state),
-    install: (copy, wall, forgets = false) => installCopy(state, copy, wall, forgets),
+    copy: () => snapshotStore(state),
+    install: (copy, wall, tombstonesExpire = false) =>
+      mergeStoreSnapshot(state, copy, wall, tombstonesExpire),
     writesIn: (rule, copy) => [...copy.agreed, ...(state.rules.by[rule].copies.writesIn?.(copy) ?? [])],
-    returning: (copy) => returningIn(state, copy),
-    graves: () => gravesOf(state),
+    returning: (copy) => resurrectedBy(state, copy),
+    graves: () => listTombstones(state),
     tell() {
       for (const rule of state.rules.all) rule.tell?.(state.seen);
     },
-    forgetVersions(isReadByAll) {
-      for (const rule of state.rules.all) rule.forgetVersions?.(isReadByAll);
+    pruneVersions(isReadByAll) {
+      for (const rule of state.rules.all) rule.pruneVersions?.(isReadByAll);
     },
     versionsLackedBy: (seen) =>
       state.rules.all.reduce((sum, rule) => sum + (rule.versionsLackedBy?.(seen) ?? 0), 0),
-    bury: (key, fromLog) => bury(state, key, fromLog),
+    bury: (key, fromLog) => purgeTombstones(state, key, fromLog),
     seed: (keys, shadow) => seedKeys(state, keys, shadow),
     portable: (rule) => portableKeys(state, rule),
-    leftBeside: (rule) => leftBeside(state, rule),
+    droppedSiblings: (rule) => droppedSiblings(state, rule),
   };
 }
 
@@ -197,7 +198,7 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
     const why = `A site holds at most ${limits.keysPerSite} keys, deleted ones included.`;
     return err({ error: "TOO_MANY_KEYS", why });
   }
-  const held = readAt(state, op.key);
+  const held = readContextOf(state, op.key);
   const read = state.rules.all.reduce<Vector>(
     (known, rule) => mergeVectors(known, rule.told?.(op.key) ?? {}),
     contextOf(held, op, request.context),
@@ -209,47 +210,47 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   if (!asServed.ok) return asServed;
   const refusedBy = mergeRules.filter((rule) => !plans[rule].result.ok);
   state.hlc = sendHlc(state.hlc, wall);
-  const made = stampWrite(state, request);
-  for (const name of mergeRules) state.rules.by[name].write?.(made, refusedBy.includes(name));
-  if (Object.keys(read).length > 0) made.context = read;
-  if (isUnread) made.unread = isUnread;
+  const replicated = stampWrite(state, request);
+  for (const name of mergeRules) state.rules.by[name].write?.(replicated, refusedBy.includes(name));
+  if (Object.keys(read).length > 0) replicated.context = read;
+  if (isUnread) replicated.unread = isUnread;
   // A whole value includes earlier edits that have not arrived yet, but a Yjs update does not.
-  if (!covers(state.seen, held)) made.apart = true;
-  if (refusedBy.length > 0) made.refusedBy = refusedBy;
+  if (!covers(state.seen, held)) replicated.apart = true;
+  if (refusedBy.length > 0) replicated.refusedBy = refusedBy;
   Object.assign(
-    made,
+    replicated,
     packValues(op, (rule) => plans[rule].result),
   );
-  for (const rule of mergeRules) Object.assign(made, plans[rule].carries);
-  takeWrite(state, made, refusedBy);
+  for (const rule of mergeRules) Object.assign(replicated, plans[rule].carries);
+  applyToRules(state, replicated, refusedBy);
   const isCount = op.f === "increment" || op.f === "reserve";
   const value = isCount ? (asServed.value?.value ?? null) : null;
-  return ok({ op: made, bytes: state.log.add(state.stream, made).bytes, value });
+  return ok({ op: replicated, bytes: state.log.add(state.stream, replicated).bytes, value });
 }
 
 /** Plans a write under every rule. For an agreed key the result is computed once. */
-function planWrite({ known, rules, only }: State, wanted: WantedWrite): Readonly<Record<MergeRule, Plan>> {
-  const held = known.get(wanted.op.key);
-  const same = held === null ? null : applyWrite(held?.value ?? null, wanted.op);
+function planWrite({ known, rules, only }: State, request: ProposedWrite): Readonly<Record<MergeRule, Plan>> {
+  const held = known.get(request.op.key);
+  const agreedResult = held === null ? null : applyWrite(held?.value ?? null, request.op);
   const plans = {} as Record<MergeRule, Plan>;
   for (const rule of mergeRules)
-    plans[rule] = only === null || rule === only ? rules.by[rule].plan(wanted, same) : notKept;
+    plans[rule] = only === null || rule === only ? rules.by[rule].plan(request, agreedResult) : ruleDisabled;
   return plans;
 }
 
-const notKept: Plan = { result: err({ error: "BAD_OPERATION", why: "This rule is not kept here." }) };
+const ruleDisabled: Plan = { result: err({ error: "BAD_OPERATION", why: "This rule is not kept here." }) };
 
 /** Builds the rule-independent fields of the next write in this site's stream. */
 function stampWrite(state: State, { opId, session, op, wall, deps }: WriteRequest): ReplicatedOp {
   const { site: origin, actor, hlc, past, stream } = state;
   const seq = (state.seen[stream] ?? 0) + 1;
   const shadow = { ...past, [stream]: seq };
-  const made = { origin, actor, seq, opId, session, op, wallMs: wall, hlc, shadow, update: "" };
-  return Object.assign(made, depsOf(state, deps));
+  const replicated = { origin, actor, seq, opId, session, op, wallMs: wall, hlc, shadow, update: "" };
+  return Object.assign(replicated, depsOf(state, deps));
 }
 
 function transfer(state: State, { session, wall, key, to, amount }: TransferRequest): LoggedOp | null {
-  const given = state.rules.all.flatMap((rule) => rule.giveRights?.(key, to, amount) ?? []).at(0);
+  const given = state.rules.all.flatMap((rule) => rule.transferRights?.(key, to, amount) ?? []).at(0);
   if (given === undefined) return null;
   state.hlc = sendHlc(state.hlc, wall);
   const { site: origin, actor, hlc } = state;
@@ -260,21 +261,21 @@ function transfer(state: State, { session, wall, key, to, amount }: TransferRequ
     shadow: { ...state.past, [state.stream]: seq },
     rights: given.rights,
   };
-  takeWrite(state, moved, []);
+  applyToRules(state, moved, []);
   return state.log.add(state.stream, moved);
 }
 
-function versionMet(state: State, rule: MergeRule, op: WriteOperation): string | null {
+function versionReplacedBy(state: State, rule: MergeRule, op: WriteOperation): string | null {
   const isPart = op.f === "patch" && !state.known.get(op.key);
-  const met = isPart ? state.rules.by[rule].versionOfField?.(op) : undefined;
-  return met === undefined ? versionOf(state, rule, op.key) : met;
+  const fieldVersion = isPart ? state.rules.by[rule].versionOfField?.(op) : undefined;
+  return fieldVersion === undefined ? versionOf(state, rule, op.key) : fieldVersion;
 }
 
 function apply(state: State, op: ReplicatedOp, wall: number): Applied {
   const stream = streamOf(op.origin, op.actor);
   if (op.seq <= (state.seen[stream] ?? 0)) return { kind: "duplicate" };
   if (!isDue(state, op)) return { kind: "early" };
-  const place = placeOf(op.actor);
+  const place = podIndexOf(op.actor);
   if ((state.owners.get(place) ?? op.origin) !== op.origin)
     return { kind: "refused", refusal: "ACTOR_FORGED" };
   if (!state.known.has(op.op.key) && state.known.size >= limits.keysPerSite * limits.sitesPerPod) {
@@ -290,7 +291,7 @@ function apply(state: State, op: ReplicatedOp, wall: number): Applied {
     refusal = why;
     refusedBy.push(rule);
   }
-  takeWrite(state, op, refusedBy);
+  applyToRules(state, op, refusedBy);
   const { bytes } = state.log.add(stream, op);
   return { kind: "applied", bytes, refusal };
 }
@@ -320,12 +321,12 @@ function missingFor(state: State, seen: Vector): readonly LoggedOp[] | "copy" {
   return missing.sort((a, b) => compareHlc(a.op.hlc, b.op.hlc));
 }
 
-function placeOf(actor: number): number {
+function podIndexOf(actor: number): number {
   return Math.floor(actor / incarnationsPerSite);
 }
 
 /** A sibling lost by switching to a mode without siblings. */
-type LeftBeside = Present & { readonly key: string };
+type DroppedSibling = LiveSibling & { readonly key: string };
 
 /** Every key with a single value under one rule, sorted by name. A null type marks a tombstone. */
 function portableKeys(state: State, rule: MergeRule): readonly StoredKey[] {
@@ -333,26 +334,26 @@ function portableKeys(state: State, rule: MergeRule): readonly StoredKey[] {
     const shown = readKey(state, rule, key);
     const { version } = shown;
     if (version === null) return [];
-    const { type, value } = chosen(standing(state, rule, key), shown);
+    const { type, value } = pickVisible(unresolvedSiblings(state, rule, key), shown);
     return [{ key, type, value, version }];
   });
 }
 
 /** All unresolved siblings except the visible version. */
-function leftBeside(state: State, rule: MergeRule): readonly LeftBeside[] {
+function droppedSiblings(state: State, rule: MergeRule): readonly DroppedSibling[] {
   return [...state.known.keys()].flatMap((key) => {
-    const values = standing(state, rule, key);
+    const values = unresolvedSiblings(state, rule, key);
     if (values.length < 2) return [];
     const { version } = readKey(state, rule, key);
     return values.filter(({ write }) => write.opId !== version).map((value) => ({ ...value, key }));
   });
 }
 
-function chosen(values: readonly Present[], shown: ShownValue): Pick<ShownValue, "type" | "value"> {
+function pickVisible(values: readonly LiveSibling[], shown: ShownValue): Pick<ShownValue, "type" | "value"> {
   return values.find(({ write }) => write.opId === shown.version)?.value ?? shown;
 }
 
 /** Empty for an agreed key, or if the rule merges its siblings. */
-function standing({ rules }: State, rule: MergeRule, key: string): readonly Present[] {
+function unresolvedSiblings({ rules }: State, rule: MergeRule, key: string): readonly LiveSibling[] {
   return rules.by[rule].standing?.(key) ?? [];
 }

@@ -3,7 +3,7 @@ import type { WriteOperation } from "../protocol/operation";
 import type { Write } from "../protocol/site/merge-copy";
 import type { ReplicatedOp, TypedValue } from "../protocol/site/replicated-op";
 import { cityOf } from "../protocol/words";
-import { type Agreed, type Beats, succeed } from "./agreed";
+import { type Agreed, advanceAgreed, type Beats } from "./agreed";
 import type { Receipt } from "./receipts";
 import { raise, type State, versionOf } from "./store-state";
 import { compareLwwHlc, type Knowledge, writeOf } from "./write";
@@ -12,13 +12,13 @@ import { compareLwwHlc, type Knowledge, writeOf } from "./write";
  * Applies a write under every rule not in `refusedBy`. Its Yjs update must already be in the document. Called once
  * per write, in stream order, at every site including the origin.
  */
-export function takeWrite(state: State, op: ReplicatedOp, refusedBy: readonly MergeRule[]): void {
+export function applyToRules(state: State, op: ReplicatedOp, refusedBy: readonly MergeRule[]): void {
   const { known, rules } = state;
   const { key } = op.op;
   const write = writeOf(op);
   const owner = rules.all.find((rule) => rule.isOwn?.(op));
   if (owner !== undefined) {
-    if (known.has(key)) setApart(state, key);
+    if (known.has(key)) splitKey(state, key);
     owner.take(op, write);
   } else {
     if (canEmpty(op.op)) state.graves.add(key);
@@ -28,26 +28,31 @@ export function takeWrite(state: State, op: ReplicatedOp, refusedBy: readonly Me
       refusedBy.length === 0 &&
       rules.all.every((rule) => rule.isPlain?.(op) ?? true) &&
       mayAgree(state, key);
-    const next = isPlain ? succeed(held, op, write, beatsIn(state)) : null;
-    if (next !== null) agree(state, key, next);
+    const next = isPlain ? advanceAgreed(held, op, write, beatsIn(state)) : null;
+    if (next !== null) setAgreed(state, key, next);
     else {
-      setApart(state, key);
-      takeApart(state, op, write, refusedBy);
+      splitKey(state, key);
+      applyToSplitKey(state, op, write, refusedBy);
     }
   }
   raise(state.past, op.shadow);
   state.seen = { ...state.seen, [write.stream]: op.seq };
 }
 
-function takeApart(state: State, op: ReplicatedOp, write: Write, refusedBy: readonly MergeRule[]): void {
+function applyToSplitKey(
+  state: State,
+  op: ReplicatedOp,
+  write: Write,
+  refusedBy: readonly MergeRule[],
+): void {
   const { rules, receipts } = state;
   const refusing = refusedBy.map((name) => rules.by[name]);
   for (const rule of rules.all) if (!refusing.includes(rule)) rule.take(op, write);
-  for (const name of refusedBy) receipts?.add(refused(state, name, op));
+  for (const name of refusedBy) receipts?.add(refusalReceipt(state, name, op));
 }
 
 /** Splits an agreed key, giving each rule the state it would have built by itself. */
-export function setApart(state: State, key: string): void {
+export function splitKey(state: State, key: string): void {
   const agreed = state.known.get(key);
   state.known.set(key, null);
   if (agreed === undefined || agreed === null) return;
@@ -59,12 +64,17 @@ export function setApart(state: State, key: string): void {
 }
 
 /** Merges another site's agreed state into each rule's local state. */
-export function mergeApart({ rules }: State, key: string, agreed: Agreed, knowledge: Knowledge | null): void {
+export function mergeIntoSplitKey(
+  { rules }: State,
+  key: string,
+  agreed: Agreed,
+  knowledge: Knowledge | null,
+): void {
   for (const rule of rules.all) rule.adopt(key, agreed, knowledge, []);
 }
 
 /** Stores one state for the key, shared by all rules. */
-export function agree(state: State, key: string, agreed: Agreed): void {
+export function setAgreed(state: State, key: string, agreed: Agreed): void {
   state.known.set(key, agreed);
   state.agreed.touch(key);
 }
@@ -87,7 +97,11 @@ function canEmpty({ f }: WriteOperation): boolean {
   return f === "delete" || f === "remove" || f === "erase";
 }
 
-function refused(state: State, merge: MergeRule, { opId, origin, op: { key } }: ReplicatedOp): Receipt {
+function refusalReceipt(
+  state: State,
+  merge: MergeRule,
+  { opId, origin, op: { key } }: ReplicatedOp,
+): Receipt {
   const also = state.rules.by[merge].alsoRefuses ?? ",";
   const why = `Under this rule, ${cityOf(origin)} had a different value for "${key}"${also} and would have rejected the write.`;
   const by = versionOf(state, merge, key) as ReplicatedOp["opId"] | null;

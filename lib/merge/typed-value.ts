@@ -1,5 +1,5 @@
 import { unreachable } from "../kernel/assert";
-import { spliced } from "../kernel/characters";
+import { spliceGraphemes } from "../kernel/characters";
 import { canonicalJson, type Json, jsonBytes } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
 import type { ErrorCode } from "../protocol/error-code";
@@ -10,8 +10,11 @@ import type { DataType, TypedValue } from "../protocol/site/replicated-op";
 /** Why an operation definitely did not take effect. `value` is what a failed `cas` read. */
 export type Refusal = { readonly error: ErrorCode; readonly why: string; readonly value?: Json };
 
-export function wrongType(key: string, held: string, wanted: string): Refusal {
-  return { error: "WRONG_TYPE", why: `The key "${key}" holds a ${held}, and this works on a ${wanted}.` };
+export function wrongType(key: string, current: string, expected: string): Refusal {
+  return {
+    error: "WRONG_TYPE",
+    why: `The key "${key}" holds a ${current}, and this works on a ${expected}.`,
+  };
 }
 
 export const tooLarge: Refusal = { error: "VALUE_TOO_LARGE", why: "The value would be larger than 16 KB." };
@@ -35,52 +38,55 @@ export const typeOfWrite: Readonly<Record<WriteOperation["f"], DataType | null>>
  * Applies a write to a value (null for an absent key). These are the sequential semantics of every operation, used on
  * a primary and at the origin of a last-write-wins write. An empty set, record or text is absent.
  */
-export function applyWrite(held: TypedValue | null, op: WriteOperation): Result<TypedValue | null, Refusal> {
-  const wanted = typeOfWrite[op.f];
-  if (held !== null && wanted !== null && held.type !== wanted) {
-    return err(wrongType(op.key, held.type, wanted));
+export function applyWrite(
+  current: TypedValue | null,
+  op: WriteOperation,
+): Result<TypedValue | null, Refusal> {
+  const expected = typeOfWrite[op.f];
+  if (current !== null && expected !== null && current.type !== expected) {
+    return err(wrongType(op.key, current.type, expected));
   }
-  const next = computed(held, op);
+  const next = computeValue(current, op);
   // Put and CAS values were size-checked on admission. Avoid repeating that for every rule.
   if (!next.ok || next.value === null || op.f === "put" || op.f === "cas") return next;
   return jsonBytes(next.value.value) > limits.valueBytes ? err(tooLarge) : next;
 }
 
-function computed(held: TypedValue | null, op: WriteOperation): Result<TypedValue | null, Refusal> {
+function computeValue(current: TypedValue | null, op: WriteOperation): Result<TypedValue | null, Refusal> {
   switch (op.f) {
     case "put":
       return ok({ type: "register", value: op.value });
     case "cas":
-      return compareAndSet(held, op);
+      return compareAndSet(current, op);
     case "delete":
       return ok(null);
     case "increment":
-      return increment(held?.type === "counter" ? held.value : 0, op.by);
+      return increment(current?.type === "counter" ? current.value : 0, op.by);
     case "reserve":
-      return reserve(held, op);
+      return reserve(current, op);
     case "add":
-      return ok(setOf([...membersOf(held), op.value]));
+      return ok(setOf([...membersOf(current), op.value]));
     case "remove":
-      return ok(setOf(membersOf(held), op.value));
+      return ok(setOf(membersOf(current), op.value));
     case "patch":
       return ok({
         type: "record",
-        value: { ...(held?.type === "record" && held.value), [op.field]: op.value },
+        value: { ...(current?.type === "record" && current.value), [op.field]: op.value },
       });
     case "insert":
-      return ok(nonEmptyText(spliced(textOf(held), op.at, 0, op.text)));
+      return ok(nonEmptyText(spliceGraphemes(textOf(current), op.at, 0, op.text)));
     case "erase":
-      return ok(nonEmptyText(spliced(textOf(held), op.at, op.length, "")));
+      return ok(nonEmptyText(spliceGraphemes(textOf(current), op.at, op.length, "")));
     default:
       return unreachable(op);
   }
 }
 
 function compareAndSet(
-  held: TypedValue | null,
+  current: TypedValue | null,
   op: Extract<WriteOperation, { f: "cas" }>,
 ): Result<TypedValue, Refusal> {
-  const value = held?.value ?? null;
+  const value = current?.value ?? null;
   if (canonicalJson(value) === canonicalJson(op.from)) return ok({ type: "register", value: op.to });
   return err({ error: "CAS_MISMATCH", why: `The key "${op.key}" did not hold the expected value.`, value });
 }
@@ -95,21 +101,22 @@ function increment(from: number, by: number): Result<TypedValue, Refusal> {
 }
 
 function reserve(
-  held: TypedValue | null,
+  current: TypedValue | null,
   { key, amount }: Extract<WriteOperation, { f: "reserve" }>,
 ): Result<TypedValue, Refusal> {
-  const isCount = held?.type === "counter" || held?.type === "register";
-  const left = held === null ? 0 : isCount && Number.isSafeInteger(held.value) ? Number(held.value) : null;
-  if (left === null) return err(wrongType(key, held?.type ?? "value", "counter"));
+  const isCount = current?.type === "counter" || current?.type === "register";
+  const left =
+    current === null ? 0 : isCount && Number.isSafeInteger(current.value) ? Number(current.value) : null;
+  if (left === null) return err(wrongType(key, current?.type ?? "value", "counter"));
   if (left < amount) {
     const why = `Only ${left} of "${key}" are left, and ${amount} were wanted.`;
     return err({ error: "RIGHTS_EXHAUSTED", why, value: left });
   }
-  return ok({ type: held?.type === "register" ? "register" : "counter", value: left - amount });
+  return ok({ type: current?.type === "register" ? "register" : "counter", value: left - amount });
 }
 
-function membersOf(held: TypedValue | null): readonly Json[] {
-  return held?.type === "set" ? held.value : [];
+function membersOf(current: TypedValue | null): readonly Json[] {
+  return current?.type === "set" ? current.value : [];
 }
 
 /** Builds a set value without duplicates or `without`, sorted by canonical JSON. Null if it is empty. */
@@ -121,8 +128,8 @@ export function setOf(elements: readonly Json[], without?: Json): TypedValue | n
   return { type: "set", value: names.map((name) => byName.get(name) ?? null) };
 }
 
-function textOf(held: TypedValue | null): string {
-  return held?.type === "text" ? held.value : "";
+function textOf(current: TypedValue | null): string {
+  return current?.type === "text" ? current.value : "";
 }
 
 function nonEmptyText(value: string): TypedValue | null {

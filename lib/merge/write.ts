@@ -29,12 +29,12 @@ export function hasSeen(past: Vector, write: Write): boolean {
 }
 
 /** The final tie-break of every order: stream name, then sequence number. */
-export function comparePlaces(a: Write, b: Write): number {
+export function compareDots(a: Write, b: Write): number {
   return a.stream < b.stream ? -1 : a.stream > b.stream ? 1 : a.seq - b.seq;
 }
 
 /** The fields that decide whether a tombstone can be purged. */
-export type Mark = Pick<Write, "stream" | "seq" | "wallMs">;
+export type TombstoneStamp = Pick<Write, "stream" | "seq" | "wallMs">;
 
 /**
  * Which writes the receiver (`here`) and sender (`there`) of a snapshot have seen. A write that a site has seen but
@@ -59,5 +59,5 @@ export function compareLwwHlc(a: Write, b: Write): number {
   const byClock = compareHlc(a.hlc, b.hlc);
   if (byClock !== 0) return byClock;
   if (a.site !== b.site) return a.site < b.site ? -1 : 1;
-  return comparePlaces(a, b);
+  return compareDots(a, b);
 }

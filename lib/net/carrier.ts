@@ -1,7 +1,7 @@
 import { unreachable } from "../kernel/assert";
 import type { Signal } from "../protocol/lab/wire";
 import { decodeFrame, encodeFrame, type Frame, type FramePort } from "./frame";
-import { createHearing } from "./hearing";
+import { createPathMonitor } from "./hearing";
 import type { Lane, LinkVia, Peer } from "./link";
 import type { Relay } from "./relay";
 import type { DirectPath } from "./rtc";
@@ -14,7 +14,7 @@ import type { Timing } from "./timing";
  * Limit on datagrams retained for resending over the relay if the direct path proves dead. Engines recover any
  * further losses.
  */
-const unheardMost = 256;
+const maxUnconfirmed = 256;
 
 /**
  * Transport to one peer. Starts on the relay and uses the direct path while it is open. Each end chooses
@@ -79,9 +79,9 @@ export function createCarrier(
   const { peer, timing, relay, count, events } = options;
   const instance = options.nextNumber();
   const presence = createPresence(timing, peer.relayed === undefined ? silenceMs : relayedSilenceMs);
-  const ack = createOwedAck(timing, () => sayHere(false));
+  const ack = createDelayedAck(timing, () => sendAck(false));
   /** Datagrams sent on the direct path since the last frame received on it. */
-  let unheard: Uint8Array<ArrayBuffer>[] = [];
+  let unconfirmed: Uint8Array<ArrayBuffer>[] = [];
   let isClosed = false;
 
   const receiver = createStreamReceiver({
@@ -91,38 +91,38 @@ export function createCarrier(
   const sender = createStreamSender({
     timing,
     nextEpoch: options.nextNumber,
-    transmit: (fragment) => put("stream", { kind: "stream", ...head(), ...fragment }),
+    transmit: (fragment) => transmit("stream", { kind: "stream", ...head(), ...fragment }),
     isIdle: () => (usesDirect() ? direct?.bufferedBytes() === 0 : relay.isIdle()),
   });
-  const hearing = createHearing({
+  const monitor = createPathMonitor({
     timing,
-    ask: () => sayHere(true),
-    onTurned() {
+    ask: () => sendAck(true),
+    onQuietChange() {
       if (usesDirect()) sender.pump();
-      else sayAgain();
+      else resendViaRelay();
       events.onChange();
     },
   });
   const direct = options.openDirect?.({
     onSignal: options.onSignal,
     onOpen() {
-      hearing.begin();
-      sayHere(true);
+      monitor.begin();
+      sendAck(true);
       sender.pump();
       events.onChange();
     },
     onClosed() {
       // The peer may have died with the path. Unless the relay carries the traffic already, it counts as down until
       // it answers there.
-      if (!hearing.isQuiet()) presence.forget();
-      hearing.end();
-      sayHere(true);
-      sayAgain();
+      if (!monitor.isQuiet()) presence.forget();
+      monitor.end();
+      sendAck(true);
+      resendViaRelay();
       events.onChange();
     },
     onFrame(bytes) {
-      unheard = [];
-      hearing.heard();
+      unconfirmed = [];
+      monitor.heard();
       receive(bytes);
     },
     onDrain: () => sender.pump(),
@@ -133,35 +133,35 @@ export function createCarrier(
     return { instance, stamp: options.stamp() };
   }
 
-  function put(lane: Lane, frame: Frame): boolean {
+  function transmit(lane: Lane, frame: Frame): boolean {
     const bytes = encodeFrame(frame);
     if (!usesDirect()) return relay.send(peer, lane, bytes);
     const isTaken = direct?.send(lane, bytes) === true;
-    if (isTaken && frame.kind === "datagram" && unheard.length < unheardMost) unheard.push(bytes);
+    if (isTaken && frame.kind === "datagram" && unconfirmed.length < maxUnconfirmed) unconfirmed.push(bytes);
     return isTaken;
   }
 
   /** Where the relay cannot be reached either, a silent direct path is better than none. */
   function usesDirect(): boolean {
-    return direct?.isOpen() === true && !(hearing.isQuiet() && relay.isReachable());
+    return direct?.isOpen() === true && !(monitor.isQuiet() && relay.isReachable());
   }
 
   /** Resends over the relay whatever the direct path may have lost. */
-  function sayAgain(): void {
-    for (const datagram of unheard) relay.send(peer, "replication", datagram);
-    unheard = [];
+  function resendViaRelay(): void {
+    for (const datagram of unconfirmed) relay.send(peer, "replication", datagram);
+    unconfirmed = [];
     sender.resend();
   }
 
   /** Probes a silent direct path, so that the other end learns when it works again. */
-  function tryDirect(): void {
-    if (!hearing.isQuiet() || !direct?.isOpen()) return;
+  function probeDirect(): void {
+    if (!monitor.isQuiet() || !direct?.isOpen()) return;
     direct.send("stream", encodeFrame({ kind: "ack", ...head(), ...receiver.progress(), asks: true }));
   }
 
-  function sayHere(asks: boolean): void {
+  function sendAck(wantsReply: boolean): void {
     ack.settled();
-    if (!isClosed) put("stream", { kind: "ack", ...head(), ...receiver.progress(), asks });
+    if (!isClosed) transmit("stream", { kind: "ack", ...head(), ...receiver.progress(), asks: wantsReply });
   }
 
   function receive(bytes: Uint8Array): void {
@@ -171,15 +171,15 @@ export function createCarrier(
       return;
     }
     if (isClosed) return;
-    const met = presence.meet(decoded.value.instance);
-    if (met === "old") return;
-    if (met === "anew") {
+    const instanceAge = presence.meet(decoded.value.instance);
+    if (instanceAge === "old") return;
+    if (instanceAge === "anew") {
       events.onLost();
       abandon();
     }
-    const wasHeard = presence.isHeard();
+    const wasAlive = presence.isHeard();
     presence.heard();
-    if (!wasHeard) events.onChange();
+    if (!wasAlive) events.onChange();
     handle(decoded.value);
   }
 
@@ -193,7 +193,7 @@ export function createCarrier(
     switch (frame.kind) {
       case "ack":
         sender.acknowledged(frame.epoch, frame.next);
-        if (frame.asks) sayHere(false);
+        if (frame.asks) sendAck(false);
         return;
       case "datagram":
         if (!options.isDead(frame.stamp)) events.onMessage("replication", frame.port, frame.payload);
@@ -211,10 +211,11 @@ export function createCarrier(
   return {
     send(lane, port, payload) {
       if (lane === "stream") sender.send(port, payload);
-      else if (!put(lane, { kind: "datagram", ...head(), port, payload })) count("link-datagram-dropped");
+      else if (!transmit(lane, { kind: "datagram", ...head(), port, payload }))
+        count("link-datagram-dropped");
     },
     reset() {
-      unheard = [];
+      unconfirmed = [];
       sender.reset();
     },
     abandon,
@@ -223,16 +224,16 @@ export function createCarrier(
     relayFrame: receive,
     relayReachable(reachable) {
       if (!reachable || usesDirect()) return;
-      sayHere(true);
-      sayAgain();
+      sendAck(true);
+      resendViaRelay();
     },
     relayDrained() {
       if (!usesDirect()) sender.pump();
     },
     beat(isLate) {
-      const isDead = hearing.silentMs() > silenceMs;
-      sayHere(false);
-      tryDirect();
+      const isDead = monitor.silentMs() > silenceMs;
+      sendAck(false);
+      probeDirect();
       if (!isLate && isDead) direct?.rebuild("the direct connection timed out");
     },
     isHeard: presence.isHeard,
@@ -248,7 +249,7 @@ export function createCarrier(
     waitingBytes: sender.waitingBytes,
     close() {
       isClosed = true;
-      hearing.end();
+      monitor.end();
       ack.settled();
       sender.reset();
       direct?.stop();
@@ -257,24 +258,24 @@ export function createCarrier(
 }
 
 /** Delayed acknowledgement: sent after this delay or `ackEvery` fragments, whichever comes first. */
-const ackPauseMs = 20;
+const ackDelayMs = 20;
 const ackEvery = 16;
 
-type OwedAck = {
+type DelayedAck = {
   /** Records a received fragment. */
   readonly owe: () => void;
   /** Clears the pending acknowledgement once it is sent or abandoned. */
   readonly settled: () => void;
 };
 
-function createOwedAck(timing: Timing, send: () => void): OwedAck {
+function createDelayedAck(timing: Timing, send: () => void): DelayedAck {
   let unacked = 0;
   let cancel: (() => void) | null = null;
   return {
     owe() {
       unacked += 1;
       if (unacked >= ackEvery) send();
-      else cancel ??= timing.after(ackPauseMs, send);
+      else cancel ??= timing.after(ackDelayMs, send);
     },
     settled() {
       cancel?.();
@@ -303,23 +304,23 @@ type Presence = {
   readonly forget: () => void;
 };
 
-function createPresence(timing: Timing, silentMost: number): Presence {
+function createPresence(timing: Timing, timeoutMs: number): Presence {
   /** Increases when the peer's carrier restarts. 0 before its first frame. */
-  let theirs = 0;
-  let heardAt = Number.NEGATIVE_INFINITY;
+  let peerInstance = 0;
+  let lastFrameAt = Number.NEGATIVE_INFINITY;
   return {
     meet(instance) {
-      if (instance < theirs) return "old";
-      const isAnew = theirs !== 0 && instance > theirs;
-      theirs = instance;
-      return isAnew ? "anew" : "known";
+      if (instance < peerInstance) return "old";
+      const hasRestarted = peerInstance !== 0 && instance > peerInstance;
+      peerInstance = instance;
+      return hasRestarted ? "anew" : "known";
     },
     heard() {
-      heardAt = timing.now();
+      lastFrameAt = timing.now();
     },
-    isHeard: () => timing.now() - heardAt < silentMost,
+    isHeard: () => timing.now() - lastFrameAt < timeoutMs,
     forget() {
-      heardAt = Number.NEGATIVE_INFINITY;
+      lastFrameAt = Number.NEGATIVE_INFINITY;
     },
   };
 }

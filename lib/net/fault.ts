@@ -1,5 +1,5 @@
 import { createHeap } from "../kernel/heap";
-import { type Keyed, keyed } from "../kernel/random";
+import { type KeyedRandom, keyedRandom } from "../kernel/random";
 import { healthyLink, type LinkCondition } from "../protocol/faults";
 import { limits } from "../protocol/limits";
 import type { Lane } from "./link";
@@ -19,10 +19,10 @@ export function isSilent(condition: LinkCondition): boolean {
   return condition.cut || condition.pulled || condition.lossPct === 100;
 }
 
-const aspects = Object.keys(healthyLink) as (keyof LinkCondition)[];
+const conditionFields = Object.keys(healthyLink) as (keyof LinkCondition)[];
 
 export function isSameCondition(a: LinkCondition, b: LinkCondition): boolean {
-  return a === b || aspects.every((aspect) => a[aspect] === b[aspect]);
+  return a === b || conditionFields.every((aspect) => a[aspect] === b[aspect]);
 }
 
 /**
@@ -48,7 +48,7 @@ const draws = { loss: 0, duplicate: 1, reorder: 2, transit: 3, secondTransit: 4,
 
 /** Mutable state of one direction. */
 type Direction = {
-  readonly chance: Keyed;
+  readonly chance: KeyedRandom;
   condition: LinkCondition;
   isHealthy: boolean;
   generation: number;
@@ -60,7 +60,7 @@ type Direction = {
 /** Creates the model of a healthy direction. `seed` and `name` key its random draws. */
 export function createFaultModel(seed: number, name: string): FaultModel {
   const link: Direction = {
-    chance: keyed(seed, name),
+    chance: keyedRandom(seed, name),
     condition: healthyLink,
     isHealthy: true,
     generation: 0,
@@ -74,7 +74,7 @@ export function createFaultModel(seed: number, name: string): FaultModel {
       if (isSilent(link.condition)) return [];
       if (link.isHealthy) return [lane === "stream" ? Math.max(link.streamAt, nowMs) : nowMs];
       const departAt = link.condition.bandwidthOps === null ? nowMs : Math.max(nowMs, link.freeAt);
-      return lane === "stream" ? streamed(link, departAt) : datagram(link, departAt, nowMs);
+      return lane === "stream" ? streamArrivals(link, departAt) : datagramArrivals(link, departAt, nowMs);
     },
     set(nowMs, next) {
       if (isSilent(next) && !isSilent(link.condition)) link.generation += 1;
@@ -92,10 +92,10 @@ function latestOf({ bandwidthOps, delayMs, jitterMs }: LinkCondition, nowMs: num
   return bandwidthOps === null ? nowMs + delayMs + jitterMs : Number.POSITIVE_INFINITY;
 }
 
-function datagram(link: Direction, departAt: number, nowMs: number): readonly number[] {
+function datagramArrivals(link: Direction, departAt: number, nowMs: number): readonly number[] {
   const { lossPct, reorderPct, duplicatePct } = link.condition;
   if (departAt - nowMs > bottleneckQueueMs) return [];
-  occupy(link, departAt);
+  consumeBandwidth(link, departAt);
   if (happens(link, lossPct, draws.loss)) return [];
   const holdMs = happens(link, reorderPct, draws.reorder) ? reorderHoldMs : 0;
   const first = departAt + transitMs(link, draws.transit) + holdMs;
@@ -103,8 +103,8 @@ function datagram(link: Direction, departAt: number, nowMs: number): readonly nu
   return [first, departAt + transitMs(link, draws.secondTransit)];
 }
 
-function streamed(link: Direction, departAt: number): readonly number[] {
-  occupy(link, departAt);
+function streamArrivals(link: Direction, departAt: number): readonly number[] {
+  consumeBandwidth(link, departAt);
   let at = departAt + transitMs(link, draws.transit);
   for (let k = 0; k < retransmissions; k += 1) {
     if (!happens(link, link.condition.lossPct, draws.retransmission + k)) break;
@@ -114,7 +114,7 @@ function streamed(link: Direction, departAt: number): readonly number[] {
   return [link.streamAt];
 }
 
-function occupy(link: Direction, departAt: number): void {
+function consumeBandwidth(link: Direction, departAt: number): void {
   const { bandwidthOps } = link.condition;
   if (bandwidthOps !== null) link.freeAt = departAt + 1000 / bandwidthOps;
 }
@@ -145,7 +145,7 @@ export type FaultPipe<T> = {
   readonly pendingBytes: () => number;
 };
 
-type Flight<T> = {
+type InFlight<T> = {
   readonly at: number;
   /** Breaks ties, so that equal times keep the order of sending. */
   readonly n: number;
@@ -165,7 +165,7 @@ export function createFaultPipe<T>(options: {
 }): FaultPipe<T> {
   const { timing, deliver } = options;
   const model = createFaultModel(options.seed, options.name);
-  let flights = createHeap<Flight<T>>(sooner);
+  let flights = createHeap<InFlight<T>>(arrivesBefore);
   let condition = healthyLink;
   let pendingBytes = 0;
   let sent = 0;
@@ -175,10 +175,10 @@ export function createFaultPipe<T>(options: {
     const next = flights.peek();
     if (next === undefined || (timer !== null && timer.at <= next.at)) return;
     timer?.cancel();
-    timer = { at: next.at, cancel: timing.after(Math.max(0, next.at - timing.now()), land) };
+    timer = { at: next.at, cancel: timing.after(Math.max(0, next.at - timing.now()), deliverDue) };
   }
 
-  function land(): void {
+  function deliverDue(): void {
     timer = null;
     const generation = model.generation();
     for (let next = flights.peek(); next !== undefined && next.at <= timing.now(); next = flights.peek()) {
@@ -191,17 +191,17 @@ export function createFaultPipe<T>(options: {
   }
 
   function clear(): void {
-    flights = createHeap<Flight<T>>(sooner);
+    flights = createHeap<InFlight<T>>(arrivesBefore);
     pendingBytes = 0;
     timer?.cancel();
     timer = null;
   }
 
   /** Reschedules messages in flight so that they do not wait out a delay that has been removed. */
-  function hasten(): void {
+  function reschedule(): void {
     const latest = model.latest(timing.now());
     const held = flights;
-    flights = createHeap<Flight<T>>(sooner);
+    flights = createHeap<InFlight<T>>(arrivesBefore);
     for (let flight = held.pop(); flight !== undefined; flight = held.pop()) {
       flights.push({ ...flight, at: Math.min(flight.at, latest) });
     }
@@ -230,16 +230,16 @@ export function createFaultPipe<T>(options: {
       condition = next;
       const before = model.generation();
       model.set(timing.now(), next);
-      const died = model.generation() !== before;
-      if (died) clear();
-      else hasten();
-      return died;
+      const wasCut = model.generation() !== before;
+      if (wasCut) clear();
+      else reschedule();
+      return wasCut;
     },
     clear,
     pendingBytes: () => pendingBytes,
   };
 }
 
-function sooner<T>(a: Flight<T>, b: Flight<T>): boolean {
+function arrivesBefore<T>(a: InFlight<T>, b: InFlight<T>): boolean {
   return a.at < b.at || (a.at === b.at && a.n < b.n);
 }

@@ -1,14 +1,14 @@
 import type { Timing } from "./timing";
 
 /** A direct path is probed after this much silence. */
-const askAfterMs = 500;
+const probeAfterMs = 500;
 /** Traffic falls back to the relay if the probe is not answered in this time. */
-const answerMs = 500;
+const probeTimeoutMs = 500;
 
 /**
  * A failure detector for a direct path that still looks open: a firewall may begin to drop its packets at any moment.
  */
-export type Hearing = {
+export type PathMonitor = {
   /** Starts monitoring a newly opened path. */
   readonly begin: () => void;
   /** Records a received frame. */
@@ -19,41 +19,41 @@ export type Hearing = {
 };
 
 /** `ask` sends a probe over the path. `onQuietChange` is called whenever `isQuiet()` changes. */
-export function createHearing(options: {
+export function createPathMonitor(options: {
   readonly timing: Timing;
   readonly ask: () => void;
-  readonly onTurned: () => void;
-}): Hearing {
-  const { timing, ask, onTurned } = options;
-  let heardAt = Number.NEGATIVE_INFINITY;
+  readonly onQuietChange: () => void;
+}): PathMonitor {
+  const { timing, ask, onQuietChange } = options;
+  let lastFrameAt = Number.NEGATIVE_INFINITY;
   let isQuiet = false;
   let cancel: (() => void) | null = null;
 
   function watch(): void {
-    const leftMs = askAfterMs - silentMs();
+    const leftMs = probeAfterMs - silentMs();
     if (leftMs > 0) {
       cancel = timing.after(leftMs, watch);
       return;
     }
-    const askedAt = timing.now();
+    const probedAt = timing.now();
     ask();
-    cancel = timing.after(answerMs, () => judge(askedAt));
+    cancel = timing.after(probeTimeoutMs, () => onProbeTimeout(probedAt));
   }
 
   /** A page that was suspended may not have handled the answer yet: it probes again. */
-  function judge(askedAt: number): void {
-    const isLate = timing.now() - askedAt > 2 * answerMs;
-    if (isLate || heardAt >= askedAt) watch();
-    else turn(true);
+  function onProbeTimeout(probedAt: number): void {
+    const isLate = timing.now() - probedAt > 2 * probeTimeoutMs;
+    if (isLate || lastFrameAt >= probedAt) watch();
+    else setQuiet(true);
   }
 
-  function turn(quiet: boolean): void {
+  function setQuiet(quiet: boolean): void {
     isQuiet = quiet;
-    onTurned();
+    onQuietChange();
   }
 
   function silentMs(): number {
-    return timing.now() - heardAt;
+    return timing.now() - lastFrameAt;
   }
 
   function end(): void {
@@ -64,13 +64,13 @@ export function createHearing(options: {
   return {
     begin() {
       end();
-      heardAt = timing.now();
+      lastFrameAt = timing.now();
       watch();
     },
     heard() {
-      heardAt = timing.now();
+      lastFrameAt = timing.now();
       if (!isQuiet) return;
-      turn(false);
+      setQuiet(false);
       watch();
     },
     end,

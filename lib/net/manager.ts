@@ -11,11 +11,11 @@ export type Network = {
  * WebSocket handshake timeout, longer for an upgrade than for a first connection. Counted in timer ticks so that a
  * suspended page can still process what has arrived.
  */
-const turnMs = 500;
-const turns = 4;
-const turnsBeside = 20;
+const tickMs = 500;
+const connectTicks = 4;
+const upgradeTicks = 20;
 /** A connection over long polling tries to upgrade to a WebSocket at once, and then this often. */
-const betterWayMs = 30_000;
+const upgradeRetryMs = 30_000;
 
 /**
  * Creates a Socket.IO Manager for the lab server at `url`. The query names the lab so that a cluster can route to its
@@ -26,7 +26,7 @@ export function createManager(
   options: { readonly lab: string; readonly network: Network; readonly parser?: ManagerOptions["parser"] },
 ): Manager {
   const { lab, network, parser } = options;
-  const WebSocket = hastyWebSocket(network);
+  const WebSocket = webSocketWithTimeout(network);
   const manager = new Manager(url, {
     path: socketPath,
     query: { lab },
@@ -47,9 +47,9 @@ export function createManager(
     const { engine } = manager;
     if (engine.transport.name === "websocket") return;
     // biome-ignore lint/complexity/useLiteralKeys: it has no public name, and TypeScript lets a private one be called so.
-    const tryBeside = () => engine["_probe"]("websocket");
-    tryBeside();
-    const timer = setInterval(tryBeside, betterWayMs);
+    const tryUpgrade = () => engine["_probe"]("websocket");
+    tryUpgrade();
+    const timer = setInterval(tryUpgrade, upgradeRetryMs);
     engine.once("upgrade", () => clearInterval(timer));
     engine.once("close", () => clearInterval(timer));
   });
@@ -57,13 +57,13 @@ export function createManager(
 }
 
 /** A WebSocket with a timeout for its opening and for the first packet. */
-function hastyWebSocket(network: Network) {
+function webSocketWithTimeout(network: Network) {
   return class extends NodeWebSocket {
     #silence: ReturnType<typeof setTimeout> | null = null;
 
     override doOpen() {
       // With a session id this is an upgrade of a connection that works, so there is no hurry.
-      this.#listen(this.query.sid === undefined ? turns : turnsBeside);
+      this.#listen(this.query.sid === undefined ? connectTicks : upgradeTicks);
       return super.doOpen();
     }
 
@@ -79,7 +79,7 @@ function hastyWebSocket(network: Network) {
     }
 
     #listen(left: number) {
-      this.#silence = setTimeout(() => (left > 1 ? this.#listen(left - 1) : this.#giveUp()), turnMs);
+      this.#silence = setTimeout(() => (left > 1 ? this.#listen(left - 1) : this.#giveUp()), tickMs);
     }
 
     #giveUp() {

@@ -14,11 +14,11 @@ type MemoryNetwork = {
 };
 
 type Message = { readonly lane: Lane; readonly port: Port; readonly payload: Uint8Array };
-type Road = { readonly to: Peer; readonly pipe: FaultPipe<Message> };
+type OutboundLink = { readonly to: Peer; readonly pipe: FaultPipe<Message> };
 type Member = {
   readonly self: Peer;
   readonly events: MeshEvents;
-  readonly roads: Map<SiteId, Road>;
+  readonly roads: Map<SiteId, OutboundLink>;
   readonly report: () => void;
 };
 
@@ -29,24 +29,24 @@ export function createMemoryNetwork(options: {
 }): MemoryNetwork {
   const { timing } = options;
   const members = new Map<SiteId, Member>();
-  const landed: (() => void)[] = [];
+  const deliveries: (() => void)[] = [];
   let faults = noFaults;
 
-  function land(deliver: () => void): void {
-    if (landed.push(deliver) === 1) timing.after(0, landAll);
+  function queueDelivery(deliver: () => void): void {
+    if (deliveries.push(deliver) === 1) timing.after(0, flushDeliveries);
   }
 
-  function landAll(): void {
-    for (const deliver of landed.splice(0)) deliver();
+  function flushDeliveries(): void {
+    for (const deliver of deliveries.splice(0)) deliver();
   }
 
   /** The peer's member, if it also has a link to this incarnation. */
   function otherEnd(member: Member, to: Peer): Member | null {
     const other = members.get(to.site);
-    const back = other?.roads.get(member.self.site);
-    const isMet =
-      other?.self.incarnation === to.incarnation && back?.to.incarnation === member.self.incarnation;
-    return isMet ? other : null;
+    const inbound = other?.roads.get(member.self.site);
+    const isMutual =
+      other?.self.incarnation === to.incarnation && inbound?.to.incarnation === member.self.incarnation;
+    return isMutual ? other : null;
   }
 
   function arrive(member: Member, to: Peer, message: Message): void {
@@ -55,30 +55,30 @@ export function createMemoryNetwork(options: {
     other.events.onMessage(member.self.site, message.port, message.lane, message.payload);
   }
 
-  function road(member: Member, to: Peer): Road {
+  function createOutboundLink(member: Member, to: Peer): OutboundLink {
     const pipe = createFaultPipe<Message>({
       seed: options.seed,
       name: `${member.self.site}>${to.site}`,
       timing,
-      deliver: (message) => land(() => arrive(member, to, message)),
+      deliver: (message) => queueDelivery(() => arrive(member, to, message)),
     });
     pipe.set(linkCondition(faults, member.self.site, to.site));
     return { to, pipe };
   }
 
   function statusOf(member: Member, to: Peer): LinkStatus {
-    const there = linkCondition(faults, member.self.site, to.site);
-    const back = linkCondition(faults, to.site, member.self.site);
-    if (there.pulled || back.pulled) return "pulled";
-    if (isSilent(there) || isSilent(back)) return "cut";
+    const outbound = linkCondition(faults, member.self.site, to.site);
+    const inbound = linkCondition(faults, to.site, member.self.site);
+    if (outbound.pulled || inbound.pulled) return "pulled";
+    if (isSilent(outbound) || isSilent(inbound)) return "cut";
     return otherEnd(member, to) === null ? "connecting" : "up";
   }
 
   function infoOf(member: Member, to: Peer): LinkInfo {
-    const there = linkCondition(faults, member.self.site, to.site);
-    const back = linkCondition(faults, to.site, member.self.site);
+    const outbound = linkCondition(faults, member.self.site, to.site);
+    const inbound = linkCondition(faults, to.site, member.self.site);
     const status = statusOf(member, to);
-    const rttMs = status === "up" ? there.delayMs + back.delayMs : null;
+    const rttMs = status === "up" ? outbound.delayMs + inbound.delayMs : null;
     return { to: to.site, status, via: "memory", rttMs, relayReason: null };
   }
 
@@ -91,9 +91,9 @@ export function createMemoryNetwork(options: {
       report() {
         for (const { to } of member.roads.values()) {
           const info = infoOf(member, to);
-          const account = `${to.incarnation} ${info.status}`;
-          if (reported.get(to.site) === account) continue;
-          reported.set(to.site, account);
+          const signature = `${to.incarnation} ${info.status}`;
+          if (reported.get(to.site) === signature) continue;
+          reported.set(to.site, signature);
           events.onChange(info);
         }
       },
@@ -113,7 +113,7 @@ export function createMemoryNetwork(options: {
     }
     for (const peer of peers) {
       if (peer.site === member.self.site || member.roads.has(peer.site)) continue;
-      member.roads.set(peer.site, road(member, peer));
+      member.roads.set(peer.site, createOutboundLink(member, peer));
     }
     reportAll();
   }

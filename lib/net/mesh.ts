@@ -10,7 +10,7 @@ import { createSiteLink, type SiteLink } from "./site-link";
 import type { Timing } from "./timing";
 
 /** Heartbeat interval. A gap of more than twice this means the page was suspended. */
-const beatMs = 1_000;
+const heartbeatMs = 1_000;
 
 /**
  * Grace period for a working direct link to a peer that left the list. The peer may only have lost the server
@@ -59,7 +59,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
   let faults = noFaults;
   let lastNumber = 0;
   let beatAt = timing.now();
-  let cancelBeat = timing.after(beatMs, beat);
+  let cancelBeat = timing.after(heartbeatMs, beat);
 
   const relayEvents: RelayEvents = {
     onFrame(from, frame) {
@@ -67,8 +67,8 @@ export function createMesh(options: MeshOptions): SiteMesh {
       if (link === undefined) count("relay-stranger");
       else link.relayFrame(frame);
     },
-    onReachable: (reachable) => everyLink((link) => link.relayReachable(reachable)),
-    onDrain: () => everyLink((link) => link.relayDrained()),
+    onReachable: (reachable) => forEachLink((link) => link.relayReachable(reachable)),
+    onDrain: () => forEachLink((link) => link.relayDrained()),
   };
   const relay = options.openRelay(relayEvents, timing);
 
@@ -81,7 +81,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
     dropped[error] = (dropped[error] ?? 0) + 1;
   }
 
-  function everyLink(act: (link: SiteLink) => void): void {
+  function forEachLink(act: (link: SiteLink) => void): void {
     for (const link of links.values()) act(link);
   }
 
@@ -91,14 +91,15 @@ export function createMesh(options: MeshOptions): SiteMesh {
   }
 
   function beat(): void {
-    const isLate = timing.now() - beatAt > 2 * beatMs;
+    const isLate = timing.now() - beatAt > 2 * heartbeatMs;
     beatAt = timing.now();
-    cancelBeat = timing.after(beatMs, beat);
-    everyLink((link) => link.beat(isLate));
-    for (const [site, since] of absent) if (!isKept(site) || timing.now() - since > absenceMs) drop(site);
+    cancelBeat = timing.after(heartbeatMs, beat);
+    forEachLink((link) => link.beat(isLate));
+    for (const [site, since] of absent)
+      if (!hasDirectPath(site) || timing.now() - since > absenceMs) drop(site);
   }
 
-  function isKept(site: SiteId): boolean {
+  function hasDirectPath(site: SiteId): boolean {
     const via = links.get(site)?.info().via ?? "relay";
     return via !== "relay";
   }
@@ -113,7 +114,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
     const wanted = peers.filter((peer) => peer.site !== self.site).slice(0, limits.linksPerTab);
     for (const [site, link] of links) {
       const named = wanted.find((peer) => peer.site === site);
-      if (named === undefined && isKept(site)) absent.set(site, absent.get(site) ?? timing.now());
+      if (named === undefined && hasDirectPath(site)) absent.set(site, absent.get(site) ?? timing.now());
       else if (named?.incarnation !== link.incarnation) drop(site);
       else if (absent.delete(site)) link.announce();
     }
@@ -159,7 +160,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
     setFaults(next) {
       if (next.version < faults.version) return;
       faults = next;
-      everyLink((link) => link.setFaults(next));
+      forEachLink((link) => link.setFaults(next));
     },
     signal: (from, signal) => linkOf(from)?.signal(signal),
     bufferedBytes: (to) => links.get(to)?.bufferedBytes() ?? 0,

@@ -91,7 +91,7 @@ export function createFacade(send: (bytes: Uint8Array) => void): FacadeChannel {
   };
 
   // Called with `new`, which yields the returned object.
-  function giveConnection() {
+  function connectionConstructor() {
     return connection;
   }
 
@@ -99,12 +99,16 @@ export function createFacade(send: (bytes: Uint8Array) => void): FacadeChannel {
     deliver,
     peerOptions: {
       channelConfig: { negotiated: true },
-      wrtc: { RTCPeerConnection: giveConnection, RTCSessionDescription: same, RTCIceCandidate: same },
+      wrtc: {
+        RTCPeerConnection: connectionConstructor,
+        RTCSessionDescription: identity,
+        RTCIceCandidate: identity,
+      },
     },
   };
 }
 
-function same(given: object): object {
+function identity(given: object): object {
   return given;
 }
 

@@ -30,7 +30,7 @@ export type PageMessage =
 
 const sync = 0;
 const awareness = 1;
-const clientsMax = 64;
+const maxClients = 64;
 
 /** Parses a y-webrtc 10.3.0 message, or returns null if it is malformed. Update contents are not checked. */
 export function parsePageMessage(bytes: Uint8Array): PageMessage | null {
@@ -60,7 +60,7 @@ function parseSync(decoder: Decoder): PageMessage | null {
 
 function parseAwareness(decoder: Decoder): PageMessage | null {
   const count = readVarUint(decoder);
-  if (count > clientsMax) return null;
+  if (count > maxClients) return null;
   const clients: { id: number; state: AwarenessState | null }[] = [];
   for (let i = 0; i < count; i += 1) {
     const id = readVarUint(decoder);

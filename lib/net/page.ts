@@ -23,7 +23,7 @@ export type PageDocument = {
 };
 
 /** Maximum length of the connection id in an `open` frame. */
-const openingChars = 32;
+const maxConnectionIdLength = 32;
 
 /** The first byte of each frame between pages. */
 const frameTypes = { open: 0, data: 1 } as const;
@@ -77,14 +77,14 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   const text = doc.getText("page");
   const conns = new Map<SiteId, Conn>();
   /** The latest connection id announced by each peer. */
-  const theirOpenings = new Map<SiteId, string>();
+  const peerConnectionIds = new Map<SiteId, string>();
   const listeners = new Set<() => void>();
-  let openings = 0;
+  let openCount = 0;
   /** True if the update being broadcast came from another site. */
-  let isPassingOn = false;
+  let isRemoteUpdate = false;
   // Registered before y-webrtc's handler, so the flag is set when that handler sends.
   doc.on("update", (_update: Uint8Array, origin: unknown) => {
-    isPassingOn = origin === provider.room;
+    isRemoteUpdate = origin === provider.room;
   });
   const provider = new WebrtcProvider(`faultline/${name}`, doc, {
     signaling: [],
@@ -94,10 +94,10 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   const room = must(provider.room, "y-webrtc opens its room once it has its key");
   const { awareness } = room;
   awareness.setLocalState({ site, city: options.city, user: cursorStyleOf(options.city) });
-  text.observe(tell);
-  awareness.on("change", tell);
+  text.observe(notify);
+  awareness.on("change", notify);
 
-  function tell(): void {
+  function notify(): void {
     for (const listener of listeners) listener();
   }
 
@@ -115,7 +115,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   /** Filters y-webrtc's output down to this tab's own updates and presence. */
   function sendOwn(peer: SiteId, bytes: Uint8Array): void {
     const message = parsePageMessage(bytes);
-    if (message === null || (message.kind === "update" && isPassingOn)) return;
+    if (message === null || (message.kind === "update" && isRemoteUpdate)) return;
     if (message.kind !== "awareness") sendData(peer, bytes);
     else if (message.clients.some(({ id }) => id === doc.clientID)) {
       sendData(peer, awarenessMessage(ownPresence(awareness)));
@@ -123,7 +123,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   }
 
   function open(peer: SiteId): void {
-    shut(peer);
+    closeConnection(peer);
     const channel = createFacade((bytes) => sendOwn(peer, bytes));
     provider.peerOpts = channel.peerOptions;
     const signalling = {
@@ -137,7 +137,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     renewPresence(awareness);
   }
 
-  function shut(peer: SiteId): void {
+  function closeConnection(peer: SiteId): void {
     const open = conns.get(peer);
     if (open === undefined) return;
     conns.delete(peer);
@@ -148,10 +148,10 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
   }
 
   /** Resyncs when a peer reopens its end, since either side may have missed edits. */
-  function opened(peer: SiteId, opening: string): void {
-    const before = theirOpenings.get(peer);
-    theirOpenings.set(peer, opening);
-    if (before !== undefined && before !== opening && conns.has(peer)) open(peer);
+  function onPeerOpened(peer: SiteId, connectionId: string): void {
+    const before = peerConnectionIds.get(peer);
+    peerConnectionIds.set(peer, connectionId);
+    if (before !== undefined && before !== connectionId && conns.has(peer)) open(peer);
   }
 
   /** A peer may publish presence only for its own site. */
@@ -163,7 +163,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     });
   }
 
-  function take(peer: SiteId, bytes: Uint8Array): void {
+  function receiveData(peer: SiteId, bytes: Uint8Array): void {
     const open = conns.get(peer);
     const message = parsePageMessage(bytes);
     if (open === undefined) count("page-closed");
@@ -180,20 +180,20 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     document: { text, awareness, undoManager: new Y.UndoManager(text, { trackedOrigins: new Set() }) },
     editors: () => editorsOf(awareness),
     onLinkUp(peer) {
-      openings += 1;
-      sendFrame(peer, frameTypes.open, new TextEncoder().encode(`${name}.${openings}`));
+      openCount += 1;
+      sendFrame(peer, frameTypes.open, new TextEncoder().encode(`${name}.${openCount}`));
       open(peer);
     },
     onLinkDown(peer, cut) {
-      shut(peer);
+      closeConnection(peer);
       dropPresence(awareness, peer);
       if (!cut) for (const other of conns.keys()) sendData(other, syncStep1(doc));
     },
     receive(peer, bytes) {
       const content = bytes.subarray(1);
-      if (bytes[0] === frameTypes.data) take(peer, content);
-      else if (bytes[0] === frameTypes.open && content.length <= openingChars) {
-        opened(peer, new TextDecoder().decode(content));
+      if (bytes[0] === frameTypes.data) receiveData(peer, content);
+      else if (bytes[0] === frameTypes.open && content.length <= maxConnectionIdLength) {
+        onPeerOpened(peer, new TextDecoder().decode(content));
       } else count("page-malformed");
     },
     subscribe(listener) {
@@ -202,7 +202,7 @@ export async function createSharedPage(options: SharedPageOptions): Promise<Shar
     },
     close() {
       listeners.clear();
-      for (const peer of [...conns.keys()]) shut(peer);
+      for (const peer of [...conns.keys()]) closeConnection(peer);
       // Also destroys the provider and the awareness.
       doc.destroy();
     },

@@ -6,7 +6,7 @@ import { limits } from "../protocol/limits";
 /**
  * Per-frame header, excluding the name itself: name length (1 byte), site name, incarnation (4) and frame length (4).
  */
-const headBytes = 9;
+const headerBytes = 9;
 
 /**
  * Extends Socket.IO's parser to send a batch of frames as one binary message, instead of one per frame plus a
@@ -47,10 +47,10 @@ export function createBundler(
   let bytes = 0;
 
   function flush(): void {
-    const gathered = frames;
+    const batch = frames;
     frames = [];
     bytes = 0;
-    if (gathered.length > 0) send(gathered);
+    if (batch.length > 0) send(batch);
   }
 
   return {
@@ -65,7 +65,7 @@ export function createBundler(
 }
 
 function sizeOf({ site, bytes }: RelayedFrame): number {
-  return headBytes + site.length + bytes.length;
+  return headerBytes + site.length + bytes.length;
 }
 
 function pack(frames: readonly RelayedFrame[]): Uint8Array {
@@ -78,7 +78,7 @@ function pack(frames: readonly RelayedFrame[]): Uint8Array {
     for (let n = 0; n < site.length; n += 1) packed[at + 1 + n] = site.charCodeAt(n);
     view.setUint32(at + 1 + site.length, incarnation);
     view.setUint32(at + 5 + site.length, bytes.length);
-    packed.set(bytes, at + headBytes + site.length);
+    packed.set(bytes, at + headerBytes + site.length);
     at += sizeOf(frame);
   }
   return packed;
@@ -90,7 +90,7 @@ function unpack(packed: Uint8Array): readonly RelayedFrame[] {
   const frames: RelayedFrame[] = [];
   for (let at = 0; at < packed.length; ) {
     const nameEnd = at + 1 + view.getUint8(at);
-    const start = nameEnd + headBytes - 1;
+    const start = nameEnd + headerBytes - 1;
     if (start > packed.length) return [];
     const end = start + view.getUint32(nameEnd + 4);
     if (end > packed.length) return [];

@@ -26,7 +26,7 @@ export type Relay = {
 export type OpenRelay = (events: RelayEvents, timing: Timing) => Relay;
 
 /** The server may refuse until the seat has registered, and Socket.IO does not retry a refusal. */
-const refusedPauseMs = 1_000;
+const refusedRetryMs = 1_000;
 
 /**
  * A relay over the `/relay` namespace at the origin `url`. It has its own connection so that bulk data cannot delay
@@ -41,7 +41,7 @@ export function relayOverSocket(
     let cancelRetry: (() => void) | null = null;
     const manager = createManager(url, { lab: auth().code, network, parser: relayParser });
     const socket: Socket<RelayWireEvents> = manager.socket(planes.relay, {
-      auth: (give: (proof: object) => void) => give(auth()),
+      auth: (callback: (credentials: object) => void) => callback(auth()),
     });
     /** Bytes written since the socket last drained. */
     let queuedBytes = 0;
@@ -61,7 +61,7 @@ export function relayOverSocket(
     /** Does nothing while Socket.IO is already reconnecting (`active`). */
     function retryIfRefused(): void {
       cancelRetry?.();
-      cancelRetry = socket.active ? null : timing.after(refusedPauseMs, () => socket.connect());
+      cancelRetry = socket.active ? null : timing.after(refusedRetryMs, () => socket.connect());
     }
     socket.on("frames", (frames) => {
       for (const { site, incarnation, bytes } of frames) events.onFrame({ site, incarnation }, bytes);

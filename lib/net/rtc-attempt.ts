@@ -42,23 +42,23 @@ export function createAttempt(
   events: AttemptEvents,
 ): Attempt {
   const { onOpen, onFrame, onDrain } = events;
-  const channels = openChannels(pc, { onOpen, onDead: die, onFrame, onDrain });
+  const channels = openChannels(pc, { onOpen, onDead: fail, onFrame, onDrain });
   const remote = createRemote(pc, () => isClosed);
   const sent: Signal[] = [];
-  let enoughFound = () => {};
+  let finishGathering = () => {};
   const gathered = new Promise<void>((resolve) => {
-    enoughFound = resolve;
+    finishGathering = resolve;
   });
-  let isSaid = false;
+  let isDescriptionSent = false;
   let isClosed = false;
 
-  function say(signal: Signal): void {
+  function sendSignal(signal: Signal): void {
     if (isClosed) return;
     sent.push(signal);
     events.onSignal(signal);
   }
 
-  function die(why: string): void {
+  function fail(why: string): void {
     if (isClosed) return;
     close();
     events.onDead(why);
@@ -72,39 +72,39 @@ export function createAttempt(
     pc.close();
   }
 
-  async function sayDescription(type: "offer" | "answer"): Promise<void> {
+  async function sendDescription(type: "offer" | "answer"): Promise<void> {
     await pc.setLocalDescription();
-    const cancel = after(gatherMs, enoughFound);
+    const cancel = after(gatherMs, finishGathering);
     await gathered;
     cancel();
     const sdp = pc.localDescription?.sdp;
     if (sdp === undefined) return;
-    say({ type, attempt: number, sdp });
-    isSaid = true;
+    sendSignal({ type, attempt: number, sdp });
+    isDescriptionSent = true;
   }
 
   /** Turns a WebRTC error into a failed attempt instead of an unhandled rejection. */
-  function untilRefused(work: Promise<void>): void {
-    work.catch((error: unknown) => die(`the browser reported a WebRTC error: ${String(error)}`));
+  function failOnError(work: Promise<void>): void {
+    work.catch((error: unknown) => fail(`the browser reported a WebRTC error: ${String(error)}`));
   }
 
   pc.onicecandidate = ({ candidate }) => {
-    if (candidate === null || candidate.type === "srflx") enoughFound();
+    if (candidate === null || candidate.type === "srflx") finishGathering();
     // Candidates gathered before the description is sent are included in it.
-    if (!isSaid || candidate === null || candidate.candidate === "") return;
+    if (!isDescriptionSent || candidate === null || candidate.candidate === "") return;
     const { candidate: text, sdpMid, sdpMLineIndex } = candidate;
-    say({ type: "candidate", attempt: number, candidate: text, sdpMid, sdpMLineIndex });
+    sendSignal({ type: "candidate", attempt: number, candidate: text, sdpMid, sdpMLineIndex });
   };
   pc.onconnectionstatechange = () => {
-    if (pc.connectionState === "failed") die("the direct connection failed");
+    if (pc.connectionState === "failed") fail("the direct connection failed");
   };
 
   return {
     number,
-    offer: () => untilRefused(sayDescription("offer")),
+    offer: () => failOnError(sendDescription("offer")),
     accept(signal) {
       const answers = signal.type === "offer" && !remote.isDescribed();
-      untilRefused(remote.accept(signal).then(() => (answers ? sayDescription("answer") : undefined)));
+      failOnError(remote.accept(signal).then(() => (answers ? sendDescription("answer") : undefined)));
     },
     repeat() {
       for (const signal of sent) events.onSignal(signal);
@@ -143,7 +143,7 @@ async function isThroughTurn(pc: RTCPeerConnection): Promise<boolean> {
 }
 
 /** Maximum candidates buffered before the remote description is set. */
-const earlyCandidates = 64;
+const maxEarlyCandidates = 64;
 
 /** Applies the peer's description and ICE candidates. */
 type Remote = {
@@ -184,7 +184,7 @@ function createRemote(pc: RTCPeerConnection, isClosed: () => boolean): Remote {
           const { candidate, sdpMid, sdpMLineIndex } = signal;
           const init = { candidate, sdpMid, sdpMLineIndex };
           if (isSet) await add(init);
-          else if (early.length < earlyCandidates) early.push(init);
+          else if (early.length < maxEarlyCandidates) early.push(init);
           return;
         }
         default:

@@ -7,23 +7,23 @@ import type { Timing } from "./timing";
  * Connection timeout: 4 s, doubling up to 16 s. Many tabs on a slow machine may need longer, and retrying together
  * would recreate the overload.
  */
-const firstPatienceMs = 4_000;
-const longPatienceMs = 16_000;
+const initialTimeoutMs = 4_000;
+const maxTimeoutMs = 16_000;
 /** Backoff between attempts: 250 ms, doubling up to 8 s, then 30 s after repeated failures. */
-const firstPauseMs = 250;
-const longPauseMs = 8_000;
-const hopelessAfter = 8;
-const hopelessPauseMs = 30_000;
+const initialBackoffMs = 250;
+const maxBackoffMs = 8_000;
+const slowRetryAfter = 8;
+const slowRetryMs = 30_000;
 /** A connection that stays up this long resets the backoff. */
-const settledMs = 10_000;
+const stableMs = 10_000;
 /** Chromium frees dead connections when it collects garbage, about every 20 s. */
-const tooManyPauseMs = 30_000;
+const connectionLimitRetryMs = 30_000;
 
 /** Throws if the browser's connection limit is reached. */
 export type MakePeerConnection = () => RTCPeerConnection;
 
 /** A peer connection factory whose first connection is created in advance. */
-export type PeersAhead = {
+export type PrewarmedConnections = {
   readonly make: MakePeerConnection;
   /** Closes the prewarmed connection if it is unused. */
   readonly close: () => void;
@@ -33,7 +33,7 @@ export type PeersAhead = {
  * Creates one connection immediately and starts ICE gathering, so the browser initialises WebRTC while the page is
  * still waiting for the server.
  */
-export function makeAhead(make: MakePeerConnection): PeersAhead {
+export function prewarmConnection(make: MakePeerConnection): PrewarmedConnections {
   let first: RTCPeerConnection | null = null;
   try {
     first = make();
@@ -104,48 +104,48 @@ export function createPath(options: DirectPathOptions): Path {
 }
 
 /** Cancels any timer and closes any connection. */
-export function leave(path: Path): void {
+export function stopPath(path: Path): void {
   const { state, options } = path;
   const { timing, events } = options;
   if (state.name === "waiting" || state.name === "building") state.cancel();
   if (state.name === "building" || state.name === "open") state.attempt.close();
-  if (state.name === "open" && timing.now() - state.sinceMs >= settledMs) path.failures = 0;
+  if (state.name === "open" && timing.now() - state.sinceMs >= stableMs) path.failures = 0;
   path.state = { name: "stopped" };
   if (state.name === "open") events.onClosed();
 }
 
 /** The initiator sends an offer, and the answerer requests one. */
-export function seek(path: Path): void {
-  if (path.options.isInitiator) begin(path);
-  else ask(path);
+export function connectPath(path: Path): void {
+  if (path.options.isInitiator) sendOffer(path);
+  else requestOffer(path);
 }
 
 export function fail(path: Path, why: string): void {
-  leave(path);
-  explain(path, why);
+  stopPath(path);
+  setReason(path, why);
   path.failures += 1;
-  wait(path, pauseMs(path.failures), seek);
+  wait(path, backoffMs(path.failures), connectPath);
 }
 
 /** Requests an offer, and retries if none arrives. */
-function ask(path: Path): void {
-  wait(path, patienceMs(path.failures) + pauseMs(path.failures), ask);
+function requestOffer(path: Path): void {
+  wait(path, connectTimeoutMs(path.failures) + backoffMs(path.failures), requestOffer);
   path.failures += 1;
   path.options.events.onSignal({ type: "want", attempt: path.lastAttempt });
 }
 
 /** Starts an attempt at the initiator, numbered higher than any that either side has seen. */
-export function begin(path: Path): void {
+export function sendOffer(path: Path): void {
   const number = () => {
     path.lastAttempt = Math.max(path.options.nextNumber(), path.lastAttempt + 1);
     return path.lastAttempt;
   };
-  build(path, number, begin)?.offer();
+  build(path, number, sendOffer)?.offer();
 }
 
 /** Answers the buffered offer and applies its candidates. */
-export function answer(path: Path): void {
-  const attempt = build(path, () => path.lastAttempt, answer);
+export function answerOffer(path: Path): void {
+  const attempt = build(path, () => path.lastAttempt, answerOffer);
   if (attempt === null) return;
   const signals = path.held;
   path.held = [];
@@ -153,24 +153,24 @@ export function answer(path: Path): void {
 }
 
 /** Creates an attempt, or waits for a permit and calls `retry`. */
-function build(path: Path, number: () => number, again: (path: Path) => void): Attempt | null {
+function build(path: Path, number: () => number, retry: (path: Path) => void): Attempt | null {
   const { make, permits, timing } = path.options;
   const permitMs = permits.take();
   if (permitMs > 0) {
-    wait(path, permitMs, again);
+    wait(path, permitMs, retry);
     return null;
   }
-  leave(path);
+  stopPath(path);
   try {
     const attempt = createAttempt(number(), make(), timing.after, attemptEvents(path));
-    const patience = patienceMs(path.failures);
-    const giveUp = () => fail(path, `could not connect directly within ${patience / 1000} s`);
-    path.state = { name: "building", attempt, cancel: timing.after(patience, giveUp) };
+    const timeoutMs = connectTimeoutMs(path.failures);
+    const giveUp = () => fail(path, `could not connect directly within ${timeoutMs / 1000} s`);
+    path.state = { name: "building", attempt, cancel: timing.after(timeoutMs, giveUp) };
     return attempt;
   } catch {
-    permits.pause(tooManyPauseMs);
-    explain(path, "this browser has too many connections open; retrying in 30 s");
-    wait(path, tooManyPauseMs, again);
+    permits.pause(connectionLimitRetryMs);
+    setReason(path, "this browser has too many connections open; retrying in 30 s");
+    wait(path, connectionLimitRetryMs, retry);
     return null;
   }
 }
@@ -179,14 +179,14 @@ function attemptEvents(path: Path): AttemptEvents {
   const { events } = path.options;
   return {
     onSignal: events.onSignal,
-    onOpen: () => opened(path),
+    onOpen: () => markOpen(path),
     onDead: (why) => fail(path, why),
     onFrame: events.onFrame,
     onDrain: events.onDrain,
   };
 }
 
-function opened(path: Path): void {
+function markOpen(path: Path): void {
   const { timing, events } = path.options;
   if (path.state.name !== "building") return;
   const { attempt, cancel } = path.state;
@@ -202,21 +202,21 @@ function opened(path: Path): void {
 }
 
 function wait(path: Path, ms: number, then: (path: Path) => void): void {
-  leave(path);
+  stopPath(path);
   path.state = { name: "waiting", cancel: path.options.timing.after(ms, () => then(path)) };
 }
 
-function explain(path: Path, why: string): void {
+function setReason(path: Path, why: string): void {
   if (path.reason === why) return;
   path.reason = why;
   path.options.events.onChange();
 }
 
-function patienceMs(failures: number): number {
-  return Math.min(longPatienceMs, firstPatienceMs * 2 ** failures);
+function connectTimeoutMs(failures: number): number {
+  return Math.min(maxTimeoutMs, initialTimeoutMs * 2 ** failures);
 }
 
-function pauseMs(failures: number): number {
-  if (failures > hopelessAfter) return hopelessPauseMs;
-  return Math.min(longPauseMs, firstPauseMs * 2 ** Math.max(0, failures - 1));
+function backoffMs(failures: number): number {
+  if (failures > slowRetryAfter) return slowRetryMs;
+  return Math.min(maxBackoffMs, initialBackoffMs * 2 ** Math.max(0, failures - 1));
 }

@@ -1,10 +1,19 @@
 import { unreachable } from "../kernel/assert";
 import type { Signal } from "../protocol/lab/wire";
 import type { Lane } from "./link";
-import { answer, begin, createPath, type DirectPathOptions, fail, leave, type Path, seek } from "./rtc-path";
+import {
+  answerOffer,
+  connectPath,
+  createPath,
+  type DirectPathOptions,
+  fail,
+  type Path,
+  sendOffer,
+  stopPath,
+} from "./rtc-path";
 
 /** Maximum signals buffered while waiting for a connection permit. */
-const heldSignals = 65;
+const maxBufferedSignals = 65;
 
 /** The WebRTC connection to one peer, with automatic reconnection. */
 export type DirectPath = {
@@ -33,17 +42,17 @@ export function createDirectPath(options: DirectPathOptions): DirectPath {
     start() {
       if (path.state.name !== "stopped") return;
       path.failures = 0;
-      seek(path);
+      connectPath(path);
     },
     stop() {
-      leave(path);
+      stopPath(path);
       path.held = [];
     },
     rebuild(why) {
       if (path.state.name === "open") fail(path, why);
     },
     signal(signal) {
-      if (path.state.name !== "stopped") take(path, signal);
+      if (path.state.name !== "stopped") handleSignal(path, signal);
     },
     isOpen: () => path.state.name === "open",
     via: () => (path.isTurn ? "turn" : "direct"),
@@ -54,20 +63,20 @@ export function createDirectPath(options: DirectPathOptions): DirectPath {
 }
 
 /** Ignores signals that do not fit this side's role. */
-function take(path: Path, signal: Signal): void {
+function handleSignal(path: Path, signal: Signal): void {
   const { isInitiator } = path.options;
   switch (signal.type) {
     case "want":
-      if (isInitiator) wanted(path, signal.attempt);
+      if (isInitiator) handleOfferRequest(path, signal.attempt);
       return;
     case "offer":
-      if (!isInitiator) offered(path, signal);
+      if (!isInitiator) handleOffer(path, signal);
       return;
     case "answer":
-      if (isInitiator) further(path, signal);
+      if (isInitiator) forwardToAttempt(path, signal);
       return;
     case "candidate":
-      further(path, signal);
+      forwardToAttempt(path, signal);
       return;
     default:
       unreachable(signal);
@@ -75,7 +84,7 @@ function take(path: Path, signal: Signal): void {
 }
 
 /** Resends the pending offer if the answerer has not seen it, and otherwise starts a new attempt. */
-function wanted(path: Path, theirLast: number): void {
+function handleOfferRequest(path: Path, theirLast: number): void {
   const { state } = path;
   if (state.name !== "building" && state.name !== "open") return;
   if (state.name === "building" && !state.attempt.isAnswered() && theirLast < state.attempt.number) {
@@ -83,21 +92,21 @@ function wanted(path: Path, theirLast: number): void {
     return;
   }
   path.lastAttempt = Math.max(path.lastAttempt, theirLast);
-  leave(path);
-  begin(path);
+  stopPath(path);
+  sendOffer(path);
 }
 
-function offered(path: Path, signal: Extract<Signal, { type: "offer" }>): void {
+function handleOffer(path: Path, signal: Extract<Signal, { type: "offer" }>): void {
   const isStaleOrRepeated = signal.attempt <= path.lastAttempt;
   if (isStaleOrRepeated) return;
   path.lastAttempt = signal.attempt;
   path.held = [signal];
-  answer(path);
+  answerOffer(path);
 }
 
-function further(path: Path, signal: Extract<Signal, { type: "answer" | "candidate" }>): void {
+function forwardToAttempt(path: Path, signal: Extract<Signal, { type: "answer" | "candidate" }>): void {
   const { state, held } = path;
   if (signal.attempt !== path.lastAttempt) return;
   if (state.name === "building" || state.name === "open") state.attempt.accept(signal);
-  else if (held.length > 0 && held.length < heldSignals) held.push(signal);
+  else if (held.length > 0 && held.length < maxBufferedSignals) held.push(signal);
 }

@@ -8,7 +8,7 @@ import type { Lane, Link, LinkInfo, LinkStatus, MeshEvents } from "./link";
 import type { Timing } from "./timing";
 
 /** Above this backlog the link discards everything queued, like a connection that times out. */
-const heldBytesMax = 64 * 1024 * 1024;
+const maxBufferedBytes = 64 * 1024 * 1024;
 
 /**
  * Relay-only links send one in this many heartbeats. A class of forty has about a thousand such links, whose
@@ -39,8 +39,8 @@ export function createSiteLink(
   },
 ): SiteLink {
   const { self, peer, timing, count, events } = options;
-  let there = healthyLink;
-  let back = healthyLink;
+  let outbound = healthyLink;
+  let inbound = healthyLink;
   let faultVersion = 0;
   /**
    * The latest fault version in which the inbound direction was cut. Messages stamped with it or earlier are dropped.
@@ -54,9 +54,9 @@ export function createSiteLink(
     ...options,
     stamp: () => faultVersion,
     // A cut also drops messages on arrival: what arrives during it, and what was sent before it ended.
-    isDead: (stamp) => isSilent(back) || stamp <= deadStamp,
+    isDead: (stamp) => isSilent(inbound) || stamp <= deadStamp,
     events: {
-      onMessage: hand,
+      onMessage: dispatch,
       onLost: () => pipe.clear(),
       onChange: () => report(),
     },
@@ -73,14 +73,14 @@ export function createSiteLink(
     pipe.offer(lane, payload.length, { lane, port, payload });
   }
 
-  function hand(lane: Lane, port: FramePort, payload: Uint8Array): void {
+  function dispatch(lane: Lane, port: FramePort, payload: Uint8Array): void {
     if (port !== "link") events.onMessage(peer.site, port, lane, payload);
     else if (!probe.receive(payload)) count("link-probe");
   }
 
   function status(): LinkStatus {
-    if (there.pulled || back.pulled) return "pulled";
-    if (isSilent(there) || isSilent(back)) return "cut";
+    if (outbound.pulled || inbound.pulled) return "pulled";
+    if (isSilent(outbound) || isSilent(inbound)) return "cut";
     return carrier.isHeard() ? "up" : "connecting";
   }
 
@@ -126,24 +126,24 @@ export function createSiteLink(
     send(lane, port, payload) {
       if (isClosed) return;
       if (payload.length > limits.streamMessageBytes) count("stream-message-too-large");
-      else if (bufferedBytes() + payload.length > heldBytesMax) overflow();
+      else if (bufferedBytes() + payload.length > maxBufferedBytes) overflow();
       else offer(payload.length > framePayloadBytes ? "stream" : lane, port, payload);
     },
     info,
     bufferedBytes,
     setFaults(faults) {
-      const wasCut = isSilent(there) || isSilent(back);
-      const before = [there, back] as const;
+      const wasCut = isSilent(outbound) || isSilent(inbound);
+      const before = [outbound, inbound] as const;
       faultVersion = faults.version;
-      there = linkCondition(faults, self, peer.site);
-      back = linkCondition(faults, peer.site, self);
-      if (pipe.set(there)) carrier.reset();
-      if (isSilent(back)) deadStamp = faultVersion;
-      carrier.setPlugged(!(there.pulled || back.pulled));
+      outbound = linkCondition(faults, self, peer.site);
+      inbound = linkCondition(faults, peer.site, self);
+      if (pipe.set(outbound)) carrier.reset();
+      if (isSilent(inbound)) deadStamp = faultVersion;
+      carrier.setPlugged(!(outbound.pulled || inbound.pulled));
       // The relay let no heartbeat through during the cut: send one at once.
       if (wasCut) carrier.beat(true);
       // The round trip has changed, and on a relayed link the next probe may be far off.
-      if (!(isSameCondition(there, before[0]) && isSameCondition(back, before[1]))) {
+      if (!(isSameCondition(outbound, before[0]) && isSameCondition(inbound, before[1]))) {
         probe.forget();
         probe.ask();
       }
@@ -155,10 +155,10 @@ export function createSiteLink(
     },
     beat(isLate) {
       beats += 1;
-      const isFar = peer.relayed !== undefined && !isLate && carrier.isHeard();
+      const isThrottled = peer.relayed !== undefined && !isLate && carrier.isHeard();
       // On a relayed link that works the rare probe is the heartbeat, too.
-      if (!isFar) carrier.beat(isLate);
-      if (!isFar || beats % relayedBeats === 0) probe.ask();
+      if (!isThrottled) carrier.beat(isLate);
+      if (!isThrottled || beats % relayedBeats === 0) probe.ask();
       report();
     },
     close() {
@@ -205,8 +205,8 @@ function createProbe(options: {
         send(answer);
         return true;
       }
-      const asked = new DataView(payload.buffer, payload.byteOffset).getFloat64(1);
-      const sample = timing.now() - asked;
+      const sentAt = new DataView(payload.buffer, payload.byteOffset).getFloat64(1);
+      const sample = timing.now() - sentAt;
       if (!(sample >= 0 && sample < 300_000)) return false;
       rttMs = rttMs === null ? sample : rttMs + (sample - rttMs) * gain;
       return true;

@@ -6,8 +6,8 @@ import type { Fragment } from "./stream-sender";
 export type StreamError = "stream-window" | "stream-message-too-large" | "stream-port-changed";
 
 /** Limits of the reorder buffer, which fills while a slower path delivers the missing fragments. */
-const earlyFragments = 16_384;
-const earlyBytes = 2 * 1024 * 1024;
+const maxEarlyFragments = 16_384;
+const maxEarlyBytes = 2 * 1024 * 1024;
 
 /**
  * The receiving half of a `stream` lane: reorders fragments and reassembles messages. A higher epoch discards any
@@ -29,51 +29,53 @@ export function createStreamReceiver(options: {
   let epoch = 0;
   let next = 0;
   let early = new Map<number, Fragment>();
-  let earlyHeld = 0;
+  let bufferedBytes = 0;
   let assembly: Assembly | null = null;
 
   function startOver(newEpoch: number): void {
     epoch = newEpoch;
     next = 0;
     early = new Map();
-    earlyHeld = 0;
+    bufferedBytes = 0;
     assembly = null;
   }
 
-  function keep(fragment: Fragment): void {
+  function bufferEarly(fragment: Fragment): void {
     if (early.has(fragment.seq)) return;
-    const tooFar = fragment.seq - next > earlyFragments;
-    if (tooFar || earlyHeld + fragment.payload.length > earlyBytes) {
+    const tooFar = fragment.seq - next > maxEarlyFragments;
+    if (tooFar || bufferedBytes + fragment.payload.length > maxEarlyBytes) {
       options.count("stream-window");
       return;
     }
     // Copy, because the payload may be a view into a larger buffer.
     early.set(fragment.seq, { ...fragment, payload: fragment.payload.slice() });
-    earlyHeld += fragment.payload.length;
+    bufferedBytes += fragment.payload.length;
   }
 
-  function take(fragment: Fragment): void {
+  function consume(fragment: Fragment): void {
     next += 1;
-    const held = assembly ?? { port: fragment.port, parts: [], bytes: 0, spoilt: false };
-    assembly = held;
-    add(held, fragment);
+    const message = assembly ?? { port: fragment.port, parts: [], bytes: 0, spoilt: false };
+    assembly = message;
+    add(message, fragment);
     if (!fragment.last) return;
     assembly = null;
-    if (!held.spoilt) options.deliver(held.port, joined(held));
+    if (!message.spoilt) options.deliver(message.port, concatParts(message));
   }
 
   /** An invalid (`spoilt`) message is skipped to its last fragment so that the stream can continue. */
-  function add(held: Assembly, fragment: Fragment): void {
-    if (held.spoilt) return;
-    held.bytes += fragment.payload.length;
-    const tooLarge = held.bytes > limits.streamMessageBytes;
-    const wrongPort = held.port !== fragment.port;
+  function add(message: Assembly, fragment: Fragment): void {
+    if (message.spoilt) return;
+    message.bytes += fragment.payload.length;
+    const tooLarge = message.bytes > limits.streamMessageBytes;
+    const wrongPort = message.port !== fragment.port;
     if (!tooLarge && !wrongPort) {
-      held.parts.push(fragment.last && held.parts.length === 0 ? fragment.payload : fragment.payload.slice());
+      message.parts.push(
+        fragment.last && message.parts.length === 0 ? fragment.payload : fragment.payload.slice(),
+      );
       return;
     }
-    held.spoilt = true;
-    held.parts.length = 0;
+    message.spoilt = true;
+    message.parts.length = 0;
     options.count(tooLarge ? "stream-message-too-large" : "stream-port-changed");
   }
 
@@ -81,25 +83,25 @@ export function createStreamReceiver(options: {
     receive(fragment) {
       if (fragment.epoch < epoch) return;
       if (fragment.epoch > epoch) startOver(fragment.epoch);
-      if (fragment.seq > next) keep(fragment);
+      if (fragment.seq > next) bufferEarly(fragment);
       if (fragment.seq !== next) return;
-      take(fragment);
+      consume(fragment);
       for (let waiting = early.get(next); waiting !== undefined; waiting = early.get(next)) {
         early.delete(next);
-        earlyHeld -= waiting.payload.length;
-        take(waiting);
+        bufferedBytes -= waiting.payload.length;
+        consume(waiting);
       }
     },
     progress: () => ({ epoch, next }),
   };
 }
 
-function joined(held: Assembly): Uint8Array {
-  const [only] = held.parts;
-  if (held.parts.length === 1 && only !== undefined) return only;
-  const whole = new Uint8Array(held.bytes);
+function concatParts(message: Assembly): Uint8Array {
+  const [only] = message.parts;
+  if (message.parts.length === 1 && only !== undefined) return only;
+  const whole = new Uint8Array(message.bytes);
   let at = 0;
-  for (const part of held.parts) {
+  for (const part of message.parts) {
     whole.set(part, at);
     at += part.length;
   }

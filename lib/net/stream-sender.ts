@@ -3,7 +3,7 @@ import type { Timing } from "./timing";
 
 /** Initial retransmission timeout, doubled each time it expires without progress. */
 const resendMs = 1_000;
-const resendMsMax = 8_000;
+const maxResendMs = 8_000;
 /** Send window: the maximum unacknowledged bytes, so that the path's buffers do not fill up. */
 const windowBytes = 1024 * 1024;
 
@@ -54,27 +54,27 @@ export function createStreamSender(options: {
   let cursor = 0;
   let inFlightBytes = 0;
   let heldBytes = 0;
-  let patienceMs = resendMs;
+  let timeoutMs = resendMs;
   let cancelTimer: (() => void) | null = null;
 
-  function watch(): void {
+  function restartTimer(): void {
     cancelTimer?.();
-    cancelTimer = cursor === 0 ? null : options.timing.after(patienceMs, stalled);
+    cancelTimer = cursor === 0 ? null : options.timing.after(timeoutMs, onTimeout);
   }
 
-  function stalled(): void {
+  function onTimeout(): void {
     cancelTimer = null;
-    patienceMs = Math.min(patienceMs * 2, resendMsMax);
+    timeoutMs = Math.min(timeoutMs * 2, maxResendMs);
     // Data still in the path's send buffer is delayed rather than lost.
     if (options.isIdle()) rewind();
-    else watch();
+    else restartTimer();
   }
 
   function rewind(): void {
     cursor = 0;
     inFlightBytes = 0;
     pump();
-    watch();
+    restartTimer();
   }
 
   function pump(): void {
@@ -85,7 +85,7 @@ export function createStreamSender(options: {
       cursor += 1;
       inFlightBytes += next.payload.length;
     }
-    if (before === 0 && cursor > 0) watch();
+    if (before === 0 && cursor > 0) restartTimer();
   }
 
   return {
@@ -107,9 +107,9 @@ export function createStreamSender(options: {
       for (const fragment of fragments.splice(0, arrived)) heldBytes -= fragment.payload.length;
       base = next;
       cursor = Math.max(0, cursor - arrived);
-      patienceMs = resendMs;
+      timeoutMs = resendMs;
       pump();
-      watch();
+      restartTimer();
     },
     pump,
     resend: rewind,
@@ -120,8 +120,8 @@ export function createStreamSender(options: {
       cursor = 0;
       inFlightBytes = 0;
       heldBytes = 0;
-      patienceMs = resendMs;
-      watch();
+      timeoutMs = resendMs;
+      restartTimer();
     },
     waitingBytes: () => heldBytes - inFlightBytes,
     heldBytes: () => heldBytes,

@@ -1,11 +1,11 @@
-import { partsOf } from "../faults/sides";
+import { connectedComponents } from "../faults/sides";
 import { type FaultState, isSevered } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
-import type { SitePicture } from "../protocol/lab/picture";
-import { isHere, type View } from "../protocol/view";
+import type { PodSiteSnapshot } from "../protocol/lab/picture";
+import { isSiteRunning, type View } from "../protocol/view";
 import { listOf } from "../protocol/words";
 
-const hintsMax = 6;
+const maxHints = 6;
 
 /**
  * Console hints about cut links. Active-active sites forward updates, so the hint names any path around the cut. With
@@ -17,29 +17,29 @@ export function hintsFor(
   live: readonly SiteId[],
   cityOf: (site: SiteId) => string,
 ): string[] {
-  if (view.cluster.mode !== "active-active") return oneWriterHints(view, faults, live, cityOf);
+  if (view.cluster.mode !== "active-active") return primaryReplicaHints(view, faults, live, cityOf);
   function hintsOn(from: SiteId, to: SiteId): string[] {
     // Report a bidirectional cut once.
-    return from > to && isSevered(faults, to, from) ? [] : aroundHint(faults, live, from, to, cityOf);
+    return from > to && isSevered(faults, to, from) ? [] : detourHint(faults, live, from, to, cityOf);
   }
   const hints: string[] = [];
   // Stop early: a partitioned class has hundreds of cut links, and each hint runs a path search.
   for (const from of live)
     for (const to of live) {
       if (isSevered(faults, from, to)) hints.push(...hintsOn(from, to));
-      if (hints.length >= hintsMax) return hints;
+      if (hints.length >= maxHints) return hints;
     }
   return hints;
 }
 
-type Copying = {
+type SyncState = {
   readonly view: Pick<View, "seed">;
-  readonly sites: readonly Pick<SitePicture, "id" | "city" | "status" | "role">[];
+  readonly sites: readonly Pick<PodSiteSnapshot, "id" | "city" | "status" | "role">[];
 };
 
 /** After a reconfiguration every site syncs from the seed (C62). Returns it if all present sites are stuck waiting. */
-function awaitedSeed({ view, sites }: Copying) {
-  const here = sites.filter(isHere);
+function awaitedSeed({ view, sites }: SyncState) {
+  const here = sites.filter(isSiteRunning);
   const isStuck = here.length > 0 && here.every(({ role }) => role === "rebuilding");
   return isStuck ? sites.find(({ id }) => id === view.seed) : undefined;
 }
@@ -47,20 +47,20 @@ function awaitedSeed({ view, sites }: Copying) {
 const waitsFor = (city: string) => `Every site is waiting to copy the data from ${city}`;
 
 /** For spectators: names the seed on which the pod is stuck, or null. */
-export function whomAllWaitFor(pod: Copying): string | null {
+export function describeSeedWait(pod: SyncState): string | null {
   const seed = awaitedSeed(pod);
   return seed === undefined ? null : `${waitsFor(seed.city)}.`;
 }
 
 /** For the operator: also says how to recover. */
-export function whyAllWait(pod: Copying): string | null {
+export function describeSeedWaitWithRemedy(pod: SyncState): string | null {
   const seed = awaitedSeed(pod);
   if (seed === undefined) return null;
-  const help = isHere(seed) ? "has lost its data. Restart the missing sites" : "is down. Restart it";
+  const help = isSiteRunning(seed) ? "has lost its data. Restart the missing sites" : "is down. Restart it";
   return `${waitsFor(seed.city)}, which ${help}, or reset the lab.`;
 }
 
-function aroundHint(
+function detourHint(
   faults: FaultState,
   live: readonly SiteId[],
   from: SiteId,
@@ -74,9 +74,9 @@ function aroundHint(
 }
 
 /** Longer lists are shown as a count. */
-const namedMost = 3;
+const maxNamedCities = 3;
 
-function oneWriterHints(
+function primaryReplicaHints(
   { primary }: View,
   faults: FaultState,
   live: readonly SiteId[],
@@ -84,16 +84,17 @@ function oneWriterHints(
 ): string[] {
   if (primary === null || !live.includes(primary)) return [];
   const named = (sites: readonly SiteId[]) =>
-    sites.length > namedMost ? `${sites.length} cities` : listOf(sites.map(cityOf));
-  const leader = cityOf(primary);
-  const deaf = live.filter((site) => isSevered(faults, primary, site));
-  const unheard = live.filter((site) => isSevered(faults, site, primary));
+    sites.length > maxNamedCities ? `${sites.length} cities` : listOf(sites.map(cityOf));
+  const primaryName = cityOf(primary);
+  const cutFromPrimary = live.filter((site) => isSevered(faults, primary, site));
+  const cutToPrimary = live.filter((site) => isSevered(faults, site, primary));
   return [
-    deaf.length === 1 &&
-      `${named(deaf)} no longer receives updates from ${leader}, so its data is going stale.`,
-    deaf.length > 1 &&
-      `${named(deaf)} no longer receive updates from ${leader}, so their data is going stale.`,
-    unheard.length > 0 && `${leader} no longer receives writes or acknowledgements from ${named(unheard)}.`,
+    cutFromPrimary.length === 1 &&
+      `${named(cutFromPrimary)} no longer receives updates from ${primaryName}, so its data is going stale.`,
+    cutFromPrimary.length > 1 &&
+      `${named(cutFromPrimary)} no longer receive updates from ${primaryName}, so their data is going stale.`,
+    cutToPrimary.length > 0 &&
+      `${primaryName} no longer receives writes or acknowledgements from ${named(cutToPrimary)}.`,
   ].filter((hint) => hint !== false);
 }
 
@@ -128,7 +129,7 @@ export function partitionedSites(
   faults: FaultState,
   live: readonly SiteId[],
 ): ReadonlySet<SiteId> {
-  const parts = partsOf(faults, live);
+  const parts = connectedComponents(faults, live);
   if (parts.length < 2) return new Set();
   const [largest, second] = parts;
   const isTie = largest?.length === second?.length;

@@ -1,17 +1,21 @@
 import type { CoordinatorSnapshot, SiteBelief } from "../coordinator/types";
-import type { Cut, SideSaved } from "../history/outages/cuts";
-import { type Meeting, meetingSentence, plainMeeting } from "../history/writes/meetings";
+import type { PartitionPeriod, SideWrites } from "../history/outages/cuts";
+import {
+  describeConflictPlainly,
+  describeWriteConflict,
+  type WriteConflict,
+} from "../history/writes/meetings";
 import { everySiteWrites, isCertified, votersOf } from "../protocol/deciders";
-import { type FaultState, isSevered, siteCondition, slowedMsOf } from "../protocol/faults";
+import { type FaultState, injectedLatencyMs, isSevered, siteCondition } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
-import type { SidePicture } from "../protocol/lab/lesson";
+import type { SideSnapshot } from "../protocol/lab/lesson";
 import type {
-  ConflictPicture,
-  LinkPicture,
+  ConflictSnapshot,
+  LinkSnapshot,
   Outage,
-  PodFigures,
-  PodPicture,
-  SitePicture,
+  PodMetrics,
+  PodSiteSnapshot,
+  PodSnapshot,
 } from "../protocol/lab/picture";
 import type { SeatReport } from "../protocol/lab/wire";
 import { origin } from "../protocol/position";
@@ -20,10 +24,10 @@ import type { City } from "../scenario/cities";
 import { presetOf } from "../scenario/preset-of";
 import { hintsFor, partitionedSites } from "./hints";
 
-const conflictCharsMost = 300;
+const maxConflictChars = 300;
 
 /** A pod's current state as plain data, whether it is live, simulated or recorded. */
-export type PodNow = {
+export type PodObservation = {
   readonly id: PodId;
   /** Its sites, in pod order. */
   readonly cities: readonly City[];
@@ -45,25 +49,25 @@ export type PodNow = {
   /** The latest report from each connected seat. */
   readonly reports: ReadonlyMap<SiteId, SeatReport>;
   readonly lastSavedMs: number | null;
-  readonly cut: Cut | null;
+  readonly cut: PartitionPeriod | null;
   /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: ReadonlyMap<string, Role>;
   readonly nowMs: number;
 };
 
-type PictureSources = PodNow & {
-  readonly figures: PodFigures;
-  readonly meetings: readonly Meeting[];
+type SnapshotSources = PodObservation & {
+  readonly figures: PodMetrics;
+  readonly meetings: readonly WriteConflict[];
   readonly outage: Outage | null;
 };
 
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
-export function pictureOf(sources: PictureSources): PodPicture {
+export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
   const { cities, faults, coordinator, held, running, reports } = sources;
   const { view } = coordinator;
   const sites = cities.map(({ id }) => id);
   const live = sites.filter((site) => reports.has(site));
-  const apart = partitionedSites(view.primary, faults, live);
+  const partitioned = partitionedSites(view.primary, faults, live);
   const offline = sources.isHandsOn === true ? faults.isolated : [];
   const unreachable = [...offline, ...(sources.unreachable ?? [])];
   const sides =
@@ -78,11 +82,11 @@ export function pictureOf(sources: PictureSources): PodPicture {
       const site = city.id;
       const belief = beliefs.get(site) ?? null;
       const report = reports.get(site) ?? null;
-      const isCutOff = apart.has(site) || isSevered(faults, site, "coordinator");
+      const isCutOff = partitioned.has(site) || isSevered(faults, site, "coordinator");
       const isWorking = running.has(site) && !siteCondition(faults, site).paused && !offline.includes(site);
       const status = statusOf({ isHeld: held.has(site), belief, report, isCutOff, isWorking });
-      const picture = sitePicture(city, belief, report, status);
-      return unreachable.includes(site) ? { ...picture, isUnreachable: true } : picture;
+      const snapshot = siteSnapshot(city, belief, report, status);
+      return unreachable.includes(site) ? { ...snapshot, isUnreachable: true } : snapshot;
     }),
     links: linksOf(reports),
     faults,
@@ -91,24 +95,24 @@ export function pictureOf(sources: PictureSources): PodPicture {
     trafficPerSec: sources.trafficPerSec,
     outage: sources.outage,
     figures: sources.figures,
-    conflicts: sources.meetings.map((meeting) => conflictPicture(meeting, nameOf)),
-    sides: sides.length === 0 ? [] : sidePictures(sides, sidesFrom(sources)),
+    conflicts: sources.meetings.map((conflict) => conflictSnapshot(conflict, nameOf)),
+    sides: sides.length === 0 ? [] : sideSnapshots(sides, sidesFrom(sources)),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
 }
 
 /** One sentence on why no site can accept a write, or null if one can. */
-export function whyNobodyWrites(sources: PodNow): string | null {
+export function whyNobodyWrites(sources: PodObservation): string | null {
   const sites = sources.cities.map(({ id }) => id);
   const whole = { name: "", sites, saved: 0, lastMs: sources.lastSavedMs };
-  const sides = judgedSides(sources.cut?.sides ?? [whole], sidesFrom(sources));
+  const sides = evaluateSides(sources.cut?.sides ?? [whole], sidesFrom(sources));
   if (sides.some(({ canWrite }) => canWrite)) return null;
   return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join("; ");
 }
 
 /** True if every reachable site is alive and has reported, and every site that should accept writes does. */
-export function isAtWork(sources: PodNow): boolean {
+export function isPodOperational(sources: PodObservation): boolean {
   const { coordinator, reports } = sources;
   const isAlive = (site: SiteId) =>
     coordinator.sites.some((belief) => belief.site === site && belief.status === "alive");
@@ -119,7 +123,7 @@ export function isAtWork(sources: PodNow): boolean {
     : whyNobodyWrites(sources) === null;
 }
 
-function sidesFrom(now: PodNow) {
+function sidesFrom(now: PodObservation) {
   const { coordinator, roles, running, reports, faults, customers, isRouted, nowMs } = now;
   const working = [...reports].filter(([site]) => running.has(site) && !siteCondition(faults, site).paused);
   const refusals = new Map(working.map(([site, { cannotWrite }]) => [site, cannotWrite]));
@@ -133,22 +137,22 @@ function sidesFrom(now: PodNow) {
     customers,
     nowMs,
     reached: isRouted ? new Set(inReach()) : null,
-    slowedMs: slowedMsOf(faults),
+    slowedMs: injectedLatencyMs(faults),
   };
 }
 
 /** Truncates the text, because names and keys come from untrusted tabs. */
-function conflictPicture(meeting: Meeting, nameOf: (site: string) => string): ConflictPicture {
-  const text = meetingSentence(meeting, nameOf).slice(0, conflictCharsMost);
-  const plain = plainMeeting(meeting, nameOf).slice(0, conflictCharsMost);
-  return { atMs: meeting.atMs, text, plain, lost: meeting.outcome === "overwritten" };
+function conflictSnapshot(conflict: WriteConflict, nameOf: (site: string) => string): ConflictSnapshot {
+  const text = describeWriteConflict(conflict, nameOf).slice(0, maxConflictChars);
+  const plain = describeConflictPlainly(conflict, nameOf).slice(0, maxConflictChars);
+  return { atMs: conflict.atMs, text, plain, lost: conflict.outcome === "overwritten" };
 }
 
-function linksOf(reports: ReadonlyMap<SiteId, SeatReport>): LinkPicture[] {
+function linksOf(reports: ReadonlyMap<SiteId, SeatReport>): LinkSnapshot[] {
   return [...reports].flatMap(([from, report]) => report.links.map((link) => ({ from, ...link })));
 }
 
-type Standing = {
+type StatusInputs = {
   readonly isHeld: boolean;
   readonly belief: SiteBelief | null;
   readonly report: SeatReport | null;
@@ -157,7 +161,7 @@ type Standing = {
 };
 
 /** Certain states take priority over suspected ones. A partition is shown only if nothing worse applies. */
-function statusOf({ isHeld, belief, report, isCutOff, isWorking }: Standing): Status {
+function statusOf({ isHeld, belief, report, isCutOff, isWorking }: StatusInputs): Status {
   if (!isHeld) return "empty";
   // The coordinator reports a site that never connected as empty, but this one has a seat.
   const believed = belief === null || belief.status === "empty" ? "dead" : belief.status;
@@ -169,12 +173,12 @@ function statusOf({ isHeld, belief, report, isCutOff, isWorking }: Standing): St
   return isCutOff ? "partitioned" : believed;
 }
 
-function sitePicture(
+function siteSnapshot(
   city: City,
   belief: SiteBelief | null,
   report: SeatReport | null,
   status: Status,
-): SitePicture {
+): PodSiteSnapshot {
   return {
     id: city.id,
     city: city.city,
@@ -200,7 +204,7 @@ function cannotWrite(status: Status, report: SeatReport | null): string | null {
 /** From best to worst. */
 const paths = ["memory", "direct", "turn", "relay"] as const;
 
-function worstPath(report: SeatReport): SitePicture["via"] {
+function worstPath(report: SeatReport): PodSiteSnapshot["via"] {
   return (
     paths.findLast((path) => report.links.some(({ status, via }) => status === "up" && via === path)) ?? null
   );
@@ -226,17 +230,17 @@ export type SideSources = {
 const justNowMs = 1_000;
 
 /** Snapshots of the sides that have a running site. Empty unless there are at least two. */
-export function sidePictures(sides: readonly SideSaved[], sources: SideSources): SidePicture[] {
+export function sideSnapshots(sides: readonly SideWrites[], sources: SideSources): SideSnapshot[] {
   const living = sides.filter(({ sites }) => sites.some((site) => sources.refusals.has(site)));
-  return living.length > 1 ? judgedSides(living, sources) : [];
+  return living.length > 1 ? evaluateSides(living, sources) : [];
 }
 
 /** Whether each side can write and, if not, why. */
-function judgedSides(sides: readonly SideSaved[], sources: SideSources): SidePicture[] {
+function evaluateSides(sides: readonly SideWrites[], sources: SideSources): SideSnapshot[] {
   const judged = sides.map((side) => {
     const { name, sites, saved } = side;
     const leaders = leadersOf(side, sources);
-    const why = whyNot(side, leaders, sources);
+    const why = writeBlockerOf(side, leaders, sources);
     const customers = [...sources.customers].flatMap(([city, site]) => (sites.includes(site) ? [city] : []));
     return { name, cities: [...sites, ...customers], leaders, canWrite: why === null, why, saved };
   });
@@ -245,11 +249,11 @@ function judgedSides(sides: readonly SideSaved[], sources: SideSources): SidePic
   // A client-only city can use a primary on either side if the edge reaches it. A city with a site cannot.
   const canWrite = judged.some((side) => side.canWrite && side.leaders.some((site) => reached.has(site)));
   const why = canWrite ? null : "Clients cannot reach a site that accepts writes";
-  const hasCustomers = ({ cities }: SidePicture) => cities.some((city) => sources.customers.has(city));
-  return judged.map((side) => (hasCustomers(side) ? { ...side, canWrite, why: side.why ?? why } : side));
+  const hasClients = ({ cities }: SideSnapshot) => cities.some((city) => sources.customers.has(city));
+  return judged.map((side) => (hasClients(side) ? { ...side, canWrite, why: side.why ?? why } : side));
 }
 
-function leadersOf({ sites }: SideSaved, { view, roles, refusals }: SideSources): SiteId[] {
+function leadersOf({ sites }: SideWrites, { view, roles, refusals }: SideSources): SiteId[] {
   const present = sites.filter((site) => refusals.has(site));
   return everySiteWrites(view.cluster.mode)
     ? present
@@ -260,7 +264,7 @@ function leadersOf({ sites }: SideSaved, { view, roles, refusals }: SideSources)
  * Why this side cannot accept writes, or null. A missing quorum follows from the side's size, so it is known before
  * the sites detect the partition.
  */
-function whyNot(side: SideSaved, leaders: readonly SiteId[], sources: SideSources): string | null {
+function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: SideSources): string | null {
   const { sites, lastMs } = side;
   const { view, refusals, slowedMs, nowMs } = sources;
   const { members, cluster } = view;

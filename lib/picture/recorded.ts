@@ -5,26 +5,26 @@ import { createPodWatch, type PodWatch } from "../history/pod-watch";
 import type { Cluster } from "../protocol/cluster";
 import { type FaultState, noFaults } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
-import type { PodPicture } from "../protocol/lab/picture";
+import type { PodSnapshot } from "../protocol/lab/picture";
 import type { SeatReport } from "../protocol/lab/wire";
 import { origin } from "../protocol/position";
 import type { TraceEvent } from "../protocol/trace";
 import type { Status, View } from "../protocol/view";
 import type { City } from "../scenario/cities";
-import { pictureOf } from "./pod-picture";
+import { podSnapshotOf } from "./pod-picture";
 
 /** Reconstructs a pod's snapshots from its trace alone, without an engine. */
-export type Recorded = {
+export type PodPlayback = {
   readonly add: (event: TraceEvent) => void;
-  readonly picture: (nowMs: number) => PodPicture;
+  readonly picture: (nowMs: number) => PodSnapshot;
   readonly watch: PodWatch;
 };
 
 /** A trace records neither a site's lag nor why it rejected writes. */
-const silent: SeatReport = { links: [], lagOps: null, cannotWrite: null, diverged: false };
+const emptyReport: SeatReport = { links: [], lagOps: null, cannotWrite: null, diverged: false };
 const conflictsShown = 5;
 
-export function createRecorded(id: PodId, cities: readonly City[], cluster: Cluster): Recorded {
+export function createPodPlayback(id: PodId, cities: readonly City[], cluster: Cluster): PodPlayback {
   const sites = cities.map((city) => city.id);
   const watch = createPodWatch(cities);
   const down = new Set<string>();
@@ -76,7 +76,7 @@ export function createRecorded(id: PodId, cities: readonly City[], cluster: Clus
     },
     picture(nowMs) {
       const running = new Set(sites.filter((site) => !down.has(site)));
-      const picture = pictureOf({
+      const snapshot = podSnapshotOf({
         ...{
           id,
           cities,
@@ -89,7 +89,7 @@ export function createRecorded(id: PodId, cities: readonly City[], cluster: Clus
           nowMs,
         },
         coordinator: { view, syncSet: [], sites: sites.map(beliefOf), waitingFor: null },
-        reports: new Map([...running].map((site) => [site, silent])),
+        reports: new Map([...running].map((site) => [site, emptyReport])),
         ...{ lastSavedMs: watch.lastSavedMs(), cut: watch.cut(), roles: watch.roles() },
         ...{
           figures: watch.figures(),
@@ -97,10 +97,10 @@ export function createRecorded(id: PodId, cities: readonly City[], cluster: Clus
           outage: watch.outage(nowMs),
         },
       });
-      const shown = picture.sites.map((site) =>
+      const shown = snapshot.sites.map((site) =>
         down.has(site.id) ? { ...site, status: "dead" as const } : site,
       );
-      return { ...picture, sites: shown };
+      return { ...snapshot, sites: shown };
     },
   };
 }

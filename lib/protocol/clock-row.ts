@@ -3,8 +3,8 @@ import { limits } from "./limits";
 import { isCount } from "./vector";
 
 /** Digits per counter. A tab passes on its peers' counters, so it must reject any that the server would reject. */
-const digitsMost = 15;
-const countText = `(?:0|[1-9]\\d{0,${digitsMost - 1}})`;
+const maxDigits = 15;
+const countText = `(?:0|[1-9]\\d{0,${maxDigits - 1}})`;
 
 /**
  * A compact vector clock: one counter per site, in pod order. Every message and trace event carries one, and with 40
@@ -14,7 +14,7 @@ export const clockRowSchema = z.custom<number[]>(
   (row) =>
     Array.isArray(row) &&
     row.length <= limits.sitesPerPod &&
-    row.every((count) => isCount(count) && count < 10 ** digitsMost),
+    row.every((count) => isCount(count) && count < 10 ** maxDigits),
   "expected a count for each site",
 );
 
@@ -35,10 +35,10 @@ export function withDittos<Row extends RowText>(rows: readonly Row[]): readonly 
 
 /** Expands dittos. A leading ditto is the zero vector. */
 export function withoutDittos(rows: readonly RowText[]): readonly RowText[] {
-  let above: RowText = "0";
+  let previous: RowText = "0";
   return rows.map((row) => {
-    if (row !== "") above = row;
-    return above;
+    if (row !== "") previous = row;
+    return previous;
   });
 }
 

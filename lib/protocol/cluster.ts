@@ -53,7 +53,7 @@ export const appRuleSchema = z
 export type AppRule = z.infer<typeof appRuleSchema>;
 
 /** True for a user-written merge function. */
-export function isFunction({ rule }: AppRule): boolean {
+export function isCodeRule({ rule }: AppRule): boolean {
   return rule === "code";
 }
 
@@ -198,7 +198,7 @@ export function mergeName({ merge, lww }: Pick<Cluster, "merge" | "lww">): strin
 }
 
 /** True if the version with more updates wins, regardless of its timestamp. */
-export function isByUpdates({ merge, lww }: Pick<Cluster, "merge" | "lww">): boolean {
+export function ordersByUpdateCount({ merge, lww }: Pick<Cluster, "merge" | "lww">): boolean {
   return merge === "lww" && (lww.order === "couchbase" || lww.order === "active-directory");
 }
 
@@ -225,5 +225,5 @@ export type ClusterPatch = z.infer<typeof clusterPatchSchema>;
  * arrived would build later writes on a wrong result.
  */
 export function isMergedByFunction({ merge, app }: Pick<Cluster, "merge" | "app">): boolean {
-  return merge === "app" && app.rules.some(isFunction);
+  return merge === "app" && app.rules.some(isCodeRule);
 }

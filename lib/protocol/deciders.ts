@@ -1,6 +1,6 @@
 import type { Cluster } from "./cluster";
 import type { SiteId } from "./ids";
-import type { SidePicture } from "./lab/lesson";
+import type { SideSnapshot } from "./lab/lesson";
 import type { View } from "./view";
 
 /**
@@ -21,8 +21,8 @@ export function isCertified({ mode, merge }: Pick<Cluster, "mode" | "merge">): b
 /** The members that count towards a majority. Any others are learners. */
 export function votersOf({ members, cluster }: Pick<View, "members" | "cluster">): readonly SiteId[] {
   const { voters } = cluster.raft;
-  const isAgreed = cluster.mode === "consensus" || isCertified(cluster);
-  return isAgreed && voters !== undefined ? members.slice(0, voters) : members;
+  const usesConsensus = cluster.mode === "consensus" || isCertified(cluster);
+  return usesConsensus && voters !== undefined ? members.slice(0, voters) : members;
 }
 
 /** True for a non-voting member. */
@@ -57,6 +57,6 @@ export function hasNoLog({ mode, merge }: { readonly mode: string; readonly merg
 }
 
 /** True if a partition side's own sites cannot write, but its clients can reach a primary on another side. */
-export function isServedAcross({ canWrite, why }: Pick<SidePicture, "canWrite" | "why">): boolean {
+export function isServedAcross({ canWrite, why }: Pick<SideSnapshot, "canWrite" | "why">): boolean {
   return canWrite && why !== null;
 }

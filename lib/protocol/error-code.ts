@@ -42,15 +42,15 @@ export type ErrorCode = keyof typeof errorCodes;
 export const errorCodeNames = Object.keys(errorCodes) as [ErrorCode, ...ErrorCode[]];
 
 /** Errors that mean the service was unavailable, as opposed to a problem with the request or the client. */
-const nobodyThere: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
+const unavailabilityErrors: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   ...(["NO_PRIMARY", "NO_LEASE", "FENCED", "NO_REPLICAS", "NOT_REPLICATED", "REBUILDING"] as const),
   ...(["SITE_DOWN", "TIMEOUT", "CONNECTION_LOST", "UNREACHABLE", "UNAVAILABLE"] as const),
 ]);
-export function isNobodyThere(error: ErrorCode): boolean {
-  return nobodyThere.has(error);
+export function isUnavailabilityError(error: ErrorCode): boolean {
+  return unavailabilityErrors.has(error);
 }
 
 /** True if a retry, later or at another site, may succeed. */
-export function isPassing(error: ErrorCode): boolean {
-  return nobodyThere.has(error) || error === "NOT_PRIMARY" || error === "DRAINING";
+export function isTransientError(error: ErrorCode): boolean {
+  return unavailabilityErrors.has(error) || error === "NOT_PRIMARY" || error === "DRAINING";
 }

@@ -28,7 +28,7 @@ const siteConditionSchema = z.object({
 });
 export type SiteCondition = z.infer<typeof siteConditionSchema>;
 /** The sites of the largest pod, its coordinator and its edge. */
-const nodes = limits.sitesPerPod + 2;
+const maxNodes = limits.sitesPerPod + 2;
 
 /**
  * All injected faults of a pod. The server owns this state and pushes it to every tab with an increasing `version`.
@@ -38,7 +38,7 @@ export const faultStateSchema = z.object({
   version: z.int().check(z.gte(0)),
   links: z
     .array(z.object({ from: nodeIdSchema, to: nodeIdSchema, condition: linkConditionSchema }))
-    .check(z.maxLength(nodes * (nodes - 1))),
+    .check(z.maxLength(maxNodes * (maxNodes - 1))),
   sites: z
     .array(z.object({ site: siteIdSchema, condition: siteConditionSchema }))
     .check(z.maxLength(limits.sitesPerPod)),

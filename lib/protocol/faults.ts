@@ -57,10 +57,10 @@ export function isSevered(faults: FaultState, from: NodeId, to: NodeId): boolean
 }
 
 /** Extra latency from injected faults: the slowest round trip plus the slowest disk. */
-export function slowedMsOf({ links, sites }: FaultState): number {
-  const ways = links.map(({ condition }) => 2 * condition.delayMs);
+export function injectedLatencyMs({ links, sites }: FaultState): number {
+  const roundTrips = links.map(({ condition }) => 2 * condition.delayMs);
   const disks = sites.map(({ condition }) => condition.diskDelayMs);
-  return Math.max(0, ...ways) + Math.max(0, ...disks);
+  return Math.max(0, ...roundTrips) + Math.max(0, ...disks);
 }
 
 export function isHealthyLink(condition: LinkCondition): boolean {

@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { unreachable } from "../kernel/assert";
 import { type Json, jsonBytes } from "../kernel/json";
-import { isWholeText } from "../kernel/whole-text";
+import { isWellFormedText } from "../kernel/whole-text";
 import { type ErrorCode, errorCodeNames, errorCodes } from "./error-code";
 import { siteIdSchema } from "./ids";
 import { limits } from "./limits";
@@ -83,7 +83,7 @@ const operations = z.discriminatedUnion("f", [
 
 /** A client operation on one key. The names are public: scripts and scenario files use them. */
 export const operationSchema = operations.check(
-  z.refine(isWholeText, "expected valid Unicode, without lone surrogates"),
+  z.refine(isWellFormedText, "expected valid Unicode, without lone surrogates"),
 );
 export type Operation = z.infer<typeof operationSchema>;
 export type WriteOperation = Exclude<Operation, { f: "get" }>;

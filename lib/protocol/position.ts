@@ -17,9 +17,9 @@ export function comparePositions(a: Position, b: Position): number {
  * One site's tenure as primary: its epoch, the site (`by`) and the first LSN it could write. The epoch alone is not
  * unique, because when sites elect the primary, two can hold the role in the same epoch.
  */
-export const reignSchema = z.object({
+export const tenureSchema = z.object({
   epoch: z.int().check(z.gte(0)),
   by: siteIdSchema,
   beginLsn: z.int().check(z.gte(0)),
 });
-export type Reign = z.infer<typeof reignSchema>;
+export type Tenure = z.infer<typeof tenureSchema>;

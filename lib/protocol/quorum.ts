@@ -19,7 +19,10 @@ export function confirmationsNeeded(
  * can be promoted. A write was confirmed by `k` of `n`, so any `n - k + 1` include one that has it (Patroni's quorum
  * mode; see E90 in the engine SPEC).
  */
-export function votersToHear(sync: { readonly rule: Rule; readonly count: number }, voters: number): number {
+export function promotionQuorumSize(
+  sync: { readonly rule: Rule; readonly count: number },
+  voters: number,
+): number {
   return voters - confirmationsNeeded(sync, voters) + 1;
 }
 

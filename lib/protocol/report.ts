@@ -178,7 +178,7 @@ const checkResultSchema = z.object({
 });
 export type CheckResult = z.infer<typeof checkResultSchema>;
 
-const judgedSchema = z.object({
+const baseReportSchema = z.object({
   scenario: z.string(),
   seed: z.int(),
   config: clusterSchema,
@@ -196,10 +196,10 @@ const judgedSchema = z.object({
   ),
 });
 /** The analysis of one run. */
-export type Report = z.infer<typeof judgedSchema>;
+export type Report = z.infer<typeof baseReportSchema>;
 
 /** A report plus a replay of the run's writes under every merge rule. */
-export const reportSchema = z.extend(judgedSchema, {
+export const reportSchema = z.extend(baseReportSchema, {
   /** The final keys and values under each rule. */
   merges: z.record(z.string(), z.record(z.string(), z.json())),
   receipts: z.array(receiptSchema),

@@ -4,7 +4,7 @@ import type { SiteId } from "./ids";
 import type { View } from "./view";
 
 /** Virtual nodes spread the keys evenly even over few members. */
-const placesPerMember = 16;
+const virtualNodesPerMember = 16;
 
 type RingPoint = { readonly at: number; readonly site: SiteId };
 
@@ -13,17 +13,20 @@ export type Ring = { readonly from: (key: string) => readonly SiteId[] };
 
 /** Consistent hashing (Dynamo, section 4.2): each key belongs to the members that follow it on a circle. */
 export function createRing(members: readonly SiteId[]): Ring {
-  const places: readonly RingPoint[] = members
+  const points: readonly RingPoint[] = members
     .flatMap((site) =>
-      Array.from({ length: placesPerMember }, (_, i): RingPoint => ({ at: hash32(`${site} ${i}`), site })),
+      Array.from(
+        { length: virtualNodesPerMember },
+        (_, i): RingPoint => ({ at: hash32(`${site} ${i}`), site }),
+      ),
     )
     .sort((a, b) => a.at - b.at || (a.site < b.site ? -1 : 1));
   /** Lazily computed preference lists, by starting point. */
   const orders = new Map<number, readonly SiteId[]>();
 
   function orderFrom(first: number): readonly SiteId[] {
-    const turn = [...places.slice(first), ...places.slice(0, first)];
-    return [...new Set(turn.map(({ site }) => site))];
+    const rotated = [...points.slice(first), ...points.slice(0, first)];
+    return [...new Set(rotated.map(({ site }) => site))];
   }
 
   return {
@@ -31,7 +34,7 @@ export function createRing(members: readonly SiteId[]): Ring {
       const start = hash32(key);
       const first = Math.max(
         0,
-        places.findIndex(({ at }) => at >= start),
+        points.findIndex(({ at }) => at >= start),
       );
       const order = orders.get(first) ?? orderFrom(first);
       orders.set(first, order);

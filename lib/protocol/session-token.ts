@@ -38,7 +38,7 @@ export type SessionTokens = {
   readonly learn: (session: string, op: Operation, outcome: Outcome) => void;
 };
 
-type Memory = Pick<SessionToken, "position"> & {
+type SessionState = Pick<SessionToken, "position"> & {
   readonly wroteMs: number | null;
   /** Causal context per key, least recently used first. */
   readonly contexts: ReadonlyMap<string, Vector>;
@@ -50,23 +50,23 @@ type Past = Pick<SessionPast, "generation" | "wrote" | "read"> & {
   readonly stamps: ReadonlyMap<string, SessionPast["stamps"]>;
 };
 
-type Answer = Extract<Outcome, { status: "ok" }>;
+type OkOutcome = Extract<Outcome, { status: "ok" }>;
 
-const nothing: Memory = { position: null, wroteMs: null, contexts: new Map(), past: null };
+const emptyState: SessionState = { position: null, wroteMs: null, contexts: new Map(), past: null };
 const unstamped: SessionPast["stamps"] = { wrote: null, read: null };
 
 /** Quorum mode: timestamps retained per session. This bounds memory, and guarantees lapse for evicted keys. */
-const stampsKept = 1000;
+const maxStamps = 1000;
 
 /** Causal contexts retained per session. A write to an evicted key is a blind write. */
-const contextsKept = 100;
+const maxContexts = 100;
 
 /** An evicted session starts again, like a client that has lost its token. */
-const sessionsKept = 1000;
+const maxSessions = 1000;
 
 /** An LRU store of session tokens. `nowMs` must be monotonic. */
 export function createSessionTokens(nowMs: () => number): SessionTokens {
-  const sessions = new Map<string, Memory>();
+  const sessions = new Map<string, SessionState>();
   return {
     of(session, key) {
       const memory = sessions.get(session);
@@ -80,23 +80,24 @@ export function createSessionTokens(nowMs: () => number): SessionTokens {
       return token;
     },
     learn(session, op, outcome) {
-      const before = sessions.get(session) ?? nothing;
+      const before = sessions.get(session) ?? emptyState;
       sessions.delete(session);
       sessions.set(session, after(before, op, outcome, nowMs()));
-      if (sessions.size <= sessionsKept) return;
+      if (sessions.size <= maxSessions) return;
       for (const oldest of sessions.keys()) {
-        if (sessions.size <= sessionsKept) return;
+        if (sessions.size <= maxSessions) return;
         sessions.delete(oldest);
       }
     },
   };
 }
 
-function after(before: Memory, op: Operation, outcome: Outcome, nowMs: number): Memory {
+function after(before: SessionState, op: Operation, outcome: Outcome, nowMs: number): SessionState {
   // A write with an unknown outcome may have been applied, so read-your-writes must cover it.
   const wroteMs = op.f !== "get" && outcome.status !== "fail" ? nowMs : before.wroteMs;
   const contexts = contextsAfter(before.contexts, op.key, outcome);
-  if (outcome.status !== "ok" && outcome.error === "SESSION_LOST") return { ...nothing, wroteMs, contexts };
+  if (outcome.status !== "ok" && outcome.error === "SESSION_LOST")
+    return { ...emptyState, wroteMs, contexts };
   const past = outcome.status === "ok" ? pastAfter(before.past, op, outcome) : before.past;
   const { position = null } = outcome;
   const isFarther =
@@ -105,24 +106,24 @@ function after(before: Memory, op: Operation, outcome: Outcome, nowMs: number): 
 }
 
 /** Merges a response's mark into the session's read and write history. */
-function pastAfter(before: Past | null, { f, key }: Operation, { mark, version }: Answer): Past | null {
+function pastAfter(before: Past | null, { f, key }: Operation, { mark, version }: OkOutcome): Past | null {
   if (mark === undefined || mark.generation < (before?.generation ?? 0)) return before;
   const { generation, seen = {}, stamp } = mark;
   const isNew = before === null || generation > before.generation;
   const { wrote, read, stamps } = isNew ? { wrote: {}, read: {}, stamps: new Map() } : before;
   const kind = f === "get" ? "read" : "wrote";
-  const vectors = { wrote, read, [kind]: joined(kind === "read" ? read : wrote, seen) };
+  const vectors = { wrote, read, [kind]: joinVectors(kind === "read" ? read : wrote, seen) };
   const isStamped = stamp !== undefined && version !== null;
-  const after = isStamped ? stamped(stamps, key, kind, { stamp, version }) : stamps;
+  const after = isStamped ? withStamp(stamps, key, kind, { stamp, version }) : stamps;
   return { generation, ...vectors, stamps: after };
 }
 
-function joined(a: Vector, b: Vector): Vector {
+function joinVectors(a: Vector, b: Vector): Vector {
   const higher = Object.entries(b).filter(([stream, n]) => n > (a[stream] ?? 0));
   return { ...a, ...Object.fromEntries(higher) };
 }
 
-function stamped(
+function withStamp(
   before: Past["stamps"],
   key: string,
   kind: "wrote" | "read",
@@ -133,17 +134,21 @@ function stamped(
   stamps.delete(key);
   stamps.set(key, { ...known, [kind]: now.stamp >= (known[kind]?.stamp ?? now.stamp) ? now : known[kind] });
   const [oldest] = stamps.keys();
-  if (stamps.size > stampsKept && oldest !== undefined) stamps.delete(oldest);
+  if (stamps.size > maxStamps && oldest !== undefined) stamps.delete(oldest);
   return stamps;
 }
 
-function contextsAfter(before: Memory["contexts"], key: string, outcome: Outcome): Memory["contexts"] {
+function contextsAfter(
+  before: SessionState["contexts"],
+  key: string,
+  outcome: Outcome,
+): SessionState["contexts"] {
   if (outcome.status !== "ok" || outcome.context === undefined) return before;
   const contexts = new Map(before);
   contexts.delete(key);
   contexts.set(key, outcome.context);
   for (const oldest of contexts.keys()) {
-    if (contexts.size <= contextsKept) break;
+    if (contexts.size <= maxContexts) break;
     contexts.delete(oldest);
   }
   return contexts;

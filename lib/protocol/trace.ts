@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
-import { outageSchema, podFiguresSchema } from "./lab/picture";
+import { outageSchema, podMetricsSchema } from "./lab/picture";
 import { cityLossSchema } from "./lab/seat";
 import { positionSchema } from "./position";
 import { faultEventSchema, json, stamp } from "./trace-stamp";
@@ -9,8 +9,8 @@ import { roleSchema } from "./view";
 
 const byCity = z.record(z.string(), z.int());
 /** Running totals at an event, so that metrics survive the truncation of earlier events. */
-const countedSchema = z.object({
-  figures: podFiguresSchema,
+const traceTotalsSchema = z.object({
+  figures: podMetricsSchema,
   /** The longest time without an acknowledged write. */
   outage: z.nullable(outageSchema),
   /** The longest such time for the clients of one city. Absent in older traces. */
@@ -22,7 +22,7 @@ const countedSchema = z.object({
   /** Both counts without background traffic. Absent in older traces. */
   students: z.optional(z.object({ savedBy: byCity, lostBy: byCity })),
 });
-export type Counted = z.infer<typeof countedSchema>;
+export type TraceTotals = z.infer<typeof traceTotalsSchema>;
 const operationFields = {
   id: opIdSchema,
   session: z.string(),
@@ -145,7 +145,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     /** From the coordinator: the cluster became writable or unwritable. */
     canWrite: z.optional(z.boolean()),
     /** From the coordinator, when earlier events have been dropped. */
-    counted: z.optional(countedSchema),
+    counted: z.optional(traceTotalsSchema),
     /** The version vector of a full sync, whose writes get no `apply` events. */
     holds: z.optional(z.record(z.string(), z.int())),
     /** From a seed site: the generation that starts with exactly the writes in `holds`. */

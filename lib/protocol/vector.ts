@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { isInside } from "../kernel/changes";
+import { isContainer } from "../kernel/changes";
 
 /**
  * A version vector: the number of writes covered per site, 0 if absent. An active-active site that loses its disk
@@ -10,7 +10,7 @@ export type Vector = Record<string, number>;
 /** A single predicate: with a schema per counter, validating a 40-site write would cost more than merging it. */
 export const vectorSchema = z.custom<Vector>(
   (value) =>
-    isInside(value) &&
+    isContainer(value) &&
     !Array.isArray(value) &&
     Object.keys(value).every(isStream) &&
     Object.values(value).every(isCount),

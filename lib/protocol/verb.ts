@@ -93,5 +93,5 @@ export const verbSchema = z.discriminatedUnion("do", [
 ]);
 export type Verb = z.infer<typeof verbSchema>;
 /** The session to which manual resolutions are attributed. */
-export const settler = "settled-by-hand" as SessionId;
+export const manualResolutionSession = "settled-by-hand" as SessionId;
 export type VerbOf<Name extends Verb["do"]> = Extract<Verb, { do: Name }>;

@@ -16,7 +16,7 @@ export const statusSchema = z.enum([
 export type Status = z.infer<typeof statusSchema>;
 
 /** True if the site is believed to be running, even if suspect or partitioned. */
-export function isHere({ status }: { readonly status: Status }): boolean {
+export function isSiteRunning({ status }: { readonly status: Status }): boolean {
   return status !== "dead" && status !== "asleep" && status !== "empty";
 }
 

@@ -4,10 +4,10 @@ import type { Position } from "./position";
 /** A site's display name: `new-york` becomes "New York". */
 export function cityOf(site: SiteId): string {
   // Fast path: most ids are one word, and this runs on every engine step.
-  return site.includes("-") ? site.split("-").map(capital).join(" ") : capital(site);
+  return site.includes("-") ? site.split("-").map(capitalise).join(" ") : capitalise(site);
 }
 
-export function capital(words: string): string {
+export function capitalise(words: string): string {
   return words.slice(0, 1).toUpperCase() + words.slice(1);
 }
 
@@ -22,11 +22,11 @@ export function listOf(names: readonly string[]): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
 }
 
-export function placeOf({ epoch, lsn }: Position): string {
+export function describeLogPosition({ epoch, lsn }: Position): string {
   return lsn === 0 ? "an empty log" : `epoch ${epoch}, write ${lsn}`;
 }
 
 /** A side's name for use mid-sentence: "the rest", but "North". */
-export function sideInside(name: string): string {
+export function sideNameMidSentence(name: string): string {
   return name.replace(/^The /, "the ");
 }

@@ -30,7 +30,7 @@ function codeOf(where: string, code: string, message: string): ErrorCode {
 const graceMs = 250;
 
 /** Sends a request with a client-side timeout. `answer` is called exactly once, even if the site stays paused. */
-export function askWithin(
+export function requestWithTimeout(
   site: Pick<SiteHost<never>, "ask">,
   after: Timing["after"],
   request: SiteRequest,

@@ -19,7 +19,7 @@ export type EffectHandlers = {
 };
 
 /** Dispatches engine outputs in order. Every host and test uses this function with its own handlers. */
-export function carryOut(outputs: readonly EngineOutput[], handlers: EffectHandlers): void {
+export function dispatchOutputs(outputs: readonly EngineOutput[], handlers: EffectHandlers): void {
   for (const output of outputs) {
     switch (output.type) {
       case "send":

@@ -1,7 +1,7 @@
 import type { Choice } from "../coordinator/routes/surroundings";
 import { completion, invocation } from "../engine/answer";
 import type { Timing } from "../net/timing";
-import { type ErrorCode, isPassing } from "../protocol/error-code";
+import { type ErrorCode, isTransientError } from "../protocol/error-code";
 import type { OpId, SessionId, SiteId } from "../protocol/ids";
 import { type Operation, type Outcome, unserved } from "../protocol/operation";
 import type { SessionToken, SessionTokens } from "../protocol/session-token";
@@ -17,12 +17,12 @@ export type ClientRequest = {
 };
 
 /** An operation to run. With `context: "held"` it replaces every sibling at the site. */
-export type WantedOperation = Omit<ClientRequest, "token"> & { readonly context?: "held" };
+export type ClientOperation = Omit<ClientRequest, "token"> & { readonly context?: "held" };
 
 /** Runs client operations against sites, with routing, timeouts and retries. */
 export type Clients = {
   /** Calls `done` once with the final outcome. */
-  readonly run: (wish: WantedOperation, done?: (outcome: Outcome) => void) => void;
+  readonly run: (operation: ClientOperation, done?: (outcome: Outcome) => void) => void;
   /** Handles a site's reply. Late and duplicate replies are ignored. */
   readonly answer: (opId: OpId, outcome: Outcome) => void;
   /** The connection to a site was lost, so attempts pending there have an unknown outcome. */
@@ -47,22 +47,22 @@ export type ClientsOptions = {
   /** Sends the request. The reply arrives through `Clients.answer`. */
   readonly carry: (site: SiteId, request: ClientRequest) => void;
   /** Maps an attempt's outcome to the one the client sees. */
-  readonly admit: (wish: WantedOperation, outcome: Outcome) => Outcome;
+  readonly admit: (operation: ClientOperation, outcome: Outcome) => Outcome;
   /** The retry policy of the client driver, if there is one. */
-  readonly driver?: () => Trying | null;
+  readonly driver?: () => RetryPolicy | null;
   /** Reports the result of each attempt. */
   readonly tried?: (site: SiteId, error: ErrorCode | null) => void;
 };
 
-export type Trying = Pick<Driver, "attemptMs" | "attempts" | "pauseMs" | "longestPauseMs"> & {
+export type RetryPolicy = Pick<Driver, "attemptMs" | "attempts" | "pauseMs" | "longestPauseMs"> & {
   /** Refused operations are retried, too, until the operation's deadline. */
   readonly untilServed: boolean;
   /** An operation whose outcome is unknown may be retried: the system recognises a repeat by its id. */
   readonly repeats: boolean;
 };
 
-type Open = {
-  readonly wish: WantedOperation;
+type PendingOperation = {
+  readonly wish: ClientOperation;
   readonly done: (outcome: Outcome) => void;
   /** Target of the current attempt, or null between attempts. */
   site: SiteId | null;
@@ -78,13 +78,13 @@ type Open = {
   cancelTimer: () => void;
 };
 
-const nothing = () => undefined;
+const noop = () => undefined;
 
 export function createClients(options: ClientsOptions): Clients {
   const { timing, tokens, timeoutMs } = options;
-  const open = new Map<OpId, Open>();
+  const open = new Map<OpId, PendingOperation>();
   /** Clients without a driver do not retry, unless the scenario lets them, and then only after a timeout. */
-  const plain: Trying = {
+  const defaultPolicy: RetryPolicy = {
     attemptMs: timeoutMs,
     attempts: options.retry ? 3 : 1,
     pauseMs: 500,
@@ -92,21 +92,21 @@ export function createClients(options: ClientsOptions): Clients {
     untilServed: false,
     repeats: true,
   };
-  const trying = () => options.driver?.() ?? plain;
+  const retryPolicy = () => options.driver?.() ?? defaultPolicy;
 
-  function attempt(entry: Open): void {
+  function attempt(entry: PendingOperation): void {
     const choice = options.route(entry.wish.session);
     if (choice.site === null) {
-      end(entry, unserved("fail", choice.error, choice.why));
+      endAttempt(entry, unserved("fail", choice.error, choice.why));
       return;
     }
     entry.isRedirected = false;
-    const leftMs = Math.min(trying().attemptMs, entry.untilMs - timing.now());
-    entry.cancelTimer = timing.after(leftMs, () => lose(entry, "TIMEOUT"));
+    const leftMs = Math.min(retryPolicy().attemptMs, entry.untilMs - timing.now());
+    entry.cancelTimer = timing.after(leftMs, () => endAsUnknown(entry, "TIMEOUT"));
     send(entry, choice.site);
   }
 
-  function send(entry: Open, site: SiteId): void {
+  function send(entry: PendingOperation, site: SiteId): void {
     entry.site = site;
     const { opId, session, op, context } = entry.wish;
     const seen = tokens.of(session, op.key);
@@ -115,12 +115,12 @@ export function createClients(options: ClientsOptions): Clients {
   }
 
   /** Ends an attempt, then retries or finishes the operation. */
-  function end(entry: Open, outcome: Outcome): void {
+  function endAttempt(entry: PendingOperation, outcome: Outcome): void {
     entry.cancelTimer();
     if (entry.site !== null) options.tried?.(entry.site, outcome.status === "ok" ? null : outcome.error);
     entry.site = null;
     entry.isInDoubt ||= outcome.status === "unknown";
-    const pauseMs = outcome.status === "ok" ? null : pauseBefore(entry, outcome.error);
+    const pauseMs = outcome.status === "ok" ? null : retryDelayMs(entry, outcome.error);
     if (pauseMs === null) {
       finish(
         entry,
@@ -133,53 +133,56 @@ export function createClients(options: ClientsOptions): Clients {
   }
 
   /** Backoff before the next attempt, or null for no retry. */
-  function pauseBefore({ attempt: made, isInDoubt, untilMs }: Open, error: ErrorCode): number | null {
-    const { attempts, pauseMs, longestPauseMs, untilServed, repeats } = trying();
-    const isWorthIt = isInDoubt ? repeats : untilServed && isPassing(error);
-    const nextMs = Math.min(longestPauseMs, pauseMs * 2 ** (made - 1));
-    return isWorthIt && made < attempts && timing.now() + nextMs < untilMs ? nextMs : null;
+  function retryDelayMs(
+    { attempt: attemptsMade, isInDoubt, untilMs }: PendingOperation,
+    error: ErrorCode,
+  ): number | null {
+    const { attempts, pauseMs, longestPauseMs, untilServed, repeats } = retryPolicy();
+    const isRetryable = isInDoubt ? repeats : untilServed && isTransientError(error);
+    const nextMs = Math.min(longestPauseMs, pauseMs * 2 ** (attemptsMade - 1));
+    return isRetryable && attemptsMade < attempts && timing.now() + nextMs < untilMs ? nextMs : null;
   }
 
-  function finish({ wish, done }: Open, outcome: Outcome): void {
-    open.delete(wish.opId);
-    tokens.learn(wish.session, wish.op, outcome);
-    options.record(completion(wish, outcome));
+  function finish({ wish: operation, done }: PendingOperation, outcome: Outcome): void {
+    open.delete(operation.opId);
+    tokens.learn(operation.session, operation.op, outcome);
+    options.record(completion(operation, outcome));
     done(outcome);
   }
 
-  function lose(entry: Open, error: ErrorCode): void {
-    end(entry, options.admit(entry.wish, unserved("unknown", error)));
+  function endAsUnknown(entry: PendingOperation, error: ErrorCode): void {
+    endAttempt(entry, options.admit(entry.wish, unserved("unknown", error)));
   }
 
   return {
-    run(wish, done = nothing) {
-      options.record(invocation(wish));
-      const entry: Open = {
-        wish,
+    run(operation, done = noop) {
+      options.record(invocation(operation));
+      const entry: PendingOperation = {
+        wish: operation,
         done,
         site: null,
         attempt: 1,
-        untilMs: trying().untilServed ? timing.now() + timeoutMs : Number.POSITIVE_INFINITY,
+        untilMs: retryPolicy().untilServed ? timing.now() + timeoutMs : Number.POSITIVE_INFINITY,
         isRedirected: false,
         isInDoubt: false,
-        cancelTimer: nothing,
+        cancelTimer: noop,
       };
-      open.set(wish.opId, entry);
+      open.set(operation.opId, entry);
       attempt(entry);
     },
     answer(opId, outcome) {
       const entry = open.get(opId);
       if (entry === undefined) return;
       // Ignore a late refusal from an attempt that has already ended.
-      if (entry.site === null && outcome.status !== "ok" && trying().untilServed) return;
+      if (entry.site === null && outcome.status !== "ok" && retryPolicy().untilServed) return;
       const next = outcome.status === "ok" || !options.followsRedirects ? undefined : outcome.redirectTo;
       if (next !== undefined && entry.site !== null && !entry.isRedirected) {
         entry.isRedirected = true;
         send(entry, next);
-      } else end(entry, options.admit(entry.wish, outcome));
+      } else endAttempt(entry, options.admit(entry.wish, outcome));
     },
     lost(site) {
-      for (const entry of [...open.values()]) if (entry.site === site) lose(entry, "CONNECTION_LOST");
+      for (const entry of [...open.values()]) if (entry.site === site) endAsUnknown(entry, "CONNECTION_LOST");
     },
     open: () => open.size,
     giveUp() {

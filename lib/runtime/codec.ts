@@ -3,15 +3,15 @@ import { limits } from "../protocol/limits";
 import { type CausalStamp, type SiteMessage, siteFrameSchema } from "../protocol/site/message";
 
 /** A site-to-site message (`m`) with the sender's causal trace stamp (`t`). */
-export type Letter = { readonly m: SiteMessage; readonly t: CausalStamp };
+export type Envelope = { readonly m: SiteMessage; readonly t: CausalStamp };
 
 /** Why an incoming frame was dropped. Also the name of its counter. */
 type CodecError = "TOO_LARGE" | "NOT_JSON" | "MALFORMED";
 
 /** Converts between envelopes and the frames that links carry. */
 export type Codec<Frame> = {
-  readonly encode: (letter: Letter) => Result<Frame, "TOO_LARGE">;
-  readonly decode: (frame: Frame) => Result<Letter, CodecError>;
+  readonly encode: (envelope: Envelope) => Result<Frame, "TOO_LARGE">;
+  readonly decode: (frame: Frame) => Result<Envelope, CodecError>;
   /** Bytes that a frame counts towards the inbox limit. */
   readonly sizeOf: (frame: Frame) => number;
 };
@@ -21,16 +21,16 @@ const decoder = new TextDecoder("utf-8", { fatal: true });
 
 /** UTF-8 JSON, as used between tabs. Decoding always validates and strips unknown members. */
 export const byteCodec: Codec<Uint8Array> = {
-  encode(letter) {
-    const bytes = encoder.encode(JSON.stringify(letter));
+  encode(envelope) {
+    const bytes = encoder.encode(JSON.stringify(envelope));
     return bytes.length > limits.streamMessageBytes ? err("TOO_LARGE") : ok(bytes);
   },
   decode(bytes) {
     if (bytes.length > limits.streamMessageBytes) return err("TOO_LARGE");
     const json = parse(bytes);
     if (!json.ok) return json;
-    const letter = siteFrameSchema.safeParse(json.value);
-    return letter.success ? ok(letter.data) : err("MALFORMED");
+    const envelope = siteFrameSchema.safeParse(json.value);
+    return envelope.success ? ok(envelope.data) : err("MALFORMED");
   },
   sizeOf: (bytes) => bytes.length,
 };
@@ -39,7 +39,7 @@ export const byteCodec: Codec<Uint8Array> = {
  * Passes envelopes by reference between trusted sites in one process. Safe because sent messages are never mutated; a
  * test compares both codecs on the same seeds.
  */
-export const sharingCodec: Codec<Letter> = { encode: ok, decode: ok, sizeOf: () => 0 };
+export const sharingCodec: Codec<Envelope> = { encode: ok, decode: ok, sizeOf: () => 0 };
 
 function parse(bytes: Uint8Array): Result<unknown, CodecError> {
   try {

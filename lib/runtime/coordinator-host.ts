@@ -19,7 +19,7 @@ import type { View } from "../protocol/view";
 type CoordinatorPorts = {
   readonly timing: Timing;
   /** Persists the coordinator's state before any dependent output is sent. Calls never overlap. */
-  readonly remember: Remember;
+  readonly remember: Persist;
   readonly record: (body: TraceBody) => void;
   readonly send: (site: SiteId, message: CoordinatorToSite) => void;
   /** Called once a view is durable and may be published. */
@@ -31,7 +31,7 @@ type CoordinatorPorts = {
 };
 
 /** `memory` is the persisted state to recover from after a restart. */
-type CoordinatorTask = {
+type CoordinatorHostOptions = {
   readonly sites: readonly SiteId[];
   readonly cluster: Cluster;
   readonly memory: CoordinatorMemory | null;
@@ -50,49 +50,52 @@ type CoordinatorTask = {
  */
 export type CoordinatorHost = {
   /** `make` receives the current time. `answer` is called if the input is an operator command. */
-  readonly input: (make: (mono: number) => CoordinatorInput, answer?: OrderAnswer) => void;
+  readonly input: (make: (mono: number) => CoordinatorInput, answer?: CommandReply) => void;
   /** Calls `done` once all outputs so far have been executed. */
   readonly whenDone: (done: () => void) => void;
   readonly snapshot: () => CoordinatorSnapshot;
   readonly close: () => void;
 };
 
-const nobody: OrderAnswer = () => {};
+const ignoreReply: CommandReply = () => {};
 
 /** Crash-loop limit: no more restarts after this many failures in a minute. */
-const failuresMost = 10;
-const failuresWithinMs = 60_000;
+const maxFailures = 10;
+const failureWindowMs = 60_000;
 
 /** Starts the coordinator of one pod. */
-export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorPorts): CoordinatorHost {
+export function createCoordinatorHost(
+  task: CoordinatorHostOptions,
+  ports: CoordinatorPorts,
+): CoordinatorHost {
   const { timing } = ports;
   const create = task.create ?? createCoordinator;
   let coordinator = create();
   let isClosed = false;
   let failedAt: readonly number[] = [];
   /** Why restarts were abandoned, or null while it is running. */
-  let givenUp: string | null = null;
-  const duties = createDuties({
+  let fatalReason: string | null = null;
+  const queue = createOutputQueue({
     memory: task.memory,
     after: timing.after,
     remember: ports.remember,
     carryOut,
-    onRemembered: ({ view }) => ports.onView(view),
+    onPersisted: ({ view }) => ports.onView(view),
   });
 
-  function input(make: (mono: number) => CoordinatorInput, answer: OrderAnswer = nobody): void {
+  function input(make: (mono: number) => CoordinatorInput, answer: CommandReply = ignoreReply): void {
     if (isClosed) return;
-    if (givenUp !== null) {
-      answer(givenUp);
+    if (fatalReason !== null) {
+      answer(fatalReason);
       return;
     }
     try {
-      duties.undertake(coordinator.step(make(timing.now())), answer);
+      queue.undertake(coordinator.step(make(timing.now())), answer);
     } catch (error) {
       recover(error);
-      answer(givenUp ?? "The coordinator failed at that and has begun again from its memory.");
+      answer(fatalReason ?? "The coordinator failed at that and has begun again from its memory.");
     }
-    duties.carryOn();
+    queue.carryOn();
   }
 
   /**
@@ -102,16 +105,16 @@ export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorP
   function recover(error: unknown): void {
     const why = error instanceof Error ? error.message : String(error);
     const now = timing.now();
-    failedAt = [...failedAt.filter((at) => now - at < failuresWithinMs), now];
-    if (failedAt.length >= failuresMost || !beginAgain())
-      givenUp = `The coordinator has failed too often and given up, so nobody is promoted any more. Start a new lab. The reason: ${why}`;
-    const text = givenUp ?? `The coordinator failed and has begun again from its memory: ${why}`;
+    failedAt = [...failedAt.filter((at) => now - at < failureWindowMs), now];
+    if (failedAt.length >= maxFailures || !tryRestart())
+      fatalReason = `The coordinator has failed too often and given up, so nobody is promoted any more. Start a new lab. The reason: ${why}`;
+    const text = fatalReason ?? `The coordinator failed and has begun again from its memory: ${why}`;
     ports.record({ kind: "note", text: text.slice(0, 500) });
     ports.onFailed(error);
   }
 
   /** Returns false if the restart also throws. The old instance then stays available for snapshots. */
-  function beginAgain(): boolean {
+  function tryRestart(): boolean {
     const failed = coordinator;
     try {
       coordinator = create();
@@ -124,13 +127,13 @@ export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorP
   }
 
   function begin(): void {
-    const memory = duties.memory();
+    const memory = queue.memory();
     const { cluster } = memory?.view ?? task;
     const start = { type: "start", mono: timing.now(), members: task.sites, cluster, memory } as const;
-    duties.undertake(coordinator.step(start), nobody);
+    queue.undertake(coordinator.step(start), ignoreReply);
   }
 
-  function carryOut(effect: Effect, answer: OrderAnswer): void {
+  function carryOut(effect: Effect, answer: CommandReply): void {
     switch (effect.type) {
       case "send":
         ports.send(effect.to, effect.message);
@@ -152,35 +155,35 @@ export function createCoordinatorHost(task: CoordinatorTask, ports: CoordinatorP
   }
 
   begin();
-  duties.carryOn();
+  queue.carryOn();
   const stopTicking = every(timing, tickMs, () => {
     if (task.isDeaf?.() !== true) input((mono) => ({ type: "tick", mono }));
   });
   return {
     input,
-    whenDone: duties.whenDone,
+    whenDone: queue.whenDone,
     snapshot: () => coordinator.snapshot(timing.now()),
     close() {
       isClosed = true;
       stopTicking();
-      duties.close();
+      queue.close();
     },
   };
 }
 
 /** Receives the result of an operator command: null if accepted, otherwise the reason for refusal. */
-type OrderAnswer = (refused: string | null) => void;
+type CommandReply = (refused: string | null) => void;
 
 /** An output that needs no disk. */
 type Effect = Exclude<CoordinatorOutput, { type: "persist" }>;
 
 /** Persists the coordinator's state. `done(false)` means the write failed and should be retried. */
-type Remember = (memory: CoordinatorMemory, done: (isSafe: boolean) => void) => void;
+type Persist = (memory: CoordinatorMemory, done: (isDurable: boolean) => void) => void;
 
 /** Coordinator outputs awaiting execution. */
-type Duties = {
+type OutputQueue = {
   /** Queues outputs. A `persist` completes before any later output is executed. */
-  readonly undertake: (outputs: readonly CoordinatorOutput[], answer: OrderAnswer) => void;
+  readonly undertake: (outputs: readonly CoordinatorOutput[], answer: CommandReply) => void;
   /** Drains the queue, unless it is already being drained. */
   readonly carryOn: () => void;
   /** Calls `done` once all queued outputs have been executed. */
@@ -190,50 +193,50 @@ type Duties = {
   readonly close: () => void;
 };
 
-type Duty =
-  | { readonly output: CoordinatorOutput; readonly answer: OrderAnswer }
+type QueueItem =
+  | { readonly output: CoordinatorOutput; readonly answer: CommandReply }
   /** A barrier for `whenDone`. */
   | { readonly output: null; readonly done: () => void };
 
-const retryRememberMs = 1000;
+const persistRetryMs = 1000;
 
 /** Executes outputs in order, blocking on each `persist`. */
-function createDuties(options: {
+function createOutputQueue(options: {
   readonly memory: CoordinatorMemory | null;
   readonly after: Timing["after"];
-  readonly remember: Remember;
-  readonly onRemembered: (memory: CoordinatorMemory) => void;
-  readonly carryOut: (effect: Effect, answer: OrderAnswer) => void;
-}): Duties {
+  readonly remember: Persist;
+  readonly onPersisted: (memory: CoordinatorMemory) => void;
+  readonly carryOut: (effect: Effect, answer: CommandReply) => void;
+}): OutputQueue {
   let { memory } = options;
-  const duties: Duty[] = [];
-  let isUnderWay = false;
+  const queue: QueueItem[] = [];
+  let isDraining = false;
   let isClosed = false;
 
   function carryOn(): void {
-    if (isUnderWay || isClosed) return;
-    isUnderWay = true;
-    for (let duty = duties.shift(); duty !== undefined; duty = duties.shift()) {
-      if (duty.output === null) duty.done();
-      else if (duty.output.type === "persist") {
-        persist(duty.output.memory);
+    if (isDraining || isClosed) return;
+    isDraining = true;
+    for (let item = queue.shift(); item !== undefined; item = queue.shift()) {
+      if (item.output === null) item.done();
+      else if (item.output.type === "persist") {
+        persist(item.output.memory);
         return;
-      } else options.carryOut(duty.output, duty.answer);
+      } else options.carryOut(item.output, item.answer);
       if (isClosed) return;
     }
-    isUnderWay = false;
+    isDraining = false;
   }
 
   /** Retries until the state is durable, then resumes the queue. */
   function persist(next: CoordinatorMemory): void {
-    options.remember(next, (isSafe) => {
+    options.remember(next, (isDurable) => {
       if (isClosed) return;
-      if (!isSafe) {
-        options.after(retryRememberMs, () => void (isClosed || persist(next)));
+      if (!isDurable) {
+        options.after(persistRetryMs, () => void (isClosed || persist(next)));
         return;
       }
-      options.onRemembered(next);
-      isUnderWay = false;
+      options.onPersisted(next);
+      isDraining = false;
       carryOn();
     });
   }
@@ -242,12 +245,12 @@ function createDuties(options: {
     undertake(outputs, answer) {
       for (const output of outputs) {
         if (output.type === "persist") memory = output.memory;
-        duties.push({ output, answer });
+        queue.push({ output, answer });
       }
     },
     carryOn,
     whenDone(done) {
-      duties.push({ output: null, done });
+      queue.push({ output: null, done });
       carryOn();
     },
     memory: () => memory,

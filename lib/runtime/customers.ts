@@ -1,20 +1,20 @@
 import { createRouter, type Router } from "../coordinator/router";
-import type { Surroundings } from "../coordinator/routes/surroundings";
-import { type ErrorCode, isPassing } from "../protocol/error-code";
+import type { RoutingEnvironment } from "../coordinator/routes/surroundings";
+import { type ErrorCode, isTransientError } from "../protocol/error-code";
 import type { SiteId } from "../protocol/ids";
 import { unserved } from "../protocol/operation";
 import type { TraceBody } from "../protocol/trace";
 import type { View } from "../protocol/view";
 import { cityOf } from "../protocol/words";
-import { driverOf, knowsRepeats } from "../scenario/drivers";
+import { deduplicatesRetries, driverOf } from "../scenario/drivers";
 import type { Driver } from "../scenario/presets/preset";
-import { type Clients, type ClientsOptions, createClients, type Trying } from "./clients";
+import { type Clients, type ClientsOptions, createClients, type RetryPolicy } from "./clients";
 
 /**
  * Clients outside the sites, grouped by home city. Each group has its own router, which knows only what is observable
  * from there.
  */
-export type Customers = {
+export type EdgeClients = {
   /** A city's clients, created on first use. Null selects the clients without a home city. */
   readonly of: (home: SiteId | null) => EdgeHost;
   readonly cities: () => Iterable<readonly [home: SiteId, people: EdgeHost]>;
@@ -25,19 +25,19 @@ export type Customers = {
   readonly close: () => void;
 };
 
-export function createCustomers(options: {
+export function createEdgeClients(options: {
   /** Ports for a city's clients, or with null for those without a home city. */
   readonly portsOf: (home: SiteId | null) => EdgePorts;
   /** Whether the coordinator can currently reach a city. */
   readonly hears: (home: SiteId) => boolean;
-}): Customers {
-  const anywhere = createEdgeHost(options.portsOf(null));
+}): EdgeClients {
+  const unlocated = createEdgeHost(options.portsOf(null));
   const cities = new Map<SiteId, { readonly people: EdgeHost; heard: View | null }>();
   let newest: View | null = null;
 
-  const everybody = () => [anywhere, ...[...cities.values()].map(({ people }) => people)];
+  const allGroups = () => [unlocated, ...[...cities.values()].map(({ people }) => people)];
 
-  function settled(home: SiteId): EdgeHost {
+  function addCity(home: SiteId): EdgeHost {
     const ports = options.portsOf(home);
     const record = (body: TraceBody) => ports.record(body.kind === "invoke" ? { ...body, home } : body);
     const people = createEdgeHost({ ...ports, record });
@@ -48,7 +48,7 @@ export function createCustomers(options: {
   }
 
   return {
-    of: (home) => (home === null ? anywhere : (cities.get(home)?.people ?? settled(home))),
+    of: (home) => (home === null ? unlocated : (cities.get(home)?.people ?? addCity(home))),
     *cities() {
       for (const [home, { people }] of cities) yield [home, people];
     },
@@ -60,19 +60,19 @@ export function createCustomers(options: {
         city.people.setView(view);
       }
     },
-    open: () => everybody().reduce((sum, clients) => sum + clients.open(), 0),
+    open: () => allGroups().reduce((sum, clients) => sum + clients.open(), 0),
     giveUp() {
-      for (const clients of everybody()) clients.giveUp();
+      for (const clients of allGroups()) clients.giveUp();
     },
     close() {
-      for (const clients of everybody()) clients.close();
+      for (const clients of allGroups()) clients.close();
     },
   };
 }
 
 /** The I/O that edge clients need. `around` is what they can observe of the sites. */
 type EdgePorts = Omit<ClientsOptions, "route" | "admit" | "followsRedirects" | "driver" | "tried"> & {
-  readonly around: Surroundings;
+  readonly around: RoutingEnvironment;
 };
 
 /** A group of edge clients with its own router and links. */
@@ -84,7 +84,7 @@ type EdgeHost = Clients & {
 };
 
 /** The system's client driver, with the view and retry policy derived from it. */
-type Driven = { readonly view: View; readonly driver: Driver; readonly trying: Trying };
+type DriverState = { readonly view: View; readonly driver: Driver; readonly trying: RetryPolicy };
 
 /**
  * Creates a group of edge clients with no view yet. Those with `around.home` use the system's driver. The others have
@@ -93,13 +93,13 @@ type Driven = { readonly view: View; readonly driver: Driver; readonly trying: T
 function createEdgeHost(ports: EdgePorts): EdgeHost {
   const { timing, timeoutMs, retry, tokens, record, carry, around } = ports;
   const hasDriver = around.home !== undefined;
-  let driven: Driven | null = null;
-  const passedOver = createPassedOver({
+  let driverState: DriverState | null = null;
+  const health = createSiteHealthTracker({
     ...{ around, now: timing.now },
-    driver: () => driven?.driver ?? null,
-    members: () => driven?.view.members ?? [],
+    driver: () => driverState?.driver ?? null,
+    members: () => driverState?.view.members ?? [],
   });
-  const router = createRouter(hasDriver ? { ...around, isWell: passedOver.isWell } : around);
+  const router = createRouter(hasDriver ? { ...around, isWell: health.isWell } : around);
   const checks = createCheckTimer(router, timing.after);
   const clients = createClients({
     timing,
@@ -109,7 +109,7 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
     record,
     carry(site, request) {
       if (!hasDriver || around.isConnected(site)) carry(site, request);
-      else clients.answer(request.opId, refused(site));
+      else clients.answer(request.opId, connectionRefused(site));
     },
     followsRedirects: true,
     route: (session) => router.route(session, timing.now()),
@@ -117,8 +117,8 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
       router.ended(session, outcome.status === "ok" ? null : outcome.error);
       return router.admit(outcome, op.f === "get");
     },
-    driver: () => driven?.trying ?? null,
-    tried: passedOver.tried,
+    driver: () => driverState?.trying ?? null,
+    tried: health.tried,
   });
 
   return {
@@ -127,8 +127,8 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
     open: clients.open,
     giveUp: clients.giveUp,
     setView(view) {
-      driven = hasDriver ? drivenBy(view) : null;
-      checks.setView(driven?.view ?? view);
+      driverState = hasDriver ? driverStateOf(view) : null;
+      checks.setView(driverState?.view ?? view);
     },
     announce: router.announce,
     lost(site) {
@@ -143,25 +143,25 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
 }
 
 /** The driver may override the cluster's routing. */
-function drivenBy(view: View): Driven {
+function driverStateOf(view: View): DriverState {
   const { cluster } = view;
   const driver = driverOf(cluster);
-  const trying = { ...driver, untilServed: true, repeats: knowsRepeats(cluster) };
+  const trying = { ...driver, untilServed: true, repeats: deduplicatesRetries(cluster) };
   return { view: { ...view, cluster: { ...cluster, route: driver.route ?? cluster.route } }, driver, trying };
 }
 
-function refused(site: SiteId) {
+function connectionRefused(site: SiteId) {
   return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: nothing listens there.`);
 }
 
 /** Tracks the sites that a city's clients avoid after failed attempts. */
-type PassedOver = {
+type SiteHealthTracker = {
   /** Records an attempt's result. A null error means success. */
   readonly tried: (site: SiteId, error: ErrorCode | null) => void;
   readonly isWell: (site: SiteId) => boolean;
 };
 
-type Failed = {
+type FailureRecord = {
   /** Consecutive failures. */
   count: number;
   /** When it started passing health checks again, or null while it fails them. */
@@ -171,17 +171,21 @@ type Failed = {
 };
 
 /** All sites start healthy. `members` returns the pod's sites. */
-export function createPassedOver(options: {
-  readonly around: Pick<Surroundings, "ask">;
+export function createSiteHealthTracker(options: {
+  readonly around: Pick<RoutingEnvironment, "ask">;
   readonly now: () => number;
   readonly driver: () => Driver | null;
   readonly members: () => readonly SiteId[];
-}): PassedOver {
+}): SiteHealthTracker {
   const { around, now, members } = options;
-  const sites = new Map<SiteId, Failed>();
+  const sites = new Map<SiteId, FailureRecord>();
 
   /** Health check, run whenever the router considers the site. */
-  function isBack(site: SiteId, failed: Failed, { backAfterMs, needsCaughtUp }: Driver): boolean {
+  function hasRecovered(
+    site: SiteId,
+    failed: FailureRecord,
+    { backAfterMs, needsCaughtUp }: Driver,
+  ): boolean {
     const report = around.ask(site);
     if (report === null) {
       failed.wellMs = null;
@@ -198,15 +202,15 @@ export function createPassedOver(options: {
   return {
     tried(site, error) {
       if (error === null) sites.delete(site);
-      else if (isPassing(error)) {
+      else if (isTransientError(error)) {
         const failed = sites.get(site) ?? { count: 0, wellMs: null, needed: 0 };
-        const again = { count: failed.count + 1, wellMs: null, needed: failed.needed };
-        sites.set(site, again);
+        const updated = { count: failed.count + 1, wellMs: null, needed: failed.needed };
+        sites.set(site, updated);
         // When every site has failed, all but the last one are tried again.
         const fall = options.driver()?.fall ?? 1;
         if (members().every((member) => (sites.get(member)?.count ?? 0) >= fall)) {
           sites.clear();
-          sites.set(site, again);
+          sites.set(site, updated);
         }
       }
     },
@@ -214,7 +218,7 @@ export function createPassedOver(options: {
       const failed = sites.get(site);
       const driver = options.driver();
       if (failed === undefined || driver === null || failed.count < driver.fall) return true;
-      if (!isBack(site, failed, driver)) return false;
+      if (!hasRecovered(site, failed, driver)) return false;
       sites.delete(site);
       return true;
     },
@@ -231,13 +235,13 @@ type CheckTimer = {
 function createCheckTimer(router: Router, after: (ms: number, run: () => void) => () => void): CheckTimer {
   let cancel: (() => void) | null = null;
 
-  function checkLater(): void {
+  function scheduleCheck(): void {
     cancel?.();
     const everyMs = router.checkEveryMs();
     if (everyMs === null) return;
     cancel = after(everyMs, () => {
       router.check();
-      checkLater();
+      scheduleCheck();
     });
   }
 
@@ -245,7 +249,7 @@ function createCheckTimer(router: Router, after: (ms: number, run: () => void) =
     setView(view) {
       const everyMs = router.checkEveryMs();
       router.setView(view);
-      if (router.checkEveryMs() !== everyMs) checkLater();
+      if (router.checkEveryMs() !== everyMs) scheduleCheck();
     },
     stop: () => cancel?.(),
   };

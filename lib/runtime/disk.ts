@@ -18,7 +18,7 @@ export type Disk = {
 };
 
 /** Applies changes to a journal in place. */
-export function changeRecords(held: JournalRecord[], changes: readonly JournalChange[]): void {
+export function applyJournalChanges(held: JournalRecord[], changes: readonly JournalChange[]): void {
   for (const { records, replace } of changes) {
     if (replace) held.length = 0;
     for (const record of records) held.push(record);
@@ -36,7 +36,7 @@ export function createMemoryDisk(after: Timing["after"]): MemoryDisk {
   const records: JournalRecord[] = [];
   return {
     write(changes, done) {
-      changeRecords(records, changes);
+      applyJournalChanges(records, changes);
       after(0, () => done(ok(null)));
     },
     read: () => records.slice(),
@@ -47,7 +47,7 @@ export function createMemoryDisk(after: Timing["after"]): MemoryDisk {
 }
 
 /** Handles inputs one at a time. Inputs submitted meanwhile are queued, so the handler is never re-entered. */
-type Turns<Input> = {
+type SerialQueue<Input> = {
   /** Returns false after `stop`, or if the inbox is full and `need` is "may". */
   readonly submit: (input: Input, bytes: number, need: "must" | "may") => boolean;
   /** Inputs queue up until `resume`. */
@@ -57,20 +57,20 @@ type Turns<Input> = {
   readonly isStopped: () => boolean;
 };
 
-export function createTurns<Input>(calls: {
+export function createSerialQueue<Input>(calls: {
   readonly handle: (input: Input) => void;
   /** Called after a run of inputs has been handled. */
   readonly onIdle: () => void;
   /** `handle` threw. */
   readonly onFailed: (thrown: unknown) => void;
   readonly inboxItems?: number | undefined;
-}): Turns<Input> {
+}): SerialQueue<Input> {
   const inbox = createInbox<Input>(calls.inboxItems);
   let handling = false;
   let paused = false;
   let stopped = false;
 
-  function work(first: Input | undefined): void {
+  function drain(first: Input | undefined): void {
     if (first === undefined) return;
     handling = true;
     try {
@@ -91,7 +91,7 @@ export function createTurns<Input>(calls: {
       if (stopped) return false;
       // The inbox is empty unless handling or paused, so bypassing it preserves order.
       if (handling || paused) return inbox.push(input, bytes, need);
-      work(input);
+      drain(input);
       return true;
     },
     pause() {
@@ -99,7 +99,7 @@ export function createTurns<Input>(calls: {
     },
     resume() {
       paused = false;
-      if (!handling) work(next());
+      if (!handling) drain(next());
     },
     stop() {
       stopped = true;
@@ -117,11 +117,11 @@ type Inbox<T> = {
   readonly clear: () => void;
 };
 
-const usualItems = 5_000;
-const bytesMax = 32 * 1024 * 1024;
+const defaultMaxItems = 5_000;
+const maxBytes = 32 * 1024 * 1024;
 
 /** First in, first out. Bounded in items and in bytes, so that a paused site's memory is bounded too. */
-function createInbox<T>(itemsMax = usualItems): Inbox<T> {
+function createInbox<T>(maxItems = defaultMaxItems): Inbox<T> {
   let items: { readonly item: T; readonly bytes: number }[] = [];
   let head = 0;
   let held = 0;
@@ -134,7 +134,7 @@ function createInbox<T>(itemsMax = usualItems): Inbox<T> {
 
   return {
     push: (item, bytes, need) => {
-      const full = items.length - head >= itemsMax || held + bytes > bytesMax;
+      const full = items.length - head >= maxItems || held + bytes > maxBytes;
       if (full && need === "may") return false;
       items.push({ item, bytes });
       held += bytes;
@@ -163,7 +163,7 @@ type GroupCommit = {
 };
 
 /** A disk with this many queued changes is treated as broken. */
-const waitingMax = 10_000;
+const maxPendingChanges = 10_000;
 
 /**
  * Group commit: changes that arrive during a write go into the next one together. After a write of several changes,
@@ -180,12 +180,12 @@ export function createGroupCommit(
   let writingUpTo = 0;
   /** A write is in progress or scheduled. */
   let isWriting = false;
-  let hadCompany = false;
+  let wasBatched = false;
 
   function write(): void {
     const group = waiting;
     waiting = [];
-    hadCompany = group.length > 1;
+    wasBatched = group.length > 1;
     writingUpTo = lastSeq;
     disk.write(group, onAnswer);
   }
@@ -196,13 +196,13 @@ export function createGroupCommit(
       if (replace) waiting = [];
       waiting.push({ records, replace });
       lastSeq = seq;
-      if (waiting.length === waitingMax)
+      if (waiting.length === maxPendingChanges)
         onAnswer(err({ code: "BROKEN", message: "The disk cannot keep up." }));
     },
     begin() {
       if (isWriting || waiting.length === 0) return;
       isWriting = true;
-      if (hadCompany) gather(write);
+      if (wasBatched) gather(write);
       else write();
     },
     end(result) {

@@ -35,7 +35,7 @@ type RecorderOptions = ShippingOptions & {
   readonly onSkipped: (name: "TRACE_RATE" | "TRACE_FULL") => void;
 };
 
-const inRow: Vector = {};
+const emptyVector: Vector = {};
 const linkEventsPerSec = 40;
 const linkEventsBurst = 120;
 
@@ -51,13 +51,13 @@ export function createRecorder(options: RecorderOptions): Recorder {
   let rowText: string | null = null;
   let hlc = zeroHlc;
   let unrecorded = 0;
-  const allowLinkEvent = createRate(timing);
+  const allowLinkEvent = createRateLimiter(timing);
   const shipping = createShipping(options);
 
   /** Rounded to 0.01 ms. Further digits are noise and compress badly. */
   function time(): ReturnType<RecorderOptions["time"]> {
     const { atMs, errMs, wallMs } = options.time();
-    return { atMs: rounded(atMs), errMs: rounded(errMs), wallMs: rounded(wallMs) };
+    return { atMs: roundMs(atMs), errMs: roundMs(errMs), wallMs: roundMs(wallMs) };
   }
 
   function record(body: TraceBody): void {
@@ -69,12 +69,12 @@ export function createRecorder(options: RecorderOptions): Recorder {
     if (unrecorded > 0) {
       const text = `${unrecorded} events of this site were not recorded: nobody took its trace.`;
       unrecorded = 0;
-      keep({ kind: "note", text });
+      append({ kind: "note", text });
     }
-    keep(body);
+    append(body);
   }
 
-  function keep(body: TraceBody): void {
+  function append(body: TraceBody): void {
     const { atMs, errMs, wallMs } = time();
     e += 1;
     row[index] = e;
@@ -83,7 +83,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
     const event: TraceEvent = {
       site,
       e,
-      vc: inRow,
+      vc: emptyVector,
       atMs,
       errMs,
       wallMs,
@@ -125,14 +125,14 @@ export function createRecorder(options: RecorderOptions): Recorder {
       linkEvent("recv", from, site, message.type, () => messageBytes(message));
     },
     dropped: (from, to, why, size) => linkEvent("drop", from, to, why, () => size),
-    stamp: () => ({ vc: inRow, row: [...row], hlc }),
+    stamp: () => ({ vc: emptyVector, row: [...row], hlc }),
     stored: shipping.stored,
     flush: shipping.flush,
     close: shipping.close,
   };
 }
 
-function rounded(ms: number): number {
+function roundMs(ms: number): number {
   return Math.round(ms * 100) / 100;
 }
 
@@ -140,7 +140,7 @@ function rounded(ms: number): number {
  * A token bucket for link events. Fractional refills of an empty bucket are discarded, so sustained overload records
  * nothing until it pauses: a sparse sample of messages would be of no use.
  */
-function createRate(timing: Timing): () => boolean {
+function createRateLimiter(timing: Timing): () => boolean {
   let tokens = linkEventsBurst;
   let filledAt = timing.now();
   return () => {

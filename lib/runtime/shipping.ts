@@ -36,20 +36,20 @@ export type ShippingOptions = {
 /** An event and its encoded vector clock. */
 export type RecordedEvent = { readonly event: TraceEvent; readonly row: string };
 
-const batchMax = 500;
+const maxBatchEvents = 500;
 /** Batches are infrequent because each costs the server and most of the trace is read only after the run. */
 export const shipEveryMs = 1_000;
 /** Delay for the outcomes of a student's own operations, which the projector shows live. */
-const hurryMs = 30;
+const urgentDelayMs = 30;
 /** More urgent events per tick than a person can tap. Any beyond this wait for the tick. */
-const hurriedMost = 20;
+const maxUrgentPerTick = 20;
 /** Retry timeout for an unacknowledged batch. */
 const resendMs = 2_000;
-const backlogMax = 20_000;
+const maxBacklog = 20_000;
 /** More events per tick than this imply a script. Urgent shipping then stops, leaving the CPU for writes. */
 const floodEvents = 2_000;
 /** Back-pressure: during a flood, wait this multiple of the last batch's round trip. */
-const floodRests = 4;
+const floodBackoffFactor = 4;
 
 /** Events must be added with consecutive numbers. */
 export function createShipping({ timing, ship: send, line, unsent = [] }: ShippingOptions): Shipping {
@@ -60,25 +60,25 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
    * The connection that carried the last acknowledgement. Batches may be pipelined only on it: a restarted server
    * accepts a first batch after a gap, and would then discard the gap's events as duplicates.
    */
-  let answeredOver = line();
+  let ackedConnection = line();
   /** The last batch could not hold the whole backlog. With forty sites, fifty writes fill one. */
   let wasFull = false;
-  let isHurrying = false;
+  let isUrgentScheduled = false;
   let sinceTick = 0;
-  let hurried = 0;
+  let urgentCount = 0;
   let isFlooded = false;
-  let restsUntil = 0;
+  let backoffUntil = 0;
   const stop = every(timing, shipEveryMs, tick);
 
   function isFull(): boolean {
-    return backlog.length >= backlogMax;
+    return backlog.length >= maxBacklog;
   }
 
   function tick(): void {
     isFlooded = sinceTick > floodEvents || isFull();
     sinceTick = 0;
-    hurried = 0;
-    if (timing.now() >= restsUntil) ship();
+    urgentCount = 0;
+    if (timing.now() >= backoffUntil) ship();
   }
 
   /** Sends the next batch, or resends an unacknowledged one after the timeout. */
@@ -106,36 +106,36 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
   }
 
   function hurry(): void {
-    hurried += 1;
-    if (isHurrying || hurried > hurriedMost || isFlooded || line() === null) return;
-    isHurrying = true;
-    timing.after(hurryMs, () => {
-      isHurrying = false;
+    urgentCount += 1;
+    if (isUrgentScheduled || urgentCount > maxUrgentPerTick || isFlooded || line() === null) return;
+    isUrgentScheduled = true;
+    timing.after(urgentDelayMs, () => {
+      isUrgentScheduled = false;
       const isWaiting = shippedUpTo >= (backlog[0]?.event.e ?? 1);
       if (!isWaiting) ship();
-      else if (answeredOver === line()) shipFrom(shippedUpTo + 1);
+      else if (ackedConnection === line()) shipFrom(shippedUpTo + 1);
     });
   }
 
   /** Event numbers are consecutive, so they map directly to backlog indexes. */
   function stored(upTo: number): void {
-    answeredOver = line();
+    ackedConnection = line();
     const first = backlog[0]?.event;
     if (first === undefined || upTo < first.e) return;
     backlog = backlog.slice(upTo - first.e + 1);
     // Drain a long backlog immediately. A short one waits for the tick, or every event would be sent alone.
-    if (isFlooded) rest(floodRests * (timing.now() - shippedAt));
-    else if (wasFull || backlog.length >= batchMax / 2) ship();
+    if (isFlooded) backOff(floodBackoffFactor * (timing.now() - shippedAt));
+    else if (wasFull || backlog.length >= maxBatchEvents / 2) ship();
   }
 
-  function rest(ms: number): void {
-    restsUntil = timing.now() + ms;
+  function backOff(ms: number): void {
+    backoffUntil = timing.now() + ms;
     timing.after(ms, ship);
   }
 
   return {
     isFull,
-    isBehind: () => backlog.length > batchMax,
+    isBehind: () => backlog.length > maxBatchEvents,
     add(event, row) {
       sinceTick += 1;
       backlog.push({ event, row });
@@ -151,11 +151,11 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
 export function firstBatch(backlog: readonly RecordedEvent[], start = 0): readonly RecordedEvent[] {
   const batch: RecordedEvent[] = [];
   let bytes = 2;
-  for (const recorded of backlog.slice(start, start + batchMax)) {
+  for (const recorded of backlog.slice(start, start + maxBatchEvents)) {
     const { event, row } = recorded;
     const size = jsonBytes(event) + row.length + '"",,'.length;
     if (bytes + size > limits.traceBatchBytes) {
-      if (batch.length === 0) return [{ event: tooLarge(event, size), row }];
+      if (batch.length === 0) return [{ event: oversizeNote(event, size), row }];
       break;
     }
     bytes += size;
@@ -164,7 +164,7 @@ export function firstBatch(backlog: readonly RecordedEvent[], start = 0): readon
   return batch;
 }
 
-function tooLarge({ site, e, vc, atMs, errMs, wallMs, hlc, kind }: TraceEvent, size: number): TraceEvent {
+function oversizeNote({ site, e, vc, atMs, errMs, wallMs, hlc, kind }: TraceEvent, size: number): TraceEvent {
   const text = `An event of kind ${kind} was too large to ship: ${size} bytes.`;
   return { site, e, vc, atMs, errMs, wallMs, hlc, kind: "note", text };
 }

@@ -8,9 +8,9 @@ import type { OpId, SessionId, SiteId } from "../protocol/ids";
 import { type Operation, type Outcome, unserved } from "../protocol/operation";
 import type { SessionToken } from "../protocol/session-token";
 import type { SiteMessage } from "../protocol/site/message";
-import { carryOut, type EffectHandlers } from "./carry-out";
+import { dispatchOutputs, type EffectHandlers } from "./carry-out";
 import type { Codec } from "./codec";
-import { createGroupCommit, createTurns, type Disk, type JournalFailure } from "./disk";
+import { createGroupCommit, createSerialQueue, type Disk, type JournalFailure } from "./disk";
 import type { Recorder } from "./recorder";
 
 /**
@@ -84,7 +84,7 @@ export type SiteHost<Frame> = {
 };
 
 /** Builds an engine input when it is dequeued. Null skips it. */
-type Arrival = (now: Now) => EngineInput | null;
+type PendingInput = (now: Now) => EngineInput | null;
 
 /** Nothing runs until `start` is called. */
 export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): SiteHost<Frame> {
@@ -94,8 +94,8 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
   let condition = healthySite;
   let isStarted = false;
 
-  const timers = createTimerSet(after, (id) => tell((now) => ({ type: "timer", now, id })));
-  const commit = createGroupCommit({ write }, gather, (result) => tell((now) => onWritten(now, result)));
+  const timers = createTimerSet(after, (id) => enqueue((now) => ({ type: "timer", now, id })));
+  const commit = createGroupCommit({ write }, gather, (result) => enqueue((now) => onWritten(now, result)));
   const handlers: EffectHandlers = {
     send: (to, lane, message) => send(site, to, lane, message, ports),
     coordinate: ports.coordinate,
@@ -105,46 +105,46 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
     cancelTimer: timers.cancel,
     record: trace.record,
   };
-  const turns = createTurns<Arrival>({
-    handle(arrival) {
-      const input = arrival(now());
-      if (input !== null) carryOut(engine.step(input), handlers);
+  const inputs = createSerialQueue<PendingInput>({
+    handle(pending) {
+      const input = pending(now());
+      if (input !== null) dispatchOutputs(engine.step(input), handlers);
     },
     onIdle() {
       commit.begin();
       ports.onChange();
     },
-    onFailed: (thrown) => stopBecause({ type: "assertion", message: sentenceOf(thrown) }),
+    onFailed: (thrown) => stopBecause({ type: "assertion", message: errorMessageOf(thrown) }),
     inboxItems: ports.inboxItems,
   });
 
-  function tell(arrival: Arrival): void {
-    turns.submit(arrival, 0, "must");
+  function enqueue(pending: PendingInput): void {
+    inputs.submit(pending, 0, "must");
   }
 
   /** Dropped when the inbox is full, as a full socket buffer would. */
-  function offer(arrival: Arrival, bytes: number): boolean {
-    const isTaken = turns.submit(arrival, bytes, "may");
-    if (!isTaken && !turns.isStopped()) ports.onDropped("INBOX_FULL");
+  function tryEnqueue(pending: PendingInput, bytes: number): boolean {
+    const isTaken = inputs.submit(pending, bytes, "may");
+    if (!isTaken && !inputs.isStopped()) ports.onDropped("INBOX_FULL");
     return isTaken;
   }
 
   function gather(commitAll: () => void): void {
     if (ports.gather === undefined) commitAll();
-    else ports.gather(() => void (turns.isStopped() || commitAll()));
+    else ports.gather(() => void (inputs.isStopped() || commitAll()));
   }
 
   /** Applies the injected delay before the write, so a crash during the delay loses it. */
   function write(...[changes, done]: Parameters<Disk["write"]>): void {
     const { diskDelayMs } = condition;
     if (diskDelayMs === 0) ports.disk.write(changes, done);
-    else after(diskDelayMs, () => void (turns.isStopped() || ports.disk.write(changes, done)));
+    else after(diskDelayMs, () => void (inputs.isStopped() || ports.disk.write(changes, done)));
   }
 
   function onWritten(now: Now, result: Result<null, JournalFailure>): EngineInput | null {
-    const safe = commit.end(result);
-    if (safe.ok) return { type: "persisted", now, seq: safe.value };
-    stopBecause({ type: "disk", failure: safe.error });
+    const durable = commit.end(result);
+    if (durable.ok) return { type: "persisted", now, seq: durable.value };
+    stopBecause({ type: "disk", failure: durable.error });
     return null;
   }
 
@@ -155,14 +155,14 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
   }
 
   function stopBecause(why: SiteStop): void {
-    if (turns.isStopped()) return;
+    if (inputs.isStopped()) return;
     trace.record({ kind: "note", text: `This site stopped by itself: ${reasonOf(why)}`.slice(0, 500) });
     stop();
     ports.onStopped(why);
   }
 
   function stop(): void {
-    turns.stop();
+    inputs.stop();
     timers.clear();
     for (const opId of [...callers.keys()]) settle(opId, unserved("unknown", "CONNECTION_LOST"));
   }
@@ -170,51 +170,51 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
   return {
     start(journal) {
       isStarted = true;
-      tell((now) => ({ type: "start", now, journal }));
+      enqueue((now) => ({ type: "start", now, journal }));
       const { applyPerSec } = condition;
-      if (applyPerSec !== null) tell((now) => ({ type: "condition", now, applyPerSec }));
+      if (applyPerSec !== null) enqueue((now) => ({ type: "condition", now, applyPerSec }));
     },
     receive(from, frame) {
       const bytes = ports.codec.sizeOf(frame);
-      const isTaken = offer((now) => open(site, from, frame, now, ports), bytes);
-      if (!isTaken && !turns.isStopped()) trace.dropped(from, site, "INBOX_FULL", bytes);
+      const isTaken = tryEnqueue((now) => decodeInput(site, from, frame, now, ports), bytes);
+      if (!isTaken && !inputs.isStopped()) trace.dropped(from, site, "INBOX_FULL", bytes);
     },
     coordination(message, onTaken) {
-      offer((now) => {
+      tryEnqueue((now) => {
         onTaken?.();
         return { type: "coordination", now, message };
       }, 0);
     },
-    link: (peer, up) => tell((now) => ({ type: "link", now, peer, up })),
+    link: (peer, up) => enqueue((now) => ({ type: "link", now, peer, up })),
     ask({ opId, session, op, deadlineMs, token }, answer, onTaken) {
       callers.set(opId, answer);
-      const isTaken = offer((now) => {
+      const isTaken = tryEnqueue((now) => {
         onTaken?.();
         return { type: "client", now, opId, session, op, token, deadlineMs };
       }, 0);
-      if (!isTaken) settle(opId, unserved("fail", turns.isStopped() ? "SITE_DOWN" : "TOO_BUSY"));
+      if (!isTaken) settle(opId, unserved("fail", inputs.isStopped() ? "SITE_DOWN" : "TOO_BUSY"));
     },
-    visibility: (hidden) => tell((now) => ({ type: "visibility", now, hidden })),
+    visibility: (hidden) => enqueue((now) => ({ type: "visibility", now, hidden })),
     setCondition(next) {
       const { paused, applyPerSec } = condition;
       condition = next;
       if (isStarted && next.applyPerSec !== applyPerSec)
-        tell((now) => ({ type: "condition", now, applyPerSec: next.applyPerSec }));
+        enqueue((now) => ({ type: "condition", now, applyPerSec: next.applyPerSec }));
       if (next.paused === paused) return;
       if (next.paused) {
-        turns.pause();
+        inputs.pause();
         timers.hold();
       } else {
         // Handle queued messages before overdue timers: one may carry a newer epoch that ends the lease the timers
         // would act on.
-        turns.resume();
+        inputs.resume();
         timers.release();
       }
     },
-    dismissDiscarded: () => tell((now) => ({ type: "dismiss-discarded", now })),
+    dismissDiscarded: () => enqueue((now) => ({ type: "dismiss-discarded", now })),
     crash: stop,
     leave() {
-      tell((now) => ({ type: "leave", now }));
+      enqueue((now) => ({ type: "leave", now }));
       stop();
     },
     ...{ snapshot: engine.snapshot, dataDigest: engine.dataDigest },
@@ -227,12 +227,12 @@ function send<Frame>(
   to: SiteId,
   lane: Lane,
   message: SiteMessage,
-  { trace, codec, send: hand, onDropped }: SitePorts<Frame>,
+  { trace, codec, send: transmit, onDropped }: SitePorts<Frame>,
 ): void {
   trace.sent(to, message);
   const frame = codec.encode({ m: message, t: trace.stamp() });
   if (frame.ok) {
-    hand(to, lane, frame.value, message);
+    transmit(to, lane, frame.value, message);
     return;
   }
   onDropped(`OUTGOING_${frame.error}`);
@@ -240,25 +240,25 @@ function send<Frame>(
 }
 
 /** Decodes a peer's frame into an engine input, or returns null if it is invalid. */
-function open<Frame>(
+function decodeInput<Frame>(
   site: SiteId,
   from: SiteId,
   frame: Frame,
   now: Now,
   { trace, codec, onDropped }: SitePorts<Frame>,
 ): EngineInput | null {
-  const letter = codec.decode(frame);
-  if (!letter.ok) {
-    onDropped(letter.error);
-    trace.dropped(from, site, letter.error, codec.sizeOf(frame));
+  const envelope = codec.decode(frame);
+  if (!envelope.ok) {
+    onDropped(envelope.error);
+    trace.dropped(from, site, envelope.error, codec.sizeOf(frame));
     return null;
   }
-  const { m: message, t: stamp } = letter.value;
+  const { m: message, t: stamp } = envelope.value;
   trace.received(from, message, stamp);
   return { type: "message", now, from, message };
 }
 
-function sentenceOf(thrown: unknown): string {
+function errorMessageOf(thrown: unknown): string {
   return thrown instanceof Error ? thrown.message : String(thrown);
 }
 
@@ -281,18 +281,18 @@ type TimerSet = {
 /** Keeps at most one wake-up per id; a cancelled or replaced one never fires. */
 function createTimerSet(after: Timing["after"], onTimer: (id: TimerId) => void): TimerSet {
   const cancels = new Map<TimerId, () => void>();
-  const late = new Set<TimerId>();
+  const overdue = new Set<TimerId>();
   let isHeld = false;
 
   /** Cancels the timer, even if it has expired and been deferred. */
   function stop(id: TimerId): void {
     cancels.get(id)?.();
-    if (late.size > 0) late.delete(id);
+    if (overdue.size > 0) overdue.delete(id);
   }
 
   /** Leaves a harmless entry in `cancels` until the timer is next set or cancelled. */
   function expire(id: TimerId): void {
-    if (isHeld) late.add(id);
+    if (isHeld) overdue.add(id);
     else onTimer(id);
   }
 
@@ -311,15 +311,15 @@ function createTimerSet(after: Timing["after"], onTimer: (id: TimerId) => void):
     clear() {
       for (const cancel of cancels.values()) cancel();
       cancels.clear();
-      late.clear();
+      overdue.clear();
     },
     hold() {
       isHeld = true;
     },
     release() {
       isHeld = false;
-      for (const id of late) {
-        late.delete(id);
+      for (const id of overdue) {
+        overdue.delete(id);
         onTimer(id);
       }
     },

@@ -1,8 +1,8 @@
 import type { EngineSnapshot } from "../engine/types";
-import { besideOf } from "../history/evidence";
+import { siblingWritesOf } from "../history/evidence";
 import { jsonBytes } from "../kernel/json";
 import { ruleFor } from "../merge/rules/app";
-import { isFunction, isMergedByFunction, type MergeRule } from "../protocol/cluster";
+import { isCodeRule, isMergedByFunction, type MergeRule } from "../protocol/cluster";
 import type { FinalState } from "../protocol/final-state";
 import type { SiteInspection } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
@@ -15,15 +15,15 @@ export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
   const versions = Object.entries(keys).map(([key, { version }]) => [key, version] as const);
   const state = { role, epoch, position, keys: Object.fromEntries(values) as FinalState["keys"] };
   const inspection = {
-    ...{ state, versions: Object.fromEntries(versions), beside: besideOf(keys) },
-    ...underOthers(engine),
+    ...{ state, versions: Object.fromEntries(versions), beside: siblingWritesOf(keys) },
+    ...valuesUnderOtherRules(engine),
   };
   return jsonBytes(inspection) <= limits.frameBytes ? inspection : null;
 }
 
-function underOthers({ view, merges }: EngineSnapshot): Pick<NonNullable<SiteInspection>, "under"> {
+function valuesUnderOtherRules({ view, merges }: EngineSnapshot): Pick<NonNullable<SiteInspection>, "under"> {
   if (view === null || !isMergedByFunction(view.cluster)) return {};
-  const merged = view.cluster.app.rules.filter(isFunction);
+  const merged = view.cluster.app.rules.filter(isCodeRule);
   const valuesOf = (rule: MergeRule) => {
     const values = Object.entries(merges[rule] ?? {}).filter(([key]) => ruleFor(merged, key, null) !== null);
     return Object.fromEntries(values) as FinalState["keys"];

@@ -1,4 +1,4 @@
-import type { Fault } from "../merge/rules/merge-function";
+import type { MergeFunctionError } from "../merge/rules/merge-function";
 import { runawayMessages } from "../merge/rules/runaway";
 import { linesBefore } from "./source";
 
@@ -17,7 +17,7 @@ const asyncSymptoms = /not a function$|^there is no function/;
 const asyncFunction = /^(?:(?!\/\/).)*\basync\s*(?:function\b|\(|[\w$]+\s*(?:=>|\())/;
 
 /** Describes what a program threw in terms of its own text. */
-export function faultOf(thrown: unknown, program: string): Fault {
+export function faultOf(thrown: unknown, program: string): MergeFunctionError {
   if (thrown === null || typeof thrown !== "object" || !("message" in thrown))
     return { why: `it threw ${JSON.stringify(thrown)}`, line: null };
   const message = String(thrown.message);
@@ -53,7 +53,7 @@ function calleeAt(text: string, column: number): string | undefined {
 }
 
 /** Finds missing braces by asking the parser, which knows strings and comments, whether adding them helps. */
-export function missingBrace(program: string, parses: (text: string) => boolean): Fault | null {
+export function missingBrace(program: string, parses: (text: string) => boolean): MergeFunctionError | null {
   const count = [1, 2, 3, 4].find((braces) => parses(`${program}\n${"}".repeat(braces)}`));
   if (count === undefined) return null;
   const why = count === 1 ? "a closing } is missing" : `${count} closing } are missing`;

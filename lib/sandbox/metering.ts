@@ -15,13 +15,13 @@ export function withMetering(binary: Uint8Array): Uint8Array<ArrayBuffer> {
     let content = reader.take(reader.integer());
     if (id === section.globals) {
       fuel = createReader(content).integer();
-      content = appended(content, [mutableInteger, mutableInteger]);
+      content = appendEntries(content, [mutableInteger, mutableInteger]);
     } else if (id === section.exports) {
-      content = appended(content, [globalExport("fuel", fuel), globalExport("stackPointer", 0)]);
+      content = appendEntries(content, [globalExport("fuel", fuel), globalExport("stackPointer", 0)]);
     } else if (id === section.code) content = meteredCode(content, fuel);
     parts.push([id], leb128(content.length), content);
   }
-  return joined(parts);
+  return concatBytes(parts);
 }
 
 type Bytes = ArrayLike<number>;
@@ -113,7 +113,7 @@ function meteredCode(content: Uint8Array, fuel: number): Uint8Array {
       if (opcode === op.loop) insert(code.position(), perIteration);
       else if (opcode === op.memoryCopy || opcode === op.memoryFill) insert(start, perCopy);
     }
-    return joined([...pieces, body.subarray(copied)]);
+    return concatBytes([...pieces, body.subarray(copied)]);
   }
 
   const reader = createReader(content);
@@ -122,7 +122,7 @@ function meteredCode(content: Uint8Array, fuel: number): Uint8Array {
     const body = meteredBody(reader.take(reader.integer()));
     parts.push(leb128(body.length), body);
   }
-  return joined(parts);
+  return concatBytes(parts);
 }
 
 /** Moves past one instruction and returns its opcode. */
@@ -163,9 +163,13 @@ function createReader(bytes: Uint8Array) {
   };
 }
 
-function appended(vector: Uint8Array, entries: readonly Bytes[]): Uint8Array {
+function appendEntries(vector: Uint8Array, entries: readonly Bytes[]): Uint8Array {
   const reader = createReader(vector);
-  return joined([leb128(reader.integer() + entries.length), vector.subarray(reader.position()), ...entries]);
+  return concatBytes([
+    leb128(reader.integer() + entries.length),
+    vector.subarray(reader.position()),
+    ...entries,
+  ]);
 }
 
 function globalExport(name: string, index: number): Bytes {
@@ -177,7 +181,7 @@ function leb128(value: number): readonly number[] {
   return value < 0x80 ? [value] : [(value & 0x7f) | 0x80, ...leb128(value >>> 7)];
 }
 
-function joined(parts: readonly Bytes[]): Uint8Array<ArrayBuffer> {
+function concatBytes(parts: readonly Bytes[]): Uint8Array<ArrayBuffer> {
   const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const part of parts) {

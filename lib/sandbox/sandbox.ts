@@ -1,7 +1,7 @@
 import type { QuickJSHandle } from "quickjs-emscripten-core";
 import type { Json } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
-import type { CallMerge, Fault } from "../merge/rules/merge-function";
+import type { CallMerge, MergeFunctionError } from "../merge/rules/merge-function";
 import { faultOf, limitMessages, missingBrace } from "./faults";
 import { fuelFor, limits } from "./limits";
 import { type Machine, type Snapshot, startMachine } from "./machine";
@@ -15,12 +15,15 @@ import { bracketDepth, fileName, unwrapped, withoutExports, wrapped } from "./so
 export type Sandbox = { readonly call: CallMerge };
 
 /** Programs whose compiled form is cached: more than a class has. */
-const programsKept = 64;
+const maxCachedPrograms = 64;
 /** Cached calls per program: replicas with the same writes make the same calls. */
-const resultsKept = 200;
-const keptChars = 2_000;
+const maxCachedResults = 200;
+const maxCachedChars = 2_000;
 
-type Outcome<Value> = { readonly result: Result<Value, Fault>; readonly output: readonly string[] };
+type Outcome<Value> = {
+  readonly result: Result<Value, MergeFunctionError>;
+  readonly output: readonly string[];
+};
 type Compiled = {
   readonly script: string;
   readonly call: QuickJSHandle;
@@ -45,7 +48,7 @@ export async function openSandbox(): Promise<Sandbox> {
     const compiled = programs.get(program) ?? attempt(realm, () => compile(realm, program));
     programs.set(program, compiled);
     const [oldest] = programs.keys();
-    if (programs.size > programsKept && oldest !== undefined) programs.delete(oldest);
+    if (programs.size > maxCachedPrograms && oldest !== undefined) programs.delete(oldest);
     return compiled;
   }
 
@@ -73,8 +76,8 @@ function createRealm(machine: Machine): Realm {
 }
 
 /** Collects the output of some work, and turns traps and exhausted limits into faults. */
-function attempt<Value>(realm: Realm, work: () => Result<Value, Fault>): Outcome<Value> {
-  let result: Result<Value, Fault>;
+function attempt<Value>(realm: Realm, work: () => Result<Value, MergeFunctionError>): Outcome<Value> {
+  let result: Result<Value, MergeFunctionError>;
   try {
     result = work();
   } catch {
@@ -97,16 +100,16 @@ function run(realm: Realm, { script, call, snapshot, outcomes }: Compiled, args:
     return ok(context.getString(called.value));
   });
   const { result, output } = outcome;
-  if (outcomes.size >= resultsKept) outcomes.clear();
+  if (outcomes.size >= maxCachedResults) outcomes.clear();
   // Faults are the most expensive calls to repeat, so long arguments do not keep them out.
   const chars = result.ok
     ? args.length + result.value.length + output.join("").length
     : result.error.why.length;
-  if (chars <= keptChars) outcomes.set(args, outcome);
+  if (chars <= maxCachedChars) outcomes.set(args, outcome);
   return outcome;
 }
 
-function compile(realm: Realm, program: string): Result<Compiled, Fault> {
+function compile(realm: Realm, program: string): Result<Compiled, MergeFunctionError> {
   const { context, empty } = realm;
   realm.wipe();
   realm.restore(empty);

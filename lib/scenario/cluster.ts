@@ -5,7 +5,7 @@ import { defaultPreset, presets } from "./presets/all";
 import { jsonPath, type Problem } from "./problem";
 
 /** The default value of every axis (configuration setting). */
-const plain: Cluster = {
+const baseDefaults: Cluster = {
   mode: "single",
   ack: "async",
   sync: { rule: "first", count: 1, strict: true },
@@ -36,12 +36,18 @@ const plain: Cluster = {
  * Defaults per mode. Without a primary, clients use the nearest site. A single site needs no lease or fencing, even
  * when partitioned, because nothing can replace it.
  */
-export const plainOf: Readonly<Record<ClusterMode, Cluster>> = {
-  single: { ...plain, failover: "none", fencing: [] },
-  "active-passive": { ...plain, mode: "active-passive" },
-  "active-active": { ...plain, mode: "active-active", route: "local" },
-  quorum: { ...plain, mode: "quorum", route: "local" },
-  consensus: { ...plain, mode: "consensus", failover: "raft", fencing: ["epoch"], readFrom: "primary" },
+export const modeDefaults: Readonly<Record<ClusterMode, Cluster>> = {
+  single: { ...baseDefaults, failover: "none", fencing: [] },
+  "active-passive": { ...baseDefaults, mode: "active-passive" },
+  "active-active": { ...baseDefaults, mode: "active-active", route: "local" },
+  quorum: { ...baseDefaults, mode: "quorum", route: "local" },
+  consensus: {
+    ...baseDefaults,
+    mode: "consensus",
+    failover: "raft",
+    fencing: ["epoch"],
+    readFrom: "primary",
+  },
 };
 
 /**
@@ -55,19 +61,22 @@ export const plainOf: Readonly<Record<ClusterMode, Cluster>> = {
  * An invalid combination (see `impossibleCombination`) is an error whose `path` is a JSON path into the patch.
  */
 export function resolveCluster(patch: ClusterPatch, base?: Cluster): Result<Cluster, Problem> {
-  const start = startOf(patch, base);
+  const start = startingCluster(patch, base);
   if (!start.ok) return start;
   const cluster = override(start.value, patch);
   const problem = impossibleCombination(cluster, patch);
   return problem === null ? ok(cluster) : err(problem);
 }
 
-function startOf({ preset, mode }: ClusterPatch, base: Cluster | undefined): Result<Cluster, Problem> {
+function startingCluster(
+  { preset, mode }: ClusterPatch,
+  base: Cluster | undefined,
+): Result<Cluster, Problem> {
   if (preset === undefined && base !== undefined) return ok(base);
-  if (preset === undefined && mode !== undefined) return ok(plainOf[mode]);
+  if (preset === undefined && mode !== undefined) return ok(modeDefaults[mode]);
   const name = preset ?? defaultPreset;
   const row = presets.find((each) => each.name === name);
-  if (row !== undefined) return ok(override(plainOf[row.cluster.mode], row.cluster));
+  if (row !== undefined) return ok(override(modeDefaults[row.cluster.mode], row.cluster));
   const known = presets.map((each) => each.name).join(", ");
   return err({ path: jsonPath(["preset"]), expected: `expected a preset name, one of ${known}` });
 }
@@ -87,46 +96,46 @@ function override(start: Cluster, patch: ClusterPatch): Cluster {
     mode,
     ...axes
   } = patch;
-  const inMode = mode === undefined || mode === start.mode ? start : moved(start, mode);
+  const inMode = mode === undefined || mode === start.mode ? start : switchMode(start, mode);
   const failover = axes.failover ?? inMode.failover;
   return {
     ...inMode,
     // Keep only the fencing levels that the failover method supports.
     fencing: possibleFencing(failover, inMode.fencing),
-    ...defined(axes),
-    sync: withoutNo({ ...inMode.sync, ...defined(sync ?? {}) }, "unclean"),
-    detector: { ...inMode.detector, ...defined(detector ?? {}) },
-    monitors: { ...inMode.monitors, ...defined(monitors ?? {}) },
-    store: { ...inMode.store, ...defined(store ?? {}) },
-    raft: withoutNo({ ...inMode.raft, ...defined(raft ?? {}) }, "closeAlone"),
-    guard: { ...inMode.guard, ...defined(guard ?? {}) },
-    lww: { ...inMode.lww, ...defined(lww ?? {}) },
-    quorum: { ...inMode.quorum, ...defined(quorum ?? {}) },
-    repair: { ...inMode.repair, ...defined(repair ?? {}) },
+    ...omitUndefined(axes),
+    sync: omitIfFalse({ ...inMode.sync, ...omitUndefined(sync ?? {}) }, "unclean"),
+    detector: { ...inMode.detector, ...omitUndefined(detector ?? {}) },
+    monitors: { ...inMode.monitors, ...omitUndefined(monitors ?? {}) },
+    store: { ...inMode.store, ...omitUndefined(store ?? {}) },
+    raft: omitIfFalse({ ...inMode.raft, ...omitUndefined(raft ?? {}) }, "closeAlone"),
+    guard: { ...inMode.guard, ...omitUndefined(guard ?? {}) },
+    lww: { ...inMode.lww, ...omitUndefined(lww ?? {}) },
+    quorum: { ...inMode.quorum, ...omitUndefined(quorum ?? {}) },
+    repair: { ...inMode.repair, ...omitUndefined(repair ?? {}) },
   };
 }
 
-function moved(from: Cluster, mode: ClusterMode): Cluster {
-  const to = plainOf[mode];
+function switchMode(from: Cluster, mode: ClusterMode): Cluster {
+  const to = modeDefaults[mode];
   const { heartbeatMs, timeoutMs } = from.detector;
   // Failover methods are mode-specific: Raft elections need a Raft log, consensus needs no lease, and a single site
   // has no failover.
   const kindOf = (each: ClusterMode) => (each === "single" || each === "consensus" ? each : "others");
-  const isKept = kindOf(from.mode) === kindOf(mode);
-  const { failover, fencing } = isKept ? from : to;
+  const keepsFailover = kindOf(from.mode) === kindOf(mode);
+  const { failover, fencing } = keepsFailover ? from : to;
   const detector = { ...to.detector, heartbeatMs, timeoutMs };
   return { ...to, detector, failover, fencing, repair: from.repair };
 }
 
 /** Omits an optional flag when it is false, so that the cluster equals one stored by a version without that flag. */
-function withoutNo<T extends object, Axis extends keyof T>(axes: T, later: Axis): T {
-  if (axes[later] !== false) return axes;
-  const { [later]: _, ...rest } = axes;
+function omitIfFalse<T extends object, Axis extends keyof T>(axes: T, flag: Axis): T {
+  if (axes[flag] !== false) return axes;
+  const { [flag]: _, ...rest } = axes;
   return rest as T;
 }
 
 /** Drops undefined properties so that they override nothing when spread. */
-function defined<T extends object>(axes: T): { [Axis in keyof T]: Exclude<T[Axis], undefined> } {
+function omitUndefined<T extends object>(axes: T): { [Axis in keyof T]: Exclude<T[Axis], undefined> } {
   const entries = Object.entries(axes).filter(([, value]) => value !== undefined);
   return Object.fromEntries(entries) as { [Axis in keyof T]: Exclude<T[Axis], undefined> };
 }

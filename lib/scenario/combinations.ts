@@ -25,7 +25,7 @@ export function possibleFencing(failover: Decider, fencing: Cluster["fencing"]):
   });
 }
 
-const whyAlone: Readonly<Partial<Record<ClusterMode, string>>> = {
+const asyncOnlyReasons: Readonly<Partial<Record<ClusterMode, string>>> = {
   single: "a single site has no replica to wait for",
   "active-active": "each site acknowledges writes locally",
   quorum: "quorum.w sets how many sites must acknowledge",
@@ -33,7 +33,7 @@ const whyAlone: Readonly<Partial<Record<ClusterMode, string>>> = {
 };
 
 /** Why each of these merge rules cannot expire tombstones by time. */
-const whyNoGrace: Readonly<Partial<Record<Cluster["merge"], string>>> = {
+const noExpiryReasons: Readonly<Partial<Record<Cluster["merge"], string>>> = {
   crdt: "Yjs keeps the ids of deleted characters and entries permanently",
   bounded: "its keys use Yjs, which keeps tombstones permanently, and its counters cannot be deleted",
   "revision-tree": "a deletion is a leaf revision, which replicates like any other and never expires",
@@ -43,8 +43,8 @@ const rules: readonly Rule[] = [
   {
     axes: ["session", "mode"],
     broken({ mode, session }) {
-      const isMany = mode === "active-active" || mode === "quorum";
-      return session.length > 0 && !isMany
+      const isMultiWriter = mode === "active-active" || mode === "quorum";
+      return session.length > 0 && !isMultiWriter
         ? `expected no session guarantees in mode ${mode}: with a single writer, use readFrom token instead`
         : null;
     },
@@ -93,8 +93,8 @@ const rules: readonly Rule[] = [
   {
     axes: ["quorum"],
     broken({ quorum: { n, r, w } }) {
-      const most = Math.max(r, w);
-      return most > n
+      const max = Math.max(r, w);
+      return max > n
         ? `expected r and w of at most ${n}: a quorum cannot exceed the replication factor of ${n}`
         : null;
     },
@@ -109,7 +109,7 @@ const rules: readonly Rule[] = [
   {
     axes: ["repair", "merge"],
     broken({ mode, merge, repair: { tombstoneMs } }) {
-      const why = whyNoGrace[merge];
+      const why = noExpiryReasons[merge];
       return mode === "active-active" && typeof tombstoneMs === "number" && why !== undefined
         ? `expected repair.tombstoneMs stable or keep with merge ${merge}: ${why}`
         : null;
@@ -118,9 +118,9 @@ const rules: readonly Rule[] = [
   {
     axes: ["ack", "mode"],
     broken({ mode, ack }) {
-      const why = whyAlone[mode];
-      const fine = ack === "async" || (ack === "off" && mode === "single");
-      return why === undefined || fine ? null : `expected ack async in mode ${mode}: ${why}`;
+      const why = asyncOnlyReasons[mode];
+      const isValid = ack === "async" || (ack === "off" && mode === "single");
+      return why === undefined || isValid ? null : `expected ack async in mode ${mode}: ${why}`;
     },
   },
   {
@@ -181,8 +181,8 @@ const rules: readonly Rule[] = [
   {
     axes: ["failback", "failover"],
     broken({ mode, failback, failover }) {
-      const deaf: readonly Decider[] = ["raft", "votes", "manual", "none"];
-      return mode === "active-passive" && failback === "preempt" && deaf.includes(failover)
+      const withoutPreemption: readonly Decider[] = ["raft", "votes", "manual", "none"];
+      return mode === "active-passive" && failback === "preempt" && withoutPreemption.includes(failover)
         ? `expected failback manual with failover ${failover}: this failover method has no preferred primary`
         : null;
     },
@@ -190,8 +190,8 @@ const rules: readonly Rule[] = [
   {
     axes: ["route", "failover"],
     broken({ mode, route, failover }) {
-      const asks = route === "ask-monitors" || route === "ask-most-monitors";
-      return asks && (mode !== "active-passive" || failover !== "votes")
+      const usesMonitors = route === "ask-monitors" || route === "ask-most-monitors";
+      return usesMonitors && (mode !== "active-passive" || failover !== "votes")
         ? `expected failover votes with route ${route}: there are no monitors to ask`
         : null;
     },
@@ -272,18 +272,18 @@ function fieldOf(axis: Axis, { detector, repair }: ClusterPatch): readonly strin
 }
 
 /** Checks a cluster against a pod's sites. Reports too few sites, unknown sites or an invalid replication tree. */
-export function unfitFor(cluster: Cluster, sites: readonly SiteId[]): Problem | null {
+export function membershipProblem(cluster: Cluster, sites: readonly SiteId[]): Problem | null {
   const { mode, ack, sync, guard, monitors, failover, store, mayLead = sites.length } = cluster;
   const others = sites.length - 1;
-  const heirs = Math.min(others, mayLead - 1);
+  const promotable = Math.min(others, mayLead - 1);
   const waits = ack !== "async" && ack !== "off" && ack !== "semi";
-  if (mode === "quorum") return unfitQuorum(cluster, sites.length);
+  if (mode === "quorum") return quorumSizeProblem(cluster, sites.length);
   if (mode !== "active-passive") return null;
-  if (waits && sync.rule !== "all" && sync.count > heirs)
+  if (waits && sync.rule !== "all" && sync.count > promotable)
     return tooFew(
       ["sync", "count"],
       sync.count,
-      heirs,
+      promotable,
       "there are not enough promotable replicas to wait for",
     );
   if (guard.replicas > others)
@@ -295,45 +295,45 @@ export function unfitFor(cluster: Cluster, sites: readonly SiteId[]): Problem | 
     );
   if (failover === "votes" && monitors.count > sites.length)
     return tooFew(["monitors", "count"], monitors.count, sites.length, "each monitor needs its own site");
-  const stranger = store.members.find((site) => !sites.includes(site));
-  if (stranger !== undefined) {
-    const expected = `expected sites from this cluster (${sites.join(", ")}): ${stranger} is not in the cluster`;
+  const unknownSite = store.members.find((site) => !sites.includes(site));
+  if (unknownSite !== undefined) {
+    const expected = `expected sites from this cluster (${sites.join(", ")}): ${unknownSite} is not in the cluster`;
     return { path: jsonPath(["store", "members"]), expected };
   }
-  const noTree = whyNoTree(cluster.upstream, sites);
-  return noTree === null ? null : { path: jsonPath(["upstream"]), expected: noTree };
+  const treeError = upstreamTreeError(cluster.upstream, sites);
+  return treeError === null ? null : { path: jsonPath(["upstream"]), expected: treeError };
 }
 
 /** R and W must be attainable with every site up; for scope `local`, within the smaller region. */
-function unfitQuorum({ quorum: { n, r, w, scope } }: Cluster, sites: number): Problem | null {
+function quorumSizeProblem({ quorum: { n, r, w, scope } }: Cluster, sites: number): Problem | null {
   if (scope === "each") return null;
   const owners = Math.min(n, sites);
-  const most = scope === "local" ? owners >> 1 : owners;
-  for (const [axis, wanted] of Object.entries({ r, w })) {
-    if (wanted <= most) continue;
+  const max = scope === "local" ? owners >> 1 : owners;
+  for (const [axis, requested] of Object.entries({ r, w })) {
+    if (requested <= max) continue;
     const why =
       scope === "local"
         ? "a local quorum counts only the sites in one region"
         : "each site counts only once towards a quorum";
-    return tooFew(["quorum", axis], wanted, most, why);
+    return tooFew(["quorum", axis], requested, max, why);
   }
   return null;
 }
 
-function tooFew(path: readonly string[], wanted: number, most: number, why: string): Problem {
-  const expected = `expected at most ${Math.max(0, most)} with this many sites, found ${wanted}: ${why}`;
+function tooFew(path: readonly string[], requested: number, max: number, why: string): Problem {
+  const expected = `expected at most ${Math.max(0, max)} with this many sites, found ${requested}: ${why}`;
   return { path: jsonPath(path), expected };
 }
 
 /** Returns an error message if the upstreams do not form a tree over `members`, otherwise null. */
-export function whyNoTree(upstream: Cluster["upstream"], members: readonly SiteId[]): string | null {
+export function upstreamTreeError(upstream: Cluster["upstream"], members: readonly SiteId[]): string | null {
   const named = Object.entries(upstream).flatMap(([site, from]) => [
     site as SiteId,
     ...(from === null ? [] : [from]),
   ]);
-  const stranger = named.find((site) => !members.includes(site));
-  if (stranger !== undefined) {
-    return `expected upstreams among the sites of this cluster: ${stranger} is not in the cluster`;
+  const unknownSite = named.find((site) => !members.includes(site));
+  if (unknownSite !== undefined) {
+    return `expected upstreams among the sites of this cluster: ${unknownSite} is not in the cluster`;
   }
   for (const start of named) {
     const cycle = cycleFrom(upstream, start);
@@ -346,12 +346,12 @@ export function whyNoTree(upstream: Cluster["upstream"], members: readonly SiteI
 
 /** The upstream cycle through `start`, or null if there is none. */
 function cycleFrom(upstream: Cluster["upstream"], start: SiteId): readonly SiteId[] | null {
-  const passed = [start];
+  const visited = [start];
   for (let at = upstream[start] ?? null; at !== null; at = upstream[at] ?? null) {
-    if (at === start) return [...passed, start];
+    if (at === start) return [...visited, start];
     // A cycle that does not lead back to `start` is found from one of its own sites.
-    if (passed.includes(at)) return null;
-    passed.push(at);
+    if (visited.includes(at)) return null;
+    visited.push(at);
   }
   return null;
 }

@@ -5,16 +5,16 @@ import type { Driver } from "./presets/preset";
 import { systemOf } from "./system-of";
 
 /** Typical driver behaviour: time out after a second and retry with backoff until the caller gives up. */
-const usual: Driver = {
+const baseDriver: Driver = {
   route: null,
   ...{ attemptMs: 1000, attempts: 10, pauseMs: 100, longestPauseMs: 800 },
   ...{ fall: 1, backAfterMs: 1000, needsCaughtUp: false },
 };
 
 /** Driver defaults for a cluster type, before the preset's overrides. */
-function kindOf(cluster: Cluster): Driver {
+function defaultDriverOf(cluster: Cluster): Driver {
   // A write that cannot safely be retried gets a longer timeout.
-  const driver = knowsRepeats(cluster) ? usual : { ...usual, attemptMs: 2000 };
+  const driver = deduplicatesRetries(cluster) ? baseDriver : { ...baseDriver, attemptMs: 2000 };
   // A replica that was away serves stale data, and a write based on that would replace newer data: clients return
   // only once it has caught up.
   return cluster.mode === "active-active" ? { ...driver, fall: 3, needsCaughtUp: true } : driver;
@@ -23,13 +23,13 @@ function kindOf(cluster: Cluster): Driver {
 /** The client driver's retry and failover policy: the cluster type's defaults, overridden by its preset. */
 export function driverOf(cluster: Cluster): Driver {
   const name = systemOf(cluster);
-  return { ...kindOf(cluster), ...presets.find((preset) => preset.name === name)?.driver };
+  return { ...defaultDriverOf(cluster), ...presets.find((preset) => preset.name === name)?.driver };
 }
 
 /**
  * True if a write of unknown outcome can be retried at any site: a single log recognises its id. Where every site
  * accepts writes on its own, it would count twice.
  */
-export function knowsRepeats(cluster: Cluster): boolean {
+export function deduplicatesRetries(cluster: Cluster): boolean {
   return !everySiteWrites(cluster.mode) || isCertified(cluster);
 }

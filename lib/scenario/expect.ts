@@ -2,25 +2,25 @@ import { canonicalJson } from "../kernel/json";
 import type { Report } from "../protocol/report";
 import type { Expectation } from "./schema";
 
-type Facts = Pick<Report, "metrics" | "final" | "checks">;
+type RunResults = Pick<Report, "metrics" | "final" | "checks">;
 type Verdict = Report["expect"][number];
 
 /** Evaluates a scenario's expectations against a run. `actual` is the observed value. */
-export function judge(expectations: readonly Expectation[], facts: Facts): Verdict[] {
-  return expectations.map((expectation) => ({ expectation, ...check(expectation, facts) }));
+export function evaluateExpectations(expectations: readonly Expectation[], results: RunResults): Verdict[] {
+  return expectations.map((expectation) => ({ expectation, ...check(expectation, results) }));
 }
 
-function check(expectation: Expectation, facts: Facts): Omit<Verdict, "expectation"> {
-  if ("metric" in expectation) return checkMetric(expectation, facts);
-  if ("key" in expectation) return checkKey(expectation, facts);
-  if ("check" in expectation) return checkVerdict(expectation, facts);
-  return checkFinal(expectation, facts);
+function check(expectation: Expectation, results: RunResults): Omit<Verdict, "expectation"> {
+  if ("metric" in expectation) return checkMetric(expectation, results);
+  if ("key" in expectation) return checkKey(expectation, results);
+  if ("check" in expectation) return checkVerdict(expectation, results);
+  return checkFinal(expectation, results);
 }
 
 /** Verdicts must match exactly: `unknown` does not satisfy `holds`. */
 function checkVerdict(
   { check, verdict }: Extract<Expectation, { check: string }>,
-  { checks }: Facts,
+  { checks }: RunResults,
 ): Omit<Verdict, "expectation"> {
   const actual = checks.find((result) => result.check === check)?.verdict ?? null;
   return { ok: actual === verdict, actual };
@@ -29,7 +29,7 @@ function checkVerdict(
 /** A null metric fails every bound and satisfies only `equals: null`. */
 function checkMetric(
   { metric, atMost, atLeast, equals }: Extract<Expectation, { metric: string }>,
-  { metrics }: Facts,
+  { metrics }: RunResults,
 ): Omit<Verdict, "expectation"> {
   const actual = metrics[metric];
   const isWithin = (limit: number | null | undefined, holds: (actual: number, limit: number) => boolean) =>
@@ -44,7 +44,7 @@ function checkMetric(
 /** An absent key reads as null. */
 function checkKey(
   { key, everywhere }: Extract<Expectation, { key: string }>,
-  { final }: Facts,
+  { final }: RunResults,
 ): Omit<Verdict, "expectation"> {
   const actual = Object.fromEntries(
     Object.entries(final).map(([site, { keys }]) => [site, keys[key] ?? null]),
@@ -53,18 +53,18 @@ function checkKey(
 }
 
 function checkFinal(
-  { final: { site, ...wanted } }: Extract<Expectation, { final: unknown }>,
-  { final }: Facts,
+  { final: { site, ...expected } }: Extract<Expectation, { final: unknown }>,
+  { final }: RunResults,
 ): Omit<Verdict, "expectation"> {
   const state = final[site];
   const actual = {
     role: state?.role ?? null,
     epoch: state?.epoch ?? null,
     position: state?.position ?? null,
-    keys: Object.fromEntries(Object.keys(wanted.keys ?? {}).map((key) => [key, state?.keys[key] ?? null])),
+    keys: Object.fromEntries(Object.keys(expected.keys ?? {}).map((key) => [key, state?.keys[key] ?? null])),
   };
-  const fields = Object.keys(wanted) as (keyof typeof wanted)[];
-  const ok = fields.every((field) => wanted[field] === undefined || isSame(actual[field], wanted[field]));
+  const fields = Object.keys(expected) as (keyof typeof expected)[];
+  const ok = fields.every((field) => expected[field] === undefined || isSame(actual[field], expected[field]));
   return { ok, actual: Object.fromEntries(fields.map((field) => [field, actual[field]])) };
 }
 

@@ -6,8 +6,8 @@ import { limits } from "../protocol/limits";
 import type { Verb } from "../protocol/verb";
 import { type City, cities } from "./cities";
 import { resolveCluster } from "./cluster";
-import { unfitFor } from "./combinations";
-import { jsonPath, type Problem, problemOf, withGiven } from "./problem";
+import { membershipProblem } from "./combinations";
+import { jsonPath, type Problem, problemOf, withFoundValue } from "./problem";
 import { type ScenarioFile, scenarioSchema } from "./schema";
 
 /** A validated, runnable scenario: cities looked up, cluster resolved and timeline sorted. */
@@ -19,7 +19,7 @@ export type Plan = Omit<ScenarioFile, "sites" | "cluster"> & {
 /** Validates parsed JSON or YAML as a scenario. Returns the plan or the first problem. */
 export function planOf(value: unknown): Result<Plan, Problem> {
   const plan = planFrom(value);
-  return plan.ok ? plan : err(withGiven(plan.error, value));
+  return plan.ok ? plan : err(withFoundValue(plan.error, value));
 }
 
 function planFrom(value: unknown): Result<Plan, Problem> {
@@ -29,10 +29,10 @@ function planFrom(value: unknown): Result<Plan, Problem> {
   const sites = citiesOf(file);
   if (!sites.ok) return sites;
   const cluster = resolveCluster(file.cluster);
-  if (!cluster.ok) return err(within(["cluster"], cluster.error));
+  if (!cluster.ok) return err(prefixPath(["cluster"], cluster.error));
   const known = sites.value.map((city) => city.id);
-  const unfit = unfitFor(cluster.value, known);
-  if (unfit !== null) return err(within(["cluster"], unfit));
+  const mismatch = membershipProblem(cluster.value, known);
+  if (mismatch !== null) return err(prefixPath(["cluster"], mismatch));
   const problem =
     timelineProblem(file, known) ??
     configureProblem(file, cluster.value, known) ??
@@ -69,28 +69,31 @@ function timelineProblem({ timeline, durationMs }: ScenarioFile, sites: readonly
       };
     }
     const problem = verbProblem(verb, sites) ?? (verb.do === "op" ? homeProblem(verb, sites) : null);
-    if (problem !== null) return within(["timeline", i], problem);
+    if (problem !== null) return prefixPath(["timeline", i], problem);
   }
   return null;
 }
 
 function verbProblem(verb: Verb, sites: readonly SiteId[]): Problem | null {
-  const stranger = nodesNamed(verb).find((node) => !isOutsider(node) && !sites.includes(node));
-  if (stranger !== undefined) return unknownSite(fieldNaming(verb, stranger), sites);
+  const unknownNode = nodesNamed(verb).find((node) => !isOutsider(node) && !sites.includes(node));
+  if (unknownNode !== undefined) return unknownSite(pathToNode(verb, unknownNode), sites);
   if ("from" in verb && verb.from === verb.to) {
     return { path: jsonPath(["to"]), expected: 'expected "to" and "from" to be different nodes' };
   }
   if (verb.do === "partition") {
     const named = verb.groups.flat();
-    const twice = named.find((node, i) => named.indexOf(node) !== i);
-    if (twice !== undefined) {
-      return { path: jsonPath(["groups"]), expected: `expected each node in one group; ${twice} is in two` };
+    const duplicate = named.find((node, i) => named.indexOf(node) !== i);
+    if (duplicate !== undefined) {
+      return {
+        path: jsonPath(["groups"]),
+        expected: `expected each node in one group; ${duplicate} is in two`,
+      };
     }
   }
   return null;
 }
 
-function fieldNaming(verb: Verb, node: NodeId): readonly PropertyKey[] {
+function pathToNode(verb: Verb, node: NodeId): readonly PropertyKey[] {
   if ("from" in verb) return [verb.from === node ? "from" : "to"];
   if (verb.do !== "partition") return ["site"];
   const group = verb.groups.findIndex((each) => each.includes(node));
@@ -108,9 +111,9 @@ function configureProblem(
   for (const [i, verb] of inOrder) {
     if (verb.do !== "configure") continue;
     const next = resolveCluster(verb.cluster, cluster);
-    if (!next.ok) return within(["timeline", i, "cluster"], next.error);
-    const unfit = unfitFor(next.value, sites);
-    if (unfit !== null) return within(["timeline", i, "cluster"], unfit);
+    if (!next.ok) return prefixPath(["timeline", i, "cluster"], next.error);
+    const mismatch = membershipProblem(next.value, sites);
+    if (mismatch !== null) return prefixPath(["timeline", i, "cluster"], mismatch);
     cluster = next.value;
   }
   return null;
@@ -121,7 +124,7 @@ function trafficProblem({ traffic }: ScenarioFile, sites: readonly SiteId[]): Pr
     if (row.site !== "route" && !sites.includes(row.site))
       return unknownSite(["traffic", i, "site"], [...sites, "route" as SiteId]);
     const problem = homeProblem(row, sites);
-    if (problem !== null) return within(["traffic", i], problem);
+    if (problem !== null) return prefixPath(["traffic", i], problem);
   }
   const perSec = traffic.reduce((sum, { everyMs }) => sum + 1000 / everyMs, 0);
   if (perSec <= limits.operationsPerSec) return null;
@@ -130,15 +133,15 @@ function trafficProblem({ traffic }: ScenarioFile, sites: readonly SiteId[]): Pr
 }
 
 /** Rejects plans with too many operations: every site's events stay in memory until the report is written. */
-export function tooLarge({ traffic, durationMs, sites }: Plan): Problem | null {
-  const asked = traffic.map(({ fromMs, toMs = durationMs, everyMs }) =>
+export function planSizeProblem({ traffic, durationMs, sites }: Plan): Problem | null {
+  const opCounts = traffic.map(({ fromMs, toMs = durationMs, everyMs }) =>
     Math.max(0, Math.ceil((Math.min(toMs, durationMs) - fromMs) / everyMs)),
   );
-  const count = asked.reduce((sum, n) => sum + n, 0);
-  const most = Math.floor(limits.operationsAtSites / (sites.length + 2));
-  if (count <= most) return null;
+  const count = opCounts.reduce((sum, n) => sum + n, 0);
+  const maxOps = Math.floor(limits.operationsAtSites / (sites.length + 2));
+  if (count <= maxOps) return null;
   const places = sites.length === 1 ? "one site" : `${sites.length} sites`;
-  const expected = `expected at most ${most} operations with ${places}, found ${count}: increase everyMs or shorten the run`;
+  const expected = `expected at most ${maxOps} operations with ${places}, found ${count}: increase everyMs or shorten the run`;
   return { path: jsonPath(["traffic"]), expected };
 }
 
@@ -168,6 +171,6 @@ function unknownSite(path: readonly PropertyKey[], sites: readonly SiteId[]): Pr
   return { path: jsonPath(path), expected: `expected a site in this scenario: ${sites.join(", ")}` };
 }
 
-function within(steps: readonly PropertyKey[], { path, expected }: Problem): Problem {
+function prefixPath(steps: readonly PropertyKey[], { path, expected }: Problem): Problem {
   return { path: jsonPath(steps) + path.slice(1), expected };
 }

@@ -4,31 +4,31 @@ import { resolveCluster } from "./cluster";
 import { presets } from "./presets/all";
 
 /** Earlier values of preset axes, which stored labs may still contain. */
-const formerly: readonly (readonly [preset: string, Partial<Cluster>])[] = [
+const legacyAxes: readonly (readonly [preset: string, Partial<Cluster>])[] = [
   ["single", { failover: "lease", fencing: ["lease-request", "epoch"] }],
   ["mysql-group-replication", { raft: { preVote: true, checkQuorum: true, reads: "lease" } }],
   ["riak", { route: "local" }],
   ["rds-multi-az", { detector: { kind: "fixed", heartbeatMs: 1000, timeoutMs: 3000 } }],
 ];
 
-type Known = { readonly name: string; readonly former: Partial<Cluster>; axes: string | null };
+type Candidate = { readonly name: string; readonly former: Partial<Cluster>; axes: string | null };
 
-const now = presets.map(({ name }): Known => ({ name, former: {}, axes: null }));
-const before = formerly.map(([name, former]): Known => ({ name, former, axes: null }));
+const currentPresets = presets.map(({ name }): Candidate => ({ name, former: {}, axes: null }));
+const before = legacyAxes.map(([name, former]): Candidate => ({ name, former, axes: null }));
 
 /**
  * Finds the preset with exactly these axes. Presets are resolved lazily: resolving all of them costs a sixth of a
  * Worker's start-up, and most clusters match an early one.
  */
-function nameAmong(all: readonly Known[], axes: string): string | null {
-  for (const one of all) {
-    one.axes ??= axesOf(one);
-    if (one.axes === axes) return one.name;
+function findPresetName(all: readonly Candidate[], axes: string): string | null {
+  for (const candidate of all) {
+    candidate.axes ??= axesOf(candidate);
+    if (candidate.axes === axes) return candidate.name;
   }
   return null;
 }
 
-function axesOf({ name, former }: Known): string {
+function axesOf({ name, former }: Candidate): string {
   const cluster = resolveCluster({ preset: name });
   return cluster.ok ? canonicalJson({ ...cluster.value, ...former }) : "";
 }
@@ -36,16 +36,18 @@ function axesOf({ name, former }: Known): string {
 /** The preset whose current or legacy definition matches the cluster exactly; null for custom settings. */
 export function presetOf(cluster: Cluster): string | null {
   const axes = canonicalJson(cluster);
-  return nameAmong(now, axes) ?? nameAmong(before, axes);
+  return findPresetName(currentPresets, axes) ?? findPresetName(before, axes);
 }
 
 /** The shortest patch from `before` to `target`: a preset name if one matches, otherwise the changed axes. */
-export function patchTo(wanted: Cluster, before: Cluster): ClusterPatch {
-  const preset = nameAmong(now, canonicalJson(wanted));
+export function patchTo(target: Cluster, before: Cluster): ClusterPatch {
+  const preset = findPresetName(currentPresets, canonicalJson(target));
   if (preset !== null) return { preset };
   // A mode change resets axes to that mode's defaults, so send all of them.
-  if (wanted.mode !== before.mode) return wanted;
-  const had = new Map(Object.entries(before).map(([axis, value]) => [axis, canonicalJson(value)]));
-  const changed = Object.entries(wanted).filter(([axis, value]) => had.get(axis) !== canonicalJson(value));
+  if (target.mode !== before.mode) return target;
+  const previous = new Map(Object.entries(before).map(([axis, value]) => [axis, canonicalJson(value)]));
+  const changed = Object.entries(target).filter(
+    ([axis, value]) => previous.get(axis) !== canonicalJson(value),
+  );
   return Object.fromEntries(changed) as ClusterPatch;
 }

@@ -20,8 +20,8 @@ export function problemOf(error: z.core.$ZodError): Problem {
 }
 
 /** Adds the offending value to the message: "found atlantis, expected a city …". */
-export function withGiven({ path, expected }: Problem, value: unknown): Problem {
-  const given = wordsOf(valueAt(value, path));
+export function withFoundValue({ path, expected }: Problem, value: unknown): Problem {
+  const given = formatScalar(valueAt(value, path));
   return given === null || expected.includes(", found ")
     ? { path, expected }
     : { path, expected: `found ${given}, ${expected}` };
@@ -45,13 +45,13 @@ function valueAt(value: unknown, path: string): unknown {
   return at;
 }
 
-const wordChars = 40;
+const maxValueChars = 40;
 
 /** Formats a scalar for a one-line message. Null for arrays and objects, which the path already identifies. */
-function wordsOf(given: unknown): string | null {
+function formatScalar(given: unknown): string | null {
   if (typeof given === "number" || typeof given === "boolean") return String(given);
   if (typeof given !== "string") return null;
-  const short = given.length > wordChars ? `${given.slice(0, wordChars)}…` : given;
+  const short = given.length > maxValueChars ? `${given.slice(0, maxValueChars)}…` : given;
   return /^[\p{L}\p{N}][\p{L}\p{N} ._-]*…?$/u.test(short) ? short : JSON.stringify(short);
 }
 
@@ -64,16 +64,19 @@ function explain(issue: Issue | undefined, at: readonly PropertyKey[]): Problem 
     return { path: jsonPath([...path, issue.keys[0] ?? ""]), expected: "expected a known field name" };
   }
   if (issue.code !== "invalid_union" || issue.message !== "Invalid input") {
-    return { path: jsonPath(path), expected: sentence(issue.message) };
+    return { path: jsonPath(path), expected: normaliseMessage(issue.message) };
   }
-  const closest = likeliest(issue.errors);
+  const closest = closestBranches(issue.errors);
   const [only] = closest;
   if (closest.length === 1 || (only?.path.length ?? 0) > 0) return explain(only, path);
-  return { path: jsonPath(path), expected: closest.map((each) => sentence(each.message)).join(", or ") };
+  return {
+    path: jsonPath(path),
+    expected: closest.map((each) => normaliseMessage(each.message)).join(", or "),
+  };
 }
 
 /** The first issue of each union branch that came closest to matching. */
-function likeliest(branches: readonly (readonly Issue[])[]): readonly Issue[] {
+function closestBranches(branches: readonly (readonly Issue[])[]): readonly Issue[] {
   const distance = (issues: readonly Issue[]) => issues.length * 100 - Math.max(0, ...issues.map(depthOf));
   const least = Math.min(...branches.map(distance));
   return branches.filter((issues) => distance(issues) === least).flatMap((issues) => issues.slice(0, 1));
@@ -83,8 +86,8 @@ function depthOf(issue: Issue): number {
   return issue.path.length;
 }
 
-function sentence(message: string): string {
+function normaliseMessage(message: string): string {
   const at = message.search(/expected/i);
-  const told = at > 0 ? `e${message.slice(at + 1)}` : message;
-  return told.replace(/, received undefined$/, ", found nothing").replace(/, received /, ", found ");
+  const trimmed = at > 0 ? `e${message.slice(at + 1)}` : message;
+  return trimmed.replace(/, received undefined$/, ", found nothing").replace(/, received /, ", found ");
 }

@@ -6,24 +6,24 @@ import { presets } from "./presets/all";
 import { type Setting, settings } from "./presets/settings";
 
 /** Preset names by canonical cluster JSON, for every combination of a preset's vendor settings. Built lazily. */
-let made: ReadonlyMap<string, string> | null = null;
+let presetByVariant: ReadonlyMap<string, string> | null = null;
 
 /** The preset that a cluster matches under any values of that preset's vendor settings, or null. */
 export function systemOf(cluster: Cluster): string | null {
   const exact = presetOf(cluster);
   if (exact !== null) return exact;
-  made ??= new Map(presets.flatMap(({ name }) => withSettings(name)));
-  return made.get(canonicalJson(cluster)) ?? null;
+  presetByVariant ??= new Map(presets.flatMap(({ name }) => variantsOf(name)));
+  return presetByVariant.get(canonicalJson(cluster)) ?? null;
 }
 
 export function settingsOf(preset: string | null): readonly Setting[] {
   return settings.filter(({ presets: some }) => preset !== null && some.includes(preset));
 }
 
-function withSettings(preset: string): readonly (readonly [axes: string, preset: string])[] {
+function variantsOf(preset: string): readonly (readonly [axes: string, preset: string])[] {
   let patches: readonly ClusterPatch[] = [{ preset }];
   for (const { values } of settingsOf(preset)) {
-    patches = patches.flatMap((patch) => values.map((each) => joined(patch, each.patch)));
+    patches = patches.flatMap((patch) => values.map((each) => mergePatches(patch, each.patch)));
   }
   return patches.flatMap((patch) => {
     const cluster = resolveCluster(patch);
@@ -32,7 +32,7 @@ function withSettings(preset: string): readonly (readonly [axes: string, preset:
 }
 
 /** Merges nested axes too, because two settings can share one, such as `sync`. */
-function joined(patch: ClusterPatch, more: ClusterPatch): ClusterPatch {
+function mergePatches(patch: ClusterPatch, more: ClusterPatch): ClusterPatch {
   const { sync, raft } = patch;
   return {
     ...patch,

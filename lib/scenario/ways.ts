@@ -10,37 +10,37 @@ export type Home = {
   readonly distanceMs: (site: SiteId) => number;
 };
 
-const ownCity: LinkCondition = { ...healthyLink, delayMs: 1 };
+const localLink: LinkCondition = { ...healthyLink, delayMs: 1 };
 
 /**
  * Network conditions between a client and a site, for the request (`there`) or the response (`back`). The path is
  * local within a city and follows the inter-site link otherwise. Faults on `edge`, the clients' network, apply in
  * addition. An isolated site remains reachable from its own city.
  */
-export function wayOf(
+export function clientPathOf(
   faults: FaultState,
   home: Home,
   site: SiteId,
-  heading: "there" | "back",
+  direction: "there" | "back",
 ): LinkCondition {
   const condition = (near: SiteId | "edge") =>
-    heading === "there" ? linkCondition(faults, near, site) : linkCondition(faults, site, near);
+    direction === "there" ? linkCondition(faults, near, site) : linkCondition(faults, site, near);
   const edge = condition("edge");
   // `isolate` does not cut a site off from its local clients; for other cities the inter-site link is already cut.
-  const isSpared = home.isSite && faults.isolated.includes(site);
-  const way =
+  const ignoresEdgeCut = home.isSite && faults.isolated.includes(site);
+  const path =
     home.id === site
-      ? ownCity
+      ? localLink
       : home.isSite
         ? condition(home.id)
         : { ...healthyLink, delayMs: home.distanceMs(site) };
-  return onTop(way, isSpared ? { ...edge, cut: false } : edge);
+  return inSeries(path, ignoresEdgeCut ? { ...edge, cut: false } : edge);
 }
 
 /** Two links in series. */
-function onTop(a: LinkCondition, b: LinkCondition): LinkCondition {
+function inSeries(a: LinkCondition, b: LinkCondition): LinkCondition {
   const either = (p: number, q: number) => p + q - (p * q) / 100;
-  const widths = [a.bandwidthOps, b.bandwidthOps].filter((width) => width !== null);
+  const bandwidths = [a.bandwidthOps, b.bandwidthOps].filter((width) => width !== null);
   return {
     cut: a.cut || b.cut,
     pulled: a.pulled || b.pulled,
@@ -49,6 +49,6 @@ function onTop(a: LinkCondition, b: LinkCondition): LinkCondition {
     lossPct: either(a.lossPct, b.lossPct),
     duplicatePct: either(a.duplicatePct, b.duplicatePct),
     reorderPct: either(a.reorderPct, b.reorderPct),
-    bandwidthOps: widths.length === 0 ? null : Math.min(...widths),
+    bandwidthOps: bandwidths.length === 0 ? null : Math.min(...bandwidths),
   };
 }

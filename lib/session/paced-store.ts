@@ -10,11 +10,11 @@ export type PacedStore<T> = Store<T> & {
 };
 
 /** Changes within one frame are coalesced. */
-const gatherMs = 16;
+const coalesceMs = 16;
 /** Rendering every frame under load would starve replication. */
-const restMs = 50;
+const minRebuildIntervalMs = 50;
 /** Insignificant changes are published this long after the previous value. */
-const quietMs = 1_000;
+const idlePublishMs = 1_000;
 
 /**
  * A throttled store of `build()`. It uses timers, because `requestAnimationFrame` forces a frame even if nothing has
@@ -22,35 +22,35 @@ const quietMs = 1_000;
  */
 export function createPacedStore<T>(
   build: () => T,
-  isNews: (shown: T, built: T) => boolean = () => true,
+  isSignificant: (shown: T, built: T) => boolean = () => true,
 ): PacedStore<T> {
   const listeners = new Set<() => void>();
   let built = build();
   let shown = built;
   let builtAt = Number.NEGATIVE_INFINITY;
   let shownAt = performance.now();
-  let building: ReturnType<typeof setTimeout> | undefined;
-  let quiet: ReturnType<typeof setTimeout> | undefined;
+  let rebuildTimer: ReturnType<typeof setTimeout> | undefined;
+  let idleTimer: ReturnType<typeof setTimeout> | undefined;
   let closed = false;
 
   function rebuild(): void {
-    clearTimeout(building);
-    building = undefined;
+    clearTimeout(rebuildTimer);
+    rebuildTimer = undefined;
     builtAt = performance.now();
     built = build();
   }
 
-  function look(): void {
+  function refresh(): void {
     rebuild();
-    if (isNews(shown, built)) publish();
-    else quiet ??= setTimeout(publish, Math.max(0, shownAt + quietMs - builtAt));
+    if (isSignificant(shown, built)) publish();
+    else idleTimer ??= setTimeout(publish, Math.max(0, shownAt + idlePublishMs - builtAt));
   }
 
   function publish(): void {
     // Never publish a value older than the last touch, or a text box would undo the latest keystroke.
-    if (building !== undefined) rebuild();
-    clearTimeout(quiet);
-    quiet = undefined;
+    if (rebuildTimer !== undefined) rebuild();
+    clearTimeout(idleTimer);
+    idleTimer = undefined;
     shownAt = performance.now();
     shown = built;
     for (const listener of [...listeners]) listener();
@@ -63,16 +63,20 @@ export function createPacedStore<T>(
       return () => listeners.delete(listener);
     },
     touch: () => {
-      if (!closed) building ??= setTimeout(look, Math.max(gatherMs, builtAt + restMs - performance.now()));
+      if (!closed)
+        rebuildTimer ??= setTimeout(
+          refresh,
+          Math.max(coalesceMs, builtAt + minRebuildIntervalMs - performance.now()),
+        );
     },
     fresh: () => {
-      if (building !== undefined) look();
+      if (rebuildTimer !== undefined) refresh();
       return built;
     },
     close: () => {
       closed = true;
-      clearTimeout(building);
-      clearTimeout(quiet);
+      clearTimeout(rebuildTimer);
+      clearTimeout(idleTimer);
     },
   };
 }

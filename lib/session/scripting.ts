@@ -4,7 +4,7 @@ import type { Receipt } from "../merge/receipts";
 import type { LinkInfo } from "../net/link";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion } from "../protocol/lab/lesson";
-import type { LabPicture } from "../protocol/lab/picture";
+import type { LabSnapshot } from "../protocol/lab/picture";
 import type { Operation, Outcome } from "../protocol/operation";
 import { origin } from "../protocol/position";
 import type { TraceEvent } from "../protocol/trace";
@@ -72,7 +72,7 @@ export type ConsoleScript = {
     verb: string,
     fields?: Readonly<Record<string, Json>>,
   ) => ReturnType<LabClient["command"]>;
-  readonly state: () => LabPicture | null;
+  readonly state: () => LabSnapshot | null;
 };
 
 declare global {
@@ -203,22 +203,22 @@ function listen<Name extends EventName>(
   name: Name,
   f: (event: ScriptEvents[Name]) => void,
 ): () => void {
-  let seen = new Set(identified(seat, name).keys());
+  let seen = new Set(eventsById(seat, name).keys());
   return seat.store.subscribe(() => {
-    const present = identified(seat, name);
+    const present = eventsById(seat, name);
     for (const [id, event] of [...present].reverse()) if (!seen.has(id)) f(event);
     seen = new Set(present.keys());
   });
 }
 
 /** The seat's current events of one kind, keyed by id, newest first. */
-function identified<Name extends EventName>(seat: Seat, name: Name): Map<string, ScriptEvents[Name]> {
+function eventsById<Name extends EventName>(seat: Seat, name: Name): Map<string, ScriptEvents[Name]> {
   const view = seat.store.get();
   const found = view.phase === "running" ? sources[name](view) : [];
   return new Map(found);
 }
 
-const storyOf = (kind: TraceEvent["kind"]) => (view: RunningSeat) =>
+const timelineSource = (kind: TraceEvent["kind"]) => (view: RunningSeat) =>
   (view.part === "site" ? view.story : [])
     .filter((event) => event.kind === kind)
     .map((event) => [`${event.site}:${event.e}`, event] as const);
@@ -226,9 +226,9 @@ const storyOf = (kind: TraceEvent["kind"]) => (view: RunningSeat) =>
 const sources: {
   readonly [Name in EventName]: (view: RunningSeat) => readonly (readonly [string, ScriptEvents[Name]])[];
 } = {
-  role: storyOf("role"),
-  view: storyOf("view"),
-  fault: storyOf("fault"),
+  role: timelineSource("role"),
+  view: timelineSource("view"),
+  fault: timelineSource("fault"),
   op: ({ ops }) => ops.filter(({ outcome }) => outcome !== null).map((line) => [line.id, line] as const),
   conflict: (view) => {
     if (view.part !== "site") return [];

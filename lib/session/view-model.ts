@@ -1,13 +1,13 @@
 import type { EngineSnapshot } from "../engine/types";
-import type { TaskDeed } from "../lesson/deeds";
+import type { TaskAction } from "../lesson/deeds";
 import type { LinkInfo } from "../net/link";
 import type { PageDocument } from "../net/page";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
-import type { ActQuestion, ActStep, ActTask, Tried } from "../protocol/lab/lesson";
-import type { LabPicture } from "../protocol/lab/picture";
+import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
+import type { LabSnapshot } from "../protocol/lab/picture";
 import type { LostWrite, MissedAct } from "../protocol/lab/seat";
-import type { SeatPicture, SeatPod } from "../protocol/lab/seat-picture";
+import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-picture";
 import type { ApiError } from "../protocol/lab/wire";
 import type { Operation, Outcome } from "../protocol/operation";
 import type { TraceEvent } from "../protocol/trace";
@@ -27,7 +27,7 @@ export type SeatView =
   | ({ readonly phase: "running" } & RunningSeat);
 
 /** Fields common to all seat assignments. */
-type SeatFacts = {
+type SeatBase = {
   readonly lab: {
     readonly code: string;
     readonly title: string;
@@ -49,7 +49,7 @@ type SeatFacts = {
   /** One sentence: why a write here would not be acknowledged now; null when it would. */
   readonly cannotWrite: string | null;
   /** The latest lab snapshot from the server, or null before the first. */
-  readonly picture: SeatPicture | null;
+  readonly picture: SeatSnapshot | null;
   /** The pod in which this seat is a site or a client, or null. */
   readonly podPicture: SeatPod | null;
   /** The act under way; null in the lobby and in a lab without a lesson. */
@@ -69,7 +69,7 @@ type SeatFacts = {
 };
 
 /** A seat that runs a site, and so has an engine, links and data. */
-export type SiteSeat = SeatFacts & {
+export type SiteSeat = SeatBase & {
   readonly part: "site";
   readonly pod: PodId;
   readonly state: "running" | "crashed" | "paused";
@@ -82,16 +82,16 @@ export type SiteSeat = SeatFacts & {
 };
 
 /** A client-only seat. Its operations go to the nearest site, or wherever the task routes them. */
-export type CustomerSeat = SeatFacts & {
+export type ClientSeat = SeatBase & {
   readonly part: "customer";
   readonly pod: PodId;
   readonly servedBy: SiteId | null;
 };
 
 /** A seat in the lobby, which joins the next act. */
-export type WaitingSeat = SeatFacts & { readonly part: "waiting"; readonly pod: null };
+export type WaitingSeat = SeatBase & { readonly part: "waiting"; readonly pod: null };
 
-export type RunningSeat = SiteSeat | CustomerSeat | WaitingSeat;
+export type RunningSeat = SiteSeat | ClientSeat | WaitingSeat;
 
 /** What an act asks of this seat. */
 export type SeatAct = {
@@ -106,7 +106,7 @@ export type SeatAct = {
   /** This seat's prediction, or null. */
   readonly answer: number | null;
   /** This seat's attempt at the merge exercise, or null. */
-  readonly tried: Tried | null;
+  readonly tried: MergeAttempt | null;
   /** This city's side of the partition, or null if there is none. */
   readonly side: { readonly name: string; readonly cities: readonly SiteId[] } | null;
 };
@@ -138,11 +138,11 @@ export type Seat = {
   /** `held` resolves a conflict: the write replaces all of the key's versions at this site, even unread ones. */
   readonly run: (op: Operation, context?: "held") => Promise<Outcome & { readonly tookMs: number }>;
   /** Performs one action of the act's task. Fails if there is no task. */
-  readonly perform: (deed: TaskDeed) => Promise<Outcome & { readonly tookMs: number }>;
+  readonly perform: (action: TaskAction) => Promise<Outcome & { readonly tookMs: number }>;
   /** Submits or changes a prediction. False if the question is closed or the server did not reply. */
   readonly answer: (index: number) => Promise<boolean>;
   /** Submits a tested merge function. False if the server did not accept it. */
-  readonly tried: (tried: Tried) => Promise<boolean>;
+  readonly tried: (tried: MergeAttempt) => Promise<boolean>;
   /** Asks the lab to do what `act.prompt` asks of the student. */
   readonly assist: () => void;
   readonly dismissMissedAct: () => void;
@@ -174,7 +174,7 @@ export type LabView =
   | {
       readonly phase: "open";
       readonly server: "connected" | "away";
-      readonly picture: LabPicture;
+      readonly picture: LabSnapshot;
       /** Per pod, oldest first, at most 500. */
       readonly timeline: Readonly<Record<string, readonly TraceEvent[]>>;
     };

@@ -1,28 +1,28 @@
-import type { Surroundings } from "../coordinator/routes/surroundings";
-import { none } from "../coordinator/routes/surroundings";
+import type { RoutingEnvironment } from "../coordinator/routes/surroundings";
+import { noRoute } from "../coordinator/routes/surroundings";
 import type { Json } from "../kernel/json";
 import { errorCodes } from "../protocol/error-code";
 import { type NodeId, opIdOf, type SessionId, type SiteId } from "../protocol/ids";
 import type { Operation } from "../protocol/operation";
 import { createSessionTokens } from "../protocol/session-token";
 import type { TraceBody } from "../protocol/trace";
-import { settler } from "../protocol/verb";
+import { manualResolutionSession } from "../protocol/verb";
 import { type ClientRequest, type Clients, createClients } from "../runtime/clients";
-import { type Customers, createCustomers } from "../runtime/customers";
+import { createEdgeClients, type EdgeClients } from "../runtime/customers";
 import type { Schedule } from "./schedule";
 import type { SimSite } from "./site";
 import type { Trace } from "./trace";
 
 /** Where a client runs: inside a site, or ("route") at the edge with an optional home city. */
-export type Whereabouts = { readonly site: SiteId | "route"; readonly home?: SiteId | undefined };
+export type ClientLocation = { readonly site: SiteId | "route"; readonly home?: SiteId | undefined };
 
 /** All simulated clients, at the edge (`world`) and inside the sites. */
 export type Sessions = {
   /** `make` gets the operation's number in its session. */
-  readonly invoke: (session: SessionId, at: Whereabouts, make: (n: number) => Operation) => void;
+  readonly invoke: (session: SessionId, at: ClientLocation, make: (n: number) => Operation) => void;
   /** Resolves a conflict manually, replacing all of the key's values at a site. */
   readonly settle: (site: SiteId, key: string, value: Json) => void;
-  readonly world: Customers;
+  readonly world: EdgeClients;
   /** A site's local clients. */
   readonly inside: (site: SiteId) => Clients;
   readonly open: () => number;
@@ -38,7 +38,7 @@ export function createSessions(options: {
   readonly timeoutMs: number;
   readonly retry: boolean;
   /** What clients can observe from a city, or with null from the edge. */
-  readonly around: (home: SiteId | null) => Surroundings;
+  readonly around: (home: SiteId | null) => RoutingEnvironment;
   /** Whether the coordinator can reach a city. */
   readonly hears: (home: SiteId) => boolean;
   readonly carry: (from: NodeId, site: SiteId, request: ClientRequest, home?: SiteId) => void;
@@ -50,7 +50,7 @@ export function createSessions(options: {
   const recordAt = (node: NodeId) => (body: TraceBody) => trace.record(node, body);
   const carryFrom = (node: NodeId) => (site: SiteId, request: ClientRequest) =>
     options.carry(node, site, request);
-  const world = createCustomers({
+  const world = createEdgeClients({
     portsOf: (home) => ({
       ...{ timing, timeoutMs, retry, tokens },
       record: recordAt("edge"),
@@ -59,11 +59,11 @@ export function createSessions(options: {
     }),
     hears: options.hears,
   });
-  const insides = new Map(options.hosts.map((host) => [host.site, createInside(host)]));
-  const everybody = [world, ...insides.values()];
+  const localClients = new Map(options.hosts.map((host) => [host.site, createLocalClients(host)]));
+  const allGroups = [world, ...localClients.values()];
 
   /** Local clients bypass the network and router, and see the site's replies unchanged. */
-  function createInside({ site, isUp }: SimSite): Clients {
+  function createLocalClients({ site, isUp }: SimSite): Clients {
     return createClients({
       timing,
       timeoutMs,
@@ -72,36 +72,37 @@ export function createSessions(options: {
       record: recordAt(site),
       carry: carryFrom(site),
       followsRedirects: false,
-      route: () => (isUp() ? { site } : none("SITE_DOWN", errorCodes.SITE_DOWN)),
+      route: () => (isUp() ? { site } : noRoute("SITE_DOWN", errorCodes.SITE_DOWN)),
       admit: (_, outcome) => outcome,
     });
   }
 
   function inside(site: SiteId): Clients {
-    return insides.get(site) ?? world.of(null);
+    return localClients.get(site) ?? world.of(null);
   }
 
   function invoke(
     session: SessionId,
-    { site, home }: Whereabouts,
+    { site, home }: ClientLocation,
     make: (n: number) => Operation,
     context?: "held",
   ): void {
     const n = (counts.get(session) ?? 0) + 1;
     counts.set(session, n);
     const clients = site === "route" ? world.of(home ?? null) : inside(site);
-    const wish = { opId: opIdOf(session, n), session, op: make(n) };
-    clients.run(context === undefined ? wish : { ...wish, context });
+    const operation = { opId: opIdOf(session, n), session, op: make(n) };
+    clients.run(context === undefined ? operation : { ...operation, context });
   }
 
   return {
     invoke,
-    settle: (site, key, value) => invoke(settler, { site }, () => ({ f: "put", key, value }), "held"),
+    settle: (site, key, value) =>
+      invoke(manualResolutionSession, { site }, () => ({ f: "put", key, value }), "held"),
     world,
     inside,
-    open: () => everybody.reduce((sum, clients) => sum + clients.open(), 0),
+    open: () => allGroups.reduce((sum, clients) => sum + clients.open(), 0),
     giveUp() {
-      for (const clients of everybody) clients.giveUp();
+      for (const clients of allGroups) clients.giveUp();
     },
   };
 }

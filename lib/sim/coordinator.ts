@@ -52,11 +52,11 @@ export function createSimCoordinator(options: {
   let task: { readonly sites: readonly SiteId[]; readonly cluster: Cluster } | null = null;
   let lives = 0;
   /** Cancels the write in progress, which is lost when the process is killed. */
-  let abandon: () => void = () => undefined;
+  let cancelWrite: () => void = () => undefined;
   let fence: Fence = () => false;
   let isStoreOut = false;
 
-  function begin(): void {
+  function startProcess(): void {
     lives += 1;
     host = createCoordinatorHost(
       { ...must(task, "it has been started"), memory: stored, create },
@@ -66,7 +66,7 @@ export function createSimCoordinator(options: {
         send,
         onView: options.onView,
         remember(memory, done) {
-          abandon = schedule.after(options.commitMs(), () => {
+          cancelWrite = schedule.after(options.commitMs(), () => {
             if (!isStoreOut) stored = memory;
             done(!isStoreOut);
           });
@@ -85,16 +85,16 @@ export function createSimCoordinator(options: {
   return {
     start(sites, cluster) {
       task = { sites, cluster };
-      begin();
+      startProcess();
     },
-    input: (make) => must(host, "it has been started").input(make, refusalTo(record)),
+    input: (make) => must(host, "it has been started").input(make, refusalRecorder(record)),
     view: () => must(stored, "the coordinator has stored its first view").view,
     snapshot: () => must(host, "it has been started").snapshot(),
     life: () => lives,
     restart() {
       host?.close();
-      abandon();
-      begin();
+      cancelWrite();
+      startProcess();
     },
     setStoreOut(isOut) {
       isStoreOut = isOut;
@@ -106,7 +106,7 @@ export function createSimCoordinator(options: {
 }
 
 /** No caller awaits a simulated operator command, so a refusal goes into the trace. */
-function refusalTo(record: (body: TraceBody) => void) {
+function refusalRecorder(record: (body: TraceBody) => void) {
   return (refused: string | null) => {
     if (refused !== null) record({ kind: "note", text: `Refused: ${refused}`.slice(0, 500) });
   };

@@ -2,31 +2,31 @@ import { type FaultState, type LinkCondition, linkCondition } from "../protocol/
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { City } from "../scenario/cities";
 import { cities } from "../scenario/cities";
-import { type Home, wayOf } from "../scenario/ways";
+import { clientPathOf, type Home } from "../scenario/ways";
 import { geographicMs } from "./geography";
 
 /** The endpoint of a city's clients. Other nodes see it as `edge`. */
-type PeopleOf = `edge@${string}`;
+type ClientEndpoint = `edge@${string}`;
 /** An endpoint of a simulated link. */
-export type End = NodeId | PeopleOf;
+export type Endpoint = NodeId | ClientEndpoint;
 
-export function peopleOf(home: SiteId): PeopleOf {
+export function clientEndpointOf(home: SiteId): ClientEndpoint {
   return `edge@${home}`;
 }
 
 /** The home city of a client endpoint, or null for a node. */
-export function homeOf(end: End): SiteId | null {
+export function homeOf(end: Endpoint): SiteId | null {
   return end.startsWith("edge@") ? (end.slice(5) as SiteId) : null;
 }
 
 /** Looks up the condition of one direction of a link. */
-export type Conditions = (faults: FaultState, from: End, to: End) => LinkCondition;
+export type Conditions = (faults: FaultState, from: Endpoint, to: Endpoint) => LinkCondition;
 
 /** Covers links between nodes and between client cities and sites. */
 export function createConditions(sites: readonly City[]): Conditions {
   const homes = new Map<SiteId, Home>();
 
-  function known(id: SiteId): Home {
+  function homeFor(id: SiteId): Home {
     const home = homes.get(id) ?? {
       id,
       isSite: sites.some((site) => site.id === id),
@@ -37,9 +37,9 @@ export function createConditions(sites: readonly City[]): Conditions {
   }
 
   return (faults, from, to) => {
-    const [leaves, arrives] = [homeOf(from), homeOf(to)];
-    if (leaves !== null) return wayOf(faults, known(leaves), to as SiteId, "there");
-    if (arrives !== null) return wayOf(faults, known(arrives), from as SiteId, "back");
+    const [fromHome, toHome] = [homeOf(from), homeOf(to)];
+    if (fromHome !== null) return clientPathOf(faults, homeFor(fromHome), to as SiteId, "there");
+    if (toHome !== null) return clientPathOf(faults, homeFor(toHome), from as SiteId, "back");
     return linkCondition(faults, from as NodeId, to as NodeId);
   };
 }

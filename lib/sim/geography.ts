@@ -23,7 +23,7 @@ export function baselineOf({ sites, network }: Plan): Baseline {
 /** One-way delay between two cities, rounded to whole ms so that floating-point differences cannot change a run. */
 export function geographicMs(a: City, b: City): number {
   const chord =
-    half(b.lat - a.lat) + Math.cos(radians(a.lat)) * Math.cos(radians(b.lat)) * half(b.lon - a.lon);
+    haversine(b.lat - a.lat) + Math.cos(radians(a.lat)) * Math.cos(radians(b.lat)) * haversine(b.lon - a.lon);
   const km = 2 * earthRadiusKm * Math.asin(Math.sqrt(Math.min(1, chord)));
   return Math.max(1, Math.round(km / kmPerMs));
 }
@@ -32,6 +32,6 @@ function radians(degrees: number): number {
   return (degrees * Math.PI) / 180;
 }
 
-function half(degrees: number): number {
+function haversine(degrees: number): number {
   return Math.sin(radians(degrees) / 2) ** 2;
 }

@@ -4,12 +4,12 @@ import { type FaultState, healthyLink, type LinkCondition, noFaults } from "../p
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { CausalStamp } from "../protocol/site/message";
 import type { Connection, Connections } from "./connections";
-import { type Conditions, type End, peopleOf } from "./ends";
+import { type Conditions, clientEndpointOf, type Endpoint } from "./ends";
 import type { Schedule } from "./schedule";
-import type { Said, Trace } from "./trace";
+import type { Trace, TracedMessage } from "./trace";
 
 /** A message in flight. */
-export type Packet = Said & {
+export type Packet = TracedMessage & {
   /** The message as encoded for the receiver. */
   readonly frame: unknown;
   /** The sender's causal trace stamp. */
@@ -24,7 +24,7 @@ export type Network = {
   readonly send: (packet: Packet, lane: Lane) => void;
   /** Applies a fault state. A cut link loses its messages in flight. */
   readonly apply: (faults: FaultState) => void;
-  readonly condition: (from: End, to: End) => LinkCondition;
+  readonly condition: (from: Endpoint, to: Endpoint) => LinkCondition;
   /**
    * Call just before a node crashes. Messages it has already put on the wire still arrive. Those queued for bandwidth
    * or retransmission are lost, as are those addressed to it.
@@ -33,7 +33,7 @@ export type Network = {
 };
 
 /** `connection` is the connection id at send time, or null if there was none. */
-type Flight = {
+type InFlight = {
   readonly packet: Packet;
   readonly generation: number;
   readonly connection: number | null;
@@ -47,7 +47,7 @@ type Direction = {
   readonly connection: Connection;
   condition: LinkCondition;
   /** In the order in which they were sent. */
-  readonly flights: Flight[];
+  readonly flights: InFlight[];
 };
 
 /** Creates a network of healthy links. `deliver` is called at each packet's arrival time. */
@@ -60,19 +60,19 @@ export function createNetwork(options: {
   readonly deliver: (packet: Packet) => void;
 }): Network {
   const { seed, schedule, trace, connections, conditions } = options;
-  const directions = new Map<End, Map<End, Direction>>();
-  let inForce = noFaults;
+  const directions = new Map<Endpoint, Map<Endpoint, Direction>>();
+  let activeFaults = noFaults;
 
-  function direction(from: End, to: End): Direction {
+  function direction(from: Endpoint, to: Endpoint): Direction {
     const known = directions.get(from)?.get(to);
     if (known !== undefined) return known;
     const model = createFaultModel(seed, `${from}>${to}`);
     const connection = connections.between(from, to);
     const created: Direction = { model, connection, condition: healthyLink, flights: [] };
-    const outgoing = directions.get(from) ?? new Map<End, Direction>();
+    const outgoing = directions.get(from) ?? new Map<Endpoint, Direction>();
     outgoing.set(to, created);
     directions.set(from, outgoing);
-    set(created, conditions(inForce, from, to));
+    set(created, conditions(activeFaults, from, to));
     return created;
   }
 
@@ -80,18 +80,18 @@ export function createNetwork(options: {
     if (isSameCondition(condition, link.condition)) return;
     link.condition = condition;
     link.model.set(schedule.nowMs(), condition);
-    hasten(link);
+    reschedule(link);
   }
 
-  function fly(link: Direction, packet: Packet, atMs: number): void {
+  function transmit(link: Direction, packet: Packet, atMs: number): void {
     const generation = link.model.generation();
     const connection = link.connection.number();
-    const flight: Flight = { packet, generation, connection, isOrphan: false, atMs };
+    const flight: InFlight = { packet, generation, connection, isOrphan: false, atMs };
     link.flights.push(flight);
-    landAt(link, flight, atMs);
+    scheduleArrival(link, flight, atMs);
   }
 
-  function landAt(link: Direction, flight: Flight, atMs: number): void {
+  function scheduleArrival(link: Direction, flight: InFlight, atMs: number): void {
     flight.atMs = atMs;
     schedule.after(atMs - schedule.nowMs(), () => {
       if (flight.atMs !== atMs) return;
@@ -104,48 +104,48 @@ export function createNetwork(options: {
   }
 
   /** True if the link has not been cut since, and the packet's connection is still up or it is an orphan. */
-  function arrives(link: Direction, flight: Flight): boolean {
-    return flight.generation === link.model.generation() && (flight.isOrphan || isCarried(link, flight));
+  function arrives(link: Direction, flight: InFlight): boolean {
+    return flight.generation === link.model.generation() && (flight.isOrphan || hasConnection(link, flight));
   }
 
-  function isCarried({ connection }: Direction, flight: Flight): boolean {
+  function hasConnection({ connection }: Direction, flight: InFlight): boolean {
     return flight.connection !== null && flight.connection === connection.number();
   }
 
   /** Marks the packets already on the wire: those due within one transit time. */
-  function orphan(link: Direction): void {
+  function markOrphans(link: Direction): void {
     const { delayMs, jitterMs } = link.condition;
     const lastMs = schedule.nowMs() + delayMs + jitterMs;
-    for (const flight of link.flights) flight.isOrphan = flight.atMs <= lastMs && isCarried(link, flight);
+    for (const flight of link.flights) flight.isOrphan = flight.atMs <= lastMs && hasConnection(link, flight);
   }
 
   /** When a link gets faster, packets in flight arrive no later than one sent now. */
-  function hasten(link: Direction): void {
+  function reschedule(link: Direction): void {
     const latest = link.model.latest(schedule.nowMs());
     for (const flight of link.flights) {
-      if (flight.atMs > latest) landAt(link, flight, latest);
+      if (flight.atMs > latest) scheduleArrival(link, flight, latest);
     }
   }
 
   return {
     send(packet, lane) {
       const { from, to, home } = packet;
-      const end = (node: NodeId) => (node === "edge" && home !== undefined ? peopleOf(home) : node);
+      const end = (node: NodeId) => (node === "edge" && home !== undefined ? clientEndpointOf(home) : node);
       const link = direction(end(from), end(to));
       const arrivals = link.model.offer(schedule.nowMs(), lane);
       if (arrivals.length === 0) trace.recordMessage(from, "drop", packet);
       if (arrivals.length > 1) trace.recordMessage(from, "duplicate", packet);
       // Indexed loop on a hot path: iterators are slow when arrays alternate between integer and double elements.
-      for (let copy = 0; copy < arrivals.length; copy += 1) fly(link, packet, arrivals[copy] as number);
+      for (let copy = 0; copy < arrivals.length; copy += 1) transmit(link, packet, arrivals[copy] as number);
     },
     apply(faults) {
-      inForce = faults;
+      activeFaults = faults;
       for (const [from, outgoing] of directions)
         for (const [to, link] of outgoing) set(link, conditions(faults, from, to));
     },
     condition: (from, to) => direction(from, to).condition,
     dies(node) {
-      for (const link of directions.get(node)?.values() ?? []) orphan(link);
+      for (const link of directions.get(node)?.values() ?? []) markOrphans(link);
       for (const outgoing of directions.values())
         for (const flight of outgoing.get(node)?.flights ?? []) flight.isOrphan = false;
     },

@@ -30,8 +30,8 @@ type SiteVerb = Exclude<Verb, FaultVerb | VerbOf<"op">>;
 /** `baseline` gives the fault-free link conditions. */
 export function createOperator(pod: SimPod, baseline: Baseline): Operator {
   const { schedule, trace, coordinator, clients } = pod;
-  const board = createFaultBoard(pod, baseline);
-  coordinator.setFence((site, incarnation) => fence(pod, board, site, incarnation));
+  const injector = createFaultInjector(pod, baseline);
+  coordinator.setFence((site, incarnation) => fence(pod, injector, site, incarnation));
 
   function perform(verb: Verb): void {
     if (verb.do === "op") {
@@ -42,9 +42,9 @@ export function createOperator(pod: SimPod, baseline: Baseline): Operator {
     const plain = JSON.parse(JSON.stringify(fields));
     const node = "site" in verb ? verb.site : "coordinator";
     trace.record(node, { kind: "fault", verb: name, fields: plain, cause: "planned" });
-    if (!isFaultVerb(verb)) act(pod, board, verb);
+    if (!isFaultVerb(verb)) performSiteVerb(pod, injector, verb);
     else if (verb.do !== "pause" || pod.host(verb.site)?.isUp()) {
-      board.putInForce(board.after(verb));
+      injector.putInForce(injector.after(verb));
       if (verb.do === "pause" && verb.forMs !== undefined) {
         schedule.after(verb.forMs, () => perform({ do: "resume", site: verb.site }));
       }
@@ -56,31 +56,31 @@ export function createOperator(pod: SimPod, baseline: Baseline): Operator {
     healOnly(only) {
       const fields = { only: [...only] };
       trace.record("coordinator", { kind: "fault", verb: "heal", fields, cause: "planned" });
-      board.healOnly(only);
+      injector.healOnly(only);
     },
-    begin: () => board.putInForce(board.after({ do: "heal" })),
-    connect: board.connect,
-    faults: board.faults,
+    begin: () => injector.putInForce(injector.after({ do: "heal" })),
+    connect: injector.connect,
+    faults: injector.faults,
     isNetworkWhole() {
-      const faults = board.faults();
-      const { links } = board.after({ do: "heal" });
-      const isAsGiven = ({ from, to, condition }: FaultState["links"][number]) =>
+      const faults = injector.faults();
+      const { links } = injector.after({ do: "heal" });
+      const isAtBaseline = ({ from, to, condition }: FaultState["links"][number]) =>
         isSameCondition(condition, linkCondition(faults, from, to));
-      return links.length === faults.links.length && links.every(isAsGiven);
+      return links.length === faults.links.length && links.every(isAtBaseline);
     },
   };
 }
 
-function act(pod: SimPod, board: FaultBoard, verb: SiteVerb): void {
+function performSiteVerb(pod: SimPod, injector: FaultInjector, verb: SiteVerb): void {
   const { coordinator, clients } = pod;
   switch (verb.do) {
     case "crash":
       if (verb.graceful === true) pod.host(verb.site)?.host()?.leave();
-      crash(pod, board, verb.site, verb.disk);
+      crash(pod, injector, verb.site, verb.disk);
       break;
     case "restart":
       pod.host(verb.site)?.start();
-      board.connect();
+      injector.connect();
       break;
     case "promote":
     case "failback":
@@ -98,7 +98,7 @@ function act(pod: SimPod, board: FaultBoard, verb: SiteVerb): void {
   }
 }
 
-function crash(pod: SimPod, board: FaultBoard, site: SiteId, disk: "kept" | "lost"): void {
+function crash(pod: SimPod, injector: FaultInjector, site: SiteId, disk: "kept" | "lost"): void {
   const { host, coordinator, network } = pod;
   const crashed = host(site);
   if (crashed === undefined) return;
@@ -106,8 +106,9 @@ function crash(pod: SimPod, board: FaultBoard, site: SiteId, disk: "kept" | "los
   crashed.crash(disk);
   if (disk === "lost") coordinator.input((mono) => ({ type: "forget", mono, site }));
   // A crash ends a pause.
-  if (siteCondition(board.faults(), site).paused) board.putInForce(board.after({ do: "resume", site }));
-  else board.connect();
+  if (siteCondition(injector.faults(), site).paused)
+    injector.putInForce(injector.after({ do: "resume", site }));
+  else injector.connect();
 }
 
 function configure({ coordinator, trace }: SimPod, { cluster: patch }: VerbOf<"configure">): void {
@@ -123,21 +124,21 @@ function configure({ coordinator, trace }: SimPod, { cluster: patch }: VerbOf<"c
  * Powers off a site if the coordinator can reach it. Only a managed provider, which has an out-of-band network, can
  * fence a partitioned site.
  */
-function fence(pod: SimPod, board: FaultBoard, site: SiteId, incarnation: number): boolean {
-  const faults = board.faults();
+function fence(pod: SimPod, injector: FaultInjector, site: SiteId, incarnation: number): boolean {
+  const faults = injector.faults();
   const isCut = isSevered(faults, "coordinator", site) || isSevered(faults, site, "coordinator");
   if (isCut && pod.coordinator.view().cluster.failover !== "managed") return false;
   const host = pod.host(site);
   if (host?.isUp() && host.incarnation() === incarnation) {
     const fields = { site, disk: "kept" };
     pod.trace.record(site, { kind: "fault", verb: "crash", fields, cause: "reaction" });
-    crash(pod, board, site, "kept");
+    crash(pod, injector, site, "kept");
   }
   return true;
 }
 
 /** Holds a pod's fault state and applies changes to it. */
-type FaultBoard = {
+type FaultInjector = {
   readonly faults: () => FaultState;
   /** The fault state that a verb would produce, without applying it. */
   readonly after: (verb: FaultVerb) => FaultState;
@@ -148,7 +149,7 @@ type FaultBoard = {
   readonly connect: () => void;
 };
 
-function createFaultBoard(pod: SimPod, baseline: Baseline): FaultBoard {
+function createFaultInjector(pod: SimPod, baseline: Baseline): FaultInjector {
   const { hosts } = pod;
   const sites = hosts.map((host) => host.site);
   let faults = noFaults;
@@ -164,8 +165,8 @@ function createFaultBoard(pod: SimPod, baseline: Baseline): FaultBoard {
   }
 
   function connect(): void {
-    for (const change of pod.connections.refresh(faults)) tell(pod, change);
-    pod.tellEdge();
+    for (const change of pod.connections.refresh(faults)) notifyEndpoints(pod, change);
+    pod.sendViewToEdge();
   }
 
   return {
@@ -187,16 +188,19 @@ function createFaultBoard(pod: SimPod, baseline: Baseline): FaultBoard {
 }
 
 function applyTo({ schedule, clock }: SimPod, host: SimSite, before: FaultState, faults: FaultState): void {
-  const then = siteCondition(before, host.site);
+  const previous = siteCondition(before, host.site);
   const now = siteCondition(faults, host.site);
-  if (then.skewMs !== now.skewMs || then.driftPpm !== now.driftPpm) {
+  if (previous.skewMs !== now.skewMs || previous.driftPpm !== now.driftPpm) {
     clock(host.site).set(schedule.nowMs(), now.skewMs, now.driftPpm);
   }
   host.setCondition(now);
 }
 
 /** Notifies both endpoints of a connection change. */
-function tell({ host: hostOf, coordinator, clients }: SimPod, { a, b, up }: ConnectionChange): void {
+function notifyEndpoints(
+  { host: hostOf, coordinator, clients }: SimPod,
+  { a, b, up }: ConnectionChange,
+): void {
   const host = hostOf(a as NodeId);
   if (host === undefined) return;
   const { site } = host;

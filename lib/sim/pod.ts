@@ -1,5 +1,5 @@
 import { createCoordinator } from "../coordinator/coordinator";
-import type { SelfReport, Surroundings } from "../coordinator/routes/surroundings";
+import type { RoutingEnvironment, SelfReport } from "../coordinator/routes/surroundings";
 import type { Coordinator } from "../coordinator/types";
 import { createEngine } from "../engine/all-parts";
 import type { Engine, EngineIdentity } from "../engine/types";
@@ -15,9 +15,16 @@ import type { Plan } from "../scenario/plan";
 import { createSessions, type Sessions } from "./clients";
 import { type Connections, createConnections } from "./connections";
 import { createSimCoordinator, type SimCoordinator } from "./coordinator";
-import { createConditions, distanceMs, type End, peopleOf } from "./ends";
+import { clientEndpointOf, createConditions, distanceMs, type Endpoint } from "./ends";
 import type { Network } from "./network";
-import { codecs, createPost, type Ends, type Frames, type Inspect, saidOf } from "./post";
+import {
+  codecs,
+  createSimTransport,
+  type Frames,
+  type Inspect,
+  type Recipients,
+  tracedMessageOf,
+} from "./post";
 import { createSchedule, type Schedule } from "./schedule";
 import { createSite, type SimSite } from "./site";
 import { createTrace, type Detail, type Trace } from "./trace";
@@ -39,13 +46,13 @@ export type SimPod = {
   readonly coordinator: SimCoordinator;
   readonly clients: Sessions;
   /** Sends the current view to the edge if it missed it, for example during a partition. */
-  readonly tellEdge: () => void;
+  readonly sendViewToEdge: () => void;
   /** Nodes that halted on a failed assertion, with the reason. */
   readonly stops: readonly string[];
 };
 
 /** Options for tracing and instrumenting a run. */
-export type Watch = {
+export type SimOptions = {
   readonly detail?: Detail;
   readonly inspect?: Inspect;
   /** Defaults to "shared". */
@@ -66,7 +73,7 @@ export type Machines = {
   readonly createCoordinator: () => Coordinator;
 };
 
-export const sound: Machines = { createEngine, createCoordinator };
+export const productionMachines: Machines = { createEngine, createCoordinator };
 
 /**
  * Builds a plan's pod with all nodes stopped. `commitMs` returns the current disk latency. `onHalted` is called when
@@ -75,8 +82,14 @@ export const sound: Machines = { createEngine, createCoordinator };
 export function createPod(
   plan: Plan,
   commitMs: () => number,
-  onGone: () => void,
-  { inspect = () => {}, detail = "whole", machines = sound, frames = "shared", inboxItems }: Watch,
+  onHalted: () => void,
+  {
+    inspect = () => {},
+    detail = "whole",
+    machines = productionMachines,
+    frames = "shared",
+    inboxItems,
+  }: SimOptions,
 ): SimPod {
   const { seed, timeoutMs } = plan;
   const sites = plan.sites.map((city) => city.id);
@@ -101,17 +114,17 @@ export function createPod(
       createEngine: machines.createEngine,
       codec: codecs[frames],
       inboxItems,
-      send: (to, lane, frame, message) => post.carry(site, to, lane, frame, message),
+      send: (to, lane, frame, message) => transport.carry(site, to, lane, frame, message),
       coordinate(message) {
-        sight.overhear(site, message);
-        post.coordinate(site, message);
+        observer.overhear(site, message);
+        transport.coordinate(site, message);
       },
       trace: traceOf(site, trace, (body) => {
         if (body.kind === "role" && body.role === "primary") announce(site);
       }),
       onStopped(why) {
         if (why.type === "assertion") stops.push(`${site}: ${why.message}`);
-        schedule.after(0, onGone);
+        schedule.after(0, onHalted);
       },
     }),
   );
@@ -122,10 +135,10 @@ export function createPod(
   const conditions = createConditions(plan.sites);
   const connections = createConnections(
     sites,
-    (node) => (node === "coordinator" ? () => coordinator.life() : lifeOf(host(node))),
+    (node) => (node === "coordinator" ? () => coordinator.life() : incarnationOf(host(node))),
     conditions,
   );
-  const post = createPost({
+  const transport = createSimTransport({
     seed,
     timeoutMs,
     schedule,
@@ -134,37 +147,43 @@ export function createPod(
     conditions,
     frames,
     inspect,
-    ends: (): Ends => ends,
+    ends: (): Recipients => ends,
   });
-  const sight = createEdgeSight({ cities: plan.sites, connections, host, network: () => post.network });
+  const observer = createEdgeObserver({
+    cities: plan.sites,
+    connections,
+    host,
+    network: () => transport.network,
+  });
   const coordinator: SimCoordinator = createSimCoordinator({
     schedule,
     commitMs,
     create: machines.createCoordinator,
-    send: post.command,
-    onView: tellEdge,
+    send: transport.command,
+    onView: sendViewToEdge,
     record: (body) => trace.record("coordinator", body),
     onFailed(error) {
       stops.push(`coordinator: ${error instanceof Error ? error.message : String(error)}`);
-      schedule.after(0, onGone);
+      schedule.after(0, onHalted);
     },
   });
   /** A new primary announces the floating address to the clients that can reach it. */
   function announce(site: SiteId): void {
-    if (sight.reaches(site, null)) clients.world.of(null).announce(site);
-    for (const [home, people] of clients.world.cities()) if (sight.reaches(site, home)) people.announce(site);
+    if (observer.reaches(site, null)) clients.world.of(null).announce(site);
+    for (const [home, group] of clients.world.cities())
+      if (observer.reaches(site, home)) group.announce(site);
   }
   /** Whether the coordinator can reach a city, through its site if it has one and otherwise through the edge. */
   function hears(home: SiteId): boolean {
-    const ear = host(home)?.site ?? "edge";
-    const { cut, pulled } = post.network.condition("coordinator", ear);
+    const node = host(home)?.site ?? "edge";
+    const { cut, pulled } = transport.network.condition("coordinator", node);
     return !cut && !pulled;
   }
-  function tellEdge(): void {
+  function sendViewToEdge(): void {
     const view = coordinator.view();
     clients.world.tell(view);
     if (connections.between("coordinator", "edge").number() === null) return;
-    if (post.edgeView()?.number !== view.number) post.tellEdge(view);
+    if (transport.edgeView()?.number !== view.number) transport.sendViewToEdge(view);
   }
   const clients = createSessions({
     hosts,
@@ -172,23 +191,23 @@ export function createPod(
     trace,
     timeoutMs,
     retry: plan.retry,
-    carry: post.request,
-    around: sight.from,
+    carry: transport.request,
+    around: observer.from,
     hears,
   });
-  const ends: Ends = { host, coordinator, clients };
+  const ends: Recipients = { host, coordinator, clients };
   return {
     schedule,
     trace,
     header,
-    network: post.network,
+    network: transport.network,
     connections,
     hosts,
     host,
     clock,
     coordinator,
     clients,
-    tellEdge,
+    sendViewToEdge,
     stops,
   };
 }
@@ -199,11 +218,11 @@ function headerOf(plan: Plan, sites: readonly SiteId[]): TraceHeader {
 }
 
 /** Returns a getter for a node's incarnation, null while it is down. The edge never fails. */
-function lifeOf(host: SimSite | undefined): () => number | null {
+function incarnationOf(host: SimSite | undefined): () => number | null {
   return () => (host === undefined ? 0 : host.isUp() ? host.incarnation() : null);
 }
 
-function isClientView({ kind }: TraceBody): boolean {
+function isClientEvent({ kind }: TraceBody): boolean {
   return kind === "invoke" || kind === "ok" || kind === "fail" || kind === "unknown";
 }
 
@@ -217,15 +236,15 @@ function traceOf(
 ): SitePorts<unknown>["trace"] {
   return {
     record(body) {
-      if (!isClientView(body)) trace.record(site, body);
+      if (!isClientEvent(body)) trace.record(site, body);
       onRecord(body);
     },
     sent(to, message) {
-      trace.recordMessage(site, "send", saidOf(site, to, message));
+      trace.recordMessage(site, "send", tracedMessageOf(site, to, message));
     },
     received(from, message, stamp) {
       trace.witness(site, stamp);
-      trace.recordMessage(site, "recv", saidOf(from, site, message));
+      trace.recordMessage(site, "recv", tracedMessageOf(from, site, message));
     },
     dropped: (from, to, why, size) => trace.record(site, { kind: "drop", from, to, msg: why, size }),
     stamp: () => trace.stamp(site),
@@ -233,30 +252,30 @@ function traceOf(
 }
 
 /** What edge clients can observe of the sites. */
-type EdgeSight = {
+type EdgeObserver = {
   /** From a city, or with null from the edge itself. */
-  readonly from: (home: SiteId | null) => Surroundings;
+  readonly from: (home: SiteId | null) => RoutingEnvironment;
   /** Caches a site's heartbeat as its reply to health checks. */
   readonly overhear: (site: SiteId, message: SiteToCoordinator) => void;
   /** True if the site is running, not paused, and reachable in both directions. */
   readonly reaches: (site: SiteId, home: SiteId | null) => boolean;
 };
 
-function createEdgeSight(options: {
+function createEdgeObserver(options: {
   readonly cities: readonly City[];
   readonly connections: Connections;
   readonly network: () => Network;
   readonly host: (site: SiteId) => SimSite | undefined;
-}): EdgeSight {
+}): EdgeObserver {
   const { cities, connections, network, host } = options;
-  const said = new Map<SiteId, Heartbeat>();
-  const endOf = (home: SiteId | null): End => (home === null ? "edge" : peopleOf(home));
-  const isConnected = (site: SiteId, end: End) => connections.between(end, site).number() !== null;
+  const lastHeartbeats = new Map<SiteId, Heartbeat>();
+  const endOf = (home: SiteId | null): Endpoint => (home === null ? "edge" : clientEndpointOf(home));
+  const isConnected = (site: SiteId, end: Endpoint) => connections.between(end, site).number() !== null;
 
   function reaches(site: SiteId, home: SiteId | null): boolean {
     const end = endOf(home);
-    const ways = [network().condition(end, site), network().condition(site, end)];
-    const isOpen = isConnected(site, end) && ways.every(({ cut, pulled }) => !cut && !pulled);
+    const directions = [network().condition(end, site), network().condition(site, end)];
+    const isOpen = isConnected(site, end) && directions.every(({ cut, pulled }) => !cut && !pulled);
     return isOpen && host(site)?.isUp() === true && host(site)?.isPaused() === false;
   }
 
@@ -266,13 +285,13 @@ function createEdgeSight(options: {
       ...(home !== null && { home }),
       isConnected: (site) => isConnected(site, endOf(home)),
       ask(site) {
-        const last = said.get(site);
+        const last = lastHeartbeats.get(site);
         return last === undefined || !reaches(site, home) ? null : reportOf(last);
       },
       delayMs: (from, to) => distanceMs(cities, from, to),
     }),
     overhear(site, message) {
-      if (message.type === "heartbeat") said.set(site, message);
+      if (message.type === "heartbeat") lastHeartbeats.set(site, message);
     },
   };
 }

@@ -18,20 +18,20 @@ import type { Conditions } from "./ends";
 import { createNetwork, type Network, type Packet } from "./network";
 import type { Schedule } from "./schedule";
 import type { SimSite } from "./site";
-import type { Said, Trace } from "./trace";
+import type { Trace, TracedMessage } from "./trace";
 
 /** Sees every message as it is handed to the network. */
 export type Inspect = (from: NodeId, to: NodeId, message: unknown) => void;
 
 /** The possible recipients of a message. */
-export type Ends = {
+export type Recipients = {
   readonly host: (node: NodeId) => SimSite | undefined;
   readonly coordinator: SimCoordinator;
   readonly clients: Sessions;
 };
 
 /** Sends messages over the simulated network and dispatches them to their recipients. */
-type Post = {
+type SimTransport = {
   readonly network: Network;
   /** Sends a site-to-site frame. The sender has already traced it. */
   readonly carry: (from: SiteId, to: SiteId, lane: Lane, frame: unknown, message: SiteMessage) => void;
@@ -42,7 +42,7 @@ type Post = {
    * route.
    */
   readonly request: (from: NodeId, site: SiteId, request: ClientRequest, home?: SiteId) => void;
-  readonly tellEdge: (view: View) => void;
+  readonly sendViewToEdge: (view: View) => void;
   /** The view that last reached the edge. */
   readonly edgeView: () => View | null;
 };
@@ -50,7 +50,7 @@ type Post = {
 type EdgeAnswer = { readonly opId: OpId; readonly outcome: Outcome };
 
 /** `ends` is a getter because the recipients are created after the transport. */
-export function createPost(options: {
+export function createSimTransport(options: {
   readonly seed: number;
   readonly schedule: Schedule;
   readonly trace: Trace;
@@ -59,18 +59,18 @@ export function createPost(options: {
   readonly timeoutMs: number;
   readonly frames: Frames;
   readonly inspect: Inspect;
-  readonly ends: () => Ends;
-}): Post {
+  readonly ends: () => Recipients;
+}): SimTransport {
   const { seed, schedule, trace, connections, conditions, timeoutMs: deadlineMs, inspect, ends } = options;
   const network = createNetwork({ seed, schedule, trace, connections, conditions, deliver });
   let edgeView: View | null = null;
 
-  function send(said: Said, home?: SiteId): void {
-    const { from, to, message } = said;
+  function send(traced: TracedMessage, home?: SiteId): void {
+    const { from, to, message } = traced;
     inspect(from, to, message);
-    trace.recordMessage(from, "send", said);
+    trace.recordMessage(from, "send", traced);
     const frame: unknown = options.frames === "shared" ? message : JSON.parse(JSON.stringify(message));
-    const { name, opId } = said;
+    const { name, opId } = traced;
     network.send({ from, to, name, opId, message, frame, stamp: trace.stamp(from), home }, "stream");
   }
 
@@ -79,15 +79,15 @@ export function createPost(options: {
     const site = ends().host(to);
     if (site === undefined) {
       receive(packet);
-      deliverOutside(packet);
-    } else if (isOutsider(from)) deliverInside(packet, site);
+      deliverToCoordinatorOrEdge(packet);
+    } else if (isOutsider(from)) deliverToSite(packet, site);
     else site.host()?.receive(from, frame);
   }
 
   /** Records receipt when the site handles the message, which a pause delays. */
-  function deliverInside(packet: Packet, { site, host }: SimSite): void {
+  function deliverToSite(packet: Packet, { site, host }: SimSite): void {
     if (packet.from === "coordinator") {
-      const message = checked(coordinatorToSiteSchema, packet.frame as CoordinatorToSite);
+      const message = validate(coordinatorToSiteSchema, packet.frame as CoordinatorToSite);
       host()?.coordination(message, () => receive(packet));
       return;
     }
@@ -110,10 +110,10 @@ export function createPost(options: {
     send({ from, to: "edge", name: "reply", opId, message: { opId, outcome } satisfies EdgeAnswer }, home);
   }
 
-  function deliverOutside({ from, to, frame, home }: Packet): void {
+  function deliverToCoordinatorOrEdge({ from, to, frame, home }: Packet): void {
     const { coordinator, clients } = ends();
     if (to === "coordinator") {
-      const message = checked(siteToCoordinatorSchema, frame as SiteToCoordinator);
+      const message = validate(siteToCoordinatorSchema, frame as SiteToCoordinator);
       coordinator.input((mono) => ({ type: "message", mono, from: from as SiteId, message }));
     } else if (from === "coordinator") {
       edgeView = frame as View;
@@ -125,7 +125,7 @@ export function createPost(options: {
   }
 
   /** Validates encoded messages, as a live node does. */
-  function checked<Message>(
+  function validate<Message>(
     schema: { readonly parse: (value: unknown) => Message },
     message: Message,
   ): Message {
@@ -154,14 +154,14 @@ export function createPost(options: {
             ends().clients.inside(site).answer(opId, outcome),
           );
     },
-    tellEdge: (view) =>
+    sendViewToEdge: (view) =>
       send({ from: "coordinator", to: "edge", name: "view", opId: undefined, message: view }),
     edgeView: () => edgeView,
   };
 }
 
 /** Describes a site-to-site message for the trace. */
-export function saidOf(from: SiteId, to: SiteId, message: SiteMessage): Said {
+export function tracedMessageOf(from: SiteId, to: SiteId, message: SiteMessage): TracedMessage {
   return { from, to, name: message.type, opId: opIdOf(message), message };
 }
 

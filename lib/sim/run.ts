@@ -1,6 +1,6 @@
 import type { Engine, EngineInput, EngineOutput } from "../engine/types";
 import type { RunEvidence, SiteAtEnd } from "../history/evidence";
-import { besideOf } from "../history/evidence";
+import { siblingWritesOf } from "../history/evidence";
 import { reportOf } from "../history/report";
 import { canonicalJson } from "../kernel/json";
 import type { FinalState } from "../protocol/final-state";
@@ -9,10 +9,10 @@ import type { CheckName, Report } from "../protocol/report";
 import { placementOf } from "../protocol/ring";
 import type { TraceBody, TraceEvent, TraceHeader } from "../protocol/trace";
 import type { View } from "../protocol/view";
-import { judge } from "../scenario/expect";
+import { evaluateExpectations } from "../scenario/expect";
 import type { Plan } from "../scenario/plan";
-import { type Machines, sound, type Watch } from "./pod";
-import type { Happened } from "./schedule";
+import { type Machines, productionMachines, type SimOptions } from "./pod";
+import type { SchedulerStats } from "./schedule";
 import { healedHosts, settle } from "./settle";
 import type { SimSite } from "./site";
 import { startTraffic } from "./workload";
@@ -30,16 +30,20 @@ export type Run = {
   /** Nodes that halted on a failed assertion, with the reason. */
   readonly stops: readonly string[];
   /** Scheduler statistics. */
-  readonly happened: Happened;
+  readonly happened: SchedulerStats;
 };
 
 /** A finished simulation, before its report is computed. */
-type Ended = { readonly world: World; readonly isSettled: boolean };
+type FinishedSimulation = { readonly world: World; readonly isSettled: boolean };
 
 /** Runs a plan to completion without computing a report. */
-export function simulate(plan: Plan, watch: Watch, meanwhile: (world: World) => void = () => {}): Ended {
-  const world = createWorld(plan, watch);
-  meanwhile(world);
+export function simulate(
+  plan: Plan,
+  options: SimOptions,
+  setup: (world: World) => void = () => {},
+): FinishedSimulation {
+  const world = createWorld(plan, options);
+  setup(world);
   startTimeline(plan, world);
   startTraffic(plan, world.schedule, world.clients);
   world.schedule.runUntil(plan.durationMs);
@@ -52,17 +56,17 @@ export function simulate(plan: Plan, watch: Watch, meanwhile: (world: World) => 
  * Runs a plan and reports on it. Deterministic: the same plan and seed give the same digest. `setup` can schedule
  * events that a scenario cannot express.
  */
-export function runPlan(plan: Plan, watch: Watch = {}, meanwhile?: (world: World) => void): Run {
-  const digests = watch.digests === true ? createDigests() : null;
-  const machines = digests?.over(watch.machines ?? sound) ?? watch.machines;
-  const { world, isSettled } = simulate(plan, { ...watch, machines }, meanwhile);
-  const report = reportOfRun(plan, world, watch.checks);
+export function runPlan(plan: Plan, options: SimOptions = {}, setup?: (world: World) => void): Run {
+  const checker = options.digests === true ? createConvergenceChecker() : null;
+  const machines = checker?.over(options.machines ?? productionMachines) ?? options.machines;
+  const { world, isSettled } = simulate(plan, { ...options, machines }, setup);
+  const report = reportOfRun(plan, world, options.checks);
   return {
     header: world.header,
     events: world.trace.events(),
     report,
     isSettled,
-    parted: digests?.parted() ?? null,
+    parted: checker?.parted() ?? null,
     stops: world.stops,
     happened: world.schedule.count(),
   };
@@ -85,7 +89,7 @@ export function reportOfRun(plan: Plan, world: World, checks: readonly CheckName
     isProvisional: false,
   };
   const report = reportOf(evidence, checks);
-  return { ...report, expect: judge(plan.expect, report) };
+  return { ...report, expect: evaluateExpectations(plan.expect, report) };
 }
 
 function siteAtEnd(host: SimSite): SiteAtEnd {
@@ -98,11 +102,11 @@ function siteAtEnd(host: SimSite): SiteAtEnd {
     position,
     keys: Object.fromEntries(values) as FinalState["keys"],
   };
-  return { site: host.site, state, versions: Object.fromEntries(versions), beside: besideOf(keys) };
+  return { site: host.site, state, versions: Object.fromEntries(versions), beside: siblingWritesOf(keys) };
 }
 
 /** Checks strong convergence: sites that have seen the same writes, in any order, store the same data. */
-type Digests = {
+type ConvergenceChecker = {
   /** Wraps the engines to sample their state at each `persist` and compare it once durable. */
   readonly over: (machines: Machines) => Machines;
   /** Describes the first violation, or null. */
@@ -110,32 +114,32 @@ type Digests = {
 };
 
 /** Compares active-active sites by version vector. Quorum sites have none and use `QuorumChecker`. */
-function createDigests(): Digests {
-  const versions = createVersionsTaken();
-  const first = new Map<string, Look>();
-  let sentence: string | null = null;
+function createConvergenceChecker(): ConvergenceChecker {
+  const versions = createQuorumChecker();
+  const first = new Map<string, Sample>();
+  let violation: string | null = null;
 
-  function compare(look: Look): void {
-    const known = first.get(look.seen);
-    if (known === undefined) first.set(look.seen, look);
-    else if (known.data !== look.data)
-      sentence ??= `${known.site} and ${look.site} had both seen ${look.seen} but held different data.`;
+  function compare(sample: Sample): void {
+    const known = first.get(sample.seen);
+    if (known === undefined) first.set(sample.seen, sample);
+    else if (known.data !== sample.data)
+      violation ??= `${known.site} and ${sample.site} had both seen ${sample.seen} but held different data.`;
   }
 
-  function watched(engine: Engine): Engine {
+  function instrument(engine: Engine): Engine {
     /**
      * Samples awaiting their commit. Only durable state is compared, because a crash lets sequence numbers be reused.
      */
-    let waiting: readonly { readonly seq: number; readonly look: Look }[] = [];
+    let waiting: readonly { readonly seq: number; readonly look: Sample }[] = [];
     return {
       ...engine,
       step(input) {
         const outputs = engine.step(input);
         versions.see(engine.identity.site, input, outputs);
-        if (sentence !== null) return outputs;
+        if (violation !== null) return outputs;
         const last = outputs.findLast((output) => output.type === "persist");
-        const look = last === undefined ? null : lookAt(engine);
-        if (last !== undefined && look !== null) waiting = [...waiting, { seq: last.seq, look }];
+        const sample = last === undefined ? null : sampleEngine(engine);
+        if (last !== undefined && sample !== null) waiting = [...waiting, { seq: last.seq, look: sample }];
         if (input.type !== "persisted") return outputs;
         for (const each of waiting) if (each.seq <= input.seq) compare(each.look);
         waiting = waiting.filter(({ seq }) => seq > input.seq);
@@ -147,23 +151,23 @@ function createDigests(): Digests {
   return {
     over: (machines) => ({
       ...machines,
-      createEngine: (identity) => watched(machines.createEngine(identity)),
+      createEngine: (identity) => instrument(machines.createEngine(identity)),
     }),
-    parted: () => sentence ?? versions.parted(),
+    parted: () => violation ?? versions.parted(),
   };
 }
 
 /** A site's version vector and data digest. */
-type Look = { readonly site: string; readonly seen: string; readonly data: string };
+type Sample = { readonly site: string; readonly seen: string; readonly data: string };
 
-function lookAt({ snapshot, dataDigest }: Engine): Look | null {
+function sampleEngine({ snapshot, dataDigest }: Engine): Sample | null {
   const { site, view, role, seen } = snapshot();
   if (view?.cluster.mode !== "active-active" || role !== "primary") return null;
   return { site, seen: `${canonicalJson(seen)} in generation ${view.generation}`, data: dataDigest() };
 }
 
 /** Checks that quorum replicas that have applied the same versions of a key, in any order, return the same result. */
-type VersionsTaken = {
+type QuorumChecker = {
   readonly see: (site: SiteId, input: EngineInput, outputs: readonly EngineOutput[]) => void;
   /** Describes the first violation, or null. */
   readonly parted: () => string | null;
@@ -176,23 +180,23 @@ type Shown = { readonly site: SiteId; readonly what: string };
  * Quorum sites replicate keys independently and own only some, so this compares trace events per key. A restarted
  * site may have lost unpersisted versions and is excluded.
  */
-function createVersionsTaken(): VersionsTaken {
-  const taken = new Map<string, Set<string>>();
+function createQuorumChecker(): QuorumChecker {
+  const applied = new Map<string, Set<string>>();
   const shown = new Map<string, Shown>();
   const views = new Map<SiteId, View>();
   const restarted = new Set<SiteId>();
-  let sentence: string | null = null;
+  let violation: string | null = null;
 
   function judge(site: SiteId, view: View, { op, key, shows, beside = [] }: Arrival): void {
     const place = `${view.generation} ${key}`;
-    const ops = (taken.get(`${site} ${place}`) ?? new Set<string>()).add(op);
-    taken.set(`${site} ${place}`, ops);
+    const ops = (applied.get(`${site} ${place}`) ?? new Set<string>()).add(op);
+    applied.set(`${site} ${place}`, ops);
     const all = [...ops].sort().join(" ");
     const what = [shows, ...[...beside].sort()].join(" ");
     const known = shown.get(`${place}: ${all}`);
     if (known === undefined) shown.set(`${place}: ${all}`, { site, what });
     else if (known.what !== what)
-      sentence ??= `${known.site} and ${site} had both applied ${all} of "${key}" but returned ${known.what} and ${what}.`;
+      violation ??= `${known.site} and ${site} had both applied ${all} of "${key}" but returned ${known.what} and ${what}.`;
   }
 
   return {
@@ -208,6 +212,6 @@ function createVersionsTaken(): VersionsTaken {
         if (isArrival && placementOf(view)(event.key).includes(site)) judge(site, view, event);
       }
     },
-    parted: () => sentence,
+    parted: () => violation,
   };
 }

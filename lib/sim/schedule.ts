@@ -7,12 +7,12 @@ export type Schedule = {
   /** Calls `run` after `delayMs`, rounded to a microsecond. Returns a cancel function. */
   readonly after: (delayMs: number, run: () => void) => () => void;
   /** The number of events executed and the peak queue length. */
-  readonly count: () => Happened;
+  readonly count: () => SchedulerStats;
   /** Runs all events up to and including `untilMs`, and advances the clock to it. */
   readonly runUntil: (untilMs: number) => void;
 };
 
-export type Happened = { readonly events: number; readonly mostPending: number };
+export type SchedulerStats = { readonly events: number; readonly mostPending: number };
 
 type Event = { readonly atUs: number; readonly order: number; run: (() => void) | null };
 
@@ -20,29 +20,29 @@ type Event = { readonly atUs: number; readonly order: number; run: (() => void) 
 export function createSchedule(): Schedule {
   const events = createHeap<Event>((a, b) => a.atUs < b.atUs || (a.atUs === b.atUs && a.order < b.order));
   let nowUs = 0;
-  let asked = 0;
-  let happened = 0;
+  let scheduled = 0;
+  let executed = 0;
   let mostPending = 0;
 
   return {
     nowMs: () => nowUs / 1000,
     after(delayMs, run) {
-      asked += 1;
-      const event: Event = { atUs: nowUs + Math.max(0, Math.round(delayMs * 1000)), order: asked, run };
+      scheduled += 1;
+      const event: Event = { atUs: nowUs + Math.max(0, Math.round(delayMs * 1000)), order: scheduled, run };
       events.push(event);
       if (events.size() > mostPending) mostPending = events.size();
       return () => {
         event.run = null;
       };
     },
-    count: () => ({ events: happened, mostPending }),
+    count: () => ({ events: executed, mostPending }),
     runUntil(untilMs) {
       const untilUs = Math.round(untilMs * 1000);
       for (let next = events.peek(); next !== undefined && next.atUs <= untilUs; next = events.peek()) {
         events.pop();
         nowUs = next.atUs;
         if (next.run === null) continue;
-        happened += 1;
+        executed += 1;
         next.run();
       }
       nowUs = Math.max(nowUs, untilUs);

@@ -11,8 +11,8 @@ import type { SimSite } from "./site";
 import type { World } from "./world";
 
 /** The pod has settled once it is quiescent for `requiredQuietPolls` consecutive polls. */
-const lookMs = 100;
-const looks = 3;
+const pollMs = 100;
+const requiredQuietPolls = 3;
 
 /**
  * Ends a run: heals, resumes and restarts everything, then runs until quiescence or for at most `settleMs`. With
@@ -22,15 +22,15 @@ export function settle(plan: Plan, world: World): boolean {
   const healed = healedHosts(plan, world);
   if (plan.healOnly !== undefined) world.healOnly(plan.healOnly);
   for (const verb of repairs(plan, world, healed)) world.perform(verb);
-  let calm = 0;
+  let quietPolls = 0;
   // Count down instead of comparing with a deadline, which the microsecond clock might never reach exactly.
-  for (let leftMs = plan.settleMs; calm < looks && leftMs > 0; leftMs -= lookMs) {
-    world.schedule.runUntil(world.schedule.nowMs() + Math.min(leftMs, lookMs));
+  for (let leftMs = plan.settleMs; quietPolls < requiredQuietPolls && leftMs > 0; leftMs -= pollMs) {
+    world.schedule.runUntil(world.schedule.nowMs() + Math.min(leftMs, pollMs));
     // Fenced sites restart automatically.
     for (const { site } of healed.filter((host) => !host.isUp())) world.perform({ do: "restart", site });
-    calm = isAtRest(world, healed) ? calm + 1 : 0;
+    quietPolls = isQuiescent(world, healed) ? quietPolls + 1 : 0;
   }
-  return calm >= looks;
+  return quietPolls >= requiredQuietPolls;
 }
 
 /** The sites that are healed at the end of the run, in pod order. */
@@ -48,47 +48,47 @@ function repairs({ healOnly }: Plan, world: World, healed: readonly SimSite[]): 
 }
 
 /** True if all healed sites have the same view and data, and no operation is pending. */
-function isAtRest({ clients, coordinator }: World, healed: readonly SimSite[]): boolean {
+function isQuiescent({ clients, coordinator }: World, healed: readonly SimSite[]): boolean {
   if (clients.open() > 0) return false;
   const view = coordinator.view();
   if (view.phase !== "serving") return false;
   // In `single` mode, non-members store no data.
   const isHolder = ({ site }: SimSite) => view.cluster.mode !== "single" || view.members.includes(site);
   const holders = healed.filter(isHolder);
-  const shots = holders.map((host) => host.snapshot());
-  const [first] = shots;
+  const snapshots = holders.map((host) => host.snapshot());
+  const [first] = snapshots;
   return (
-    !isDeciding(view, shots) &&
-    shots.every(
-      (shot) =>
-        shot.view?.number === view.number &&
-        shot.pendingOps === 0 &&
-        shot.role !== "rebuilding" &&
-        shot.role !== "candidate" &&
-        shot.position.epoch === first?.position.epoch &&
-        (everySiteWrites(view.cluster.mode) || shot.position.lsn === first.position.lsn),
+    !isConsensusPending(view, snapshots) &&
+    snapshots.every(
+      (snapshot) =>
+        snapshot.view?.number === view.number &&
+        snapshot.pendingOps === 0 &&
+        snapshot.role !== "rebuilding" &&
+        snapshot.role !== "candidate" &&
+        snapshot.position.epoch === first?.position.epoch &&
+        (everySiteWrites(view.cluster.mode) || snapshot.position.lsn === first.position.lsn),
     ) &&
     (view.cluster.mode === "quorum"
-      ? ownersAgree(view, shots)
+      ? ownersAgree(view, snapshots)
       : new Set(holders.map((host) => host.dataDigest())).size <= 1)
   );
 }
 
 /** True while a consensus majority has yet to elect a leader or to commit and apply its log. */
-function isDeciding({ cluster, members }: View, shots: readonly EngineSnapshot[]): boolean {
+function isConsensusPending({ cluster, members }: View, snapshots: readonly EngineSnapshot[]): boolean {
   const voters = votersOf({ cluster, members });
-  const deciding = shots.filter(({ site }) => voters.includes(site));
-  if (cluster.mode !== "consensus" || 2 * deciding.length <= voters.length) return false;
-  return !shots.some(({ role }) => role === "primary") || shots.some(({ lagOps }) => lagOps !== 0);
+  const healedVoters = snapshots.filter(({ site }) => voters.includes(site));
+  if (cluster.mode !== "consensus" || 2 * healedVoters.length <= voters.length) return false;
+  return !snapshots.some(({ role }) => role === "primary") || snapshots.some(({ lagOps }) => lagOps !== 0);
 }
 
 /** True if no hints are pending and all owners of each key show the same version and value. */
-function ownersAgree(view: View, shots: readonly EngineSnapshot[]): boolean {
-  if (shots.some(({ owed }) => owed > 0)) return false;
+function ownersAgree(view: View, snapshots: readonly EngineSnapshot[]): boolean {
+  if (snapshots.some(({ owed }) => owed > 0)) return false;
   const owners = placementOf(view);
-  const keys = new Set(shots.flatMap((shot) => Object.keys(shot.keys)));
+  const keys = new Set(snapshots.flatMap((snapshot) => Object.keys(snapshot.keys)));
   return [...keys].every((key) => {
-    const holders = shots.filter(({ site }) => owners(key).includes(site));
+    const holders = snapshots.filter(({ site }) => owners(key).includes(site));
     const shown = holders.map(({ keys }) => [keys[key]?.version ?? null, keys[key]?.value ?? null]);
     return new Set(shown.map(canonicalJson)).size <= 1;
   });

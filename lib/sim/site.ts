@@ -3,7 +3,7 @@ import { must } from "../kernel/assert";
 import { err, ok } from "../kernel/result";
 import { healthySite, type SiteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
-import { changeRecords, type Disk } from "../runtime/disk";
+import { applyJournalChanges, type Disk } from "../runtime/disk";
 import type { SiteClock } from "../runtime/site-clock";
 import { createSiteHost, type SiteHost, type SitePorts, type SiteStop } from "../runtime/site-host";
 import type { Schedule } from "./schedule";
@@ -44,7 +44,7 @@ export function createSite(
   const { site, index, seed, schedule, clock } = options;
   const disk = createDisk(schedule, options.commitMs);
   let host: SiteHost<unknown> | null = null;
-  let lives = 0;
+  let incarnation = 0;
   let condition = healthySite;
 
   const ports: SitePorts<unknown> = {
@@ -73,22 +73,22 @@ export function createSite(
     site,
     isUp: () => host !== null,
     isPaused: () => host !== null && condition.paused,
-    incarnation: () => lives,
+    incarnation: () => incarnation,
     host: () => host,
     start() {
       if (host !== null) return;
-      lives += 1;
+      incarnation += 1;
       // The receipts of a run are worked out from its trace, once for the whole pod.
-      const identity = { site, index, seed, incarnation: lives, receipts: "none" } as const;
+      const identity = { site, index, seed, incarnation, receipts: "none" } as const;
       host = createSiteHost(options.createEngine(identity), ports);
       host.setCondition(condition);
       host.start(disk.read());
     },
-    crash(fate) {
+    crash(diskOutcome) {
       const crashed = host;
       host = null;
       crashed?.crash();
-      if (fate === "lost") disk.wipe();
+      if (diskOutcome === "lost") disk.wipe();
       else disk.abandon();
     },
     failDisk: disk.failOnce,
@@ -112,17 +112,17 @@ type SimDisk = Disk & {
   readonly failOnce: () => void;
 };
 
-const nothing = () => undefined;
+const noop = () => undefined;
 
 /** `commitMs` returns the current commit latency. Records are stored by reference and must not be mutated. */
 export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk {
   const records: JournalRecord[] = [];
-  let cancel: () => void = nothing;
+  let cancel: () => void = noop;
   let isFailing = false;
 
   function abandon(): void {
     cancel();
-    cancel = nothing;
+    cancel = noop;
   }
 
   return {
@@ -133,7 +133,7 @@ export function createDisk(schedule: Schedule, commitMs: () => number): SimDisk 
           done(err({ code: "BROKEN", message: "The disk failed." }));
           return;
         }
-        changeRecords(records, changes);
+        applyJournalChanges(records, changes);
         done(ok(null));
       });
     },

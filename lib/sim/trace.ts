@@ -16,7 +16,7 @@ export type Detail = "whole" | "outline";
 export type Trace = {
   readonly detail: Detail;
   /** Records a message event. An outline keeps it only if it concerns an operation. */
-  readonly recordMessage: (node: NodeId, kind: MessageKind, said: Said) => void;
+  readonly recordMessage: (node: NodeId, kind: MessageKind, traced: TracedMessage) => void;
   readonly record: (node: NodeId, body: TraceBody) => void;
   /** A node's current causal stamp, attached to every message it sends. */
   readonly stamp: (node: NodeId) => CausalStamp;
@@ -29,7 +29,7 @@ export type Trace = {
 
 type MessageKind = "send" | "recv" | "drop" | "duplicate";
 /** A message labelled for the trace with its type and operation id, if any. */
-export type Said = {
+export type TracedMessage = {
   readonly from: NodeId;
   readonly to: NodeId;
   readonly name: string;
@@ -43,7 +43,7 @@ const noStamp: CausalStamp = { vc: {}, hlc: zeroHlc };
 type Time = { readonly nowMs: () => number; readonly wallMs: (node: NodeId) => number };
 
 export function createTrace(header: TraceHeader, time: Time, detail: Detail = "whole"): Trace {
-  return detail === "whole" ? createWhole(header, time) : createOutline(time);
+  return detail === "whole" ? createFullTrace(header, time) : createOutline(time);
 }
 
 function createOutline(time: Time): Trace {
@@ -73,7 +73,7 @@ function createOutline(time: Time): Trace {
   };
 }
 
-function createWhole(header: TraceHeader, time: Time): Trace {
+function createFullTrace(header: TraceHeader, time: Time): Trace {
   const stamps = new Map<NodeId, CausalStamp>();
   const events: TraceEvent[] = [];
   const stampOf = (node: NodeId): CausalStamp => stamps.get(node) ?? noStamp;

@@ -11,7 +11,7 @@ type Kind = keyof Traffic["mix"];
 /** Open-loop workload: each traffic entry issues an operation every `everyMs` without waiting for replies. */
 export function startTraffic(plan: Plan, schedule: Schedule, clients: Pick<Sessions, "invoke">): void {
   for (const [i, traffic] of plan.traffic.entries()) {
-    const next = generator(traffic, randomStream(plan.seed, `traffic#${i}`));
+    const next = createOperationGenerator(traffic, randomStream(plan.seed, `traffic#${i}`));
     const untilMs = Math.min(traffic.toMs ?? plan.durationMs, plan.durationMs);
     const issue = (atMs: number) => {
       if (atMs >= untilMs) return;
@@ -25,7 +25,7 @@ export function startTraffic(plan: Plan, schedule: Schedule, clients: Pick<Sessi
 }
 
 /** Draws operations of the mix. Values are unique: `c1-17` is written by the 17th operation of `c1`. */
-function generator(traffic: Traffic, random: Random): (n: number) => Operation {
+function createOperationGenerator(traffic: Traffic, random: Random): (n: number) => Operation {
   const shares = Object.entries(traffic.mix).flatMap(([f, share = 0]) => [{ f: f as Kind, share }]);
   const total = shares.reduce((sum, { share }) => sum + share, 0);
   /** This entry's last value for each key, used by `cas` and `remove`. */
@@ -45,7 +45,7 @@ function generator(traffic: Traffic, random: Random): (n: number) => Operation {
 }
 
 /** Fields are patched round-robin, so concurrent writes hit both the same and different fields. */
-const fields = 3;
+const fieldCount = 3;
 
 type Drawn = { readonly n: number; readonly value: string; readonly last: string | null };
 
@@ -61,7 +61,7 @@ function operationOf(f: Kind, key: string, { n, value, last }: Drawn): Operation
     case "increment":
       return { f, key, by: 1 };
     case "patch":
-      return { f, key, field: `field ${n % fields}`, value };
+      return { f, key, field: `field ${n % fieldCount}`, value };
     case "insert":
       return { f, key, at: 0, text: value };
     case "erase":

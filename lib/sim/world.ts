@@ -2,7 +2,7 @@ import type { Verb } from "../protocol/verb";
 import type { Plan } from "../scenario/plan";
 import { baselineOf } from "./geography";
 import { createOperator, type Operator } from "./operator";
-import { createPod, type SimPod, type Watch } from "./pod";
+import { createPod, type SimOptions, type SimPod } from "./pod";
 
 /** Disk commit latency, roughly an SSD flush. Every write takes at least this long. */
 const diskMs = 1;
@@ -11,13 +11,13 @@ const diskMs = 1;
 export type World = SimPod & Pick<Operator, "perform" | "connect" | "faults" | "healOnly" | "isNetworkWhole">;
 
 /** Builds a plan's pod and boots it on zero-latency links and disks, so that it is already running at time zero. */
-export function createWorld(plan: Plan, watch: Watch = {}): World {
+export function createWorld(plan: Plan, options: SimOptions = {}): World {
   let isBooting = true;
   const pod = createPod(
     plan,
     () => (isBooting ? 0 : diskMs),
     () => operator.connect(),
-    watch,
+    options,
   );
   const operator: Operator = createOperator(pod, baselineOf(plan));
   pod.coordinator.start(

@@ -58,9 +58,9 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
   const { identity, recorder, page, onChange } = options;
   const { site, incarnation } = identity;
   const up = new Set<SiteId>();
-  let present: readonly Peer[] = [];
+  let currentPeers: readonly Peer[] = [];
   let condition: SiteCondition = healthySite;
-  let shown: EngineSnapshot | null = null;
+  let cachedSnapshot: EngineSnapshot | null = null;
 
   const { now, after, coordinate, disk, gather, onStopped, onDropped } = options;
   const runtime = createSiteHost(createMachine(identity, options.parts), {
@@ -70,7 +70,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       mesh.send(to, lane, "engine", frame);
     },
     onChange() {
-      shown = null;
+      cachedSnapshot = null;
       onChange();
     },
   });
@@ -84,13 +84,13 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
         else if (!condition.paused) page?.onMessage(from, payload);
       },
       onChange({ to, status }) {
-        if (up.has(to) !== (status === "up")) turned(to, status);
+        if (up.has(to) !== (status === "up")) onLinkChange(to, status);
         onChange();
       },
     },
   });
 
-  function turned(peer: SiteId, status: LinkStatus): void {
+  function onLinkChange(peer: SiteId, status: LinkStatus): void {
     const isUp = status === "up";
     if (isUp) up.add(peer);
     else up.delete(peer);
@@ -112,15 +112,16 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
     },
     /** Marks the link to a departed or restarted peer as down. */
     setPeers(peers) {
-      const stays = (peer: SiteId) => incarnationOf(peers, peer) === incarnationOf(present, peer);
-      for (const peer of [...up]) if (!stays(peer)) turned(peer, "connecting");
-      present = peers;
+      const isSameIncarnation = (peer: SiteId) =>
+        incarnationOf(peers, peer) === incarnationOf(currentPeers, peer);
+      for (const peer of [...up]) if (!isSameIncarnation(peer)) onLinkChange(peer, "connecting");
+      currentPeers = peers;
       mesh.setPeers(peers);
     },
     sendPage: (to, payload) => void mesh.send(to, "stream", "page", payload),
     snapshot() {
-      shown ??= runtime.snapshot();
-      return shown;
+      cachedSnapshot ??= runtime.snapshot();
+      return cachedSnapshot;
     },
     isPaused: () => condition.paused,
     stop(how) {

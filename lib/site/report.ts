@@ -5,7 +5,7 @@ import type { SeatReport } from "../protocol/lab/wire";
 import { limits } from "../protocol/limits";
 import type { LinkRate } from "./link-tally";
 
-type Told = {
+type ReportInput = {
   readonly engine: Pick<EngineSnapshot, "lagOps" | "discarded" | "diverged">;
   readonly links: readonly LinkInfo[];
   /** Message counts for the last second. */
@@ -21,22 +21,22 @@ const repeatEvery = 10;
  * Sends a seat's status for the console and projector when it changes. `to` identifies the connection and pod; a
  * change of either forces a resend, because the server discards its copy.
  */
-export function createReporter(send: (report: SeatReport) => void): (to: string, told: Told) => void {
+export function createReporter(send: (report: SeatReport) => void): (to: string, input: ReportInput) => void {
   let last = "";
-  let times = 0;
-  return (to, told) => {
-    const report = reportOf(told);
+  let repeats = 0;
+  return (to, input) => {
+    const report = reportOf(input);
     const text = to + JSON.stringify(report);
-    times = text === last ? times + 1 : 0;
+    repeats = text === last ? repeats + 1 : 0;
     last = text;
-    if (times % repeatEvery === 0) send(report);
+    if (repeats % repeatEvery === 0) send(report);
   };
 }
 
-function reportOf({ engine, links, rates, cannotWrite }: Told): SeatReport {
+function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatReport {
   const isLarge = links.length >= limits.sitesWithAllLinksTold;
   return {
-    links: (isLarge ? worthTelling(links) : links).map(({ to, status, via, rttMs, relayReason }) => ({
+    links: (isLarge ? notableLinks(links) : links).map(({ to, status, via, rttMs, relayReason }) => ({
       to,
       status,
       via,
@@ -54,7 +54,7 @@ function reportOf({ engine, links, rates, cannotWrite }: Told): SeatReport {
 const worstFirst = ["relay", "turn", "direct", "memory"] as const;
 
 /** In a large pod a site reports only its links that are not up, and of the others the one with the worst path. */
-function worthTelling(links: readonly LinkInfo[]): readonly LinkInfo[] {
+function notableLinks(links: readonly LinkInfo[]): readonly LinkInfo[] {
   const up = links.filter(({ status }) => status === "up");
   const [worst] = worstFirst.flatMap((path) => up.filter(({ via }) => via === path));
   return links.filter((link) => link.status !== "up" || link === worst);

@@ -27,7 +27,7 @@ export type SiteProcess<Site> = {
 
 export type SiteProcessOptions<Site> = {
   /** Acquires an incarnation's resources. Resolves to null if the start was superseded. */
-  readonly prepare: (incarnation: number, isOvertaken: () => boolean) => Promise<Ready<Site> | null>;
+  readonly prepare: (incarnation: number, isSuperseded: () => boolean) => Promise<PreparedSite<Site> | null>;
   /** The fault state to apply at start. */
   readonly faults: () => FaultState;
   readonly peers: () => readonly Peer[];
@@ -36,24 +36,24 @@ export type SiteProcessOptions<Site> = {
 };
 
 /** `create` builds the incarnation. `abandon` releases its resources if the start was superseded. */
-export type Ready<Site> = { readonly create: () => Site; readonly abandon: () => void };
+export type PreparedSite<Site> = { readonly create: () => Site; readonly abandon: () => void };
 
 /** The process is initially down. */
 export function createSiteProcess<Site extends Incarnation>(
   options: SiteProcessOptions<Site>,
 ): SiteProcess<Site> {
   let site: Site | null = null;
-  let shown: EngineSnapshot | null = null;
+  let lastSnapshot: EngineSnapshot | null = null;
   /** Incremented by each start and stop, to detect a superseded start. */
-  let turn = 0;
+  let lifecycleId = 0;
 
   async function start(incarnation: number): Promise<void> {
     stop("crash");
-    const mine = turn;
-    const isOvertaken = () => mine !== turn;
-    const ready = await options.prepare(incarnation, isOvertaken);
+    const startId = lifecycleId;
+    const isSuperseded = () => startId !== lifecycleId;
+    const ready = await options.prepare(incarnation, isSuperseded);
     if (ready === null) return;
-    if (isOvertaken()) return ready.abandon();
+    if (isSuperseded()) return ready.abandon();
     site = ready.create();
     // Apply faults before starting, so that no request bypasses them.
     site.setFaults(options.faults());
@@ -63,10 +63,10 @@ export function createSiteProcess<Site extends Incarnation>(
   }
 
   function stop(how: "crash" | "leave"): void {
-    turn += 1;
+    lifecycleId += 1;
     if (site === null) return;
     const stopped = site;
-    shown = lastView(stopped) ?? shown;
+    lastSnapshot = trySnapshot(stopped) ?? lastSnapshot;
     site = null;
     stopped.stop(how);
     options.onChange();
@@ -80,12 +80,12 @@ export function createSiteProcess<Site extends Incarnation>(
     },
     leave: () => stop("leave"),
     running: () => site,
-    snapshot: () => site?.snapshot() ?? shown,
+    snapshot: () => site?.snapshot() ?? lastSnapshot,
   };
 }
 
 /** An engine that failed an assertion may also throw when snapshotted. */
-function lastView(site: Incarnation): EngineSnapshot | null {
+function trySnapshot(site: Incarnation): EngineSnapshot | null {
   try {
     return site.snapshot();
   } catch {

@@ -63,7 +63,7 @@ Exit status: 0 success, 1 an expectation or the determinism check failed, 2 inva
 From a source checkout: npm -s run sim -- …
 `;
 
-const seedsAtMost = 1_000_000;
+const maxSeeds = 1_000_000;
 
 /** Parses the command line. Errors are one-line, user-facing messages. */
 export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
@@ -76,7 +76,7 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   const bundled = values.scenario ?? [];
   const range = seedsOf(values.seed, values.seeds);
   if (!range.ok) return range;
-  const seeds = listOf(range.value);
+  const seeds = expandSeeds(range.value);
   if (!seeds.ok) return seeds;
   if (values.shrink !== undefined) {
     if (positionals.length + bundled.length > 0 || values.seeds !== undefined) {
@@ -106,16 +106,16 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
 }
 
 function compareArgs(
-  wanted: string,
+  requested: string,
   files: readonly string[],
   bundled: readonly string[],
 ): Result<CliArgs, string> {
   const known = presets.map(({ name }) => name);
-  const names = wanted === "all" ? known : wanted.split(",");
-  const stranger = names.find((name) => !known.includes(name));
-  if (stranger !== undefined) {
+  const names = requested === "all" ? known : requested.split(",");
+  const unknownPreset = names.find((name) => !known.includes(name));
+  if (unknownPreset !== undefined) {
     return err(
-      `--presets: found ${stranger}, expected "all" or a comma-separated list from ${known.join(", ")}`,
+      `--presets: found ${unknownPreset}, expected "all" or a comma-separated list from ${known.join(", ")}`,
     );
   }
   return ok({ action: "compare", files, bundled, presets: names });
@@ -173,9 +173,9 @@ function parse(argv: readonly string[]) {
   }
 }
 
-function listOf(seeds: Seeds | null): Result<readonly number[] | null, string> {
+function expandSeeds(seeds: Seeds | null): Result<readonly number[] | null, string> {
   if (seeds === null) return ok(null);
   const { from, to } = seeds;
-  if (to - from >= seedsAtMost) return err(`--seeds: expected at most ${seedsAtMost} seeds`);
+  if (to - from >= maxSeeds) return err(`--seeds: expected at most ${maxSeeds} seeds`);
   return ok(Array.from({ length: to - from + 1 }, (_, i) => from + i));
 }

@@ -6,8 +6,8 @@ import { bundledLessons } from "../lesson/bundled/all";
 import { lessonSchema } from "../lesson/schema";
 import { type FullReport, reportSchema } from "../protocol/report";
 import { traceEventSchema } from "../protocol/trace";
-import { openForRules, openMergeCalls } from "../sandbox/for-rules";
-import { bundledScenarios, scenarioNamed } from "../scenario/bundled/all";
+import { loadSandboxIfNeeded, openMergeCalls } from "../sandbox/for-rules";
+import { bundledScenarios, findBundledScenario } from "../scenario/bundled/all";
 import { scenarioTitle } from "../scenario/bundled/titles";
 import { type Plan, planOf } from "../scenario/plan";
 import { presets } from "../scenario/presets/all";
@@ -17,7 +17,7 @@ import { type CliArgs, readArgs, usage } from "./cli-args";
 import { pathOf, readLesson, readScenario, readScenarioInput } from "./command-line";
 import { playAct } from "./lesson/play";
 import { checkOutputs } from "./output-files";
-import { complain, print, warn } from "./print";
+import { print, reportInputError, warn } from "./print";
 import { brokenExpectation, shrink } from "./shrink";
 import { type Script, underPreset } from "./solo/scripts";
 import { whatIf } from "./solo/what-if";
@@ -26,11 +26,11 @@ import { withoutFaults } from "./solo/workload";
 type RunArgs = Extract<CliArgs, { action: "run" }>;
 
 /** Exit status when an expectation or the determinism check fails. */
-const failed = 1;
+const exitFailed = 1;
 
 function main(argv: readonly string[]): number | Promise<number> {
   const args = readArgs(argv);
-  if (!args.ok) return complain(args.error);
+  if (!args.ok) return reportInputError(args.error);
   switch (args.value.action) {
     case "help":
       print(usage);
@@ -55,10 +55,10 @@ function main(argv: readonly string[]): number | Promise<number> {
 /** Validates every scenario before running any, so that invalid input leaves stdout empty. */
 async function runAll(args: RunArgs): Promise<number> {
   const plans = plansOf(args);
-  if (!plans.ok) return complain(plans.error);
+  if (!plans.ok) return reportInputError(plans.error);
   const problem = checkOutputs({ report: args.reportFile, trace: args.traceFile });
-  if (problem !== null) return complain(problem);
-  await openForRules(plans.value.flatMap(({ cluster }) => cluster.app.rules));
+  if (problem !== null) return reportInputError(problem);
+  await loadSandboxIfNeeded(plans.value.flatMap(({ cluster }) => cluster.app.rules));
   let status = 0;
   for (const plan of plans.value) {
     for (const seed of args.seeds ?? [plan.seed]) {
@@ -72,7 +72,7 @@ async function runAll(args: RunArgs): Promise<number> {
 function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: "compare" }>): number {
   const scripts: Script[] = [];
   for (const read of [...files.map(readScenarioInput), ...bundled.map(bundledInput)]) {
-    if (!read.ok) return complain(read.error);
+    if (!read.ok) return reportInputError(read.error);
     scripts.push(read.value as Script);
   }
   for (const script of scripts) {
@@ -80,10 +80,10 @@ function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: 
       const variant = underPreset(script, name);
       const row = whatIf(variant, name);
       if (row.ok) {
-        const { served: _, ...figures } = row.value;
+        const { served: _, ...metrics } = row.value;
         const control = whatIf(withoutFaults(variant), name);
         const lostWithoutFaults = control.ok ? control.value.lostWrites : null;
-        print(`${JSON.stringify({ scenario: script.name, ...figures, lostWithoutFaults })}\n`);
+        print(`${JSON.stringify({ scenario: script.name, ...metrics, lostWithoutFaults })}\n`);
       } else process.stderr.write(`${name}: ${row.error}\n`);
     }
   }
@@ -92,16 +92,16 @@ function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: 
 
 function bundledInput(name: string): Result<unknown, string> {
   const plan = bundledPlan(name);
-  return plan.ok ? ok(scenarioNamed(name)?.scenario) : plan;
+  return plan.ok ? ok(findBundledScenario(name)?.scenario) : plan;
 }
 
 /** Prints the smallest scenario found that fails the same expectation in the same way. */
 function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): number {
   const read = readScenarioInput(file);
-  if (!read.ok) return complain(read.error);
+  if (!read.ok) return reportInputError(read.error);
   const scenario = seed === null ? read.value : { ...read.value, seed };
   const shrunk = shrink(scenario, brokenExpectation);
-  if (shrunk === null) return complain(`${file}: $.expect: expected a failing expectation to shrink`);
+  if (shrunk === null) return reportInputError(`${file}: $.expect: expected a failing expectation to shrink`);
   print(`${JSON.stringify(shrunk.scenario, null, 2)}\n`);
   return 0;
 }
@@ -112,17 +112,17 @@ function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): num
 async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise<number> {
   const { lesson: name, students, seeds } = args;
   const read = readLesson(name, warn);
-  if (!read.ok) return complain(read.error);
+  if (!read.ok) return reportInputError(read.error);
   await openMergeCalls();
   let status = 0;
   for (const index of read.value.acts.keys()) {
     for (const seed of seeds) {
       const played = playAct(read.value, index, { seed, students });
-      if (!played.ok) return complain(`${name}: $.acts[${index}]: ${played.error}`);
+      if (!played.ok) return reportInputError(`${name}: $.acts[${index}]: ${played.error}`);
       const { report, events } = played.value;
       const line = { ...report, ...replayOf(events, report.config) };
       print(`${JSON.stringify(line)}\n`);
-      if (!report.expect.every((each) => each.ok)) status = failed;
+      if (!report.expect.every((each) => each.ok)) status = exitFailed;
     }
   }
   return status;
@@ -138,7 +138,7 @@ function plansOf({ files, bundled }: RunArgs): Result<readonly Plan[], string> {
 }
 
 function bundledPlan(name: string): Result<Plan, string> {
-  const scenario = scenarioNamed(name);
+  const scenario = findBundledScenario(name);
   if (scenario === undefined) {
     const known = bundledScenarios.map((each) => each.id).join(", ");
     return err(`--scenario ${name}: expected one of ${known}`);
@@ -153,11 +153,11 @@ function runOne(plan: Plan, args: RunArgs): number {
   print(`${JSON.stringify(report)}\n`);
   if (args.reportFile !== null) writeFileSync(pathOf(args.reportFile), `${JSON.stringify(report)}\n`);
   if (args.traceFile !== null) writeFileSync(pathOf(args.traceFile), traceText(run));
-  const isDeterminate = !args.checkDeterminism || isSameTwice(plan, report.digest);
-  return isDeterminate && report.expect.every((each) => each.ok) ? 0 : failed;
+  const isDeterministic = !args.checkDeterminism || verifyDeterminism(plan, report.digest);
+  return isDeterministic && report.expect.every((each) => each.ok) ? 0 : exitFailed;
 }
 
-function isSameTwice(plan: Plan, digest: string): boolean {
+function verifyDeterminism(plan: Plan, digest: string): boolean {
   const again = runPlan(plan).report.digest;
   if (again === digest) return true;
   process.stderr.write(

@@ -6,12 +6,12 @@ import { bundledLessons, lessonNamed } from "../lesson/bundled/all";
 import { lessonOf } from "../lesson/read";
 import type { Lesson } from "../lesson/schema";
 import { unknownCities } from "../lesson/unknown-cities";
-import { type Plan, planOf, tooLarge } from "../scenario/plan";
+import { type Plan, planOf, planSizeProblem } from "../scenario/plan";
 import type { Problem } from "../scenario/problem";
 import type { ScenarioInput } from "../scenario/schema";
 import { parseLessonYaml } from "./lesson/lesson-yaml";
 import { readValueOf } from "./reading/document";
-import { isGzip, largestText, textOf } from "./reading/text";
+import { isGzip, maxDecompressedBytes, textOf } from "./reading/text";
 
 /** Resolves a path against the caller's directory (INIT_CWD), since npm runs scripts in the project root. */
 export function pathOf(file: string): string {
@@ -22,12 +22,12 @@ export function pathOf(file: string): string {
 export function readText(file: string): Result<string, string> {
   try {
     const bytes = readFileSync(pathOf(file));
-    const asFarAsItCame = { maxOutputLength: largestText, finishFlush: constants.Z_SYNC_FLUSH };
-    return textOf(isGzip(bytes) ? gunzipSync(bytes, asFarAsItCame) : bytes);
+    const allowTruncated = { maxOutputLength: maxDecompressedBytes, finishFlush: constants.Z_SYNC_FLUSH };
+    return textOf(isGzip(bytes) ? gunzipSync(bytes, allowTruncated) : bytes);
   } catch (thrown) {
     const code = thrown instanceof Error && "code" in thrown ? String(thrown.code) : String(thrown);
     if (code === "ERR_BUFFER_TOO_LARGE")
-      return err(`expected at most ${largestText / 1e6} MB after decompression`);
+      return err(`expected at most ${maxDecompressedBytes / 1e6} MB after decompression`);
     return err(`expected a readable file (${code})`);
   }
 }
@@ -61,25 +61,27 @@ function seedOf(text: string): number | null {
 
 /** Reads a scenario from a JSON or YAML file; an error is one line with the file, the path and what was expected. */
 export function readScenario(file: string): Result<Plan, string> {
-  const read = readBoth(file);
+  const read = loadScenarioFile(file);
   return read.ok ? ok(read.value.plan) : read;
 }
 
 /** Validates a scenario file and returns it as written, without defaults. */
 export function readScenarioInput(file: string): Result<ScenarioInput, string> {
-  const read = readBoth(file);
+  const read = loadScenarioFile(file);
   return read.ok ? ok(read.value.input) : read;
 }
 
-function readBoth(file: string): Result<{ readonly plan: Plan; readonly input: ScenarioInput }, string> {
+function loadScenarioFile(
+  file: string,
+): Result<{ readonly plan: Plan; readonly input: ScenarioInput }, string> {
   const value = parseFile(file);
   if (!value.ok) return value;
-  const refused = ({ path, expected }: Problem) => err(`${file}: ${path}: ${oneLine(expected)}`);
+  const toError = ({ path, expected }: Problem) => err(`${file}: ${path}: ${oneLine(expected)}`);
   const plan = planOf(value.value);
-  if (!plan.ok) return refused(plan.error);
-  const problem = tooLarge(plan.value);
+  if (!plan.ok) return toError(plan.error);
+  const problem = planSizeProblem(plan.value);
   // Safe cast: `planOf` has validated the value.
-  return problem === null ? ok({ plan: plan.value, input: value.value as ScenarioInput }) : refused(problem);
+  return problem === null ? ok({ plan: plan.value, input: value.value as ScenarioInput }) : toError(problem);
 }
 
 const isJsonFile = (file: string) => /\.json(\.gz)?$/i.test(file);

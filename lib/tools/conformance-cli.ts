@@ -1,14 +1,19 @@
 import { parseArgs } from "node:util";
 import { must } from "../kernel/assert";
 import { measuredOf } from "../scenario/measured/all";
-import { type Course, type MeasuredRun, type PlannedSystem, titleOf } from "../scenario/measured/measured";
+import {
+  type ConformanceOutcome,
+  type MeasuredRun,
+  type PlannedSystem,
+  titleOf,
+} from "../scenario/measured/measured";
 import { plannedSystems } from "../scenario/measured/planned";
 import { type Conformance, conformanceOf } from "./conformance";
 import { print } from "./print";
-import { apart } from "./real/apart";
-import { hindrance, lookAround, record } from "./real/measure";
-import { layCables } from "./real/network";
-import { playReal } from "./real/play";
+import { rerunInNamespaces } from "./real/apart";
+import { missingPrerequisite, probeHost, saveResult } from "./real/measure";
+import { createTestNetwork } from "./real/network";
+import { runRealSystem } from "./real/play";
 import { versionOf } from "./real/system";
 import { realSystems } from "./real/systems";
 
@@ -35,9 +40,9 @@ async function main(args: readonly string[]): Promise<number> {
   const results = isRecorded ? systems.flatMap(printRecorded) : await measure(systems, fault);
   if (typeof results === "number") return results;
   const count = (text: string, is: (one: Conformance) => boolean) => `${results.filter(is).length} ${text}`;
-  const alike = count("matching the real system", ({ differs }) => differs.length === 0);
+  const matching = count("matching the real system", ({ differs }) => differs.length === 0);
   const unexplained = count("with unexplained differences", (one) => one.unexplained.length > 0);
-  print(`${results.length} runs: ${alike}, ${unexplained}.\n`);
+  print(`${results.length} runs: ${matching}, ${unexplained}.\n`);
   return results.some((one) => one.unexplained.length > 0) ? 1 : 0;
 }
 
@@ -47,13 +52,14 @@ function readArgs(args: readonly string[]) {
     const options = { recorded: { type: "boolean" }, fault: { type: "string" } } as const;
     const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true });
     const known = plannedSystems.map(({ preset }) => preset);
-    const stranger = positionals.find((name) => !known.includes(name));
-    if (stranger !== undefined) return `found ${stranger}, expected one or more of ${known.join(", ")}`;
-    const wanted = plannedSystems.filter(
+    const unknownSystem = positionals.find((name) => !known.includes(name));
+    if (unknownSystem !== undefined)
+      return `found ${unknownSystem}, expected one or more of ${known.join(", ")}`;
+    const selected = plannedSystems.filter(
       ({ preset }) => positionals.length === 0 || positionals.includes(preset),
     );
     const { fault = "", recorded = false } = values;
-    const systems = wanted.map((system) => ({
+    const systems = selected.map((system) => ({
       ...system,
       runs: system.runs.filter((run) => titleOf(run).includes(fault)),
     }));
@@ -68,26 +74,26 @@ async function measure(
   systems: readonly PlannedSystem[],
   fault: string,
 ): Promise<readonly Conformance[] | number> {
-  const here = lookAround();
-  const able = systems.filter(({ preset }) => {
-    const why = hindrance(must(realSystems[preset], "every plan has its system"), here);
+  const host = probeHost();
+  const runnable = systems.filter(({ preset }) => {
+    const why = missingPrerequisite(must(realSystems[preset], "every plan has its system"), host);
     if (why !== null) process.stderr.write(`Skipping ${preset}. ${why}\n`);
     return why === null;
   });
-  if (able.length === 0) return 2;
-  const status = await apart([
-    ...able.map(({ preset }) => preset),
+  if (runnable.length === 0) return 2;
+  const status = await rerunInNamespaces([
+    ...runnable.map(({ preset }) => preset),
     ...(fault === "" ? [] : ["--fault", fault]),
   ]);
-  if (status !== null) return status === 0 && able.length < systems.length ? 2 : status;
+  if (status !== null) return status === 0 && runnable.length < systems.length ? 2 : status;
   const results: Conformance[] = [];
-  const cables = await layCables(3, 40);
-  for (const planned of able) {
+  const network = await createTestNetwork(3, 40);
+  for (const planned of runnable) {
     const system = must(realSystems[planned.preset], "it is able");
     print(`${planned.preset}: ${system.versions(versionOf)}\n`);
     for (const run of planned.runs) {
-      const result = await playReal(system, planned, run, cables);
-      record(planned, system, run, result);
+      const result = await runRealSystem(system, planned, run, network);
+      saveResult(planned, system, run, result);
       const { error, ...real } = result;
       results.push(printRun(planned, { ...run, real, error }));
     }
@@ -115,15 +121,15 @@ function printRun(system: PlannedSystem, run: MeasuredRun): Conformance {
   );
   const lines = [
     `  ${verdict}: ${titleOf(run)}`,
-    `    real ${wordsOf(run.real)}`,
-    `    lab  ${wordsOf(inLab)}`,
+    `    real ${describeOutcome(run.real)}`,
+    `    lab  ${describeOutcome(inLab)}`,
     ...reasons,
   ];
   print(`${lines.join("\n")}\n`);
   return result;
 }
 
-function wordsOf({ writer, wait, lost, told, after, read }: Course): string {
+function describeOutcome({ writer, wait, lost, told, after, read }: ConformanceOutcome): string {
   const waited = wait === null ? "until the fault ends" : `${wait.toFixed(1)} timeouts`;
   const reader = read === null ? "" : `, remote read: ${read === "found" ? "fresh" : "stale"}`;
   return `writer: ${writer}, downtime: ${waited}, lost writes: ${lost}, local writes: ${told}, final role: ${after ?? "not compared"}${reader}`;

@@ -32,10 +32,10 @@ export type Property =
 /** One property that a run violates; `what` is one sentence. */
 export type Violation = { readonly property: Property; readonly what: string };
 
-type Judge = (run: Run) => string | null;
+type InvariantChecker = (run: Run) => string | null;
 
 /** Checkers for the simulator's invariants. Each returns a violation message or null. */
-const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
+const checkers: Readonly<Record<Exclude<Property, CheckName>, InvariantChecker>> = {
   rules: ({ stops }) => stops[0] ?? null,
   accounted: ({ report: { ledger } }) =>
     ledger.unaccounted === 0
@@ -49,9 +49,9 @@ const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
     ledger.silentlyLost === 0
       ? null
       : `${ledger.silentlyLost} acknowledged writes were overwritten by clients that had not seen them.`,
-  "none-resurrected": ({ events }) => resurrected(events),
+  "none-resurrected": ({ events }) => findResurrection(events),
   "no-thin-air": ({ report: { ops } }) => outOfThinAir(ops),
-  "loss-is-told": lossIsTold,
+  "loss-is-told": unreportedLoss,
   "one-acknowledging-primary": oneAcknowledgingPrimary,
   "election-safety": ({ events }) => electionSafety(events),
   "log-matching": ({ events }) => logMatching(events),
@@ -71,13 +71,13 @@ const judges: Readonly<Record<Exclude<Property, CheckName>, Judge>> = {
 
 /** True for history checks, which `violationsOf` sees only if they were computed into `report.checks`. */
 export function isCheck(property: Property): property is CheckName {
-  return !(property in judges);
+  return !(property in checkers);
 }
 
 /** The properties of `properties` that the run violates, in that order. Checks are read from its report. */
 export function violationsOf(run: Run, properties: readonly Property[]): readonly Violation[] {
   return properties.flatMap((property) => {
-    const what = isCheck(property) ? checkOf(run, property) : judges[property](run);
+    const what = isCheck(property) ? checkOf(run, property) : checkers[property](run);
     return what === null ? [] : [{ property, what }];
   });
 }
@@ -102,12 +102,12 @@ function outOfThinAir(ops: readonly ReportOp[]): string | null {
 }
 
 /** Every lost acknowledged write has a `discard` event in the trace. */
-function lossIsTold({ events, report: { incidents } }: Run): string | null {
-  const told: ReadonlySet<string> = new Set(
+function unreportedLoss({ events, report: { incidents } }: Run): string | null {
+  const discarded: ReadonlySet<string> = new Set(
     events.flatMap((event) => (event.kind === "discard" ? [event.op] : [])),
   );
-  const untold = incidents.flatMap(({ lostOps }) => lostOps.filter((op) => !told.has(op)));
-  return untold.length === 0 ? null : `No outcome was recorded for ${untold.join(", ")}.`;
+  const unreported = incidents.flatMap(({ lostOps }) => lostOps.filter((op) => !discarded.has(op)));
+  return unreported.length === 0 ? null : `No outcome was recorded for ${unreported.join(", ")}.`;
 }
 
 /** At most one site acknowledges writes in each epoch. */
@@ -187,26 +187,26 @@ function overlaps(write: ReportOp, fromMs: number, toMs: number): boolean {
   return write.callMs <= toMs && endOf(write) >= fromMs;
 }
 
-type Known = { readonly f: string; readonly shadow: Vector };
+type WriteInfo = { readonly f: string; readonly shadow: Vector };
 
 /** Finds the first resurrection: a write that reappears at a site after a causally later delete removed it. */
-function resurrected(events: readonly TraceEvent[]): string | null {
-  const writes = new Map<string, Known>();
+function findResurrection(events: readonly TraceEvent[]): string | null {
+  const writes = new Map<string, WriteInfo>();
   for (const event of events) {
     if (!isArrival(event)) continue;
     const { op, key, f, shadow, over, shows, site } = event;
     if (!writes.has(op)) writes.set(op, { f, shadow });
-    const met = over === null ? undefined : writes.get(over);
+    const previous = over === null ? undefined : writes.get(over);
     const shown = shows === null ? undefined : writes.get(shows);
-    if (met?.f !== "delete" || shown === undefined || shows === over) continue;
-    if (covers(met.shadow, shown.shadow))
+    if (previous?.f !== "delete" || shown === undefined || shows === over) continue;
+    if (covers(previous.shadow, shown.shadow))
       return `${over} deleted "${key}", but the value written by ${shows} has reappeared on ${site}.`;
   }
   return null;
 }
 
 /** A cluster type's guarantees, and the properties that swarm testing must show it does not have. */
-export type PromiseRow = {
+export type GuaranteeRow = {
   readonly name: string;
   readonly swarm: Swarm;
   /** Number of seeds in the regular test suite. */
@@ -227,22 +227,29 @@ export type Violable = {
   readonly faults?: readonly FaultKind[];
 };
 
-export const network: readonly FaultKind[] = [...shapeNames, "flaky", "swizzle", "weather", "clog", "pull"];
-export const machines: readonly FaultKind[] = ["crash", "pause", "skew", "jump", "drift", "slow-disk"];
+export const networkFaults: readonly FaultKind[] = [
+  ...shapeNames,
+  "flaky",
+  "swizzle",
+  "weather",
+  "clog",
+  "pull",
+];
+export const machineFaults: readonly FaultKind[] = ["crash", "pause", "skew", "jump", "drift", "slow-disk"];
 /** Machine faults that leave clocks alone. */
-export const steady: readonly FaultKind[] = ["crash", "pause", "slow-disk"];
+export const nonClockFaults: readonly FaultKind[] = ["crash", "pause", "slow-disk"];
 /**
  * Rows with fast runs get more seeds. These counts catch every bug injected by the mutation tests; use `npm run
  * sim:soak` for thousands more.
  */
 export const manySeeds = 100;
 export const fewSeeds = 30;
-export const keeperSeeds = 20;
-export const base = { durationMs: 7000, work: "registers", core: null } as const;
-export const whole: readonly Property[] = ["accounted", "settles", "convergence"];
+export const fewestSeeds = 20;
+export const baseSwarm = { durationMs: 7000, work: "registers", core: null } as const;
+export const basicInvariants: readonly Property[] = ["accounted", "settles", "convergence"];
 /** Invariants of a single log with one writer at a time. */
-export const oneLog: readonly Property[] = [
-  ...whole,
+export const singleLogInvariants: readonly Property[] = [
+  ...basicInvariants,
   "one-acknowledging-primary",
   "election-safety",
   "log-matching",

@@ -1,15 +1,22 @@
-import { base, fewSeeds, machines, network, oneLog, type PromiseRow } from "./invariants";
+import {
+  baseSwarm,
+  fewSeeds,
+  type GuaranteeRow,
+  machineFaults,
+  networkFaults,
+  singleLogInvariants,
+} from "./invariants";
 
 /** Builds the row for a single-writer preset under network and machine faults. */
-function preset(
+function presetRow(
   name: string,
   sites: readonly [number, number],
-  { holds, violable }: Pick<PromiseRow, "holds" | "violable">,
-): PromiseRow {
-  const faults = [...network, ...machines];
+  { holds, violable }: Pick<GuaranteeRow, "holds" | "violable">,
+): GuaranteeRow {
+  const faults = [...networkFaults, ...machineFaults];
   return {
     name,
-    swarm: { ...base, cluster: { preset: name }, sites, faults },
+    swarm: { ...baseSwarm, cluster: { preset: name }, sites, faults },
     seeds: fewSeeds,
     holds,
     violable,
@@ -17,15 +24,15 @@ function preset(
 }
 
 /** Guarantees and expected violations of each single-writer preset. */
-export const leaderPromises: readonly PromiseRow[] = [
-  preset("postgres-quorum-commit", [4, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain"],
+export const singleWriterGuarantees: readonly GuaranteeRow[] = [
+  presetRow("postgres-quorum-commit", [4, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain"],
     violable: [
       { property: "available", within: 50 },
       { property: "monotonic-reads", within: 100 },
     ],
   }),
-  preset("mysql-semisync", [3, 4], {
+  presetRow("mysql-semisync", [3, 4], {
     holds: ["accounted", "one-acknowledging-primary", "election-safety", "log-matching", "loss-is-told"],
     violable: [
       // Semi-sync silently falls back to async, and a diverged replica cannot rejoin.
@@ -33,38 +40,38 @@ export const leaderPromises: readonly PromiseRow[] = [
       { property: "convergence", within: 200 },
     ],
   }),
-  preset("redis-sentinel", [3, 5], {
+  presetRow("redis-sentinel", [3, 5], {
     holds: ["accounted", "one-acknowledging-primary", "election-safety", "log-matching", "loss-is-told"],
     violable: [
       { property: "no-acked-loss", within: 200 },
       { property: "split-brain", within: 200 },
     ],
   }),
-  preset("redis-cluster", [3, 5], {
+  presetRow("redis-cluster", [3, 5], {
     holds: ["accounted", "one-acknowledging-primary", "election-safety", "log-matching", "loss-is-told"],
     violable: [{ property: "no-acked-loss", within: 200 }],
   }),
-  preset("rds-multi-az", [2, 2], {
-    holds: [...oneLog, "no-acked-loss", "split-brain", "linearizable"],
+  presetRow("rds-multi-az", [2, 2], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable"],
     violable: [{ property: "available", within: 50 }],
   }),
-  preset("rds-multi-az-cluster", [3, 3], {
-    holds: [...oneLog, "no-acked-loss", "split-brain"],
+  presetRow("rds-multi-az-cluster", [3, 3], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain"],
     violable: [{ property: "read-your-writes", within: 100 }],
   }),
-  preset("oracle-data-guard", [2, 3], {
-    holds: [...oneLog, "no-acked-loss", "split-brain", "linearizable"],
+  presetRow("oracle-data-guard", [2, 3], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable"],
     violable: [{ property: "available", within: 50 }],
   }),
-  preset("sql-server-always-on", [3, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain", "linearizable"],
+  presetRow("sql-server-always-on", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable"],
     violable: [{ property: "available", within: 50 }],
   }),
-  preset("kafka", [3, 5], {
-    holds: [...oneLog, "no-acked-loss"],
+  presetRow("kafka", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss"],
     violable: [{ property: "available", within: 50 }],
   }),
-  preset("keepalived-pair", [2, 2], {
+  presetRow("keepalived-pair", [2, 2], {
     holds: ["accounted", "settles", "convergence"],
     violable: [
       // There is no quorum, so both sides of a partition can claim the virtual IP in the same epoch.
@@ -74,28 +81,28 @@ export const leaderPromises: readonly PromiseRow[] = [
       { property: "no-acked-loss", within: 200 },
     ],
   }),
-  preset("etcd-raft", [3, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain", "linearizable"],
+  presetRow("etcd-raft", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable"],
     violable: [{ property: "available", within: 50 }],
   }),
-  preset("cockroachdb", [3, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain", "linearizable"],
+  presetRow("cockroachdb", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable"],
     violable: [{ property: "available", within: 50 }],
   }),
-  preset("zookeeper", [3, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain", "read-your-writes", "monotonic-reads"],
+  presetRow("zookeeper", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "read-your-writes", "monotonic-reads"],
     violable: [{ property: "linearizable", within: 100 }],
   }),
-  preset("consul", [3, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain"],
+  presetRow("consul", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain"],
     violable: [{ property: "monotonic-reads", within: 200 }],
   }),
-  preset("mongodb-replica-set", [3, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain", "linearizable"],
+  presetRow("mongodb-replica-set", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable"],
     violable: [{ property: "available", within: 50 }],
   }),
-  preset("mysql-group-replication", [3, 5], {
-    holds: [...oneLog, "no-acked-loss", "split-brain"],
+  presetRow("mysql-group-replication", [3, 5], {
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain"],
     violable: [{ property: "read-your-writes", within: 100 }],
   }),
 ];

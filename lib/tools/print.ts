@@ -3,36 +3,39 @@
  * valid.
  */
 export function printable(text: string): string {
-  return text.replace(steering, (sign) => `\\u${sign.charCodeAt(0).toString(16).padStart(4, "0")}`);
+  return text.replace(
+    controlCharacters,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
 }
 
-const steering = /(?!\n)[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
+const controlCharacters = /(?!\n)[\p{Cc}\u061c\u200e\u200f\u2028-\u202e\u2066-\u2069]/gu;
 
 /** The shell's exit status for SIGPIPE. The output is incomplete, so any other status would be a false verdict. */
-const readerGone = 141;
+const exitBrokenPipe = 141;
 
-function leave(error: NodeJS.ErrnoException): never {
-  if (error.code === "EPIPE") process.exit(readerGone);
+function onStreamError(error: NodeJS.ErrnoException): never {
+  if (error.code === "EPIPE") process.exit(exitBrokenPipe);
   throw error;
 }
-for (const stream of [process.stdout, process.stderr]) stream.on("error", leave);
+for (const stream of [process.stdout, process.stderr]) stream.on("error", onStreamError);
 
 /** Writes to stdout. Exits quietly if the pipe is closed, for example by `head`. */
 export function print(text: string): void {
   process.stdout.write(printable(text));
   // Check here too, because the `error` event is not delivered until synchronous work finishes.
   const { errored } = process.stdout;
-  if (errored !== null) leave(errored);
+  if (errored !== null) onStreamError(errored);
 }
 
 export function warn(line: string): void {
   process.stderr.write(`warning: ${printable(line)}\n`);
 }
 
-const badInput = 2;
+const exitBadInput = 2;
 
 /** Prints an error to stderr and returns the exit status for invalid input. */
-export function complain(line: string): number {
+export function reportInputError(line: string): number {
   process.stderr.write(`${printable(line)}\n`);
-  return badInput;
+  return exitBadInput;
 }

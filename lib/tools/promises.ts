@@ -1,27 +1,32 @@
 import type { ClusterPatch, MergeRule } from "../protocol/cluster";
 import type { Property } from "./invariants";
 import {
-  base,
+  baseSwarm,
+  basicInvariants,
+  fewestSeeds,
   fewSeeds,
-  keeperSeeds,
-  machines,
+  type GuaranteeRow,
+  machineFaults,
   manySeeds,
-  network,
-  oneLog,
-  type PromiseRow,
-  steady,
+  networkFaults,
+  nonClockFaults,
+  singleLogInvariants,
   type Violable,
-  whole,
 } from "./invariants";
-import { leaderPromises } from "./leader-promises";
+import { singleWriterGuarantees } from "./leader-promises";
 import { shapeNames } from "./swarm/shapes";
 
 /**
  * Guarantees of every merge rule. Strong convergence means that sites which have received the same writes always hold
  * the same data.
  */
-const merging: readonly Property[] = [...whole, "none-erased", "strong-convergence", "no-thin-air"];
-const guarantees = [
+const mergeGuarantees: readonly Property[] = [
+  ...basicInvariants,
+  "none-erased",
+  "strong-convergence",
+  "no-thin-air",
+];
+const sessionGuarantees = [
   "read-your-writes",
   "monotonic-reads",
   "monotonic-writes",
@@ -30,35 +35,40 @@ const guarantees = [
 const majority = (sites: number) => (sites >> 1) + 1;
 
 /** Short timeouts, so that one run has several elections. */
-const quick: ClusterPatch = { mode: "consensus", detector: { heartbeatMs: 200, timeoutMs: 800 } };
+const fastConsensus: ClusterPatch = { mode: "consensus", detector: { heartbeatMs: 200, timeoutMs: 800 } };
 
-function manyWriters(merge: MergeRule, seeds: number, violable: readonly Violable[]): PromiseRow {
-  const faults = [...network, ...machines];
+function activeActiveRow(merge: MergeRule, seeds: number, violable: readonly Violable[]): GuaranteeRow {
+  const faults = [...networkFaults, ...machineFaults];
   const cluster: ClusterPatch = { mode: "active-active", merge };
   return {
     ...{ name: `active-active ${merge}`, seeds },
-    swarm: { ...base, work: "types", cluster, sites: [2, 4], faults },
-    holds: merging,
+    swarm: { ...baseSwarm, work: "types", cluster, sites: [2, 4], faults },
+    holds: mergeGuarantees,
     violable,
   };
 }
 
 /** The row for a merge rule that never drops a value no writer has read. It gives no session guarantees. */
-function keepers(merge: MergeRule): PromiseRow {
-  const row = manyWriters(merge, keeperSeeds, [
+function losslessMergeRow(merge: MergeRule): GuaranteeRow {
+  const row = activeActiveRow(merge, fewestSeeds, [
     { property: "linearizable", within: 30 },
     { property: "read-your-writes", within: 100 },
   ]);
-  return { ...row, holds: [...merging, "none-silently-lost"] };
+  return { ...row, holds: [...mergeGuarantees, "none-silently-lost"] };
 }
 
 /** The table of guarantees that drives swarm and soak tests. Add a row for each new cluster type. */
-export const promiseRows: readonly PromiseRow[] = [
+export const guaranteeRows: readonly GuaranteeRow[] = [
   {
     name: "single",
     seeds: manySeeds,
-    swarm: { ...base, cluster: { preset: "single" }, sites: [1, 1], faults: [...network, ...machines] },
-    holds: [...oneLog, "no-acked-loss", "linearizable", ...guarantees],
+    swarm: {
+      ...baseSwarm,
+      cluster: { preset: "single" },
+      sites: [1, 1],
+      faults: [...networkFaults, ...machineFaults],
+    },
+    holds: [...singleLogInvariants, "no-acked-loss", "linearizable", ...sessionGuarantees],
     violable: [
       { property: "available", within: 50 },
       { property: "no-acked-loss", within: 50, faults: ["lost-disk"] },
@@ -69,10 +79,10 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "async",
     seeds: manySeeds,
     swarm: {
-      ...{ ...base, cluster: { preset: "postgres-async" }, sites: [2, 5] },
-      faults: [...network, ...machines, "promote"],
+      ...{ ...baseSwarm, cluster: { preset: "postgres-async" }, sites: [2, 5] },
+      faults: [...networkFaults, ...machineFaults, "promote"],
     },
-    holds: oneLog,
+    holds: singleLogInvariants,
     violable: [
       { property: "no-acked-loss", within: 100 },
       { property: "read-your-writes", within: 100 },
@@ -85,31 +95,31 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "async, primary reads, no failover",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, sites: [2, 5], faults: [...network, ...machines] },
+      ...{ ...baseSwarm, sites: [2, 5], faults: [...networkFaults, ...machineFaults] },
       cluster: { preset: "postgres-async", readFrom: "primary", failover: "none" },
     },
-    holds: [...oneLog, "no-acked-loss", "linearizable"],
+    holds: [...singleLogInvariants, "no-acked-loss", "linearizable"],
     violable: [{ property: "available", within: 50 }],
   },
   {
     name: "async, a core healed",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, cluster: { preset: "postgres-async" }, sites: [3, 5], core: majority },
-      faults: [...network, ...machines],
+      ...{ ...baseSwarm, cluster: { preset: "postgres-async" }, sites: [3, 5], core: majority },
+      faults: [...networkFaults, ...machineFaults],
     },
     // Writes that only sites outside the core held are lost, and those sites cannot report them.
-    holds: oneLog.filter((property) => property !== "loss-is-told"),
+    holds: singleLogInvariants.filter((property) => property !== "loss-is-told"),
     violable: [],
   },
   {
     name: "sync",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, cluster: { preset: "postgres-sync", readFrom: "primary" }, sites: [2, 5] },
-      faults: [...network, ...machines, "promote"],
+      ...{ ...baseSwarm, cluster: { preset: "postgres-sync", readFrom: "primary" }, sites: [2, 5] },
+      faults: [...networkFaults, ...machineFaults, "promote"],
     },
-    holds: [...oneLog, "no-acked-loss", "split-brain", "linearizable", ...guarantees],
+    holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable", ...sessionGuarantees],
     violable: [
       { property: "available", within: 50 },
       { property: "monotonic-reads", within: 300, cluster: { readFrom: "local" } },
@@ -118,8 +128,13 @@ export const promiseRows: readonly PromiseRow[] = [
   {
     name: "consensus",
     seeds: manySeeds,
-    swarm: { ...base, cluster: quick, sites: [3, 5], faults: [...network, ...machines] },
-    holds: [...oneLog, "no-acked-loss", "linearizable"],
+    swarm: {
+      ...baseSwarm,
+      cluster: fastConsensus,
+      sites: [3, 5],
+      faults: [...networkFaults, ...machineFaults],
+    },
+    holds: [...singleLogInvariants, "no-acked-loss", "linearizable"],
     violable: [
       { property: "available", within: 50 },
       { property: "linearizable", within: 50, cluster: { readFrom: "local" } },
@@ -130,25 +145,36 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "consensus with learners",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, sites: [4, 6], faults: [...network, ...machines] },
-      cluster: { ...quick, raft: { voters: 3 } },
+      ...{ ...baseSwarm, sites: [4, 6], faults: [...networkFaults, ...machineFaults] },
+      cluster: { ...fastConsensus, raft: { voters: 3 } },
     },
-    holds: [...oneLog, "no-acked-loss", "linearizable"],
+    holds: [...singleLogInvariants, "no-acked-loss", "linearizable"],
     violable: [{ property: "linearizable", within: 50, cluster: { readFrom: "local" } }],
   },
   {
     name: "consensus, a core healed",
     seeds: fewSeeds,
-    swarm: { ...base, cluster: quick, sites: [3, 5], core: majority, faults: [...network, ...machines] },
-    holds: [...oneLog, "no-acked-loss", "linearizable"],
+    swarm: {
+      ...baseSwarm,
+      cluster: fastConsensus,
+      sites: [3, 5],
+      core: majority,
+      faults: [...networkFaults, ...machineFaults],
+    },
+    holds: [...singleLogInvariants, "no-acked-loss", "linearizable"],
     violable: [],
   },
-  ...leaderPromises,
+  ...singleWriterGuarantees,
   {
     name: "quorum R+W>N",
     seeds: fewSeeds,
-    swarm: { ...base, cluster: { mode: "quorum" }, sites: [3, 5], faults: [...network, ...steady] },
-    holds: [...merging, "regular"],
+    swarm: {
+      ...baseSwarm,
+      cluster: { mode: "quorum" },
+      sites: [3, 5],
+      faults: [...networkFaults, ...nonClockFaults],
+    },
+    holds: [...mergeGuarantees, "regular"],
     violable: [
       { property: "available", within: 50 },
       // A failed write is seen by one read and missed by the next.
@@ -163,78 +189,83 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "quorum R+W>N, every type",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, work: "types", sites: [2, 5], faults: [...network, ...machines] },
+      ...{ ...baseSwarm, work: "types", sites: [2, 5], faults: [...networkFaults, ...machineFaults] },
       cluster: { mode: "quorum", quorum: { sloppy: true }, repair: { readRepair: "async" } },
     },
-    holds: [...whole, "none-erased"],
+    holds: [...basicInvariants, "none-erased"],
     // Two coordinators read the same count and both increment it, so one increment is lost.
     violable: [{ property: "lost-update", within: 50 }],
   },
   {
     name: "quorum by field",
-    seeds: keeperSeeds,
+    seeds: fewestSeeds,
     swarm: {
-      ...{ ...base, work: "types", sites: [3, 5], faults: [...network, ...machines] },
+      ...{ ...baseSwarm, work: "types", sites: [3, 5], faults: [...networkFaults, ...machineFaults] },
       cluster: { mode: "quorum", lww: { unit: "field" } },
     },
-    holds: [...whole, "none-erased"],
+    holds: [...basicInvariants, "none-erased"],
     violable: [],
   },
   {
     name: "quorum siblings",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, work: "types", sites: [3, 5], faults: [...network, ...machines] },
+      ...{ ...baseSwarm, work: "types", sites: [3, 5], faults: [...networkFaults, ...machineFaults] },
       cluster: { preset: "riak", quorum: { n: 3, r: 2, w: 2, sloppy: true } },
     },
-    holds: [...whole, "none-erased"],
+    holds: [...basicInvariants, "none-erased"],
     violable: [
       { property: "linearizable", within: 30 },
       // The client's resolver keeps only the larger of two sibling counts.
       { property: "none-silently-lost", within: 30 },
     ],
   },
-  manyWriters("lww", fewSeeds, [
+  activeActiveRow("lww", fewSeeds, [
     { property: "none-silently-lost", within: 30 },
     { property: "linearizable", within: 30 },
     { property: "lost-update", within: 50 },
     { property: "read-your-writes", within: 200, faults: ["jump", "skew"] },
   ]),
-  manyWriters("lww-hlc", fewSeeds, [
+  activeActiveRow("lww-hlc", fewSeeds, [
     { property: "none-silently-lost", within: 30 },
     { property: "linearizable", within: 30 },
   ]),
-  manyWriters("crdt", fewSeeds, [{ property: "linearizable", within: 30 }]),
-  keepers("siblings"),
-  keepers("siblings-vv"),
-  keepers("app"),
-  manyWriters("bounded", keeperSeeds, [{ property: "linearizable", within: 30 }]),
-  manyWriters("revision-tree", fewSeeds, [{ property: "linearizable", within: 30 }]),
+  activeActiveRow("crdt", fewSeeds, [{ property: "linearizable", within: 30 }]),
+  losslessMergeRow("siblings"),
+  losslessMergeRow("siblings-vv"),
+  losslessMergeRow("app"),
+  activeActiveRow("bounded", fewestSeeds, [{ property: "linearizable", within: 30 }]),
+  activeActiveRow("revision-tree", fewSeeds, [{ property: "linearizable", within: 30 }]),
   {
     name: "active-active lww by field",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, work: "types", sites: [2, 4], faults: [...network, ...machines] },
+      ...{ ...baseSwarm, work: "types", sites: [2, 4], faults: [...networkFaults, ...machineFaults] },
       cluster: { preset: "active-directory" },
     },
-    holds: [...whole, "none-erased"],
+    holds: [...basicInvariants, "none-erased"],
     violable: [{ property: "none-silently-lost", within: 30 }],
   },
   {
     name: "active-active deletions",
-    seeds: keeperSeeds,
+    seeds: fewestSeeds,
     swarm: {
-      ...{ ...base, work: "deletions", sites: [2, 4], faults: [...network, ...machines, "lost-disk"] },
+      ...{
+        ...baseSwarm,
+        work: "deletions",
+        sites: [2, 4],
+        faults: [...networkFaults, ...machineFaults, "lost-disk"],
+      },
       cluster: {
         mode: "active-active",
         merge: "lww-hlc",
         repair: { tombstoneMs: "stable", antiEntropyMs: 500 },
       },
     },
-    holds: [...whole, "strong-convergence", "none-resurrected"],
+    holds: [...basicInvariants, "strong-convergence", "none-resurrected"],
     violable: [
       {
-        ...{ property: "none-resurrected", within: 200, faults: network },
+        ...{ property: "none-resurrected", within: 200, faults: networkFaults },
         cluster: { repair: { tombstoneMs: 500, antiEntropyMs: 200 } },
       },
     ],
@@ -243,10 +274,10 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "active-active certify",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, work: "types", sites: [3, 5], faults: [...network, ...machines] },
+      ...{ ...baseSwarm, work: "types", sites: [3, 5], faults: [...networkFaults, ...machineFaults] },
       cluster: { mode: "active-active", merge: "certify", detector: { heartbeatMs: 200, timeoutMs: 800 } },
     },
-    holds: [...whole, "log-matching", "loss-is-told", "no-acked-loss"],
+    holds: [...basicInvariants, "log-matching", "loss-is-told", "no-acked-loss"],
     violable: [
       { property: "available", within: 50 },
       // Other sites apply a committed write after a short lag.
@@ -257,12 +288,17 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "active-active with sessions",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, sites: [2, 4], faults: [...network, ...machines] },
-      cluster: { mode: "active-active", merge: "lww-hlc", route: "round-robin", session: [...guarantees] },
+      ...{ ...baseSwarm, sites: [2, 4], faults: [...networkFaults, ...machineFaults] },
+      cluster: {
+        mode: "active-active",
+        merge: "lww-hlc",
+        route: "round-robin",
+        session: [...sessionGuarantees],
+      },
     },
-    holds: [...merging, ...guarantees],
+    holds: [...mergeGuarantees, ...sessionGuarantees],
     violable: [
-      ...guarantees.map((property) => ({ property, within: 200, cluster: { session: [] } })),
+      ...sessionGuarantees.map((property) => ({ property, within: 200, cluster: { session: [] } })),
       // When a sticky session's site fails, the next site may not have its writes.
       { property: "read-your-writes", within: 200, cluster: { session: ["sticky"] } },
       { property: "available", within: 50 },
@@ -272,23 +308,23 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "active-active causal",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, sites: [2, 4], faults: [...network, ...machines] },
-      cluster: { mode: "active-active", merge: "lww-hlc", causal: true, session: [...guarantees] },
+      ...{ ...baseSwarm, sites: [2, 4], faults: [...networkFaults, ...machineFaults] },
+      cluster: { mode: "active-active", merge: "lww-hlc", causal: true, session: [...sessionGuarantees] },
     },
-    holds: [...merging, "causal", "causal-convergence"],
+    holds: [...mergeGuarantees, "causal", "causal-convergence"],
     violable: [{ property: "causal", within: 200, cluster: { causal: false, session: [] } }],
   },
   {
     name: "quorum with sessions",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, sites: [3, 5], faults: [...network, ...steady] },
+      ...{ ...baseSwarm, sites: [3, 5], faults: [...networkFaults, ...nonClockFaults] },
       cluster: {
         ...{ mode: "quorum", quorum: { r: 1, w: 1 }, route: "round-robin" },
         session: ["read-your-writes", "monotonic-reads"],
       },
     },
-    holds: [...merging, "read-your-writes", "monotonic-reads"],
+    holds: [...mergeGuarantees, "read-your-writes", "monotonic-reads"],
     violable: [
       { property: "read-your-writes", within: 200, cluster: { session: [] } },
       { property: "monotonic-reads", within: 200, cluster: { session: [] } },
@@ -298,10 +334,10 @@ export const promiseRows: readonly PromiseRow[] = [
     name: "active-active crdt, a core healed",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...base, work: "types", cluster: { mode: "active-active", merge: "crdt" }, sites: [3, 5] },
-      ...{ faults: [...network, ...machines], core: majority },
+      ...{ ...baseSwarm, work: "types", cluster: { mode: "active-active", merge: "crdt" }, sites: [3, 5] },
+      ...{ faults: [...networkFaults, ...machineFaults], core: majority },
     },
-    holds: merging,
+    holds: mergeGuarantees,
     violable: [],
   },
 ];

@@ -5,45 +5,45 @@ import type { ScenarioInput } from "../scenario/schema";
 import { runPlan } from "../sim/run";
 import type { Property, Violation } from "./invariants";
 import { passes } from "./shrink/passes";
-import { judgeScenario } from "./soak";
+import { verifyScenario } from "./soak";
 
 /** Maximum simulations per shrink. */
-const attemptsMax = 3000;
+const maxAttempts = 3000;
 
 /** Runs a scenario and returns a failure signature, equal only for the same anomaly; null if it passes. */
 export type Symptom = (scenario: ScenarioInput) => string | null;
 
 /** The smallest scenario found and the number of simulations used. */
-type Shrunk = { readonly scenario: ScenarioInput; readonly attempts: number };
+type ShrinkResult = { readonly scenario: ScenarioInput; readonly attempts: number };
 
 /**
  * Minimises a failing scenario while preserving its symptom. Repeats the passes until they reach a fixed point or the
  * attempt limit. Returns null if the scenario does not fail.
  */
-export function shrink(scenario: ScenarioInput, symptom: Symptom): Shrunk | null {
-  const wanted = symptom(scenario);
-  if (wanted === null) return null;
+export function shrink(scenario: ScenarioInput, symptom: Symptom): ShrinkResult | null {
+  const signature = symptom(scenario);
+  if (signature === null) return null;
   let attempts = 0;
   const fails = (candidate: ScenarioInput): boolean => {
-    if (attempts >= attemptsMax || !planOf(candidate).ok) return false;
+    if (attempts >= maxAttempts || !planOf(candidate).ok) return false;
     attempts += 1;
-    return symptom(candidate) === wanted;
+    return symptom(candidate) === signature;
   };
-  let kept = scenario;
-  for (let before = ""; before !== JSON.stringify(kept); ) {
-    before = JSON.stringify(kept);
-    for (const pass of passes) kept = pass(kept, fails);
+  let smallest = scenario;
+  for (let before = ""; before !== JSON.stringify(smallest); ) {
+    before = JSON.stringify(smallest);
+    for (const pass of passes) smallest = pass(smallest, fails);
   }
-  const timeline = [...((kept.timeline ?? []) as { readonly atMs: number }[])].sort(
+  const timeline = [...((smallest.timeline ?? []) as { readonly atMs: number }[])].sort(
     (a, b) => a.atMs - b.atMs,
   );
-  return { scenario: { ...kept, timeline }, attempts };
+  return { scenario: { ...smallest, timeline }, attempts };
 }
 
 /** Symptom: `property` is violated. */
 export function brokenProperty(property: Property): Symptom {
   return (scenario) => {
-    const [violation] = judgeScenario(scenario, [property]).violations;
+    const [violation] = verifyScenario(scenario, [property]).violations;
     return violation === undefined ? null : anomalyClass(violation, scenario);
   };
 }

@@ -1,6 +1,6 @@
 import { print } from "./print";
-import { promiseRows } from "./promises";
-import { type Cell, cellsOf, smallestOf } from "./smallest";
+import { guaranteeRows } from "./promises";
+import { type ExpectedViolation, expectedViolationsOf, findMinimalScenario } from "./smallest";
 
 const usage = `npm run sim:smallest -- WORD...
   For each scenario id that contains one of the words, finds a seed that violates its property, shrinks the run
@@ -9,20 +9,20 @@ const usage = `npm run sim:smallest -- WORD...
 
 /** Validates every word first, so that a typo fails before a long search. */
 function main(words: readonly string[]): number {
-  const cells = promiseRows.flatMap(cellsOf);
-  const idle = words.find((word) => !cells.some(({ id }) => id.includes(word)));
-  if (words.length === 0 || idle !== undefined) {
+  const cells = guaranteeRows.flatMap(expectedViolationsOf);
+  const unmatched = words.find((word) => !cells.some(({ id }) => id.includes(word)));
+  if (words.length === 0 || unmatched !== undefined) {
     const ids = cells.map(({ id }) => `  ${id}\n`).join("");
-    process.stderr.write(`${idle ?? "command line"}: expected part of one of these ids\n${usage}${ids}`);
+    process.stderr.write(`${unmatched ?? "command line"}: expected part of one of these ids\n${usage}${ids}`);
     return 2;
   }
   return printSmallest(cells.filter(({ id }) => words.some((word) => id.includes(word))));
 }
 
-function printSmallest(cells: readonly Cell[]): number {
+function printSmallest(cells: readonly ExpectedViolation[]): number {
   let status = 0;
   for (const cell of cells) {
-    const found = smallestOf(cell);
+    const found = findMinimalScenario(cell);
     if (found === null) {
       process.stderr.write(`${cell.id}: no seed up to ${cell.violable.within} violates the property\n`);
       status = 1;

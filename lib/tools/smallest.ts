@@ -1,25 +1,29 @@
 import { canonicalJson } from "../kernel/json";
 import {
+  bundleMinimalScenario,
   type Demonstration,
   demonstrations,
   fastNetwork,
-  type Smallest,
-  smallest,
+  type MinimalScenario,
 } from "../scenario/bundled/smallest";
 import type { ScenarioInput } from "../scenario/schema";
-import type { PromiseRow, Property, Violable } from "./invariants";
+import type { GuaranteeRow, Property, Violable } from "./invariants";
 import { anomalyClass, type Symptom, shrink } from "./shrink";
-import { judgeScenario, judgeSeed, violableSwarm } from "./soak";
+import { verifyScenario, verifySeed, violableSwarm } from "./soak";
 import { swarmScenario } from "./swarm/swarm";
 
 /** Number of failing seeds to shrink; the smallest result is used. */
-const tries = 3;
+const seedsToShrink = 3;
 
 /** An expected violation in the table of guarantees, with the id of its bundled scenario. */
-export type Cell = { readonly id: string; readonly row: PromiseRow; readonly violable: Violable };
+export type ExpectedViolation = {
+  readonly id: string;
+  readonly row: GuaranteeRow;
+  readonly violable: Violable;
+};
 
 /** A row's expected violations. Repeats of a property get a numeric suffix. */
-export function cellsOf(row: PromiseRow): readonly Cell[] {
+export function expectedViolationsOf(row: GuaranteeRow): readonly ExpectedViolation[] {
   const kind = row.name
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
@@ -37,30 +41,35 @@ function demonstrationOf(property: Property): Demonstration | null {
 }
 
 /** Finds and shrinks a counterexample; null if no seed within the limit produces one. */
-export function smallestOf(cell: Cell): Smallest | null {
-  const { property, within } = cell.violable;
-  const swarm = violableSwarm(cell.row, cell.violable);
-  const symptom = shownBy(cell);
-  let best: Smallest | null = null;
+export function findMinimalScenario(expected: ExpectedViolation): MinimalScenario | null {
+  const { property, within } = expected.violable;
+  const swarm = violableSwarm(expected.row, expected.violable);
+  const symptom = symptomOf(expected);
+  let best: MinimalScenario | null = null;
   let found = 0;
-  for (let seed = 1; seed <= within && found < tries; seed += 1) {
-    if (judgeSeed(swarm, seed, [property]).violations.length === 0) continue;
+  for (let seed = 1; seed <= within && found < seedsToShrink; seed += 1) {
+    if (verifySeed(swarm, seed, [property]).violations.length === 0) continue;
     const shrunk = shrink(swarmScenario(swarm, seed), symptom);
     if (shrunk === null) continue;
     found += 1;
-    const next = kept(rounded(shrunk.scenario, symptom));
+    const next = toMinimalScenario(roundDuration(shrunk.scenario, symptom));
     if (best === null || sizeOf(next) < sizeOf(best)) best = next;
   }
   return best;
 }
 
 /** Symptom: the property is violated with at least the row's minimum sites, and the bundled expectation detects it. */
-function shownBy({ id, row, violable: { property } }: Cell): Symptom {
+function symptomOf({ id, row, violable: { property } }: ExpectedViolation): Symptom {
   const what = demonstrationOf(property);
   return (scenario) => {
     if (what === null || scenario.sites.length < row.swarm.sites[0]) return null;
-    const bundled = smallest({ id, of: row.name, shows: what, found: kept(scenario) }).scenario;
-    const { run, violations } = judgeScenario(bundled, [property]);
+    const bundled = bundleMinimalScenario({
+      id,
+      of: row.name,
+      shows: what,
+      found: toMinimalScenario(scenario),
+    }).scenario;
+    const { run, violations } = verifyScenario(bundled, [property]);
     const [violation] = violations;
     if (violation === undefined || run.report.expect.some(({ ok }) => !ok)) return null;
     return anomalyClass(violation, scenario);
@@ -68,13 +77,13 @@ function shownBy({ id, row, violable: { property } }: Cell): Symptom {
 }
 
 /** Rounds the duration up if that preserves the symptom. */
-function rounded(scenario: ScenarioInput, symptom: Symptom): ScenarioInput {
+function roundDuration(scenario: ScenarioInput, symptom: Symptom): ScenarioInput {
   const lengths = [1000, 100].map((step) => Math.ceil(scenario.durationMs / step) * step);
   const candidates = lengths.map((durationMs) => ({ ...scenario, durationMs }));
   return candidates.find((candidate) => symptom(candidate) === symptom(scenario)) ?? scenario;
 }
 
-function kept(scenario: ScenarioInput): Smallest {
+function toMinimalScenario(scenario: ScenarioInput): MinimalScenario {
   const { seed = 1, cluster, sites, durationMs, network = fastNetwork, traffic, timeline } = scenario;
   const isFast = canonicalJson(network) === canonicalJson(fastNetwork);
   return {
@@ -85,6 +94,6 @@ function kept(scenario: ScenarioInput): Smallest {
   };
 }
 
-function sizeOf(scenario: Smallest): number {
+function sizeOf(scenario: MinimalScenario): number {
   return JSON.stringify(scenario).length;
 }

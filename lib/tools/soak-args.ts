@@ -2,7 +2,7 @@ import { availableParallelism } from "node:os";
 import { parseArgs } from "node:util";
 import { err, ok, type Result } from "../kernel/result";
 import { type Seeds, seedsOf } from "./command-line";
-import { promiseRows } from "./promises";
+import { guaranteeRows } from "./promises";
 
 export const usage = `npm run sim:soak -- --seeds A..B [--row NAME]... [--minutes N] [--cores N] [--shrink FOLDER]
 npm run sim:soak -- --seed N [options]
@@ -16,7 +16,7 @@ Runs randomised fault simulations and prints every invariant violation.
   --cores N               number of CPU cores to use (default: all)
   --shrink FOLDER         save a minimal scenario for each violation
 
-Rows: ${promiseRows.map(({ name }) => JSON.stringify(name)).join(", ")}
+Rows: ${guaranteeRows.map(({ name }) => JSON.stringify(name)).join(", ")}
 `;
 
 /** Parsed soak options. `minutes` is Infinity if there is no time limit. */
@@ -49,13 +49,13 @@ export function readSoakArgs(argv: readonly string[]): Result<SoakArgs | "help",
   if (!Number.isInteger(cores) || cores < 1 || cores > 256) {
     return err("--cores: expected a whole number from 1 to 256");
   }
-  const unknown = values.row?.find((name) => !promiseRows.some((row) => row.name === name));
+  const unknown = values.row?.find((name) => !guaranteeRows.some((row) => row.name === name));
   if (unknown !== undefined) {
-    const known = promiseRows.map(({ name }) => JSON.stringify(name)).join(", ");
+    const known = guaranteeRows.map(({ name }) => JSON.stringify(name)).join(", ");
     return err(`--row ${JSON.stringify(unknown)}: expected one of ${known}`);
   }
-  const rows = [...promiseRows.keys()].filter(
-    (i) => values.row?.includes(promiseRows[i]?.name ?? "") !== false,
+  const rows = [...guaranteeRows.keys()].filter(
+    (i) => values.row?.includes(guaranteeRows[i]?.name ?? "") !== false,
   );
   const everySeed = { from: 1, to: 2 ** 32 - 1 };
   return ok({ rows, seeds: seeds.value ?? everySeed, minutes, cores, folder: values.shrink ?? null });

@@ -4,10 +4,10 @@ import { pathOf } from "./command-line";
 import { saveJson } from "./output-files";
 import { print } from "./print";
 import { readSoakArgs, type SoakArgs, usage } from "./soak-args";
-import type { Broken } from "./soak-batch";
+import type { SoakFailure } from "./soak-batch";
 import { type Batch, runBatches } from "./soak-pool";
 
-const paceMs = 10_000;
+const progressIntervalMs = 10_000;
 /** Seeds per batch: at most about a second of work. */
 const batchSeeds = 10;
 
@@ -28,30 +28,30 @@ async function soak(args: SoakArgs): Promise<number> {
   const startedAt = performance.now();
   let runs = 0;
   let violations = 0;
-  const pace = () => {
+  const printProgress = () => {
     const seconds = (performance.now() - startedAt) / 1000;
     printLine({
       runs,
-      seconds: rounded(seconds),
-      seedsPerSecond: rounded(runs / seconds),
+      seconds: roundToTenth(seconds),
+      seedsPerSecond: roundToTenth(runs / seconds),
       cores,
       violations,
     });
   };
-  const timer = setInterval(pace, paceMs);
+  const timer = setInterval(printProgress, progressIntervalMs);
   const batches = batchesOf(args);
   const isOver = () => performance.now() - startedAt >= minutes * 60_000;
   await runBatches(
     cores,
     () => (isOver() ? null : (batches.next().value ?? null)),
-    ({ seeds: { from, to } }, broken) => {
+    ({ seeds: { from, to } }, failures) => {
       runs += to - from + 1;
-      violations += broken.length;
-      for (const each of broken) report(each, folder);
+      violations += failures.length;
+      for (const each of failures) report(each, folder);
     },
   );
   clearInterval(timer);
-  pace();
+  printProgress();
   return violations === 0 ? 0 : 1;
 }
 
@@ -65,7 +65,7 @@ function* batchesOf({ rows, seeds, folder }: SoakArgs): Generator<Batch, undefin
 }
 
 /** Prints a violation with commands to reproduce it, and saves its minimal scenario if there is one. */
-function report({ row, seed, property, what, scenario }: Broken, folder: string | null): void {
+function report({ row, seed, property, what, scenario }: SoakFailure, folder: string | null): void {
   const replay = `npm run sim:soak -- --row '${row}' --seed ${seed}`;
   if (folder === null || scenario === null) {
     printLine({ row, seed, property, what, replay });
@@ -76,7 +76,7 @@ function report({ row, seed, property, what, scenario }: Broken, folder: string 
   printLine({ row, seed, property, what, replay, smallest: `npm -s run sim -- '${file}'` });
 }
 
-function rounded(value: number): number {
+function roundToTenth(value: number): number {
   return Math.round(value * 10) / 10;
 }
 

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { build } from "esbuild";
 import type { Seeds } from "./command-line";
-import type { Broken } from "./soak-batch";
+import type { SoakFailure } from "./soak-batch";
 
 /** A unit of work for one worker. `row` indexes `guaranteeRows`. */
 export type Batch = { readonly row: number; readonly seeds: Seeds; readonly shrinks: boolean };
@@ -17,7 +17,7 @@ const youngMb = 64;
 export async function runBatches(
   cores: number,
   next: () => Batch | null,
-  done: (batch: Batch, broken: readonly Broken[]) => void,
+  done: (batch: Batch, failures: readonly SoakFailure[]) => void,
 ): Promise<void> {
   const code = await workerCode();
   await Promise.all(Array.from({ length: cores }, () => runOn(startWorker(code), next, done)));
@@ -45,20 +45,20 @@ function startWorker(code: string): Worker {
 function runOn(
   worker: Worker,
   next: () => Batch | null,
-  done: (batch: Batch, broken: readonly Broken[]) => void,
+  done: (batch: Batch, failures: readonly SoakFailure[]) => void,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
     let batch: Batch | null = null;
-    const hand = () => {
+    const dispatchNext = () => {
       batch = next();
       if (batch !== null) worker.postMessage(batch);
       else void worker.terminate().then(() => resolve());
     };
-    worker.on("message", (broken: readonly Broken[]) => {
-      if (batch !== null) done(batch, broken);
-      hand();
+    worker.on("message", (failures: readonly SoakFailure[]) => {
+      if (batch !== null) done(batch, failures);
+      dispatchNext();
     });
     worker.on("error", reject);
-    hand();
+    dispatchNext();
   });
 }

@@ -1,10 +1,10 @@
 import { parentPort } from "node:worker_threads";
 import { must } from "../kernel/assert";
-import { promiseRows } from "./promises";
+import { guaranteeRows } from "./promises";
 import { soakBatch } from "./soak-batch";
 import type { Batch } from "./soak-pool";
 
 /** Soak worker thread: runs each batch it receives and posts back the violations. */
 parentPort?.on("message", ({ row, seeds, shrinks }: Batch) => {
-  parentPort?.postMessage(soakBatch(must(promiseRows[row], "a row of the table"), seeds, shrinks));
+  parentPort?.postMessage(soakBatch(must(guaranteeRows[row], "a row of the table"), seeds, shrinks));
 });

@@ -3,8 +3,8 @@ import type { ScenarioInput } from "../scenario/schema";
 import type { Machines } from "../sim/pod";
 import { type Run, runPlan } from "../sim/run";
 import {
+  type GuaranteeRow,
   isCheck,
-  type PromiseRow,
   type Property,
   type Violable,
   type Violation,
@@ -13,18 +13,18 @@ import {
 import { type Swarm, swarmScenario } from "./swarm/swarm";
 
 /** A completed run and its violations. */
-export type Judged = {
+export type VerifiedRun = {
   readonly scenario: ScenarioInput;
   readonly run: Run;
   readonly violations: readonly Violation[];
 };
 
 /** Runs a scenario, recording only what the properties need, and checks them. */
-export function judgeScenario(
+export function verifyScenario(
   scenario: ScenarioInput,
   properties: readonly Property[],
   machines?: Machines,
-): Judged {
+): VerifiedRun {
   const checks = properties.filter(isCheck);
   const digests = properties.includes("strong-convergence");
   const run = runPlan(planFor(scenario), { detail: "outline", checks, machines, digests });
@@ -33,18 +33,18 @@ export function judgeScenario(
 }
 
 /** Runs and checks one seed of a swarm. `machines` substitutes the implementations, as in mutation tests. */
-export function judgeSeed(
+export function verifySeed(
   swarm: Swarm,
   seed: number,
   properties: readonly Property[],
   machines?: Machines,
-): Judged {
-  return judgeScenario(swarmScenario(swarm, seed), properties, machines);
+): VerifiedRun {
+  return verifyScenario(swarmScenario(swarm, seed), properties, machines);
 }
 
 /** A row's swarm with the overrides for an expected violation. */
 export function violableSwarm(
-  { swarm }: PromiseRow,
+  { swarm }: GuaranteeRow,
   { cluster, faults }: Pick<Violable, "cluster" | "faults">,
 ): Swarm {
   return { ...swarm, cluster: { ...swarm.cluster, ...cluster }, faults: faults ?? swarm.faults };

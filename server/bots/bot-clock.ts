@@ -7,7 +7,7 @@ import { createSiteClock } from "../../lib/runtime/site-clock";
 export type BotTime = Timing & { readonly wallMs: () => number };
 
 /** A reading of the server's clock, with its time on the monotonic clock that all threads share. */
-export type ClockSight = { readonly wallMs: number; readonly atMs: number };
+export type ClockReading = { readonly wallMs: number; readonly atMs: number };
 
 /** Ms on the one monotonic clock that all threads of a process share. */
 export function sharedMs(): number {
@@ -15,7 +15,7 @@ export function sharedMs(): number {
 }
 
 /** Reconstructs the server's clock in a worker thread from one reading. */
-export function createBotTime({ wallMs, atMs }: ClockSight): BotTime {
+export function createBotTime({ wallMs, atMs }: ClockReading): BotTime {
   return {
     now: () => performance.now(),
     wallMs: () => wallMs + sharedMs() - atMs,

@@ -8,15 +8,15 @@ import type { CoordinatorToSite } from "../../lib/protocol/coordination/message"
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { OpId, PodId, SessionId, SiteId } from "../../lib/protocol/ids";
 import type {
-  CustomerRequest,
   EdgeRequest,
-  Operate,
+  SeatClientRequest,
+  SeatCommand,
   SiteInspection,
   SocketAuth,
 } from "../../lib/protocol/lab/wire";
 import type { Outcome } from "../../lib/protocol/operation";
 import { createSessionTokens, type SessionToken } from "../../lib/protocol/session-token";
-import { askWithin } from "../../lib/runtime/asking";
+import { requestWithTimeout } from "../../lib/runtime/asking";
 import { createMemoryDisk } from "../../lib/runtime/disk";
 import { createRecorder, type Recorder } from "../../lib/runtime/recorder";
 import { inspectionOf } from "../../lib/runtime/site-inspection";
@@ -26,14 +26,14 @@ import { createSiteProcess } from "../../lib/site/site-process";
 import { type BotTime, createBotClock } from "./bot-clock";
 
 /** Without a token the operation belongs to a session of the bot itself. */
-type BotRequest = CustomerRequest & { readonly token?: SessionToken };
+type BotRequest = SeatClientRequest & { readonly token?: SessionToken };
 
 /** Runs a bot's site in one pod. It can be crashed and restarted, as in a tab. */
 export type BotHost = {
   readonly setFaults: (faults: FaultState) => void;
   readonly setPeers: (peers: readonly Peer[]) => void;
   readonly run: (request: BotRequest) => Promise<Outcome | null>;
-  readonly operate: (order: Exclude<Operate, { do: "op" }>) => Promise<void>;
+  readonly operate: (order: Exclude<SeatCommand, { do: "op" }>) => Promise<void>;
   readonly inspect: () => SiteInspection;
   readonly leave: () => void;
 };
@@ -59,7 +59,7 @@ type BotHostOptions = {
 type BotSite = Omit<LinkedSite, "start"> & { readonly start: () => void };
 
 const deadlineMs = 5_000;
-const answerMs = 3_000;
+const ackTimeoutMs = 3_000;
 
 export function createBotHost(options: BotHostOptions): BotHost {
   const { control, coordination, edge, time, site: city, pod, onError } = options;
@@ -68,7 +68,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
   let recorder: Recorder | null = null;
   let faults: FaultState | null = null;
   let peers: readonly Peer[] = [];
-  const tell = createReporter((told) => control.emit("report", told));
+  const sendReport = createReporter((payload) => control.emit("report", payload));
   const stopReports = every(time, reportEveryMs, report);
   const process = createSiteProcess<BotSite>({
     async prepare(incarnation, isOvertaken) {
@@ -115,12 +115,12 @@ export function createBotHost(options: BotHostOptions): BotHost {
 
   /** Asks how many of this site's trace events the server has stored. Null on disconnect or timeout. */
   async function storedEvents(): Promise<number | null> {
-    const answer: Promise<unknown> = control.timeout(answerMs).emitWithAck("trace", pod, []);
+    const answer: Promise<unknown> = control.timeout(ackTimeoutMs).emitWithAck("trace", pod, []);
     return answer.then(Number, () => null);
   }
 
   function createTrace(stored: number): Recorder {
-    const made: Recorder = createRecorder({
+    const created: Recorder = createRecorder({
       site: city,
       index: options.index,
       firstE: stored + 1,
@@ -129,18 +129,18 @@ export function createBotHost(options: BotHostOptions): BotHost {
         const wallMs = time.wallMs();
         return { atMs: wallMs - options.openedAtMs, errMs: 1, wallMs };
       },
-      ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, made.stored)),
+      ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, created.stored)),
       // Bot trace batches are never urgent: nobody is waiting to see a bot's vote on the projector.
       ...{ line: () => null, onEvent: () => {}, onSkipped: () => {} },
     });
-    return made;
+    return created;
   }
 
   function report(): void {
     const site = process.running();
     if (site === null || !control.connected) return;
     const engine = site.snapshot();
-    tell(`${control.id} ${pod}`, {
+    sendReport(`${control.id} ${pod}`, {
       ...{ engine, cannotWrite: engine.cannotWrite },
       ...{ links: site.links().map((link) => ({ ...link, relayReason: null })), rates: new Map() },
     });
@@ -155,10 +155,16 @@ export function createBotHost(options: BotHostOptions): BotHost {
   async function run({ opId, session, op, token }: BotRequest): Promise<Outcome | null> {
     const site = process.running();
     if (site === null) return null;
-    const brought = token ?? tokens.of(session, op.key);
-    const asked = { opId: opId as OpId, session: session as SessionId, op, deadlineMs, token: brought };
+    const sessionToken = token ?? tokens.of(session, op.key);
+    const request = {
+      opId: opId as OpId,
+      session: session as SessionId,
+      op,
+      deadlineMs,
+      token: sessionToken,
+    };
     const answer = await new Promise<Outcome>((resolve) =>
-      askWithin(site.runtime, time.after, asked, resolve),
+      requestWithTimeout(site.runtime, time.after, request, resolve),
     );
     if (token === undefined) tokens.learn(session, op, answer);
     return answer;

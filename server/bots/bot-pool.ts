@@ -5,7 +5,7 @@ import { openMergeCalls } from "../../lib/sandbox/for-rules";
 import { type Bot, createBot } from "./bot";
 import { createBotTime } from "./bot-clock";
 import type { BotHub } from "./bot-host";
-import type { BotOrder, BotsStart } from "./bots";
+import type { BotCommand, BotThreadData } from "./bots";
 
 /**
  * Runs all of the server's bots in the bot thread. Loads the merge sandbox first, since a class may use a custom
@@ -19,9 +19,9 @@ export async function startBotPool(
 }
 
 function createBotPool(
-  { origin, clock }: BotsStart,
+  { origin, clock }: BotThreadData,
   onError: (error: unknown) => void,
-): { readonly handle: (order: BotOrder) => void } {
+): { readonly handle: (order: BotCommand) => void } {
   const time = createBotTime(clock);
   const bots = new Map<SeatId, { readonly lab: LabCode; readonly bot: Bot }>();
   const hubs = new Map<LabCode, BotHub>();

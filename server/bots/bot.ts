@@ -1,11 +1,11 @@
 import { Manager } from "socket.io-client";
-import { partsOf } from "../../lib/faults/sides";
-import { botOperation, findOf } from "../../lib/lesson/deeds";
+import { connectedComponents } from "../../lib/faults/sides";
+import { botOperation, exclusiveItemOf } from "../../lib/lesson/deeds";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import { isOutsider, opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { ActTask } from "../../lib/protocol/lab/lesson";
-import { type Place, type Placed, seedOf } from "../../lib/protocol/lab/seat";
-import { type ClaimReply, type Operate, planes, socketPath } from "../../lib/protocol/lab/wire";
+import { type AssignmentUpdate, type SeatAssignment, seedOf } from "../../lib/protocol/lab/seat";
+import { type ClaimReply, planes, type SeatCommand, socketPath } from "../../lib/protocol/lab/wire";
 import type { Operation, Outcome } from "../../lib/protocol/operation";
 import type { BotTime } from "./bot-clock";
 import { type BotHost, type BotHub, createBotHost } from "./bot-host";
@@ -26,20 +26,20 @@ type BotOptions = {
 };
 
 /** Bots vote at random intervals, about once a second. */
-const soonestMs = 300;
-const latestMs = 1_700;
+const minVoteIntervalMs = 300;
+const maxVoteIntervalMs = 1_700;
 
 export function createBot(options: BotOptions): Bot {
   const { claim, time, onError } = options;
   const { code, seatId, secret, site } = claim;
   let incarnation = claim.incarnation;
-  let place: Place = claim.place;
+  let place: SeatAssignment = claim.place;
   let host: BotHost | null = null;
   let task: ActTask | null = null;
   let faults = noFaults;
   let peers: readonly SiteId[] = [];
   let count = 0;
-  let cancelVote = time.after(soonestMs, vote);
+  let cancelVote = time.after(minVoteIntervalMs, vote);
 
   const auth = () => ({ as: "seat", code, seatId, secret, incarnation }) as const;
   const manager = new Manager(options.origin, {
@@ -59,7 +59,7 @@ export function createBot(options: BotOptions): Bot {
     host = createBotHost({ ...options, ...planesOpen, ...here, auth });
   }
 
-  control.on("placed", (placed: Placed) => {
+  control.on("placed", (placed: AssignmentUpdate) => {
     if (placed.incarnation === incarnation && host !== null) return;
     host?.leave();
     host = null;
@@ -79,11 +79,11 @@ export function createBot(options: BotOptions): Bot {
   control.on("probe", (alive: () => void) => alive());
   control.on("over", leave);
   control.on("connect_error", (error) => void (error.message === "SEAT_TAKEN" && leave()));
-  control.on("operate", (order: Operate, done: (result: unknown) => void) => {
-    obey(order).then(done, onError);
+  control.on("operate", (order: SeatCommand, done: (result: unknown) => void) => {
+    execute(order).then(done, onError);
   });
 
-  async function obey(order: Operate): Promise<{ readonly ok: true; readonly value: Outcome | null }> {
+  async function execute(order: SeatCommand): Promise<{ readonly ok: true; readonly value: Outcome | null }> {
     if (order.do === "op") return { ok: true, value: (await host?.run(order)) ?? null };
     if (order.do === "restart") incarnation = order.incarnation;
     await host?.operate(order);
@@ -91,8 +91,12 @@ export function createBot(options: BotOptions): Bot {
   }
 
   function vote(): void {
-    cancelVote = time.after(soonestMs + Math.random() * (latestMs - soonestMs), vote);
-    const find = task?.do === "cart" ? findOf(partsOf(faults, sitesIn(faults, peers)), site) : null;
+    cancelVote = time.after(
+      minVoteIntervalMs + Math.random() * (maxVoteIntervalMs - minVoteIntervalMs),
+      vote,
+    );
+    const find =
+      task?.do === "cart" ? exclusiveItemOf(connectedComponents(faults, sitesIn(faults, peers)), site) : null;
     const op = task && botOperation(task, site, { n: count + 1, draw: Math.random, find });
     if (task === null || op === null) return;
     void run(op, task.by === "route" || host === null).catch(onError);

@@ -1,15 +1,15 @@
 import { Worker } from "node:worker_threads";
 import type { LabCode, SeatId } from "../../lib/protocol/ids";
 import type { ActTask } from "../../lib/protocol/lab/lesson";
-import { isEverywhere } from "../addresses";
+import { isWildcardHost } from "../addresses";
 import type { ServerClock } from "../clock";
-import type { Claimed } from "../lab/seating";
+import type { ClaimedSeat } from "../lab/seating";
 import { newSecret } from "../secrets";
-import { type ClockSight, sharedMs } from "./bot-clock";
+import { type ClockReading, sharedMs } from "./bot-clock";
 
 /** Handle to the bot worker thread, which starts on first use. */
 export type Bots = {
-  readonly tell: (order: BotOrder) => void;
+  readonly tell: (order: BotCommand) => void;
   /** Authenticates any bot seat. Generated at start-up and never leaves the process. */
   readonly secret: string;
   readonly close: () => Promise<void>;
@@ -23,10 +23,10 @@ export function createBots(options: {
 }): Bots {
   let thread: Worker | null = null;
 
-  function started(): Worker {
+  function ensureThread(): Worker {
     if (thread !== null) return thread;
-    const workerData: BotsStart = {
-      origin: `http://${isEverywhere(options.host) ? "127.0.0.1" : options.host}:${options.port}`,
+    const workerData: BotThreadData = {
+      origin: `http://${isWildcardHost(options.host) ? "127.0.0.1" : options.host}:${options.port}`,
       clock: { wallMs: options.clock.wall(), atMs: sharedMs() },
     };
     thread = new Worker(new URL("./bots-thread.js", import.meta.url), { workerData, execArgv: [] });
@@ -43,7 +43,7 @@ export function createBots(options: {
 
   return {
     tell(order) {
-      if (thread !== null || order.do === "join") started().postMessage(order);
+      if (thread !== null || order.do === "join") ensureThread().postMessage(order);
     },
     secret: newSecret(),
     async close() {
@@ -53,11 +53,11 @@ export function createBots(options: {
 }
 
 /** The bot thread's `workerData`. */
-export type BotsStart = { readonly origin: string; readonly clock: ClockSight };
+export type BotThreadData = { readonly origin: string; readonly clock: ClockReading };
 
 /** A message from the server to the bot thread. */
-export type BotOrder =
-  | { readonly do: "join"; readonly claim: Claimed }
+export type BotCommand =
+  | { readonly do: "join"; readonly claim: ClaimedSeat }
   | { readonly do: "leave"; readonly seat: SeatId }
   /** The lab's current task; null to idle. */
   | { readonly do: "task"; readonly lab: LabCode; readonly task: ActTask | null };

@@ -9,7 +9,7 @@ import type { PlaneSocket, SeatConnection } from "../pod/connections";
  * notification. Seats are forced to reload (`scheduleReload`); consoles and projectors get full snapshots, since they
  * cannot read deltas.
  */
-export function isOfFirstVersion({ handshake }: Pick<Socket, "handshake">): boolean {
+export function isFirstReleaseClient({ handshake }: Pick<Socket, "handshake">): boolean {
   return handshake.query.lab === undefined;
 }
 
@@ -19,7 +19,7 @@ export function isOfFirstVersion({ handshake }: Pick<Socket, "handshake">): bool
  */
 export function hintsAboutOldTabs(seats: readonly SeatConnection[]): readonly string[] {
   const old = seats.filter(
-    ({ sockets: { coordination } }) => coordination !== undefined && isOfFirstVersion(coordination),
+    ({ sockets: { coordination } }) => coordination !== undefined && isFirstReleaseClient(coordination),
   );
   if (old.length === 0) return [];
   const cities = listOf(old.map(({ site }) => cityOf(site)));
@@ -31,7 +31,7 @@ export function hintsAboutOldTabs(seats: readonly SeatConnection[]): readonly st
 /**
  * Pages load engine chunks lazily, when a view's cluster needs one. Each of these clusters needs a different chunk.
  */
-const others: readonly Partial<Cluster>[] = [
+const chunkTriggers: readonly Partial<Cluster>[] = [
   { mode: "quorum", merge: "lww" },
   { mode: "consensus", failover: "raft" },
   { mode: "active-active", merge: "lww" },
@@ -40,24 +40,24 @@ const others: readonly Partial<Cluster>[] = [
 ];
 
 /** Time for the page to upload what it recorded while the server was down. */
-const toldMs = 4_000;
+const uploadGraceMs = 4_000;
 /** Gap between reloads. The shared page exists only in the tabs, so each must resync before the next reloads. */
-const turnMs = 2_500;
+const reloadStaggerMs = 2_500;
 
 /**
  * Forces a first-release seat to reload by sending views that need engine chunks it has not loaded. The upgrade
  * removed those files, so the server answers with `reloadScript`. The views have number 0, older than any real view,
  * so no site adopts them.
  */
-export function reloadInTurn(socket: PlaneSocket<"coordination">, index: number, view: () => View): void {
+export function scheduleReload(socket: PlaneSocket<"coordination">, index: number, view: () => View): void {
   const timer = setTimeout(
     () => {
-      for (const other of others) {
+      for (const other of chunkTriggers) {
         const cluster = { ...view().cluster, ...other };
         socket.emit("message", { type: "view", view: { ...view(), number: 0, cluster } });
       }
     },
-    toldMs + index * turnMs,
+    uploadGraceMs + index * reloadStaggerMs,
   );
   socket.once("disconnect", () => clearTimeout(timer));
 }

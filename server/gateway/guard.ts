@@ -13,7 +13,7 @@ import { createTokenBucket } from "../rate-limits";
 import { matchesHash } from "../secrets";
 
 /** A socket's authenticated identity. */
-export type Binding =
+export type SocketIdentity =
   | {
       readonly as: "seat";
       readonly lab: Lab;
@@ -30,7 +30,7 @@ export type Binding =
 type Refusal = ApiError & { readonly isGuess: boolean; readonly seatIn?: LabCode };
 
 /** Validates a socket's handshake credentials. */
-export function authenticate(labs: Labs, raw: unknown): Result<Binding, Refusal> {
+export function authenticate(labs: Labs, raw: unknown): Result<SocketIdentity, Refusal> {
   const parsed = socketAuthSchema.safeParse(raw);
   if (!parsed.success) return refuse(apiError("BAD_REQUEST"), false);
   const auth = parsed.data;
@@ -61,7 +61,7 @@ function refuse(error: ApiError, isGuess: boolean) {
 }
 
 /** Why a message was dropped; the names are those of the counter's `error` label. */
-type DropName =
+type DropReason =
   | "UNKNOWN_EVENT"
   | "MALFORMED"
   | "RATE"
@@ -74,7 +74,7 @@ type DropName =
   | "TRACE_TIME"
   | "TRACE_NUMBER";
 
-type Drop = (error: DropName) => void;
+type Drop = (error: DropReason) => void;
 
 /** Validates and rate-limits every incoming message on one socket. */
 export type Guard = {
@@ -92,7 +92,7 @@ export type Guard = {
 };
 
 /** How many bursts' worth of drops are tolerated before a connection counts as flooding. */
-const patienceBursts = 10;
+const toleratedBursts = 10;
 
 /**
  * Guards a socket. Unknown, malformed and over-limit messages are counted and dropped. Handler errors are logged,
@@ -114,17 +114,17 @@ export function guardSocket(
   const { plane, metrics, perSec, burst, onError } = options;
   const now = () => performance.now();
   const bucket = createTokenBucket({ perSec, burst, now });
-  const patience = createTokenBucket({ perSec: 2 * perSec, burst: patienceBursts * burst, now });
+  const dropBudget = createTokenBucket({ perSec: 2 * perSec, burst: toleratedBursts * burst, now });
   const handlers = new Map<unknown, (args: readonly unknown[]) => void>();
   const drop: Drop = (error) => {
     metrics.count("faultline_messages_dropped_total", { plane, error });
-    if (!patience.take()) options.onFlood();
+    if (!dropBudget.take()) options.onFlood();
   };
 
   function admits(): boolean {
-    const isInPace = bucket.take();
-    if (!isInPace) drop("RATE");
-    return isInPace;
+    const isWithinLimit = bucket.take();
+    if (!isWithinLimit) drop("RATE");
+    return isWithinLimit;
   }
 
   // `onAny` listeners run in packet order. `on` listeners run a tick later and are skipped if the disconnect packet

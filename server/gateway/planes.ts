@@ -15,8 +15,8 @@ import type { Metrics } from "../metrics";
 import type { Plane, PlaneSocket } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { RateLimits } from "../rate-limits";
-import { isOfFirstVersion, reloadInTurn } from "./first-version";
-import { authenticate, type Binding, type Guard, guardSocket } from "./guard";
+import { isFirstReleaseClient, scheduleReload } from "./first-version";
+import { authenticate, type Guard, guardSocket, type SocketIdentity } from "./guard";
 import type { ControlSocket } from "./rooms";
 import { serveControl } from "./seat-control";
 
@@ -31,7 +31,7 @@ type GatewayOptions = {
 };
 
 /** Per-socket message rate limits. */
-const paces: Readonly<Record<Plane, { readonly perSec: number; readonly burst: number }>> = {
+const planeRateLimits: Readonly<Record<Plane, { readonly perSec: number; readonly burst: number }>> = {
   control: { perSec: 60, burst: 400 },
   coordination: { perSec: 30, burst: 60 },
   edge: { perSec: 1, burst: 10 },
@@ -64,11 +64,11 @@ export function servePlanes(io: Server, options: GatewayOptions): void {
   );
 }
 
-type Serve = (socket: Socket, binding: Binding, guard: Guard) => void;
+type Serve = (socket: Socket, binding: SocketIdentity, guard: Guard) => void;
 
 function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Serve): void {
   const namespace = io.of(planes[plane]);
-  const places = createPlaces();
+  const limiter = createConnectionLimiter();
   namespace.use((socket, next) => {
     admit(socket, plane, options).then(
       (admitted) => (admitted.ok ? next() : next(asConnectError(admitted.error))),
@@ -89,10 +89,10 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
       serve(
         socket,
         binding.value,
-        guardSocket(socket, { ...options, ...paces[plane], plane, onFlood, onError }),
+        guardSocket(socket, { ...options, ...planeRateLimits[plane], plane, onFlood, onError }),
       );
-      const place = placeOf(options, socket, binding.value);
-      if (place !== null) places.take(...place, socket);
+      const limit = connectionLimitOf(options, socket, binding.value);
+      if (limit !== null) limiter.take(...limit, socket);
     } catch (error) {
       // One seat's failure must not affect the others.
       onError(error);
@@ -105,10 +105,10 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
  * The key and maximum for concurrent connections to a plane, or null for no limit. A seat gets one. A projector needs
  * only the lab code, which every student knows, so projectors are limited by address.
  */
-function placeOf(
+function connectionLimitOf(
   options: GatewayOptions,
   socket: Socket,
-  binding: Binding,
+  binding: SocketIdentity,
 ): [name: string, most: number] | null {
   if (binding.as === "seat") return [binding.seat.seatId, 1];
   if (binding.as === "console") return null;
@@ -127,13 +127,13 @@ async function admit(socket: Socket, plane: Plane, options: GatewayOptions): Pro
     const { isGuess, seatIn, ...refusal } = binding.error;
     const error = seatIn === undefined ? refusal : await labs.missing(seatIn, true);
     if (!isGuess) return err(error);
-    const isLimited = !(await rateLimits.mayAsk(address, null));
+    const isLimited = !(await rateLimits.mayLookUp(address, null));
     await rateLimits.wrong(address);
     return err(isLimited ? apiError("TOO_MANY_REQUESTS") : error);
   }
   const { as, lab } = binding.value;
   // Only lab codes are guessable, so a valid key or seat secret bypasses the guess limit.
-  if (as === "screen" && !(await rateLimits.mayAsk(address, lab.code)))
+  if (as === "screen" && !(await rateLimits.mayLookUp(address, lab.code)))
     return err(apiError("TOO_MANY_REQUESTS"));
   if (as === "seat" && !rateLimits.mayConnect(binding.value.seat.seatId))
     return err(apiError("TOO_MANY_REQUESTS"));
@@ -149,19 +149,19 @@ function asConnectError(error: ApiError): Error {
 }
 
 /** Limits how many connections one visitor has open to a plane at once. */
-type Places = {
+type ConnectionLimiter = {
   /** Adds a connection under `name`. At the limit it replaces the newest existing one. */
-  readonly take: (name: string, most: number, socket: Pick<Socket, "disconnect" | "once">) => void;
+  readonly take: (name: string, max: number, socket: Pick<Socket, "disconnect" | "once">) => void;
 };
 
-function createPlaces(): Places {
+function createConnectionLimiter(): ConnectionLimiter {
   const present = new Map<string, readonly Pick<Socket, "disconnect">[]>();
   return {
-    take(name, most, socket) {
+    take(name, max, socket) {
       const here = present.get(name) ?? [];
-      const stay = here.slice(0, most - 1);
+      const stay = here.slice(0, max - 1);
       present.set(name, [...stay, socket]);
-      for (const other of here.slice(most - 1)) other.disconnect();
+      for (const other of here.slice(max - 1)) other.disconnect();
       socket.once("disconnect", () => {
         const left = (present.get(name) ?? []).filter((other) => other !== socket);
         if (left.length === 0) present.delete(name);
@@ -186,9 +186,9 @@ function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, gua
   const { site, incarnation } = seat;
   pod.attendance.attach("coordination", seat, socket);
   guard.closed((reason) => pod.attendance.detach("coordination", site, socket.id, reason));
-  if (isOfFirstVersion(socket)) {
+  if (isFirstReleaseClient(socket)) {
     const view = () => pod.coordinator.snapshot().view;
-    reloadInTurn(socket, view().members.indexOf(site), view);
+    scheduleReload(socket, view().members.indexOf(site), view);
   }
   guard.on("message", siteMessage, ([message]) => {
     if (message.incarnation !== incarnation) return guard.drop("WRONG_PEER");
@@ -223,7 +223,7 @@ function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPl
   pod.attendance.attach("relay", seat, socket);
   guard.closed((reason) => pod.attendance.detach("relay", site, socket.id, reason));
 
-  function pass({ site: to, incarnation: toIncarnation, bytes }: RelayedFrame): void {
+  function forwardFrame({ site: to, incarnation: toIncarnation, bytes }: RelayedFrame): void {
     const open = () => {
       const peer = pod.connections.at(to);
       const relay = peer?.incarnation === toIncarnation ? peer.sockets.relay : undefined;
@@ -239,6 +239,6 @@ function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPl
   }
 
   guard.on("frames", framesMessage, ([frames]) => {
-    for (const [n, frame] of frames.entries()) if (n === 0 || guard.admits()) pass(frame);
+    for (const [n, frame] of frames.entries()) if (n === 0 || guard.admits()) forwardFrame(frame);
   });
 }

@@ -3,10 +3,10 @@ import { isIPv6 } from "node:net";
 import type { Server, Socket } from "socket.io";
 import { z } from "zod";
 import {
-  type DeviceFound,
-  deviceFoundSchema,
+  type DeviceMeasurements,
   deviceIdSchema,
-  devicesMax,
+  deviceMeasurementsSchema,
+  maxRoomDevices,
   type Room,
   type RoomClientEvents,
   type RoomServerEvents,
@@ -18,19 +18,19 @@ import type { Metrics } from "../metrics";
 import { guardSocket } from "./guard";
 
 type Device = Socket<RoomClientEvents, RoomServerEvents>;
-type Present = {
+type RoomMember = {
   readonly id: string;
   readonly socket: Device;
   readonly sinceMs: number;
-  found: DeviceFound | null;
+  found: DeviceMeasurements | null;
 };
 
 /** Maximum networks under test at once. Later arrivals must retry. */
 const roomsMax = 200;
 /** A page open for this long counts as abandoned and may be evicted. */
-const forgottenMs = 20 * 60_000;
+const abandonedAfterMs = 20 * 60_000;
 /** ICE candidates arrive in bursts. */
-const pace = { perSec: 40, burst: 200 };
+const rateLimit = { perSec: 40, burst: 200 };
 
 /**
  * Signalling for the classroom network check. Groups devices by network, forwards their signals and echo probes, and
@@ -48,13 +48,13 @@ export function serveRoomCheck(
     readonly onError: (error: unknown) => void;
   },
 ): void {
-  const rooms = new Map<string, Set<Present>>();
+  const rooms = new Map<string, Set<RoomMember>>();
 
   io.of(roomCheckPlane).on("connection", (socket: Device) => {
     const network = networkOf(options.visitorOf(socket).address);
-    const room = rooms.get(network) ?? new Set<Present>();
-    const isFull = () => room.size >= devicesMax || (!rooms.has(network) && rooms.size >= roomsMax);
-    if (isFull()) for (const other of rooms.has(network) ? [room] : rooms.values()) putOutForgotten(other);
+    const room = rooms.get(network) ?? new Set<RoomMember>();
+    const isFull = () => room.size >= maxRoomDevices || (!rooms.has(network) && rooms.size >= roomsMax);
+    if (isFull()) for (const other of rooms.has(network) ? [room] : rooms.values()) evictAbandoned(other);
     // Rejected and evicted devices retry.
     if (isFull()) return void socket.disconnect();
     const me = { id: randomBytes(4).toString("hex"), socket, sinceMs: options.wallMs(), found: null };
@@ -62,18 +62,18 @@ export function serveRoomCheck(
     socket.on("disconnect", () => {
       room.delete(me);
       if (room.size === 0) rooms.delete(network);
-      else tell(room);
+      else broadcastRoom(room);
     });
     serveDevice(me, room);
-    tell(room);
+    broadcastRoom(room);
   });
 
-  function putOutForgotten(room: ReadonlySet<Present>): void {
+  function evictAbandoned(room: ReadonlySet<RoomMember>): void {
     for (const { socket, sinceMs } of [...room])
-      if (options.wallMs() - sinceMs >= forgottenMs) socket.disconnect();
+      if (options.wallMs() - sinceMs >= abandonedAfterMs) socket.disconnect();
   }
 
-  function tell(room: ReadonlySet<Present>): void {
+  function broadcastRoom(room: ReadonlySet<RoomMember>): void {
     const devices = [...room].map(({ id, found }) => ({ id, found }));
     for (const { id, socket } of room) {
       const origins = [...options.originsOf(options.visitorOf(socket))];
@@ -81,16 +81,16 @@ export function serveRoomCheck(
     }
   }
 
-  function serveDevice(me: Present, room: ReadonlySet<Present>): void {
+  function serveDevice(me: RoomMember, room: ReadonlySet<RoomMember>): void {
     const guard = guardSocket(me.socket, {
-      ...{ ...options, ...pace, plane: "check" },
+      ...{ ...options, ...rateLimit, plane: "check" },
       onFlood: () => void me.socket.disconnect(true),
     });
     const other = (id: string) => [...room].find((device) => device.id === id && device !== me);
     guard.on("clock", z.tuple([]), (_, answer) => answer(options.wallMs()));
-    guard.on("found", z.tuple([deviceFoundSchema]), ([found]) => {
+    guard.on("found", z.tuple([deviceMeasurementsSchema]), ([found]) => {
       me.found = found;
-      tell(room);
+      broadcastRoom(room);
     });
     guard.on("signal", z.tuple([roomSignalSchema]), ([{ to, signal }]) => {
       other(to)?.socket.emit("signal", { from: me.id, signal });

@@ -2,7 +2,7 @@ import { z } from "zod";
 import { err, type Result } from "../../lib/kernel/result";
 import { linkCondition } from "../../lib/protocol/faults";
 import { opIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
-import { triedSchema } from "../../lib/protocol/lab/lesson";
+import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
 import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
 import { apiError } from "../api-error";
@@ -10,12 +10,12 @@ import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
 import { placeOf, podOf, type SeatState } from "../lab/state";
 import type { Pod } from "../pod/pod";
-import { storeTrouble } from "../start-error";
-import type { Binding, Guard } from "./guard";
+import { publicStoreMessage } from "../start-error";
+import type { Guard, SocketIdentity } from "./guard";
 import type { ControlSocket } from "./rooms";
 import { serveTrace } from "./seat-trace";
 
-const nothing = z.tuple([]);
+const noArguments = z.tuple([]);
 const reportMessage = z.compile(z.tuple([seatReportSchema]));
 const signalMessage = z.tuple([signalToSchema]);
 
@@ -23,7 +23,7 @@ const signalMessage = z.tuple([signalToSchema]);
 function serveSeat(
   socket: ControlSocket,
   lab: Lab,
-  { seat }: Extract<Binding, { readonly as: "seat" }>,
+  { seat }: Extract<SocketIdentity, { readonly as: "seat" }>,
   guard: Guard,
 ): void {
   const { seatId, site } = seat;
@@ -34,23 +34,23 @@ function serveSeat(
   serveClass(lab, seat, guard);
 
   /** The pod of this tab's site. Null if there is none, or another tab has taken the seat. */
-  function own(): Pod | null {
+  function currentPod(): Pod | null {
     const pod = lab.seating.podOf(seatId);
     return pod?.connections.at(site)?.sockets.control?.id === socket.id ? pod : null;
   }
 
   /** Registers a handler for an event that only the tab running the site may send. */
   function onSite(event: string, handle: (pod: Pod, answer: (...reply: unknown[]) => void) => unknown): void {
-    guard.on(event, nothing, async (_, answer) => {
-      const pod = own();
+    guard.on(event, noArguments, async (_, answer) => {
+      const pod = currentPod();
       if (pod === null) guard.drop("NOT_ALLOWED");
       else await handle(pod, answer);
     });
   }
 
-  guard.on("report", reportMessage, ([report]) => own()?.setReport(site, report));
+  guard.on("report", reportMessage, ([report]) => currentPod()?.setReport(site, report));
   guard.on("signal", signalMessage, ([{ to, toIncarnation, signal }]) => {
-    const pod = own();
+    const pod = currentPod();
     const from = pod?.connections.at(site) ?? null;
     const peer = pod?.connections.at(to) ?? null;
     if (pod === null || from === null || peer?.incarnation !== toIncarnation || to === site)
@@ -61,10 +61,10 @@ function serveSeat(
     }
     peer.sockets.control?.emit("signal", { from: site, fromIncarnation: from.incarnation, signal });
   });
-  serveTrace(lab, site, guard, own);
-  onSite("disk-lost", async (pod, heard) => {
+  serveTrace(lab, site, guard, currentPod);
+  onSite("disk-lost", async (pod, ack) => {
     await pod.coordinator.forget(site);
-    heard();
+    ack();
   });
   onSite("rejoin", async (pod, answer) => {
     pod.trace.record("coordinator", { kind: "fault", verb: "rejoin", fields: { site }, cause: "planned" });
@@ -81,20 +81,20 @@ const requestMessage = z.tuple([
 ]);
 const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int().min(0).max(10) })]);
 const assistMessage = z.tuple([z.string().max(16)]);
-const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: triedSchema })]);
+const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);
 
 /** Handles events open to any seat, with or without a site: lesson answers and client requests. */
 function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
-  guard.on("answer", choiceMessage, ([{ act, index }], heard) => {
-    const isTaken = lab.conductor?.answer(seatId, act, index) ?? false;
-    if (isTaken) lab.seating.tellWord(seatId);
-    heard(isTaken);
+  guard.on("answer", choiceMessage, ([{ act, index }], ack) => {
+    const isAccepted = lab.conductor?.answer(seatId, act, index) ?? false;
+    if (isAccepted) lab.seating.sendFeedback(seatId);
+    ack(isAccepted);
   });
   guard.on("assist", assistMessage, ([verb]) => lab.conductor?.assist(site, verb));
-  guard.on("tried", triedMessage, ([{ act, tried }], heard) => {
-    const isTaken = lab.conductor?.tried(seatId, act, tried) ?? false;
-    if (isTaken) lab.seating.tellWord(seatId);
-    heard(isTaken);
+  guard.on("tried", triedMessage, ([{ act, tried }], ack) => {
+    const isAccepted = lab.conductor?.tried(seatId, act, tried) ?? false;
+    if (isAccepted) lab.seating.sendFeedback(seatId);
+    ack(isAccepted);
   });
   guard.on("run", requestMessage, async ([request], answer) => {
     const { session, opId, op } = request;
@@ -110,21 +110,21 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
   });
 }
 
-const anything = z.tuple([z.unknown()]);
+const commandMessage = z.tuple([z.unknown()]);
 
 /** Serves one page on the control plane, according to its authenticated role. */
 export function serveControl(
   socket: ControlSocket,
-  binding: Binding,
+  binding: SocketIdentity,
   guard: Guard,
   { version, wallMs }: { readonly version: string; readonly wallMs: () => number },
 ): void {
   const { lab } = binding;
   socket.emit("version", version);
-  guard.on("clock", nothing, (_, answer) => answer(wallMs()));
-  guard.on("command", anything, async ([body], answer) => {
+  guard.on("clock", noArguments, (_, answer) => answer(wallMs()));
+  guard.on("command", commandMessage, async ([body], answer) => {
     // Commands require the lab key.
-    if (binding.as === "console") answer(await runCommand(lab, body).catch(asAnswer));
+    if (binding.as === "console") answer(await runCommand(lab, body).catch(toStorageError));
     else guard.drop("NOT_ALLOWED");
   });
   if (binding.as === "seat") serveSeat(socket, lab, binding, guard);
@@ -132,8 +132,8 @@ export function serveControl(
 }
 
 /** Reports storage errors to the teacher. Anything else is a bug and is rethrown for the log. */
-function asAnswer(error: unknown): Result<never, ApiError> {
-  const trouble = storeTrouble(error);
-  if (trouble === null) throw error;
-  return err(apiError("UNAVAILABLE", trouble));
+function toStorageError(error: unknown): Result<never, ApiError> {
+  const message = publicStoreMessage(error);
+  if (message === null) throw error;
+  return err(apiError("UNAVAILABLE", message));
 }

@@ -20,14 +20,14 @@ const traceMessage = z.compile(
 const clockErrorMs = 10_000;
 
 /** In events. The burst matches what a tab buffers while the server is down. Rejected events are resent. */
-const tracePace = { perSec: 1_000, burst: 20_000 };
+const traceRateLimit = { perSec: 1_000, burst: 20_000 };
 
 const podMessage = z.tuple([podIdSchema]);
 
 /** Receives a seat's trace. `currentPod` returns the pod in which its tab runs a site. */
-export function serveTrace(lab: Lab, site: SiteId, guard: Guard, own: () => Pod | null): void {
+export function serveTrace(lab: Lab, site: SiteId, guard: Guard, currentPod: () => Pod | null): void {
   const now = () => performance.now();
-  const traced = createTokenBucket({ ...tracePace, now });
+  const eventBudget = createTokenBucket({ ...traceRateLimit, now });
   // Each correction re-evaluates a whole act.
   const corrections = createTokenBucket({ perSec: 0.2, burst: 3, now });
 
@@ -36,7 +36,7 @@ export function serveTrace(lab: Lab, site: SiteId, guard: Guard, own: () => Pod 
     [, events, rows]: z.infer<typeof traceMessage>,
     stored: (upTo: number) => void,
   ): void | Promise<void> {
-    if (!traced.take(events.length)) return guard.drop("RATE");
+    if (!eventBudget.take(events.length)) return guard.drop("RATE");
     const latest = trace.nowMs() + clockErrorMs;
     if (events.some((event) => event.site !== site)) return guard.drop("TRACE_SITE");
     if (events.some(({ atMs }) => atMs < -clockErrorMs || atMs > latest)) return guard.drop("TRACE_TIME");
@@ -48,7 +48,7 @@ export function serveTrace(lab: Lab, site: SiteId, guard: Guard, own: () => Pod 
 
   guard.on("trace", traceMessage, (batch, stored) => {
     const [id, events] = batch;
-    const pod = own();
+    const pod = currentPod();
     if (pod === null || (id !== null && pod.id !== id)) return;
     if (events.length > 0) pod.reachability.heard(site);
     return store(pod.trace, batch, stored);

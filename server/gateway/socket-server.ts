@@ -16,8 +16,8 @@ export function createSocketServer(
     hosts,
     metrics,
     isOpen,
-    isOneOfMany,
-  }: { hosts: HostPolicy; metrics: Metrics; isOpen: () => boolean; isOneOfMany: boolean },
+    isMultiServer,
+  }: { hosts: HostPolicy; metrics: Metrics; isOpen: () => boolean; isMultiServer: boolean },
 ): Server {
   return new Server(http, {
     path: socketPath,
@@ -28,14 +28,17 @@ export function createSocketServer(
     // Closes a connection that has joined no namespace by then.
     connectTimeout: 10_000,
     // Detect a dead server sooner when another can take over.
-    ...(isOneOfMany ? { pingInterval: 500, pingTimeout: 1800 } : { pingInterval: 3000, pingTimeout: 4000 }),
+    ...(isMultiServer ? { pingInterval: 500, pingTimeout: 1800 } : { pingInterval: 3000, pingTimeout: 4000 }),
     maxHttpBufferSize: 1_000_000,
     perMessageDeflate: false,
     parser: limitedParser(isOpen, (error) =>
       metrics.count("faultline_messages_dropped_total", { plane: "any", error }),
     ),
     allowRequest: ({ headers }, answer) =>
-      answer(null, isOpen() && hosts.isOurs(headers.host) && hosts.isOwnPage(headers.origin, headers.host)),
+      answer(
+        null,
+        isOpen() && hosts.isOurs(headers.host) && hosts.isSameOrigin(headers.origin, headers.host),
+      ),
   });
 }
 

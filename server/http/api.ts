@@ -3,17 +3,17 @@ import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
 import { languageOf } from "../../lib/lesson/schema";
 import { labCodeSchema, type PodId, podIdSchema } from "../../lib/protocol/ids";
-import type { LessonPicture } from "../../lib/protocol/lab/lesson";
-import type { LabPicture } from "../../lib/protocol/lab/picture";
+import type { LessonSnapshot } from "../../lib/protocol/lab/lesson";
+import type { LabSnapshot } from "../../lib/protocol/lab/picture";
 import type { Recordings } from "../../lib/protocol/lab/recordings";
-import { type Place, seedOf } from "../../lib/protocol/lab/seat";
+import { type SeatAssignment, seedOf } from "../../lib/protocol/lab/seat";
 import { type ApiError, claimRequestSchema } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import type { TraceHeader } from "../../lib/protocol/trace";
 import { problemOf } from "../../lib/scenario/problem";
 import { joinUrls, labUrls } from "../addresses";
 import { apiError } from "../api-error";
-import { type LessonNamed, planLab, sentenceOf } from "../catalogue";
+import { formatProblem, type LessonLookup, planLab } from "../catalogue";
 import type { Config } from "../config";
 import { actRowsOf, classReportOf, reportTokenOf } from "../lab/class/report";
 import { runCommand } from "../lab/commands";
@@ -29,9 +29,9 @@ import { hashSecret, matchesHash } from "../secrets";
 import { type LabStore, traceLines } from "../store/lab-store";
 import { iceServersOf } from "../stun";
 import { turnServers } from "../turn";
-import { bodyBytesMax, readJson, sendError, sendJson, sendWritten } from "./respond";
+import { bodyBytesMax, readJson, sendError, sendJson, sendRawJson } from "./respond";
 import type { Exchange, Route } from "./router";
-import { keyOf, refusalWithout } from "./server-key";
+import { bearerTokenOf, checkServerKey } from "./server-key";
 
 type ApiOptions = {
   readonly config: Config;
@@ -41,7 +41,7 @@ type ApiOptions = {
   readonly metrics: Metrics;
   /** Port that this server listens on, for the built-in STUN responder. */
   readonly port: number;
-  readonly lessonNamed: LessonNamed;
+  readonly lessonNamed: LessonLookup;
 };
 
 const newLabSchema = z.strictObject({
@@ -71,7 +71,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
   function withKey(handle: (lab: Lab, exchange: Exchange) => Promise<void> | void) {
     return withLab(async (lab, exchange) => {
       const { response, visitor } = exchange;
-      const key = keyOf(exchange);
+      const key = bearerTokenOf(exchange);
       if (key === null) return sendError(response, apiError("UNAUTHORIZED"));
       if (matchesHash(key, lab.state().keyHash)) return handle(lab, exchange);
       await rateLimits.wrong(visitor.address);
@@ -82,9 +82,9 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
   /** Like `withLab`, but requires read access to the recordings. */
   function withRecordings(handle: (lab: Lab, exchange: Exchange) => Promise<void> | void) {
     return withLab(async (lab, exchange) => {
-      const secret = keyOf(exchange);
+      const secret = bearerTokenOf(exchange);
       if (secret === null) return sendError(exchange.response, apiError("UNAUTHORIZED"));
-      if (maySeeAgain(lab.state(), secret)) return handle(lab, exchange);
+      if (canReadRecordings(lab.state(), secret)) return handle(lab, exchange);
       await rateLimits.wrong(exchange.visitor.address);
       sendError(exchange.response, apiError("FORBIDDEN"));
     });
@@ -95,10 +95,10 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     const { address } = exchange.visitor;
     const code = labCodeSchema.safeParse(exchange.params.code?.toUpperCase()).data ?? null;
     const lab = code === null ? null : labs.get(code);
-    const key = keyOf(exchange);
+    const key = bearerTokenOf(exchange);
     if (lab !== null && key !== null && matchesHash(key, lab.state().keyHash)) return ok(lab);
     if (code !== null && labs.whyClosed(code) !== null) return err(await labs.missing(code, hasSeat));
-    if (!(await rateLimits.mayAsk(address, code))) return err(apiError("TOO_MANY_REQUESTS"));
+    if (!(await rateLimits.mayLookUp(address, code))) return err(apiError("TOO_MANY_REQUESTS"));
     if (lab === null) await rateLimits.wrong(address);
     else rateLimits.right(address, lab.code);
     if (lab !== null) return ok(lab);
@@ -156,9 +156,9 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
         const acts = actRowsOf(lab.state());
         // Between acts there is no pod to report on.
         if (acts !== null && lab.pods().length === 0) return sendJson(response, 200, { acts });
-        const pod = podAsked(lab, request.url);
+        const pod = requestedPod(lab, request.url);
         if (pod.ok)
-          sendWritten(
+          sendRawJson(
             response,
             200,
             await liveReport(lab, pod.value, { missing: pod.value.missing(), ...(acts && { acts }) }),
@@ -172,19 +172,20 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
 async function createLab(options: ApiOptions, exchange: Exchange): Promise<void> {
   const { config, labs, metrics, rateLimits } = options;
   const { request, response, visitor } = exchange;
-  const refusal = await refusalWithout(config.createKey, exchange, rateLimits);
+  const refusal = await checkServerKey(config.createKey, exchange, rateLimits);
   if (refusal !== null) return sendError(response, refusal);
   const body = await readJson(request, bodyBytesMax + limits.lessonBytes);
   if (!body.ok) return sendError(response, body.error);
   const tooLarge = tooLargeFor(body.value);
   if (tooLarge !== null) return sendError(response, tooLarge);
-  const wish = newLabSchema.safeParse(body.value);
-  if (!wish.success) return sendError(response, apiError("BAD_REQUEST", sentenceOf(problemOf(wish.error))));
-  const plan = planLab(wish.data, options.lessonNamed);
+  const parsed = newLabSchema.safeParse(body.value);
+  if (!parsed.success)
+    return sendError(response, apiError("BAD_REQUEST", formatProblem(problemOf(parsed.error))));
+  const plan = planLab(parsed.data, options.lessonNamed);
   if (!plan.ok) return sendError(response, apiError("BAD_REQUEST", plan.error));
   if (!(await rateLimits.mayCreate(visitor.address)))
     return sendError(response, apiError("TOO_MANY_REQUESTS"));
-  const title = wish.data.title || (plan.value.lesson?.name ?? wish.data.scenario ?? "");
+  const title = parsed.data.title || (plan.value.lesson?.name ?? parsed.data.scenario ?? "");
   const { code, key, replayToken } = await labs.create({ ...plan.value, title });
   metrics.count("faultline_labs_created_total");
   rateLimits.right(visitor.address, code);
@@ -210,14 +211,15 @@ async function claim(
 ): Promise<void> {
   const { config, metrics, rateLimits } = options;
   const body = await readJson(request);
-  const wish = claimRequestSchema.safeParse(body.ok ? body.value : null);
-  const lab = await find(wish.data?.seatId !== undefined);
+  const parsed = claimRequestSchema.safeParse(body.ok ? body.value : null);
+  const lab = await find(parsed.data?.seatId !== undefined);
   if (!lab.ok) return sendError(response, lab.error);
   if (!(await rateLimits.mayClaim(visitor.address)))
     return sendError(response, apiError("TOO_MANY_REQUESTS"));
   if (!body.ok) return sendError(response, body.error);
-  if (!wish.success) return sendError(response, apiError("BAD_REQUEST", sentenceOf(problemOf(wish.error))));
-  const claimed = await lab.value.seating.claim(wish.data);
+  if (!parsed.success)
+    return sendError(response, apiError("BAD_REQUEST", formatProblem(problemOf(parsed.error))));
+  const claimed = await lab.value.seating.claim(parsed.data);
   if (!claimed.ok) return sendError(response, claimed.error);
   metrics.count("faultline_seats_claimed_total");
   const turn = turnServers(config.turn, claimed.value.seatId, Date.now());
@@ -226,14 +228,14 @@ async function claim(
 }
 
 /** Repeats the seat's place at the top level, where scripts for the first release look for it. */
-function siteIn(place: Place) {
+function siteIn(place: SeatAssignment) {
   return place.part === "site" ? { pod: place.pod, index: place.index } : {};
 }
 
 /** Requires the report token, which participants get in the fragment of the report's URL. */
 async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: Exchange): Promise<void> {
   const { response, visitor } = exchange;
-  const token = keyOf(exchange);
+  const token = bearerTokenOf(exchange);
   if (token === null) return sendError(response, apiError("UNAUTHORIZED", "The report's token is missing."));
   if (!matchesHash(token, hashSecret(reportTokenOf(lab.state())))) {
     await rateLimits.wrong(visitor.address);
@@ -260,19 +262,19 @@ async function command(lab: Lab, { request, response }: Exchange): Promise<void>
 }
 
 /** The pod that `?pod=` names; it may be left out where there is only one. */
-function podAsked(lab: Lab, url: string | undefined): Result<Pod, ApiError> {
-  const asked = new URL(url ?? "/", "http://lab").searchParams.get("pod");
+function requestedPod(lab: Lab, url: string | undefined): Result<Pod, ApiError> {
+  const requested = new URL(url ?? "/", "http://lab").searchParams.get("pod");
   const pods = lab.pods();
   const [only] = pods;
-  if (asked === null && pods.length === 1 && only !== undefined) return ok(only);
-  const id = podIdSchema.safeParse(asked);
+  if (requested === null && pods.length === 1 && only !== undefined) return ok(only);
+  const id = podIdSchema.safeParse(requested);
   const pod = id.success ? lab.pod(id.data) : null;
   if (pod !== null) return ok(pod);
   return err(apiError("BAD_REQUEST", `pod: expected one of ${pods.map((each) => each.id).join(", ")}.`));
 }
 
 /** The lab state that is visible without a key. */
-function publicState({ code, title, phase, pods, lesson }: LabPicture) {
+function publicState({ code, title, phase, pods, lesson }: LabSnapshot) {
   return {
     code,
     title,
@@ -297,17 +299,17 @@ function publicState({ code, title, phase, pods, lesson }: LabPicture) {
 }
 
 /** Where a class is in its lesson; `act` is null in the lobby. */
-function lessonState({ name, acts, act }: LessonPicture) {
+function lessonState({ name, acts, act }: LessonSnapshot) {
   const title = acts[act?.index ?? -1]?.title ?? "";
   return {
     name,
-    acts: acts.map(({ id, title: called, minutes }) => ({ id, title: called, minutes })),
+    acts: acts.map(({ id, title: actTitle, minutes }) => ({ id, title: actTitle, minutes })),
     act: act && { id: act.id, title, index: act.index, step: act.step },
   };
 }
 
 /** Recordings are readable with the lab key, the replay token or the class report token. */
-function maySeeAgain(lab: LabState, secret: string): boolean {
+function canReadRecordings(lab: LabState, secret: string): boolean {
   const hashes = [lab.keyHash, lab.replayTokenHash, hashSecret(reportTokenOf(lab))];
   return hashes.some((hash) => matchesHash(secret, hash));
 }
@@ -328,12 +330,13 @@ function recordingsOf({ title, code, pods, class: running }: LabState): Recordin
 
 /** The recorded pod that `?pod=` names; it may be left out where only one can be meant. */
 function recordedPod(lab: Lab, url: string | undefined): Result<PodId, ApiError> {
-  const asked = new URL(url ?? "/", "http://lab").searchParams.get("pod");
+  const requested = new URL(url ?? "/", "http://lab").searchParams.get("pod");
   const recorded = lab.state().pods.map(({ id }) => id);
-  const atWork = lab.pods().map(({ id }) => id);
-  const [only] = atWork.length === 1 ? atWork : recorded;
-  if (asked === null && only !== undefined && (atWork.length === 1 || recorded.length === 1)) return ok(only);
-  const id = podIdSchema.safeParse(asked);
+  const livePods = lab.pods().map(({ id }) => id);
+  const [only] = livePods.length === 1 ? livePods : recorded;
+  if (requested === null && only !== undefined && (livePods.length === 1 || recorded.length === 1))
+    return ok(only);
+  const id = podIdSchema.safeParse(requested);
   if (id.success && recorded.includes(id.data)) return ok(id.data);
   return err(apiError("BAD_REQUEST", `pod: expected one of ${recorded.join(", ")}.`));
 }
@@ -357,7 +360,9 @@ function traceHeader(lab: Lab, pod: PodId): TraceHeader {
 async function sendTrace(exchange: Exchange, store: LabStore, lab: Lab, pod: PodId): Promise<void> {
   const { response } = exchange;
   // Students can open the replay from the report. Only the teacher's own download keeps removed text.
-  const masked = matchesHash(keyOf(exchange) ?? "", lab.state().keyHash) ? [] : lab.state().removedText;
+  const masked = matchesHash(bearerTokenOf(exchange) ?? "", lab.state().keyHash)
+    ? []
+    : lab.state().removedText;
   await lab.pod(pod)?.trace.flush();
   response.writeHead(200, {
     "Content-Type": "application/x-ndjson; charset=utf-8",

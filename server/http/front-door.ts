@@ -5,7 +5,7 @@ import { socketPath } from "../../lib/protocol/lab/wire";
 import type { HostPolicy } from "../addresses";
 import { apiError } from "../api-error";
 import type { Metrics } from "../metrics";
-import { storeTrouble } from "../start-error";
+import { publicStoreMessage } from "../start-error";
 import { sendError } from "./respond";
 import type { Router } from "./router";
 
@@ -17,7 +17,7 @@ export type PageHandler = (
 ) => Promise<void>;
 
 /** Entry point for all HTTP requests except Socket.IO's. Responds 503 until the API and pages are ready. */
-type FrontDoor = {
+type RequestDispatcher = {
   readonly listener: (request: IncomingMessage, response: ServerResponse) => void;
   readonly setApi: (api: Router) => void;
   readonly setPages: (pages: PageHandler) => void;
@@ -25,12 +25,12 @@ type FrontDoor = {
 };
 
 /** Checks `Host` and `Origin`, sets security headers, then dispatches to the API or the pages. */
-export function createFrontDoor(options: {
+export function createRequestDispatcher(options: {
   readonly hosts: HostPolicy;
   readonly dev: boolean;
   readonly metrics: Metrics;
   readonly onError: (error: unknown) => void;
-}): FrontDoor {
+}): RequestDispatcher {
   const { hosts, metrics } = options;
   let api: Router | null = null;
   let pages: PageHandler | null = null;
@@ -40,15 +40,15 @@ export function createFrontDoor(options: {
     return pages === null ? "The pages are still being prepared." : null;
   }
 
-  async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  async function dispatch(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { method = "GET", headers } = request;
     if (!hosts.isOurs(headers.host)) {
       const why = "This host name is not allowed. Add it to PUBLIC_URL or ALLOWED_HOSTS.";
       return sendError(response, apiError("FORBIDDEN", why));
     }
     const nonce = setSecurityHeaders(request, response, options);
-    const changes = method !== "GET" && method !== "HEAD";
-    if (changes && !hosts.isOwnPage(headers.origin, headers.host)) {
+    const isMutation = method !== "GET" && method !== "HEAD";
+    if (isMutation && !hosts.isSameOrigin(headers.origin, headers.host)) {
       return sendError(response, apiError("FORBIDDEN", "Cross-origin requests are not allowed."));
     }
     if (api !== null && (await api(request, response))) {
@@ -63,12 +63,12 @@ export function createFrontDoor(options: {
 
   return {
     listener(request, response) {
-      answer(request, response).catch((error: unknown) => {
+      dispatch(request, response).catch((error: unknown) => {
         // The client aborted the request, which is not a server error.
         if (request.destroyed && !request.complete) return;
         options.onError(error);
         if (response.headersSent) response.destroy();
-        else sendError(response, apiError("UNAVAILABLE", storeTrouble(error) ?? undefined));
+        else sendError(response, apiError("UNAVAILABLE", publicStoreMessage(error) ?? undefined));
       });
     },
     setApi(router) {
@@ -82,7 +82,7 @@ export function createFrontDoor(options: {
 }
 
 /** Only `/solo?embed` may be framed by other sites. It runs entirely in the browser and has no access to a lab. */
-function isForFrames(url = "/"): boolean {
+function isEmbeddable(url = "/"): boolean {
   const [path, query] = url.split("?", 2);
   return path === "/solo" && new URLSearchParams(query).has("embed");
 }
@@ -98,7 +98,7 @@ function setSecurityHeaders(
 ): string {
   const nonce = randomBytes(16).toString("base64");
   const host = request.headers.host ?? "";
-  const isFramed = isForFrames(request.url);
+  const isFramed = isEmbeddable(request.url);
   const policy = [
     "default-src 'none'",
     // WebAssembly is for the sandbox of merge functions. `eval` stays forbidden.

@@ -2,11 +2,11 @@ import { monitorEventLoopDelay } from "node:perf_hooks";
 import type { Config } from "../config";
 import type { Metrics } from "../metrics";
 import type { RateLimits } from "../rate-limits";
-import { storeTrouble } from "../start-error";
+import { publicStoreMessage } from "../start-error";
 import type { LabStore } from "../store/lab-store";
 import { sendError, sendJson } from "./respond";
 import type { Route } from "./router";
-import { refusalWithout } from "./server-key";
+import { checkServerKey } from "./server-key";
 
 /** How often the delay of the event loop is sampled. Each reading includes this time, so it is subtracted. */
 const loopEveryMs = 10;
@@ -49,7 +49,7 @@ export function healthRoutes(options: {
       path: "/metrics",
       async handle(exchange) {
         const { response } = exchange;
-        const refusal = await refusalWithout(options.config.metricsKey, exchange, options.rateLimits);
+        const refusal = await checkServerKey(options.config.metricsKey, exchange, options.rateLimits);
         if (refusal !== null) return sendError(response, refusal);
         const text = await metrics.registry.metrics();
         response.writeHead(200, { "Content-Type": metrics.registry.contentType });
@@ -73,22 +73,22 @@ function measureProcess(metrics: Metrics): void {
   metrics.gauge("process_resident_memory_bytes", () => process.memoryUsage.rss());
 }
 
-const lookEveryMs = 1_000;
+const probeCacheMs = 1_000;
 
 /**
  * Creates a probe that resolves to null if the store is writable, or to an error message. The endpoint is public and
  * each probe is a durable write that competes with epoch writes, so the result is cached for a second.
  */
-export function createStoreLook(store: Pick<LabStore, "check">, now: () => number) {
-  let lookedAt = Number.NEGATIVE_INFINITY;
-  let found: Promise<string | null> = Promise.resolve(null);
+export function createStoreProbe(store: Pick<LabStore, "check">, now: () => number) {
+  let probedAt = Number.NEGATIVE_INFINITY;
+  let cached: Promise<string | null> = Promise.resolve(null);
   return (): Promise<string | null> => {
-    if (now() - lookedAt < lookEveryMs) return found;
-    lookedAt = now();
-    found = store.check().then(
+    if (now() - probedAt < probeCacheMs) return cached;
+    probedAt = now();
+    cached = store.check().then(
       () => null,
-      (error: unknown) => storeTrouble(error) ?? "The labs cannot be stored.",
+      (error: unknown) => publicStoreMessage(error) ?? "The labs cannot be stored.",
     );
-    return found;
+    return cached;
   };
 }

@@ -10,7 +10,7 @@ import type { Config } from "../config";
 import { nextBuild, pageDataPath, root } from "../place";
 import type { PageHandler } from "./front-door";
 import { sendError } from "./respond";
-import { createTurns } from "./router";
+import { createFairQueue } from "./router";
 import { withoutTrailingPunctuation } from "./trailing-punctuation";
 import { visitorOf } from "./visitor";
 
@@ -49,7 +49,7 @@ export async function startPages(
 
   await warmUp(render);
   const assets = staticAssets();
-  const inTurn = createTurns();
+  const enqueue = createFairQueue();
   return async (request, response, nonce) => {
     const { method, url = "/" } = request;
     // There are no Server Actions, so Next never needs to parse a request body.
@@ -58,7 +58,7 @@ export async function startPages(
     if (assets.has(path)) return render(request, response, nonce);
     if (path.startsWith(staticPrefix) && path.endsWith(".js")) return sendReload(response);
     // One render starts per turn of the event loop, so heartbeats are handled while a whole class joins.
-    const isAccepted = await inTurn(visitor(request).address, () => render(request, response, nonce));
+    const isAccepted = await enqueue(visitor(request).address, () => render(request, response, nonce));
     if (!isAccepted) sendError(response, apiError("TOO_MANY_REQUESTS"));
   };
 }

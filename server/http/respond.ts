@@ -7,11 +7,11 @@ import { apiError, statusOf } from "../api-error";
 
 /** Sends an uncacheable JSON response. */
 export function sendJson(response: ServerResponse, status: number, body: unknown): void {
-  sendWritten(response, status, JSON.stringify(body));
+  sendRawJson(response, status, JSON.stringify(body));
 }
 
 /** Like `sendJson`, for a body that is already serialised. */
-export function sendWritten(response: ServerResponse, status: number, json: string | Uint8Array): void {
+export function sendRawJson(response: ServerResponse, status: number, json: string | Uint8Array): void {
   response.writeHead(status, {
     "Content-Type": "application/json; charset=utf-8",
     "Cache-Control": "no-store",
@@ -35,20 +35,20 @@ export async function readJson(
   request: IncomingMessage,
   bytesMax = bodyBytesMax,
 ): Promise<Result<unknown, ApiError>> {
-  const pieces: Buffer[] = [];
+  const chunks: Buffer[] = [];
   let bytes = 0;
   // By default, leaving the loop destroys the connection before the error can be sent.
-  for await (const piece of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
-    bytes += piece.length;
+  for await (const chunk of request.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
     if (bytes > bytesMax) {
       request.resume();
       return err(apiError("TOO_LARGE"));
     }
-    pieces.push(piece);
+    chunks.push(chunk);
   }
   if (bytes === 0) return ok({});
   try {
-    const body: unknown = JSON.parse(Buffer.concat(pieces).toString("utf8"));
+    const body: unknown = JSON.parse(Buffer.concat(chunks).toString("utf8"));
     return nestsDeeper(body, limits.messageDepth)
       ? err(apiError("BAD_REQUEST", `The body nests deeper than ${limits.messageDepth} levels.`))
       : ok(body);

@@ -24,22 +24,22 @@ export type Router = (request: IncomingMessage, response: ServerResponse) => Pro
 /** Routes by method and path. Unknown paths under `/api/` get a JSON 404. */
 export function createRouter(config: Pick<Config, "trustProxy">, routes: readonly Route[]): Router {
   const table = routes.map((route) => ({ ...route, pattern: patternOf(route.path) }));
-  const inTurn = createTurns();
+  const enqueue = createFairQueue();
   return async (request, response) => {
     const path = (request.url ?? "/").split("?", 1)[0] ?? "/";
-    const meant = table.filter(({ pattern }) => pattern.test(path));
+    const matching = table.filter(({ pattern }) => pattern.test(path));
     const method = request.method === "HEAD" ? "GET" : request.method;
-    const route = meant.find((each) => each.method === method);
+    const route = matching.find((each) => each.method === method);
     if (route !== undefined) {
       const params = route.pattern.exec(path)?.groups ?? {};
       const visitor = visitorOf(config, request.headers, request.socket.remoteAddress);
       const exchange = { request, response, visitor, params };
-      const isHeard = await inTurn(visitor.address, () => route.handle(exchange));
-      if (!isHeard) sendError(response, apiError("TOO_MANY_REQUESTS"));
+      const isAccepted = await enqueue(visitor.address, () => route.handle(exchange));
+      if (!isAccepted) sendError(response, apiError("TOO_MANY_REQUESTS"));
       return true;
     }
-    if (meant.length === 0 && !path.startsWith("/api/")) return false;
-    const allowed = meant.map((each) => each.method).join(" or ");
+    if (matching.length === 0 && !path.startsWith("/api/")) return false;
+    const allowed = matching.map((each) => each.method).join(" or ");
     const why = allowed === "" ? "There is no such endpoint." : `This endpoint accepts ${allowed} only.`;
     sendError(response, apiError("NOT_FOUND", why));
     return true;
@@ -51,31 +51,31 @@ function patternOf(path: string): RegExp {
 }
 
 /** Queue limit per address, above what a whole school behind one NAT sends at once. */
-const mostWaiting = 2_000;
+const maxQueuedPerAddress = 2_000;
 
 /** Queues `work` for an address. Resolves to false, without running it, if that queue is full. */
-type Turns = (address: string, work: () => unknown) => Promise<boolean>;
+type FairQueue = (address: string, work: () => unknown) => Promise<boolean>;
 
 /**
  * Fair queueing: starts one request at a time, round-robin by address, and yields to sockets in between. A flooding
  * client delays only its own address, and not for long, since a browser sends one request at a time per connection.
  */
-export function createTurns(): Turns {
+export function createFairQueue(): FairQueue {
   /** Queued requests by address, in round-robin order. */
-  const line = new Map<string, (() => Promise<void>)[]>();
+  const queues = new Map<string, (() => Promise<void>)[]>();
   let isWorking = false;
 
   function next(): (() => Promise<void>) | undefined {
-    const [first] = line;
+    const [first] = queues;
     if (first === undefined) return undefined;
     const [address, waiting] = first;
     const work = waiting.shift();
-    line.delete(address);
-    if (waiting.length > 0) line.set(address, waiting);
+    queues.delete(address);
+    if (waiting.length > 0) queues.set(address, waiting);
     return work;
   }
 
-  async function workOff(): Promise<void> {
+  async function drain(): Promise<void> {
     if (isWorking) return;
     isWorking = true;
     for (let work = next(); work !== undefined; work = next()) {
@@ -86,8 +86,8 @@ export function createTurns(): Turns {
   }
 
   return (address, work) => {
-    const waiting = line.get(address) ?? [];
-    if (waiting.length >= mostWaiting) return Promise.resolve(false);
+    const waiting = queues.get(address) ?? [];
+    if (waiting.length >= maxQueuedPerAddress) return Promise.resolve(false);
     return new Promise((resolve, reject) => {
       waiting.push(async () => {
         try {
@@ -97,8 +97,8 @@ export function createTurns(): Turns {
           reject(error);
         }
       });
-      line.set(address, waiting);
-      void workOff();
+      queues.set(address, waiting);
+      void drain();
     });
   };
 }

@@ -5,7 +5,7 @@ import { hashSecret, matchesHash } from "../secrets";
 import type { Exchange } from "./router";
 
 /** The request's bearer token, unverified. */
-export function keyOf({ request }: Pick<Exchange, "request">): string | null {
+export function bearerTokenOf({ request }: Pick<Exchange, "request">): string | null {
   return /^Bearer (\S{1,200})$/.exec(request.headers.authorization ?? "")?.[1] ?? null;
 }
 
@@ -13,16 +13,16 @@ export function keyOf({ request }: Pick<Exchange, "request">): string | null {
  * Checks an operator key. Returns null if it matches or none is configured. Failed attempts are rate-limited, as for
  * lab keys.
  */
-export async function refusalWithout(
+export async function checkServerKey(
   key: string | null,
   exchange: Exchange,
   rateLimits: RateLimits,
 ): Promise<ApiError | null> {
   if (key === null) return null;
-  const given = keyOf(exchange);
+  const given = bearerTokenOf(exchange);
   if (given === null) return apiError("UNAUTHORIZED", "This request requires the server's key.");
   const { address } = exchange.visitor;
-  if (!(await rateLimits.mayAsk(address, null))) return apiError("TOO_MANY_REQUESTS");
+  if (!(await rateLimits.mayLookUp(address, null))) return apiError("TOO_MANY_REQUESTS");
   if (matchesHash(given, hashSecret(key))) return null;
   await rateLimits.wrong(address);
   return apiError("FORBIDDEN", "That is not this server's key.");

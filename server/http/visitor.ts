@@ -12,7 +12,7 @@ export type Visitor = {
 /** Headers of requests proxied by a peer server, whose `x-forwarded-*` values are trusted. */
 const forwarded = new WeakSet<IncomingHttpHeaders>();
 
-export function believeForwarded(headers: IncomingHttpHeaders): void {
+export function trustForwarded(headers: IncomingHttpHeaders): void {
   forwarded.add(headers);
 }
 

@@ -4,11 +4,11 @@ import { unreachable } from "../../lib/kernel/assert";
 import { ok, type Result } from "../../lib/kernel/result";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
-import type { PodPicture } from "../../lib/protocol/lab/picture";
+import type { PodSnapshot } from "../../lib/protocol/lab/picture";
 import type { ApiError, CommandDone } from "../../lib/protocol/lab/wire";
 import { homeProblem } from "../../lib/scenario/plan";
 import { problemOf } from "../../lib/scenario/problem";
-import { cityOf, sentenceOf } from "../catalogue";
+import { cityOf, formatProblem } from "../catalogue";
 import { pushFaults } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { Lab } from "./lab";
@@ -38,13 +38,13 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
           verb,
           pods.map((pod) => pod.picture()),
           answer.value.unreached.length === 0,
-          pods.flatMap((pod) => closedIn(lab, pod)),
+          pods.flatMap((pod) => disconnectedSites(lab, pod)),
         );
   return ok({ tookMs: Math.round(performance.now() - startedAt), ...answer.value, follows });
 }
 
 /** Claimed sites whose tab is disconnected. No verb can bring them back. */
-function closedIn(lab: Lab, { id, connections }: Pod): readonly SiteId[] {
+function disconnectedSites(lab: Lab, { id, connections }: Pod): readonly SiteId[] {
   const state = lab.state();
   return podOf(state, id).sites.filter(
     (site) => seatAt(state, id, site) !== null && connections.at(site) === null,
@@ -53,32 +53,32 @@ function closedIn(lab: Lab, { id, connections }: Pod): readonly SiteId[] {
 
 function parseCommand(lab: Lab, body: unknown): Result<Command, ApiError> {
   const target = commandTargetSchema.safeParse(body);
-  if (!target.success) return refuse(sentenceOf(problemOf(target.error)));
+  if (!target.success) return refuse(formatProblem(problemOf(target.error)));
   const { pod: podId, ...rest } = target.data;
   const parsed = commandVerbSchema.safeParse(rest);
-  if (!parsed.success) return refuse(sentenceOf(problemOf(parsed.error)));
+  if (!parsed.success) return refuse(formatProblem(problemOf(parsed.error)));
   const verb: CommandVerb = parsed.data;
   if (isClassVerb(verb)) return ok({ verb, pods: null });
   const all = lab.pods();
   const chosen = podId === undefined ? all : all.filter(({ id }) => id === podId);
   if (podId !== undefined && chosen.length === 0) return refuse(`pod: there is no ${podId}.`);
   if (chosen.length === 0) return refuse("No act has started, so there is no cluster yet.");
-  const homeless = verb.do === "op" ? homeProblem(verb, lab.state().sites) : null;
-  return homeless === null ? concerned(lab, chosen, verb) : refuse(sentenceOf(homeless));
+  const problem = verb.do === "op" ? homeProblem(verb, lab.state().sites) : null;
+  return problem === null ? selectPods(lab, chosen, verb) : refuse(formatProblem(problem));
 }
 
 /** Narrows a command to the pods that have every node that it names. */
-function concerned(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Command, ApiError> {
+function selectPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Result<Command, ApiError> {
   const named = nodesNamed(verb);
   const sitesOf = ({ id }: Pod): readonly string[] => podOf(lab.state(), id).sites;
   const known = pods.filter((pod) => named.every((node) => isOutsider(node) || sitesOf(pod).includes(node)));
   const [only] = pods;
   if (known.length === 0 && only !== undefined) {
-    const stranger = named.find((node) => !isOutsider(node) && !sitesOf(only).includes(node)) ?? named[0];
-    return refuse(`${stranger} is not a site of ${only.id}: it has ${sitesOf(only).join(", ")}.`);
+    const unknownNode = named.find((node) => !isOutsider(node) && !sitesOf(only).includes(node)) ?? named[0];
+    return refuse(`${unknownNode} is not a site of ${only.id}: it has ${sitesOf(only).join(", ")}.`);
   }
-  const isOfOne = named.some((node) => !isOutsider(node)) || verb.do === "op";
-  if (known.length > 1 && isOfOne) {
+  const needsSinglePod = named.some((node) => !isOutsider(node)) || verb.do === "op";
+  if (known.length > 1 && needsSinglePod) {
     return refuse(
       `pod: several pods have a site with that name, so specify one of ${known.map(({ id }) => id).join(", ")}.`,
     );
@@ -110,22 +110,22 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       const frozen = verb.do === "freeze";
       await lab.log.commit({ type: "frozen", frozen });
       for (const pod of lab.pods()) pod.traffic.setFrozen(frozen);
-      return heardByAll(lab);
+      return broadcastAndConfirm(lab);
     }
     case "lock":
     case "unlock":
       await lab.log.commit({ type: "locked", locked: verb.do === "lock" });
-      return heardByAll(lab);
+      return broadcastAndConfirm(lab);
     case "phase":
       await lab.log.commit({ type: "phase", name: verb.name });
-      return heardByAll(lab);
+      return broadcastAndConfirm(lab);
     case "removeText":
     case "restoreText": {
       const { id } = verb;
       const isKnown = lab.state().removedText.includes(id) || (await lab.studentText.has(id));
       if (!isKnown) return refuse("id: no student text has this id.");
       await lab.log.commit({ type: "text-moderated", id, isRemoved: verb.do === "removeText" });
-      return heardByAll(lab);
+      return broadcastAndConfirm(lab);
     }
     case "addBots": {
       const refused = await lab.crowd.add(verb.count);
@@ -152,7 +152,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
 }
 
 /** Socket.IO preserves order, so a tab that confirms the faults has also received the preceding snapshot. */
-async function heardByAll(lab: Lab): Promise<VerbAnswer> {
+async function broadcastAndConfirm(lab: Lab): Promise<VerbAnswer> {
   lab.show();
   const unreached = await Promise.all(
     lab.pods().map((pod) => pushFaults(pod.connections.all(), podOf(lab.state(), pod.id).faults)),
@@ -163,8 +163,8 @@ async function heardByAll(lab: Lab): Promise<VerbAnswer> {
 /** Describes a command's effect for the teacher, or returns null if it is obvious. */
 export function consequenceOf(
   verb: PodVerb,
-  [pod]: readonly PodPicture[],
-  isHeardByAll: boolean,
+  [pod]: readonly PodSnapshot[],
+  allConfirmed: boolean,
   closed: readonly SiteId[] = [],
 ): string | null {
   if (pod === undefined) return null;
@@ -175,7 +175,7 @@ export function consequenceOf(
     return more.length === 0
       ? `Healed. ${first} is still unreachable: its tab is closed or offline.`
       : `Healed. ${closed.length} cities are still unreachable: their tabs are closed or offline.`;
-  return isHeardByAll
+  return allConfirmed
     ? "Every city is up and connected, and all clocks are correct."
     : "Everything else is healed.";
 }

@@ -1,7 +1,7 @@
 import type { Formation } from "../../lib/lesson/formation";
 import type { Progress } from "../../lib/lesson/state";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
-import type { LabPicture } from "../../lib/protocol/lab/picture";
+import type { LabSnapshot } from "../../lib/protocol/lab/picture";
 import type { Bots } from "../bots/bots";
 import type { ServerClock } from "../clock";
 import { type ControlPlane, consolesRoom, screensRoom } from "../gateway/rooms";
@@ -9,12 +9,12 @@ import type { Metrics } from "../metrics";
 import { closeSeat } from "../pod/connections";
 import { createPod, type Pod, type PodOptions } from "../pod/pod";
 import type { LabStore, TraceSummary } from "../store/lab-store";
-import { type Broadcast, createBroadcast, uncrowded } from "./broadcast";
+import { type Broadcast, createBroadcast, pruneHealthyLinks } from "./broadcast";
 import { type Conductor, createConductor, progressOf } from "./class/conductor";
-import { type Crowd, createCrowd } from "./class/crowd";
+import { createLabBots, type LabBots } from "./class/crowd";
 import { createPastActs, type PastActs } from "./class/past-acts";
-import { classPicture, createWords } from "./class/picture";
-import { redactPicture } from "./redact";
+import { classSnapshot, createFeedbackTracker } from "./class/picture";
+import { redactSnapshot } from "./redact";
 import { createSeating, type Seating } from "./seating";
 import type { LabLog, LabState } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
@@ -29,10 +29,10 @@ export type Lab = {
   readonly seating: Seating;
   /** Leads the class through its lesson; null in a lab without one. */
   readonly conductor: Conductor | null;
-  readonly crowd: Crowd;
+  readonly crowd: LabBots;
   readonly pastActs: PastActs;
   readonly studentText: StudentTextIndex;
-  readonly picture: () => LabPicture;
+  readonly picture: () => LabSnapshot;
   /** Subscribes a page to snapshots. */
   readonly welcome: Broadcast["welcome"];
   /** Broadcasts a snapshot immediately. */
@@ -52,7 +52,7 @@ export type LabOptions = {
   readonly isSettling: PodOptions["isSettling"];
 };
 
-const nothingTraced: TraceSummary = { events: 0, lastE: {} };
+const emptyTraceSummary: TraceSummary = { events: 0, lastE: {} };
 
 /** Starts a lab from its event log. */
 export async function openLab(options: LabOptions): Promise<Lab> {
@@ -76,13 +76,13 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     ...{ log, openPod, onChange, wallMs: clock.wall, onError: options.onError },
     pod: (id) => pods.get(id) ?? null,
 
-    wordFor: (seat) => words.of(seat),
+    feedbackFor: (seat) => feedback.of(seat),
   });
 
-  const crowd = createCrowd({ ...options, seating });
+  const crowd = createLabBots({ ...options, seating });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
-  const words = createWords({ state, clock, pods: allPods, tell: seating.tellWord });
+  const feedback = createFeedbackTracker({ state, clock, pods: allPods, tell: seating.sendFeedback });
 
   function startPod(id: PodId, summary: TraceSummary): void {
     pods.set(id, createPod({ ...options, id, summary, onChange, onDrift }));
@@ -99,7 +99,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
         ...{ id: played.act, cluster: formed.cluster, customers: [...formed.customers] },
       };
     const durable = log.commit({ type: "pod-opened", pod: id, sites, atMs: clock.wall(), act });
-    startPod(id, nothingTraced);
+    startPod(id, emptyTraceSummary);
     return durable;
   }
 
@@ -124,7 +124,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     return isClass && pod !== undefined ? progressOf(pod, state()) : null;
   }
 
-  function picture(): LabPicture {
+  function picture(): LabSnapshot {
     const { title, phase, locked, frozen, expiresAtMs, removedText } = state();
     const expiresAt = new Date(expiresAtMs).toISOString();
     const original = {
@@ -134,10 +134,10 @@ export async function openLab(options: LabOptions): Promise<Lab> {
       locked,
       frozen,
       expiresAt,
-      ...classPicture(state(), seating, progress(), allPods()[0]),
-      pods: allPods().map((pod) => uncrowded(pod.picture())),
+      ...classSnapshot(state(), seating, progress(), allPods()[0]),
+      pods: allPods().map((pod) => pruneHealthyLinks(pod.picture())),
     };
-    return redactPicture(original, removedText);
+    return redactSnapshot(original, removedText);
   }
 
   const open = state().pods.filter(({ isClosed }) => !isClosed);
@@ -174,7 +174,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     async close(ended) {
       conductor?.close();
       crowd.close();
-      words.close();
+      feedback.close();
       broadcast.close();
       const operators = [consolesRoom(code), screensRoom(code)];
       if (ended) {

@@ -13,12 +13,12 @@ import type { LabStore } from "../store/lab-store";
 import { isFenced } from "../store/redis";
 import type { LabEventOf } from "./events";
 import { type Lab, type LabOptions, openLab } from "./lab";
-import { createdLab, createLabLog, foldLab } from "./state";
+import { createLabLog, foldLab, initialLabState } from "./state";
 
 /** All labs of this server. */
 export type Labs = {
   /** Creates a lab. Its key and replay token are returned only here. */
-  readonly create: (wish: NewLab) => Promise<CreatedLab>;
+  readonly create: (plan: NewLab) => Promise<CreatedLab>;
   /** The lab of that code; null when there is none, or it has expired. */
   readonly get: (code: LabCode) => Lab | null;
   /** A user-facing reason why an existing lab cannot be opened, or null. */
@@ -49,7 +49,7 @@ export type LabsOptions = {
   readonly control: ControlPlane;
   readonly onError: (error: unknown, lab?: LabCode) => void;
   /** Lifecycle events, for logging. */
-  readonly onNews: (news: "created" | "erased", lab: LabCode) => void;
+  readonly onLifecycle: (news: "created" | "erased", lab: LabCode) => void;
   readonly metrics: Metrics;
   readonly bots: Bots;
   readonly isSettling: LabOptions["isSettling"];
@@ -59,9 +59,9 @@ export type LabsOptions = {
 
 const sweepEveryMs = 5_000;
 /** Time for pages to reconnect: their longest retry interval plus connection set-up. */
-export const comesBackMs = 3_000;
+export const reconnectGraceMs = 3_000;
 
-const notHere =
+const labMissingMessage =
   "The server cannot find this lab at the moment: it may have been started without its data. This tab's data is safe.";
 
 /** Loads the stored labs. An unreadable lab is reported and skipped. */
@@ -78,12 +78,12 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
   const unreadable = new Map<LabCode, number>();
   const sweeping = setInterval(sweep, sweepEveryMs);
   /** Serialises `open` and `drop` per lab. */
-  const turns = new Map<LabCode, Promise<void>>();
+  const pending = new Map<LabCode, Promise<void>>();
 
   const errorsOf = (code: LabCode) => (error: unknown) => onError(error, code);
 
   /** Expiry uses the system clock, because `clock.wall()` stops while the computer sleeps. */
-  function isOver(lab: Lab): boolean {
+  function isExpired(lab: Lab): boolean {
     return lab.state().expiresAtMs <= Date.now();
   }
 
@@ -92,11 +92,11 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     await lab.close(true);
     await store.erase(lab.code);
     await ownership?.release(lab.code);
-    options.onNews("erased", lab.code);
+    options.onLifecycle("erased", lab.code);
   }
 
   function sweep(): void {
-    for (const lab of labs.values()) if (isOver(lab)) void erase(lab).catch(errorsOf(lab.code));
+    for (const lab of labs.values()) if (isExpired(lab)) void erase(lab).catch(errorsOf(lab.code));
     for (const [code, endsAtMs] of unreadable) {
       if (endsAtMs > Date.now()) continue;
       unreadable.delete(code);
@@ -133,15 +133,19 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     else
       labs.set(
         code,
-        await openLab({ ...options, onError: errorsOf(code), log: createLabLog(store, createdLab(created)) }),
+        await openLab({
+          ...options,
+          onError: errorsOf(code),
+          log: createLabLog(store, initialLabState(created)),
+        }),
       );
-    options.onNews("created", code);
+    options.onLifecycle("created", code);
     return { code, key, replayToken };
   }
 
   async function load(code: LabCode): Promise<void> {
     const loadedAt = clock.now();
-    const isSettling = () => options.isSettling() || clock.now() - loadedAt < comesBackMs;
+    const isSettling = () => options.isSettling() || clock.now() - loadedAt < reconnectGraceMs;
     try {
       const events = await store.read(code);
       if (events.length === 0) return;
@@ -154,13 +158,13 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     }
   }
 
-  function inTurn(code: LabCode, work: () => Promise<void>): Promise<void> {
-    const before = turns.get(code);
+  function runSerially(code: LabCode, work: () => Promise<void>): Promise<void> {
+    const before = pending.get(code);
     const begun = before === undefined ? work() : before.catch(() => undefined).then(work);
     const done = begun.finally(() => {
-      if (turns.get(code) === done) turns.delete(code);
+      if (pending.get(code) === done) pending.delete(code);
     });
-    turns.set(code, done);
+    pending.set(code, done);
     return done;
   }
 
@@ -178,26 +182,26 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
     create,
     get(code) {
       const lab = labs.get(code) ?? null;
-      return lab === null || isOver(lab) ? null : lab;
+      return lab === null || isExpired(lab) ? null : lab;
     },
     whyClosed,
     async missing(code, hasSeat) {
       const why = whyClosed(code) ?? undefined;
       if (await store.hasEnded(code)) return { ...apiError("LAB_NOT_FOUND", why), ended: true };
-      return hasSeat ? apiError("UNAVAILABLE", why ?? notHere) : apiError("LAB_NOT_FOUND", why);
+      return hasSeat ? apiError("UNAVAILABLE", why ?? labMissingMessage) : apiError("LAB_NOT_FOUND", why);
     },
     all: () => [...labs.values()],
     isBot: (secret) => matchesHash(secret, botHash),
     erase,
     async open(code) {
       const isOpen = () => labs.has(code) || unreadable.has(code);
-      if (turns.has(code) || !isOpen())
-        await inTurn(code, async () => {
+      if (pending.has(code) || !isOpen())
+        await runSerially(code, async () => {
           if (!isOpen()) await load(code);
         });
     },
     drop: (code) =>
-      inTurn(code, async () => {
+      runSerially(code, async () => {
         const lab = labs.get(code);
         labs.delete(code);
         unreadable.delete(code);

@@ -4,21 +4,21 @@ import { unreachable } from "../../lib/kernel/assert";
 import { err, ok, type Result } from "../../lib/kernel/result";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { CommandVerb } from "../../lib/protocol/lab/command";
-import type { ApiError, CommandDone, Operate } from "../../lib/protocol/lab/wire";
+import type { ApiError, CommandDone, SeatCommand } from "../../lib/protocol/lab/wire";
 import { type Outcome, outcomeSchema, unserved } from "../../lib/protocol/operation";
-import { settler, type VerbOf } from "../../lib/protocol/verb";
+import { manualResolutionSession, type VerbOf } from "../../lib/protocol/verb";
 import { apiError } from "../api-error";
-import { changedCluster } from "../catalogue";
+import { applyClusterPatch } from "../catalogue";
 import { confirmWithinMs, type SeatConnection } from "../pod/connections";
 import { clientTimeoutMs } from "../pod/edge";
-import { recordOrder } from "../pod/fault-control";
+import { traceCommand } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
 import type { Seating } from "./seating";
 import { type LabLog, podOf, seatAt } from "./state";
 
 /** The sites that did not confirm a verb and, for `op`, the operation's outcome. */
-export type Done = Pick<CommandDone, "unreached"> & { readonly outcome?: Outcome };
-export type VerbAnswer = Result<Done, ApiError>;
+export type VerbResult = Pick<CommandDone, "unreached"> & { readonly outcome?: Outcome };
+export type VerbAnswer = Result<VerbResult, ApiError>;
 
 /** A command for one pod, from the console or a lesson. */
 export type PodVerb = Exclude<CommandVerb, { do: ClassVerbName }>;
@@ -29,33 +29,37 @@ export const classVerbs = [
 ] as const satisfies readonly CommandVerb["do"][];
 type ClassVerbName = (typeof classVerbs)[number];
 
-type Within = { readonly log: LabLog; readonly seating: Seating };
+type VerbContext = { readonly log: LabLog; readonly seating: Seating };
 
 /** Executes a verb on one pod. Resolves when the affected tabs confirm or time out. */
-export async function runForPod(lab: Within, pod: Pod, verb: PodVerb): Promise<VerbAnswer> {
+export async function runForPod(lab: VerbContext, pod: Pod, verb: PodVerb): Promise<VerbAnswer> {
   if (isFaultVerb(verb)) return ok({ unreached: await pod.faults.inject(verb) });
   switch (verb.do) {
     case "op":
       return runOp(pod, verb);
     case "resolve": {
       const { site, key, value } = verb;
-      recordOrder(pod.trace, "resolve", { site, key, value });
-      return runOp(pod, { do: "op", session: settler, site, op: { f: "put", key, value } }, "held");
+      traceCommand(pod.trace, "resolve", { site, key, value });
+      return runOp(
+        pod,
+        { do: "op", session: manualResolutionSession, site, op: { f: "put", key, value } },
+        "held",
+      );
     }
     case "crash": {
       const { disk, site, graceful } = verb;
-      recordOrder(pod.trace, "crash", { site, disk, graceful });
+      traceCommand(pod.trace, "crash", { site, disk, graceful });
       const result = await operate(pod, site, { do: "crash", disk, graceful });
       if (disk === "lost") await pod.coordinator.forget(site);
-      return reached(site, result);
+      return answerFromReply(site, result);
     }
     case "restart":
       return restart(lab, pod, verb.site);
     case "promote":
     case "failback":
     case "rejoin":
-      recordOrder(pod.trace, verb.do, { site: verb.site });
-      return decided(await pod.coordinator[verb.do](verb.site));
+      traceCommand(pod.trace, verb.do, { site: verb.site });
+      return answerFromRefusal(await pod.coordinator[verb.do](verb.site));
     case "configure":
       return configure(lab, pod, verb);
     case "traffic": {
@@ -108,56 +112,56 @@ async function runOp(pod: Pod, verb: VerbOf<"op">, context?: "held"): Promise<Ve
   }
 }
 
-async function restart(lab: Within, pod: Pod, site: SiteId): Promise<VerbAnswer> {
+async function restart(lab: VerbContext, pod: Pod, site: SiteId): Promise<VerbAnswer> {
   const seat = seatAt(lab.log.state(), pod.id, site);
   if (seat === null || pod.connections.at(site) === null || pod.reachability.unreachable().includes(site))
     return ok({ unreached: [site] });
-  recordOrder(pod.trace, "restart", { site });
+  traceCommand(pod.trace, "restart", { site });
   const incarnation = await lab.seating.incarnate(seat.seatId);
   if (incarnation === null) return ok({ unreached: [site] });
   const reply = await operate(pod, site, { do: "restart", incarnation });
   // The site still runs under its old incarnation, which is no longer accepted, so send the tab the new one.
-  if (reply.came !== "outcome") lab.seating.tellPlace(seat.seatId);
-  return reached(site, reply);
+  if (reply.came !== "outcome") lab.seating.sendPlacement(seat.seatId);
+  return answerFromReply(site, reply);
 }
 
 async function configure(
-  lab: Within,
+  lab: VerbContext,
   pod: Pod,
   { cluster: patch }: VerbOf<"configure">,
 ): Promise<VerbAnswer> {
   const { sites } = podOf(lab.log.state(), pod.id);
-  const changed = changedCluster(patch, pod.coordinator.snapshot().view.cluster, sites);
+  const changed = applyClusterPatch(patch, pod.coordinator.snapshot().view.cluster, sites);
   if (!changed.ok) return refuse(changed.error);
   const refused = await pod.coordinator.configure(changed.value);
   if (refused !== null) return refuse(refused);
-  recordOrder(pod.trace, "configure", patch);
+  traceCommand(pod.trace, "configure", patch);
   return ok({ unreached: [] });
 }
 
-async function kick(lab: Within, pod: Pod, site: SiteId): Promise<VerbAnswer> {
+async function kick(lab: VerbContext, pod: Pod, site: SiteId): Promise<VerbAnswer> {
   const seat = seatAt(lab.log.state(), pod.id, site);
   if (seat !== null) await lab.seating.kick(seat);
   return ok({ unreached: [] });
 }
 
 /** Undoes every injected fault (links, clocks, disks, pauses) and restarts crashed sites. */
-async function repair(lab: Within, pod: Pod): Promise<VerbAnswer> {
+async function repair(lab: VerbContext, pod: Pod): Promise<VerbAnswer> {
   const { faults } = podOf(lab.log.state(), pod.id);
   for (const { do: verb, ...fields } of repairsOf({ faults, isWhole: false, down: [] }))
-    recordOrder(pod.trace, verb, fields);
+    traceCommand(pod.trace, verb, fields);
   return endFaults(lab, pod);
 }
 
-async function reset(lab: Within, pod: Pod): Promise<VerbAnswer> {
+async function reset(lab: VerbContext, pod: Pod): Promise<VerbAnswer> {
   const refused = await pod.coordinator.reset();
   if (refused !== null) return refuse(refused);
-  recordOrder(pod.trace, "reset", {});
+  traceCommand(pod.trace, "reset", {});
   return endFaults(lab, pod);
 }
 
 /** Clears injected faults and restarts crashed sites whose tab is still connected. */
-async function endFaults(lab: Within, pod: Pod): Promise<VerbAnswer> {
+async function endFaults(lab: VerbContext, pod: Pod): Promise<VerbAnswer> {
   const unreached = await pod.faults.clear();
   const isDown = ({ sockets }: SeatConnection) =>
     sockets.control !== undefined && sockets.coordination === undefined;
@@ -182,7 +186,7 @@ const replySchema = z.discriminatedUnion("ok", [
 ]);
 
 /** Sends a command to a seat and waits for its acknowledgement. */
-async function operate(pod: Pod, site: SiteId, order: Operate, extraMs = 0): Promise<Reply> {
+async function operate(pod: Pod, site: SiteId, order: SeatCommand, extraMs = 0): Promise<Reply> {
   const socket = pod.connections.at(site)?.sockets.control;
   if (socket === undefined) return { came: "nobody" };
   const raw: unknown = await socket
@@ -196,12 +200,12 @@ async function operate(pod: Pod, site: SiteId, order: Operate, extraMs = 0): Pro
     : { came: "refusal", why: reply.data.error };
 }
 
-function reached(site: SiteId, reply: Reply): VerbAnswer {
+function answerFromReply(site: SiteId, reply: Reply): VerbAnswer {
   if (reply.came === "refusal") return refuse(reply.why);
   return ok({ unreached: reply.came === "outcome" ? [] : [site] });
 }
 
-function decided(refused: string | null): VerbAnswer {
+function answerFromRefusal(refused: string | null): VerbAnswer {
   return refused === null ? ok({ unreached: [] }) : refuse(refused);
 }
 

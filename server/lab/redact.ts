@@ -1,14 +1,14 @@
 import type { ClassReport } from "../../lib/protocol/lab/class-report";
-import type { LabPicture } from "../../lib/protocol/lab/picture";
+import type { LabSnapshot } from "../../lib/protocol/lab/picture";
 import { createRedactor } from "../../lib/protocol/lab/redaction";
 
 /** Also passes the ids on, because seats get their data from each other and have to mask it themselves. */
-export function redactPicture(picture: LabPicture, removedText: readonly string[]): LabPicture {
-  if (removedText.length === 0) return picture;
+export function redactSnapshot(snapshot: LabSnapshot, removedText: readonly string[]): LabSnapshot {
+  if (removedText.length === 0) return snapshot;
   const { within } = createRedactor(removedText);
-  const { lesson, pods } = picture;
+  const { lesson, pods } = snapshot;
   return {
-    ...picture,
+    ...snapshot,
     removedText: [...removedText],
     lesson: lesson && { ...lesson, acts: within(lesson.acts) },
     pods: pods.map((pod) => ({ ...pod, conflicts: within(pod.conflicts) })),

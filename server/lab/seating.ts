@@ -1,6 +1,6 @@
 import { err, ok, type Result } from "../../lib/kernel/result";
 import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
-import type { SeatWord } from "../../lib/protocol/lab/seat";
+import type { PrivateSeatState } from "../../lib/protocol/lab/seat";
 import type { ApiError, ClaimReply, ClaimRequest } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import { apiError } from "../api-error";
@@ -11,14 +11,14 @@ import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
 import { type LabLog, type LabState, placeOf, type SeatState, seatAt } from "./state";
 
 /** A claim reply, before the caller adds the ICE servers. */
-export type Claimed = Omit<ClaimReply, "iceServers">;
+export type ClaimedSeat = Omit<ClaimReply, "iceServers">;
 
 /** Assigns seats, and tracks their connected tabs and placement. */
 export type Seating = {
   /** Takes a free site, or resumes a seat; resolves once the new incarnation is durable. */
-  readonly claim: (request: ClaimRequest, isBot?: boolean) => Promise<Result<Claimed, ApiError>>;
+  readonly claim: (request: ClaimRequest, isBot?: boolean) => Promise<Result<ClaimedSeat, ApiError>>;
   /** Claims a bot's seat again after the bot was lost; null if it is connected after all. */
-  readonly reclaimForBot: (seatId: SeatId, secret: string) => Promise<Claimed | null>;
+  readonly reclaimForBot: (seatId: SeatId, secret: string) => Promise<ClaimedSeat | null>;
   /** Allocates the next incarnation for a restart in the same tab. All planes but control must reconnect. */
   readonly incarnate: (seatId: SeatId) => Promise<number | null>;
   /** Evicts the seat's holder, frees the city and discards its data. */
@@ -30,11 +30,11 @@ export type Seating = {
   /** The pod in which the seat runs its site; null where it runs none. */
   readonly podOf: (seatId: SeatId) => Pod | null;
   /** Resends a seat's placement and incarnation. */
-  readonly tellPlace: (seatId: SeatId) => void;
+  readonly sendPlacement: (seatId: SeatId) => void;
   /** Sends every seat its new placement after a change of act. */
   readonly moveAll: () => void;
   /** Sends a seat its private feedback. */
-  readonly tellWord: (seatId: SeatId) => void;
+  readonly sendFeedback: (seatId: SeatId) => void;
   /** Notifies every seat that the lab has ended. */
   readonly end: () => void;
 };
@@ -47,7 +47,7 @@ type SeatingOptions = {
   readonly wallMs: () => number;
   readonly onChange: () => void;
 
-  readonly wordFor: (seat: SeatState) => SeatWord;
+  readonly feedbackFor: (seat: SeatState) => PrivateSeatState;
   readonly onError: (error: unknown) => void;
 };
 
@@ -61,7 +61,7 @@ const patientProbeMs = 8_000;
 
 /** A claimed seat is freed if no page connects in this time, or sooner if the lab is full. */
 const unusedMs = 30_000;
-const unusedWantedMs = 5_000;
+const unusedWhenFullMs = 5_000;
 
 type Page = { readonly socket: ControlSocket; readonly claimedAs: number };
 
@@ -92,9 +92,9 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   /** Of the seats that a browser holds, the one that was left most recently and that no live tab is using. */
-  async function resumeHeld({ held = [], pod }: ClaimRequest): Promise<Claimed | null> {
+  async function resumeHeld({ held = [], pod }: ClaimRequest): Promise<ClaimedSeat | null> {
     const proven = held.flatMap((proof) => {
-      const seat = provenSeat(state(), proof);
+      const seat = authenticatedSeat(state(), proof);
       return seat === null || (pod !== undefined && (seat.pod ?? pod) !== pod) ? [] : [{ ...proof, seat }];
     });
     const isConnecting = (seatId: SeatId) =>
@@ -107,21 +107,21 @@ export function createSeating(options: SeatingOptions): Seating {
       .filter(({ seat, seatId }, i) => !inUse[i] && seatOf(seatId)?.claimedAs === seat.claimedAs)
       .sort((a, b) => (leftAtMs.get(b.seatId) ?? 0) - (leftAtMs.get(a.seatId) ?? 0));
     if (idle === undefined) return null;
-    const begun = await begin(idle.seatId, true);
-    return begun && replyTo(begun, idle.secret, true);
+    const updated = await nextIncarnation(idle.seatId, true);
+    return updated && replyTo(updated, idle.secret, true);
   }
 
-  async function claim(request: ClaimRequest, isBot = false): Promise<Result<Claimed, ApiError>> {
-    const seat = provenSeat(state(), request);
+  async function claim(request: ClaimRequest, isBot = false): Promise<Result<ClaimedSeat, ApiError>> {
+    const seat = authenticatedSeat(state(), request);
     if (seat !== null && request.secret !== undefined && !(await isHeld(seat, probeMs))) {
-      const begun = await begin(seat.seatId, true);
-      if (begun !== null) return ok(replyTo(begun, request.secret, true));
+      const updated = await nextIncarnation(seat.seatId, true);
+      if (updated !== null) return ok(replyTo(updated, request.secret, true));
     }
     const resumed = await resumeHeld(request);
     if (resumed !== null) return ok(resumed);
     freeUnused(unusedMs);
-    if (spotFor(state(), request).ok === false) freeUnused(unusedWantedMs);
-    const spot = spotFor(state(), request);
+    if (findFreeSite(state(), request).ok === false) freeUnused(unusedWhenFullMs);
+    const spot = findFreeSite(state(), request);
     return spot.ok ? take(spot.value, isBot) : spot;
   }
 
@@ -134,7 +134,10 @@ export function createSeating(options: SeatingOptions): Seating {
     }
   }
 
-  async function take({ pod, site, isNewPod }: FreeSite, isBot: boolean): Promise<Result<Claimed, ApiError>> {
+  async function take(
+    { pod, site, isNewPod }: FreeSite,
+    isBot: boolean,
+  ): Promise<Result<ClaimedSeat, ApiError>> {
     if (isNewPod && pod !== null) void options.openPod(pod).catch(options.onError);
     const seatId = newSeatId();
     const secret = newSecret();
@@ -142,26 +145,26 @@ export function createSeating(options: SeatingOptions): Seating {
     const atMs = options.wallMs();
     if (!isBot) unused.set(seatId, atMs);
     const claimed = log.commit({ type: "seat-claimed", pod, site, seatId, secretHash, isBot, atMs });
-    const [seat] = await Promise.all([begin(seatId, true), claimed]);
+    const [seat] = await Promise.all([nextIncarnation(seatId, true), claimed]);
     return seat === null ? err(apiError("SEAT_EXPIRED")) : ok(replyTo(seat, secret, false));
   }
 
   /** Allocates the seat's next incarnation. Null if the seat was kicked during the probe. */
-  async function begin(seatId: SeatId, isClaim: boolean): Promise<SeatState | null> {
+  async function nextIncarnation(seatId: SeatId, isClaim: boolean): Promise<SeatState | null> {
     const seat = seatOf(seatId);
     if (seat === null) return null;
     const incarnation = seat.incarnation + 1;
     const durable = log.commit({ type: "incarnated", seatId, incarnation, isClaim });
     if (isClaim) connecting.set(seatId, options.wallMs());
-    const begun = seatOf(seatId);
+    const updated = seatOf(seatId);
     // The site has a new and empty disk, so the coordinator must forget what the old one held.
-    if (begun?.disks !== seat.disks) await podOf(seatId)?.coordinator.forget(seat.site);
+    if (updated?.disks !== seat.disks) await podOf(seatId)?.coordinator.forget(seat.site);
     await durable;
     onChange();
-    return begun;
+    return updated;
   }
 
-  function replyTo(seat: SeatState, secret: string, resumed: boolean): Claimed {
+  function replyTo(seat: SeatState, secret: string, resumed: boolean): ClaimedSeat {
     const { seatId, site, incarnation } = seat;
     const { title } = state();
     const place = placeOf(state(), seat);
@@ -180,23 +183,23 @@ export function createSeating(options: SeatingOptions): Seating {
       place: placeOf(state(), seat),
       ...(isCaughtUp && { isCaughtUp }),
     });
-    socket.emit("word", options.wordFor(seat));
+    socket.emit("word", options.feedbackFor(seat));
     podOf(seat.seatId)?.attendance.attach("control", seat, socket);
   }
 
-  function tellPlace(seatId: SeatId, isCaughtUp = false): void {
+  function sendPlacement(seatId: SeatId, isCaughtUp = false): void {
     const [seat, page] = [seatOf(seatId), pages.get(seatId)];
     if (seat !== null && page !== undefined) place(seat, page.socket, isCaughtUp);
   }
 
   return {
-    ...{ claim, tellPlace },
+    ...{ claim, sendPlacement },
     async reclaimForBot(seatId, secret) {
-      const seat = pages.has(seatId) ? null : await begin(seatId, true);
+      const seat = pages.has(seatId) ? null : await nextIncarnation(seatId, true);
       return seat && replyTo(seat, secret, true);
     },
     async incarnate(seatId) {
-      const seat = await begin(seatId, false);
+      const seat = await nextIncarnation(seatId, false);
       if (seat !== null) podOf(seatId)?.attendance.reincarnate(seat.site, seat.incarnation);
       return seat?.incarnation ?? null;
     },
@@ -237,11 +240,11 @@ export function createSeating(options: SeatingOptions): Seating {
     podOf,
     moveAll() {
       const missing = state().pods.findLast(({ isClosed }) => isClosed)?.missing ?? [];
-      for (const { seatId, site } of state().seats) tellPlace(seatId, !missing.includes(site));
+      for (const { seatId, site } of state().seats) sendPlacement(seatId, !missing.includes(site));
     },
-    tellWord(seatId) {
+    sendFeedback(seatId) {
       const seat = seatOf(seatId);
-      if (seat !== null) pages.get(seatId)?.socket.emit("word", options.wordFor(seat));
+      if (seat !== null) pages.get(seatId)?.socket.emit("word", options.feedbackFor(seat));
     },
     end() {
       for (const page of pages.values()) end(page, "lab-ended");
@@ -256,40 +259,42 @@ function end(page: Page | undefined, why: "kicked" | "superseded" | "lab-ended")
 
 /** Where a newcomer goes: a free site, in a pod that may have to be opened first, or a free city of a class. */
 type FreeSite = { readonly pod: PodId | null; readonly site: SiteId; readonly isNewPod: boolean };
-type Wish = Pick<ClaimRequest, "pod" | "site">;
+type SeatPreference = Pick<ClaimRequest, "pod" | "site">;
 
 /** The seat that the claim's credentials match, if any. */
-function provenSeat(lab: LabState, { seatId, secret }: ClaimRequest): SeatState | null {
+function authenticatedSeat(lab: LabState, { seatId, secret }: ClaimRequest): SeatState | null {
   const seat = lab.seats.find((known) => known.seatId === seatId) ?? null;
   return seat !== null && secret !== undefined && matchesHash(secret, seat.secretHash) ? seat : null;
 }
 
 /** Picks a site for a new seat, honouring its preference where possible. */
-function spotFor(lab: LabState, wish: Wish): Result<FreeSite, ApiError> {
+function findFreeSite(lab: LabState, preference: SeatPreference): Result<FreeSite, ApiError> {
   if (lab.locked) return err(apiError("LAB_LOCKED"));
-  return lab.class === null ? spotInPods(lab, wish) : spotInClass(lab, wish);
+  return lab.class === null ? findFreePodSite(lab, preference) : findFreeCity(lab, preference);
 }
 
 /** With a lesson, a seat gets a city but no fixed pod. */
-function spotInClass(lab: LabState, wish: Wish): Result<FreeSite, ApiError> {
+function findFreeCity(lab: LabState, preference: SeatPreference): Result<FreeSite, ApiError> {
   const free = lab.sites.filter((site) => lab.seats.every((seat) => seat.site !== site));
-  const site = free.find((each) => each === wish.site) ?? free[0];
+  const site = free.find((each) => each === preference.site) ?? free[0];
   return site === undefined ? err(apiError("LAB_FULL")) : ok({ pod: null, site, isNewPod: false });
 }
 
 /** The next free site in the order of pods and sites; when all are taken, a further pod opens. */
-function spotInPods(lab: LabState, wish: Wish): Result<FreeSite, ApiError> {
-  const pods = [...lab.pods].sort((a, b) => Number(b.id === wish.pod) - Number(a.id === wish.pod));
+function findFreePodSite(lab: LabState, preference: SeatPreference): Result<FreeSite, ApiError> {
+  const pods = [...lab.pods].sort(
+    (a, b) => Number(b.id === preference.pod) - Number(a.id === preference.pod),
+  );
   const free = pods.flatMap(({ id, sites }) =>
     sites
       .filter((site) => seatAt(lab, id, site) === null)
       .map((site) => ({ pod: id, site, isNewPod: false })),
   );
-  const sameId = (site: SiteId) => site === wish.site;
-  const wished = free.find(
-    (place) => sameId(place.site) && (wish.pod === undefined || place.pod === wish.pod),
+  const sameId = (site: SiteId) => site === preference.site;
+  const preferred = free.find(
+    (place) => sameId(place.site) && (preference.pod === undefined || place.pod === preference.pod),
   );
-  const next = wished ?? free[0];
+  const next = preferred ?? free[0];
   if (next !== undefined) return ok(next);
   if (lab.pods.length >= limits.podsPerLab) return err(apiError("LAB_FULL"));
   const site = lab.sites.find(sameId) ?? lab.sites[0];

@@ -9,7 +9,7 @@ import { type LessonEvent, type LessonState, lobby } from "../../lib/lesson/stat
 import type { Cluster } from "../../lib/protocol/cluster";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
-import type { Place } from "../../lib/protocol/lab/seat";
+import type { SeatAssignment } from "../../lib/protocol/lab/seat";
 import { cityOf } from "../catalogue";
 import type { LabStore } from "../store/lab-store";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
@@ -95,11 +95,11 @@ const noTraffic: Traffic = { ratePerSec: 0, mix: { put: 50, get: 50 }, keys: ["x
 export function foldLab(events: readonly LabEvent[]): LabState {
   const [first, ...rest] = events;
   assert(first?.type === "created", "a lab's log begins with its creation");
-  return rest.reduce(reduceLab, createdLab(first));
+  return rest.reduce(reduceLab, initialLabState(first));
 }
 
 /** A lab that has just been created: no pods, no seats. */
-export function createdLab(event: LabEventOf<"created">): LabState {
+export function initialLabState(event: LabEventOf<"created">): LabState {
   const { type: _, atMs, lesson, ...facts } = event;
   return {
     ...{ ...facts, createdAtMs: atMs, phase: "lobby", locked: false, frozen: false },
@@ -113,9 +113,9 @@ export function createdLab(event: LabEventOf<"created">): LabState {
 function reduceLab(lab: LabState, event: LabEvent): LabState {
   switch (event.type) {
     case "created":
-      return createdLab(event);
+      return initialLabState(event);
     case "pod-opened":
-      return { ...lab, pods: [...lab.pods, openedPod(lab, event)], seats: seatsMovedInto(lab, event) };
+      return { ...lab, pods: [...lab.pods, initialPodState(lab, event)], seats: seatsMovedInto(lab, event) };
     case "pod-closed":
       return withPod(lab, event.pod, (pod) => {
         const { savedBy, savedByStudents = savedBy, missing = pod.missing } = event;
@@ -123,7 +123,7 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
       });
     case "seat-claimed": {
       const { type: _, atMs: joinedAtMs, ...seat } = event;
-      const incarnation = lab.incarnations[placeName(event)] ?? 0;
+      const incarnation = lab.incarnations[incarnationKey(event)] ?? 0;
       return {
         ...lab,
         seats: [
@@ -133,7 +133,7 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
       };
     }
     case "incarnated":
-      return incarnated(lab, event);
+      return applyIncarnation(lab, event);
     case "seat-freed":
       return { ...lab, seats: lab.seats.filter((seat) => seat.seatId !== event.seatId) };
     case "fault":
@@ -163,7 +163,7 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
       return { ...lab, removedText: event.isRemoved ? [...others, event.id] : others };
     }
     case "lesson":
-      return { ...lab, class: conducted(lab.class, event.event) };
+      return { ...lab, class: applyLessonEvent(lab.class, event.event) };
     default:
       return unreachable(event);
   }
@@ -203,7 +203,7 @@ export function servedBy(lab: LabState, city: SiteId): SiteId | null {
 }
 
 /** A seat's current placement: a site in a pod, a client of one, or waiting. */
-export function placeOf(lab: LabState, seat: SeatState): Place {
+export function placeOf(lab: LabState, seat: SeatState): SeatAssignment {
   const pod = seat.pod === null ? actPod(lab) : podOf(lab, seat.pod);
   if (pod === null) return { part: "waiting" };
   const { id, openedAtMs, firstLives } = pod;
@@ -232,7 +232,7 @@ function seatsMovedInto({ seats }: LabState, { act, sites }: LabEventOf<"pod-ope
   );
 }
 
-function openedPod(lab: LabState, event: LabEventOf<"pod-opened">): LabPod {
+function initialPodState(lab: LabState, event: LabEventOf<"pod-opened">): LabPod {
   const moved = event.act === null ? [] : seatsMovedInto(lab, event);
   return {
     firstLives: Object.fromEntries(moved.map(({ site, incarnation }) => [site, incarnation])),
@@ -254,18 +254,18 @@ function openedPod(lab: LabState, event: LabEventOf<"pod-opened">): LabPod {
 }
 
 /** Applies a lesson event and ignores its commands, which the conductor runs once. */
-function conducted(running: ClassState | null, event: LessonEvent): ClassState | null {
+function applyLessonEvent(running: ClassState | null, event: LessonEvent): ClassState | null {
   if (running === null) return null;
   const turn = conduct(running.lesson, running.way, event);
   return turn.ok ? { ...running, way: turn.value.state } : running;
 }
 
 /** Key into `incarnations`. */
-function placeName({ pod, site }: Pick<SeatState, "pod" | "site">): string {
+function incarnationKey({ pod, site }: Pick<SeatState, "pod" | "site">): string {
   return `${pod ?? "class"}/${site}`;
 }
 
-function incarnated(lab: LabState, event: LabEventOf<"incarnated">): LabState {
+function applyIncarnation(lab: LabState, event: LabEventOf<"incarnated">): LabState {
   const { seatId, incarnation, isClaim, byStandIn: hasStandIn = false } = event;
   const seat = must(
     lab.seats.find((known) => known.seatId === seatId),
@@ -276,7 +276,7 @@ function incarnated(lab: LabState, event: LabEventOf<"incarnated">): LabState {
   const next = { ...seat, incarnation, claimedAs, hasStandIn, disks };
   return {
     ...lab,
-    incarnations: { ...lab.incarnations, [placeName(seat)]: incarnation },
+    incarnations: { ...lab.incarnations, [incarnationKey(seat)]: incarnation },
     seats: lab.seats.map((known) => (known === seat ? next : known)),
   };
 }

@@ -1,5 +1,5 @@
-import { isStudents } from "../../lib/history/act/by-city";
-import { finds, goods, places } from "../../lib/lesson/deeds";
+import { isStudentWrite } from "../../lib/history/act/by-city";
+import { bookableSeats, exclusiveItems, goods } from "../../lib/lesson/deeds";
 import type { PodId } from "../../lib/protocol/ids";
 import { textId } from "../../lib/protocol/lab/redaction";
 import type { StudentText } from "../../lib/protocol/lab/student-text";
@@ -90,7 +90,7 @@ function typedInTrace(lines: string, { sites, seats }: LabState): readonly Typed
     const [json = ""] = line.split("\t");
     const event = JSON.parse(json) as TraceEvent;
     if (event.kind !== "invoke") return [];
-    const site = students.find((each) => isStudents(event.id, each));
+    const site = students.find((each) => isStudentWrite(event.id, each));
     if (site === undefined) return [];
     return stringsIn([event.key, event.arg]).map((text) => ({ text, author: cityOf(site).city }));
   });
@@ -123,7 +123,7 @@ const memberNames = ["line", "by", "siblings", "from", "to", "field", "value", "
 /** Strings that the tasks themselves put into operations. Masking one would break the task's page. */
 function builtInWords({ sites }: LabState): ReadonlySet<string> {
   const pages = sites.map((site) => `page-${site}`);
-  const bookings = places.map((place) => `seat-${place}`);
+  const bookings = bookableSeats.map((place) => `seat-${place}`);
   return new Set([
     "votes",
     "page",
@@ -133,7 +133,7 @@ function builtInWords({ sites }: LabState): ReadonlySet<string> {
     ...bookings,
     ...sites,
     ...goods,
-    ...finds,
+    ...exclusiveItems,
     ...memberNames,
   ]);
 }

@@ -11,17 +11,20 @@ import postcss from "postcss";
 export const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Matches a module-relative asset URL: a Worker script or a data file. */
-const beside = /new URL\("(\.\/[^"]+)", import\.meta\.url\)/g;
+const assetUrlPattern = /new URL\("(\.\/[^"]+)", import\.meta\.url\)/g;
 
-export const common = {
+export const commonBuildOptions = {
   ...{ absWorkingDir: root, bundle: true, minify: true, write: false, jsx: "automatic", logLevel: "error" },
   ...{ target: "es2022", tsconfig: join(root, "tsconfig.json"), legalComments: "none" },
 } as const satisfies BuildOptions;
 
-const inProduction = { "process.env.NODE_ENV": '"production"' };
-export const inOneFile = { ...inProduction, FAULTLINE_WITHOUT_SANDBOX: "true" };
+const productionDefines = { "process.env.NODE_ENV": '"production"' };
+export const singleFileDefines = { ...productionDefines, FAULTLINE_WITHOUT_SANDBOX: "true" };
 /** Compile-time constants. `toRoot` is the path from a page to the site root. */
-export const settings = (toRoot: string) => ({ ...inProduction, FAULTLINE_ROOT: JSON.stringify(toRoot) });
+export const definesFor = (toRoot: string) => ({
+  ...productionDefines,
+  FAULTLINE_ROOT: JSON.stringify(toRoot),
+});
 
 type Pages = {
   /** Entry point names, without folder or extension. */
@@ -30,13 +33,13 @@ type Pages = {
 };
 
 /** Bundles the pages and their Workers into one folder, with code splitting. */
-export async function writeCode(folder: string, { names, define }: Pages): Promise<Metafile> {
+export async function bundlePages(folder: string, { names, define }: Pages): Promise<Metafile> {
   const output = { format: "esm", splitting: true, outdir: folder, write: true } as const;
-  const options = { ...common, ...output, define };
+  const options = { ...commonBuildOptions, ...output, define };
   const found = new Set<string>();
   const entryPoints = names.map((name) => `app/_files/${name}.tsx`);
   const { metafile } = await build({
-    ...{ ...options, entryPoints, plugins: [besideInFolder(found)], metafile: true },
+    ...{ ...options, entryPoints, plugins: [externalAssetsPlugin(found)], metafile: true },
   });
   const programs = [...found].filter((path) => path.endsWith(".ts"));
   await build({ ...options, entryPoints: programs, entryNames: "[name]" });
@@ -45,7 +48,7 @@ export async function writeCode(folder: string, { names, define }: Pages): Promi
 }
 
 /** The entry chunks of `sources`, each followed by its transitive static imports, for preloading. */
-export function loadedWith({ outputs }: Metafile, sources: readonly string[]): readonly string[] {
+export function chunksFor({ outputs }: Metafile, sources: readonly string[]): readonly string[] {
   const found = new Set<string>();
   const find = (output: string): void => {
     if (found.has(output)) return;
@@ -61,16 +64,16 @@ export function loadedWith({ outputs }: Metafile, sources: readonly string[]): r
 }
 
 /** Rewrites asset URLs to their names in the output folder, and collects their source paths in `found`. */
-function besideInFolder(found: Set<string>): Plugin {
-  return besideTheCode((path) => {
+function externalAssetsPlugin(found: Set<string>): Plugin {
+  return assetUrlPlugin((path) => {
     found.add(path);
     return `new URL(${JSON.stringify(`./${basename(path).replace(/\.ts$/, ".js")}`)}, import.meta.url)`;
   });
 }
 
 /** For the single-file build: inlines Workers as blob URLs and omits data files. */
-export function besideInside(): Plugin {
-  return besideTheCode((path, names) => {
+export function inlineAssetsPlugin(): Plugin {
+  return assetUrlPlugin((path, names) => {
     if (!path.endsWith(".ts")) return `new URL("about:blank")`;
     const name = `program${names.length}`;
     names.push(workerImport(name, path));
@@ -82,13 +85,13 @@ export function workerImport(name: string, path: string): string {
   return `import ${name} from ${JSON.stringify(`program:${path}`)};`;
 }
 
-function besideTheCode(write: (path: string, imports: string[]) => string): Plugin {
+function assetUrlPlugin(write: (path: string, imports: string[]) => string): Plugin {
   return {
     name: "beside-the-code",
     setup({ onLoad, onResolve }) {
       onLoad({ filter: /[\\/]app[\\/].*\.tsx?$/, namespace: "file" }, ({ path }) => {
         const imports: string[] = [];
-        const text = readFileSync(path, "utf8").replace(beside, (_, name: string) =>
+        const text = readFileSync(path, "utf8").replace(assetUrlPattern, (_, name: string) =>
           write(join(dirname(path), name), imports),
         );
         const isClassic = imports.length > 0;
@@ -101,8 +104,8 @@ function besideTheCode(write: (path: string, imports: string[]) => string): Plug
       }));
       onLoad({ filter: /./, namespace: "program" }, async ({ path }) => {
         const { outputFiles } = await build({
-          ...{ ...common, entryPoints: [relative(root, path)], format: "iife" },
-          define: inOneFile,
+          ...{ ...commonBuildOptions, entryPoints: [relative(root, path)], format: "iife" },
+          define: singleFileDefines,
         });
         return { contents: outputFiles[0]?.text ?? "", loader: "text" };
       });
@@ -122,7 +125,7 @@ export async function styles(): Promise<string> {
 /** Writes `fonts.css` and the font files that it names. */
 export async function writeFonts(outdir: string): Promise<void> {
   await build({
-    ...common,
+    ...commonBuildOptions,
     entryPoints: ["app/fonts.css"],
     loader: { ".woff2": "file" },
     outdir,
@@ -133,7 +136,7 @@ export async function writeFonts(outdir: string): Promise<void> {
 /** A font style sheet with its files embedded as data URLs. */
 export async function inlineFonts(styleSheet: string): Promise<string> {
   const { outputFiles } = await build({
-    ...common,
+    ...commonBuildOptions,
     entryPoints: [styleSheet],
     loader: { ".woff2": "dataurl" },
   });

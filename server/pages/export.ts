@@ -5,12 +5,12 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Metafile } from "esbuild";
 import { outages } from "../../lib/lesson/outages/all";
 import { browserCheckScript } from "../../lib/protocol/browser-support";
-import { firstPicture } from "../../lib/tools/solo/first-picture";
+import { initialSoloState } from "../../lib/tools/solo/first-picture";
 import { outageStrips } from "../../lib/tools/solo/outage-strips";
-import { common, loadedWith, root, settings, styles, writeCode, writeFonts } from "./bundle";
+import { bundlePages, chunksFor, commonBuildOptions, definesFor, root, styles, writeFonts } from "./bundle";
 import { replaceExport } from "./export-folder";
-import { oneFile } from "./one-file";
-import { writeSharedPictures } from "./shared-pictures";
+import { buildSingleFilePage } from "./one-file";
+import { writePreviewImages } from "./shared-pictures";
 
 const usage = `npm run export -- [FOLDER] [ADDRESS]
 
@@ -33,60 +33,68 @@ export async function exportTo(folder: string, address = ""): Promise<void> {
 async function writeSite(folder: string, address: string): Promise<void> {
   const files = join(folder, "files");
   mkdirSync(files, { recursive: true });
-  const code = await writeCode(files, {
+  const code = await bundlePages(files, {
     names: ["solo", "replay", "merge", "news", "docs-links"],
-    define: settings("../"),
+    define: definesFor("../"),
   });
-  const pageOf = pagesIn(code);
+  const pageOf = createBodyRenderer(code);
   await writeFonts(files);
   writeFileSync(join(files, "style.css"), await styles());
-  write(folder, "solo", {
+  writePage(folder, "solo", {
     title: "Sandbox",
-    body: pageOf("solo", ` data-first='${JSON.stringify(firstPicture()).replaceAll("'", "&#39;")}'`),
+    body: pageOf("solo", ` data-first='${JSON.stringify(initialSoloState()).replaceAll("'", "&#39;")}'`),
   });
-  write(folder, "replay", { title: "Replay a run", body: pageOf("replay") });
-  write(folder, "merge", { title: "Write your own merge", body: pageOf("merge") });
+  writePage(folder, "replay", { title: "Replay a run", body: pageOf("replay") });
+  writePage(folder, "merge", { title: "Write your own merge", body: pageOf("merge") });
   await writeNews(folder, address === "" ? "" : `${address.replace(/\/$/, "")}/news/`, pageOf);
   const { home, docs } = await staticPages();
   for (const { path, title, body } of docs) {
     const head = `<script type="module" src="${rootFrom(path)}files/docs-links.js"></script>\n`;
-    write(folder, path, { title, body, head });
+    writePage(folder, path, { title, body, head });
   }
   copyFileSync(join(root, "public", "old-browser.html"), join(files, "old-browser.html"));
-  writeFileSync(join(folder, "solo", "one-file.html"), await oneFile());
-  write(folder, "", { title: "Every tab is a data centre", body: home });
+  writeFileSync(join(folder, "solo", "one-file.html"), await buildSingleFilePage());
+  writePage(folder, "", { title: "Every tab is a data centre", body: home });
 }
 
 /**
  * Returns a renderer for page bodies. Each body preloads its own chunks, so the docs load none. `facts` holds data
  * attributes for the root element.
  */
-const pagesIn =
+const createBodyRenderer =
   (code: Metafile) =>
   (name: string, facts = "") => {
-    const [, ...others] = loadedWith(code, [`app/_files/${name}.tsx`]).map((path) => basename(path));
+    const [, ...others] = chunksFor(code, [`app/_files/${name}.tsx`]).map((path) => basename(path));
     const links = others.map((file) => `<link rel="modulepreload" href="../files/${file}">`);
     const check = `<script>${browserCheckScript("../files/old-browser.html")}</script>`;
     return `${check}${links.join("")}<div id="page"${facts}></div><script type="module" src="../files/${name}.js"></script>`;
   };
 
 /** Writes the outage list, and a shareable page with a preview image for each outage. */
-async function writeNews(folder: string, address: string, pageOf: ReturnType<typeof pagesIn>): Promise<void> {
+async function writeNews(
+  folder: string,
+  address: string,
+  pageOf: ReturnType<typeof createBodyRenderer>,
+): Promise<void> {
   const strips = outageStrips();
   const list = pageOf("news", ` data-strips='${JSON.stringify(strips)}'`);
-  write(folder, "news", { title: "Real outages", body: list });
+  writePage(folder, "news", { title: "Real outages", body: list });
   for (const { id, who, title, facts } of outages) {
-    const told = {
+    const openGraph = {
       ...{ title: `${who}: ${title}`, description: facts.map(({ says }) => says).join(" ") },
       ...{ type: "article", image: `${address}${id}.png` },
     };
-    const head = Object.entries(told).map(
+    const head = Object.entries(openGraph).map(
       ([name, text]) => `<meta property="og:${name}" content="${text.replaceAll('"', "&quot;")}">\n`,
     );
-    const page = { title: told.title, body: pageOf("news", ` data-outage="${id}"`), head: head.join("") };
-    write(folder, "news", page, `${id}.html`);
+    const page = {
+      title: openGraph.title,
+      body: pageOf("news", ` data-outage="${id}"`),
+      head: head.join(""),
+    };
+    writePage(folder, "news", page, `${id}.html`);
   }
-  await writeSharedPictures(join(folder, "news"), strips);
+  await writePreviewImages(join(folder, "news"), strips);
 }
 
 /** The pages that are plain HTML. */
@@ -95,8 +103,8 @@ type StaticPages = { readonly home: string; readonly docs: readonly (Page & { re
 async function staticPages(): Promise<StaticPages> {
   const outfile = join(root, "node_modules", ".cache", "faultline-docs.mjs");
   await build({
-    ...{ ...common, entryPoints: ["app/_files/docs.tsx"], outfile, write: true, format: "esm" },
-    ...{ platform: "node", packages: "external", define: settings("/") },
+    ...{ ...commonBuildOptions, entryPoints: ["app/_files/docs.tsx"], outfile, write: true, format: "esm" },
+    ...{ platform: "node", packages: "external", define: definesFor("/") },
   });
   return (await import(pathToFileURL(outfile).href)) as StaticPages;
 }
@@ -105,7 +113,7 @@ const rootFrom = (name: string) => (name === "" ? "./" : "../".repeat(name.split
 
 type Page = { readonly title: string; readonly body: string; readonly head?: string };
 
-function write(
+function writePage(
   folder: string,
   name: string,
   { title, body, head = "" }: Page,

@@ -1,11 +1,18 @@
 import { build } from "esbuild";
-import { besideInside, common, inlineFonts, inOneFile, settings, styles } from "./bundle";
+import {
+  commonBuildOptions,
+  definesFor,
+  inlineAssetsPlugin,
+  inlineFonts,
+  singleFileDefines,
+  styles,
+} from "./bundle";
 
 /** Builds `/solo` as a self-contained HTML file. Saving a run writes its link into the empty `#run` element. */
-export async function oneFile(): Promise<string> {
+export async function buildSingleFilePage(): Promise<string> {
   const { outputFiles } = await build({
-    ...{ ...common, entryPoints: ["app/_files/one-file.tsx"], format: "iife" },
-    ...{ define: { ...settings(""), ...inOneFile }, plugins: [besideInside()] },
+    ...{ ...commonBuildOptions, entryPoints: ["app/_files/one-file.tsx"], format: "iife" },
+    ...{ define: { ...definesFor(""), ...singleFileDefines }, plugins: [inlineAssetsPlugin()] },
   });
   const style = `${await inlineFonts("@fontsource-variable/geist/index.css")}${await styles()}`;
   // HTML ends a script at the first closing tag, even inside a string.

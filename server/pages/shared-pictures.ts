@@ -20,17 +20,20 @@ const box = (style: Readonly<Record<string, string | number>>, ...children: read
   createElement("div", { style: { display: "flex", ...style } }, ...children);
 
 /** Writes an Open Graph image for each outage. */
-export async function writeSharedPictures(
+export async function writePreviewImages(
   folder: string,
   strips: Readonly<Record<string, readonly number[]>>,
 ): Promise<void> {
   for (const outage of outages) {
-    writeFileSync(join(folder, `${outage.id}.png`), await sharedPicture(outage, strips[outage.id] ?? []));
+    writeFileSync(
+      join(folder, `${outage.id}.png`),
+      await renderPreviewImage(outage, strips[outage.id] ?? []),
+    );
   }
 }
 
 /** Renders an outage's link preview, with an availability chart from its simulated run. */
-async function sharedPicture(
+async function renderPreviewImage(
   { who, when, title }: Pick<Outage, "who" | "when" | "title">,
   served: readonly number[],
 ): Promise<Buffer> {

@@ -1,6 +1,6 @@
 import type { Redis } from "ioredis";
 import { keys } from "../store/redis";
-import { within } from "../store/redis-store";
+import { withRedisTimeout } from "../store/redis-store";
 
 /** A server's time-limited right to serve its labs. Once it expires, other servers may take them over. */
 type Lease = {
@@ -31,7 +31,7 @@ export type LeaseOptions = {
  */
 export const leaseMs = 2_000;
 const renewEveryMs = 500;
-const goneMs = 1_000;
+const releaseTimeoutMs = 1_000;
 
 /** Takes a lease and renews it until `end`. */
 export async function createLease(options: LeaseOptions): Promise<Lease> {
@@ -39,7 +39,7 @@ export async function createLease(options: LeaseOptions): Promise<Lease> {
   const now = () => performance.now();
   const isRunning = () => now() < endsAt;
   let endsAt = Number.NEGATIVE_INFINITY;
-  let lapsing: NodeJS.Timeout | undefined;
+  let expiryTimer: NodeJS.Timeout | undefined;
   let hasGap = true;
   let connectedAt = now();
   let isRenewing = false;
@@ -57,22 +57,22 @@ export async function createLease(options: LeaseOptions): Promise<Lease> {
   }
 
   async function renew(): Promise<void> {
-    let askedAt: number;
+    let sentAt: number;
     do {
-      askedAt = now();
+      sentAt = now();
       await redis.set(keys.server(server), options.url, "PX", leaseMs);
       // A slow reply leaves too little of the lease, so renew again.
-    } while (now() - askedAt > leaseMs / 2);
+    } while (now() - sentAt > leaseMs / 2);
     // The process may have been frozen while the old lease ran out.
     lapse();
     if (hasGap) {
       hasGap = false;
       await options.afterGap();
     }
-    endsAt = askedAt + leaseMs;
-    clearTimeout(lapsing);
+    endsAt = sentAt + leaseMs;
+    clearTimeout(expiryTimer);
     // Timers can fire slightly early.
-    lapsing = setTimeout(lapse, endsAt - now() + 2);
+    expiryTimer = setTimeout(lapse, endsAt - now() + 2);
   }
 
   async function renewOnce(): Promise<void> {
@@ -90,10 +90,10 @@ export async function createLease(options: LeaseOptions): Promise<Lease> {
     mayTake: () => now() - connectedAt >= leaseMs,
     async end() {
       clearInterval(timer);
-      clearTimeout(lapsing);
+      clearTimeout(expiryTimer);
       redis.off("ready", onReady);
       endsAt = Number.NEGATIVE_INFINITY;
-      await within(goneMs, redis.del(keys.server(server))).catch(onError);
+      await withRedisTimeout(releaseTimeoutMs, redis.del(keys.server(server))).catch(onError);
     },
   };
 }

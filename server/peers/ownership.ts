@@ -1,11 +1,11 @@
 import { roomCheckLab } from "../../lib/protocol/lab/room-check";
 import { newSecret } from "../secrets";
 import { keys, script } from "../store/redis";
-import { within } from "../store/redis-store";
+import { withRedisTimeout } from "../store/redis-store";
 import { createLease, type LeaseOptions, leaseMs } from "./lease";
 
 /** Which server owns a lab. `nowhere`: it does not exist. `unknown`: the owner cannot be determined at present. */
-export type Where =
+export type LabLocation =
   | { readonly at: "here" }
   | { readonly at: "peer"; readonly url: string }
   | { readonly at: "nowhere" }
@@ -18,7 +18,7 @@ export type Where =
 export type Ownership = {
   readonly isLeased: () => boolean;
   /** Finds a lab's owner, acquiring the lab if it has none. */
-  readonly find: (lab: string) => Promise<Where>;
+  readonly find: (lab: string) => Promise<LabLocation>;
   /** Reserves a code for a new lab. False if it is taken. */
   readonly reserve: (lab: string) => Promise<boolean>;
   /** Releases a lab to the next server that receives a request for it. */
@@ -35,8 +35,8 @@ export type OwnershipOptions = Pick<LeaseOptions, "redis" | "url" | "onLapsed" |
   readonly onLost: (lab: string) => void;
 };
 
-const askMs = 1_000;
-const askAgainMs = 100;
+const redisTimeoutMs = 1_000;
+const retryMs = 100;
 const reservedMs = 60_000;
 /** Longer than a lease, so the lab has an owner by then unless Redis is unavailable. */
 const findWithinMs = 4_000;
@@ -81,7 +81,7 @@ export async function createOwnership(options: OwnershipOptions): Promise<Owners
   const me = newSecret();
   /** Fencing tokens of the labs that this server owns. */
   const fences = new Map<string, string>();
-  const finding = new Map<string, Promise<Where>>();
+  const finding = new Map<string, Promise<LabLocation>>();
   const lease = await createLease({
     ...{ ...options, server: me },
     afterGap: async () => void (await Promise.all([...fences].map(([lab, fence]) => hold(lab, fence)))),
@@ -98,11 +98,11 @@ export async function createOwnership(options: OwnershipOptions): Promise<Owners
     options.onLost(lab);
   }
 
-  async function take(lab: string, mustExist: boolean): Promise<Where | null> {
+  async function take(lab: string, mustExist: boolean): Promise<LabLocation | null> {
     const flags = [mustExist, lease.mayTake()].map((flag) => (flag ? "1" : "0"));
-    const places = [keys.owner(lab), keys.log(lab, "events")];
-    const asked = takeLab(redis, places, [me, ...flags, keys.server(""), leaseMs / 2]);
-    const [at, value] = (await within(askMs, asked)) as readonly [string, string];
+    const redisKeys = [keys.owner(lab), keys.log(lab, "events")];
+    const reply = takeLab(redis, redisKeys, [me, ...flags, keys.server(""), leaseMs / 2]);
+    const [at, value] = (await withRedisTimeout(redisTimeoutMs, reply)) as readonly [string, string];
     if (at === "nowhere") return { at };
     if (at === "peer") return { at, url: value };
     if (at !== "here") return null;
@@ -111,12 +111,12 @@ export async function createOwnership(options: OwnershipOptions): Promise<Owners
   }
 
   /** Finds the lab's owner, or takes the lab. Where the owner is dead, this waits for the end of its lease. */
-  async function search(lab: string): Promise<Where> {
+  async function search(lab: string): Promise<LabLocation> {
     const endsAt = performance.now() + findWithinMs;
     while (lease.isRunning() && performance.now() < endsAt) {
       const where = await take(lab, lab !== roomCheckLab);
       if (where !== null) return where;
-      await new Promise((resolve) => setTimeout(resolve, askAgainMs));
+      await new Promise((resolve) => setTimeout(resolve, retryMs));
     }
     return { at: "unknown" };
   }
@@ -135,7 +135,7 @@ export async function createOwnership(options: OwnershipOptions): Promise<Owners
       return found;
     },
     async reserve(lab) {
-      if ((await within(askMs, redis.exists(keys.owner(lab)))) === 1) return false;
+      if ((await withRedisTimeout(redisTimeoutMs, redis.exists(keys.owner(lab)))) === 1) return false;
       if ((await take(lab, false))?.at !== "here") return false;
       // The reservation expires if no lab is created. The lab's first event sets the real expiry.
       await redis.pexpire(keys.owner(lab), reservedMs);
@@ -144,7 +144,7 @@ export async function createOwnership(options: OwnershipOptions): Promise<Owners
     release,
     fenceOf: (lab) => Number(fences.get(lab) ?? 0),
     async leave() {
-      await within(askMs, Promise.all([...fences.keys()].map(release))).catch(onError);
+      await withRedisTimeout(redisTimeoutMs, Promise.all([...fences.keys()].map(release))).catch(onError);
       await lease.end();
     },
   };

@@ -9,15 +9,15 @@ import { ownOrigin } from "../addresses";
 import { apiError } from "../api-error";
 import type { Config } from "../config";
 import { sendError } from "../http/respond";
-import { believeForwarded, type Visitor, visitorOf } from "../http/visitor";
+import { trustForwarded, type Visitor, visitorOf } from "../http/visitor";
 import type { Labs } from "../lab/labs";
 import type { Metrics } from "../metrics";
 import { newSecret } from "../secrets";
-import { keys, writeNothing } from "../store/redis";
-import { createRedisStore, type RedisStore, within } from "../store/redis-store";
+import { keys, probeWritable } from "../store/redis";
+import { createRedisStore, type RedisStore, withRedisTimeout } from "../store/redis-store";
 import { checkVersion, storeVersion } from "../store/version";
 import { leaseMs } from "./lease";
-import { createOwnership, type Ownership, type OwnershipOptions, type Where } from "./ownership";
+import { createOwnership, type LabLocation, type Ownership, type OwnershipOptions } from "./ownership";
 
 /** Multi-server support: the shared Redis store and lab ownership. */
 export type Peers = {
@@ -37,10 +37,10 @@ type JoinOptions = Pick<OwnershipOptions, "onLapsed" | "onError"> & {
   readonly onLost: (lab: LabCode) => void;
 };
 
-const reachMs = 5_000;
+const connectTimeoutMs = 5_000;
 
 /** What `reconnectOnError` returns to reconnect and send the refused command again. */
-const askAgain = 2;
+const reconnectAndResend = 2;
 
 /** A demoted Redis primary keeps its connections but rejects writes. Only reconnecting reaches its successor. */
 function isDemoted({ message }: Error): boolean {
@@ -50,7 +50,7 @@ function isDemoted({ message }: Error): boolean {
 /** Connects to Redis; rejects where it cannot be reached, or nothing can be written. */
 export async function openPeers(redisUrl: string): Promise<Peers> {
   let ownership: Ownership | null = null;
-  let trouble: Error = new Error("Redis is not responding");
+  let lastError: Error = new Error("Redis is not responding");
   const redis = new Redis(redisUrl, {
     // Commands are repeated until they are answered. That is safe: every write is idempotent.
     maxRetriesPerRequest: null,
@@ -60,18 +60,18 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
     socketTimeout: leaseMs,
     reconnectOnError(error) {
       if (!isDemoted(error)) return false;
-      trouble = error;
-      return askAgain;
+      lastError = error;
+      return reconnectAndResend;
     },
   });
   redis.on("error", (error: Error) => {
-    trouble = error;
+    lastError = error;
   });
-  await within(reachMs, writeNothing(redis)).catch(() => {
+  await withRedisTimeout(connectTimeoutMs, probeWritable(redis)).catch(() => {
     redis.disconnect();
-    throw Object.assign(new Error(trouble.message), { code: "REDIS_GONE" });
+    throw Object.assign(new Error(lastError.message), { code: "REDIS_GONE" });
   });
-  await takeVersion(redis).catch((error: unknown) => {
+  await ensureStoreVersion(redis).catch((error: unknown) => {
     redis.disconnect();
     throw error;
   });
@@ -116,15 +116,15 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
 }
 
 /** Checks the store's format version. In a rolling upgrade, the first newer server raises it. */
-async function takeVersion(redis: Redis): Promise<void> {
-  const present = Number((await within(reachMs, redis.get(keys.version))) ?? 0);
+async function ensureStoreVersion(redis: Redis): Promise<void> {
+  const present = Number((await withRedisTimeout(connectTimeoutMs, redis.get(keys.version))) ?? 0);
   checkVersion(present, "REDIS_NEWER");
   if (present < storeVersion) await redis.set(keys.version, storeVersion);
 }
 
 type ForwardingOptions = {
   /** Finds who serves a lab. Where that is this server, the lab is open when this resolves. */
-  readonly find: (lab: string) => Promise<Where>;
+  readonly find: (lab: string) => Promise<LabLocation>;
   /** A request with this secret comes from a peer server, so its forwarding headers are trusted. */
   readonly pass: string;
   readonly visitorOf: (request: IncomingMessage) => Visitor;
@@ -135,12 +135,12 @@ const passHeader = "x-faultline-pass";
 /** A frozen server accepts connections but never responds. */
 const handshakeMs = 1_500;
 /** Longer than a command may take. */
-const answerMs = 30_000;
+const proxyTimeoutMs = 30_000;
 /** The proxying side closes idle connections first. A request that raced the peer's close would be lost. */
 const idleMs = 60_000;
 
 /** Extracts the lab code from an API or socket URL. */
-function labNamed(url = "/"): string | null {
+function labCodeInUrl(url = "/"): string | null {
   const lab = new RegExp(`^(?:/api/labs/|${socketPath}/?\\?(?:.*&)?lab=)([^/?&]+)`).exec(url)?.[1];
   if (lab === undefined) return null;
   return lab === roomCheckLab ? lab : (labCodeSchema.safeParse(lab.toUpperCase()).data ?? null);
@@ -157,17 +157,17 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
   http.removeAllListeners("request").removeAllListeners("upgrade");
 
   /** Finds who should handle a request. It is proxied at most once. */
-  async function whereIs(request: IncomingMessage): Promise<Where> {
+  async function whereIs(request: IncomingMessage): Promise<LabLocation> {
     const isForwarded = request.headers[passHeader] === options.pass;
-    if (isForwarded) believeForwarded(request.headers);
-    const lab = labNamed(request.url);
+    if (isForwarded) trustForwarded(request.headers);
+    const lab = labCodeInUrl(request.url);
     if (lab === null) return { at: "here" };
     const where = await options.find(lab).catch(() => ({ at: "unknown" }) as const);
     return where.at === "peer" && isForwarded ? { at: "unknown" } : where;
   }
 
   /** Proxy options, including the client's address, which the peer cannot otherwise see. */
-  function onwards(url: string, request: IncomingMessage) {
+  function proxyOptionsFor(url: string, request: IncomingMessage) {
     const { address, isSecure } = options.visitorOf(request);
     const { origin, hash } = new URL(url);
     const headers = {
@@ -187,7 +187,7 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
     }
     options.onForwarded("request");
     await proxy
-      .web(request, response, { ...onwards(where.url, request), agent, proxyTimeout: answerMs })
+      .web(request, response, { ...proxyOptionsFor(where.url, request), agent, proxyTimeout: proxyTimeoutMs })
       .catch(() => {
         if (response.headersSent) response.destroy();
         else sendError(response, apiError("UNAVAILABLE"));
@@ -207,7 +207,7 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
       return;
     }
     options.onForwarded("socket");
-    const onward = { ...onwards(where.url, request), upgradeTimeout: handshakeMs };
+    const onward = { ...proxyOptionsFor(where.url, request), upgradeTimeout: handshakeMs };
     await proxy.ws(request, socket as never, onward, head).catch(() => socket.destroy());
   });
 }

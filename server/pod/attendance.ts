@@ -33,7 +33,7 @@ export type Attendance = {
 };
 
 /** Membership changes are batched: each broadcast is quadratic in size, and a whole class joins at once. */
-const tellAfterMs = 50;
+const batchDelayMs = 50;
 
 type AttendanceOptions = {
   readonly timing: Timing;
@@ -59,26 +59,26 @@ export function createAttendance(options: AttendanceOptions): Attendance {
   /** Newly connected tabs, which need the peer list even if it is unchanged. */
   const fresh = new Set<SiteId>();
   /** Sites whose relay socket is gone while the others are open: only direct paths reach them. */
-  const mute = new Set<SiteId>();
+  const withoutRelay = new Set<SiteId>();
   const crashed = new Set<SiteId>();
-  let told = "";
+  let lastSent = "";
   let cancel: (() => void) | null = null;
   let closed = false;
 
   function changed(): void {
-    cancel ??= options.timing.after(tellAfterMs, tellPeers);
+    cancel ??= options.timing.after(batchDelayMs, broadcastPeers);
     options.onChange();
   }
 
   /** Sends each tab its peer list, if that has changed. */
-  function tellPeers(): void {
+  function broadcastPeers(): void {
     cancel = null;
     const whyRelayed = options.relayedNow();
     const present = connections.all().filter(isPresent);
     const peers = present.map(({ site, incarnation }) => ({ site, incarnation }));
-    const text = JSON.stringify([peers, [...mute]]);
-    const listeners = connections.all().filter(({ site }) => text !== told || fresh.has(site));
-    told = text;
+    const text = JSON.stringify([peers, [...withoutRelay]]);
+    const listeners = connections.all().filter(({ site }) => text !== lastSent || fresh.has(site));
+    lastSent = text;
     fresh.clear();
     for (const { site, sockets } of listeners) {
       sockets.control?.emit(
@@ -87,7 +87,7 @@ export function createAttendance(options: AttendanceOptions): Attendance {
           if (peer.site === site) return [];
           const relayed = whyRelayed(site, peer.site);
           if (relayed === null) return [peer];
-          return mute.has(site) || mute.has(peer.site) ? [] : [{ ...peer, relayed }];
+          return withoutRelay.has(site) || withoutRelay.has(peer.site) ? [] : [{ ...peer, relayed }];
         }),
       );
     }
@@ -103,7 +103,7 @@ export function createAttendance(options: AttendanceOptions): Attendance {
     attach(plane, seat, socket) {
       const { site, incarnation } = seat;
       const older = connections.attach(plane, seat, socket);
-      if (plane === "relay" || plane === "control") mute.delete(site);
+      if (plane === "relay" || plane === "control") withoutRelay.delete(site);
       if (older !== null) dismiss(older, "superseded");
       if (plane === "coordination") {
         crashed.delete(site);
@@ -122,7 +122,7 @@ export function createAttendance(options: AttendanceOptions): Attendance {
         coordinator.setConnection(site, null);
       }
       if (plane === "edge") edge.disconnected(site);
-      if (plane === "relay") mute.add(site);
+      if (plane === "relay") withoutRelay.add(site);
       if (plane === "control") {
         options.onGone(site);
         reachability.disconnected(site, reason);

@@ -50,14 +50,14 @@ export type Connections = {
 };
 
 /** Well above the few seconds that a page reload or server restart takes. */
-const desertedAfterMs = 30_000;
+const idleAfterMs = 30_000;
 
 /** Returns a check for whether the pod has had no connections for a while. */
-export function createDesertion(connections: Pick<Connections, "all">, now: () => number): () => boolean {
-  let lastHereMs = now();
+export function createIdleCheck(connections: Pick<Connections, "all">, now: () => number): () => boolean {
+  let lastConnectedMs = now();
   return () => {
-    if (connections.all().length > 0) lastHereMs = now();
-    return now() - lastHereMs > desertedAfterMs;
+    if (connections.all().length > 0) lastConnectedMs = now();
+    return now() - lastConnectedMs > idleAfterMs;
   };
 }
 

@@ -75,7 +75,7 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
       paths.tellAll();
     },
   });
-  const ask = (make: Parameters<typeof host.input>[0]) =>
+  const submit = (make: Parameters<typeof host.input>[0]) =>
     new Promise<string | null>((answer) => host.input(make, answer));
 
   return {
@@ -84,12 +84,12 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
     setFaults: paths.setFaults,
     configure(cluster) {
       const presets = { from: presetOf(host.snapshot().view.cluster), to: presetOf(cluster) };
-      return ask((mono) => ({ type: "configure", mono, cluster, presets }));
+      return submit((mono) => ({ type: "configure", mono, cluster, presets }));
     },
-    promote: (site) => ask((mono) => ({ type: "promote", mono, site })),
-    failback: (site) => ask((mono) => ({ type: "failback", mono, site })),
-    rejoin: (site) => ask((mono) => ({ type: "rejoin", mono, site })),
-    reset: () => ask((mono) => ({ type: "reset", mono })),
+    promote: (site) => submit((mono) => ({ type: "promote", mono, site })),
+    failback: (site) => submit((mono) => ({ type: "failback", mono, site })),
+    rejoin: (site) => submit((mono) => ({ type: "rejoin", mono, site })),
+    reset: () => submit((mono) => ({ type: "reset", mono })),
     forget(site) {
       host.input((mono) => ({ type: "forget", mono, site }));
       return new Promise((resolve) => host.whenDone(resolve));
@@ -150,7 +150,7 @@ function createCoordinatorPaths(options: {
   }
 
   /** A cut link hides connection changes from the coordinator. A pulled cable appears as an immediate disconnect. */
-  function tell(site: SiteId, path: Path): void {
+  function reportConnection(site: SiteId, path: Path): void {
     const conditions = faults === null ? [] : conditionsOf(faults, site);
     const isPulled = conditions.some(({ pulled }) => pulled);
     if (!isPulled && conditions.some(({ cut }) => cut)) return;
@@ -165,21 +165,21 @@ function createCoordinatorPaths(options: {
       const path = paths.get(site);
       if (path === undefined) return;
       path.connected = incarnation;
-      tell(site, path);
+      reportConnection(site, path);
     },
     setFaults(next) {
       faults = next;
       for (const [site, path] of paths) {
         path.up.set(linkCondition(next, site, "coordinator"));
         path.down.set(linkCondition(next, "coordinator", site));
-        tell(site, path);
+        reportConnection(site, path);
       }
     },
     up: (site, message) => void paths.get(site)?.up.offer("replication", 0, message),
     down: (site, message) => void paths.get(site)?.down.offer("replication", 0, message),
     tellAll() {
       for (const path of paths.values()) path.told = null;
-      for (const [site, path] of paths) tell(site, path);
+      for (const [site, path] of paths) reportConnection(site, path);
     },
     close() {
       for (const { up, down } of paths.values()) {

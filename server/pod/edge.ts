@@ -1,4 +1,4 @@
-import type { SelfReport, Surroundings } from "../../lib/coordinator/routes/surroundings";
+import type { RoutingEnvironment, SelfReport } from "../../lib/coordinator/routes/surroundings";
 import { createFaultPipe, type FaultPipe } from "../../lib/net/fault";
 import type { Timing } from "../../lib/net/timing";
 import {
@@ -13,9 +13,9 @@ import { type Outcome, outcomeSchema, unserved } from "../../lib/protocol/operat
 import { createSessionTokens, type SessionTokens } from "../../lib/protocol/session-token";
 import type { View } from "../../lib/protocol/view";
 import { cityOf } from "../../lib/protocol/words";
-import type { ClientRequest, WantedOperation } from "../../lib/runtime/clients";
-import { createCustomers } from "../../lib/runtime/customers";
-import { wayOf } from "../../lib/scenario/ways";
+import type { ClientOperation, ClientRequest } from "../../lib/runtime/clients";
+import { createEdgeClients } from "../../lib/runtime/customers";
+import { clientPathOf } from "../../lib/scenario/ways";
 import { delayMs } from "../catalogue";
 import type { ServerClock } from "../clock";
 import type { PlaneSocket } from "./connections";
@@ -27,7 +27,7 @@ export type Edge = {
    * Routes one operation from a client in `home` (null: no location). Resolves to its outcome within the client
    * timeout.
    */
-  readonly run: (wish: WantedOperation, home: SiteId | null) => Promise<Outcome>;
+  readonly run: (operation: ClientOperation, home: SiteId | null) => Promise<Outcome>;
   /** Consistency tokens of server-driven sessions, whether routed or run directly at a site. */
   readonly sessions: SessionTokens;
   readonly setFaults: (faults: FaultState) => void;
@@ -48,7 +48,7 @@ type EdgeOptions = {
   /** Health check: the site's self-reported role, while its heartbeats reach the coordinator. */
   readonly ask: (site: SiteId) => SelfReport | null;
   /** The same for clients who can reach the site, even where the coordinator cannot. */
-  readonly askNear: (site: SiteId) => SelfReport | null;
+  readonly checkHealthNearby: (site: SiteId) => SelfReport | null;
 };
 
 /** After this, an operation's outcome is `unknown`. */
@@ -60,13 +60,13 @@ export function createEdge(options: EdgeOptions): Edge {
   let faults = noFaults;
   const links = createEdgeLinks({
     ...{ sites, timing: clock, socketAt },
-    onAnswer: (home, opId, outcome) => customers.of(home).answer(opId, outcome),
+    onAnswer: (home, opId, outcome) => clientPools.of(home).answer(opId, outcome),
   });
-  const customers = createCustomers({
+  const clientPools = createEdgeClients({
     portsOf: (home) => ({
       ...{ timing: clock, timeoutMs: clientTimeoutMs, retry: false, tokens },
       record: (body) => trace.record("edge", body),
-      around: around(home),
+      around: surroundingsOf(home),
       carry(site, request) {
         noteRouted(site, request);
         links.carry(home, site, request);
@@ -76,8 +76,8 @@ export function createEdge(options: EdgeOptions): Edge {
     hears: (home) => !isSevered(faults, "coordinator", sites.includes(home) ? home : "edge"),
   });
 
-  function around(home: SiteId | null): Surroundings {
-    const ask = (site: SiteId) => (home === null ? options.ask(site) : options.askNear(site));
+  function surroundingsOf(home: SiteId | null): RoutingEnvironment {
+    const ask = (site: SiteId) => (home === null ? options.ask(site) : options.checkHealthNearby(site));
     return {
       ...(home !== null && { home }),
       isConnected: (site) => socketAt(site) !== null && (home === null || !isPulled(home, site)),
@@ -86,23 +86,23 @@ export function createEdge(options: EdgeOptions): Edge {
     };
   }
 
-  const ways = (home: SiteId | null, site: SiteId) =>
+  const conditionsOf = (home: SiteId | null, site: SiteId) =>
     (["there", "back"] as const).map((heading) => links.condition(home, site, heading));
-  const isPulled = (home: SiteId, site: SiteId) => ways(home, site).some(({ pulled }) => pulled);
+  const isPulled = (home: SiteId, site: SiteId) => conditionsOf(home, site).some(({ pulled }) => pulled);
   /** True if no injected fault keeps a health check from the site. */
   const isOpen = (home: SiteId | null, site: SiteId) =>
-    ways(home, site).every(({ cut, pulled }) => !cut && !pulled);
+    conditionsOf(home, site).every(({ cut, pulled }) => !cut && !pulled);
 
   /** The sites that have had a request since the view last changed. */
   let reached = new Set<SiteId>();
   let newestView: View | null = null;
 
-  function learn(): void {
+  function propagateView(): void {
     if (newestView === null) return;
-    customers.tell(newestView);
+    clientPools.tell(newestView);
     if (isSevered(faults, "coordinator", "edge")) return;
     reached = new Set();
-    customers.of(null).setView(newestView);
+    clientPools.of(null).setView(newestView);
   }
 
   /** Records the first request to each site under a view: the moment at which traffic has moved there. */
@@ -114,28 +114,29 @@ export function createEdge(options: EdgeOptions): Edge {
   }
 
   return {
-    run: (wish, home) => new Promise((resolve) => customers.of(home).run(wish, resolve)),
+    run: (operation, home) => new Promise((resolve) => clientPools.of(home).run(operation, resolve)),
     sessions: tokens,
     announce(site) {
-      if (isOpen(null, site)) customers.of(null).announce(site);
-      for (const [home, people] of customers.cities()) if (isOpen(home, site)) people.announce(site);
+      if (isOpen(null, site)) clientPools.of(null).announce(site);
+      for (const [home, cityClients] of clientPools.cities())
+        if (isOpen(home, site)) cityClients.announce(site);
     },
     setFaults(next) {
       faults = next;
       links.setFaults(next);
-      learn();
+      propagateView();
     },
     setView(next) {
       newestView = next;
-      learn();
+      propagateView();
     },
     disconnected(site) {
-      customers.of(null).lost(site);
-      for (const [, people] of customers.cities()) people.lost(site);
+      clientPools.of(null).lost(site);
+      for (const [, cityClients] of clientPools.cities()) cityClients.lost(site);
     },
     close() {
       links.close();
-      customers.close();
+      clientPools.close();
     },
   };
 }
@@ -167,23 +168,27 @@ function createEdgeLinks(options: {
   function condition(home: SiteId | null, site: SiteId, heading: "there" | "back"): LinkCondition {
     if (home === null)
       return heading === "there" ? linkCondition(faults, "edge", site) : linkCondition(faults, site, "edge");
-    const people = { id: home, isSite: sites.includes(home), distanceMs: (to: SiteId) => delayMs(home, to) };
-    return wayOf(faults, people, site, heading);
+    const cityClients = {
+      id: home,
+      isSite: sites.includes(home),
+      distanceMs: (to: SiteId) => delayMs(home, to),
+    };
+    return clientPathOf(faults, cityClients, site, heading);
   }
 
-  function put(link: Link, home: SiteId | null, site: SiteId): void {
+  function applyConditions(link: Link, home: SiteId | null, site: SiteId): void {
     link.there.set(condition(home, site, "there"));
     link.back.set(condition(home, site, "back"));
   }
 
   function linkOf(home: SiteId | null, site: SiteId): Link {
-    const leaving = links.get(home) ?? new Map<SiteId, Link>();
-    links.set(home, leaving);
-    const known = leaving.get(site);
+    const outgoing = links.get(home) ?? new Map<SiteId, Link>();
+    links.set(home, outgoing);
+    const known = outgoing.get(site);
     if (known !== undefined) return known;
     const link = createLink(home, site);
-    leaving.set(site, link);
-    put(link, home, site);
+    outgoing.set(site, link);
+    applyConditions(link, home, site);
     return link;
   }
 
@@ -208,15 +213,16 @@ function createEdgeLinks(options: {
   return {
     condition,
     carry(home, site, request) {
-      if (!sites.includes(site)) onAnswer(home, request.opId, nobodyAt(site));
+      if (!sites.includes(site)) onAnswer(home, request.opId, connectionRefused(site));
       else linkOf(home, site).there.offer("stream", 0, request);
     },
     setFaults(next) {
       faults = next;
-      for (const [home, leaving] of links) for (const [site, link] of leaving) put(link, home, site);
+      for (const [home, outgoing] of links)
+        for (const [site, link] of outgoing) applyConditions(link, home, site);
     },
     close() {
-      for (const { there, back } of [...links.values()].flatMap((leaving) => [...leaving.values()])) {
+      for (const { there, back } of [...links.values()].flatMap((outgoing) => [...outgoing.values()])) {
         there.clear();
         back.clear();
       }
@@ -231,7 +237,7 @@ function deliver(
   answer: (outcome: Outcome) => void,
 ): void {
   if (socket === null) {
-    answer(nobodyAt(site));
+    answer(connectionRefused(site));
     return;
   }
   socket.emit("request", request, (raw) => {
@@ -240,6 +246,6 @@ function deliver(
   });
 }
 
-function nobodyAt(site: SiteId): Outcome {
+function connectionRefused(site: SiteId): Outcome {
   return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: connection refused.`);
 }

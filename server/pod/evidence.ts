@@ -1,10 +1,10 @@
-import type { ActFigures } from "../../lib/history/act/act-figures";
-import type { Cut } from "../../lib/history/outages/cuts";
+import type { ActMetrics } from "../../lib/history/act/act-figures";
+import type { PartitionPeriod } from "../../lib/history/outages/cuts";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
-import { createPodWatch, type PodWatch, plumbing } from "../../lib/history/pod-watch";
-import type { Meeting } from "../../lib/history/writes/meetings";
+import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
+import type { WriteConflict } from "../../lib/history/writes/meetings";
 import type { SiteId } from "../../lib/protocol/ids";
-import type { Outage, PodFigures } from "../../lib/protocol/lab/picture";
+import type { Outage, PodMetrics } from "../../lib/protocol/lab/picture";
 import { unserved } from "../../lib/protocol/operation";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { Role } from "../../lib/protocol/view";
@@ -22,7 +22,7 @@ const conflictsShown = 5;
  * per write, or until the next key event, so the cost stays flat through a lesson.
  */
 const manyWrites = 1_000;
-const verdictsLastMostMs = 5_000;
+const maxVerdictAgeMs = 5_000;
 /** A site that has sent no events for this long has none left to send. */
 const uploadIdleMs = 3_000;
 
@@ -35,14 +35,14 @@ export type PodEvidence = {
   /** Whether the metrics cover the whole run. */
   readonly isComplete: () => boolean;
   readonly read: () => {
-    readonly figures: PodFigures;
-    readonly meetings: readonly Meeting[];
+    readonly figures: PodMetrics;
+    readonly meetings: readonly WriteConflict[];
     readonly outage: Outage | null;
   };
   /** What can be read without `recall`. */
   readonly now: () => {
     readonly lastSavedMs: number | null;
-    readonly cut: Cut | null;
+    readonly cut: PartitionPeriod | null;
     readonly roles: ReadonlyMap<string, Role>;
     readonly nowMs: number;
   };
@@ -56,7 +56,7 @@ export type PodEvidence = {
   readonly savedBy: PodWatch["savedBy"];
   readonly savedByStudents: PodWatch["savedByStudents"];
   /** The act's results so far. */
-  readonly act: () => ActFigures;
+  readonly act: () => ActMetrics;
   /** Flushes the trace and abandons any replay in progress. */
   readonly close: () => Promise<void>;
 };
@@ -76,44 +76,47 @@ export function createPodEvidence(
   const watch = createPodWatch(cities);
   const failovers = createFailoverWatch();
   /** Live events buffered until the stored trace has been replayed; null afterwards. */
-  let late: TraceEvent[] | null = options.summary.events > 0 ? [] : null;
+  let buffered: TraceEvent[] | null = options.summary.events > 0 ? [] : null;
   const trace: PodTrace = createPodTrace({
     ...{ ...options, onEvents },
-    counted: () => (late === null ? watch.counted(trace.nowMs()) : null),
+    counted: () => (buffered === null ? watch.counted(trace.nowMs()) : null),
   });
 
-  let turns = 0;
+  let cacheVersion = 0;
   /** Per site: the time of its latest event, and when that arrived. */
   const latest = new Map<string, { readonly atMs: number; readonly arrivedMs: number }>();
 
-  function sparingly<T>(judge: () => T): () => T {
+  function withVerdictCache<T>(evaluate: () => T): () => T {
     let last: { readonly found: T; readonly atMs: number; readonly turns: number } | null = null;
     return () => {
       const atMs = trace.nowMs();
       const { writesOk } = watch.tally();
-      const lastsMs = Math.min(writesOk, verdictsLastMostMs);
-      if (writesOk < manyWrites || last?.turns !== turns || atMs - last.atMs >= lastsMs)
-        last = { found: judge(), atMs, turns };
+      const lastsMs = Math.min(writesOk, maxVerdictAgeMs);
+      if (writesOk < manyWrites || last?.turns !== cacheVersion || atMs - last.atMs >= lastsMs)
+        last = { found: evaluate(), atMs, turns: cacheVersion };
       return last.found;
     };
   }
-  const verdicts = sparingly(() => ({ figures: watch.figures(), meetings: watch.conflicts(conflictsShown) }));
+  const verdicts = withVerdictCache(() => ({
+    figures: watch.figures(),
+    meetings: watch.conflicts(conflictsShown),
+  }));
 
   function onEvents(events: readonly TraceEvent[]): void {
     const last = events.at(-1);
     if (last !== undefined) latest.set(last.site, { atMs: last.atMs, arrivedMs: trace.nowMs() });
     const savedMs = watch.lastSavedMs();
-    if (late === null) for (const event of events) watch.add(event);
-    else late.push(...events);
+    if (buffered === null) for (const event of events) watch.add(event);
+    else buffered.push(...events);
     options.metrics.count("faultline_trace_events_total", {}, events.length);
-    const isTurningPoint = timeline.add(events);
-    if (isTurningPoint) turns += 1;
+    const hasKeyEvent = timeline.add(events);
+    if (hasKeyEvent) cacheVersion += 1;
     for (const event of events) {
       if (event.kind === "role" && event.role === "primary") options.onPrimary(event.site as SiteId);
       if (failovers.add(event) !== null) options.metrics.count("faultline_failovers_total");
     }
     // An acknowledged write triggers one urgent update, although every replica traces it.
-    if (isTurningPoint || watch.lastSavedMs() !== savedMs) options.onChange();
+    if (hasKeyEvent || watch.lastSavedMs() !== savedMs) options.onChange();
     else options.onDrift();
   }
 
@@ -128,26 +131,26 @@ export function createPodEvidence(
 
   function catchUp(): void {
     endInterrupted();
-    for (const event of late ?? []) watch.add(event);
-    late = null;
-    turns += 1;
+    for (const event of buffered ?? []) watch.add(event);
+    buffered = null;
+    cacheVersion += 1;
     options.onChange();
   }
 
   let isClosed = false;
-  let recalling: Promise<void> | null = late === null ? Promise.resolve() : null;
+  let replaying: Promise<void> | null = buffered === null ? Promise.resolve() : null;
   function recall(): Promise<void> {
-    recalling ??= recallTrace(options, watch.add, () => isClosed)
+    replaying ??= replayStoredTrace(options, watch.add, () => isClosed)
       .catch(options.onError)
       .then(() => (isClosed ? undefined : catchUp()));
-    return recalling;
+    return replaying;
   }
 
   return {
     trace,
     timeline,
     recall,
-    isComplete: () => late === null,
+    isComplete: () => buffered === null,
     read() {
       void recall();
       const { figures, meetings } = verdicts();
@@ -159,7 +162,7 @@ export function createPodEvidence(
       roles: watch.roles(),
       nowMs: trace.nowMs(),
     }),
-    losses: sparingly(() => watch.losses(trace.nowMs())),
+    losses: withVerdictCache(() => watch.losses(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
     absences: watch.absences,
     uploading: () =>
@@ -174,23 +177,23 @@ export function createPodEvidence(
     act: () => watch.act(trace.nowMs()),
     async close() {
       isClosed = true;
-      await recalling;
+      await replaying;
       await trace.close();
     },
   };
 }
 
-const messages = new RegExp(`"kind":"(${[...plumbing].join("|")})"`);
+const messages = new RegExp(`"kind":"(${[...lowLevelKinds].join("|")})"`);
 
 /** Replays the events stored before this server started. Stops early if `isCancelled`. */
-async function recallTrace(
+async function replayStoredTrace(
   { store, lab, pod, summary }: Pick<PodTraceOptions, "store" | "lab" | "pod" | "summary">,
   add: (event: TraceEvent) => void,
-  isOver: () => boolean,
+  isCancelled: () => boolean,
 ): Promise<void> {
   // The metrics need no vector clocks, so pass no sites.
   for await (const lines of traceLines(store, lab, pod, [])) {
-    if (isOver()) return;
+    if (isCancelled()) return;
     for (const line of lines.split("\n")) {
       if (line === "" || messages.test(line)) continue;
       const event = JSON.parse(line) as TraceEvent;

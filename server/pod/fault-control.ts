@@ -48,7 +48,7 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
     const resumeAtMs = verb.do === "pause" && verb.forMs !== undefined ? clock.wall() + verb.forMs : null;
     const durable = log.commit({ type: "fault", pod: id, verb, resumeAtMs });
     const { do: name, ...fields } = verb;
-    recordOrder(trace, name, fields);
+    traceCommand(trace, name, fields);
     if (verb.do === "pause" || verb.do === "resume") scheduleResume(verb.site, resumeAtMs);
     const [unreached] = await Promise.all([enforce(), durable]);
     return unreached;
@@ -62,7 +62,7 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
     resumes.set(site, clock.after(Math.max(0, atMs - clock.wall()), resume));
   }
 
-  function forgetResumes(): void {
+  function cancelResumes(): void {
     for (const cancel of resumes.values()) cancel();
     resumes.clear();
   }
@@ -75,17 +75,17 @@ export function createFaultControl(options: FaultControlOptions): FaultControl {
     },
     inject,
     async clear() {
-      forgetResumes();
+      cancelResumes();
       const durable = log.commit({ type: "faults-cleared", pod: id });
       const [unreached] = await Promise.all([enforce(), durable]);
       return unreached;
     },
-    close: forgetResumes,
+    close: cancelResumes,
   };
 }
 
 /** Traces an operator command, omitting undefined fields. */
-export function recordOrder(trace: PodTrace, verb: string, fields: object): void {
+export function traceCommand(trace: PodTrace, verb: string, fields: object): void {
   const given = JSON.parse(JSON.stringify(fields)) as Json;
   trace.record("coordinator", { kind: "fault", verb, fields: given, cause: "planned" });
 }

@@ -1,10 +1,10 @@
 import { type RowText, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, Outsider, PodId, SiteId } from "../../lib/protocol/ids";
 import { limits } from "../../lib/protocol/limits";
-import type { Counted, TraceBody, TraceEvent } from "../../lib/protocol/trace";
+import type { TraceBody, TraceEvent, TraceTotals } from "../../lib/protocol/trace";
 import type { ServerClock } from "../clock";
 import { chunkOf, countEvents, type LabStore, type TraceChunk, type TraceSummary } from "../store/lab-store";
-import { createTestimony, type TestimonyOptions } from "./testimony";
+import { createTraceValidator, type TraceValidatorOptions } from "./testimony";
 
 /** A pod's trace: events reported by its seats and observed by the server. */
 export type PodTrace = {
@@ -28,7 +28,7 @@ export type PodTrace = {
   readonly close: () => Promise<void>;
 };
 
-export type PodTraceOptions = Omit<TestimonyOptions, "knowsSinceMs"> & {
+export type PodTraceOptions = Omit<TraceValidatorOptions, "knowsSinceMs"> & {
   readonly store: LabStore;
   readonly lab: LabCode;
   readonly pod: PodId;
@@ -38,7 +38,7 @@ export type PodTraceOptions = Omit<TestimonyOptions, "knowsSinceMs"> & {
   readonly onEvents: (events: readonly TraceEvent[]) => void;
   readonly onError: (error: unknown) => void;
   /** Totals for the whole run, which outlive trimmed events. Nothing is trimmed while this returns null. */
-  readonly counted: () => Counted | null;
+  readonly counted: () => TraceTotals | null;
   /** Most events kept; `limits.traceEventsPerPod` unless a test wants fewer. */
   readonly keep?: number;
 };
@@ -48,31 +48,31 @@ const flushEveryMs = 500;
 /**
  * The largest accepted jump in event numbers: what a seat may have buffered when the server loses its latest writes.
  */
-const numbersAheadMost = 20_000;
+const maxSequenceJump = 20_000;
 /**
  * Buffer limit while the store rejects writes. Beyond it, seats retain their own events and the oldest here are
  * dropped.
  */
-const waitingMost = 20_000;
+const maxBufferedEvents = 20_000;
 
 /** Buffers events and writes them in batches, off the critical path. */
 export function createPodTrace(options: PodTraceOptions): PodTrace {
   const { store, lab, pod, clock } = options;
   const keep = options.keep ?? limits.traceEventsPerPod;
   const nowMs = () => clock.wall() - options.openedAtMs;
-  const testimony = createTestimony({ ...options, knowsSinceMs: nowMs() });
+  const validator = createTraceValidator({ ...options, knowsSinceMs: nowMs() });
   /** Each site's highest event number received (`lastE`) and stored (`storedE`). */
   const lastE = new Map(Object.entries(options.summary.lastE));
   const storedE = new Map(lastE);
   /** Sites that have sent a batch since this server started. */
-  const heard = new Set<SiteId>();
-  let held = options.summary.events;
+  const reportingSites = new Set<SiteId>();
+  let storedCount = options.summary.events;
   let waiting: TraceChunk[] = [];
   let eventsWaiting = 0;
   /** Whether the note for the upcoming trim has been recorded. */
   let isNoted = false;
   let written: Promise<void> = Promise.resolve();
-  let next = createTurn();
+  let nextFlush = createDeferred();
   // Stagger the flushes. All pods open together at start-up, and simultaneous writes would delay heartbeats.
   let flushing = setTimeout(flushAgain, flushEveryMs * Math.random());
 
@@ -90,7 +90,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     const wallMs = clock.wall();
     const hlc: TraceEvent["hlc"] = [Math.floor(wallMs), 0];
     const event: TraceEvent = { site, e, vc: { [site]: e }, atMs: nowMs(), errMs: 0, wallMs, hlc, ...body };
-    testimony.know(event);
+    validator.know(event);
     add([event]);
   }
 
@@ -99,8 +99,8 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
    * skipped as known if this batch were stored first. Only the first batch of a site since the server started may
    * follow a gap: a power cut has lost those events in the store, and the seat no longer has them.
    */
-  function follows(site: SiteId, events: readonly TraceEvent[], last: number): boolean {
-    return !heard.has(site) || (events[0]?.e ?? 0) <= last + 1;
+  function isContiguous(site: SiteId, events: readonly TraceEvent[], last: number): boolean {
+    return !reportingSites.has(site) || (events[0]?.e ?? 0) <= last + 1;
   }
 
   function flushAgain(): void {
@@ -109,9 +109,9 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   }
 
   function flush(): Promise<void> {
-    const turn = next;
-    next = createTurn();
-    written = written.then(write).catch(options.onError).then(turn.come);
+    const thisFlush = nextFlush;
+    nextFlush = createDeferred();
+    written = written.then(write).catch(options.onError).then(thisFlush.come);
     return written;
   }
 
@@ -130,16 +130,16 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
       throw error;
     }
     for (const chunk of batch) storedE.set(chunk.site, chunk.lastE);
-    held += countEvents(batch);
+    storedCount += countEvents(batch);
     if (!isFull) return;
-    held -= await store.trimTrace(lab, pod, Math.floor(keep * 0.9));
+    storedCount -= await store.trimTrace(lab, pod, Math.floor(keep * 0.9));
     isNoted = false;
   }
 
   /** Records the totals in a note before trimming, so that a restarted server can continue from them. */
   function noteIfFull(): boolean {
     if (isNoted) return true;
-    const counted = held + eventsWaiting > keep ? options.counted() : null;
+    const counted = storedCount + eventsWaiting > keep ? options.counted() : null;
     if (counted === null) return false;
     isNoted = true;
     const text = `A trace keeps its last ${keep} events, so the oldest were dropped at this point.`;
@@ -152,20 +152,20 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     // Not async: that would retain the events until they are stored, through a dozen garbage collections.
     accept(site, events, rows = []) {
       const last = lastE.get(site) ?? 0;
-      if (events.some(({ e }) => e > last + numbersAheadMost)) return Promise.resolve(null);
-      if (eventsWaiting < waitingMost && follows(site, events, last)) {
-        heard.add(site);
+      if (events.some(({ e }) => e > last + maxSequenceJump)) return Promise.resolve(null);
+      if (eventsWaiting < maxBufferedEvents && isContiguous(site, events, last)) {
+        reportingSites.add(site);
         const firstE = events[0]?.e ?? 0;
-        const believed = testimony.hear(site, firstOfEach(events, last));
+        const accepted = validator.hear(site, strictlyIncreasing(events, last));
         const whole = withoutDittos(rows);
         add(
-          believed,
-          believed.map(({ e }) => whole[e - firstE]),
+          accepted,
+          accepted.map(({ e }) => whole[e - firstE]),
         );
       }
       // An empty batch asks for the last number received, stored or not: the seat's next event gets the one after it.
       if (events.length === 0) return Promise.resolve(last);
-      return next.came.then(() => storedE.get(site) ?? 0);
+      return nextFlush.came.then(() => storedE.get(site) ?? 0);
     },
     nowMs,
     flush,
@@ -181,13 +181,13 @@ function latest(chunks: readonly TraceChunk[]): TraceChunk[] {
   let events = 0;
   const first = chunks.findLastIndex((chunk) => {
     events += chunk.events;
-    return events > waitingMost;
+    return events > maxBufferedEvents;
   });
   return chunks.slice(first + 1);
 }
 
 /** Keeps events with strictly increasing numbers after `last`, since a tab's batch is untrusted. */
-function firstOfEach(events: readonly TraceEvent[], last: number): readonly TraceEvent[] {
+function strictlyIncreasing(events: readonly TraceEvent[], last: number): readonly TraceEvent[] {
   let highest = last;
   return events.filter(({ e }) => {
     if (e <= highest) return false;
@@ -197,7 +197,7 @@ function firstOfEach(events: readonly TraceEvent[], last: number): readonly Trac
 }
 
 /** A promise (`came`) and its resolver (`come`). */
-function createTurn(): { readonly came: Promise<void>; readonly come: () => void } {
+function createDeferred(): { readonly came: Promise<void>; readonly come: () => void } {
   let come = (): void => {};
   const came = new Promise<void>((resolve) => {
     come = resolve;

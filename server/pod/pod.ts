@@ -1,12 +1,12 @@
 import type { SelfReport } from "../../lib/coordinator/routes/surroundings";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
-import type { ActFigures } from "../../lib/history/act/act-figures";
+import type { ActMetrics } from "../../lib/history/act/act-figures";
 import { offlineForMs } from "../../lib/lesson/by-hand";
-import { isAtWork, pictureOf, whyNobodyWrites } from "../../lib/picture/pod-picture";
+import { isPodOperational, podSnapshotOf, whyNobodyWrites } from "../../lib/picture/pod-picture";
 import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
 import { type OpId, opIdOf, type PodId, type SessionId, type SiteId } from "../../lib/protocol/ids";
-import type { PodPicture } from "../../lib/protocol/lab/picture";
+import type { PodSnapshot } from "../../lib/protocol/lab/picture";
 import type { SeatReport } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
 import type { TraceBody } from "../../lib/protocol/trace";
@@ -26,7 +26,7 @@ import {
 import type { Metrics } from "../metrics";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Attendance, createAttendance } from "./attendance";
-import { type Connections, createConnections, createDesertion } from "./connections";
+import { type Connections, createConnections, createIdleCheck } from "./connections";
 import { type CoordinatorHost, createCoordinatorHost } from "./coordinator-host";
 import { createEdge, type Edge } from "./edge";
 import { createPodEvidence, type PodEvidence } from "./evidence";
@@ -37,7 +37,7 @@ import { createRelay, type FrameRelay } from "./relay";
 import { createStonith } from "./stonith";
 import type { Timeline } from "./timeline";
 import { createTraffic, type TrafficSource } from "./traffic";
-import { watchAbility } from "./write-availability";
+import { watchWriteAvailability } from "./write-availability";
 
 /** One running cluster: its coordinator, server-side links and trace. */
 export type Pod = {
@@ -53,11 +53,11 @@ export type Pod = {
   readonly traffic: TrafficSource;
   readonly recall: PodEvidence["recall"];
   readonly isComplete: PodEvidence["isComplete"];
-  readonly nextOpId: ReturnType<typeof createOpNumbers>;
+  readonly nextOpId: ReturnType<typeof createOpIdGenerator>;
   /** Stores a seat's latest status report; `null` once its tab is gone. */
   readonly setReport: (site: SiteId, report: SeatReport | null) => void;
   readonly faults: Pick<FaultControl, "inject" | "clear">;
-  readonly picture: () => PodPicture;
+  readonly picture: () => PodSnapshot;
   /** Whether every site is running and writes can succeed. */
   readonly isAtWork: () => boolean;
   /** How long writes have been unavailable; 0 while they are available. */
@@ -75,7 +75,7 @@ export type Pod = {
   readonly savedBy: PodEvidence["savedBy"];
   readonly savedByStudents: PodEvidence["savedByStudents"];
   /** The act's results so far. */
-  readonly act: () => ActFigures;
+  readonly act: () => ActMetrics;
   readonly close: () => Promise<void>;
 };
 
@@ -104,14 +104,14 @@ export function createPod(options: PodOptions): Pod {
   const reports = new Map<SiteId, SeatReport>();
   const lab = log.state().code;
   const onPrimary = (site: SiteId) => edge.announce(site);
-  const reign = () => decidedReign(state());
+  const reign = () => assignedTenure(state());
   const evidence = createPodEvidence({ ...options, lab, pod: id, openedAtMs, sites, reign, onPrimary });
   const { trace, timeline } = evidence;
   const edge: Edge = createEdge({
     ...{ sites, clock, trace },
     socketAt: (site) => connections.at(site)?.sockets.edge ?? null,
     ask: (site) => selfReportOf(coordinator.snapshot(), site),
-    askNear: (site) => selfReportNear(site),
+    checkHealthNearby: (site) => selfReportNear(site),
   });
   const relay = createRelay({ faults: state().faults, timing: clock });
   const coordinator = startCoordinator(options, { connections, trace, edge });
@@ -119,7 +119,7 @@ export function createPod(options: PodOptions): Pod {
   const firstNumber = Math.floor(ageMs) + 1;
   const traffic = createTraffic({
     ...{ sites, timing: clock, firstNumber, run: edge.run },
-    isDeserted: createDesertion(connections, clock.now),
+    isDeserted: createIdleCheck(connections, clock.now),
   });
   const carriers = [coordinator, edge, relay];
   const faults = createFaultControl({ id, log, clock, trace, connections, carriers, onChange, onError });
@@ -180,7 +180,7 @@ export function createPod(options: PodOptions): Pod {
     faults: state().faults,
     trafficPerSec: state().traffic.ratePerSec,
     coordinator: coordinator.snapshot(),
-    customers: customersOf(log.state(), id),
+    customers: clientCitiesOf(log.state(), id),
     isRouted: act?.task.by === "route",
     isHandsOn: act !== undefined && offlineForMs(act) !== null,
     held: new Set(seatsOf(log.state(), id).map(({ site }) => site)),
@@ -191,7 +191,7 @@ export function createPod(options: PodOptions): Pod {
     reports,
     ...evidence.now(),
   });
-  const ability = watchAbility({
+  const availability = watchWriteAvailability({
     whyNobodyWrites() {
       const now = sources();
       const { cluster } = now.coordinator.view;
@@ -209,7 +209,7 @@ export function createPod(options: PodOptions): Pod {
 
   return {
     ...{ id, connections, attendance, coordinator, edge, relay, trace, timeline, traffic, faults },
-    nextOpId: createOpNumbers(ageMs),
+    nextOpId: createOpIdGenerator(ageMs),
     setReport,
     recall: evidence.recall,
     isComplete: evidence.isComplete,
@@ -218,19 +218,19 @@ export function createPod(options: PodOptions): Pod {
     losses: evidence.losses,
     lostWrites: () => evidence.read().figures.lostWrites,
     act: evidence.act,
-    isAtWork: () => isAtWork(sources()),
+    isAtWork: () => isPodOperational(sources()),
     reachability,
-    downForMs: ability.downForMs,
+    downForMs: availability.downForMs,
     missing: () => [...new Set([...reachability.unreachable(), ...evidence.uploading()])],
     awake,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(awake(), wallMs - openedAtMs),
     picture() {
-      const picture = pictureOf({ ...sources(), ...evidence.read() });
+      const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
       const old = hintsAboutOldTabs(connections.all());
-      return old.length === 0 ? picture : { ...picture, hints: [...old, ...picture.hints] };
+      return old.length === 0 ? snapshot : { ...snapshot, hints: [...old, ...snapshot.hints] };
     },
     async close() {
-      for (const part of [ability, reachability, faults, attendance, traffic, edge, relay, coordinator])
+      for (const part of [availability, reachability, faults, attendance, traffic, edge, relay, coordinator])
         part.close();
       await evidence.close();
     },
@@ -242,7 +242,7 @@ function botsOf(lab: LabState, id: PodId): ReadonlySet<SiteId> {
 }
 
 /** Maps each client-only city, including latecomers, to the site that serves it. */
-function customersOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
+function clientCitiesOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
   const { sites } = podOf(lab, id);
   const outside = seatsOf(lab, id).filter(({ site }) => !sites.includes(site));
   return new Map(
@@ -281,7 +281,7 @@ function startCoordinator(
 }
 
 /** The epoch and primary assigned by the coordinator. Null if it does not choose the primary. */
-export function decidedReign({ memory }: LabPod): Pick<View, "epoch" | "primary"> | null {
+export function assignedTenure({ memory }: LabPod): Pick<View, "epoch" | "primary"> | null {
   if (memory === null) return { epoch: 0, primary: null };
   const { cluster } = memory.view;
   return cluster.mode === "active-passive" && !isDecidedBySites(cluster) ? memory.view : null;
@@ -318,7 +318,7 @@ export function whyRelayed(
  * Generates operation ids for server-side sessions. Ids must stay unique across restarts, so numbering starts at the
  * pod's age in ms: no session issues more than one operation per ms.
  */
-function createOpNumbers(podAgeMs: number): (session: SessionId) => OpId {
+function createOpIdGenerator(podAgeMs: number): (session: SessionId) => OpId {
   const first = Math.floor(podAgeMs);
   const counts = new Map<SessionId, number>();
   return (session) => {

@@ -42,7 +42,7 @@ const minHeartbeatMs = 1_000;
 
 export function createReachability(options: ReachabilityOptions): Reachability {
   const { connections, trace } = options;
-  const lastHeard = new Map<SiteId, { readonly atMs: number; ticks: number }>();
+  const lastContact = new Map<SiteId, { readonly atMs: number; ticks: number }>();
   /** The incarnation that each site last connected with: returning with the same one means that it kept running. */
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
   const away = new Map<SiteId, "closed" | "silent">();
@@ -56,14 +56,14 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     options.onChange();
   }
 
-  function lose(site: SiteId, reason: string, silentSinceMs: number | null): void {
+  function markUnreachable(site: SiteId, reason: string, silentSinceMs: number | null): void {
     if (away.has(site)) return;
     away.set(site, silentSinceMs === null ? "closed" : "silent");
     if (silentSinceMs === null) record("crash", { site, reason });
     else record("isolate", { site, reason, sinceMs: silentSinceMs });
   }
 
-  function regain(site: SiteId, before = incarnations.get(site)): void {
+  function markReachable(site: SiteId, before = incarnations.get(site)): void {
     const tab = connections.at(site);
     if (tab?.sockets.control === undefined) return;
     incarnations.set(site, tab.incarnation);
@@ -73,18 +73,19 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   }
 
   function missedHeartbeats(site: SiteId): number {
-    const ticks = lastHeard.get(site)?.ticks ?? 0;
+    const ticks = lastContact.get(site)?.ticks ?? 0;
     return ticks === 0 ? 0 : ((ticks - 1) * tickMs) / Math.max(minHeartbeatMs, options.heartbeatMs());
   }
 
   const isOverdue = (site: SiteId) => missedHeartbeats(site) >= overdueHeartbeats;
 
   function tick(): void {
-    for (const [site, heard] of lastHeard) {
+    for (const [site, contact] of lastContact) {
       const sendsHeartbeats =
         connections.at(site)?.sockets.coordination !== undefined && !options.isPaused(site);
-      heard.ticks = sendsHeartbeats ? heard.ticks + 1 : 0;
-      if (missedHeartbeats(site) >= unreachableHeartbeats) lose(site, "no heartbeat", heard.atMs);
+      contact.ticks = sendsHeartbeats ? contact.ticks + 1 : 0;
+      if (missedHeartbeats(site) >= unreachableHeartbeats)
+        markUnreachable(site, "no heartbeat", contact.atMs);
     }
     if (inherited !== null && !options.isSettling()) accountFor(inherited);
   }
@@ -98,27 +99,31 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       if (away.has(site)) continue;
       if (recorded.some((absence) => absence.site === site && absence.toMs === null)) {
         away.set(site, "silent");
-        regain(site, incarnation);
+        markReachable(site, incarnation);
       } else if (!isBot && connections.at(site) === null)
-        lose(site, "not back after a server restart", openedMs);
+        markUnreachable(site, "not back after a server restart", openedMs);
     }
   }
 
   return {
     heard(site) {
-      lastHeard.set(site, { atMs: trace.nowMs(), ticks: 0 });
-      regain(site);
+      lastContact.set(site, { atMs: trace.nowMs(), ticks: 0 });
+      markReachable(site);
     },
     connected(site) {
-      const heard = lastHeard.get(site);
+      const contact = lastContact.get(site);
       // The tab gave up its old connection before the server had noticed anything.
-      if (heard !== undefined && isOverdue(site)) lose(site, "no heartbeat", heard.atMs);
-      lastHeard.delete(site);
-      regain(site);
+      if (contact !== undefined && isOverdue(site)) markUnreachable(site, "no heartbeat", contact.atMs);
+      lastContact.delete(site);
+      markReachable(site);
     },
     disconnected(site, reason) {
-      lose(site, reason, reason === "ping timeout" ? (lastHeard.get(site)?.atMs ?? trace.nowMs()) : null);
-      lastHeard.delete(site);
+      markUnreachable(
+        site,
+        reason,
+        reason === "ping timeout" ? (lastContact.get(site)?.atMs ?? trace.nowMs()) : null,
+      );
+      lastContact.delete(site);
     },
     isOverdue,
     isSilent: (site) => isOverdue(site) || away.get(site) === "silent",

@@ -35,25 +35,25 @@ export function createStonith({ connections, timing, faults, cluster, record }: 
     return confirmation.safeParse(answer).success;
   }
 
-  function isLeaseSurelyOver(life: string): boolean {
+  function hasLeaseExpired(incarnationKey: string): boolean {
     const { fencing, detector } = cluster();
-    const since = goneSince.get(life) ?? timing.now();
-    goneSince.set(life, since);
+    const since = goneSince.get(incarnationKey) ?? timing.now();
+    goneSince.set(incarnationKey, since);
     return fencing.includes("lease-request") && timing.now() - since >= detector.timeoutMs;
   }
 
   /** Resolves to true once that incarnation is known to have stopped. */
   return async (site: SiteId, incarnation: number): Promise<boolean> => {
     const state = faults();
-    const ways = [linkCondition(state, "coordinator", site), linkCondition(state, site, "coordinator")];
-    const isCut = ways.some(({ cut, pulled }) => cut || pulled);
+    const conditions = [linkCondition(state, "coordinator", site), linkCondition(state, site, "coordinator")];
+    const isCut = conditions.some(({ cut, pulled }) => cut || pulled);
     if (isCut && cluster().failover !== "managed") return false;
     const seat = connections.at(site);
-    const life = `${site}#${incarnation}`;
+    const incarnationKey = `${site}#${incarnation}`;
     // A newer incarnation exists because the older one's sockets were closed by this server.
     if (seat !== null && seat.incarnation > incarnation) return true;
-    if (seat === null) return isLeaseSurelyOver(life);
-    goneSince.delete(life);
+    if (seat === null) return hasLeaseExpired(incarnationKey);
+    goneSince.delete(incarnationKey);
     return await crash(site);
   };
 }

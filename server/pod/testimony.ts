@@ -9,21 +9,21 @@ import { cityOf, listOf } from "../../lib/protocol/words";
  * compared with what the server saw and what other sites report. One that contradicts them is not counted; a note in
  * the trace says why.
  */
-type Testimony = {
+type TraceValidator = {
   /** Registers a trusted event that the server recorded itself. */
   readonly know: (event: TraceEvent) => void;
   /** Returns a seat's valid events, plus one note in place of any rejected ones. */
   readonly hear: (site: SiteId, events: readonly TraceEvent[]) => readonly TraceEvent[];
 };
 
-type Story = Extract<TraceEvent, { readonly id: string }>;
+type OperationEvent = Extract<TraceEvent, { readonly id: string }>;
 
 /** How many operations and epochs are retained for cross-checks. Older ones are not checked. */
-const remembered = 20_000;
+const historySize = 20_000;
 /** Length limit for seat-supplied text that pages display. */
-const wordsMost = 500;
+const maxTextChars = 500;
 
-export type TestimonyOptions = {
+export type TraceValidatorOptions = {
   readonly sites: readonly SiteId[];
   /** The epoch and primary assigned by the coordinator. Null if it does not choose the primary. */
   readonly reign: () => Pick<View, "epoch" | "primary"> | null;
@@ -31,23 +31,23 @@ export type TestimonyOptions = {
   readonly knowsSinceMs: number;
 };
 
-export function createTestimony(options: TestimonyOptions): Testimony {
-  const leaders = createRecent<number, string>(remembered);
+export function createTraceValidator(options: TraceValidatorOptions): TraceValidator {
+  const primaryByEpoch = createRecent<number, string>(historySize);
   /** The site that reported an operation first; null once a second one has confirmed it. */
-  const tellers = createRecent<string, string | null>(remembered);
+  const firstReporters = createRecent<string, string | null>(historySize);
   /** The site whose `append` of each write passed validation. */
-  const authors = createRecent<string, string>(remembered);
+  const authors = createRecent<string, string>(historySize);
   /** The last operation that each session of the edge has begun. */
-  const begun = new Map<string, number>();
+  const lastInvoked = new Map<string, number>();
 
-  function tell(op: string, by: string): void {
-    const first = tellers.get(op);
-    if (first === undefined) tellers.set(op, by);
-    else if (first !== null && first !== by) tellers.set(op, null);
+  function recordReporter(op: string, by: string): void {
+    const first = firstReporters.get(op);
+    if (first === undefined) firstReporters.set(op, by);
+    else if (first !== null && first !== by) firstReporters.set(op, null);
   }
 
   /** Why the event is invalid, or null. */
-  function objection(event: TraceEvent): string | null {
+  function rejectionReason(event: TraceEvent): string | null {
     const { site } = event;
     switch (event.kind) {
       case "view":
@@ -55,20 +55,20 @@ export function createTestimony(options: TestimonyOptions): Testimony {
       case "fault":
         return isOwnFault(event) ? null : "a site can report only its own crash and restart";
       case "role":
-        return event.role === "primary" ? reignObjection(site, event.epoch) : null;
+        return event.role === "primary" ? checkEpoch(site, event.epoch) : null;
       case "append":
-        return reignObjection(site, event.position.epoch);
+        return checkEpoch(site, event.position.epoch);
       case "discard":
         // After a switch from active-active, a partitioned site discards its own writes under the new epoch.
         if (authors.get(event.op) === site) return null;
-        return tellers.get(event.op) === null || reignObjection(site, event.position.epoch) === null
+        return firstReporters.get(event.op) === null || checkEpoch(site, event.position.epoch) === null
           ? null
           : "it discarded a write that no other site has seen";
       case "invoke":
       case "ok":
       case "fail":
       case "unknown":
-        return strangerObjection(event);
+        return checkOperationOwner(event);
       case "send":
       case "recv":
       case "drop":
@@ -82,19 +82,19 @@ export function createTestimony(options: TestimonyOptions): Testimony {
     }
   }
 
-  function reignObjection(site: string, epoch: number): string | null {
-    const reign = options.reign();
-    if (reign === null) return null;
-    if (epoch > reign.epoch) return `the coordinator has not given epoch ${epoch} to anybody`;
-    const leader = epoch === reign.epoch ? reign.primary : (leaders.get(epoch) ?? site);
-    return leader === null || leader === site
+  function checkEpoch(site: string, epoch: number): string | null {
+    const tenure = options.reign();
+    if (tenure === null) return null;
+    if (epoch > tenure.epoch) return `the coordinator has not given epoch ${epoch} to anybody`;
+    const primary = epoch === tenure.epoch ? tenure.primary : (primaryByEpoch.get(epoch) ?? site);
+    return primary === null || primary === site
       ? null
-      : `the coordinator gave epoch ${epoch} to ${cityOf(leader as SiteId)}`;
+      : `the coordinator gave epoch ${epoch} to ${cityOf(primary as SiteId)}`;
   }
 
   /** A site may report operations of its own clients, and those that others are known to have sent to it. */
-  function strangerObjection({ site, session, id, atMs }: Story): string | null {
-    const last = begun.get(session);
+  function checkOperationOwner({ site, session, id, atMs }: OperationEvent): string | null {
+    const last = lastInvoked.get(session);
     if (last !== undefined) return numberOf(id) > last ? "no client requested that operation" : null;
     const [client = ""] = session.split(".");
     const isOfOther = client !== site && options.sites.some((other) => other === client);
@@ -105,33 +105,34 @@ export function createTestimony(options: TestimonyOptions): Testimony {
     know(event) {
       if (event.kind === "view") {
         // In active-active mode, or when the sites elect, an epoch can legitimately have two primaries.
-        if (event.primary !== null && options.reign() !== null) leaders.set(event.epoch, event.primary);
-        else leaders.forget(event.epoch);
+        if (event.primary !== null && options.reign() !== null)
+          primaryByEpoch.set(event.epoch, event.primary);
+        else primaryByEpoch.forget(event.epoch);
       } else if (event.kind === "invoke") {
-        tell(event.id, event.site);
-        begun.set(event.session, Math.max(numberOf(event.id), begun.get(event.session) ?? 0));
+        recordReporter(event.id, event.site);
+        lastInvoked.set(event.session, Math.max(numberOf(event.id), lastInvoked.get(event.session) ?? 0));
       }
     },
     hear(site, events) {
       const refused: TraceEvent[] = [];
       const why = new Set<string>();
-      const believed = events.filter((event) => {
-        const against = objection(event);
-        if (against === null) {
-          if (event.kind === "append" || event.kind === "apply") tell(event.op, site);
+      const accepted = events.filter((event) => {
+        const reason = rejectionReason(event);
+        if (reason === null) {
+          if (event.kind === "append" || event.kind === "apply") recordReporter(event.op, site);
           if (event.kind === "append") authors.set(event.op, site);
           return true;
         }
         refused.push(event);
-        why.add(against);
+        why.add(reason);
         return false;
       });
       // The note takes the last rejected event's number, so the highest number stored matches the highest sent.
       const last = refused.at(-1);
-      if (last === undefined) return believed.map(inFewWords);
+      if (last === undefined) return accepted.map(truncateText);
       const text = `${cityOf(site)} contradicts the others, so ${refused.length} of its events were ignored: ${listOf([...why])}.`;
-      const note = { ...stampOf(last), kind: "note", text: text.slice(0, wordsMost) } as const;
-      return [...believed.map(inFewWords), note].sort((a, b) => a.e - b.e);
+      const note = { ...stampOf(last), kind: "note", text: text.slice(0, maxTextChars) } as const;
+      return [...accepted.map(truncateText), note].sort((a, b) => a.e - b.e);
     },
   };
 }
@@ -150,10 +151,10 @@ function stampOf({ site, e, vc, atMs, errMs, wallMs, hlc }: TraceEvent) {
 }
 
 /** Truncates seat-supplied text, which every page retains and displays. */
-function inFewWords(event: TraceEvent): TraceEvent {
-  if (event.kind === "role" && event.reason.length > wordsMost)
-    return { ...event, reason: event.reason.slice(0, wordsMost) };
-  if (event.kind === "detect" && event.evidence.length > wordsMost)
-    return { ...event, evidence: event.evidence.slice(0, wordsMost) };
+function truncateText(event: TraceEvent): TraceEvent {
+  if (event.kind === "role" && event.reason.length > maxTextChars)
+    return { ...event, reason: event.reason.slice(0, maxTextChars) };
+  if (event.kind === "detect" && event.evidence.length > maxTextChars)
+    return { ...event, evidence: event.evidence.slice(0, maxTextChars) };
   return event;
 }

@@ -14,14 +14,14 @@ export type Timeline = {
   readonly recent: (audience: Audience) => readonly TraceEvent[];
 };
 
-const turningPoints: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
+const keyEventKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
 const completions: readonly TraceKind[] = ["ok", "fail", "unknown"];
 /** Retention is per source, so a flooding site displaces only its own events. */
-const mostOfServer = 200;
-const mostOfSite = 30;
+const maxServerEvents = 200;
+const maxSiteEvents = 30;
 const recentMax = 300;
 /** Longer events are not broadcast. They appear only in the trace. */
-const longestChars = 4_000;
+const maxEventChars = 4_000;
 /** Maximum completed operations per broadcast. */
 const sampleMax = 5;
 
@@ -35,49 +35,49 @@ const isFor: Readonly<Record<Audience, (event: TraceEvent) => boolean>> = {
 };
 
 /** The latest events of each site. */
-type Told = Map<string, readonly TraceEvent[]>;
+type EventsBySite = Map<string, readonly TraceEvent[]>;
 
 export function createTimeline(): Timeline {
-  const kept: Told = new Map();
-  const news: Readonly<Record<Audience, News>> = {
-    operators: createNews(isFor.operators),
-    seats: createNews(isFor.seats),
+  const kept: EventsBySite = new Map();
+  const outboxes: Readonly<Record<Audience, Outbox>> = {
+    operators: createOutbox(isFor.operators),
+    seats: createOutbox(isFor.seats),
   };
 
   return {
     add(events) {
       for (const event of events) {
-        const isPoint = turningPoints.includes(event.kind);
-        if (!isPoint && !completions.includes(event.kind)) continue;
-        if (isPoint && isLong(event)) continue;
-        if (isPoint) keep(kept, event);
-        for (const each of Object.values(news)) each.add(event, isPoint);
+        const isKeyEvent = keyEventKinds.includes(event.kind);
+        if (!isKeyEvent && !completions.includes(event.kind)) continue;
+        if (isKeyEvent && isLong(event)) continue;
+        if (isKeyEvent) retain(kept, event);
+        for (const each of Object.values(outboxes)) each.add(event, isKeyEvent);
       }
-      return events.some(({ kind }) => turningPoints.includes(kind));
+      return events.some(({ kind }) => keyEventKinds.includes(kind));
     },
-    take: (audience) => news[audience].take(),
-    recent: (audience) => story(kept).filter(isFor[audience]),
+    take: (audience) => outboxes[audience].take(),
+    recent: (audience) => mergeByTime(kept).filter(isFor[audience]),
   };
 }
 
 /** Events not yet sent to one audience. */
-type News = {
-  readonly add: (event: TraceEvent, isPoint: boolean) => void;
+type Outbox = {
+  readonly add: (event: TraceEvent, isKeyEvent: boolean) => void;
   readonly take: () => readonly TraceEvent[];
 };
 
-function createNews(isTold: (event: TraceEvent) => boolean): News {
-  const fresh: Told = new Map();
+function createOutbox(isRelevant: (event: TraceEvent) => boolean): Outbox {
+  const fresh: EventsBySite = new Map();
   let sampled = 0;
   return {
-    add(event, isPoint) {
-      if (!isTold(event)) return;
-      if (!isPoint && (sampled === sampleMax || isLong(event))) return;
-      if (!isPoint) sampled += 1;
-      keep(fresh, event);
+    add(event, isKeyEvent) {
+      if (!isRelevant(event)) return;
+      if (!isKeyEvent && (sampled === sampleMax || isLong(event))) return;
+      if (!isKeyEvent) sampled += 1;
+      retain(fresh, event);
     },
     take() {
-      const taken = story(fresh);
+      const taken = mergeByTime(fresh);
       fresh.clear();
       sampled = 0;
       return taken;
@@ -86,17 +86,17 @@ function createNews(isTold: (event: TraceEvent) => boolean): News {
 }
 
 function isLong(event: TraceEvent): boolean {
-  return JSON.stringify(event).length > longestChars;
+  return JSON.stringify(event).length > maxEventChars;
 }
 
-function keep(told: Told, event: TraceEvent): void {
+function retain(bySite: EventsBySite, event: TraceEvent): void {
   const { site } = event;
-  const most = isOutsider(site) ? mostOfServer : mostOfSite;
-  told.set(site, [...(told.get(site) ?? []), event].slice(-most));
+  const max = isOutsider(site) ? maxServerEvents : maxSiteEvents;
+  bySite.set(site, [...(bySite.get(site) ?? []), event].slice(-max));
 }
 
-function story(told: Told): readonly TraceEvent[] {
-  return [...told.values()]
+function mergeByTime(bySite: EventsBySite): readonly TraceEvent[] {
+  return [...bySite.values()]
     .flat()
     .sort((a, b) => a.atMs - b.atMs)
     .slice(-recentMax);

@@ -1,8 +1,8 @@
-import { orderOf } from "../../lib/lesson/deeds";
+import { backgroundOperation } from "../../lib/lesson/deeds";
 import type { Timing } from "../../lib/net/timing";
 import { opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { Operation } from "../../lib/protocol/operation";
-import type { WantedOperation } from "../../lib/runtime/clients";
+import type { ClientOperation } from "../../lib/runtime/clients";
 import type { Traffic } from "../lab/events";
 
 /** Generates background traffic. It is open loop, so a slow cluster does not slow its clients. */
@@ -25,14 +25,14 @@ export function createTraffic(options: {
   readonly sites: readonly SiteId[];
   readonly timing: Timing;
   readonly firstNumber: number;
-  readonly run: (wish: WantedOperation, home: SiteId | null) => Promise<unknown>;
+  readonly run: (operation: ClientOperation, home: SiteId | null) => Promise<unknown>;
   /** Traffic stops while this is true, since no seats are connected. */
   readonly isDeserted: () => boolean;
 }): TrafficSource {
   let traffic: Traffic | null = null;
   let frozen = false;
-  let turn = 0;
-  let open = 0;
+  let issued = 0;
+  let inFlight = 0;
   let cancel: (() => void) | null = null;
 
   function restart(): void {
@@ -54,15 +54,15 @@ export function createTraffic(options: {
   }
 
   function issue(): void {
-    if (traffic === null || open >= openOpsMax) return;
+    if (traffic === null || inFlight >= openOpsMax) return;
     const clients = options.sites.length;
-    const client = (turn % clients) + 1;
+    const client = (issued % clients) + 1;
     const session = `edge-${client}` as SessionId;
-    const opId = opIdOf(session, options.firstNumber + turn);
-    turn += 1;
-    open += 1;
+    const opId = opIdOf(session, options.firstNumber + issued);
+    issued += 1;
+    inFlight += 1;
     const done = (): void => {
-      open -= 1;
+      inFlight -= 1;
     };
     const op = nextOp(traffic, opId, client, clients);
     options.run({ session, opId, op }, options.sites[client - 1] ?? null).then(done, done);
@@ -83,5 +83,5 @@ export function createTraffic(options: {
 }
 
 function nextOp(traffic: Traffic, opId: string, client: number, clients: number): Operation {
-  return orderOf(traffic, { client, clients, value: opId.replace(":", "-"), draw: Math.random });
+  return backgroundOperation(traffic, { client, clients, value: opId.replace(":", "-"), draw: Math.random });
 }

@@ -1,7 +1,7 @@
 import type { TraceBody } from "../../lib/protocol/trace";
 
 /** Polls whether any site can accept a write, and traces each change. This drives the downtime stopwatch. */
-export function watchAbility(options: {
+export function watchWriteAvailability(options: {
   readonly whyNobodyWrites: () => string | null;
   /** False until a site has sent a status report. */
   readonly isKnown: () => boolean;
@@ -13,22 +13,22 @@ export function watchAbility(options: {
   /** The last reading. A change counts only after two equal readings, so that a passing state is not traced. */
   let seen: boolean | null = null;
 
-  function look(): void {
+  function poll(): void {
     isKnown ||= options.isKnown();
     if (!isKnown) return;
     const why = options.whyNobodyWrites();
-    const isAble = why === null;
-    if (isAble === seen && isAble !== canWrite) {
-      canWrite = isAble;
-      const text = isAble ? "The cluster accepts writes." : `Nobody can write. ${why}.`.slice(0, 500);
+    const isAvailable = why === null;
+    if (isAvailable === seen && isAvailable !== canWrite) {
+      canWrite = isAvailable;
+      const text = isAvailable ? "The cluster accepts writes." : `Nobody can write. ${why}.`.slice(0, 500);
       options.record({ kind: "note", text, canWrite });
     }
-    seen = isAble;
-    downForMs = isAble ? 0 : downForMs + lookEveryMs;
+    seen = isAvailable;
+    downForMs = isAvailable ? 0 : downForMs + pollEveryMs;
   }
 
-  const looking = setInterval(look, lookEveryMs);
-  return { downForMs: () => downForMs, close: () => clearInterval(looking) };
+  const timer = setInterval(poll, pollEveryMs);
+  return { downForMs: () => downForMs, close: () => clearInterval(timer) };
 }
 
-const lookEveryMs = 250;
+const pollEveryMs = 250;

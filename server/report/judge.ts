@@ -7,10 +7,10 @@ import { replayOf } from "../../lib/history/writes/replay";
 import { createDigest } from "../../lib/kernel/digest";
 import { canonicalJson } from "../../lib/kernel/json";
 import type { TraceEvent } from "../../lib/protocol/trace";
-import { openForRules } from "../../lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 
 /** Report inputs other than the trace. `more` is copied into the report unchanged. */
-export type KnownOfRun = Omit<RunEvidence, "events" | "digest" | "isProvisional"> & {
+export type RunMetadata = Omit<RunEvidence, "events" | "digest" | "isProvisional"> & {
   /** Connected sites, which may still have events to upload. */
   readonly running: readonly string[];
   readonly more: object;
@@ -24,20 +24,20 @@ export function createReportBuilder() {
       for (const line of lines.split("\n")) if (line !== "") events.push(JSON.parse(line));
     },
     /** Loads the sandbox if the class uses custom merge functions. Call it before `report`. */
-    prepare: ({ config }: KnownOfRun) => openForRules(config.app.rules),
+    prepare: ({ config }: RunMetadata) => loadSandboxIfNeeded(config.app.rules),
     /** The report, written as JSON here so that the server's own thread has nothing to serialise. */
-    report({ running, more, ...known }: KnownOfRun): string {
-      const told = toldByAll(events, running, known.virtualMs);
+    report({ running, more, ...known }: RunMetadata): string {
+      const settled = dropUnsettledCompletions(events, running, known.virtualMs);
       const digest = createDigest();
-      for (const event of told) digest.update(canonicalJson(event));
+      for (const event of settled) digest.update(canonicalJson(event));
       const evidence = {
         ...known,
         digest: digest.hex(),
-        events: withAbsencesResolved(inCausalOrder(told)),
+        events: withAbsencesResolved(inCausalOrder(settled)),
         isProvisional: true,
       };
-      const judged = { ...reportOf(evidence), ...replayOf(evidence.events, known.config) };
-      return JSON.stringify({ ...judged, expect: [], ...more });
+      const analysis = { ...reportOf(evidence), ...replayOf(evidence.events, known.config) };
+      return JSON.stringify({ ...analysis, expect: [], ...more });
     },
   };
 }
@@ -49,7 +49,7 @@ const silentMs = 3_000;
  * Drops completions later than the slowest connected site's last event. Server events are recorded at once but site
  * events arrive in batches, so the tail would otherwise acknowledge writes that no site has reported.
  */
-function toldByAll(
+function dropUnsettledCompletions(
   events: readonly TraceEvent[],
   running: readonly string[],
   nowMs: number,

@@ -6,13 +6,13 @@ import { podOf } from "../lab/state";
 import { inspectSites } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import { type LabStore, traceLines } from "../store/lab-store";
-import type { KnownOfRun } from "./judge";
+import type { RunMetadata } from "./judge";
 
 /** Builds a pod's report as JSON, with `more` merged in. */
 type LiveReports = (lab: Lab, pod: Pod, more: object) => Promise<Uint8Array>;
 
 /** Worker heap limit, ample for the longest trace. Exceeding it fails only that report. */
-const memoryMost = 1_500;
+const maxHeapMb = 1_500;
 
 /**
  * Reports on a live pod from the same inputs as a simulated run: its trace and the sites' current data. Reports are
@@ -31,25 +31,25 @@ async function makeReport(store: LabStore, lab: Lab, pod: Pod, more: object): Pr
   await pod.trace.flush();
   const worker = new Worker(new URL("./report-worker.js", import.meta.url), {
     execArgv: [],
-    resourceLimits: { maxOldGenerationSizeMb: memoryMost },
+    resourceLimits: { maxOldGenerationSizeMb: maxHeapMb },
   });
   const answer = new Promise<Uint8Array>((resolve, reject) => {
     worker.once("message", resolve);
     worker.once("error", reject);
   });
-  const [report] = await Promise.all([answer, tellAll()]);
+  const [report] = await Promise.all([answer, sendInputs()]);
   return report;
 
   /** Sends the trace as text, since parsing it on this thread would delay heartbeats. */
-  async function tellAll(): Promise<void> {
+  async function sendInputs(): Promise<void> {
     const members = podOf(lab.state(), pod.id).sites;
     const sites = await inspectSites(pod, members);
     for await (const lines of traceLines(store, lab.code, pod.id, members)) worker.postMessage(lines);
-    worker.postMessage(knownOf(lab, pod, sites, more));
+    worker.postMessage(metadataOf(lab, pod, sites, more));
   }
 }
 
-function knownOf(lab: Lab, pod: Pod, sites: readonly SiteAtEnd[], more: object): KnownOfRun {
+function metadataOf(lab: Lab, pod: Pod, sites: readonly SiteAtEnd[], more: object): RunMetadata {
   const { view } = pod.coordinator.snapshot();
   const running = pod.connections.all().filter(({ sockets }) => sockets.coordination !== undefined);
   return {

@@ -20,7 +20,7 @@ import { loadDriver, withAttached } from "./sqlite.js";
 import { checkVersion } from "./version";
 
 const versionSchema = z.tuple([z.object({ user_version: z.int() })]);
-const soundSchema = z.tuple([z.object({ quick_check: z.literal("ok") })]);
+const integritySchema = z.tuple([z.object({ quick_check: z.literal("ok") })]);
 
 /**
  * Writes a consistent backup to `file`, which must not exist. The server may keep running. An interrupted backup
@@ -52,7 +52,7 @@ function withCopy(source: string, folder: string, use: (copy: string) => void): 
  * Throws `SQLITE_BUSY` while a server uses the data folder.
  */
 export function restore(file: string, dataDir: string): string | null {
-  check(file);
+  validateBackup(file);
   const target = join(dataDir, "faultline.db");
   if (existsSync(target) && realpathSync.native(file) === realpathSync.native(target))
     throw new Error(`${file} is the data folder's own database, not a backup.`);
@@ -87,14 +87,14 @@ function giveToOwner(folder: string, names: readonly string[]): void {
 }
 
 /** Throws if the file is corrupt or from a newer version. */
-function check(file: string): void {
+function validateBackup(file: string): void {
   if (!existsSync(file)) throw new Error(`${file} does not exist.`);
   // Outside the `try`, so that a missing driver is not blamed on the file.
   loadDriver();
   let version: number;
   try {
     version = withAttached(file, (database) => {
-      soundSchema.parse(database.prepare("PRAGMA attached.quick_check").all());
+      integritySchema.parse(database.prepare("PRAGMA attached.quick_check").all());
       database.prepare("SELECT lab, n, json FROM events LIMIT 1").all();
       return versionSchema.parse(database.prepare("PRAGMA attached.user_version").all())[0].user_version;
     });

@@ -3,7 +3,7 @@ import { z } from "zod";
 import { type LabCode, labCodeSchema } from "../../lib/protocol/ids";
 import { labEventSchema } from "../lab/events";
 import { countEvents, type LabStore, packLines, unpackLines } from "./lab-store";
-import { fencedScript, keys, writeNothing } from "./redis";
+import { fencedScript, keys, probeWritable } from "./redis";
 
 /** The store shared by several servers. Every write carries a fencing token, and Redis rejects stale ones. */
 export type RedisStore = LabStore & {
@@ -14,7 +14,7 @@ export type RedisStore = LabStore & {
 };
 
 /** Cached state of a lab that this server owns. */
-type Known = { endsAtMs: number | null; readonly logs: Map<string, RedisLog> };
+type LabCache = { endsAtMs: number | null; readonly logs: Map<string, RedisLog> };
 
 const eventsLog = "events";
 /**
@@ -23,7 +23,7 @@ const eventsLog = "events";
  */
 const traceKeptMs = 10_000;
 /** Extra TTL in Redis, so that an expired lab's owner can erase it and notify its pages first. */
-const unsweptMs = 60_000;
+const expiryGraceMs = 60_000;
 const checkMs = 1_000;
 
 const erase = fencedScript(`
@@ -54,26 +54,26 @@ const trim = fencedScript(`
 const endSchema = z.looseObject({ type: z.literal("created"), expiresAtMs: z.number() });
 
 export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number): RedisStore {
-  const known = new Map<string, Known>();
+  const known = new Map<string, LabCache>();
 
-  function of(lab: LabCode): Known {
-    const one = known.get(lab) ?? { endsAtMs: null, logs: new Map<string, RedisLog>() };
-    known.set(lab, one);
-    return one;
+  function cacheOf(lab: LabCode): LabCache {
+    const cache = known.get(lab) ?? { endsAtMs: null, logs: new Map<string, RedisLog>() };
+    known.set(lab, cache);
+    return cache;
   }
 
   function logOf(lab: LabCode, name: string, found?: readonly string[]): RedisLog {
-    const one = of(lab);
+    const cache = cacheOf(lab);
     const log =
-      (found === undefined ? one.logs.get(name) : undefined) ??
+      (found === undefined ? cache.logs.get(name) : undefined) ??
       createRedisLog({
         ...{ redis, lab, name, fence: () => fenceOf(lab) },
         ...(found === undefined ? {} : { found }),
-        endsAtMs: () => (one.endsAtMs === null ? null : Math.ceil(one.endsAtMs + unsweptMs)),
+        endsAtMs: () => (cache.endsAtMs === null ? null : Math.ceil(cache.endsAtMs + expiryGraceMs)),
         // Retain all lab events, so that any lost in a Redis restart can be rewritten.
         keptMs: name === eventsLog ? Number.POSITIVE_INFINITY : traceKeptMs,
       });
-    one.logs.set(name, log);
+    cache.logs.set(name, log);
     return log;
   }
 
@@ -94,14 +94,14 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
       const found = await eventsOf(lab);
       // Another server may have written since this one last had the lab.
       known.delete(lab);
-      of(lab).endsAtMs = endIn(found);
+      cacheOf(lab).endsAtMs = expiryOf(found);
       logOf(lab, eventsLog, found);
       return found.map((json) => labEventSchema.parse(JSON.parse(json)));
     },
-    endOf: async (lab) => endIn(await eventsOf(lab)),
+    endOf: async (lab) => expiryOf(await eventsOf(lab)),
     async append(lab, events) {
       const created = events.find((event) => event.type === "created");
-      if (created !== undefined) of(lab).endsAtMs = created.expiresAtMs;
+      if (created !== undefined) cacheOf(lab).endsAtMs = created.expiresAtMs;
       await logOf(lab, eventsLog).append(events.map((event) => ({ data: JSON.stringify(event) })));
       if (created !== undefined) await redis.sadd(keys.codes, lab);
     },
@@ -130,8 +130,8 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
       };
     },
     async trimTrace(lab, pod, keep) {
-      const places = [keys.owner(lab), keys.log(lab, pod), keys.counts(lab)];
-      return Number(await trim(redis, places, [fenceOf(lab), keep, pod]));
+      const redisKeys = [keys.owner(lab), keys.log(lab, pod), keys.counts(lab)];
+      return Number(await trim(redis, redisKeys, [fenceOf(lab), keep, pod]));
     },
     async erase(lab) {
       await redis.sadd(keys.codes, lab);
@@ -150,30 +150,30 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
     },
     forget: (lab) => void known.delete(lab),
     async check() {
-      await within(checkMs, writeNothing(redis));
+      await withRedisTimeout(checkMs, probeWritable(redis));
     },
     async space() {
-      const info = await within(checkMs, redis.info("memory"));
+      const info = await withRedisTimeout(checkMs, redis.info("memory"));
       const read = (name: string) => Number(new RegExp(`^${name}:(\\d+)`, "m").exec(info)?.[1] ?? 0);
       const bytes = read("used_memory");
       return { bytes, freeBytes: Math.max(0, (read("maxmemory") || read("total_system_memory")) - bytes) };
     },
     async close() {
-      await within(checkMs, redis.quit()).catch(() => redis.disconnect());
+      await withRedisTimeout(checkMs, redis.quit()).catch(() => redis.disconnect());
     },
   };
 }
 
 /** The lab's expiry time. Tolerates corrupt events. */
-function endIn(events: readonly string[]): number | null {
+function expiryOf(events: readonly string[]): number | null {
   for (const json of events) {
-    const created = endSchema.safeParse(parsed(json));
+    const created = endSchema.safeParse(tryParseJson(json));
     if (created.success) return created.data.expiresAtMs;
   }
   return null;
 }
 
-function parsed(json: string): unknown {
+function tryParseJson(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {
@@ -182,7 +182,7 @@ function parsed(json: string): unknown {
 }
 
 /** Adds a timeout, since the Redis client retries indefinitely. */
-export function within<T>(ms: number, answer: Promise<T>): Promise<T> {
+export function withRedisTimeout<T>(ms: number, answer: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const gone = Object.assign(new Error("Redis is not responding"), { code: "REDIS_GONE" });
     const timer = setTimeout(() => reject(gone), ms);
@@ -248,11 +248,11 @@ const write = fencedScript(`
 
 function createRedisLog(options: RedisLogOptions): RedisLog {
   const { redis, lab, name, keptMs } = options;
-  const places = [keys.owner(lab), keys.log(lab, name), keys.counts(lab)];
+  const redisKeys = [keys.owner(lab), keys.log(lab, name), keys.counts(lab)];
   let kept: readonly Entry[] = (options.found ?? []).map((data, n) => ({ data, number: n + 1, atMs: now() }));
   /** The next entry number; null until read from Redis. */
   let next = options.found === undefined ? null : kept.length + 1;
-  let turn: Promise<unknown> = Promise.resolve();
+  let queue: Promise<unknown> = Promise.resolve();
 
   async function send(first: number, entries: readonly Entry[], mayLeap: boolean): Promise<number> {
     const head = [options.fence(), first, options.endsAtMs() ?? "", name, mayLeap ? "1" : "0"];
@@ -260,7 +260,7 @@ function createRedisLog(options: RedisLogOptions): RedisLog {
       data,
       JSON.stringify({ sums, highest }),
     ]);
-    return Number(await write(redis, places, [...head, ...body]));
+    return Number(await write(redis, redisKeys, [...head, ...body]));
   }
 
   async function append(added: readonly NewEntry[]): Promise<void> {
@@ -277,13 +277,13 @@ function createRedisLog(options: RedisLogOptions): RedisLog {
   }
 
   /** Serialises appends, since each entry's number depends on the previous write. */
-  function inTurn(entries: readonly NewEntry[]): Promise<void> {
-    const done = turn.then(() => append(entries));
-    turn = done.catch(() => undefined);
+  function enqueueAppend(entries: readonly NewEntry[]): Promise<void> {
+    const done = queue.then(() => append(entries));
+    queue = done.catch(() => undefined);
     return done;
   }
 
-  return { append: inTurn, restore: () => inTurn([]) };
+  return { append: enqueueAppend, restore: () => enqueueAppend([]) };
 }
 
 function now(): number {

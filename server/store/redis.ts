@@ -18,7 +18,7 @@ export const keys = {
 } as const;
 
 /** Resolves if Redis accepts a write. A read would also succeed at a replica. */
-export async function writeNothing(redis: Redis): Promise<void> {
+export async function probeWritable(redis: Redis): Promise<void> {
   await redis.set("faultline:check", 1, "PX", 1_000);
 }
 
@@ -37,9 +37,9 @@ export function script(lua: string): Script {
       return await redis.evalsha(sha, ...rest);
     } catch (error) {
       // A restart empties Redis's script cache.
-      if (!isRefusal(error, "NOSCRIPT")) throw named(error);
+      if (!isRefusal(error, "NOSCRIPT")) throw withErrorCode(error);
       return redis.eval(lua, ...rest).catch((again: unknown) => {
-        throw named(again);
+        throw withErrorCode(again);
       });
     }
   };
@@ -62,12 +62,12 @@ export function isFenced(error: unknown): boolean {
   return error instanceof Error && "code" in error && error.code === "REDIS_FENCED";
 }
 
-function isRefusal(error: unknown, word: string): boolean {
-  return error instanceof Error && error.message.startsWith(word);
+function isRefusal(error: unknown, prefix: string): boolean {
+  return error instanceof Error && error.message.startsWith(prefix);
 }
 
 /** Sets `code` from Redis's error prefix, such as `REDIS_FENCED`, `REDIS_OOM` or `REDIS_READONLY`. */
-function named(error: unknown): unknown {
-  const word = error instanceof Error ? /^[A-Z]+\b/.exec(error.message)?.[0] : undefined;
-  return error instanceof Error ? Object.assign(error, { code: `REDIS_${word ?? "GONE"}` }) : error;
+function withErrorCode(error: unknown): unknown {
+  const prefix = error instanceof Error ? /^[A-Z]+\b/.exec(error.message)?.[0] : undefined;
+  return error instanceof Error ? Object.assign(error, { code: `REDIS_${prefix ?? "GONE"}` }) : error;
 }

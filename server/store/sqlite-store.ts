@@ -7,7 +7,7 @@ import { labCodeSchema } from "../../lib/protocol/ids";
 import { type LabEvent, labEventSchema } from "../lab/events";
 import { backUp } from "./backup";
 import { countEvents, type LabStore, packLines, unpackLines } from "./lab-store";
-import { checkVersion, copiesIn, copyOf, storeVersion } from "./version";
+import { checkVersion, migrationBackupPath, migrationBackupsIn, storeVersion } from "./version";
 
 const rows = {
   lab: z.array(z.object({ lab: labCodeSchema })),
@@ -63,16 +63,20 @@ export async function createSqliteStore(
   }
   const { run } = thread;
 
-  async function one(lane: "durable" | "bulk", text: string, ...values: Step["values"]): Promise<unknown> {
+  async function queryOne(
+    lane: "durable" | "bulk",
+    text: string,
+    ...values: Step["values"]
+  ): Promise<unknown> {
     const [result] = await run(lane, { sql: text, values });
     return result;
   }
 
   return {
-    labs: async () => rows.lab.parse(await one("durable", sql.labs)).map(({ lab }) => lab),
+    labs: async () => rows.lab.parse(await queryOne("durable", sql.labs)).map(({ lab }) => lab),
     read: async (lab) =>
-      rows.json.parse(await one("durable", sql.events, lab)).map(({ json }) => eventOf(json)),
-    endOf: async (lab) => rows.end.parse(await one("durable", sql.endOf, lab))[0]?.endsAtMs ?? null,
+      rows.json.parse(await queryOne("durable", sql.events, lab)).map(({ json }) => eventOf(json)),
+    endOf: async (lab) => rows.end.parse(await queryOne("durable", sql.endOf, lab))[0]?.endsAtMs ?? null,
     async append(lab, events) {
       const steps = events.map((event) => ({ sql: sql.addEvent, values: [lab, JSON.stringify(event)] }));
       await run("durable", ...steps);
@@ -88,7 +92,7 @@ export async function createSqliteStore(
       );
     },
     async readTrace(lab, pod, after) {
-      const [page] = rows.page.parse(await one("bulk", sql.nextBatch, lab, pod, after));
+      const [page] = rows.page.parse(await queryOne("bulk", sql.nextBatch, lab, pod, after));
       return page === undefined ? null : { row: page.row, lines: await unpackLines(page.lines) };
     },
     async traceSummary(lab, pod) {
@@ -101,7 +105,7 @@ export async function createSqliteStore(
       };
     },
     async trimTrace(lab, pod, keep) {
-      const batches = rows.batch.parse(await one("bulk", sql.batches, lab, pod));
+      const batches = rows.batch.parse(await queryOne("bulk", sql.batches, lab, pod));
       const held = batches.reduce((sum, { events }) => sum + events, 0);
       let dropped = 0;
       let upTo = 0;
@@ -110,16 +114,16 @@ export async function createSqliteStore(
         dropped += events;
         upTo = row;
       }
-      if (dropped > 0) await one("bulk", sql.trim, lab, pod, upTo);
+      if (dropped > 0) await queryOne("bulk", sql.trim, lab, pod, upTo);
       return dropped;
     },
     async erase(lab) {
       const tables = ["events", "trace_batch", "trace_counter"];
-      const gone = tables.map((name) => `DELETE FROM ${name} WHERE lab = ?`);
-      await run("durable", ...[...gone, sql.end].map((text) => ({ sql: text, values: [lab] })));
-      await thread.eraseIn(copiesIn(dataDir), lab);
+      const deletes = tables.map((name) => `DELETE FROM ${name} WHERE lab = ?`);
+      await run("durable", ...[...deletes, sql.end].map((text) => ({ sql: text, values: [lab] })));
+      await thread.eraseIn(migrationBackupsIn(dataDir), lab);
     },
-    hasEnded: async (lab) => rows.lab.parse(await one("durable", sql.ended, lab)).length > 0,
+    hasEnded: async (lab) => rows.lab.parse(await queryOne("durable", sql.ended, lab)).length > 0,
     async check() {
       await run("durable", { sql: sql.write, values: [] }, { sql: sql.unwrite, values: [] });
     },
@@ -169,7 +173,7 @@ async function migrate(
   const [{ user_version: present }] = versionSchema.parse(read);
   checkVersion(present, "DATA_NEWER");
   if (present === storeVersion) return;
-  const copy = copyOf(dataDir, present);
+  const copy = migrationBackupPath(dataDir, present);
   const tablesKnown = found.parse(known).length;
   if (tablesKnown > 0) onOlder(copy);
   if (tablesKnown === 1) {
@@ -181,7 +185,7 @@ async function migrate(
   await thread.run("durable", step(`PRAGMA user_version = ${storeVersion}`));
 }
 
-const linesAtOnce = 2_000;
+const migrationBatchSize = 2_000;
 
 /**
  * Compresses version 0 traces (one row per event, ten times the size) into batches. Each batch is one transaction, so
@@ -196,7 +200,7 @@ async function packTrace({ run }: SqliteThread): Promise<void> {
   for (;;) {
     const [read] = await run(
       "bulk",
-      step(`SELECT lab, pod, row, json FROM trace ORDER BY lab, pod, row LIMIT ${linesAtOnce}`),
+      step(`SELECT lab, pod, row, json FROM trace ORDER BY lab, pod, row LIMIT ${migrationBatchSize}`),
     );
     const lines = z.array(oldLine).parse(read);
     const [first] = lines;
@@ -267,19 +271,19 @@ function startSqliteThread({ dataDir, maxPages = 0 }: SqliteOptions): SqliteThre
   let count = 0;
   let broken: Error | null = null;
 
-  function ask(what: Task): Promise<readonly unknown[]> {
+  function sendTask(task: Task): Promise<readonly unknown[]> {
     if (broken !== null) return Promise.reject(broken);
     count += 1;
     const id = count;
-    worker.postMessage({ id, ...what });
+    worker.postMessage({ id, ...task });
     return new Promise((resolve, reject) => waiting.set(id, { resolve, reject }));
   }
 
   worker.on("message", (answer: Answer) => {
-    const asked = waiting.get(answer.id);
+    const pending = waiting.get(answer.id);
     waiting.delete(answer.id);
-    if ("error" in answer) asked?.reject(Object.assign(new Error(answer.error.message), answer.error));
-    else asked?.resolve(answer.results);
+    if ("error" in answer) pending?.reject(Object.assign(new Error(answer.error.message), answer.error));
+    else pending?.resolve(answer.results);
   });
   worker.on("error", (error: Error) => {
     broken = error;
@@ -288,11 +292,11 @@ function startSqliteThread({ dataDir, maxPages = 0 }: SqliteOptions): SqliteThre
   });
 
   return {
-    run: (lane, ...steps) => ask({ lane, steps }),
-    eraseIn: async (copies, lab) => void (await ask({ copies, lab })),
+    run: (lane, ...steps) => sendTask({ lane, steps }),
+    eraseIn: async (copies, lab) => void (await sendTask({ copies, lab })),
     async close() {
       // Only the end of the thread frees the prepared statements, which keep the files open.
-      await ask({ isLast: true }).finally(() => worker.terminate());
+      await sendTask({ isLast: true }).finally(() => worker.terminate());
     },
   };
 }

@@ -8,19 +8,19 @@ import { join } from "node:path";
 export const storeVersion = 3;
 
 /** Throws if the stored data is newer than this build can read. */
-export function checkVersion(present: number, code: "DATA_NEWER" | "REDIS_NEWER"): void {
-  if (present <= storeVersion) return;
-  const text = `its data has format version ${present}, and this Faultline reads up to version ${storeVersion}`;
+export function checkVersion(storedVersion: number, code: "DATA_NEWER" | "REDIS_NEWER"): void {
+  if (storedVersion <= storeVersion) return;
+  const text = `its data has format version ${storedVersion}, and this Faultline reads up to version ${storeVersion}`;
   throw Object.assign(new Error(text), { code });
 }
 
 /** Path of the backup taken before migrating from `version`. */
-export function copyOf(dataDir: string, version: number): string {
+export function migrationBackupPath(dataDir: string, version: number): string {
   return join(dataDir, `labs-version-${version}.db`);
 }
 
 /** Existing migration backups that this build can read, newest first. */
-export function copiesIn(dataDir: string): readonly string[] {
+export function migrationBackupsIn(dataDir: string): readonly string[] {
   const versions = Array.from({ length: storeVersion + 1 }, (_, n) => storeVersion - n);
-  return versions.map((version) => copyOf(dataDir, version)).filter((file) => existsSync(file));
+  return versions.map((version) => migrationBackupPath(dataDir, version)).filter((file) => existsSync(file));
 }

@@ -1,19 +1,23 @@
 import { expect, type Page, test } from "@playwright/test";
 import { serveGallery } from "../pictures/page";
 import { surfaces } from "../pictures/state";
-import { touching } from "../pictures/touching";
+import { findOverlaps } from "../pictures/touching";
 
-type Shown = { readonly name: string; readonly students: readonly string[] };
+type MomentInfo = { readonly name: string; readonly students: readonly string[] };
 
 /** Which pages are checked at each screen size. */
-const looks = [
+const pagesBySurface = [
   { surface: "wall", pagesOf: () => ["screen"] },
-  { surface: "laptop", pagesOf: ({ students }: Shown) => ["console", ...students] },
-  { surface: "phone", pagesOf: ({ students }: Shown) => students },
+  { surface: "laptop", pagesOf: ({ students }: MomentInfo) => ["console", ...students] },
+  { surface: "phone", pagesOf: ({ students }: MomentInfo) => students },
 ] as const;
 
 /** Renders a page. Returns false if it differs only in its digits from one already checked. */
-async function isNew(page: Page, shown: { n: number; of: string }, known: Set<string>): Promise<boolean> {
+async function renderAndCheckIfNew(
+  page: Page,
+  shown: { n: number; of: string },
+  known: Set<string>,
+): Promise<boolean> {
   const text = await page.evaluate(async ({ n, of }) => {
     const { dataset } = document.documentElement;
     if (of === "screen") dataset.theme = "projector";
@@ -40,13 +44,13 @@ test("no labels or markers overlap in any act of any lesson, on a projector, lap
   const found: Record<string, string> = {};
   const known = { wall: new Set<string>(), laptop: new Set<string>(), phone: new Set<string>() };
   for (let act = 0; act < acts; act += 1) {
-    const moments = await page.evaluate((n) => Reflect.get(window, "play")(n) as Shown[], act);
-    for (const { surface, pagesOf } of looks) {
+    const moments = await page.evaluate((n) => Reflect.get(window, "play")(n) as MomentInfo[], act);
+    for (const { surface, pagesOf } of pagesBySurface) {
       await page.setViewportSize(surfaces[surface]);
       for (const [n, moment] of moments.entries()) {
         for (const of of pagesOf(moment)) {
-          if (!(await isNew(page, { n, of }, known[surface]))) continue;
-          for (const fault of await page.evaluate(touching))
+          if (!(await renderAndCheckIfNew(page, { n, of }, known[surface]))) continue;
+          for (const fault of await page.evaluate(findOverlaps))
             found[`${surface}: ${fault}`] ??= `${moment.name}, ${of}`;
         }
       }

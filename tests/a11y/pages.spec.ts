@@ -2,8 +2,8 @@ import { expect, type Page } from "@playwright/test";
 import { openSection } from "../e2e/console-page";
 import { command, createLab, type LabServer } from "../e2e/lab-server";
 import { test } from "../e2e/story";
-import { meshed, openClass, openDetails, putUntilOk, run, siteOf } from "../e2e/tabs";
-import { faultsOf } from "./faults";
+import { openClass, openDetails, putUntilOk, run, siteOf, waitForMesh } from "../e2e/tabs";
+import { axeViolations } from "./faults";
 
 let server: LabServer;
 
@@ -51,7 +51,7 @@ for (const path of plainPages) {
     await page.goto(`${server.origin}${path}`);
     await expect(page.getByRole("heading", { level: 1 })).toHaveCount(1);
     await expect(page.getByRole("heading", { level: 1 })).not.toContainText("Joining");
-    expect(await faultsOf(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   });
 }
 
@@ -65,27 +65,27 @@ test("every page has a server-rendered main heading", async ({ request }) => {
 test("a running seat, console and projector have no axe violations", async ({ context }) => {
   const lab = await createLab(server, { preset: "yjs", title: "Accessible", sites: 3 });
   const tabs = await openClass(context, server, lab, 2);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const [first] = tabs;
   if (first === undefined) throw new Error("no tab");
   await putUntilOk(first, "x", "hello");
   await run(first, "increment", "likes", 1);
-  expect(await faultsOf(first.page)).toEqual([]);
+  expect(await axeViolations(first.page)).toEqual([]);
   await openDetails(first);
   await expect(first.page.getByRole("heading", { name: "“likes” under each merge rule" })).toBeVisible();
-  expect(await faultsOf(first.page)).toEqual([]);
+  expect(await axeViolations(first.page)).toEqual([]);
 
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
   await expect(console.getByRole("group", { name: "Mumbai" })).toContainText("Mumbai, primary, epoch 1");
-  expect(await faultsOf(console)).toEqual([]);
+  expect(await axeViolations(console)).toEqual([]);
   await console.getByRole("button", { name: /^Mumbai, primary/ }).click();
   await expect(console.getByRole("region", { name: "Faults for Mumbai" })).toBeVisible();
-  expect(await faultsOf(console)).toEqual([]);
+  expect(await axeViolations(console)).toEqual([]);
   for (const section of ["Cities", "Network", "Traffic", "Timeline", "This lab", "Cluster"]) {
     await openSection(console, section);
     for (const more of await console.locator("summary").all()) await more.click();
-    expect(await faultsOf(console), section).toEqual([]);
+    expect(await axeViolations(console), section).toEqual([]);
   }
 
   // Also cover siblings on the seat and application merge rules on the console.
@@ -94,18 +94,18 @@ test("a running seat, console and projector have no axe violations", async ({ co
   await expect(first.page.getByRole("region", { name: "Conflicts to resolve" })).toBeVisible();
   for (const value of ["204", "305"]) await putUntilOk(first, "room", value);
   await expect(first.page.getByRole("button", { name: "Keep 305 for room" })).toBeVisible();
-  expect(await faultsOf(first.page)).toEqual([]);
+  expect(await axeViolations(first.page)).toEqual([]);
   await console.getByRole("button", { name: "1 merge rule" }).click();
   await expect(console.getByRole("group", { name: "Rule 1" })).toBeVisible();
-  expect(await faultsOf(console)).toEqual([]);
+  expect(await axeViolations(console)).toEqual([]);
 
   const screen = await context.newPage();
   await screen.goto(`${server.origin}/screen/${lab.code}`);
   await expect(screen.getByRole("group", { name: "Mumbai" })).toContainText("Mumbai, primary, epoch 2");
-  expect(await faultsOf(screen)).toEqual([]);
+  expect(await axeViolations(screen)).toEqual([]);
   await screen.keyboard.press("t");
   await expect(screen.locator("[data-theme=projector-dark]")).toBeVisible();
-  expect(await faultsOf(screen)).toEqual([]);
+  expect(await axeViolations(screen)).toEqual([]);
   for (const tab of tabs) await tab.page.close();
 });
 
@@ -154,7 +154,7 @@ test("a site can be crashed and restarted from the console by keyboard, and the 
 }) => {
   const pair = await createLab(server, { preset: "postgres-async", sites: 2 });
   const tabs = await openClass(context, server, pair, 2);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const page = await context.newPage();
   await page.goto(pair.consoleUrl);
   const city = page.getByRole("button", { name: /^Frankfurt, / });

@@ -1,7 +1,7 @@
 import { expect, type Page, test } from "@playwright/test";
 import { serveGallery } from "../pictures/page";
 import type { TeacherTexts } from "../pictures/projector-limits";
-import { touching } from "../pictures/touching";
+import { findOverlaps } from "../pictures/touching";
 
 const projectors = [
   { width: 1024, height: 768 },
@@ -72,7 +72,7 @@ async function layoutFaults(page: Page, texts: readonly string[]): Promise<strin
     await document.fonts.ready;
     await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
   });
-  return [...(await page.evaluate(touching)), ...(await page.evaluate(unreadable, texts))];
+  return [...(await page.evaluate(findOverlaps)), ...(await page.evaluate(unreadable, texts))];
 }
 
 let gallery: Awaited<ReturnType<typeof serveGallery>>;

@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { serveGallery } from "../pictures/page";
 import type { PageState } from "../pictures/state";
-import { touching } from "../pictures/touching";
+import { findOverlaps } from "../pictures/touching";
 
 const phone = { width: 390, height: 664 };
 const viewports = [phone, { width: 320, height: 568 }, { width: 1366, height: 650 }];
@@ -54,7 +54,7 @@ for (const viewport of viewports) {
       await expect(page.getByText("§").first(), name).toBeVisible();
       await page.evaluate(() => document.fonts.ready);
       expect
-        .soft([...(await page.evaluate(touching)), ...(await page.evaluate(unreadable))], name)
+        .soft([...(await page.evaluate(findOverlaps)), ...(await page.evaluate(unreadable))], name)
         .toEqual([]);
     }
   });

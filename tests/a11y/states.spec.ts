@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { serveGallery } from "../pictures/page";
 import { type PageState, surfaces } from "../pictures/state";
-import { faultsOf } from "./faults";
+import { axeViolations } from "./faults";
 
 type Listed = Pick<PageState, "name" | "on">;
 
@@ -15,7 +15,7 @@ function show({ name, isWall }: { readonly name: string; readonly isWall: boolea
 }
 
 /** Buttons that a student must scroll to reach. `seat-details` is exempt because it is meant to scroll. */
-function outOfReach({ name, isPhone }: { readonly name: string; readonly isPhone: boolean }): string[] {
+function buttonsBelowFold({ name, isPhone }: { readonly name: string; readonly isPhone: boolean }): string[] {
   if (!isPhone || !/^seat-(?!details)/.test(name)) return [];
   const buttons = [...document.querySelectorAll("button")];
   return buttons
@@ -39,8 +39,8 @@ test("no gallery state has axe violations, and a seat's buttons are above the fo
     await page.evaluate(show, { name, isWall: surface === "wall" });
     await expect(page.locator("#root > *").first()).toBeVisible();
     const faults = [
-      ...(await faultsOf(page)),
-      ...(await page.evaluate(outOfReach, { name, isPhone: surface === "phone" })),
+      ...(await axeViolations(page)),
+      ...(await page.evaluate(buttonsBelowFold, { name, isPhone: surface === "phone" })),
     ];
     if (faults.length > 0) found[name] = faults;
   }

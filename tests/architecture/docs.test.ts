@@ -7,8 +7,8 @@ import { docsFolder, readDocsFile } from "../../app/_docs/docs-folder";
 import { docsSources, renderDocs } from "../../app/_docs/render";
 import { topicFile, topicNames, topicUrl } from "../../app/_docs/topics";
 import { SiteIcon } from "../../app/_site/site-mark";
-import { type SiteState, stateWords } from "../../app/_site/site-state";
-import { lessonSchema, placeNames } from "../../lib/lesson/schema";
+import { type SiteState, stateLegend } from "../../app/_site/site-state";
+import { lessonSchema, placeholderNames } from "../../lib/lesson/schema";
 import { measureNames } from "../../lib/protocol/lab/measures";
 import { statusOf } from "../../server/api-error";
 import publishedAnchors from "./published-docs-anchors.json";
@@ -17,7 +17,7 @@ const sources = docsSources();
 const pages = renderDocs();
 const files = sources.map(({ topic }) => topicFile(topic));
 const listFiles = (directory: string) => readdirSync(directory, { recursive: true, encoding: "utf8" });
-const states = Object.keys(stateWords) as SiteState[];
+const states = Object.keys(stateLegend) as SiteState[];
 const hint = "run `npm run docs` to regenerate it";
 
 /** The theme's colours, for SVG files that are viewed outside the app. */
@@ -96,7 +96,7 @@ test("the HTTP reference gives the status of every error code", () => {
 test("the lesson reference covers every lesson field, act field, placeholder and metric", () => {
   const fields = Object.keys({ ...lessonSchema.shape, ...lessonSchema.shape.acts.def.element.shape });
   const reference = readDocsFile("lesson-format.md").replaceAll("?`", "`");
-  const names = [...fields, ...placeNames, ...measureNames];
+  const names = [...fields, ...placeholderNames, ...measureNames];
   expect(names.filter((name) => !reference.includes(`\`${name}\``))).toEqual([]);
 });
 

@@ -256,11 +256,12 @@ test("the repository root has no unexpected entries", () => {
   ];
   const folders = ["app", "lib", "server", "public", "tests", "node_modules", "test-results", "pictures"];
   // Untracked output of `npm start` and `npm pack`.
-  const made = /^(dist|next-env\.d\.ts|faultline-.*\.tgz)$/;
-  const strangers = readdirSync(root).filter(
-    (name) => !name.startsWith(".") && !known.includes(name) && !folders.includes(name) && !made.test(name),
+  const generated = /^(dist|next-env\.d\.ts|faultline-.*\.tgz)$/;
+  const unexpected = readdirSync(root).filter(
+    (name) =>
+      !name.startsWith(".") && !known.includes(name) && !folders.includes(name) && !generated.test(name),
   );
-  expect(strangers.filter((name) => statSync(join(root, name)).isFile() || !folders.includes(name))).toEqual(
+  expect(unexpected.filter((name) => statSync(join(root, name)).isFile() || !folders.includes(name))).toEqual(
     [],
   );
 });

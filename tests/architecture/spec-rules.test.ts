@@ -15,7 +15,7 @@ const titles = filesUnder("tests", ".test.ts").flatMap((file) =>
     ([, , title = ""]) => title,
   ),
 );
-const proven = new Set(
+const citedIds = new Set(
   titles.flatMap((title) => [...title.matchAll(/\[([A-Z]\d+)\]/g)].map(([, id = ""]) => id)),
 );
 
@@ -33,12 +33,12 @@ test("every SPEC.md rule has a unique id that a test title cites", () => {
   const rules = specs.flatMap(({ rules }) => rules);
   expect(rules).toEqual([...new Set(rules)]);
   expect(specs.every((spec) => spec.rules.length > 10)).toBe(true);
-  expect(rules.filter((id) => !proven.has(id))).toEqual([]);
+  expect(rules.filter((id) => !citedIds.has(id))).toEqual([]);
 });
 
 test("no test claims a rule that no SPEC.md states", () => {
   const rules = new Set(specs.flatMap((spec) => spec.rules));
   const letters = new Set([...rules].map((id) => id.charAt(0)));
-  const strangers = [...proven].filter((id) => letters.has(id.charAt(0)) && !rules.has(id));
-  expect(strangers).toEqual([]);
+  const unknownIds = [...citedIds].filter((id) => letters.has(id.charAt(0)) && !rules.has(id));
+  expect(unknownIds).toEqual([]);
 });

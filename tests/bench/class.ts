@@ -1,10 +1,10 @@
 import type { Browser, Page } from "@playwright/test";
 import { io } from "socket.io-client";
 import { isTooEarly } from "../../app/_seat/tasks/too-early";
-import type { LabPicture } from "../../lib/protocol/lab/picture";
+import type { LabSnapshot } from "../../lib/protocol/lab/picture";
 import { planes, socketPath } from "../../lib/protocol/lab/wire";
 import { command, createLab, startLabServer } from "../e2e/lab-server";
-import { followPicture } from "../server/harness";
+import { followSnapshots } from "../server/harness";
 import { launch } from "./launch";
 import { emit, quantile, ratio, round } from "./line";
 
@@ -15,7 +15,7 @@ const cuts = 5;
 /** An act in which every city is a replica. */
 const act = "same-with-a-crdt";
 /** How long to wait for an expected snapshot. */
-const patienceMs = 90_000;
+const timeoutMs = 90_000;
 const limitsMs = {
   everybodyIsThere: 20_000,
   oneClusterAfterNext: 5_000,
@@ -30,18 +30,18 @@ function openProjector(origin: string, code: string) {
   const socket = io(`${origin}${planes.control}`, {
     ...{ path: socketPath, transports: ["websocket"], query: { lab: code }, auth: { as: "screen", code } },
   });
-  const looks = new Set<(picture: LabPicture) => void>();
-  followPicture(socket, (picture) => {
-    for (const look of looks) look(picture);
+  const listeners = new Set<(snapshot: LabSnapshot) => void>();
+  followSnapshots(socket, (snapshot) => {
+    for (const listener of listeners) listener(snapshot);
   });
   /** Resolves with the time in ms until a matching snapshot arrives. */
-  function shows(wanted: (picture: LabPicture) => boolean): Promise<number> {
+  function shows(wanted: (snapshot: LabSnapshot) => boolean): Promise<number> {
     const since = performance.now();
     return new Promise((resolve, reject) => {
-      setTimeout(() => reject(new Error(`the projector never showed ${wanted}`)), patienceMs).unref();
-      looks.add(function look(picture) {
-        if (!wanted(picture)) return;
-        looks.delete(look);
+      setTimeout(() => reject(new Error(`the projector never showed ${wanted}`)), timeoutMs).unref();
+      listeners.add(function listener(snapshot) {
+        if (!wanted(snapshot)) return;
+        listeners.delete(listener);
         resolve(performance.now() - since);
       });
     });
@@ -49,7 +49,7 @@ function openProjector(origin: string, code: string) {
   return { shows, close: () => void socket.close() };
 }
 
-function hasAll({ pods }: LabPicture): boolean {
+function allSitesAlive({ pods }: LabSnapshot): boolean {
   const [pod] = pods;
   return (
     pod !== undefined &&
@@ -59,12 +59,12 @@ function hasAll({ pods }: LabPicture): boolean {
 }
 
 /** True once phones enable the vote button. Voting immediately reveals whether it was enabled too early. */
-function isOffered({ lesson, pods }: LabPicture): boolean {
+function isVotingEnabled({ lesson, pods }: LabSnapshot): boolean {
   const [podPicture = null] = pods;
   return !isTooEarly({ act: lesson?.act ?? null, podPicture, cannotWrite: null });
 }
 
-const savedIn = ({ pods }: LabPicture) => pods[0]?.figures.writesOk ?? 0;
+const acknowledgedWrites = ({ pods }: LabSnapshot) => pods[0]?.figures.writesOk ?? 0;
 
 async function openTab(browser: Browser, url: string): Promise<Page> {
   const page = await browser.newPage();
@@ -80,7 +80,7 @@ export async function benchClass(): Promise<void> {
   const [server, browser] = [await startLabServer(), await launch()];
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
   const projector = openProjector(server.origin, lab.code);
-  const tell = (metric: keyof typeof limitsMs, value: number | null, n: number) =>
+  const report = (metric: keyof typeof limitsMs, value: number | null, n: number) =>
     emit({
       ...{ bench: "class", metric, value: round(value, 0), unit: "ms", n },
       ...{ baseline: limitsMs[metric], ratio: ratio(value, limitsMs[metric]) },
@@ -94,31 +94,31 @@ export async function benchClass(): Promise<void> {
     const pages = await Promise.all(
       Array.from({ length: tabs }, () => openTab(browser, `${server.origin}/lab/${lab.code}`)),
     );
-    tell("everybodyIsThere", await isFull, tabs + bots);
+    report("everybodyIsThere", await isFull, tabs + bots);
     await added;
-    const isCluster = projector.shows(hasAll);
-    const offered = projector.shows((picture) => hasAll(picture) && isOffered(picture));
+    const isCluster = projector.shows(allSitesAlive);
+    const offered = projector.shows((snapshot) => allSitesAlive(snapshot) && isVotingEnabled(snapshot));
     await command(server, lab, { do: "act", id: act, step: "predict" });
-    tell("oneClusterAfterNext", await isCluster, tabs + bots);
+    report("oneClusterAfterNext", await isCluster, tabs + bots);
     await offered;
     const [page] = pages;
     const tookMs: number[] = [];
     while (tookMs.length < votes && page !== undefined) {
       // Bots are idle during the prediction step, so the next write shown is this one.
-      const isShown = projector.shows((picture) => savedIn(picture) > tookMs.length);
+      const isShown = projector.shows((snapshot) => acknowledgedWrites(snapshot) > tookMs.length);
       const { status } = await page.evaluate(() =>
         (window as unknown as Seat).faultline.increment("votes", 1),
       );
       // A rejected vote never appears, so retry as a student would.
       if (status === "ok") tookMs.push(await isShown);
     }
-    tell("voteOnTheProjector", quantile(tookMs, 0.95), votes);
+    report("voteOnTheProjector", quantile(tookMs, 0.95), votes);
     const cutMs: number[] = [];
     while (cutMs.length < cuts) {
       cutMs.push((await command(server, lab, { do: "partition", groups: [["mumbai"]] })).tookMs);
       await command(server, lab, { do: "heal" });
     }
-    tell("cutInEveryTab", quantile(cutMs, 0.5), cuts);
+    report("cutInEveryTab", quantile(cutMs, 0.5), cuts);
   } finally {
     projector.close();
     await browser.close();

@@ -3,9 +3,9 @@ import { hasProgram } from "../programs";
 import { benchClass } from "./class";
 import { benchEngine } from "./engine";
 import { benchFailover } from "./failover";
-import { judge } from "./goals";
+import { checkGoal } from "./goals";
 import { benchGrowth } from "./growth";
-import { figures } from "./line";
+import { benchResults } from "./line";
 import { benchLong } from "./long";
 import { benchMemory } from "./memory";
 import { benchMerge } from "./merge";
@@ -59,20 +59,20 @@ async function main(): Promise<number> {
     return 2;
   }
   const wanted = Object.entries(benches).filter(([name]) => names.length === 0 || names.includes(name));
-  const able = wanted.filter(([name, { program }]) => {
+  const runnable = wanted.filter(([name, { program }]) => {
     if (program === undefined || hasProgram(program)) return true;
     process.stderr.write(`${name} is left out: it needs ${program}, which is not installed.\n`);
     return false;
   });
-  if (able.some(([, { isPacked }]) => isPacked === true)) {
+  if (runnable.some(([, { isPacked }]) => isPacked === true)) {
     // Build output goes to stderr: stdout carries only JSON results.
     const { status } = spawnSync("npm", ["run", "build"], { stdio: ["ignore", process.stderr, "inherit"] });
     if (status !== 0) return 2;
   }
-  for (const [, { run }] of able) await run();
+  for (const [, { run }] of runnable) await run();
   // The human-readable summary also goes to stderr.
-  for (const verdict of figures.flatMap(judge)) process.stderr.write(`${verdict}\n`);
-  return able.length === wanted.length ? 0 : 2;
+  for (const verdict of benchResults.flatMap(checkGoal)) process.stderr.write(`${verdict}\n`);
+  return runnable.length === wanted.length ? 0 : 2;
 }
 
 process.exitCode = await main();

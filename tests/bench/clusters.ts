@@ -26,9 +26,9 @@ const cities = ["mumbai", "pune", "frankfurt"] as SiteId[];
 /** Starts a pod and runs it until its standbys are in sync. */
 export function startPod(
   { cluster, sites }: (typeof measuredClusters)[number],
-  carry?: <T>(message: T) => T,
+  transport?: <T>(message: T) => T,
 ): LoopPod {
-  const pod = createLoopPod(cities.slice(0, sites), cluster, carry);
+  const pod = createLoopPod(cities.slice(0, sites), cluster, transport);
   pod.wait(3000);
   return pod;
 }

@@ -1,15 +1,15 @@
 import type { Browser, BrowserContext } from "@playwright/test";
 import { type CreatedLab, createLab, type LabServer, startLabServer } from "../e2e/lab-server";
 import { killRenderers } from "../e2e/processes";
-import { meshed, openSeat, primaryOf, type Tab, until } from "../e2e/tabs";
+import { openSeat, primaryOf, type Tab, until, waitForMesh } from "../e2e/tabs";
 import { launch } from "./launch";
 import { emit, quantile, round } from "./line";
 
-const closings = 7;
+const trials = 7;
 const timeoutMs = 3_000;
 
 /** Ways to stop the primary: gracefully with `pagehide`, or without warning. */
-const farewells = {
+const stopMethods = {
   "clean close": (tab: Tab) => tab.page.close({ runBeforeUnload: false }),
   "killed renderer": (tab: Tab) => killRenderers(browserOf(tab)),
 } as const;
@@ -54,11 +54,11 @@ async function openAlone(
   return { context, tab: await openSeat(context, url ?? `${server.origin}/lab/${lab.code}`) };
 }
 
-async function measure(kind: keyof typeof farewells): Promise<number[]> {
+async function measure(kind: keyof typeof stopMethods): Promise<number[]> {
   const server = await startLabServer();
   const samples: number[] = [];
   try {
-    for (let n = 0; n < closings; n += 1) {
+    for (let n = 0; n < trials; n += 1) {
       const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
       const opened = [
         await openAlone(server, lab),
@@ -66,14 +66,14 @@ async function measure(kind: keyof typeof farewells): Promise<number[]> {
         await openAlone(server, lab),
       ];
       const tabs = opened.map(({ tab }) => tab);
-      await meshed(tabs);
+      await waitForMesh(tabs);
       const primary = await primaryOf(tabs);
       const witness = tabs.find((tab) => tab !== primary);
       if (witness === undefined) throw new Error("three tabs");
       const { epoch } = await until(witness, "knows the primary", (seat) => seat.primary === primary.site);
       const success = firstSuccess(witness, epoch);
       const closedAt = Date.now();
-      await farewells[kind](primary);
+      await stopMethods[kind](primary);
       samples.push((await success) - closedAt);
       for (const { context } of opened) await context.browser()?.close();
     }
@@ -85,7 +85,7 @@ async function measure(kind: keyof typeof farewells): Promise<number[]> {
 
 /** Time from losing the primary's tab to the first acknowledged write in the new epoch, on one machine's clock. */
 export async function benchFailover(): Promise<void> {
-  for (const kind of Object.keys(farewells) as (keyof typeof farewells)[]) {
+  for (const kind of Object.keys(stopMethods) as (keyof typeof stopMethods)[]) {
     const total = await measure(kind);
     const clean = kind === "clean close";
     const samples = clean ? total : total.map((ms) => ms - timeoutMs);

@@ -1,7 +1,7 @@
-import { storyOf } from "../../lib/exercise/accidents";
+import { generateTestCase } from "../../lib/exercise/accidents";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
-import { people } from "../../lib/exercise/people";
+import { exerciseWorkloads } from "../../lib/exercise/people";
 import { must } from "../../lib/kernel/assert";
 import { randomStream } from "../../lib/kernel/random";
 import { createVersions } from "../../lib/merge/rules/versions";
@@ -11,35 +11,35 @@ import { openMergeCalls } from "../../lib/sandbox/for-rules";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { judgeStory } from "../../lib/tools/exercise";
+import { runMergeTest } from "../../lib/tools/exercise";
 import { cpuMs, emit, quantile, round } from "./line";
 
-const accidents = 200;
+const testCaseCount = 200;
 const cityCount = 3;
-const growing = "function merge(a, b, before) { return a + b - before; }";
+const counterMergeCode = "function merge(a, b, before) { return a + b - before; }";
 
 /** The cost of a custom merge function, in the exercises and in a running cluster. */
 export async function benchFunctions(): Promise<void> {
   await openMergeCalls();
-  const tell = (metric: string, value: number | null, n: number, notes: string) =>
+  const report = (metric: string, value: number | null, n: number, notes: string) =>
     emit({ bench: "merge", metric, value: round(value, 2), unit: "ms", n, notes });
   for (const { id, answers } of exercises.filter(({ cure }) => cure === null)) {
     const cluster = clusterWith(must(answers[0], "the right one").code);
     const tookMs = cpuMs(() => {
-      for (let seed = 1; seed <= accidents; seed += 1)
-        judgeStory(must(people[id], id), storyOf(seed), cluster);
+      for (let seed = 1; seed <= testCaseCount; seed += 1)
+        runMergeTest(must(exerciseWorkloads[id], id), generateTestCase(seed), cluster);
     });
-    tell(`${accidents} accidents`, tookMs, accidents, id);
+    report(`${testCaseCount} accidents`, tookMs, testCaseCount, id);
   }
-  const more = Array.from({ length: 7 }, () => {
-    const [own, builtIn] = [liveKey({ rule: "code", code: growing }), liveKey({ rule: "sum" })];
+  const overheadsMs = Array.from({ length: 7 }, () => {
+    const [own, builtIn] = [liveKey({ rule: "code", code: counterMergeCode }), liveKey({ rule: "sum" })];
     return (own.tookMs - builtIn.tookMs) / own.writes;
   });
   const where = `a counter that ${cityCount} cities write at once; beside the rule “sum”, all cities together`;
-  tell("a write merged by a function costs more", quantile(more, 0.5), more.length, where);
+  report("a write merged by a function costs more", quantile(overheadsMs, 0.5), overheadsMs.length, where);
   const shown = Array.from({ length: 20 }, (_, seed) => longHistory(seed));
   const long = "1,000 writes of 30 cities that hear of each other now and then";
-  tell("a key with a long history is shown", quantile(shown, 0.5), shown.length, long);
+  report("a key with a long history is shown", quantile(shown, 0.5), shown.length, long);
 }
 
 /** Simulates cities that increment one counter at different rates over delayed links. */
@@ -66,12 +66,12 @@ function liveKey(merged: Omit<AppRule, "key">): { readonly tookMs: number; reado
 
 function longHistory(seed: number): number {
   const random = randomStream(seed, "long history");
-  const heard = Array.from({ length: 30 }, (): Record<string, number> => ({}));
+  const vectors = Array.from({ length: 30 }, (): Record<string, number> => ({}));
   const versions = createVersions();
   for (let n = 1; n <= 1_000; n += 1) {
-    const city = random.below(heard.length);
-    const own = must(heard[city], "a city");
-    const other = heard[random.below(heard.length)] ?? {};
+    const city = random.below(vectors.length);
+    const own = must(vectors[city], "a city");
+    const other = vectors[random.below(vectors.length)] ?? {};
     if (random.below(10) === 0)
       for (const name in other) own[name] = Math.max(own[name] ?? 0, other[name] ?? 0);
     const [stream, context] = [`city-${city}`, { ...own }];
@@ -88,6 +88,6 @@ function longHistory(seed: number): number {
     };
     versions.take("likes", { value: { type: "counter", value: n }, write, context });
   }
-  versions.show("another", growing);
-  return cpuMs(() => versions.show("likes", growing));
+  versions.show("another", counterMergeCode);
+  return cpuMs(() => versions.show("likes", counterMergeCode));
 }

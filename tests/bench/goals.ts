@@ -43,18 +43,18 @@ export const goals: readonly Goal[] = [
 ];
 
 /** Reports whether a result met its goal, or by how much it missed. Empty if it has no goal. */
-export function judge(line: BenchLine): readonly string[] {
+export function checkGoal(line: BenchLine): readonly string[] {
   const goal = goals.find(
     ({ bench, metric, notes = "" }) =>
       bench === line.bench && line.metric.startsWith(metric) && (line.notes ?? "").startsWith(notes),
   );
   if (goal === undefined) return [];
-  const came = goal.by === "ratio" ? (line.ratio ?? null) : line.value;
-  const [bound, words] = "atLeast" in goal ? [goal.atLeast, "at least"] : [goal.atMost, "at most"];
+  const actual = goal.by === "ratio" ? (line.ratio ?? null) : line.value;
+  const [bound, boundLabel] = "atLeast" in goal ? [goal.atLeast, "at least"] : [goal.atMost, "at most"];
   const unit = goal.by === "ratio" ? "times the baseline" : line.unit;
-  const about = `${line.bench}, ${line.metric}: ${came ?? "nothing"} ${unit}, ${words} ${bound}`;
-  if (came === null) return [`not measured: ${about}`];
-  const short = Number(("atLeast" in goal ? bound - came : came - bound).toPrecision(3));
+  const about = `${line.bench}, ${line.metric}: ${actual ?? "nothing"} ${unit}, ${boundLabel} ${bound}`;
+  if (actual === null) return [`not measured: ${about}`];
+  const short = Number(("atLeast" in goal ? bound - actual : actual - bound).toPrecision(3));
   return [short <= 0 ? `met: ${about}` : `short by ${short}: ${about}`];
 }
 

@@ -26,9 +26,9 @@ const busyKey = (durationMs: number): Script => ({
  * Runs each command and each page's Worker at 1, 3 and 10 times the usual workload. A constant cost per item means
  * linear scaling.
  */
-export function growUses(): void {
+export function benchCommandScaling(): void {
   // JIT warm-up.
-  runPlan(must(planned(busyKey(1000)), "a plan"));
+  runPlan(must(planOrNull(busyKey(1000)), "a plan"));
   for (const times of [1, 3, 10]) {
     growRun(times);
     growVotes(times);
@@ -38,30 +38,30 @@ export function growUses(): void {
 
 function growRun(times: number): void {
   const script = busyKey(3600 * times);
-  const plan = must(planned(script), "a plan");
+  const plan = must(planOrNull(script), "a plan");
   const run = runPlan(plan);
   const operations = run.report.ops.length;
   const report = JSON.stringify(run.report);
   const trace = [run.header, ...run.events].map((line) => JSON.stringify(line)).join("\n");
-  const tell = (metric: string, work: () => unknown) => {
+  const measure = (metric: string, work: () => unknown) => {
     const value = round((cpuMs(work) * 1000) / operations, 0);
     emit({ bench: "growth", metric, value, unit: "µs an operation", n: operations, notes: `${times} times` });
   };
-  tell("sim", () => {
+  measure("sim", () => {
     const again = runPlan(plan);
     return replayOf(again.events, again.report.config);
   });
-  tell("check, a report", () => judge(report));
-  tell("check, a trace", () => judge(trace));
-  tell("/replay, a trace", () => openFile(trace));
-  tell("/solo", () => createSoloRun(script).advance(script.durationMs));
+  measure("check, a report", () => checkHistory(report));
+  measure("check, a trace", () => checkHistory(trace));
+  measure("/replay, a trace", () => openFile(trace));
+  measure("/solo", () => createSoloRun(script).advance(script.durationMs));
 }
 
 /** Cost of the metrics in each lab snapshot as increments accumulate on one CRDT counter. */
 function growVotes(times: number): void {
   const { traffic = [], ...script } = busyKey(10_000 * times);
   const votes = traffic.map((each) => ({ ...each, mix: { increment: 1 } }));
-  const plan = must(planned({ ...script, cluster: { preset: "yjs" }, traffic: votes }), "a plan");
+  const plan = must(planOrNull({ ...script, cluster: { preset: "yjs" }, traffic: votes }), "a plan");
   const watch = createPodWatch([]);
   for (const event of runPlan(plan, { detail: "outline", checks: [] }).events) watch.add(event);
   const ms = cpuMs(watch.figures);
@@ -93,13 +93,13 @@ function growLesson(students: number): void {
   }
 }
 
-function judge(text: string): void {
+function checkHistory(text: string): void {
   const read = readHistories(text);
   if (!read.ok) throw new Error(read.error);
   for (const { questions } of read.value.subjects) for (const ask of questions) ask();
 }
 
-function planned(script: Script) {
+function planOrNull(script: Script) {
   const plan = planOf(script);
   return plan.ok ? plan.value : null;
 }

@@ -5,7 +5,7 @@ import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { type OpId, opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { WriteOperation } from "../../lib/protocol/operation";
 import type { ReplicatedOp } from "../../lib/protocol/site/replicated-op";
-import { growUses } from "./growth-uses";
+import { benchCommandScaling } from "./growth-uses";
 import { cpuMs, emit, quantile, round } from "./line";
 import { createLoopPod } from "./loop-pod";
 
@@ -16,7 +16,7 @@ const value = "a value of twenty-six bytes";
  * and operations. It drives merge stores directly, because 48 sites and 100,000 keys exceed a pod's limits.
  */
 export async function benchGrowth(): Promise<void> {
-  growUses();
+  benchCommandScaling();
   for (const [name, cluster] of Object.entries(modes))
     for (const sites of [3, 6, 12]) traffic(name, cluster, sites);
   exchange(12, 200);
@@ -37,8 +37,8 @@ function writer(index: number): Writer {
     put(op) {
       n += 1;
       const opId: OpId = opIdOf(session, n);
-      const asked = { opId, session, op, wall: n, context: "held", holders: [] } as const;
-      const accepted = store.accept(asked, "lww");
+      const request = { opId, session, op, wall: n, context: "held", holders: [] } as const;
+      const accepted = store.accept(request, "lww");
       if (!accepted.ok) throw new Error(accepted.error.why);
       return accepted.value.op;
     },
@@ -133,8 +133,8 @@ function growKeys(keys: number): void {
     unit: "µs",
   });
   emit({ ...line, metric: "copy of one key, all rules", value: round(full / keys, 0), unit: "B" });
-  const grave = (after - (full / keys) * (keys - half)) / half;
-  emit({ ...line, metric: "copy of one tombstone, all rules", value: round(grave, 0), unit: "B" });
+  const tombstoneBytes = (after - (full / keys) * (keys - half)) / half;
+  emit({ ...line, metric: "copy of one tombstone, all rules", value: round(tombstoneBytes, 0), unit: "B" });
   emit({ ...line, metric: "digest after many changes", value: round(digestMs, 1), unit: "ms" });
   emit({
     ...line,
@@ -145,10 +145,10 @@ function growKeys(keys: number): void {
 }
 
 /** Two sites overwrite a hundred keys again and again. */
-function growOperations(most: number): void {
+function growOperations(maxOperations: number): void {
   const pair = [writer(0), writer(1)] as const;
   let done = 0;
-  for (let until = 1000; until <= most; until *= 10) {
+  for (let until = 1000; until <= maxOperations; until *= 10) {
     const from = done;
     const ms = cpuMs(() => {
       for (; done < until; done += 1) {

@@ -9,7 +9,7 @@ type Devtools = (method: "HeapProfiler.collectGarbage" | "Runtime.getHeapUsage")
 
 export async function heapOfPage(page: Page): Promise<Heap> {
   const devtools = await page.context().newCDPSession(page);
-  return heapBy((method) => devtools.send(method));
+  return createHeapProbe((method) => devtools.send(method));
 }
 
 /** Measures a local Node process started with `--inspect` on `port`. */
@@ -20,7 +20,7 @@ export async function heapOfNode(port: number): Promise<Heap & { readonly close:
   const socket = new WebSocket(target?.webSocketDebuggerUrl ?? "");
   await once(socket, "open");
   // Requests are sequential, so the next message is the response.
-  const heap = heapBy(async (method) => {
+  const heap = createHeapProbe(async (method) => {
     socket.send(JSON.stringify({ id: 1, method }));
     const [answer] = await once(socket, "message");
     return JSON.parse(String(answer)).result;
@@ -28,10 +28,12 @@ export async function heapOfNode(port: number): Promise<Heap & { readonly close:
   return Object.assign(heap, { close: () => socket.close() });
 }
 
-function heapBy(ask: Devtools): Heap {
+function createHeapProbe(send: Devtools): Heap {
   return async () => {
     // The second collection frees what the first one finalised.
-    for (let n = 0; n < 2; n += 1) await ask("HeapProfiler.collectGarbage");
-    return (await (ask("Runtime.getHeapUsage") as Promise<{ readonly usedSize: number }>)).usedSize / 2 ** 20;
+    for (let n = 0; n < 2; n += 1) await send("HeapProfiler.collectGarbage");
+    return (
+      (await (send("Runtime.getHeapUsage") as Promise<{ readonly usedSize: number }>)).usedSize / 2 ** 20
+    );
   };
 }

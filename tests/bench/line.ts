@@ -22,7 +22,7 @@ export function emit(line: BenchLine): void {
 }
 
 /** Everything measured so far. */
-export const figures: readonly BenchLine[] = emitted;
+export const benchResults: readonly BenchLine[] = emitted;
 
 /** The q-quantile (0..1) of the samples by nearest rank; null where there are none. */
 export function quantile(samples: readonly number[], q: number): number | null {

@@ -1,8 +1,8 @@
 import { setTimeout as pause } from "node:timers/promises";
 import type { Page } from "@playwright/test";
-import { writesKept } from "../../lib/history/writes/judge";
+import { maxTrackedWrites } from "../../lib/history/writes/judge";
 import { command, createLab, startLabServer } from "../e2e/lab-server";
-import { meshed, openClass, primaryOf } from "../e2e/tabs";
+import { openClass, primaryOf, waitForMesh } from "../e2e/tabs";
 import { freePort } from "../free-port";
 import { openConsole } from "../server/harness";
 import { type Heap, heapOfNode, heapOfPage } from "./heap";
@@ -15,7 +15,7 @@ const rounds = 8;
 /** Rounds until all code is loaded and caches are full. */
 const settledAfter = 3;
 /** The server retains a bounded number of operations per pod (see GROWTH.md); its heap grows until this count. */
-const serverFullAfter = 2 * writesKept;
+const serverFullAfter = 2 * maxTrackedWrites;
 /** Background writes per second: 50 times a lesson's rate. */
 const trafficPerSec = 200;
 
@@ -26,45 +26,45 @@ type Seat = { readonly faultline: { put: (key: string, value: string) => Promise
  * per-lab counts, so the run continues well past the highest.
  */
 export async function benchLong(): Promise<void> {
-  const inspected = await freePort();
+  const inspectorPort = await freePort();
   const [server, browser] = [
-    await startLabServer({ HOST: "127.0.0.1", NODE_OPTIONS: `--inspect=127.0.0.1:${inspected}` }),
+    await startLabServer({ HOST: "127.0.0.1", NODE_OPTIONS: `--inspect=127.0.0.1:${inspectorPort}` }),
     await launch(),
   ];
-  const serverHeap = await heapOfNode(inspected);
+  const serverHeap = await heapOfNode(inspectorPort);
   try {
     const empty = await serverHeap();
     const lab = await createLab(server, { preset: "postgres-async", sites: 2 });
-    const watching = await (await browser.newContext()).newPage();
-    await watching.goto(lab.consoleUrl);
+    const consolePage = await (await browser.newContext()).newPage();
+    await consolePage.goto(lab.consoleUrl);
     const tabs = await openClass(await browser.newContext(), server, lab, 2);
-    await meshed(tabs);
+    await waitForMesh(tabs);
     const { page, site } = await primaryOf(tabs);
-    const copy = tabs.find((tab) => tab.site !== site)?.site;
+    const replica = tabs.find((tab) => tab.site !== site)?.site;
     await command(server, lab, { do: "traffic", ratePerSec: trafficPerSec, mix: { put: 1, get: 0 } });
-    const heaps = { console: await heapOfPage(watching), seat: await heapOfPage(page) };
+    const heaps = { console: await heapOfPage(consolePage), seat: await heapOfPage(page) };
     const found: Record<string, number>[] = [];
     while (found.length < rounds) {
       // Isolating and healing the replica exercises incident reporting and catch-up.
-      await command(server, lab, { do: "isolate", site: copy });
+      await command(server, lab, { do: "isolate", site: replica });
       await write(page, writes / rounds / 2);
       await command(server, lab, { do: "heal" });
       await write(page, writes / rounds / 2);
-      found.push(await look(heaps));
+      found.push(await measureHeaps(heaps));
     }
     for (const name of Object.keys(heaps))
-      tell(
+      reportHeap(
         name,
         found.map((each) => each[name] ?? 0),
       );
-    const counting = await openConsole(server, lab);
-    const counted = () => counting.picture?.pods[0]?.figures.writesOk ?? 0;
+    const consoleClient = await openConsole(server, lab);
+    const counted = () => consoleClient.picture?.pods[0]?.figures.writesOk ?? 0;
     const heapAt = async (count: number) => {
       while (counted() < count) await pause(1_000);
       return serverHeap();
     };
     const [full, last] = [await heapAt(serverFullAfter), await heapAt(1.25 * serverFullAfter)];
-    counting.socket.close();
+    consoleClient.socket.close();
     emit({
       ...{ bench: "long", metric: "heap of the server", value: round(last), unit: "MiB", n: counted() },
       ...{ baseline: round(full), ratio: ratio(last, full) },
@@ -77,7 +77,7 @@ export async function benchLong(): Promise<void> {
   }
 }
 
-async function look(heaps: Readonly<Record<string, Heap>>): Promise<Record<string, number>> {
+async function measureHeaps(heaps: Readonly<Record<string, Heap>>): Promise<Record<string, number>> {
   const found: Record<string, number> = {};
   for (const [name, heap] of Object.entries(heaps)) found[name] = await heap();
   return found;
@@ -85,12 +85,12 @@ async function look(heaps: Readonly<Record<string, Heap>>): Promise<Record<strin
 
 /** Writes concurrently until `count` writes are acknowledged. */
 async function write(page: Page, count: number): Promise<void> {
-  await page.evaluate(async (most) => {
+  await page.evaluate(async (target) => {
     const { faultline } = window as unknown as Seat;
     let saved = 0;
     // Anonymous, because tsx wraps named functions in a `__name` call that is undefined in the page.
     const writers = Array.from({ length: 16 }, async () => {
-      while (saved < most) {
+      while (saved < target) {
         const { status } = await faultline.put(`k${saved % 100}`, `value ${saved} of a seat that writes`);
         if (status === "ok") saved += 1;
         // Back off: immediate retries starve the heartbeats, so writes would be rejected indefinitely.
@@ -101,7 +101,7 @@ async function write(page: Page, count: number): Promise<void> {
   }, count);
 }
 
-function tell(name: string, heaps: readonly number[]): void {
+function reportHeap(name: string, heaps: readonly number[]): void {
   const [settled, last] = [heaps[settledAfter - 1] ?? 0, heaps.at(-1) ?? 0];
   emit({
     ...{ bench: "long", metric: `heap of the ${name}`, value: round(last), unit: "MiB", n: writes },

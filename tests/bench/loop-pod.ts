@@ -8,7 +8,7 @@ import type { Operation, Outcome } from "../../lib/protocol/operation";
 import { createSessionTokens } from "../../lib/protocol/session-token";
 import type { SiteMessage } from "../../lib/protocol/site/message";
 import type { TraceBody } from "../../lib/protocol/trace";
-import { type Codec, type Letter, sharingCodec } from "../../lib/runtime/codec";
+import { type Codec, type Envelope, sharingCodec } from "../../lib/runtime/codec";
 import { createCoordinatorHost } from "../../lib/runtime/coordinator-host";
 import { createMemoryDisk } from "../../lib/runtime/disk";
 import { createSiteHost, reasonOf, type SiteHost } from "../../lib/runtime/site-host";
@@ -33,10 +33,10 @@ export type LoopPod = {
 };
 
 const session = "bench" as SessionId;
-const nothing = () => undefined;
+const noop = () => undefined;
 
 /** Optional overrides for the scheduler, network and trace. */
-export type LoopSurroundings = {
+export type LoopOverrides = {
   readonly schedule: Schedule;
   /** Calls `arrive` to deliver the message, or drops it. */
   readonly wire: (from: SiteId, to: SiteId, message: SiteMessage, arrive: () => void) => void;
@@ -47,24 +47,24 @@ export type LoopSurroundings = {
 export function createLoopPod(
   sites: readonly SiteId[],
   patch: ClusterPatch,
-  carry: <T>(message: T) => T = (message) => message,
-  surroundings: Partial<LoopSurroundings> = {},
+  transport: <T>(message: T) => T = (message) => message,
+  overrides: Partial<LoopOverrides> = {},
 ): LoopPod {
   const cluster = resolveCluster(patch);
   if (!cluster.ok) throw new Error(cluster.error.expected);
-  const { schedule = createSchedule(), record = nothing } = surroundings;
+  const { schedule = createSchedule(), record = noop } = overrides;
   const { nowMs, after, runUntil } = schedule;
-  const wire: LoopSurroundings["wire"] =
-    surroundings.wire ?? ((_from, _to, _message, arrive) => void after(0, arrive));
+  const wire: LoopOverrides["wire"] =
+    overrides.wire ?? ((_from, _to, _message, arrive) => void after(0, arrive));
   const tokens = createSessionTokens(nowMs);
   let steps = 0;
-  let asked = 0;
-  const engines = new Map(sites.map((site, index) => [site, counted(site, index)]));
+  let requestCount = 0;
+  const engines = new Map(sites.map((site, index) => [site, createCountingEngine(site, index)]));
   const engineAt = (site: SiteId) => must(engines.get(site), "every site has an engine");
   const hosts = new Map(sites.map((site) => [site, hostOf(site)]));
   const hostAt = (site: SiteId) => must(hosts.get(site), "every site has a host");
 
-  function counted(site: SiteId, index: number): Engine {
+  function createCountingEngine(site: SiteId, index: number): Engine {
     const engine = createEngine({ site, index, seed: 1, incarnation: 1 });
     function step(input: EngineInput) {
       steps += 1;
@@ -73,8 +73,8 @@ export function createLoopPod(
     return { ...engine, step };
   }
 
-  function hostOf(site: SiteId): SiteHost<Letter> {
-    const codec: Codec<Letter> = { ...sharingCodec, encode: ({ m, t }) => ok({ m: carry(m), t }) };
+  function hostOf(site: SiteId): SiteHost<Envelope> {
+    const codec: Codec<Envelope> = { ...sharingCodec, encode: ({ m, t }) => ok({ m: transport(m), t }) };
     return createSiteHost(engineAt(site), {
       now: () => ({ mono: nowMs(), wall: nowMs() }),
       ...{ after, codec, disk: createMemoryDisk(after) },
@@ -83,12 +83,12 @@ export function createLoopPod(
         after(0, () => coordinator.input((mono) => ({ type: "message", mono, from: site, message }))),
       trace: {
         record: (event) => record(site, event),
-        sent: nothing,
-        received: nothing,
-        dropped: nothing,
+        sent: noop,
+        received: noop,
+        dropped: noop,
         stamp: () => unstamped,
       },
-      ...{ onChange: nothing, onDropped: fail, onStopped: (why) => fail(reasonOf(why)) },
+      ...{ onChange: noop, onDropped: fail, onStopped: (why) => fail(reasonOf(why)) },
     });
   }
 
@@ -98,7 +98,7 @@ export function createLoopPod(
       timing: { now: nowMs, after },
       remember: (_, done) => done(true),
       send: (site, message) => after(0, () => hostAt(site).coordination(message)),
-      ...{ record: nothing, onView: nothing, fence: nothing, onFailed: fail },
+      ...{ record: noop, onView: noop, fence: noop, onFailed: fail },
     },
   );
   for (const site of sites) hostAt(site).start([]);
@@ -108,8 +108,8 @@ export function createLoopPod(
   return {
     ask(site, op, context) {
       let answer: Outcome | null = null;
-      asked += 1;
-      const opId = `op:${asked}` as OpId;
+      requestCount += 1;
+      const opId = `op:${requestCount}` as OpId;
       const token = { ...tokens.of(session, op.key), ...(context && { context }) };
       hostAt(site).ask({ opId, session, op, token, deadlineMs: 5000 }, (outcome) => {
         answer = outcome;

@@ -7,7 +7,7 @@ import { measuredClusters, startPod } from "./clusters";
 const operations = 100_000;
 
 /** Runs the workload on the named cluster and returns the engines of its primary and one replica. */
-function workedEngines(name: string): Map<string, Engine> {
+function runWorkload(name: string): Map<string, Engine> {
   const kind = must(
     measuredClusters.find((each) => each.name === name),
     "a kind of cluster",
@@ -37,12 +37,12 @@ function heap(): number {
 /**
  * Fills each engine's snapshot cache. A separate function, so that no reference remains in the caller's stack frame.
  */
-function lookAt(engines: ReadonlyMap<string, Engine>): void {
+function cacheSnapshots(engines: ReadonlyMap<string, Engine>): void {
   for (const engine of engines.values()) engine.snapshot();
 }
 
-const engines = workedEngines(process.argv[2] ?? "");
-lookAt(engines);
+const engines = runWorkload(process.argv[2] ?? "");
+cacheSnapshots(engines);
 const found = [...engines.keys()].map((role) => {
   const before = heap();
   engines.delete(role);

@@ -16,13 +16,13 @@ const rounds = 5;
 const keys = 500;
 
 /** The `i`th operation of a workload, and its equivalent on a bare Yjs document. */
-type Work = {
+type Workload = {
   readonly name: string;
   readonly op: (i: number) => Operation;
   readonly bare: (doc: Y.Doc, i: number) => void;
 };
 
-const works: readonly Work[] = [
+const workloads: readonly Workload[] = [
   {
     name: "registers",
     op: (i) => ({ f: "put", key: `key-${i % keys}`, value: `value ${i}` }),
@@ -45,13 +45,14 @@ const works: readonly Work[] = [
  * three bare Yjs documents exchanging the same edits.
  */
 export async function benchMerge(): Promise<void> {
-  for (const work of works) {
+  for (const work of workloads) {
     const bare = perSecond(() => bareWriter(work));
     for (const rule of mergeRules) {
       const line = { bench: "merge", n: writes, notes: `${rule}; ${work.name}; ${sites.length} sites` };
       const value = perSecond(() => podWriter(work, rule, (message) => message));
-      const beside = rule === "crdt" ? { baseline: bare, ratio: ratio(value, bare), peer: peer("yjs") } : {};
-      emit({ ...line, metric: "replicated writes per second", value, unit: "1/s", ...beside });
+      const comparison =
+        rule === "crdt" ? { baseline: bare, ratio: ratio(value, bare), peer: peer("yjs") } : {};
+      emit({ ...line, metric: "replicated writes per second", value, unit: "1/s", ...comparison });
     }
     const alone = perSecond(() => ruleWriter(work));
     const line = { bench: "merge", n: writes, notes: `the crdt rule alone; ${work.name}` };
@@ -65,7 +66,7 @@ export async function benchMerge(): Promise<void> {
 /**
  * Messages and JSON bytes per write. Independent of the active rule, because a write carries the data for every rule.
  */
-function measureTraffic(work: Work): void {
+function measureTraffic(work: Workload): void {
   let [messages, bytes] = [0, 0];
   const write = podWriter(work, "lww", (message) => {
     messages += 1;
@@ -79,7 +80,7 @@ function measureTraffic(work: Work): void {
 }
 
 /** The crdt rule by itself: Yjs with our guard and our containers, without log, vectors and the other rules. */
-function ruleWriter({ op }: Work): (i: number) => void {
+function ruleWriter({ op }: Workload): (i: number) => void {
   const rules = sites.map(() => createCrdt());
   return (i) => {
     const at = i % rules.length;
@@ -91,8 +92,8 @@ function ruleWriter({ op }: Work): (i: number) => void {
 }
 
 /** Writes with the site's causal context, because blind writes would accumulate siblings. */
-function podWriter({ op }: Work, merge: MergeRule, carry: <T>(message: T) => T): (i: number) => void {
-  const pod = createLoopPod(sites, { mode: "active-active", merge }, carry);
+function podWriter({ op }: Workload, merge: MergeRule, transport: <T>(message: T) => T): (i: number) => void {
+  const pod = createLoopPod(sites, { mode: "active-active", merge }, transport);
   return (i) => {
     const outcome = pod.ask(sites[i % sites.length] as SiteId, op(i), "held");
     if (outcome?.status !== "ok")
@@ -101,7 +102,7 @@ function podWriter({ op }: Work, merge: MergeRule, carry: <T>(message: T) => T):
   };
 }
 
-function bareWriter({ bare }: Work): (i: number) => void {
+function bareWriter({ bare }: Workload): (i: number) => void {
   const docs = sites.map(() => new Y.Doc());
   for (const doc of docs)
     doc.on("update", (update: Uint8Array, origin: unknown) => {

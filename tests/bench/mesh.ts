@@ -7,9 +7,9 @@ import { emit, quantile, ratio, round } from "./line";
 const sizes = [2, 5, 12] as const;
 /** Time spent on each size, subject to `minTries`. */
 const spanMs = 30_000;
-const leastTries = 3;
+const minTries = 3;
 /** After this the mesh counts as stuck. A healthy one needs at most 200 ms per tab. */
-const patienceMs = (size: number) => 1_000 * size;
+const timeoutMs = (size: number) => 1_000 * size;
 
 type MeshWindow = {
   bench: { join: (n: number, size: number) => Promise<number> };
@@ -49,7 +49,7 @@ async function oneTry(
   const beganAt = Date.now();
   const joined = Promise.all(tabs.map((tab, n) => joiner.join(tab, n, size, run)));
   joined.catch(() => {});
-  const gaveUp = new Promise<null>((resolve) => setTimeout(() => resolve(null), patienceMs(size)).unref());
+  const gaveUp = new Promise<null>((resolve) => setTimeout(() => resolve(null), timeoutMs(size)).unref());
   const times = await Promise.race([joined, gaveUp]);
   await context.close();
   return times === null ? null : Math.max(...times) - beganAt;
@@ -62,14 +62,14 @@ export async function benchMesh(): Promise<void> {
     for (const size of sizes) {
       const times: Record<"ours" | "stock", (number | null)[]> = { ours: [], stock: [] };
       const until = Date.now() + spanMs;
-      for (let n = 0; n < leastTries || Date.now() < until; n += 1) {
+      for (let n = 0; n < minTries || Date.now() < until; n += 1) {
         // Alternate so that both see the same machine load.
         times.ours.push(await oneTry(browser, pages.url(ours.page), ours, size, `${size}-${n}`));
         times.stock.push(await oneTry(browser, pages.url(stock.page), stock, size, `${size}-${n}`));
       }
-      const whole = (list: readonly (number | null)[]) => list.filter((ms): ms is number => ms !== null);
-      const [mine, theirs] = [quantile(whole(times.ours), 0.5), quantile(whole(times.stock), 0.5)];
-      const wedged = (list: readonly (number | null)[]) => list.length - whole(list).length;
+      const completed = (list: readonly (number | null)[]) => list.filter((ms): ms is number => ms !== null);
+      const [mine, theirs] = [quantile(completed(times.ours), 0.5), quantile(completed(times.stock), 0.5)];
+      const wedged = (list: readonly (number | null)[]) => list.length - completed(list).length;
       emit({
         bench: "mesh",
         metric: `${size} tabs fully connected, p50`,
@@ -79,7 +79,7 @@ export async function benchMesh(): Promise<void> {
         ratio: ratio(mine, theirs),
         peer: peer("y-webrtc"),
         n: times.ours.length,
-        notes: `baseline: stock; wedged for ${patienceMs(size)} ms: ours ${wedged(times.ours)}, stock ${wedged(times.stock)}`,
+        notes: `baseline: stock; wedged for ${timeoutMs(size)} ms: ours ${wedged(times.ours)}, stock ${wedged(times.stock)}`,
       });
     }
   } finally {

@@ -1,7 +1,7 @@
 import type { Browser, Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { createLab, type LabServer, startLabServer } from "../e2e/lab-server";
-import { meshed, openClass, primaryOf, type Tab } from "../e2e/tabs";
+import { openClass, primaryOf, type Tab, waitForMesh } from "../e2e/tabs";
 import { type BenchPages, serveBenchPages } from "./bench-pages";
 import { peer } from "./goals";
 import { launch } from "./launch";
@@ -99,7 +99,7 @@ async function productPair(
 ): Promise<{ from: Tab; to: Tab }> {
   const lab = await createLab(server, { preset, sites: 2 });
   const tabs = await openClass(await browser.newContext(), server, lab, 2);
-  await meshed(tabs, "direct");
+  await waitForMesh(tabs, "direct");
   const from = preset === "postgres-sync" ? await primaryOf(tabs) : tabs[0];
   const to = tabs.find((tab) => tab !== from);
   if (from === undefined || to === undefined) throw new Error("two tabs");
@@ -131,7 +131,7 @@ function measure(page: Page, what: "measure" | "measureCommits" | "measureDurabl
 }
 
 /** Median latencies of the bare browser primitives, in ms. */
-async function floors(pages: BenchPages, browser: Browser) {
+async function measureLowerBounds(pages: BenchPages, browser: Browser) {
   const durable = await echoPair(pages, browser, "serveDurably");
   const twoDisks = median(await measure(durable, "measureDurable"));
   await durable.context().close();
@@ -196,21 +196,21 @@ async function productRoundTrip(server: LabServer, browser: Browser): Promise<nu
 /** Takes each measurement once, back to back with its baseline. */
 async function measureRound(server: LabServer, pages: BenchPages, browser: Browser) {
   const ours = await productRoundTrip(server, browser);
-  const bare = await floors(pages, browser);
+  const bare = await measureLowerBounds(pages, browser);
   const lww = await productThroughput(server, browser, "dynamodb-global-tables");
   const stock = await stockThroughput(pages, browser);
   const crdt = await productThroughput(server, browser, "yjs");
   return { ours, ...bare, lww, stock, crdt };
 }
 type Round = Awaited<ReturnType<typeof measureRound>>;
-type Figure = (round: Round) => number;
+type Metric = (round: Round) => number;
 
 function report(all: readonly Round[]): void {
-  const usual = (figure: Figure, digits: number) => round(median(all.map(figure)), digits);
-  const paired = (value: Figure, baseline: Figure, digits: number) => ({
-    value: usual(value, digits),
-    baseline: usual(baseline, digits),
-    ratio: usual((each) => value(each) / baseline(each), 3),
+  const medianOf = (figure: Metric, digits: number) => round(median(all.map(figure)), digits);
+  const paired = (value: Metric, baseline: Metric, digits: number) => ({
+    value: medianOf(value, digits),
+    baseline: medianOf(baseline, digits),
+    ratio: medianOf((each) => value(each) / baseline(each), 3),
   });
   const trips = { bench: "replicate", unit: "ms", n: rounds * roundTrips } as const;
   emit({
@@ -221,7 +221,7 @@ function report(all: readonly Round[]): void {
       ({ trip, commit }) => 1.5 * trip + commit,
       2,
     ),
-    notes: `baseline = 1.5 x bare data channel echo (${usual(({ trip }) => trip, 2)} ms) + bare IndexedDB commit (${usual(({ commit }) => commit, 2)} ms)`,
+    notes: `baseline = 1.5 x bare data channel echo (${medianOf(({ trip }) => trip, 2)} ms) + bare IndexedDB commit (${medianOf(({ commit }) => commit, 2)} ms)`,
   });
   emit({
     ...trips,
@@ -236,7 +236,11 @@ function report(all: readonly Round[]): void {
   });
   const floods = { bench: "replicate", unit: "ops/s", n: rounds * writes } as const;
   for (const rule of ["lww", "crdt"] as const) {
-    emit({ ...floods, metric: `acknowledged writes, ${rule}`, value: usual((each) => each[rule].acked, 0) });
+    emit({
+      ...floods,
+      metric: `acknowledged writes, ${rule}`,
+      value: medianOf((each) => each[rule].acked, 0),
+    });
     emit({
       ...floods,
       metric: `writes visible in the other tab, ${rule}`,

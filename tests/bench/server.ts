@@ -6,17 +6,17 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 import { startLabServer } from "../e2e/lab-server";
 import { authOf } from "../server/fake-seat";
 import {
-  type At,
   type Created,
   claimSeat,
   command,
   connect,
   createLab,
   openConsole,
+  type ServerAddress,
 } from "../server/harness";
 import { peer } from "./goals";
 import { emit, quantile, ratio, round } from "./line";
-import { type Load, load } from "./server/load";
+import { type Load, runLoadTest } from "./server/load";
 import type { Ticket } from "./server/tab";
 
 const bareScript = fileURLToPath(new URL("./server/bare-server.ts", import.meta.url));
@@ -38,11 +38,11 @@ type School = {
 /** Compares the lab server with a bare Socket.IO server under the same messages. */
 export async function benchServer(): Promise<void> {
   const ours = await withServer(async (server) => {
-    const { tickets } = await fill([server], capacity);
-    return { tickets, load: await load([server.origin], tickets, capacity.measureMs) };
+    const { tickets } = await populateLabs([server], capacity);
+    return { tickets, load: await runLoadTest([server.origin], tickets, capacity.measureMs) };
   });
   const plain = await loadBare(ours.tickets, ours.load);
-  tellCapacity(ours.load, plain);
+  reportCapacity(ours.load, plain);
 }
 
 /**
@@ -51,28 +51,28 @@ export async function benchServer(): Promise<void> {
  */
 export async function benchSchool(): Promise<void> {
   const { tickets, ours, verdicts } = await withServer(async (server) => {
-    const { labs, tickets, joinMs } = await fill([server], school);
+    const { labs, tickets, joinMs } = await populateLabs([server], school);
     let verdicts: readonly string[] = [];
-    const measured = await load([server.origin], tickets, school.measureMs, async () => {
+    const measured = await runLoadTest([server.origin], tickets, school.measureMs, async () => {
       verdicts = (await Promise.all(labs.map((lab) => verdictsOn(server, lab)))).flat();
     });
     return { tickets, ours: { ...measured, joinMs: joinMs + measured.joinMs }, verdicts };
   });
-  tellSchool(ours, await loadBare(tickets, ours), verdicts);
+  reportSchool(ours, await loadBare(tickets, ours), verdicts);
 }
 
 /** A lesson's peak load: 40 active-active cities, partitioned in half, with the console open. */
 export async function benchCutClass(): Promise<void> {
   await withServer(async (server) => {
-    const { labs, tickets } = await fill([server], cutClass);
+    const { labs, tickets } = await populateLabs([server], cutClass);
     const lab = must(labs[0], "one lab");
     const sites = tickets.map(({ site }) => site);
-    const watching = await openConsole(server, lab);
-    const share = async () => coreShare(await load([server.origin], tickets, cutClass.measureMs));
+    const consoleClient = await openConsole(server, lab);
+    const share = async () => coreShare(await runLoadTest([server.origin], tickets, cutClass.measureMs));
     const whole = await share();
     await command(server, lab, { do: "partition", groups: [sites.slice(0, 20), sites.slice(20)] });
     const cut = await share();
-    watching.socket.close();
+    consoleClient.socket.close();
     emit({
       ...{ bench: "cut", metric: "core", value: round(cut), unit: "% of a core", n: sites.length },
       ...{ baseline: round(whole), ratio: ratio(cut, whole), notes: "baseline: the same class, whole" },
@@ -81,7 +81,7 @@ export async function benchCutClass(): Promise<void> {
 }
 
 /** Runs `work` against the production server. */
-async function withServer<T>(work: (server: At) => Promise<T>): Promise<T> {
+async function withServer<T>(work: (server: ServerAddress) => Promise<T>): Promise<T> {
   const server = await startLabServer({
     ...{ HOST: "127.0.0.1", LABS_PER_HOUR: "1000" },
     NODE_OPTIONS: nodeOptions,
@@ -94,8 +94,8 @@ async function withServer<T>(work: (server: At) => Promise<T>): Promise<T> {
 }
 
 /** Creates labs round-robin across the servers and claims all their seats. */
-export async function fill(
-  servers: readonly At[],
+export async function populateLabs(
+  servers: readonly ServerAddress[],
   {
     labs: count,
     seatsPerLab,
@@ -103,7 +103,7 @@ export async function fill(
   }: { readonly labs: number; readonly seatsPerLab: number; readonly preset?: string },
 ): Promise<School> {
   const startedAt = performance.now();
-  const at = (n: number) => servers[n % servers.length] as At;
+  const at = (n: number) => servers[n % servers.length] as ServerAddress;
   const labs = await Promise.all(
     Array.from({ length: count }, (_, n) => createLab(at(n), { sites: seatsPerLab, preset })),
   );
@@ -129,12 +129,12 @@ async function loadBare(tickets: readonly Ticket[], like: Load): Promise<Load> {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const [port] = await once(bare.stdout, "data");
-  const plain = await load([`http://127.0.0.1:${Number(port)}`], tickets, capacity.measureMs);
+  const plain = await runLoadTest([`http://127.0.0.1:${Number(port)}`], tickets, capacity.measureMs);
   bare.kill();
   return plain;
 }
 
-function tellCapacity(ours: Load, plain: Load): void {
+function reportCapacity(ours: Load, plain: Load): void {
   const line = { bench: "server", n: capacity.labs * capacity.seatsPerLab };
   const [value, baseline] = [ours, plain].map(({ messages, cpuSeconds }) => messages / cpuSeconds) as [
     number,
@@ -162,7 +162,7 @@ function coreShare({ cpuSeconds, seconds }: Load): number {
   return (100 * cpuSeconds) / seconds;
 }
 
-function tellSchool(ours: Load, plain: Load, verdicts: readonly string[]): void {
+function reportSchool(ours: Load, plain: Load, verdicts: readonly string[]): void {
   const { joinMs, repliesMs, longestMs, ownDelayMs } = ours;
   const line = { bench: "school", n: school.labs * school.seatsPerLab };
   emit({ ...line, metric: "joins", value: round(joinMs / 1000), unit: "s" });
@@ -185,15 +185,15 @@ function tellSchool(ours: Load, plain: Load, verdicts: readonly string[]): void 
 }
 
 /** The coordinator's dead, asleep and suspect verdicts, from the timeline sent to a newly connected console. */
-async function verdictsOn(server: At, { code, key }: Created): Promise<readonly string[]> {
-  let hear = (_: { readonly events: readonly TraceEvent[] }): void => {};
-  const told = new Promise<{ readonly events: readonly TraceEvent[] }>((resolve) => {
-    hear = resolve;
+async function verdictsOn(server: ServerAddress, { code, key }: Created): Promise<readonly string[]> {
+  let onTimeline = (_: { readonly events: readonly TraceEvent[] }): void => {};
+  const timeline = new Promise<{ readonly events: readonly TraceEvent[] }>((resolve) => {
+    onTimeline = resolve;
   });
   const console = await connect(server, "control", { as: "console", code, key }, (socket) =>
-    socket.once("timeline", hear),
+    socket.once("timeline", onTimeline),
   );
-  const { events } = await told;
+  const { events } = await timeline;
   console.close();
   return events.flatMap((event) => {
     if (event.kind !== "detect" || event.site !== "coordinator" || event.state === "alive") return [];

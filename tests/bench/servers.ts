@@ -6,8 +6,8 @@ import { Redis } from "ioredis";
 import { type ServerProcess, startProcess } from "../server/process";
 import { startRedis } from "../server/redis";
 import { emit, quantile, ratio, round } from "./line";
-import { fill } from "./server";
-import { type Load, load } from "./server/load";
+import { populateLabs } from "./server";
+import { type Load, runLoadTest } from "./server/load";
 import { emptyTally, openTab, type Ticket } from "./server/tab";
 
 const labsPerServer = 3;
@@ -28,19 +28,19 @@ export async function benchServers(): Promise<void> {
   const start = (name: string, env: Record<string, string> = {}) =>
     startProcess({ DATA_DIR: join(folder, name), LABS_PER_HOUR: "1000", ...env });
   const one = await start("one");
-  const alone = await carry([one], "in turn");
+  const alone = await measureLoad([one], "in turn");
   await one.kill();
   const env = { REDIS_URL: `redis://127.0.0.1:${redis.port}` };
   const servers = await Promise.all(Array.from({ length: manyServers }, () => start("many", env)));
-  const [direct = null, passedOn = null] = await comparePaths(servers);
-  const byCode = await carry(servers, "by code");
-  const inTurn = await carry(servers, "in turn");
+  const [direct = null, proxied = null] = await comparePaths(servers);
+  const byCode = await measureLoad(servers, "by code");
+  const inTurn = await measureLoad(servers, "in turn");
   for (const server of servers) await server.kill();
   const shared = await redisSeconds(redis.port);
   await redis.remove();
   rmSync(folder, { recursive: true });
-  tell(alone, byCode, "every tab comes to its lab's server");
-  tell(alone, inTurn, "two tabs of three come to another server");
+  reportScaling(alone, byCode, "every tab comes to its lab's server");
+  reportScaling(alone, inTurn, "two tabs of three come to another server");
   emit({
     ...{
       bench: "servers",
@@ -51,7 +51,7 @@ export async function benchServers(): Promise<void> {
     },
     notes: `processor time of Redis for all of it; the servers took ${round(byCode.cpuSeconds + inTurn.cpuSeconds, 1)} s while measured`,
   });
-  const added = direct === null || passedOn === null ? null : passedOn - direct;
+  const added = direct === null || proxied === null ? null : proxied - direct;
   emit({
     ...{
       bench: "servers",
@@ -64,12 +64,18 @@ export async function benchServers(): Promise<void> {
   });
 }
 
-async function carry(servers: readonly ServerProcess[], balancer: "by code" | "in turn"): Promise<Load> {
-  const { labs, tickets } = await fill(servers, { labs: labsPerServer * servers.length, seatsPerLab });
+async function measureLoad(
+  servers: readonly ServerProcess[],
+  balancer: "by code" | "in turn",
+): Promise<Load> {
+  const { labs, tickets } = await populateLabs(servers, {
+    labs: labsPerServer * servers.length,
+    seatsPerLab,
+  });
   // Tabs connect round-robin; a lab is owned by the first server to receive a request for it.
   const seats = Array.from({ length: seatsPerLab }, (_, n) => n);
   const oneOfEach = seats.flatMap((n) => labs.map((_, lab) => tickets[lab * seatsPerLab + n] as Ticket));
-  return load(
+  return runLoadTest(
     servers.map(({ origin }) => origin),
     balancer === "by code" ? oneOfEach : tickets,
     measureMs,
@@ -78,7 +84,7 @@ async function carry(servers: readonly ServerProcess[], balancer: "by code" | "i
 
 /** Median heartbeat latency on the lab's own server, and when proxied through another. */
 async function comparePaths(servers: readonly ServerProcess[]): Promise<readonly (number | null)[]> {
-  const { tickets } = await fill(servers.slice(0, 1), { labs: 1, seatsPerLab: 2 });
+  const { tickets } = await populateLabs(servers.slice(0, 1), { labs: 1, seatsPerLab: 2 });
   const tallies = [emptyTally(), emptyTally()];
   const tabs = await Promise.all(
     tallies.map((tally, n) =>
@@ -92,7 +98,7 @@ async function comparePaths(servers: readonly ServerProcess[]): Promise<readonly
   return tallies.map(({ repliesMs }) => quantile(repliesMs, 0.5));
 }
 
-function tell(alone: Load, many: Load, balancer: string): void {
+function reportScaling(alone: Load, many: Load, balancer: string): void {
   // Normalise by message count, because seats send less on an overloaded machine.
   const [one, each] = [alone, many].map(({ cpuSeconds, messages }) => (1e6 * cpuSeconds) / messages) as [
     number,

@@ -2,7 +2,7 @@ import { must } from "../../lib/kernel/assert";
 import { createHeap } from "../../lib/kernel/heap";
 import { type Plan, planOf } from "../../lib/scenario/plan";
 import { runPlan, simulate } from "../../lib/sim/run";
-import { promiseRows } from "../../lib/tools/promises";
+import { guaranteeRows } from "../../lib/tools/promises";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
 import { cpuMs, emit, ratio, round } from "./line";
 
@@ -12,7 +12,7 @@ const warmMs = 5_000;
 const watch = { detail: "outline", checks: [] } as const;
 const modes = ["single", "async", "consensus", "quorum R+W>N", "active-active lww"].map((name) =>
   must(
-    promiseRows.find((row) => row.name === name),
+    guaranteeRows.find((row) => row.name === name),
     `a row called ${name}`,
   ),
 );
@@ -67,11 +67,11 @@ function bareLoop(events: number, pending: number): void {
   );
   let now = 0;
   let order = 0;
-  const ask = () => {
+  const scheduleNext = () => {
     order += 1;
-    heap.push({ at: now + ((order * 7919) % 1009), order, run: ask });
+    heap.push({ at: now + ((order * 7919) % 1009), order, run: scheduleNext });
   };
-  for (let i = 0; i < pending; i += 1) ask();
+  for (let i = 0; i < pending; i += 1) scheduleNext();
   for (let i = 0; i < events; i += 1) {
     const next = heap.pop();
     if (next === undefined) return;

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "@playwright/test";
-import { linkOf } from "../../app/_solo/link";
+import { encodeRunLink } from "../../app/_solo/link";
 import type { SiteId } from "../../lib/protocol/ids";
 import { presets } from "../../lib/scenario/presets/all";
 import type { Script } from "../../lib/tools/solo/scripts";
@@ -23,7 +23,7 @@ type SoloWindow = {
   };
 };
 
-const say = (metric: string, value: number | null, unit: string, n: number, notes: string) =>
+const report = (metric: string, value: number | null, unit: string, n: number, notes: string) =>
   emit({ bench: "solo", metric, value: round(value), unit, n, notes });
 
 const frankfurt = "frankfurt" as SiteId;
@@ -51,9 +51,9 @@ export async function benchSolo(): Promise<void> {
   const browser = await launch();
   const address = `${files.root}solo/index.html`;
   try {
-    await firstPicture(browser, address);
-    await moments(browser, address);
-    await frames(browser, `${address}#${await linkOf({ scenario: busy, atMs: 0 })}`);
+    await measureFirstRender(browser, address);
+    await measureSeekAndWhatIf(browser, address);
+    await measureFrames(browser, `${address}#${await encodeRunLink({ scenario: busy, atMs: 0 })}`);
   } finally {
     await browser.close();
     files.close();
@@ -73,13 +73,13 @@ function longDiagram(): void {
     return performance.now() - before;
   });
   const notes = `of ${run.events().length} events; a frame is 16.7`;
-  say("a piece of the diagram, 95 %", quantile(took, 0.95), "ms", took.length, notes);
+  report("a piece of the diagram, 95 %", quantile(took, 0.95), "ms", took.length, notes);
 }
 
 const isAlive = (page: Page) =>
   page.getByRole("group", { name: "Frankfurt", exact: true }).filter({ hasText: "primary" }).waitFor();
 
-async function firstPicture(browser: Browser, address: string): Promise<void> {
+async function measureFirstRender(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage();
   let bytes = 0;
   page.on("response", async (response) => {
@@ -89,11 +89,11 @@ async function firstPicture(browser: Browser, address: string): Promise<void> {
   await page.goto(address);
   await isAlive(page);
   await page.waitForLoadState("networkidle");
-  say("first load", bytes / 1000, "KB gzip", 1, "the page, and the simulator in its Worker");
+  report("first load", bytes / 1000, "KB gzip", 1, "the page, and the simulator in its Worker");
   await page.close();
   const took: number[] = [];
   while (took.length < openings) took.push(await openSlowed(browser, address));
-  say(
+  report(
     "first living picture",
     quantile(took, 0.5),
     "ms",
@@ -120,15 +120,15 @@ async function openSlowed(browser: Browser, address: string): Promise<number> {
         : requestAnimationFrame(look);
     look();
   });
-  const told = page.waitForEvent("console", (said) => said.type() === "info");
+  const logged = page.waitForEvent("console", (message) => message.type() === "info");
   await page.goto(address, { waitUntil: "commit" });
-  const ms = Number((await told).text());
+  const ms = Number((await logged).text());
   await page.close();
   return ms;
 }
 
 /** Times seeking within a one-minute run, and replaying 30 s under every preset. */
-async function moments(browser: Browser, address: string): Promise<void> {
+async function measureSeekAndWhatIf(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage();
   await page.goto(address);
   await isAlive(page);
@@ -151,11 +151,11 @@ async function moments(browser: Browser, address: string): Promise<void> {
   const [first, all] = await page
     .getByRole("button", { name: "What if?" })
     .evaluate(async (button: HTMLElement) => {
-      const asked = performance.now();
+      const startedAt = performance.now();
       const until = async (holds: (text: string) => boolean) => {
         while (!holds(document.querySelector("main")?.textContent ?? ""))
           await new Promise((go) => setTimeout(go, 20));
-        return performance.now() - asked;
+        return performance.now() - startedAt;
       };
       button.click();
       return [
@@ -163,8 +163,8 @@ async function moments(browser: Browser, address: string): Promise<void> {
         await until((text) => !text.includes("Simulating the other systems…")),
       ];
     });
-  say("what if, first row", first ?? null, "ms", 1, "30 s");
-  say(
+  report("what if, first row", first ?? null, "ms", 1, "30 s");
+  report(
     "what if, all rows",
     all ?? null,
     "ms",
@@ -187,11 +187,11 @@ async function moments(browser: Browser, address: string): Promise<void> {
     }
     return samples;
   });
-  say("to any moment, 95 %", quantile(took, 0.95), "ms", took.length, "a run of one minute; at most 150");
+  report("to any moment, 95 %", quantile(took, 0.95), "ms", took.length, "a run of one minute; at most 150");
   await page.close();
 }
 
-async function frames(browser: Browser, address: string): Promise<void> {
+async function measureFrames(browser: Browser, address: string): Promise<void> {
   const page = await browser.newPage();
   await page.goto(address);
   await isAlive(page);
@@ -205,7 +205,7 @@ async function frames(browser: Browser, address: string): Promise<void> {
     }
     return samples;
   });
-  say(
+  report(
     "frame, 95 %",
     quantile(lengths, 0.95),
     "ms",

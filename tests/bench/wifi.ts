@@ -15,12 +15,12 @@ const queueMs = 1000;
 const writesPerSec = 5;
 const spanMs = 10_000;
 /** How long to wait for convergence after a partition. */
-const patienceMs = 30_000;
+const timeoutMs = 30_000;
 
 /** What the observer's stamp adds to a message once every site is in it. */
 const stampBytes = JSON.stringify(seats.map(() => 10_000)).length + 60;
 
-const nothingYet = () => ({ bytes: 0, dropped: 0, seenAfterMs: [] as number[] });
+const emptyTally = () => ({ bytes: 0, dropped: 0, seenAfterMs: [] as number[] });
 
 /**
  * Everybody writes to everybody (active-active) in virtual time, over an access point that carries one frame at a
@@ -32,7 +32,7 @@ function createClass() {
   const written = new Map<string, { readonly atMs: number; seenBy: number }>();
   const cut = new Set<SiteId>();
   let freeAt = 0;
-  let tally = nothingYet();
+  let tally = emptyTally();
 
   function sizeOf(message: SiteMessage): number {
     const size = sizes.get(message) ?? JSON.stringify(message).length + stampBytes;
@@ -67,7 +67,7 @@ function createClass() {
   /** Returns and resets the counters. */
   function take() {
     const taken = tally;
-    tally = nothingYet();
+    tally = emptyTally();
     return taken;
   }
 
@@ -78,41 +78,41 @@ function createClass() {
     }
   }
 
-  function setCut(half: readonly SiteId[]): void {
+  function setPartition(half: readonly SiteId[]): void {
     cut.clear();
     for (const site of half) cut.add(site);
     for (const a of seats.slice(0, seats.length / 2))
       for (const b of seats.slice(seats.length / 2)) pod.link(a, b, half.length === 0);
   }
 
-  return { wait: pod.wait, take, write, setCut, nowMs: schedule.nowMs };
+  return { wait: pod.wait, take, write, setCut: setPartition, nowMs: schedule.nowMs };
 }
 
 /** Traffic and propagation delay for 40 seats: idle, writing, and after an even partition heals. */
 export async function benchWifi(): Promise<void> {
   const room = createClass();
   const writes = (writesPerSec * spanMs) / 1000;
-  const tell = (metric: string, value: number | null, unit: string, notes: string) =>
+  const report = (metric: string, value: number | null, unit: string, notes: string) =>
     emit({ bench: "wifi", metric, value: round(value, 1), unit, n: seats.length, notes });
   const perSeat = (bytes: number, ms: number) => bytes / seats.length / ms;
   room.wait(3000);
   room.take();
   room.wait(spanMs);
   const idle = room.take();
-  tell("traffic of a seat, nobody writes", perSeat(idle.bytes, spanMs), "KB/s", `dropped: ${idle.dropped}`);
+  report("traffic of a seat, nobody writes", perSeat(idle.bytes, spanMs), "KB/s", `dropped: ${idle.dropped}`);
   room.write();
   const busy = room.take();
   const rate = `${writesPerSec} writes/s; dropped: ${busy.dropped}`;
-  tell("traffic of a seat, the class writes", perSeat(busy.bytes, spanMs), "KB/s", rate);
+  report("traffic of a seat, the class writes", perSeat(busy.bytes, spanMs), "KB/s", rate);
   const late = `${busy.seenAfterMs.length} of ${writes} seen by all`;
-  tell("a write seen by all, p95", quantile(busy.seenAfterMs, 0.95), "ms", late);
+  report("a write seen by all, p95", quantile(busy.seenAfterMs, 0.95), "ms", late);
   room.setCut(seats.slice(0, seats.length / 2));
   room.write();
   room.take();
   room.setCut([]);
   const healedAt = room.nowMs();
   let healed = room.take();
-  while (healed.seenAfterMs.length < writes && room.nowMs() < healedAt + patienceMs) {
+  while (healed.seenAfterMs.length < writes && room.nowMs() < healedAt + timeoutMs) {
     room.wait(10);
     const { bytes, dropped, seenAfterMs } = room.take();
     healed = {
@@ -123,6 +123,6 @@ export async function benchWifi(): Promise<void> {
   }
   const tookMs = room.nowMs() - healedAt;
   const brought = `${healed.seenAfterMs.length} of ${writes} seen by all; dropped: ${healed.dropped}`;
-  tell("after a cut of 10 s, all seen by all", tookMs, "ms", brought);
-  tell("after a cut of 10 s, traffic of a seat until then", perSeat(healed.bytes, 1000), "KB", brought);
+  report("after a cut of 10 s, all seen by all", tookMs, "ms", brought);
+  report("after a cut of 10 s, traffic of a seat until then", perSeat(healed.bytes, 1000), "KB", brought);
 }

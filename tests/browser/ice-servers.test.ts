@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { createPeerMaker } from "@/lib/session/seat/ice-servers";
+import { createPeerConnectionFactory } from "@/lib/session/seat/ice-servers";
 
 test("skips ICE servers that the browser rejects and uses the rest", () => {
   const turn = { urls: "turn:127.0.0.1", username: "class", credential: "north" };
-  const make = createPeerMaker([
+  const make = createPeerConnectionFactory([
     { urls: "stun::3000" },
     { urls: "turn:127.0.0.1" },
     { urls: "turn://127.0.0.1", username: "class", credential: "north" },

@@ -9,14 +9,14 @@ afterEach(() => vi.unstubAllGlobals());
 
 test("Worker timers fire in order, and cancelled timers do not fire", async () => {
   // Freeze the clock while scheduling, since a busy machine can take 35 ms between two lines.
-  let askedAt: number | null = now();
-  const timing = createWorkerTiming(() => askedAt ?? now());
+  let frozenAt: number | null = now();
+  const timing = createWorkerTiming(() => frozenAt ?? now());
   const fired: number[] = [];
   timing.after(40, () => fired.push(40));
   timing.after(5, () => fired.push(5));
   const cancel = timing.after(20, () => fired.push(20));
   cancel();
-  askedAt = null;
+  frozenAt = null;
   await after(timing, 60);
   expect(fired).toEqual([5, 40]);
   timing.close();

@@ -4,7 +4,7 @@ import { presetOf } from "../../lib/scenario/preset-of";
 import { storeVersion } from "../../server/store/version";
 import { type FormatName, formatNames, presentFormat } from "./formats";
 import { released, releases } from "./released";
-import { type JsonSchema, refusals } from "./wider";
+import { breakingChanges, type JsonSchema } from "./wider";
 
 type Formats = Partial<Readonly<Record<FormatName, JsonSchema>>>;
 /** Each release's `storeVersion`. */
@@ -14,12 +14,12 @@ describe.each(releases)("formats of release %s", (release) => {
   const formats = released<Formats>(release, "formats");
 
   test.each(formatNames.filter((name) => name in formats))("every valid %s is still accepted", (name) => {
-    expect(refusals(presentFormat(name), formats[name] ?? {})).toEqual([]);
+    expect(breakingChanges(presentFormat(name), formats[name] ?? {})).toEqual([]);
   });
 
   test("the store version is higher if the release could not read current events or traces", () => {
     const isKnown = (["labEvent", "trace"] as const).every(
-      (name) => refusals(formats[name] ?? {}, presentFormat(name)).length === 0,
+      (name) => breakingChanges(formats[name] ?? {}, presentFormat(name)).length === 0,
     );
     if (!isKnown) expect(storeVersion).toBeGreaterThan(storeVersions[release]);
   });

@@ -23,13 +23,13 @@ export type LinkWorld = {
 };
 
 /** Generous, so that a busy machine cannot cause a failure. */
-const patienceMs = 180_000;
+const timeoutMs = 180_000;
 
 /** Polls until the condition holds. */
 export async function until(what: string, holds: () => boolean): Promise<void> {
   const started = performance.now();
   while (!holds()) {
-    if (performance.now() - started > patienceMs) throw new Error(`timed out waiting until ${what}`);
+    if (performance.now() - started > timeoutMs) throw new Error(`timed out waiting until ${what}`);
     await new Promise((resolve) => setTimeout(resolve, 2));
   }
 }

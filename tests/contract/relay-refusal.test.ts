@@ -25,7 +25,7 @@ test("the relay client retries after a refusal or a server-side disconnect", asy
   expect(reachable).toEqual([]);
   server.refuse(false);
   await until("it is in", () => relay.isReachable());
-  server.putAllOut();
+  server.disconnectAll();
   await until("it is in again", () => reachable.join() === "true,false,true");
   relay.close();
   expect(relay.isReachable()).toBe(false);
@@ -35,10 +35,10 @@ test("the relay client retries after a refusal or a server-side disconnect", asy
 
 test("the relay falls back to polling without WebSocket", async () => {
   const server = await startRelayServer(["polling"]);
-  const heard: Uint8Array[] = [];
+  const received: Uint8Array[] = [];
   const relay = relayOverSocket(server.url, auth)(
     {
-      onFrame: (_, frame) => heard.push(frame.slice()),
+      onFrame: (_, frame) => received.push(frame.slice()),
       ...{ onReachable: () => undefined, onDrain: () => undefined },
     },
     realTiming,
@@ -46,8 +46,8 @@ test("the relay falls back to polling without WebSocket", async () => {
   await until("it is in", () => relay.isReachable());
   const self = { site: "lima" as SiteId, incarnation: 1 };
   relay.send(self, "stream", new Uint8Array([1, 2, 3]));
-  await until("a frame comes round", () => heard.length === 1);
-  expect([...(heard[0] ?? [])]).toEqual([1, 2, 3]);
+  await until("a frame comes round", () => received.length === 1);
+  expect([...(received[0] ?? [])]).toEqual([1, 2, 3]);
   relay.close();
   await server.close();
 });

@@ -11,7 +11,7 @@ export type RelayServer = {
   /** Sets whether new connections are refused. */
   readonly refuse: (refused: boolean) => void;
   readonly refusals: () => number;
-  readonly putAllOut: () => void;
+  readonly disconnectAll: () => void;
 };
 
 /** A minimal relay that forwards frames by site and incarnation. */
@@ -51,6 +51,6 @@ export async function startRelayServer(
       refused = now;
     },
     refusals: () => refusals,
-    putAllOut: () => io.of("/relay").disconnectSockets(),
+    disconnectAll: () => io.of("/relay").disconnectSockets(),
   };
 }

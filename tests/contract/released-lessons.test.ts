@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { keptLessons } from "../../app/_lesson/kept";
+import { listStoredLessons } from "../../app/_lesson/kept";
 import { lessonInLink } from "../../app/_lesson/link";
-import { lessonIn } from "../../lib/tools/lesson/lesson-file";
+import { parseLessonFile } from "../../lib/tools/lesson/lesson-file";
 import { released, releasesSince } from "./released";
 
 type ReleasedLessons = {
@@ -28,7 +28,7 @@ describe.each(releasesSince("b94e576"))("lessons edited in %s", (release) => {
 
   test.each(["yaml", "json"] as const)("%s files open without loss or repairs", (format) => {
     for (const saved of lessons)
-      expect(lessonIn(new TextEncoder().encode(saved[format]))).toMatchObject(intact(saved.lesson));
+      expect(parseLessonFile(new TextEncoder().encode(saved[format]))).toMatchObject(intact(saved.lesson));
   });
 
   test("links open without loss or repairs", async () => {
@@ -40,6 +40,6 @@ describe.each(releasesSince("b94e576"))("lessons edited in %s", (release) => {
 
   test("drafts in localStorage keep their ids, order and content", () => {
     vi.stubGlobal("localStorage", { getItem: (key: string) => localStorage[key] ?? null });
-    expect(keptLessons()).toMatchObject(lessons.map(({ id, lesson }) => ({ id, lesson })));
+    expect(listStoredLessons()).toMatchObject(lessons.map(({ id, lesson }) => ({ id, lesson })));
   });
 });

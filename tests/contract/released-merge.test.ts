@@ -2,7 +2,7 @@ import { build } from "esbuild";
 import { chromium } from "playwright";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { exercises } from "../../lib/exercise/exercises";
-import { keptFunction } from "../../lib/session/disk/function-keep";
+import { loadFunctionDraft } from "../../lib/session/disk/function-keep";
 import { headlessShell } from "../find-chromium";
 import { released, releasesSince } from "./released";
 
@@ -61,6 +61,6 @@ describe.each(releasesSince("b94e576"))("merge functions written in %s", (releas
 
   test("a student's unfinished function is restored from sessionStorage", () => {
     vi.stubGlobal("sessionStorage", { getItem: (key: string) => draft.sessionStorage[key] ?? null });
-    expect(keptFunction(draft.seatId, draft.act)).toBe(draft.code);
+    expect(loadFunctionDraft(draft.seatId, draft.act)).toBe(draft.code);
   });
 });

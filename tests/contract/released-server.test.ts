@@ -58,10 +58,10 @@ describe.each(releases)("compatibility with release %s", (release) => {
     )) {
       const headers = key === undefined ? {} : { Authorization: `Bearer ${key}` };
       const url = `${server.origin}${path}`;
-      const now =
+      const current =
         method === "POST" ? await post(url, body ?? {}, headers) : await read(await fetch(url, { headers }));
-      expect([path, now.status]).toEqual([path, status]);
-      expect(missing(now.body, answer, `${method} ${path}`)).toEqual([]);
+      expect([path, current.status]).toEqual([path, status]);
+      expect(missingFields(current.body, answer, `${method} ${path}`)).toEqual([]);
     }
   });
 });
@@ -72,14 +72,14 @@ async function read(response: Response): Promise<{ readonly status: number; read
 }
 
 /** Paths of recorded fields that are missing or have changed type. */
-function missing(now: unknown, then: unknown, at: string): readonly string[] {
-  if (then === null) return now === undefined ? [at] : [];
-  if (now === null) return [];
-  if (typeof now !== typeof then) return [at];
-  if (typeof then !== "object") return [];
-  return Object.entries(then).flatMap(([name, value]) =>
-    Array.isArray(then) && !(name in (now as object))
+function missingFields(current: unknown, recorded: unknown, at: string): readonly string[] {
+  if (recorded === null) return current === undefined ? [at] : [];
+  if (current === null) return [];
+  if (typeof current !== typeof recorded) return [at];
+  if (typeof recorded !== "object") return [];
+  return Object.entries(recorded).flatMap(([name, value]) =>
+    Array.isArray(recorded) && !(name in (current as object))
       ? []
-      : missing((now as Readonly<Record<string, unknown>>)[name], value, `${at}.${name}`),
+      : missingFields((current as Readonly<Record<string, unknown>>)[name], value, `${at}.${name}`),
   );
 }

@@ -18,14 +18,14 @@ export type JsonSchema = {
 };
 
 /** Inclusive and exclusive bounds are treated alike. */
-const leasts = [["minimum", "exclusiveMinimum"], ["minLength"], ["minItems"]] as const;
-const mosts = [["maximum", "exclusiveMaximum"], ["maxLength"], ["maxItems"]] as const;
+const lowerBounds = [["minimum", "exclusiveMinimum"], ["minLength"], ["minItems"]] as const;
+const upperBounds = [["maximum", "exclusiveMaximum"], ["maxLength"], ["maxItems"]] as const;
 
 /**
  * Lists, by path, what `previous` accepts and `current` rejects. Empty if the schema has only widened. For a union,
  * reports the closest alternative.
  */
-export function refusals(now: JsonSchema, then: JsonSchema): readonly string[] {
+export function breakingChanges(current: JsonSchema, previous: JsonSchema): readonly string[] {
   /** Schemas are recursive, so a comparison in progress is assumed to succeed. */
   const known = new Map<string, readonly string[]>();
 
@@ -40,7 +40,7 @@ export function refusals(now: JsonSchema, then: JsonSchema): readonly string[] {
     if (schema.allOf === undefined) return [schema];
     return schema.allOf
       .map((each) => formsOf(root, each))
-      .reduce((all, forms) => all.flatMap((a) => forms.map((b) => both(a, b))));
+      .reduce((all, forms) => all.flatMap((a) => forms.map((b) => intersect(a, b))));
   }
 
   function compare(wide: JsonSchema, narrow: JsonSchema, at: string): readonly string[] {
@@ -48,8 +48,8 @@ export function refusals(now: JsonSchema, then: JsonSchema): readonly string[] {
     const before = known.get(pair);
     if (before !== undefined) return before;
     known.set(pair, []);
-    const forms = formsOf(now, wide);
-    const found = formsOf(then, narrow).flatMap((form) =>
+    const forms = formsOf(current, wide);
+    const found = formsOf(previous, narrow).flatMap((form) =>
       forms
         .map((each) => compareForms(each, form, at))
         .reduce((best, next) => (next.length < best.length ? next : best)),
@@ -74,10 +74,10 @@ export function refusals(now: JsonSchema, then: JsonSchema): readonly string[] {
 
   function boundsOf(wide: JsonSchema, narrow: JsonSchema, at: string): readonly string[] {
     const tighter = [
-      ...leasts.filter(
+      ...lowerBounds.filter(
         (names) => Math.max(...boundsIn(wide, names, -1)) > Math.max(...boundsIn(narrow, names, -1)),
       ),
-      ...mosts.filter(
+      ...upperBounds.filter(
         (names) => Math.min(...boundsIn(wide, names, 1)) < Math.min(...boundsIn(narrow, names, 1)),
       ),
     ].map(([name]) => name);
@@ -109,7 +109,7 @@ export function refusals(now: JsonSchema, then: JsonSchema): readonly string[] {
     ];
   }
 
-  return compare(now, then, "");
+  return compare(current, previous, "");
 }
 
 function boundsIn(schema: JsonSchema, names: readonly string[], none: 1 | -1): readonly number[] {
@@ -122,7 +122,7 @@ function valuesOf(schema: JsonSchema): readonly unknown[] | null {
 }
 
 /** Intersects two object schemas. */
-function both(a: JsonSchema, b: JsonSchema): JsonSchema {
+function intersect(a: JsonSchema, b: JsonSchema): JsonSchema {
   return {
     ...a,
     ...b,

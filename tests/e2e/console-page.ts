@@ -11,8 +11,8 @@ export async function openSection(console: Page, title: string): Promise<void> {
 }
 
 /** Changes a setting in the cluster's prose description: clicks its current value and picks `choice`. */
-export async function answer(console: Page, words: string, choice: string): Promise<void> {
-  await console.getByRole("button", { name: words, exact: true }).click();
+export async function changeSetting(console: Page, current: string, choice: string): Promise<void> {
+  await console.getByRole("button", { name: current, exact: true }).click();
   await console.getByRole("radio", { name: choice }).press("Space");
 }
 
@@ -23,7 +23,7 @@ export async function chooseSystem(console: Page, title: string): Promise<void> 
 }
 
 /** Applies the edited configuration and waits until it is in use. */
-export async function takeIt(console: Page): Promise<void> {
+export async function applySettings(console: Page): Promise<void> {
   await console.getByRole("button", { name: "Apply", exact: true }).click();
   await expect(console.getByRole("button", { name: "In use" })).toBeVisible();
 }

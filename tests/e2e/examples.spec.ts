@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { expect, type Page } from "@playwright/test";
 import { type CreatedLab, createLab, type LabServer, startLabServer } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass } from "./tabs";
+import { openClass, waitForMesh } from "./tabs";
 
 // These tests open whole classes, and one also runs a comparison of systems.
 test.describe.configure({ timeout: 300_000 });
@@ -89,7 +89,7 @@ async function runAll(page: Page, server: LabServer, { http, seat, console }: Ex
   const [created = ""] = await runShell(server, [create]);
   const lab = JSON.parse(created) as CreatedLab;
   const tabs = await openClass(page.context(), server, lab, 3);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   await page.goto(lab.consoleUrl);
   await page.waitForFunction(() => "faultline" in window);
   for (const text of seat) await runInDevTools(tabs[1]?.page ?? page, text);

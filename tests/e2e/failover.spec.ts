@@ -3,7 +3,6 @@ import { command, createLab } from "./lab-server";
 import { killRenderers, openBrowser, signalRenderers } from "./processes";
 import { test } from "./story";
 import {
-  meshed,
   openClass,
   openDetails,
   openSeat,
@@ -13,6 +12,7 @@ import {
   siteOf,
   state,
   until,
+  waitForMesh,
 } from "./tabs";
 
 test("closing the primary's tab causes a failover, and the old primary is rewound when it rejoins", async ({
@@ -21,7 +21,7 @@ test("closing the primary's tab causes a failover, and the old primary is rewoun
 }) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 5 });
   const tabs = await openClass(context, server, lab, 5);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const primary = await primaryOf(tabs);
   const others = tabs.filter((tab) => tab !== primary);
   expect((await run(primary, "put", "seat", "A1")).status).toBe("ok");
@@ -62,7 +62,7 @@ test("a killed renderer leads to a failover, and the class can write again", asy
   const doomed = await openBrowser(browser);
   const first = await openSeat(await doomed.newContext(), `${server.origin}/lab/${lab.code}`);
   const others = await openClass(context, server, lab, 2);
-  await meshed([first, ...others]);
+  await waitForMesh([first, ...others]);
   await until(first, "is primary", ({ role }) => role === "primary");
   const acknowledged = await putUntilOk(first, "x", "kept");
   expect(acknowledged.status).toBe("ok");
@@ -85,18 +85,18 @@ test("a frozen primary that wakes up acknowledges nothing and steps down", async
   const frozen = await openBrowser(browser);
   const first = await openSeat(await frozen.newContext(), `${server.origin}/lab/${lab.code}`);
   const others = await openClass(context, server, lab, 2);
-  await meshed([first, ...others]);
+  await waitForMesh([first, ...others]);
   await until(first, "is primary", ({ role }) => role === "primary");
   await putUntilOk(first, "x", "before");
 
   await signalRenderers(frozen, "SIGSTOP");
   // Queued while frozen, so it runs on wake-up before any timer or message from the new epoch.
-  const asked = run(first, "put", "x", "zombie");
+  const pendingWrite = run(first, "put", "x", "zombie");
   const successor = await primaryOf(others);
   await putUntilOk(successor, "x", "after");
   await signalRenderers(frozen, "SIGCONT");
 
-  const answer = await asked;
+  const answer = await pendingWrite;
   const surviving = (await state(successor)).keys.x;
   // It either rejected the write, or had already stepped down and forwarded it.
   if (answer.status === "ok") expect(surviving).toBe("zombie");
@@ -115,13 +115,13 @@ test("a refresh of the primary keeps its seat, and no acknowledged write is lost
 }) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const primary = await primaryOf(tabs);
   await putUntilOk(primary, "x", "1");
   for (const tab of tabs) await until(tab, "has x", ({ keys }) => keys.x === "1");
   await primary.page.reload();
   expect(await siteOf(primary.page)).toBe(primary.site);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const now = await primaryOf(tabs);
   await putUntilOk(now, "y", "2");
   for (const tab of tabs) await until(tab, "has both writes", ({ keys }) => keys.x === "1" && keys.y === "2");
@@ -133,11 +133,11 @@ test("after a server restart, seats reconnect and the epoch does not decrease", 
 }) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const primary = await primaryOf(tabs);
   await putUntilOk(primary, "x", "before");
   // A tab with only relayed links would conclude that it is offline itself.
-  await meshed(tabs, "direct");
+  await waitForMesh(tabs, "direct");
   const { epoch } = await state(primary);
   await server.kill();
   await expect(primary.page.getByText(/the lab server is unreachable/i).first()).toBeVisible();
@@ -158,7 +158,7 @@ test("a diverged former primary rejoins only after its student discards the unre
 }) => {
   const lab = await createLab(server, { preset: "mysql-semisync", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const old = await primaryOf(tabs);
   await command(server, lab, { do: "isolate", site: old.site });
   // Semi-synchronous replication times out and falls back to asynchronous.

@@ -8,10 +8,10 @@ const types: Readonly<Record<string, string>> = {
 };
 
 /** A generic static file server, mounted under `basePath`. */
-export async function serveFiles(folder: string, below = "/some/path/") {
+export async function serveFiles(folder: string, basePath = "/some/path/") {
   const server = createServer(({ url = "/" }, response) => {
-    const file = join(folder, url.slice(below.length).split("?")[0] ?? "");
-    if (!url.startsWith(below) || !existsSync(file) || extname(file) === "") {
+    const file = join(folder, url.slice(basePath.length).split("?")[0] ?? "");
+    if (!url.startsWith(basePath) || !existsSync(file) || extname(file) === "") {
       response.writeHead(404).end();
       return;
     }
@@ -20,5 +20,5 @@ export async function serveFiles(folder: string, below = "/some/path/") {
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo;
-  return { root: `http://127.0.0.1:${port}${below}`, close: () => server.close() };
+  return { root: `http://127.0.0.1:${port}${basePath}`, close: () => server.close() };
 }

@@ -21,7 +21,7 @@ test.afterAll(() => {
 });
 
 /** Collects requests that leave the exported site or get an error status. */
-function strays(page: Page): readonly string[] {
+function collectBadRequests(page: Page): readonly string[] {
   const found: string[] = [];
   page.on("request", (request) => {
     if (!/^(data|blob):/.test(request.url()) && !request.url().startsWith(root)) found.push(request.url());
@@ -61,7 +61,7 @@ test("the exported sandbox runs under any base path and saves a page that works 
   page,
   context,
 }) => {
-  const stray = strays(page);
+  const badRequests = collectBadRequests(page);
   await page.goto(`${root}index.html`);
   await page.getByRole("link", { name: "Break a cluster in the sandbox" }).click();
   const city = (on: Page, name: string) => on.getByRole("group", { name, exact: true });
@@ -71,7 +71,7 @@ test("the exported sandbox runs under any base path and saves a page that works 
   // The successor depends on which replica was furthest ahead.
   const successor = (on: Page) => on.getByRole("group").filter({ hasText: /^\S+, primary, epoch 2$/ });
   await expect(successor(page)).toHaveCount(1);
-  const leads = (await successor(page).textContent()) ?? "";
+  const successorText = (await successor(page).textContent()) ?? "";
   await page.getByRole("button", { name: "Pause playback" }).click();
   await page.getByText("Save", { exact: true }).click();
   const [saved] = await Promise.all([
@@ -80,38 +80,38 @@ test("the exported sandbox runs under any base path and saves a page that works 
   ]);
   const file = join(folder, "saved.html");
   await saved.saveAs(file);
-  expect(stray).toEqual([]);
+  expect(badRequests).toEqual([]);
 
   await context.setOffline(true);
-  const alone = await context.newPage();
-  await alone.goto(`file://${file}`);
-  await expect(alone.getByRole("main")).toBeVisible();
-  await expect(alone.getByRole("navigation", { name: "Main" })).toHaveCount(0);
-  await expect(successor(alone)).toHaveText(leads);
-  await expect(city(alone, "Frankfurt")).toHaveText(/dead/);
-  await alone.getByRole("button", { name: "What if?" }).click();
-  await expect(alone.getByRole("row", { name: /^etcd/ })).toBeVisible();
+  const offlinePage = await context.newPage();
+  await offlinePage.goto(`file://${file}`);
+  await expect(offlinePage.getByRole("main")).toBeVisible();
+  await expect(offlinePage.getByRole("navigation", { name: "Main" })).toHaveCount(0);
+  await expect(successor(offlinePage)).toHaveText(successorText);
+  await expect(city(offlinePage, "Frankfurt")).toHaveText(/dead/);
+  await offlinePage.getByRole("button", { name: "What if?" }).click();
+  await expect(offlinePage.getByRole("row", { name: /^etcd/ })).toBeVisible();
 });
 
 test("an exported outage has its own page and preview image", async ({ page }) => {
-  const stray = strays(page);
+  const badRequests = collectBadRequests(page);
   await page.goto(`${root}index.html`);
   await page.getByRole("link", { name: "Replay a real outage" }).click();
   await page.getByRole("link", { name: /PagerDuty/ }).click();
   await expect(page).toHaveURL(/news\/pagerduty-2013\.html$/);
   await expect(page.getByRole("group", { name: "Dallas", exact: true })).toHaveText(/primary|replica/);
-  const picture = page.locator('meta[property="og:image"]');
-  await expect(picture).toHaveAttribute("content", "pagerduty-2013.png");
+  const image = page.locator('meta[property="og:image"]');
+  await expect(image).toHaveAttribute("content", "pagerduty-2013.png");
   expect(existsSync(join(folder, "news", "pagerduty-2013.png"))).toBe(true);
   await page.getByRole("link", { name: "All outages" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Real outages. Replay one in a minute.");
-  expect(stray).toEqual([]);
+  expect(badRequests).toEqual([]);
 });
 
 test("the sample class replays without a lab server, explains its losses and compares them with etcd", async ({
   page,
 }) => {
-  const stray = strays(page);
+  const badRequests = collectBadRequests(page);
   await page.goto(`${root}replay/index.html`);
   await page.getByRole("button", { name: "Watch a sample class" }).click();
   await page.getByRole("button", { name: /^35 lost at/ }).click();
@@ -129,5 +129,5 @@ test("the sample class replays without a lab server, explains its losses and com
   await expect(page).toHaveURL(`${root}docs/hands-on/index.html`);
   await page.getByRole("link", { name: "Systems compared" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
-  expect(stray).toEqual([]);
+  expect(badRequests).toEqual([]);
 });

@@ -1,13 +1,13 @@
 import { expect } from "@playwright/test";
-import { storyOf } from "../../lib/exercise/accidents";
+import { generateTestCase } from "../../lib/exercise/accidents";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
-import { people } from "../../lib/exercise/people";
+import { exerciseWorkloads } from "../../lib/exercise/people";
 import { must } from "../../lib/kernel/assert";
-import { leaderDies } from "../../lib/lesson/bundled/one-or-two";
-import { accidents } from "../../lib/protocol/lab/lesson";
-import { openForRules } from "../../lib/sandbox/for-rules";
-import { judgeStory } from "../../lib/tools/exercise";
+import { primaryCrashes } from "../../lib/lesson/bundled/one-or-two";
+import { mergeTestCount } from "../../lib/protocol/lab/lesson";
+import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
+import { runMergeTest } from "../../lib/tools/exercise";
 import { hasProgram } from "../programs";
 import { type Firefox, type FirefoxPage, findFirefox, startFirefox } from "./firefox";
 import { command, createLab } from "./lab-server";
@@ -34,7 +34,7 @@ const lesson = {
       cluster: { preset: "etcd-raft" },
       task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
       say: { predict: "Guess.", break: "Vote.", see: "Vote on.", explain: "Two of three are enough." },
-      predict: leaderDies.predict,
+      predict: primaryCrashes.predict,
       seeMs: 120_000,
     },
   ],
@@ -106,9 +106,10 @@ test("a merge function has the same result in Firefox, Chromium and Node", async
   await page.getByRole("button", { name: "Run tests" }).click();
 
   const cluster = clusterWith(start);
-  await openForRules(cluster.app?.rules);
-  const goesWrong = (seed: number) => judgeStory(must(people[id], id), storyOf(seed), cluster).wrong !== null;
-  const wrong = Array.from({ length: accidents }, (_, n) => n + 1).filter(goesWrong);
+  await loadSandboxIfNeeded(cluster.app?.rules);
+  const goesWrong = (seed: number) =>
+    runMergeTest(must(exerciseWorkloads[id], id), generateTestCase(seed), cluster).wrong !== null;
+  const wrong = Array.from({ length: mergeTestCount }, (_, n) => n + 1).filter(goesWrong);
   const marks = `[...document.querySelectorAll("[data-seed]")].map((mark) => mark.dataset.seed).join()`;
   const slow = { timeout: 100_000 };
   await expect.poll(() => other.read(marks), slow).toBe(wrong.join());

@@ -17,13 +17,13 @@ export type Firefox = {
   readonly close: () => void;
 };
 
-const places = [
+const installPaths = [
   "/usr/bin/firefox-esr",
   "/usr/bin/firefox",
   "/Applications/Firefox.app/Contents/MacOS/firefox",
 ];
 
-const appearsByMs = 20_000;
+const buttonTimeoutMs = 20_000;
 
 /** Serialised into the page, so it must be self-contained. */
 async function whenEnabled(button: Element): Promise<void> {
@@ -32,7 +32,7 @@ async function whenEnabled(button: Element): Promise<void> {
 
 /** `FAULTLINE_FIREFOX`, or one that is installed; null where the machine has none. */
 export function findFirefox(): string | null {
-  return process.env.FAULTLINE_FIREFOX || (places.find((path) => existsSync(path)) ?? null);
+  return process.env.FAULTLINE_FIREFOX || (installPaths.find((path) => existsSync(path)) ?? null);
 }
 
 /** Drives a stock Firefox over WebDriver BiDi, because Playwright supports only its own patched build. */
@@ -53,25 +53,25 @@ export async function startFirefox(program: string): Promise<Firefox> {
   });
   const socket = new WebSocket(`${await addressOf(child)}/session`);
   await new Promise((resolve, reject) => socket.once("open", resolve).once("error", reject));
-  const ask = askOver(socket);
-  await ask("session.new", { capabilities: {} });
+  const send = createBidiClient(socket);
+  await send("session.new", { capabilities: {} });
 
   async function open(url: string): Promise<FirefoxPage> {
     // One window per page, because background tabs are throttled.
-    const { context } = await ask("browsingContext.create", { type: "window" });
-    await ask("browsingContext.navigate", { context, url, wait: "complete" });
+    const { context } = await send("browsingContext.create", { type: "window" });
+    await send("browsingContext.navigate", { context, url, wait: "complete" });
     async function read(expression: string): Promise<unknown> {
-      const asked = { expression, target: { context }, awaitPromise: true };
-      const { result, exceptionDetails } = await ask("script.evaluate", asked);
+      const evaluateParams = { expression, target: { context }, awaitPromise: true };
+      const { result, exceptionDetails } = await send("script.evaluate", evaluateParams);
       if (exceptionDetails !== undefined) throw new Error(JSON.stringify(exceptionDetails));
       return (result as { value?: unknown }).value;
     }
     /** Polls, because the accessibility tree lags behind the DOM. */
-    async function buttonCalled(name: string): Promise<object> {
+    async function findButton(name: string): Promise<object> {
       const locator = { type: "accessibility", value: { role: "button", name } };
-      const untilMs = Date.now() + appearsByMs;
+      const untilMs = Date.now() + buttonTimeoutMs;
       do {
-        const { nodes } = await ask("browsingContext.locateNodes", { context, locator });
+        const { nodes } = await send("browsingContext.locateNodes", { context, locator });
         const [element] = nodes as readonly object[];
         if (element !== undefined) return element;
       } while (Date.now() < untilMs);
@@ -80,16 +80,16 @@ export async function startFirefox(program: string): Promise<Firefox> {
     return {
       read,
       async press(name) {
-        const element = await buttonCalled(name);
-        await ask("script.callFunction", {
+        const element = await findButton(name);
+        await send("script.callFunction", {
           ...{ functionDeclaration: String(whenEnabled), arguments: [element], target: { context } },
           awaitPromise: true,
         });
         const move = { type: "pointerMove", x: 0, y: 0, origin: { type: "element", element } };
         const actions = [move, { type: "pointerDown", button: 0 }, { type: "pointerUp", button: 0 }];
-        await ask("input.performActions", { context, actions: [{ type: "pointer", id: "mouse", actions }] });
+        await send("input.performActions", { context, actions: [{ type: "pointer", id: "mouse", actions }] });
       },
-      close: async () => void (await ask("browsingContext.close", { context })),
+      close: async () => void (await send("browsingContext.close", { context })),
     };
   }
 
@@ -106,20 +106,20 @@ export async function startFirefox(program: string): Promise<Firefox> {
 /** Reads the BiDi endpoint from Firefox's stderr. */
 function addressOf({ stderr }: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
-    let said = "";
+    let output = "";
     stderr?.on("data", (chunk: Buffer) => {
-      said += chunk;
-      const [, address] = /WebDriver BiDi listening on (ws:\S+)/.exec(said) ?? [];
+      output += chunk;
+      const [, address] = /WebDriver BiDi listening on (ws:\S+)/.exec(output) ?? [];
       if (address !== undefined) resolve(address);
     });
-    stderr?.once("close", () => reject(new Error(`Firefox did not start: ${said}`)));
+    stderr?.once("close", () => reject(new Error(`Firefox did not start: ${output}`)));
   });
 }
 
 type Answer = Readonly<Record<string, unknown>>;
 
 /** Returns a function that sends a BiDi command and awaits the response with the same id. */
-function askOver(socket: WebSocket): (method: string, params: object) => Promise<Answer> {
+function createBidiClient(socket: WebSocket): (method: string, params: object) => Promise<Answer> {
   const waiting = new Map<number, (answer: Answer) => void>();
   let last = 0;
   socket.on("message", (data) => {

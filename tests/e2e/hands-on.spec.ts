@@ -3,7 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { openFile } from "../../lib/tools/solo/replay";
 import { type Phone, test } from "./classroom";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
-import { meshed, openDetails, putUntilOk, state } from "./tabs";
+import { openDetails, putUntilOk, state, waitForMesh } from "./tabs";
 
 const expect = base.configure({ timeout: 45_000 });
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
@@ -18,7 +18,11 @@ async function vote(phone: Phone, times: number): Promise<void> {
 }
 
 /** Waits until `count` phones show this prompt, and returns them. */
-async function asked(phones: readonly Phone[], prompt: string, count: number): Promise<[Phone, ...Phone[]]> {
+async function waitForPrompt(
+  phones: readonly Phone[],
+  prompt: string,
+  count: number,
+): Promise<[Phone, ...Phone[]]> {
   async function prompted(): Promise<Phone[]> {
     const states = await Promise.all(phones.map(stateOf));
     return phones.filter((_, i) => states[i]?.act?.prompt === prompt);
@@ -54,7 +58,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
 
   await test.step("the primary closes its tab", async () => {
     await beginAct();
-    const [primary] = await asked(phones, "close-tab", 1);
+    const [primary] = await waitForPrompt(phones, "close-tab", 1);
     await expect(headline(projector)).toHaveText("Are you Mumbai? Close your tab now.");
     await primary.page().close({ runBeforeUnload: true });
     await expect(projector.getByLabel("How to rejoin")).toContainText(["Mumbai is unreachable"]);
@@ -66,7 +70,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
 
   await test.step("the new primary loses its network", async () => {
     await beginAct();
-    const [primary] = await asked(phones, "go-offline", 1);
+    const [primary] = await waitForPrompt(phones, "go-offline", 1);
     primary.loseSignal();
     await expect(projector.getByRole("timer", { name: "Nobody can write" })).toBeVisible();
     await expect(headline(primary.page())).toHaveText("You’re offline.");
@@ -81,7 +85,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
   for (const rule of ["lww", "crdt"])
     await test.step(`half the class goes offline under ${rule}`, async () => {
       await beginAct();
-      const [real, helped = real] = await asked(phones, "go-offline", 2);
+      const [real, helped = real] = await waitForPrompt(phones, "go-offline", 2);
       const online = must(
         phones.find((phone) => phone !== real && phone !== helped),
         "an online phone",
@@ -172,7 +176,7 @@ test("without a lesson, writes made offline are counted although the page was re
   await online.scan(lab.code);
   const city = await offline.scan(lab.code);
   await projector.goto(`${server.origin}/screen/${lab.code}`);
-  await meshed([online, offline].map((phone) => ({ page: phone.page(), site: "a phone" })));
+  await waitForMesh([online, offline].map((phone) => ({ page: phone.page(), site: "a phone" })));
   offline.goOffline();
   await expect(headline(projector)).toHaveText(/is unreachable\.$/);
   await expect(headline(offline.page())).toHaveText("You’re offline. Keep voting.");

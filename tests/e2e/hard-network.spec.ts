@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { startSchoolProxy } from "../school-proxy";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass, pressNext, primaryOf, run, showTakeaway, state, until } from "./tabs";
+import { openClass, pressNext, primaryOf, run, showTakeaway, state, until, waitForMesh } from "./tabs";
 
 test("with WebSocket and WebRTC blocked, a class completes an act over HTTP polling", {
   tag: "@long",
@@ -52,13 +52,13 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
   const proxy = await startSchoolProxy(server.port, "swallows");
   const lab = await createLab(server, { lesson: "taster" });
   /** The transports each page tried, in order. */
-  const ways = new Map<Page, string[]>();
+  const transportsByPage = new Map<Page, string[]>();
   /** Opens a page in its own context without WebRTC, which forces the relay. */
   async function open(path: string): Promise<Page> {
     const page = await (await browser.newContext()).newPage();
     await page.addInitScript(() => Reflect.deleteProperty(window, "RTCPeerConnection"));
     const tried: string[] = [];
-    ways.set(page, tried);
+    transportsByPage.set(page, tried);
     page.on("websocket", () => tried.push("websocket"));
     page.on("request", (request) => {
       if (/\/rt\/.*transport=polling/.test(request.url()) && !request.url().includes("sid="))
@@ -70,14 +70,14 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
   const teacher = await open(`/console/${lab.code}#key=${lab.key}`);
   const heal = teacher.getByRole("button", { name: "Heal everything" });
   await expect(heal).toBeVisible();
-  const wall = await open(`/screen/${lab.code}`);
-  await expect(wall.getByRole("heading", { name: "Scan to join" })).toBeVisible();
+  const projector = await open(`/screen/${lab.code}`);
+  await expect(projector.getByRole("heading", { name: "Scan to join" })).toBeVisible();
   const seats: Page[] = [];
   for (const count of ["1 city is here", "2 cities are here"]) {
     const seat = await open(`/lab/${lab.code}`);
     seats.push(seat);
     await expect(seat.getByRole("heading", { level: 1 })).toHaveText(/^You are /);
-    await expect(wall.getByRole("heading", { level: 1 })).toHaveText(count);
+    await expect(projector.getByRole("heading", { level: 1 })).toHaveText(count);
   }
   await command(server, lab, { do: "next" });
   const relayed = (page: Page) =>
@@ -86,12 +86,13 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
   for (const seat of seats) await expect.poll(() => relayed(seat)).toBe("up via relay");
 
   // The working transport is remembered across a reload.
-  const before = ways.get(teacher)?.length ?? 0;
+  const before = transportsByPage.get(teacher)?.length ?? 0;
   await teacher.reload();
   await expect(heal).toBeVisible();
-  expect(ways.get(teacher)?.[before]).toBe("polling");
+  expect(transportsByPage.get(teacher)?.[before]).toBe("polling");
 
-  const connections = () => [...ways.values()].flat().filter((way) => way === "polling").length;
+  const connections = () =>
+    [...transportsByPage.values()].flat().filter((transport) => transport === "polling").length;
   const begun = connections();
   proxy.treat("carries");
   // One each for console and screen, two for a seat with its relay.
@@ -114,7 +115,7 @@ test("a synchronous write falls back to the relay when UDP is blocked mid-lesson
   });
   const lab = await createLab(server, { preset: "postgres-sync", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs, "direct");
+  await waitForMesh(tabs, "direct");
   const primary = await primaryOf(tabs);
   expect(await run(primary, "put", "x", "before")).toMatchObject({ status: "ok" });
   await Promise.all(

@@ -84,7 +84,7 @@ export async function createLab(
 }
 
 /** A command's response. For `op` it includes the operation's result. */
-type CommandDone = {
+type CommandResponse = {
   tookMs: number;
   unreached: string[];
   status?: string;
@@ -97,14 +97,14 @@ export async function command(
   server: LabServer,
   lab: CreatedLab,
   body: Readonly<Record<string, unknown>>,
-): Promise<CommandDone> {
+): Promise<CommandResponse> {
   const answer = await fetch(`${server.origin}/api/labs/${lab.code}/command`, {
     method: "POST",
     headers: { "content-type": "application/json", authorization: `Bearer ${lab.key}` },
     body: JSON.stringify(body),
   });
   if (!answer.ok) throw new Error(`command ${JSON.stringify(body)}: ${answer.status} ${await answer.text()}`);
-  return (await answer.json()) as CommandDone;
+  return (await answer.json()) as CommandResponse;
 }
 
 /** Reads one of the lab's routes with the teacher's key. */

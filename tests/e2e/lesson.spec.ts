@@ -4,7 +4,7 @@ import { test } from "./story";
 import { pressNext, showTakeaway } from "./tabs";
 
 /** Opens a seat in its own browser context. */
-async function student(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
+async function openStudentPage(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
   const context = await browser.newContext(isPhone ? devices["iPhone 13"] : {});
   const page = await context.newPage();
   await page.goto(address);
@@ -27,13 +27,13 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
   test.setTimeout(600_000);
   const lab = await createLab(server, { lesson: "active-passive-or-active-active" });
   await teacher.goto(lab.consoleUrl);
-  const wall = await (await browser.newContext({ viewport: { width: 1920, height: 1080 } })).newPage();
-  await wall.goto(`${server.origin}/screen/${lab.code}`);
+  const projector = await (await browser.newContext({ viewport: { width: 1920, height: 1080 } })).newPage();
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
   const address = `${server.origin}/lab/${lab.code}`;
   const seats: Page[] = [];
   for (const isPhone of [true, false, false, false, false, false])
-    seats.push(await student(browser, address, isPhone));
-  const headline = wall.getByRole("heading", { level: 1 });
+    seats.push(await openStudentPage(browser, address, isPhone));
+  const headline = projector.getByRole("heading", { level: 1 });
   await expect(headline).toHaveText("6 cities are here");
   await teacher.getByRole("button", { name: /^Add \d+ bots/ }).click();
   await expect(teacher.getByText("here, and 10 bots")).toBeVisible({ timeout: 60_000 });
@@ -46,12 +46,12 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     await expect(now.getByRole("heading")).toHaveText(`${i + 1} ${title}`);
     await step("Predict");
     for (const seat of seats) await press(seat.getByRole("button", { pressed: false }).first());
-    await expect(wall.getByText("of 6 have answered")).toBeVisible();
+    await expect(projector.getByText("of 6 have answered")).toBeVisible();
     await pressNext(teacher);
     for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
     if (i < 2) {
       await expect(headline).toContainText("Close your tab now.", { timeout: 60_000 });
-      const asked = await Promise.any(
+      const prompted = await Promise.any(
         seats.map((seat) =>
           seat
             .getByText("Close this tab now.")
@@ -59,8 +59,8 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
             .then(() => seat),
         ),
       );
-      await asked.getByRole("button", { name: "Crash it for me instead" }).click();
-      if (i === 0) await asked.getByRole("button", { name: "Restart my city" }).click();
+      await prompted.getByRole("button", { name: "Crash it for me instead" }).click();
+      if (i === 0) await prompted.getByRole("button", { name: "Restart my city" }).click();
     }
     await step("Explain");
     // The phone never votes, and background traffic in its city must not count as its vote.
@@ -71,7 +71,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
 
   await pressNext(teacher);
   await expect(now.getByRole("heading")).toHaveText("The lesson is over");
-  await expect(wall.getByRole("row")).toHaveCount(1 + acts.length);
+  await expect(projector.getByRole("row")).toHaveCount(1 + acts.length);
   await seats[0]?.getByRole("link", { name: "Open the report" }).click();
   await expect(seats[0]?.getByRole("heading", { level: 1 }) ?? headline).toHaveText(/^You lost \d+ votes\./);
   await expect(seats[0]?.getByText("None of your votes was saved.") ?? headline).toBeVisible();

@@ -7,7 +7,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => server.close());
 
-const right =
+const correctBody =
   "const all = [...a, ...b];\nreturn all.filter((x) => !before.includes(x) || (a.includes(x) && b.includes(x)));";
 
 test("a wrong merge shows a minimal counterexample; a correct one shows the principle and leads to the next exercise", async ({
@@ -15,8 +15,8 @@ test("a wrong merge shows a minimal counterexample; a correct one shows the prin
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await page.goto(`${server.origin}/merge?exercise=cart`);
-  const story = page.getByRole("figure", { name: "One merge" });
-  await expect(story).toContainText("but the cart has");
+  const example = page.getByRole("figure", { name: "One merge" });
+  await expect(example).toContainText("but the cart has");
   await page.getByRole("button", { name: "Run tests" }).click();
   const marks = page.getByRole("button", { name: /^Test \d+ failed/ });
   await expect(page.getByText("Above is a minimal example")).toBeVisible({ timeout: 60_000 });
@@ -24,13 +24,13 @@ test("a wrong merge shows a minimal counterexample; a correct one shows the prin
   await expect(page.getByText(/^\d+ of 200$/)).toBeVisible({ timeout: 60_000 });
   await marks.nth(1).click();
   await expect(marks.nth(1)).toHaveAttribute("aria-pressed", "true");
-  await expect(story).toContainText("you return");
+  await expect(example).toContainText("you return");
 
   const editor = page.getByRole("textbox", { name: "Your function" });
   await editor.click();
   await page.keyboard.press("ControlOrMeta+a");
-  await page.keyboard.insertText(`function merge(a, b, before) {\n${right}\n}`);
-  await expect(story).not.toContainText("but the cart has");
+  await page.keyboard.insertText(`function merge(a, b, before) {\n${correctBody}\n}`);
+  await expect(example).not.toContainText("but the cart has");
   await page.keyboard.press("ControlOrMeta+Enter");
   await expect(page.getByText("tombstone")).toBeVisible({ timeout: 100_000 });
   await page.getByRole("button", { name: "Next", exact: true }).click();
@@ -49,7 +49,7 @@ test("a looping or faulty function shows an error and leaves the page usable", a
   await page.goto(`${server.origin}/merge?exercise=likes`);
   const editor = page.getByRole("textbox", { name: "Your function" });
   await editor.click();
-  const story = page.getByRole("figure", { name: "One merge" });
+  const example = page.getByRole("figure", { name: "One merge" });
   for (const [body, why] of [
     ["while (true) {}", "infinite loop"],
     ["return a.b.c;", "cannot read property"],
@@ -61,9 +61,9 @@ test("a looping or faulty function shows an error and leaves the page usable", a
   ]) {
     await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.insertText(`function merge(a, b, before) {\n${body}\n}`);
-    await expect(story).toContainText(why ?? "");
+    await expect(example).toContainText(why ?? "");
   }
-  await expect(story).not.toContainText("Your function failed");
+  await expect(example).not.toContainText("Your function failed");
   await expect(page.getByRole("region", { name: "Console output" })).toContainText("seen [1]");
   expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBe(768);
 });
@@ -71,11 +71,11 @@ test("a looping or faulty function shows an error and leaves the page usable", a
 test("on a phone the exercise is multiple choice, and a link restores the answer", async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${server.origin}/merge`);
-  const story = page.getByRole("figure", { name: "One merge" });
-  await expect(story).toContainText("is not on the list");
+  const example = page.getByRole("figure", { name: "One merge" });
+  await expect(example).toContainText("is not on the list");
   const choice = page.getByRole("radio", { name: /Everything from both/ });
   await choice.check();
-  await expect(story).not.toContainText("is not on the list");
+  await expect(example).not.toContainText("is not on the list");
   await page.getByRole("button", { name: "Copy link" }).click();
   await expect(page).toHaveURL(/\/merge#1/);
   await page.reload();
@@ -87,17 +87,17 @@ test("after three failed merges, the seat exercise offers coordination and shows
 }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto(`${server.origin}/merge?exercise=seat`);
-  const cure = page.getByRole("button", { name: "Agree before selling" });
+  const fix = page.getByRole("button", { name: "Agree before selling" });
   for (const n of [0, 1, 2]) {
-    await expect(cure).toBeHidden();
+    await expect(fix).toBeHidden();
     await page.getByRole("radio").nth(n).check();
     await page.getByRole("button", { name: "Run tests" }).click();
     await expect(page.getByText(/\d+ of 200 tests fail/)).toBeVisible({ timeout: 60_000 });
   }
-  const story = page.getByRole("figure", { name: "One merge" });
-  await expect(story).toContainText("said “the seat is yours”, but");
-  await cure.click();
+  const example = page.getByRole("figure", { name: "One merge" });
+  await expect(example).toContainText("said “the seat is yours”, but");
+  await fix.click();
   await expect(page.getByText(/in \d+ of 200 tests no sale was confirmed/)).toBeVisible({ timeout: 60_000 });
-  await expect(story).toBeHidden();
+  await expect(example).toBeHidden();
   await expect(page.getByText("the write is not acknowledged").first()).toBeVisible();
 });

@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
 import { createLab } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass, openDetails, openSeat, primaryOf, putUntilOk, run, until } from "./tabs";
+import { openClass, openDetails, openSeat, primaryOf, putUntilOk, run, until, waitForMesh } from "./tabs";
 
 test("a class on a plain-http LAN origin replicates over direct WebRTC", async ({ context, server }) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
@@ -9,7 +9,7 @@ test("a class on a plain-http LAN origin replicates over direct WebRTC", async (
   const tabs = [];
   for (let n = 0; n < 3; n += 1) tabs.push(await openSeat(context, `${lan}/lab/${lab.code}`));
   expect(await tabs[0]?.page.evaluate(() => window.isSecureContext)).toBe(false);
-  await meshed(tabs, "direct");
+  await waitForMesh(tabs, "direct");
   await putUntilOk(await primaryOf(tabs), "x", "over the air");
   for (const tab of tabs) await until(tab, "has x", ({ keys }) => keys.x === "over the air");
 });
@@ -21,7 +21,7 @@ test("without WebRTC the relay carries everything, and the seat says so", async 
   });
   const lab = await createLab(server, { preset: "postgres-sync", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs, "relay");
+  await waitForMesh(tabs, "relay");
   await putUntilOk(await primaryOf(tabs), "x", "relayed");
   for (const tab of tabs) {
     await until(tab, "has x", ({ keys }) => keys.x === "relayed");
@@ -36,7 +36,7 @@ test("a write at a replica's seat is forwarded, and a duplicated tab becomes a s
 }) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
   const tabs = await openClass(context, server, lab, 2);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const primary = await primaryOf(tabs);
   const replica = tabs.find((tab) => tab !== primary);
   if (replica === undefined) throw new Error("two tabs");

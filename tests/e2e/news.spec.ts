@@ -47,13 +47,13 @@ test("an outage pauses for a prediction, reveals the outcome and replays with th
   const slow = { timeout: 90_000 };
   await expect(page.getByRole("heading", { name: "Each has writes the other lacks." })).toBeVisible(slow);
   await expect(page.getByText("You predicted: “The same: they catch up”.")).toBeVisible();
-  const told = (where: string) => page.getByRole("term").filter({ hasText: where }).locator("+ dd");
-  await expect(told("At GitHub")).toContainText("954 writes");
-  await expect(told("In this simulation")).toHaveText(/^\d+ acknowledged writes were lost/);
+  const field = (where: string) => page.getByRole("term").filter({ hasText: where }).locator("+ dd");
+  await expect(field("At GitHub")).toContainText("954 writes");
+  await expect(field("In this simulation")).toHaveText(/^\d+ acknowledged writes were lost/);
 
   await page.getByRole("button", { name: "What would have helped?" }).click();
   await goTo(page, 14_500);
-  await expect(told("With the fix")).toHaveText("No acknowledged writes were lost.", slow);
+  await expect(field("With the fix")).toHaveText("No acknowledged writes were lost.", slow);
   await page.getByRole("button", { name: "Break it yourself" }).click();
   await expect(
     page.getByRole("button", { name: "Heal everything" }).or(page.getByText("Click a city")),
@@ -65,13 +65,13 @@ test("an outage pauses for a prediction, reveals the outcome and replays with th
 
 test("an outage page has an Open Graph title and a public preview image", async ({ server, request }) => {
   const page = await (await request.get(`${server.origin}/news/stripe-2019`)).text();
-  const told = (name: string) =>
+  const field = (name: string) =>
     new RegExp(`<meta property="og:${name}" content="([^"]*)"`).exec(page)?.[1] ?? "";
-  expect(told("title")).toBe("Stripe: Two stalled replicas");
-  expect(told("image")).toBe(`${server.origin}/news/stripe-2019.png`);
-  const picture = await request.get(told("image"));
-  expect(picture.headers()["content-type"]).toBe("image/png");
-  expect((await picture.body()).byteLength).toBeGreaterThan(10_000);
+  expect(field("title")).toBe("Stripe: Two stalled replicas");
+  expect(field("image")).toBe(`${server.origin}/news/stripe-2019.png`);
+  const image = await request.get(field("image"));
+  expect(image.headers()["content-type"]).toBe("image/png");
+  expect((await image.body()).byteLength).toBeGreaterThan(10_000);
 });
 
 test("searching for a fix finds the scenario that it fixes", async ({ server, page }) => {

@@ -22,7 +22,7 @@ export function makeNextVersion(): NextVersion {
     cpSync(name, join(folder, name), { recursive: true, filter: isPacked });
   symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
   writeFileSync(join(folder, "dist", "sources"), "next");
-  changeFrames(join(folder, ".next"));
+  bumpWireVersion(join(folder, ".next"));
   return {
     program: join(folder, "dist", "main.js"),
     remove: () => rmSync(folder, { recursive: true, force: true }),
@@ -30,7 +30,7 @@ export function makeNextVersion(): NextVersion {
 }
 
 /** Changes `wireVersion` in the browser's scripts and renames them, as a real build would. */
-function changeFrames(build: string): void {
+function bumpWireVersion(build: string): void {
   const files = readdirSync(build, { recursive: true, encoding: "utf8" })
     .filter((name) => /\.js(on)?$/.test(name))
     .map((name) => join(build, name));

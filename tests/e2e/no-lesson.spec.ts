@@ -1,47 +1,47 @@
 import { expect } from "@playwright/test";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass, openSeat, primaryOf, putUntilOk } from "./tabs";
+import { openClass, openSeat, primaryOf, putUntilOk, waitForMesh } from "./tabs";
 
 test("without a lesson, the projector shows the join code until a fault, then the losses", async ({
   context,
   server,
 }) => {
   const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
-  const [wall, console] = [await context.newPage(), await context.newPage()];
-  await wall.setViewportSize({ width: 1920, height: 1080 });
-  await wall.goto(`${server.origin}/screen/${lab.code}`);
+  const [projector, console] = [await context.newPage(), await context.newPage()];
+  await projector.setViewportSize({ width: 1920, height: 1080 });
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
   await console.goto(lab.consoleUrl);
-  const door = wall.getByRole("img", { name: /^QR code/ });
+  const qrCode = projector.getByRole("img", { name: /^QR code/ });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs);
-  await expect(wall.getByRole("heading", { name: "Mumbai is the primary." })).toBeVisible();
-  await expect(door).toBeVisible();
-  const lines = await wall
+  await waitForMesh(tabs);
+  await expect(projector.getByRole("heading", { name: "Mumbai is the primary." })).toBeVisible();
+  await expect(qrCode).toBeVisible();
+  const lines = await projector
     .getByText(lab.code, { exact: true })
     .evaluate((code) => code.clientHeight / Number.parseFloat(getComputedStyle(code).lineHeight));
   expect(Math.round(lines)).toBe(1);
   // In portrait there is no room beside the map.
-  await wall.setViewportSize({ width: 390, height: 844 });
-  await expect(wall.locator("footer")).toContainText(lab.code);
-  await wall.setViewportSize({ width: 1920, height: 1080 });
-  const leader = await primaryOf(tabs);
-  await expect(leader.page.getByText("pod-1")).toHaveCount(0);
+  await projector.setViewportSize({ width: 390, height: 844 });
+  await expect(projector.locator("footer")).toContainText(lab.code);
+  await projector.setViewportSize({ width: 1920, height: 1080 });
+  const primary = await primaryOf(tabs);
+  await expect(primary.page.getByText("pod-1")).toHaveCount(0);
 
   // With a second pod, city names are ambiguous, so pods are labelled.
   const fourth = await openSeat(context, `${server.origin}/lab/${lab.code}`);
-  await expect(wall.getByRole("region", { name: "pod-2" })).toBeVisible();
-  await expect(door).toBeVisible();
-  await expect(leader.page.getByText("pod-1")).toBeVisible();
+  await expect(projector.getByRole("region", { name: "pod-2" })).toBeVisible();
+  await expect(qrCode).toBeVisible();
+  await expect(primary.page.getByText("pod-1")).toBeVisible();
   await expect(fourth.page.getByText("pod-2")).toBeVisible();
 
-  const others = tabs.filter((tab) => tab !== leader).map(({ site }) => site);
-  await command(server, lab, { do: "partition", pod: "pod-1", groups: [[leader.site], others] });
-  await expect(door).toHaveCount(0);
-  await expect(wall.locator("footer")).toContainText(new RegExp(`Join \\S+:\\d+ with ${lab.code}`));
-  await putUntilOk(leader, "x", 1);
-  await leader.page.close({ runBeforeUnload: false });
-  await expect(wall.getByRole("region", { name: "pod-1" })).toContainText(
+  const others = tabs.filter((tab) => tab !== primary).map(({ site }) => site);
+  await command(server, lab, { do: "partition", pod: "pod-1", groups: [[primary.site], others] });
+  await expect(qrCode).toHaveCount(0);
+  await expect(projector.locator("footer")).toContainText(new RegExp(`Join \\S+:\\d+ with ${lab.code}`));
+  await putUntilOk(primary, "x", 1);
+  await primary.page.close({ runBeforeUnload: false });
+  await expect(projector.getByRole("region", { name: "pod-1" })).toContainText(
     "1 saved write is gone (provisional).",
   );
 

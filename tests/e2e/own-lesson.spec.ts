@@ -3,10 +3,10 @@ import { type Browser, expect, type Page } from "@playwright/test";
 import { test } from "./story";
 import { pressNext, showTakeaway } from "./tabs";
 
-const tried = { timeout: 120_000 };
+const simulationWait = { timeout: 120_000 };
 const title = "Who leads our café?";
 
-async function studentsOf(browser: Browser, address: string, count: number): Promise<readonly Page[]> {
+async function openStudentPages(browser: Browser, address: string, count: number): Promise<readonly Page[]> {
   const seats: Page[] = [];
   for (let n = 0; n < count; n += 1) {
     const seat = await (await browser.newContext()).newPage();
@@ -23,10 +23,10 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await page.goto(`${server.origin}/lessons`);
   await page.getByRole("button", { name: "Two ways to lose a write" }).click();
   await page.getByRole("link", { name: "Edit", exact: true }).click();
-  await expect(page.getByText("Simulated 100 times with bots")).toBeVisible(tried);
+  await expect(page.getByText("Simulated 100 times with bots")).toBeVisible(simulationWait);
   await expect(page.getByText("runs in which votes are lost")).toBeVisible();
   await page.getByRole("button", { name: "Watch a run" }).click();
-  await page.getByRole("button", { name: "Back to the lesson" }).click(tried);
+  await page.getByRole("button", { name: "Back to the lesson" }).click(simulationWait);
   await page.getByLabel("Name of the lesson").fill(title);
   await page.getByRole("button", { name: "A network partition" }).click();
   await page.getByRole("button", { name: "Remove this act" }).click();
@@ -37,10 +37,10 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   // Changing the preset reruns the simulation and updates the correct answer.
   await page.getByRole("button", { name: "PostgreSQL, asynchronous" }).click();
   await page.getByRole("radio", { name: "etcd, Raft consensus" }).press("Space");
-  await expect(page.getByText("runs in which no vote is lost")).toBeVisible(tried);
+  await expect(page.getByText("runs in which no vote is lost")).toBeVisible(simulationWait);
   await expect(page.getByText("“Yes, saved is saved”")).toBeVisible();
   await page.getByRole("button", { name: "Undo" }).click();
-  await expect(page.getByText("runs in which votes are lost")).toBeVisible(tried);
+  await expect(page.getByText("runs in which votes are lost")).toBeVisible(simulationWait);
   const download = page.waitForEvent("download");
   await page.getByRole("button", { name: "Save", exact: true }).click();
   const file = await (await download).path();
@@ -51,7 +51,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await expect(page).toHaveURL(/\/console\//);
   const code = /console\/(\w+)/.exec(page.url())?.[1];
   await expect(page.getByRole("heading", { level: 1 })).toHaveText(title);
-  const seats = await studentsOf(browser, `${server.origin}/lab/${code}`, 4);
+  const seats = await openStudentPages(browser, `${server.origin}/lab/${code}`, 4);
   await page.getByRole("button", { name: /^Add \d+ bots/ }).click();
   // The bots must join the act even if Next is pressed immediately.
   await pressNext(page);

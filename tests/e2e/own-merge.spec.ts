@@ -10,10 +10,10 @@ async function open(browser: Browser, address: string, device: object): Promise<
   return page;
 }
 
-const right =
+const correctBody =
   "const all = [...a, ...b];\nreturn all.filter((x) => !before.includes(x) || (a.includes(x) && b.includes(x)));";
 /** Time for 200 test cases on a machine that also runs four seats and the server. */
-const judged = { timeout: 120_000 };
+const testRunWait = { timeout: 120_000 };
 
 test("students write merge functions on laptops and a phone, and one runs in every city through a partition", {
   tag: "@long",
@@ -22,7 +22,7 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   const lab = await createLab(server, { lesson: "write-your-own-merge" });
   await teacher.setViewportSize(laptop.viewport);
   await teacher.goto(lab.consoleUrl);
-  const wall = await open(browser, `${server.origin}/screen/${lab.code}`, {
+  const projector = await open(browser, `${server.origin}/screen/${lab.code}`, {
     viewport: { width: 1920, height: 1080 },
   });
   const address = `${server.origin}/lab/${lab.code}`;
@@ -30,11 +30,11 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   const writer = await open(browser, address, laptop);
   const beginner = await open(browser, address, laptop);
   const watcher = await open(browser, address, laptop);
-  const headline = wall.getByRole("heading", { level: 1 });
+  const headline = projector.getByRole("heading", { level: 1 });
   await expect(headline).toHaveText("4 cities are here");
   await command(server, lab, { do: "act", id: "write-your-own-merge" });
   await expect(headline).toHaveText("Why are the eggs back?");
-  await expect(wall.getByText("0 of 4 cities have solved it")).toBeVisible();
+  await expect(projector.getByText("0 of 4 cities have solved it")).toBeVisible();
 
   await expect(phone.getByRole("figure", { name: "One merge" })).toContainText("eggs");
   const choice = phone.getByRole("radio", { name: /^Everything that neither side removed/ });
@@ -43,13 +43,13 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   const editor = writer.getByRole("textbox", { name: "Your function" });
   await editor.click();
   await writer.keyboard.press("ControlOrMeta+a");
-  await writer.keyboard.insertText(`function merge(a, b, before) {\n${right}\n}`);
+  await writer.keyboard.insertText(`function merge(a, b, before) {\n${correctBody}\n}`);
   await writer.keyboard.press("ControlOrMeta+Enter");
-  await expect(phone.getByText("All 200 tests pass.")).toBeVisible(judged);
-  await expect(writer.getByText("All 200 tests pass.")).toBeVisible(judged);
+  await expect(phone.getByText("All 200 tests pass.")).toBeVisible(testRunWait);
+  await expect(writer.getByText("All 200 tests pass.")).toBeVisible(testRunWait);
   await beginner.getByRole("button", { name: "Run tests" }).click();
-  await expect(beginner.getByText(/of 200 tests fail/)).toBeVisible(judged);
-  await expect(wall.getByText("2 of 4 cities have solved it")).toBeVisible();
+  await expect(beginner.getByText(/of 200 tests fail/)).toBeVisible(testRunWait);
+  await expect(projector.getByText("2 of 4 cities have solved it")).toBeVisible();
 
   // The typed and the chosen function behave identically on all test cases, so they are grouped.
   const now = teacher.getByRole("region", { name: "Now" });
@@ -72,8 +72,8 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   for (const seat of seats)
     await expect(seat.getByRole("button", { name: "Tent", pressed: true })).toBeVisible({ timeout: 60_000 });
   await pressNext(teacher);
-  const apart = now.locator("[aria-current=step]");
-  await expect(apart).toHaveText("See", { timeout: 60_000 });
+  const currentStep = now.locator("[aria-current=step]");
+  await expect(currentStep).toHaveText("See", { timeout: 60_000 });
   await command(server, lab, { do: "stop" });
   const goods = ["Rope", "Stove", "Torch", "Water"];
   for (const [i, seat] of seats.entries()) await press(seat.getByRole("button", { name: goods[i] ?? "" }));
@@ -82,7 +82,7 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   const finds = seats.map((seat) => seat.getByRole("button", { name: /^(Skis|Fins)/ }).textContent());
   expect(new Set(await Promise.all(finds)).size, "each half has found something of its own").toBe(2);
   await command(server, lab, { do: "go" });
-  await expect(apart).toHaveText("Explain", { timeout: 60_000 });
+  await expect(currentStep).toHaveText("Explain", { timeout: 60_000 });
   await expect(headline).toHaveText(
     /^Your merge lost nothing\.\s*Last-write-wins loses [1-4]\.\s*The CRDT loses nothing\.$/,
     { timeout: 30_000 },
@@ -92,9 +92,9 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await command(server, lab, { do: "skip" });
   await watcher.getByRole("link", { name: "Open the report" }).click();
   const heading = watcher.getByRole("heading", { name: "Your merge functions" });
-  const wrote = watcher.locator("section").filter({ has: heading });
-  await expect(wrote).toContainText("3 cities tried, and 2 passed all 200 tests");
-  await expect(wrote).toContainText("It ran in every city.");
+  const mergeSection = watcher.locator("section").filter({ has: heading });
+  await expect(mergeSection).toContainText("3 cities tried, and 2 passed all 200 tests");
+  await expect(mergeSection).toContainText("It ran in every city.");
 });
 
 test("an unfinished function survives a reload, such as an upgrade causes", async ({ context, server }) => {

@@ -16,7 +16,7 @@ import { join } from "node:path";
 import { type BrowserContext, expect, test } from "@playwright/test";
 import { freePort } from "../free-port";
 import { createLab } from "./lab-server";
-import { meshed, openClass, primaryOf, run, until } from "./tabs";
+import { openClass, primaryOf, run, until, waitForMesh } from "./tabs";
 
 const { version } = JSON.parse(readFileSync("package.json", "utf8")) as { readonly version: string };
 const packed = `faultline-${version}.tgz`;
@@ -70,12 +70,12 @@ async function startAndWrite(context: BrowserContext, ...source: readonly string
     ...{ cwd: folder, env: { ...env, PORT: String(port) }, stdio: ["ignore", "pipe", "inherit"] },
   });
   const server = { origin: `http://localhost:${port}` };
-  const said = await textUntil(npx, "This QR code opens");
-  expect(said).toContain(server.origin);
-  expect(said).toContain("▄▄▄▄▄");
+  const output = await textUntil(npx, "This QR code opens");
+  expect(output).toContain(server.origin);
+  expect(output).toContain("▄▄▄▄▄");
   const lab = await createLab(server, { preset: "postgres-async", sites: 2 });
   const tabs = await openClass(context, server, lab, 2);
-  await meshed(tabs, "direct");
+  await waitForMesh(tabs, "direct");
   expect(await run(await primaryOf(tabs), "put", "seat", "A1")).toMatchObject({ status: "ok" });
   for (const tab of tabs) await until(tab, "has it", ({ keys }) => "seat" in keys);
   await stop(npx);
@@ -84,7 +84,7 @@ async function startAndWrite(context: BrowserContext, ...source: readonly string
 const read = (name: string) => readFileSync(join("server", "deploy", name), "utf8");
 
 /** Parses the `NAME=value` pairs of a Dockerfile or systemd unit, with paths under `folder`. */
-function settingsIn(text: string): NodeJS.ProcessEnv {
+function parseEnv(text: string): NodeJS.ProcessEnv {
   return Object.fromEntries(
     [...inFolder(text).matchAll(/(\w+)=(\S+)/g)].map(([, name, value]) => [name, value]),
   );
@@ -107,14 +107,14 @@ test("the Dockerfile's steps and the systemd command work in an empty folder as 
   );
   chmodSync(folder, 0o755);
   const bin = { npm_config_prefix: folder, PATH: `${join(folder, "bin")}:${process.env.PATH}` };
-  const settings = settingsIn(all("ENV").join(" "));
-  const inside = { ...env, ...bin, ...settings, PORT: String(await freePort()) };
+  const settings = parseEnv(all("ENV").join(" "));
+  const containerEnv = { ...env, ...bin, ...settings, PORT: String(await freePort()) };
 
   expect(all("COPY")).toEqual(["--from=build /build/faultline-*.tgz /tmp/"]);
   copyFileSync(join(folder, packed), join(folder, "tmp", packed));
   for (const step of all("RUN"))
     execFileSync("sh", ["-c", inFolder(step).replaceAll("1000", String(user))], {
-      env: inside,
+      env: containerEnv,
       stdio: "inherit",
     });
 
@@ -122,11 +122,15 @@ test("the Dockerfile's steps and the systemd command work in an empty folder as 
     (line) => line.exec(stage)?.[1],
   );
   const [program, ...args] = JSON.parse(check) as [string, ...string[]];
-  const isHealthy = () => spawnSync(program, args, { env: inside, uid: user }).status === 0;
+  const isHealthy = () => spawnSync(program, args, { env: containerEnv, uid: user }).status === 0;
   const unit = /^ExecStart=(.*)$/m.exec(read("faultline.service"))?.[1] ?? "";
   for (const [command, ...rest] of [JSON.parse(start), unit.split(" ")] as [string, ...string[]][]) {
     expect(isHealthy()).toBe(false);
-    const server = spawn(command, rest, { env: inside, uid: user, stdio: ["ignore", "pipe", "inherit"] });
+    const server = spawn(command, rest, {
+      env: containerEnv,
+      uid: user,
+      stdio: ["ignore", "pipe", "inherit"],
+    });
     await textUntil(server, "Faultline is running");
     expect(isHealthy()).toBe(true);
     for (const path of [
@@ -137,36 +141,37 @@ test("the Dockerfile's steps and the systemd command work in an empty folder as 
       "/news/pagerduty-2013.png",
       "/icon.svg",
     ])
-      expect((await fetch(`http://localhost:${inside.PORT}${path}`)).status, path).toBe(200);
+      expect((await fetch(`http://localhost:${containerEnv.PORT}${path}`)).status, path).toBe(200);
     expect(await stop(server)).toBe(0);
   }
 
   // After a restore by root, the service must still run as its own user.
-  const faultline = (...args: string[]) => execFileSync("faultline", args, { env: inside, encoding: "utf8" });
+  const faultline = (...args: string[]) =>
+    execFileSync("faultline", args, { env: containerEnv, encoding: "utf8" });
   const copy = join(folder, "copy.db");
   faultline("backup", copy);
   faultline("restore", copy);
-  const again = spawn("faultline", { env: inside, uid: user, stdio: ["ignore", "pipe", "inherit"] });
+  const again = spawn("faultline", { env: containerEnv, uid: user, stdio: ["ignore", "pipe", "inherit"] });
   await textUntil(again, "Faultline is running");
-  await createLab({ origin: `http://localhost:${inside.PORT}` }, {});
+  await createLab({ origin: `http://localhost:${containerEnv.PORT}` }, {});
   await stop(again);
 
   const database = join(settings.DATA_DIR ?? "", "faultline.db");
   if (process.getuid?.() !== 0) return;
   chownSync(database, 0, 0);
-  const { stderr, status } = spawnSync("faultline", { env: inside, uid: user, encoding: "utf8" });
+  const { stderr, status } = spawnSync("faultline", { env: containerEnv, uid: user, encoding: "utf8" });
   expect(stderr).toContain(`${database} belongs to user 0, and Faultline runs as user ${user}`);
   expect(status).toBe(1);
 });
 
 /** Reads stdout until it contains `marker`. */
-async function textUntil(child: ChildProcess, words: string): Promise<string> {
-  let said = "";
+async function textUntil(child: ChildProcess, marker: string): Promise<string> {
+  let output = "";
   for await (const text of child.stdout?.setEncoding("utf8").iterator({ destroyOnReturn: false }) ?? []) {
-    said += text;
-    if (said.includes(words)) return said;
+    output += text;
+    if (output.includes(marker)) return output;
   }
-  throw new Error(`it ended without saying “${words}”: ${said}`);
+  throw new Error(`it ended without saying “${marker}”: ${output}`);
 }
 
 async function stop(child: ChildProcess): Promise<number | null> {

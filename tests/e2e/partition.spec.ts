@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { command, createLab } from "./lab-server";
 import { expectText, lwwEditor, mergedEditor, textOf } from "./shared-page";
 import { test } from "./story";
-import { meshed, openClass, openDetails, openSeparateClass, run, siteOf, state, until } from "./tabs";
+import { openClass, openDetails, openSeparateClass, run, siteOf, state, until, waitForMesh } from "./tabs";
 
 test("a partition of 3|2 with writes on both sides: LWW loses increments, the CRDT keeps them", async ({
   browser,
@@ -10,7 +10,7 @@ test("a partition of 3|2 with writes on both sides: LWW loses increments, the CR
 }) => {
   const lab = await createLab(server, { preset: "yjs", sites: 5 });
   const tabs = await openSeparateClass(browser, server, lab, 5);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const left = tabs.slice(0, 3);
   const right = tabs.slice(3);
   const [first, last] = [tabs[0], tabs[4]];
@@ -46,7 +46,7 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
 }) => {
   const lab = await createLab(server, { preset: "yjs", sites: 4 });
   const tabs = await openClass(context, server, lab, 4);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const [a, b, c, d] = tabs;
   if (a === undefined || b === undefined || c === undefined || d === undefined) throw new Error("four tabs");
   await openDetails(...tabs);
@@ -96,7 +96,7 @@ test("a reload during a partition preserves the partition, the seat and the data
 }) => {
   const lab = await createLab(server, { preset: "dynamodb-global-tables", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const [a, b] = tabs;
   if (a === undefined || b === undefined) throw new Error("three tabs");
   await command(server, lab, { do: "isolate", site: a.site });
@@ -125,7 +125,7 @@ test("each phone shows its local total during a partition, and a vote after a re
   const lab = await createLab(server, { preset: "yjs", sites: 2 });
   const [one, other] = await openClass(context, server, lab, 2);
   if (one === undefined || other === undefined) throw new Error("two tabs");
-  await meshed([one, other]);
+  await waitForMesh([one, other]);
   const vote = ({ page }: typeof one) => page.getByRole("button", { name: "Vote", exact: true }).click();
   await vote(one);
   await expect(one.page.getByRole("status")).toContainText("Your 1st vote");

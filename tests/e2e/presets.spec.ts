@@ -1,15 +1,14 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
-import { presetWords } from "../../lib/lesson/system-words";
+import { presetLabel } from "../../lib/lesson/system-words";
 import type { Report } from "../../lib/protocol/report";
 import { cities } from "../../lib/scenario/cities";
 import { resolveCluster } from "../../lib/scenario/cluster";
 import { presets } from "../../lib/scenario/presets/all";
 import type { Preset } from "../../lib/scenario/presets/preset";
-import { chooseSystem, openSection, takeIt } from "./console-page";
+import { applySettings, chooseSystem, openSection } from "./console-page";
 import { type CreatedLab, command, createLab, type LabServer } from "./lab-server";
 import { test } from "./story";
 import {
-  meshed,
   openClass,
   openDetails,
   openSeat,
@@ -19,9 +18,10 @@ import {
   state,
   type Tab,
   until,
+  waitForMesh,
 } from "./tabs";
 
-type Scene = {
+type RunningClass = {
   readonly lab: CreatedLab;
   readonly tabs: readonly Tab[];
   readonly console: Page;
@@ -36,10 +36,10 @@ test.beforeAll(({ server: running }) => {
   server = running;
 });
 
-async function begin(context: BrowserContext, preset: string, sites: number): Promise<Scene> {
+async function startClass(context: BrowserContext, preset: string, sites: number): Promise<RunningClass> {
   const lab = await createLab(server, { preset, sites });
   const tabs = await openClass(context, server, lab, sites);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   await openDetails(...tabs);
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
@@ -67,22 +67,22 @@ function cityOf(tab: Tab): string {
  * Switches the running pod to a preset from the console. Every seat must enter a new epoch (rules C61 and C102) and
  * report the change.
  */
-async function change({ console, tabs }: Scene, from: string, to: Preset): Promise<void> {
+async function switchPreset({ console, tabs }: RunningClass, from: string, to: Preset): Promise<void> {
   const before = await Promise.all(tabs.map(state));
   const newest = Math.max(...before.map(({ epoch }) => epoch));
   await openSection(console, "Cluster");
   await chooseSystem(console, to.title);
-  await takeIt(console);
+  await applySettings(console);
   for (const tab of tabs) {
     await until(tab, `is in a new epoch, of ${to.name}`, ({ epoch }) => epoch > newest);
-    await expect(tab.page.getByText(`This cluster models ${presetWords(to.name)}.`)).toBeVisible();
-    await expect(tab.page.getByText(`reconfigured: ${presetWords(to.name)}`).first()).toBeVisible();
-    const said = new RegExp(
-      `^${cityOf(tab)} is .* in epoch (\\d+): Switched from “?${presetWords(from)}”? to “${presetWords(to.name)}”[.:,]`,
+    await expect(tab.page.getByText(`This cluster models ${presetLabel(to.name)}.`)).toBeVisible();
+    await expect(tab.page.getByText(`reconfigured: ${presetLabel(to.name)}`).first()).toBeVisible();
+    const pattern = new RegExp(
+      `^${cityOf(tab)} is .* in epoch (\\d+): Switched from “?${presetLabel(from)}”? to “${presetLabel(to.name)}”[.:,]`,
     );
-    const sentence = tab.page.getByText(said).first();
+    const sentence = tab.page.getByText(pattern).first();
     await expect(sentence).toBeVisible();
-    const [, epoch] = said.exec((await sentence.textContent()) ?? "") ?? [];
+    const [, epoch] = pattern.exec((await sentence.textContent()) ?? "") ?? [];
     expect(Number(epoch)).toBeGreaterThan(newest);
   }
 }
@@ -95,8 +95,8 @@ async function agreedPrimary(tabs: readonly Tab[]): Promise<Tab> {
     found = tabs.find((_, i) => seats[i]?.role === "primary");
     return found !== undefined && seats.every(({ primary }) => primary === found?.site);
   }
-  const patience = { message: "one primary that all agree on", timeout: 60_000, intervals: [100] };
-  await expect.poll(isAgreed, patience).toBe(true);
+  const pollOptions = { message: "one primary that all agree on", timeout: 60_000, intervals: [100] };
+  await expect.poll(isAgreed, pollOptions).toBe(true);
   if (found === undefined) throw new Error("no primary");
   return found;
 }
@@ -130,14 +130,14 @@ async function writeAtPrimary(tabs: readonly Tab[], preset: Preset): Promise<voi
 }
 
 /** Retries a write from the edge, routed as the preset specifies, until it succeeds. */
-async function worldWrites({ lab }: Scene, key: string): Promise<void> {
+async function writeFromEdge({ lab }: RunningClass, key: string): Promise<void> {
   const op = { f: "put", key, value: "by the world" };
   const write = async () =>
     (await command(server, lab, { do: "op", session: "world", site: "route", op })).status;
   await expect.poll(write, { timeout: 30_000, intervals: [200] }).toBe("ok");
 }
 
-const isOneWriter = ({ cluster: { mode } }: Preset) => mode === "active-passive" || mode === "consensus";
+const hasPrimary = ({ cluster: { mode } }: Preset) => mode === "active-passive" || mode === "consensus";
 /** How the UI names a configuration that matches no preset. */
 const ownSettings = "settings of its own";
 
@@ -145,14 +145,14 @@ test("a running pod switches through every preset, reports each change on every 
   tag: "@long",
 }, async ({ context }) => {
   test.setTimeout(900_000);
-  const scene = await begin(context, "yjs", 4);
+  const scene = await startClass(context, "yjs", 4);
   let from = "yjs";
   for (const preset of presets.filter(({ cluster: { mode } }) => mode !== "single")) {
     await test.step(preset.name, async () => {
-      await change(scene, from, preset);
+      await switchPreset(scene, from, preset);
       from = preset.name;
-      await (isOneWriter(preset) ? writeAtPrimary : writeEverywhere)(scene.tabs, preset);
-      await worldWrites(scene, `world ${preset.name}`);
+      await (hasPrimary(preset) ? writeAtPrimary : writeEverywhere)(scene.tabs, preset);
+      await writeFromEdge(scene, `world ${preset.name}`);
     });
   }
   const [first] = scene.tabs;
@@ -167,14 +167,14 @@ test("under three deciders, closing the primary's tab causes a failover, writes 
   tag: "@long",
 }, async ({ context }) => {
   test.setTimeout(120_000);
-  const scene = await begin(context, "postgres-async", 3);
+  const scene = await startClass(context, "postgres-async", 3);
   let tabs = scene.tabs;
   let from = "postgres-async";
   for (const [name, decider] of Object.entries(deciders)) {
     await test.step(name, async () => {
       const preset = presetNamed(name);
       expect(clusterOf(preset).failover).toBe(decider);
-      await change({ ...scene, tabs }, from, preset);
+      await switchPreset({ ...scene, tabs }, from, preset);
       from = ownSettings;
       const detector = { heartbeatMs: 400, timeoutMs: 1500 };
       await command(server, scene.lab, { do: "configure", cluster: { detector } });
@@ -186,9 +186,9 @@ test("under three deciders, closing the primary's tab causes a failover, writes 
       await primary.page.close();
       const successor = await agreedPrimary(others);
       expect((await state(successor)).epoch).toBeGreaterThan(epoch);
-      const said = new RegExp(`${cityOf(successor)} is primary in epoch`);
-      await expect(successor.page.getByText(said).first()).toBeVisible();
-      await worldWrites(scene, `after ${name}`);
+      const pattern = new RegExp(`${cityOf(successor)} is primary in epoch`);
+      await expect(successor.page.getByText(pattern).first()).toBeVisible();
+      await writeFromEdge(scene, `after ${name}`);
       const reopened = await openSeat(context, seat);
       await openDetails(reopened);
       tabs = [...others, reopened];
@@ -199,21 +199,21 @@ test("under three deciders, closing the primary's tab causes a failover, writes 
 });
 
 test("single: there is no failover, and the site recovers from its disk", async ({ context }) => {
-  const scene = await begin(context, "postgres-async", 1);
+  const scene = await startClass(context, "postgres-async", 1);
   const [tab] = scene.tabs;
   if (tab === undefined) throw new Error("one tab");
-  await change(scene, "postgres-async", presetNamed("single"));
+  await switchPreset(scene, "postgres-async", presetNamed("single"));
   await command(server, scene.lab, { do: "crash", site: tab.site });
   expect((await run(tab, "put", "x", 1)).error).toBe("SITE_DOWN");
   await command(server, scene.lab, { do: "restart", site: tab.site });
-  await worldWrites(scene, "after");
+  await writeFromEdge(scene, "after");
   expect((await state(tab)).keys).toMatchObject({ kept: "from the beginning", after: "by the world" });
 });
 
 test("keepalived-pair: a partition causes split brain, and healing discards one side's writes", async ({
   context,
 }) => {
-  const scene = await begin(context, "keepalived-pair", 2);
+  const scene = await startClass(context, "keepalived-pair", 2);
   const [first, second] = scene.tabs;
   if (first === undefined || second === undefined) throw new Error("two tabs");
   await until(second, "knows its primary", ({ primary }) => primary === first.site);
@@ -230,7 +230,7 @@ test("keepalived-pair: a partition causes split brain, and healing discards one 
 });
 
 test("redis-sentinel: seats show their sentinel's failure verdicts and votes", async ({ context }) => {
-  const scene = await begin(context, "redis-sentinel", 3);
+  const scene = await startClass(context, "redis-sentinel", 3);
   const primary = await agreedPrimary(scene.tabs);
   await command(server, scene.lab, { do: "isolate", site: primary.site });
   const successor = await agreedPrimary(scene.tabs.filter((tab) => tab !== primary));
@@ -248,23 +248,23 @@ test("redis-sentinel: seats show their sentinel's failure verdicts and votes", a
 test("writes acknowledged by an isolated city count as lost after the others switch preset", async ({
   context,
 }) => {
-  const scene = await begin(context, "yjs", 3);
-  const [first, , apart] = scene.tabs;
-  if (first === undefined || apart === undefined) throw new Error("three tabs");
-  await until(apart, "has everything", ({ keys }) => "kept" in keys);
-  await command(server, scene.lab, { do: "isolate", site: apart.site });
-  expect((await run(apart, "add", "cart", "before")).status).toBe("ok");
+  const scene = await startClass(context, "yjs", 3);
+  const [first, , isolated] = scene.tabs;
+  if (first === undefined || isolated === undefined) throw new Error("three tabs");
+  await until(isolated, "has everything", ({ keys }) => "kept" in keys);
+  await command(server, scene.lab, { do: "isolate", site: isolated.site });
+  expect((await run(isolated, "add", "cart", "before")).status).toBe("ok");
   await command(server, scene.lab, { do: "configure", cluster: { preset: "postgres-async" } });
   await until(first, "has changed system", ({ primary }) => primary !== null);
-  expect((await run(apart, "add", "cart", "after")).status).toBe("ok");
+  expect((await run(isolated, "add", "cart", "after")).status).toBe("ok");
   await command(server, scene.lab, { do: "heal" });
-  await until(apart, "gives up its writes", ({ role, keys }) => role === "replica" && !("cart" in keys));
+  await until(isolated, "gives up its writes", ({ role, keys }) => role === "replica" && !("cart" in keys));
   await expect(scene.console.locator("body")).toContainText(/(?<!\d)2\s*lost/);
   await expect(scene.console.locator("body")).not.toContainText("contradicts");
 });
 
 test("a preset switch survives the seed site losing its disk before the full sync", async ({ context }) => {
-  const scene = await begin(context, "postgres-async", 3);
+  const scene = await startClass(context, "postgres-async", 3);
   for (const tab of scene.tabs) await until(tab, "has everything", ({ keys }) => "kept" in keys);
   const seed = await primaryOf(scene.tabs);
   const others = scene.tabs.filter((tab) => tab !== seed);
@@ -277,9 +277,9 @@ test("a preset switch survives the seed site losing its disk before the full syn
   await command(server, scene.lab, { do: "crash", site: seed.site, disk: "lost" });
   await command(server, scene.lab, { do: "heal" });
   await expect(scene.console.locator("body")).toContainText("which is down. Restart it");
-  const wall = await context.newPage();
-  await wall.goto(`${server.origin}/screen/${scene.lab.code}`);
-  await expect(wall.locator("body")).toContainText("Every site is waiting to copy the data from");
+  const projector = await context.newPage();
+  await projector.goto(`${server.origin}/screen/${scene.lab.code}`);
+  await expect(projector.locator("body")).toContainText("Every site is waiting to copy the data from");
   await command(server, scene.lab, { do: "restart", site: seed.site });
   await putUntilOk(seed, "after", 1);
   for (const tab of scene.tabs) await until(tab, "has both", ({ keys }) => "kept" in keys && "after" in keys);
@@ -287,7 +287,7 @@ test("a preset switch survives the seed site losing its disk before the full syn
 });
 
 test("a reset also clears and restarts a crashed city", async ({ context }) => {
-  const scene = await begin(context, "postgres-async", 2);
+  const scene = await startClass(context, "postgres-async", 2);
   const crashed = await primaryOf(scene.tabs);
   await command(server, scene.lab, { do: "crash", site: crashed.site });
   await command(server, scene.lab, { do: "reset" });
@@ -297,7 +297,7 @@ test("a reset also clears and restarts a crashed city", async ({ context }) => {
 });
 
 test("an empty read after a reset violates no guarantee", async ({ context }) => {
-  const scene = await begin(context, "etcd-raft", 1);
+  const scene = await startClass(context, "etcd-raft", 1);
   const [tab] = scene.tabs;
   if (tab === undefined) throw new Error("one tab");
   await command(server, scene.lab, { do: "reset" });

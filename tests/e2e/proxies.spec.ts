@@ -3,13 +3,13 @@ import { canBind } from "../loopback";
 import { hasCaddy, hasNginx, startCaddy, startNginx, type TestProxy } from "../server/proxies";
 import { hasRedis, startRedis } from "../server/redis";
 import { createLab, startLabServer } from "./lab-server";
-import { meshed, openClass } from "./tabs";
+import { openClass, waitForMesh } from "./tabs";
 
 /**
  * Simulates a network without mDNS: host candidates are dropped, so tabs can connect only through STUN.
  * `excludePageHost` also removes the STUN server on the page's own host.
  */
-async function needStun(context: BrowserContext, withoutPages = false): Promise<void> {
+async function requireStun(context: BrowserContext, excludePageHost = false): Promise<void> {
   await context.addInitScript((isElsewhere) => {
     const Real = window.RTCPeerConnection;
     window.RTCPeerConnection = class extends Real {
@@ -26,12 +26,12 @@ async function needStun(context: BrowserContext, withoutPages = false): Promise<
       if (!candidate?.candidate?.includes(" typ host"))
         await Reflect.apply(addIceCandidate, this, [candidate]);
     };
-  }, withoutPages);
+  }, excludePageHost);
 }
 
-async function playsDirectly(context: BrowserContext, proxy: TestProxy): Promise<void> {
+async function expectDirectMesh(context: BrowserContext, proxy: TestProxy): Promise<void> {
   const lab = await createLab(proxy, { preset: "postgres-async", sites: 2 });
-  await meshed(await openClass(context, proxy, lab, 2), "direct");
+  await waitForMesh(await openClass(context, proxy, lab, 2), "direct");
 }
 
 test.beforeEach(async () => {
@@ -40,7 +40,7 @@ test.beforeEach(async () => {
 });
 
 // As in the example configurations, the server listens on an address that only the proxy uses.
-const behind = { HOST: "127.0.0.5", TRUST_PROXY: "1" };
+const proxiedEnv = { HOST: "127.0.0.5", TRUST_PROXY: "1" };
 const examples = [
   { name: "nginx", isHere: hasNginx, start: (at: Record<string, string>) => startNginx("nginx.conf", at) },
   { name: "Caddy", isHere: hasCaddy, start: startCaddy },
@@ -48,10 +48,10 @@ const examples = [
 for (const { name, isHere, start } of examples)
   test(`tabs connect directly behind the example ${name} configuration`, async ({ context }) => {
     test.skip(!isHere, `${name} is not installed`);
-    const server = await startLabServer(behind);
+    const server = await startLabServer(proxiedEnv);
     const proxy = await start({ "127.0.0.1:3000": `127.0.0.5:${server.port}` });
-    await needStun(context);
-    await playsDirectly(context, proxy);
+    await requireStun(context);
+    await expectDirectMesh(context, proxy);
     await proxy.stop();
     await server.close();
   });
@@ -67,8 +67,8 @@ test("with several servers, tabs use the STUN responder of the lab's owner, not 
   );
   const [one, other] = servers.map(({ origin }) => new URL(origin).host) as [string, string];
   const balancer = await startNginx("nginx-many.conf", { "10.0.0.5:3000": one, "10.0.0.6:3000": other });
-  await needStun(context, true);
-  await playsDirectly(context, balancer);
+  await requireStun(context, true);
+  await expectDirectMesh(context, balancer);
   await balancer.stop();
   await Promise.all(servers.map((server) => server.close()));
   await redis.remove();

@@ -10,13 +10,13 @@ const steps = (
 ).split("\n");
 
 /** The first bold text in a step, which must match a button's name. */
-function named(step: number): string {
+function buttonNameIn(step: number): string {
   return /\*\*(.+?)\*\*/.exec(steps[step - 1] ?? "")?.[1] ?? "";
 }
 
-function pressed(page: Page, step: number): Promise<void> {
+function pressStepButton(page: Page, step: number): Promise<void> {
   return page
-    .getByRole("button", { name: new RegExp(`\\b${named(step)}\\b`) })
+    .getByRole("button", { name: new RegExp(`\\b${buttonNameIn(step)}\\b`) })
     .first()
     .click();
 }
@@ -24,22 +24,24 @@ function pressed(page: Page, step: number): Promise<void> {
 /** Everybody keeps voting, and presses the buttons that the README names, until `isSeen`. */
 async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>): Promise<void> {
   async function vote(tab: Page): Promise<void> {
-    const button = tab.getByRole("button", { name: new RegExp(`^(Vote|${named(4)}|${named(5)})$`) }).first();
+    const button = tab
+      .getByRole("button", { name: new RegExp(`^(Vote|${buttonNameIn(4)}|${buttonNameIn(5)})$`) })
+      .first();
     // Dispatch the event directly: a background page renders too rarely for Playwright's actionability checks.
     if (await button.isVisible()) await button.dispatchEvent("click", {}, { timeout: 1_000 }).catch(() => {});
   }
-  async function voted(): Promise<boolean> {
+  async function voteAndCheck(): Promise<boolean> {
     await Promise.all(tabs.map(vote));
     return isSeen();
   }
-  await expect.poll(voted, { timeout: 90_000, intervals: [200] }).toBe(true);
+  await expect.poll(voteAndCheck, { timeout: 90_000, intervals: [200] }).toBe(true);
 }
 
 test("the README's first lesson works as described", { tag: "@long" }, async ({ context, page, server }) => {
   test.setTimeout(400_000);
   expect(steps).toHaveLength(6);
   await page.goto(server.origin);
-  await pressed(page, 1);
+  await pressStepButton(page, 1);
   const opening = context.waitForEvent("page");
   await page.getByRole("link", { name: "Open the projector" }).click();
   const screen = await opening;
@@ -58,7 +60,7 @@ test("the README's first lesson works as described", { tag: "@long" }, async ({ 
     await pressNext(page, "PageDown");
     await expect(page.getByRole("region", { name: "Now" }).getByRole("heading")).toContainText(title);
     for (const tab of tabs) await expect(tab.getByText(/Choose one of \d answers/)).toBeVisible();
-    await pressed(page, 3);
+    await pressStepButton(page, 3);
   }
   const shows = (text: RegExp) => () => screen.getByRole("heading", { name: text }).isVisible();
 

@@ -11,14 +11,14 @@ test("a class's replay link opens the recording, its consistency checks and What
   const lab = await createLab(server, { preset: "postgres-async", sites: 3, title: "Monday’s class" });
   await command(server, lab, { do: "addBots", count: 3 });
   await command(server, lab, { do: "traffic", ratePerSec: 10 });
-  const leader = async () => {
+  const primary = async () => {
     const answer = await fetch(`${server.origin}/api/labs/${lab.code}`);
     return ((await answer.json()) as { pods: { primary: string }[] }).pods[0]?.primary ?? "";
   };
-  await expect.poll(leader, { timeout: 60_000 }).not.toBe("");
-  const first = await leader();
+  await expect.poll(primary, { timeout: 60_000 }).not.toBe("");
+  const first = await primary();
   await command(server, lab, { do: "crash", site: first });
-  await expect.poll(leader, { timeout: 60_000 }).not.toBe(first);
+  await expect.poll(primary, { timeout: 60_000 }).not.toBe(first);
 
   await page.goto(`${server.origin}/replay/${lab.code}#${lab.replayToken}`);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Monday’s class");

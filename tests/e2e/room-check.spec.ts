@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
 import { io } from "socket.io-client";
-import { devicesMax, roomCheckPlane } from "../../lib/protocol/lab/room-check";
+import { maxRoomDevices, roomCheckPlane } from "../../lib/protocol/lab/room-check";
 import { socketPath } from "../../lib/protocol/lab/wire";
 import { test } from "./story";
 
@@ -8,7 +8,7 @@ test("a full room check says so, and admits a waiting device when another leaves
   page,
   server,
 }) => {
-  const others = Array.from({ length: devicesMax }, () =>
+  const others = Array.from({ length: maxRoomDevices }, () =>
     io(`${server.origin}${roomCheckPlane}`, { path: socketPath, forceNew: true }),
   );
   await expect.poll(() => others.every(({ connected }) => connected)).toBe(true);
@@ -16,7 +16,7 @@ test("a full room check says so, and admits a waiting device when another leaves
   const headline = page.getByRole("heading", { level: 1 });
   await expect(headline).toHaveText("The room check is full.");
   others[0]?.close();
-  await expect(page.getByText(`${devicesMax} devices`)).toBeVisible();
+  await expect(page.getByText(`${maxRoomDevices} devices`)).toBeVisible();
   await expect(headline).not.toHaveText("The room check is full.");
   for (const socket of others) socket.close();
 });

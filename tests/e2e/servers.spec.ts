@@ -2,7 +2,7 @@ import { expect, test } from "@playwright/test";
 import { hasNginx, startNginx } from "../server/proxies";
 import { hasRedis, startRedis, type TestRedis } from "../server/redis";
 import { createLab, type LabServer, startLabServer } from "./lab-server";
-import { meshed, openClass, primaryOf, state, type Tab } from "./tabs";
+import { openClass, primaryOf, state, type Tab, waitForMesh } from "./tabs";
 
 let redis: TestRedis;
 let servers: LabServer[];
@@ -29,11 +29,11 @@ function longestOutage({ page }: Tab, forMs: number): Promise<number> {
       faultline: { put: (key: string, value: number) => Promise<{ status: string }> };
     };
     const endsAt = performance.now() + lastsMs;
-    let [savedAt, longest] = [performance.now(), 0];
+    let [ackedAt, longest] = [performance.now(), 0];
     while (performance.now() < endsAt) {
-      const { status } = await faultline.put("seat", savedAt);
-      longest = Math.max(longest, performance.now() - savedAt);
-      if (status === "ok") savedAt = performance.now();
+      const { status } = await faultline.put("seat", ackedAt);
+      longest = Math.max(longest, performance.now() - ackedAt);
+      if (status === "ok") ackedAt = performance.now();
       await new Promise((resolve) => setTimeout(resolve, 100));
     }
     return longest;
@@ -43,17 +43,17 @@ function longestOutage({ page }: Tab, forMs: number): Promise<number> {
 test("a class fails over to another lab server when its own is killed", async ({ context }) => {
   const lab = await createLab(balancer, { preset: "postgres-sync", sites: 2 });
   const tabs = await openClass(context, balancer, lab, 2);
-  await meshed(tabs);
-  const leader = await primaryOf(tabs);
-  const { epoch } = await state(leader);
+  await waitForMesh(tabs);
+  const primary = await primaryOf(tabs);
+  const { epoch } = await state(primary);
   const labsAt = await Promise.all(
     servers.map(async ({ origin }) => (await fetch(`${origin}/metrics`)).text()),
   );
   const owner = servers[labsAt.findIndex((text) => /^faultline_labs 1$/m.test(text))];
-  const writing = longestOutage(leader, 8_000);
+  const writing = longestOutage(primary, 8_000);
   await owner?.kill();
   expect(await writing).toBeLessThan(5_000);
-  expect((await state(leader)).epoch).toBeGreaterThanOrEqual(epoch);
+  expect((await state(primary)).epoch).toBeGreaterThanOrEqual(epoch);
   const [other] = servers.filter((server) => server !== owner);
   expect(await (await fetch(`${other?.origin}/metrics`)).text()).toMatch(/^faultline_seats_connected 2$/m);
 });

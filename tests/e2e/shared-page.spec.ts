@@ -3,13 +3,13 @@ import { limits } from "../../lib/protocol/limits";
 import { command, createLab, type LabServer } from "./lab-server";
 import { expectText, lwwEditor, mergedEditor } from "./shared-page";
 import { test } from "./story";
-import { meshed, openDetails, openSeat } from "./tabs";
+import { openDetails, openSeat, waitForMesh } from "./tabs";
 
 async function openTwoSeats(context: BrowserContext, server: LabServer) {
   const lab = await createLab(server, { preset: "yjs", sites: 2 });
   const a = await openSeat(context, `${server.origin}/lab/${lab.code}`);
   const b = await openSeat(context, `${server.origin}/lab/${lab.code}`);
-  await meshed([a, b]);
+  await waitForMesh([a, b]);
   await openDetails(a, b);
   return { lab, a, b };
 }

@@ -1,10 +1,10 @@
 import { expect, type Page } from "@playwright/test";
-import { answer, openSection, takeIt } from "./console-page";
+import { applySettings, changeSetting, openSection } from "./console-page";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass, openDetails, run, state, type Tab, until } from "./tabs";
+import { openClass, openDetails, run, state, type Tab, until, waitForMesh } from "./tabs";
 
-const areBeside =
+const hasSiblings =
   (key: string, count: number) =>
   ({ keys }: { keys: Record<string, unknown> }) =>
     (keys[key] as { siblings?: unknown[] } | null)?.siblings?.length === count;
@@ -19,13 +19,13 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
 }) => {
   const lab = await createLab(server, { preset: "dynamodb-global-tables", sites: 2 });
   const [first, second] = (await openClass(context, server, lab, 2)) as [Tab, Tab];
-  await meshed([first, second]);
+  await waitForMesh([first, second]);
   await openDetails(first, second);
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
   await openSection(console, "Cluster");
-  await answer(console, "last-write-wins", "keeping siblings for the client");
-  await takeIt(console);
+  await changeSetting(console, "last-write-wins", "keeping siblings for the client");
+  await applySettings(console);
   for (const { page } of [first, second])
     await expect(conflictsOf(page)).toContainText("No key has conflicting values");
 
@@ -42,7 +42,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
     await until(
       tab,
       "holds both rooms and both carts",
-      (seat) => areBeside("room", 2)(seat) && areBeside("cart", 2)(seat),
+      (seat) => hasSiblings("room", 2)(seat) && hasSiblings("cart", 2)(seat),
     );
     await expect(conflictsOf(tab.page)).toContainText("had not read");
   }
@@ -67,7 +67,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
   await expect(conflictsOf(second.page)).toContainText("No key has conflicting values");
 
   // An application rule then merges carts automatically.
-  await answer(console, "keeping siblings for the client", "application rules");
+  await changeSetting(console, "keeping siblings for the client", "application rules");
   await console.getByRole("button", { name: "0 merge rules" }).click();
   await console.getByRole("button", { name: "Add a rule" }).click();
   await expect(console.getByText("Enter a key, or a prefix followed by *")).toBeVisible();
@@ -75,7 +75,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
   const rule = console.getByRole("group", { name: "Rule 1" });
   await rule.getByLabel("1. Key or prefix*").fill("cart*");
   await rule.getByLabel("Merge strategy").selectOption("union");
-  await takeIt(console);
+  await applySettings(console);
   await expect(first.page.getByText("Application rules").first()).toBeVisible();
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
   expect((await run(first, "put", "cart:9", ["tea"])).status).toBe("ok");
@@ -97,7 +97,7 @@ test("couchdb: the losing branch is retained until a student resolves the confli
 }) => {
   const lab = await createLab(server, { preset: "couchdb", sites: 2 });
   const [first, second] = (await openClass(context, server, lab, 2)) as [Tab, Tab];
-  await meshed([first, second]);
+  await waitForMesh([first, second]);
   await openDetails(first, second);
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
   expect((await run(first, "put", "room", "204")).status).toBe("ok");
@@ -123,7 +123,7 @@ test("riak: a sloppy quorum accepts writes on both sides of a partition, and a s
 }) => {
   const lab = await createLab(server, { preset: "riak", sites: 4 });
   const tabs = await openClass(context, server, lab, 4);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   await openDetails(...tabs);
   const sides = [tabs.slice(0, 2), tabs.slice(2)] as [Tab[], Tab[]];
   await command(server, lab, {
@@ -140,13 +140,12 @@ test("riak: a sloppy quorum accepts writes on both sides of a partition, and a s
     expect((await run(writer, "put", "room", room)).status).toBe("ok");
   }
   await command(server, lab, { do: "heal" });
-  const settlers = await holdersOf(tabs, "room", 3);
-  for (const tab of settlers) await until(tab, "holds both rooms", areBeside("room", 2));
-  const [settler] = settlers as [Tab, ...Tab[]];
-  await conflictsOf(settler.page).getByRole("button", { name: "Keep 305 for room" }).click();
-  for (const tab of settlers)
-    await until(tab, "has the room that was kept", ({ keys }) => keys.room === "305");
-  await expect(conflictsOf(settler.page)).toContainText("No key has conflicting values");
+  const owners = await holdersOf(tabs, "room", 3);
+  for (const tab of owners) await until(tab, "holds both rooms", hasSiblings("room", 2));
+  const [resolver] = owners as [Tab, ...Tab[]];
+  await conflictsOf(resolver.page).getByRole("button", { name: "Keep 305 for room" }).click();
+  for (const tab of owners) await until(tab, "has the room that was kept", ({ keys }) => keys.room === "305");
+  await expect(conflictsOf(resolver.page)).toContainText("No key has conflicting values");
 });
 
 /** Waits until hinted handoff leaves the key on exactly `count` sites, and returns their tabs. */

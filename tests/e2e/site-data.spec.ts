@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, expect } from "@playwright/test";
-import { findChromium, flags } from "../find-chromium";
+import { chromiumFlags, findChromium } from "../find-chromium";
 import { test } from "./story";
 
 /** Chromium preferences that block site data, as a school policy might. Accessing storage throws. */
@@ -16,7 +16,7 @@ test("with site data blocked, console, projector, seat and lesson editor work, a
   writeFileSync(join(profile, "Default", "Preferences"), JSON.stringify(noSiteData));
   const executablePath = findChromium() ?? chromium.executablePath();
   // The headless shell ignores this preference, so use full Chromium.
-  const context = await chromium.launchPersistentContext(profile, { executablePath, args: flags });
+  const context = await chromium.launchPersistentContext(profile, { executablePath, args: chromiumFlags });
   const teacher = await context.newPage();
   await teacher.goto(server.origin);
   await teacher.getByRole("button", { name: /Two ways to lose a write/ }).click();
@@ -29,14 +29,14 @@ test("with site data blocked, console, projector, seat and lesson editor work, a
 
   const opening = context.waitForEvent("page");
   await teacher.getByRole("link", { name: "Open the projector" }).click();
-  const wall = await opening;
-  await expect(wall.getByRole("heading", { name: "Scan to join" })).toBeVisible();
+  const projector = await opening;
+  await expect(projector.getByRole("heading", { name: "Scan to join" })).toBeVisible();
   const student = await context.newPage();
   await student.goto(server.origin);
-  await student.getByLabel("Code from the screen").fill(wall.url());
+  await student.getByLabel("Code from the screen").fill(projector.url());
   await student.getByRole("button", { name: "Join" }).click();
   await expect(student.getByRole("heading", { level: 1 })).toHaveText(/^You are /);
-  await expect(wall.getByRole("heading", { name: "1 city is here" })).toBeVisible();
+  await expect(projector.getByRole("heading", { name: "1 city is here" })).toBeVisible();
 
   await teacher.goto(`${server.origin}/lessons`);
   const file = join(profile, "ours.yaml");

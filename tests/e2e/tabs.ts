@@ -118,7 +118,7 @@ export async function until(tab: Tab, what: string, probe: (seat: SeatState) => 
 }
 
 /** Waits until the tabs form a full mesh, optionally over the given path. */
-export async function meshed(tabs: readonly Tab[], via?: string): Promise<void> {
+export async function waitForMesh(tabs: readonly Tab[], via?: string): Promise<void> {
   for (const tab of tabs) {
     await until(tab, "linked with every other tab", ({ links }) => {
       const up = links.filter((link) => link.status === "up" && (via === undefined || link.via === via));

@@ -1,7 +1,7 @@
 import { expect, type Locator } from "@playwright/test";
 import { command, createLab } from "./lab-server";
 import { test } from "./story";
-import { meshed, openClass, pressNext, showTakeaway, until } from "./tabs";
+import { openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
 
 /** Presses Tab until the control has focus. */
 async function tabTo(control: Locator): Promise<void> {
@@ -59,7 +59,7 @@ test("the partition line previews both sides, and one button heals links, clocks
 }) => {
   const lab = await createLab(server, { preset: "dynamodb-global-tables", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
-  await meshed(tabs);
+  await waitForMesh(tabs);
   const console = await context.newPage();
   await console.goto(lab.consoleUrl);
   const line = console.getByRole("slider", { name: "Partition line" });
@@ -79,7 +79,7 @@ test("the partition line previews both sides, and one button heals links, clocks
   await expect(console.getByRole("button", { name: "Crash" })).toHaveAttribute("aria-pressed", "true");
   await console.getByRole("button", { name: "Heal everything" }).click();
   await expect(console.getByRole("status")).toContainText("Every city is up and connected");
-  await meshed(tabs);
+  await waitForMesh(tabs);
   for (const name of ["Clock +4 s", "Crash"])
     await expect(console.getByRole("button", { name })).toHaveAttribute("aria-pressed", "false");
 });

@@ -78,7 +78,7 @@ async function audit(
       .map(({ arg }) => String(arg));
     expect(saved.filter((element) => acknowledged.includes(element)).sort()).toEqual(acknowledged.toSorted());
     const lost = saved.filter((element) => !data.includes(element)).length;
-    const reported = cities.find(({ site }) => site === city)?.deeds.find((deed) => deed.act === act);
+    const reported = cities.find(({ site }) => site === city)?.deeds.find((action) => action.act === act);
     expect(reported?.own, city).toEqual({ saved: saved.length, lost });
     const shown = String(await phone.page().getByRole("heading", { level: 1 }).textContent());
     expect(

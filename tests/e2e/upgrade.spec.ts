@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
 import { createLab, startLabServer } from "./lab-server";
 import { makeNextVersion } from "./next-version";
-import { meshed, openClass, openSeat, primaryOf, putUntilOk, siteOf, type Tab, until } from "./tabs";
+import { openClass, openSeat, primaryOf, putUntilOk, siteOf, type Tab, until, waitForMesh } from "./tabs";
 
 test("after a server upgrade, tabs reload, keep their seats, data and drafts, and replicate with a new tab", async ({
   browser,
@@ -12,13 +12,13 @@ test("after a server upgrade, tabs reload, keep their seats, data and drafts, an
   const server = await startLabServer();
   const lab = await createLab(server, { preset: "postgres-sync", sites: 4 });
   const old = await openClass(context, server, lab, 3);
-  await meshed(old, "relay");
+  await waitForMesh(old, "relay");
   await putUntilOk(await primaryOf(old), "x", "before");
-  const typed = async ({ page }: Tab) => {
+  const openValueField = async ({ page }: Tab) => {
     await page.getByRole("button", { name: "Write a key" }).click();
     return page.getByRole("textbox", { name: "Value" });
   };
-  for (const tab of old) await (await typed(tab)).fill("half a thought");
+  for (const tab of old) await (await openValueField(tab)).fill("half a thought");
 
   await server.kill();
   await server.start(next.program);
@@ -30,11 +30,11 @@ test("after a server upgrade, tabs reload, keep their seats, data and drafts, an
     old.map(async (tab) => {
       await expect(tab.page.locator("html")).toHaveAttribute("data-version", /\+next$/, { timeout: 40_000 });
       expect(await siteOf(tab.page)).toBe(tab.site);
-      await expect(await typed(tab)).toHaveValue("half a thought");
+      await expect(await openValueField(tab)).toHaveValue("half a thought");
     }),
   );
   const all = [...old, newcomer];
-  await meshed(all, "relay");
+  await waitForMesh(all, "relay");
   await putUntilOk(await primaryOf(all), "y", "after");
   for (const tab of all) {
     await until(tab, "has both writes", ({ keys }) => keys.x === "before" && keys.y === "after");

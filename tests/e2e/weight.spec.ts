@@ -36,11 +36,11 @@ async function weightOfSeat(context: BrowserContext, server: LabServer, preset: 
 }
 
 test("a seat's first load is at most 360 KB in total, or 410 KB with Yjs", async ({ context, server }) => {
-  for (const [preset, atMost] of Object.entries(systems)) {
+  for (const [preset, budgetKb] of Object.entries(systems)) {
     const kilobytes = await weightOfSeat(context, server, preset);
     // The lower bound fails if downloads go uncounted.
     expect(kilobytes, preset).toBeGreaterThan(250);
-    expect(kilobytes, preset).toBeLessThanOrEqual(atMost);
+    expect(kilobytes, preset).toBeLessThanOrEqual(budgetKb);
   }
 });
 
@@ -54,12 +54,12 @@ test("the front page loads under 15 KB of scripts that the seat does not reuse",
   await page.getByRole("button", { name: "Join" }).click();
   await expect(page.getByRole("button", { name: "Details" })).toBeVisible();
   const after = await scriptsOn(page);
-  const [again, only] = [true, false].map((isNeeded) =>
+  const [sharedKb, frontPageOnlyKb] = [true, false].map((isNeeded) =>
     kilobytesOf([...before].filter(([name]) => after.has(name) === isNeeded).map(([, size]) => size)),
   );
   // At least the framework must be shared.
-  expect(again).toBeGreaterThan(8);
-  expect(only).toBeLessThan(15);
+  expect(sharedKb).toBeGreaterThan(8);
+  expect(frontPageOnlyKb).toBeLessThan(15);
 });
 
 /** Initial script budgets in KB. Parsing scripts delays the first render on an old laptop. */
@@ -74,8 +74,10 @@ test("initial scripts are at most 225 KB for /solo and 150 KB for the docs", asy
     );
     await page.goto(`${server.origin}${path}`);
     const loaded = await scriptsOn(page);
-    const atOnce = [...new Set(named)].map((script) => loaded.get(`${server.origin}${script}`) ?? Number.NaN);
-    expect(atOnce.length, path).toBeGreaterThan(0);
-    expect(kilobytesOf(atOnce), path).toBeLessThanOrEqual(kilobytes);
+    const initialSizes = [...new Set(named)].map(
+      (script) => loaded.get(`${server.origin}${script}`) ?? Number.NaN,
+    );
+    expect(initialSizes.length, path).toBeGreaterThan(0);
+    expect(kilobytesOf(initialSizes), path).toBeLessThanOrEqual(kilobytes);
   }
 });

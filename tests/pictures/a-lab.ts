@@ -1,13 +1,13 @@
 import { noFaults } from "@/lib/protocol/faults";
 import type { LabCode, PodId, SiteId } from "@/lib/protocol/ids";
 import type {
-  ActPicture,
   ActResult,
-  CityPicture,
-  LessonPicture,
-  SidePicture,
+  ActSnapshot,
+  CitySnapshot,
+  LessonSnapshot,
+  SideSnapshot,
 } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture, SitePicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import { origin } from "@/lib/protocol/position";
 import { cities } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
@@ -15,7 +15,7 @@ import { resolveCluster } from "@/lib/scenario/cluster";
 /** Builders of lab snapshots for tests and screenshots. */
 const ids =
   "mumbai london helsinki istanbul almaty beijing tokyo montreal lima sao-paulo lagos nairobi singapore sydney";
-export const fourteen = ids.split(" ") as SiteId[];
+export const fourteenSites = ids.split(" ") as SiteId[];
 
 const placeOf = (id: SiteId) => {
   const place = cities.find((city) => city.id === id);
@@ -23,7 +23,7 @@ const placeOf = (id: SiteId) => {
   return place;
 };
 
-export function aCity(id: SiteId, more: Partial<CityPicture> = {}): CityPicture {
+export function aCity(id: SiteId, overrides: Partial<CitySnapshot> = {}): CitySnapshot {
   const { city, lat, lon } = placeOf(id);
   return {
     site: id,
@@ -35,25 +35,25 @@ export function aCity(id: SiteId, more: Partial<CityPicture> = {}): CityPicture 
     isHere: true,
     isBot: false,
     joinedMs: 0,
-    ...more,
+    ...overrides,
   };
 }
 
-export function aSite(id: SiteId, more: Partial<SitePicture> = {}): SitePicture {
+export function aSite(id: SiteId, overrides: Partial<PodSiteSnapshot> = {}): PodSiteSnapshot {
   const { city, lat, lon } = placeOf(id);
   return {
     ...{ id, city, lat, lon, role: "replica", status: "alive", epoch: 1, position: origin },
     ...{ via: "direct", incarnation: 1, hidden: false, lagOps: 0, cannotWrite: null },
-    ...more,
+    ...overrides,
   };
 }
 
 /** A serving pod. Its primary is the first site with that role. */
 export function aPod(
-  sites: readonly SitePicture[],
-  more: Partial<PodPicture> = {},
+  sites: readonly PodSiteSnapshot[],
+  overrides: Partial<PodSnapshot> = {},
   preset = "postgres-async",
-): PodPicture {
+): PodSnapshot {
   const cluster = resolveCluster({ preset });
   if (!cluster.ok) throw new Error(cluster.error.expected);
   const leader = sites.find(({ role }) => role === "primary");
@@ -71,23 +71,35 @@ export function aPod(
       ...{ lostWrites: 0, silentConflicts: 0, failovers: 0, availabilityPct: null },
     },
     ...{ conflicts: [], sides: [], cutSinceMs: null, nowMs: 60_000 },
-    ...more,
+    ...overrides,
   };
 }
 
-export function aSide(name: string, own: readonly SiteId[], more: Partial<SidePicture> = {}): SidePicture {
-  return { name, cities: [...own], leaders: own.slice(0, 1), canWrite: true, why: null, saved: 0, ...more };
+export function aSide(
+  name: string,
+  own: readonly SiteId[],
+  overrides: Partial<SideSnapshot> = {},
+): SideSnapshot {
+  return {
+    name,
+    cities: [...own],
+    leaders: own.slice(0, 1),
+    canWrite: true,
+    why: null,
+    saved: 0,
+    ...overrides,
+  };
 }
 
-export function aResult(more: Partial<ActResult> = {}): ActResult {
+export function aResult(overrides: Partial<ActResult> = {}): ActResult {
   return {
     ...{ downMs: 0, phases: null, saved: 100, lostWrites: 0, lostBy: [], cause: null, staleReads: 0 },
     ...{ conflicts: 0, writeP50Ms: 40, merges: null, truth: null },
-    ...more,
+    ...overrides,
   };
 }
 
-const act = (id: string, title: string, system: string, shows: ActPicture["shows"]): ActPicture => ({
+const act = (id: string, title: string, system: string, shows: ActSnapshot["shows"]): ActSnapshot => ({
   ...{ id, title, minutes: 8, system, shows, asks: null, result: null, expected: null },
 });
 const acts = [
@@ -102,9 +114,9 @@ const acts = [
 /** A lesson at the act with this index, or in the lobby for null. `results` overrides the acts in order. */
 export function aLesson(
   index: number | null,
-  now: Partial<NonNullable<LessonPicture["act"]>> = {},
-  results: readonly Partial<ActPicture>[] = [],
-): LessonPicture {
+  now: Partial<NonNullable<LessonSnapshot["act"]>> = {},
+  results: readonly Partial<ActSnapshot>[] = [],
+): LessonSnapshot {
   const played = acts.map((each, i) => ({ ...each, ...results[i] }));
   const present = index === null ? undefined : played[index];
   return {
@@ -129,11 +141,11 @@ export function aLesson(
   };
 }
 
-export function aLab(more: Partial<LabPicture> = {}): LabPicture {
+export function aLab(overrides: Partial<LabSnapshot> = {}): LabSnapshot {
   return {
     ...{ code: "VEMGCC" as LabCode, title: "", phase: "open", locked: false, frozen: false },
-    ...{ expiresAt: "2030-01-01T00:00:00Z", cities: fourteen.map((id) => aCity(id)) },
+    ...{ expiresAt: "2030-01-01T00:00:00Z", cities: fourteenSites.map((id) => aCity(id)) },
     ...{ lesson: null, teacher: null, pods: [] },
-    ...more,
+    ...overrides,
   };
 }

@@ -10,10 +10,14 @@ import { type PageState, type Surface, surfaces } from "./state";
  * visual review. Words filter the states by name.
  */
 const folder = "pictures";
-const words = process.argv.slice(2);
+const filters = process.argv.slice(2);
 type Shot = { readonly state: string; readonly surface: Surface; readonly theme: string };
 
-async function take(browser: Browser, origin: string, { state, surface, theme }: Shot): Promise<string> {
+async function takeScreenshot(
+  browser: Browser,
+  origin: string,
+  { state, surface, theme }: Shot,
+): Promise<string> {
   const { width, height, scale } = surfaces[surface];
   const page = await browser.newPage({
     viewport: { width, height },
@@ -43,13 +47,13 @@ async function main(): Promise<void> {
       () => (window as unknown as { states: Pick<PageState, "name" | "on">[] }).states,
     );
     const shots = states
-      .filter(({ name }) => words.length === 0 || words.some((word) => name.includes(word)))
+      .filter(({ name }) => filters.length === 0 || filters.some((word) => name.includes(word)))
       .flatMap(({ name, on }) =>
         on.flatMap((surface) => surfaces[surface].themes.map((theme) => ({ state: name, surface, theme }))),
       );
     mkdirSync(folder, { recursive: true });
     const files: string[] = [];
-    for (const shot of shots) files.push(await take(browser, gallery.origin, shot));
+    for (const shot of shots) files.push(await takeScreenshot(browser, gallery.origin, shot));
     const figures = files.map(
       (file) => `<figure><img src="${file}" width="640"><figcaption>${file}</figcaption></figure>`,
     );

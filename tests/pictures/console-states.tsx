@@ -1,17 +1,17 @@
 import { type ReactNode, useEffect } from "react";
-import { Desk } from "@/app/_console/desk";
-import type { Trial, Tried } from "@/app/_workbench/price-worker";
+import { ConsoleLayout } from "@/app/_console/desk";
+import type { CostRequest, CostResponse } from "@/app/_workbench/price-worker";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import type { LabClient } from "@/lib/session/view-model";
 import { priceOf } from "@/lib/tools/solo/price";
-import { aLab, aLesson, aPod, aResult, aSide, aSite, fourteen } from "./a-lab";
+import { aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./a-lab";
 import type { PageState } from "./state";
 
 /** Replaces the Worker, which the gallery does not bundle, by simulating on the main thread. */
 class PageWorker {
-  onmessage: ((event: { data: Tried }) => void) | null = null;
-  postMessage({ name, cluster, sites }: Trial): void {
+  onmessage: ((event: { data: CostResponse }) => void) | null = null;
+  postMessage({ name, cluster, sites }: CostRequest): void {
     setTimeout(() => this.onmessage?.({ data: { name, price: priceOf(cluster, sites) } }));
   }
   terminate(): void {
@@ -26,9 +26,9 @@ const client: LabClient = {
 };
 
 /** A set-up action: click the element with this label, or send a key to it. */
-type Deed = { readonly press: string } | { readonly key: string; readonly on: string };
+type SetupAction = { readonly press: string } | { readonly key: string; readonly on: string };
 
-function named(name: string): HTMLElement | SVGElement | undefined {
+function findByLabel(name: string): HTMLElement | SVGElement | undefined {
   const all = document.querySelectorAll<HTMLElement>("button, [role=button], [role=slider], summary");
   return [...all].find((each) => (each.getAttribute("aria-label") ?? each.textContent ?? "").includes(name));
 }
@@ -37,29 +37,29 @@ export function Console({
   lab,
   deeds = [],
 }: {
-  readonly lab: LabPicture;
-  readonly deeds?: readonly Deed[];
+  readonly lab: LabSnapshot;
+  readonly deeds?: readonly SetupAction[];
 }): ReactNode {
   useEffect(() => {
     let done = 0;
     const timer = setInterval(() => {
-      const deed = deeds[done];
-      if (deed === undefined) return clearInterval(timer);
-      const element = named("press" in deed ? deed.press : deed.on);
+      const action = deeds[done];
+      if (action === undefined) return clearInterval(timer);
+      const element = findByLabel("press" in action ? action.press : action.on);
       if (element === undefined) return;
       done += 1;
-      if ("press" in deed) element.dispatchEvent(new MouseEvent("click", { bubbles: true }));
-      else element.dispatchEvent(new KeyboardEvent("keydown", { key: deed.key, bubbles: true }));
+      if ("press" in action) element.dispatchEvent(new MouseEvent("click", { bubbles: true }));
+      else element.dispatchEvent(new KeyboardEvent("keydown", { key: action.key, bubbles: true }));
     }, 40);
     return () => clearInterval(timer);
   }, [deeds]);
   Object.assign(window, { Worker: PageWorker });
-  return <Desk client={client} lab={lab} labKey="" isKeyKept server="connected" timeline={{}} />;
+  return <ConsoleLayout client={client} lab={lab} labKey="" isKeyKept server="connected" timeline={{}} />;
 }
 
 const site = (id: string) => id as SiteId;
 const pod = aPod(
-  fourteen.map((id) => aSite(id, id === "london" ? { role: "primary" } : {})),
+  fourteenSites.map((id) => aSite(id, id === "london" ? { role: "primary" } : {})),
   { trafficPerSec: 5 },
 );
 const inAct = aLab({
@@ -96,7 +96,7 @@ const inAct = aLab({
   },
 });
 /** The primary is partitioned from all replicas but still acknowledges writes. */
-const leaderAlone: LabPicture = {
+const isolatedPrimary: LabSnapshot = {
   ...inAct,
   pods: [
     {
@@ -105,7 +105,7 @@ const leaderAlone: LabPicture = {
         aSide("London", [site("london")]),
         aSide(
           "The rest",
-          fourteen.filter((id) => id !== "london"),
+          fourteenSites.filter((id) => id !== "london"),
           { leaders: [], canWrite: false },
         ),
       ],
@@ -142,12 +142,12 @@ export const consoleStates: readonly PageState[] = [
       />
     ),
   },
-  { name: "console-leader-alone", on: ["laptop", "phone"], draw: () => <Console lab={leaderAlone} /> },
+  { name: "console-leader-alone", on: ["laptop", "phone"], draw: () => <Console lab={isolatedPrimary} /> },
   { name: "console-lobby", on: ["laptop", "phone"], draw: () => <Console lab={lobby} /> },
   {
     name: "console-plain-cut",
     on: ["laptop", "phone"],
-    draw: () => <Console lab={{ ...leaderAlone, lesson: null, teacher: null }} />,
+    draw: () => <Console lab={{ ...isolatedPrimary, lesson: null, teacher: null }} />,
   },
   { name: "console-plain", on: ["laptop", "phone"], draw: () => <Console lab={plain} /> },
   {

@@ -25,8 +25,8 @@ const states: readonly PageState[] = [
   ...reportStates,
 ];
 
-const place = document.getElementById("root");
-const root = place === null ? null : createRoot(place);
+const container = document.getElementById("root");
+const root = container === null ? null : createRoot(container);
 
 /** Mounts a state in place of the previous one. */
 function show(name: string): void {
@@ -34,11 +34,11 @@ function show(name: string): void {
   flushSync(() => root?.render(<StrictMode key={name}>{state?.draw()}</StrictMode>));
 }
 
-let shown = 0;
+let renderCount = 0;
 /** Renders a page at the n-th moment of the last simulated act. */
 function showMoment(n: number, of: PageOf): void {
-  shown += 1;
-  flushSync(() => root?.render(<StrictMode key={shown}>{drawMoment(n, of)}</StrictMode>));
+  renderCount += 1;
+  flushSync(() => root?.render(<StrictMode key={renderCount}>{drawMoment(n, of)}</StrictMode>));
 }
 
 function showWithTexts(page: string, texts: TeacherTexts): void {

@@ -1,18 +1,18 @@
 import { bundledLessons, lessonNamed } from "../../lib/lesson/bundled/all";
-import { lessonPicture, teacherPicture } from "../../lib/lesson/picture";
+import { lessonSnapshot, teacherSnapshot } from "../../lib/lesson/picture";
 import type { Lesson } from "../../lib/lesson/schema";
 import type { LessonState } from "../../lib/lesson/state";
 import type { LabCode, SiteId } from "../../lib/protocol/ids";
-import type { CityPicture } from "../../lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "../../lib/protocol/lab/picture";
+import type { CitySnapshot } from "../../lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/picture";
 import { type City, cities } from "../../lib/scenario/cities";
 import { type ActReport, playAct } from "../../lib/tools/lesson/play";
 
 /** The lab snapshot at one point in a lesson. */
-export type Moment = { readonly name: string; readonly lab: LabPicture };
+export type Moment = { readonly name: string; readonly lab: LabSnapshot };
 
 /** A worst case for layout: the cities with the longest names, led by Frankfurt, which lies under the headline. */
-const longest = [
+const longestNamedCities = [
   ...cities.filter(({ id }) => id === "frankfurt"),
   ...[...cities].sort((a, b) => b.city.length - a.city.length),
 ]
@@ -28,18 +28,24 @@ export const acts = bundledLessons
 export function momentsOf({ id, index }: (typeof acts)[number]): readonly Moment[] {
   const lesson = lessonNamed(id);
   if (lesson === null) throw new Error(`no lesson ${id}`);
-  const moments = new Map<string, LabPicture>();
-  let looks = 0;
-  let last: readonly [LessonState, PodPicture] | null = null;
-  const look = (state: LessonState, picture: () => PodPicture) => {
-    looks += 1;
+  const moments = new Map<string, LabSnapshot>();
+  let tickCount = 0;
+  let last: readonly [LessonState, PodSnapshot] | null = null;
+  const look = (state: LessonState, takeSnapshot: () => PodSnapshot) => {
+    tickCount += 1;
     // Sample twice a second: the projector's text changes no faster.
-    if (looks % 5 !== 1 && state.run?.step !== "explain") return;
-    const pod = picture();
+    if (tickCount % 5 !== 1 && state.run?.step !== "explain") return;
+    const pod = takeSnapshot();
     last = [state, pod];
-    moments.set(stateOf(state, pod), labOf(lesson, state, pod));
+    moments.set(layoutKeyOf(state, pod), labOf(lesson, state, pod));
   };
-  const played = playAct(lesson, index, { seed: 7, students: 12, isBrief: true, from: longest, look });
+  const played = playAct(lesson, index, {
+    seed: 7,
+    students: 12,
+    isBrief: true,
+    from: longestNamedCities,
+    look,
+  });
   if (!played.ok) throw new Error(`${id} ${index + 1}: ${played.error}`);
   if (last === null) throw new Error("nothing was shown");
   moments.set("the result", labOf(lesson, withResult(last[0], played.value.report), last[1]));
@@ -52,7 +58,7 @@ function withResult(state: LessonState, { act, result }: ActReport): LessonState
 }
 
 /** A key that changes with the layout but not with the metrics. */
-function stateOf({ run }: LessonState, { view, sites, sides, outage, faults }: PodPicture): string {
+function layoutKeyOf({ run }: LessonState, { view, sites, sides, outage, faults }: PodSnapshot): string {
   return JSON.stringify([
     ...[run?.step, view.primary, outage && outage.firstOkMs === null],
     ...[sites.map(({ role, status }) => [role, status]), faults.sites.map(({ site }) => site)],
@@ -60,28 +66,31 @@ function stateOf({ run }: LessonState, { view, sites, sides, outage, faults }: P
   ]);
 }
 
-function labOf(lesson: Lesson, state: LessonState, pod: PodPicture): LabPicture {
+function labOf(lesson: Lesson, state: LessonState, pod: PodSnapshot): LabSnapshot {
   const { run } = state;
   const act = lesson.acts[run?.index ?? -1];
   // Spread the predictions across all answers.
   const answers = Object.fromEntries(
-    longest.map(({ id }, i) => [id, i % Math.max(1, act?.predict?.answers.length ?? 1)]),
+    longestNamedCities.map(({ id }, i) => [id, i % Math.max(1, act?.predict?.answers.length ?? 1)]),
   );
-  const told = { ...state, answers: act === undefined ? {} : { [act.id]: answers } };
+  const withAnswers = { ...state, answers: act === undefined ? {} : { [act.id]: answers } };
   return {
     ...{ code: "VEMGCC" as LabCode, title: "", phase: "open", locked: false, frozen: false },
     ...{ expiresAt: "2030-01-01T00:00:00Z", pods: [pod] },
-    cities: longest.map((city) => cityPicture(city, state)),
-    lesson: lessonPicture(lesson, told, { podBeganMs: 0, progress: null }),
-    teacher: { ...teacherPicture(lesson, told), quiet: longest.slice(0, 2).map(({ id }) => id) },
+    cities: longestNamedCities.map((city) => citySnapshot(city, state)),
+    lesson: lessonSnapshot(lesson, withAnswers, { podBeganMs: 0, progress: null }),
+    teacher: {
+      ...teacherSnapshot(lesson, withAnswers),
+      quiet: longestNamedCities.slice(0, 2).map(({ id }) => id),
+    },
   };
 }
 
-function cityPicture({ id, city, lat, lon }: City, { run }: LessonState): CityPicture {
-  const customer = run?.formation.customers.find(({ site }) => site === id);
+function citySnapshot({ id, city, lat, lon }: City, { run }: LessonState): CitySnapshot {
+  const client = run?.formation.customers.find(({ site }) => site === id);
   return {
     ...{ site: id as SiteId, city, lat, lon, isHere: true, isBot: false, joinedMs: 0 },
-    part: customer === undefined ? "site" : "customer",
-    servedBy: customer?.servedBy ?? null,
+    part: client === undefined ? "site" : "customer",
+    servedBy: client?.servedBy ?? null,
   };
 }

@@ -1,13 +1,13 @@
 import type { ReactNode } from "react";
 import { ScreenView } from "@/app/_screen/screen-view";
-import { SeatNow } from "@/app/_seat/seat-now";
+import { CurrentScene } from "@/app/_seat/seat-now";
 import { namesOfClass } from "@/app/_site/names";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { Console } from "./console-states";
 import { acts, type Moment, momentsOf } from "./lesson-moments";
-import { customerSeat, siteSeat, stillSeat } from "./seat-fixtures";
+import { aClientSeat, siteSeat, stubSeat } from "./seat-fixtures";
 
 /** The projector, the console or a city's seat. */
 export type PageOf = "screen" | "console" | SiteId;
@@ -23,8 +23,8 @@ export function play(index: number): { readonly name: string; readonly students:
   moments = act === undefined ? [] : momentsOf(act);
   return moments.map(({ name, lab: { pods, cities } }) => {
     const sites = pods[0]?.sites.map(({ id }) => id) ?? [];
-    const customer = cities.find(({ part }) => part === "customer")?.site;
-    return { name, students: [sites[0], customer ?? sites.at(-1)].flatMap((id) => id ?? []) };
+    const client = cities.find(({ part }) => part === "customer")?.site;
+    return { name, students: [sites[0], client ?? sites.at(-1)].flatMap((id) => id ?? []) };
   });
 }
 
@@ -35,19 +35,24 @@ export function drawMoment(n: number, of: PageOf): ReactNode {
   if (of === "screen") return <ScreenView lab={lab} server="connected" origin="http://lab.example.edu" />;
   if (of === "console") return <Console lab={lab} />;
   return (
-    <SeatNow seat={stillSeat} view={seatIn(lab, of)} nameOf={namesOfClass(lab)} onDetails={() => undefined} />
+    <CurrentScene
+      seat={stubSeat}
+      view={seatIn(lab, of)}
+      nameOf={namesOfClass(lab)}
+      onDetails={() => undefined}
+    />
   );
 }
 
 /** The wrong answer with the longest explanation, or null before the result is revealed. */
-function wrongest({ lesson }: LabPicture): number | null {
+function longestExplainedAnswer({ lesson }: LabSnapshot): number | null {
   const { whyNot = [] } = lesson?.acts[lesson.act?.index ?? -1] ?? {};
-  const most = Math.max(0, ...whyNot.map((why) => why.length));
-  return most === 0 ? null : whyNot.findIndex((why) => why.length === most);
+  const maxLength = Math.max(0, ...whyNot.map((why) => why.length));
+  return maxLength === 0 ? null : whyNot.findIndex((why) => why.length === maxLength);
 }
 
 /** A city's seat with no operations yet. */
-function seatIn(lab: LabPicture, city: SiteId): RunningSeat {
+function seatIn(lab: LabSnapshot, city: SiteId): RunningSeat {
   const now = lab.lesson?.act;
   const side = lab.pods[0]?.sides.find(({ cities }) => cities.includes(city)) ?? null;
   const act =
@@ -55,11 +60,11 @@ function seatIn(lab: LabPicture, city: SiteId): RunningSeat {
       ? null
       : {
           ...{ id: now.id, step: now.step, task: now.task, question: now.question, side },
-          ...{ isForming: now.isForming, answer: wrongest(lab), tried: null },
+          ...{ isForming: now.isForming, answer: longestExplainedAnswer(lab), tried: null },
           prompt: null,
         };
   const own = lab.pods[0]?.sites.find(({ id }) => id === city);
-  if (own === undefined) return customerSeat(city, lab, { act });
+  if (own === undefined) return aClientSeat(city, lab, { act });
   const { role, status, cannotWrite } = own;
   const engine = { role, keys: {}, cannotWrite };
   return siteSeat(city, lab, { act, engine, ...(status === "dead" && { state: "crashed" }) });

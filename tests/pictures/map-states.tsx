@@ -15,20 +15,21 @@ function cityOf(id: string, more: Partial<MapCity> = {}): MapCity {
 
 const north = ["montreal", "helsinki", "istanbul", "almaty", "beijing", "tokyo"];
 const south = ["lima", "sao-paulo", "lagos", "nairobi", "singapore", "sydney"];
-const leads = (id: string, name: string) => cityOf(id, { state: "primary", label: `${name} (primary)` });
-const copies = (from: readonly string[], to: string): MapLink[] =>
+const primaryCity = (id: string, name: string) =>
+  cityOf(id, { state: "primary", label: `${name} (primary)` });
+const replicationLinks = (from: readonly string[], to: string): MapLink[] =>
   from.map((id) => ({ from: id, to, look: "copies" }));
-const torn = [
+const partitioned = [
   ...[...north, ...south].map((id) => cityOf(id)),
-  leads("london", "London"),
-  leads("mumbai", "Mumbai"),
+  primaryCity("london", "London"),
+  primaryCity("mumbai", "Mumbai"),
 ];
 const halves: MapSide[] = [
   { name: "North", cities: [...north, "london"], canWrite: true, figure: { value: "14", unit: "votes" } },
   { name: "South", cities: [...south, "mumbai"], canWrite: true, figure: { value: "9", unit: "votes" } },
 ];
 
-function Wall(props: Parameters<typeof WorldMap>[0]) {
+function ProjectorMap(props: Parameters<typeof WorldMap>[0]) {
   return (
     <div className="stage h-dvh text-wall-words">
       <WorldMap room={room} {...props} />
@@ -37,7 +38,7 @@ function Wall(props: Parameters<typeof WorldMap>[0]) {
 }
 
 /** The console's map: cities and links are buttons, and a line can be drawn through it. */
-function Instrument() {
+function ConsoleMap() {
   const [cut, setCut] = useState<CutLine | null>({
     line: [
       { x: 0.05, y: 0.45 },
@@ -50,8 +51,8 @@ function Instrument() {
   return (
     <main className="h-dvh text-[0.9375rem]">
       <WorldMap
-        cities={[...[...north, ...south].map((id) => cityOf(id)), leads("london", "London")]}
-        links={copies([...north, ...south], "london")}
+        cities={[...[...north, ...south].map((id) => cityOf(id)), primaryCity("london", "London")]}
+        links={replicationLinks([...north, ...south], "london")}
         mark={0.69}
         cut={cut}
         onCut={setCut}
@@ -69,7 +70,11 @@ export const mapStates: readonly PageState[] = [
     name: "map-rift",
     on: ["wall", "laptop", "phone"],
     draw: () => (
-      <Wall cities={torn} links={[...copies(north, "london"), ...copies(south, "mumbai")]} sides={halves} />
+      <ProjectorMap
+        cities={partitioned}
+        links={[...replicationLinks(north, "london"), ...replicationLinks(south, "mumbai")]}
+        sides={halves}
+      />
     ),
   },
   {
@@ -79,12 +84,12 @@ export const mapStates: readonly PageState[] = [
       const east = ["jakarta", "tokyo", "cape-town"];
       const rest = ["sydney", "honolulu", "oregon", "virginia", "lima", "sao-paulo", "lagos"];
       return (
-        <Wall
+        <ProjectorMap
           cities={[
             ...[...east, ...rest].map((id) => cityOf(id)),
-            ...[leads("frankfurt", "Frankfurt"), leads("mumbai", "Mumbai")],
+            ...[primaryCity("frankfurt", "Frankfurt"), primaryCity("mumbai", "Mumbai")],
           ]}
-          links={[...copies(east, "mumbai"), ...copies(rest, "frankfurt")]}
+          links={[...replicationLinks(east, "mumbai"), ...replicationLinks(rest, "frankfurt")]}
           sides={[
             {
               name: "The rest",
@@ -107,9 +112,9 @@ export const mapStates: readonly PageState[] = [
     name: "map-rift-dark-half",
     on: ["wall"],
     draw: () => (
-      <Wall
-        cities={torn.map((city) => (city.id === "london" ? cityOf("london") : city))}
-        links={copies(south, "mumbai")}
+      <ProjectorMap
+        cities={partitioned.map((city) => (city.id === "london" ? cityOf("london") : city))}
+        links={replicationLinks(south, "mumbai")}
         sides={halves.map((side) => ({ ...side, canWrite: side.name === "South" }))}
       />
     ),
@@ -118,8 +123,8 @@ export const mapStates: readonly PageState[] = [
     name: "map-three-sides",
     on: ["wall"],
     draw: () => (
-      <Wall
-        cities={torn}
+      <ProjectorMap
+        cities={partitioned}
         links={[]}
         sides={[
           {
@@ -147,7 +152,7 @@ export const mapStates: readonly PageState[] = [
   {
     name: "map-cut-line",
     on: ["laptop"],
-    draw: () => <Instrument />,
+    draw: () => <ConsoleMap />,
   },
   {
     name: "map-forty",
@@ -156,9 +161,9 @@ export const mapStates: readonly PageState[] = [
       const all = cities.slice(0, 40).map(({ id }) => id as string);
       const rest = all.filter((id) => id !== "frankfurt");
       return (
-        <Wall
-          cities={[...rest.map((id) => cityOf(id)), leads("frankfurt", "Frankfurt")]}
-          links={copies(rest, "frankfurt")}
+        <ProjectorMap
+          cities={[...rest.map((id) => cityOf(id)), primaryCity("frankfurt", "Frankfurt")]}
+          links={replicationLinks(rest, "frankfurt")}
         />
       );
     },

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { ReportSheet } from "@/app/_report/report-sheet";
 import { ScreenView } from "@/app/_screen/screen-view";
-import type { ActPicture, LessonPicture } from "@/lib/protocol/lab/lesson";
-import { aLab, aLesson, aPod, aResult, aSite, fourteen } from "./a-lab";
+import type { ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import { aLab, aLesson, aPod, aResult, aSite, fourteenSites } from "./a-lab";
 import { aReport } from "./report-states";
 import { site } from "./seat-fixtures";
 import { takeawayActs } from "./takeaway-states";
@@ -23,7 +23,7 @@ const failover = aResult({
   downMs: 4200,
   phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 },
   lostWrites: 14,
-  lostBy: fourteen.map((site) => ({ site, count: 1 })),
+  lostBy: fourteenSites.map((site) => ({ site, count: 1 })),
   cause: "Mumbai had not replicated them",
   truth: 1,
 });
@@ -38,8 +38,8 @@ export function pagesWith(texts: TeacherTexts): Readonly<Record<string, ReactNod
     whyNot: [whyNot, "", whyNot, whyNot],
     takeaway: { term: texts.term, text: texts.definition },
   };
-  const pods = [aPod(fourteen.map((id, i) => aSite(id, { role: i === 0 ? "primary" : "replica" })))];
-  const screen = (lesson: LessonPicture) => (
+  const pods = [aPod(fourteenSites.map((id, i) => aSite(id, { role: i === 0 ? "primary" : "replica" })))];
+  const screen = (lesson: LessonSnapshot) => (
     <ScreenView
       lab={aLab({ title: name, lesson: { ...lesson, name }, pods })}
       server="connected"
@@ -47,7 +47,7 @@ export function pagesWith(texts: TeacherTexts): Readonly<Record<string, ReactNod
     />
   );
   const task = { do: "vote", ask: texts.task, key: "votes", by: "route" } as const;
-  const during = (now: Parameters<typeof aLesson>[1], act: Partial<ActPicture> = {}) =>
+  const during = (now: Parameters<typeof aLesson>[1], act: Partial<ActSnapshot> = {}) =>
     screen(aLesson(0, { step: "explain", question, task, ...now }, [{ ...written, ...act }]));
   const takeaway = (kind: string) => during({ showsTakeaway: true }, { ...takeawayActs[kind], ...written });
   const acts = aReport.acts.map((act) => ({ ...act, ...written, question, system: "PostgreSQL" }));
@@ -69,7 +69,7 @@ export function pagesWith(texts: TeacherTexts): Readonly<Record<string, ReactNod
       <ReportSheet
         report={{ ...aReport, title: "", lesson: name, acts }}
         mine={site("tokyo")}
-        onMine={() => undefined}
+        onSelectCity={() => undefined}
         actions={null}
       />
     ),

@@ -1,15 +1,15 @@
-import { Checked } from "@/app/_check/room-check";
+import { RoomCheckResult } from "@/app/_check/room-check";
 import { Button } from "@/app/_kit/button";
 import { ReportSheet } from "@/app/_report/report-sheet";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { LabCode } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult, Takeaway } from "@/lib/protocol/lab/lesson";
-import type { PathFound, Room } from "@/lib/protocol/lab/room-check";
+import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 import { lab, pod, site } from "./seat-fixtures";
 import type { PageState } from "./state";
 
-const calm: ActResult = {
+const baseResult: ActResult = {
   ...{
     downMs: 0,
     phases: null,
@@ -29,14 +29,14 @@ const takeaways: Readonly<Record<string, Takeaway>> = {
   "same-with-a-crdt": takeawayFor("crdt"),
 };
 
-function played(
+function finishedAct(
   id: string,
   title: string,
   system: string,
-  said: readonly [string, number[]],
+  predictions: readonly [string, number[]],
   result: Partial<ActResult>,
 ) {
-  const [most, expected] = said;
+  const [topAnswer, expected] = predictions;
   return {
     ...{
       id,
@@ -47,10 +47,10 @@ function played(
       asks: null,
       shows: result.merges ? ("merge" as const) : ("failover" as const),
       expected,
-      result: { ...calm, ...result },
+      result: { ...baseResult, ...result },
     },
     takeaway: takeaways[id],
-    question: { ask: title, answers: [most, "the truth", "something else"] },
+    question: { ask: title, answers: [topAnswer, "the truth", "something else"] },
     whyNot: ["The last votes were on the leader’s disk only.", "", "The other cities go on without it."],
   };
 }
@@ -63,26 +63,38 @@ export const aReport: ClassReport = {
   ...{ code: "K7QF3M" as LabCode, title: "Databases, week 6", lesson: "Active-passive or active-active?" },
   ...{ beganAt: "2026-12-17T09:00:00Z", expiresAt: "2026-12-20T09:00:00Z", students: 14, bots: 0 },
   acts: [
-    played("one-server", "One server", "Single server, no replica", ["it comes back by itself", [9, 5, 0]], {
-      ...{ downMs: 21_000, worstMs: 21_400 },
-    }),
-    played("leader-dies", "The leader dies", "PostgreSQL, asynchronous", ["all votes survive", [10, 4, 0]], {
-      ...{
-        downMs: 4_200,
-        worstMs: 12_200,
-        phases,
-        lostWrites: 3,
-        staleReads: 5,
-        cause: "Mumbai had not replicated them yet.",
+    finishedAct(
+      "one-server",
+      "One server",
+      "Single server, no replica",
+      ["it comes back by itself", [9, 5, 0]],
+      {
+        ...{ downMs: 21_000, worstMs: 21_400 },
       },
-      lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
-    }),
-    played("copy-first", "Copy first", "PostgreSQL, synchronous", ["a few are lost", [8, 6, 0]], {
+    ),
+    finishedAct(
+      "leader-dies",
+      "The leader dies",
+      "PostgreSQL, asynchronous",
+      ["all votes survive", [10, 4, 0]],
+      {
+        ...{
+          downMs: 4_200,
+          worstMs: 12_200,
+          phases,
+          lostWrites: 3,
+          staleReads: 5,
+          cause: "Mumbai had not replicated them yet.",
+        },
+        lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
+      },
+    ),
+    finishedAct("copy-first", "Copy first", "PostgreSQL, synchronous", ["a few are lost", [8, 6, 0]], {
       ...{ downMs: 4_600, worstMs: 16_800 },
       phases,
       staleReads: 2,
     }),
-    played(
+    finishedAct(
       "room-splits",
       "The room splits",
       "Active-active, last-write-wins",
@@ -108,16 +120,22 @@ export const aReport: ClassReport = {
         },
       },
     ),
-    played("same-with-a-crdt", "The same, with a CRDT", "Active-active, CRDT", ["half lost", [9, 5, 0]], {
-      staleReads: 11,
-      merges: {
-        ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },
-        bySide: [
-          { name: "North", cast: 14, kept: 14 },
-          { name: "South", cast: 9, kept: 9 },
-        ],
+    finishedAct(
+      "same-with-a-crdt",
+      "The same, with a CRDT",
+      "Active-active, CRDT",
+      ["half lost", [9, 5, 0]],
+      {
+        staleReads: 11,
+        merges: {
+          ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },
+          bySide: [
+            { name: "North", cast: 14, kept: 14 },
+            { name: "South", cast: 9, kept: 9 },
+          ],
+        },
       },
-    }),
+    ),
   ],
   cities: lab([pod("postgres-async", "mumbai")]).cities.map(({ site: id, city, lat, lon }) => ({
     ...{ site: id, city, lat, lon, isBot: false },
@@ -130,7 +148,7 @@ export const aReport: ClassReport = {
 
 const ids = ["laptop00", "phone001", "phone002"];
 
-function room(count: number, path: Omit<PathFound, "to">): Room {
+function room(count: number, path: Omit<PathMeasurement, "to">): Room {
   const here = ids.slice(0, count);
   return {
     ...{ me: "laptop00", origins: ["http://192.168.1.20:3000"], iceServers: [] },
@@ -144,11 +162,11 @@ function room(count: number, path: Omit<PathFound, "to">): Room {
   };
 }
 
-const both = ["phone", "laptop"] as const;
-const check = (name: string, its: Room): PageState => ({
+const phoneAndLaptop = ["phone", "laptop"] as const;
+const check = (name: string, roomState: Room): PageState => ({
   name: `check-${name}`,
-  on: both,
-  draw: () => <Checked room={its} />,
+  on: phoneAndLaptop,
+  draw: () => <RoomCheckResult room={roomState} />,
 });
 
 /** The room check and the class report. */
@@ -158,12 +176,12 @@ export const reportStates: readonly PageState[] = [
   check("open", room(3, { direct: "open", directMs: 4, labMs: 24 })),
   {
     name: "report",
-    on: both,
+    on: phoneAndLaptop,
     draw: () => (
       <ReportSheet
         report={aReport}
         mine={site("tokyo")}
-        onMine={() => undefined}
+        onSelectCity={() => undefined}
         actions={
           <div className="flex gap-2">
             <Button tone="main">Watch the replay</Button>

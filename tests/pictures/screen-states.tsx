@@ -1,16 +1,16 @@
 import { useEffect, useState } from "react";
 import { ScreenView } from "@/app/_screen/screen-view";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LabPicture } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot } from "@/lib/protocol/lab/picture";
 import { cities } from "@/lib/scenario/cities";
 import type { HandStep } from "../../lib/protocol/lab/lesson";
-import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite, fourteen } from "./a-lab";
+import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./a-lab";
 import type { PageState } from "./state";
 
 const north = ["london", "helsinki", "istanbul", "almaty", "beijing", "tokyo", "montreal"] as SiteId[];
-const south = fourteen.filter((id) => !north.includes(id));
-const leader = aSite("mumbai" as SiteId, { role: "primary" });
-const copies = fourteen.slice(1).map((id) => aSite(id));
+const south = fourteenSites.filter((id) => !north.includes(id));
+const primarySite = aSite("mumbai" as SiteId, { role: "primary" });
+const replicas = fourteenSites.slice(1).map((id) => aSite(id));
 
 const question = {
   ask: "Will every saved vote still be there?",
@@ -63,10 +63,14 @@ const oneSide = aResult({
   ],
 });
 
-function torn(one: Parameters<typeof aSide>[2], other: Parameters<typeof aSide>[2], preset?: string) {
+function partitionedPod(
+  one: Parameters<typeof aSide>[2],
+  other: Parameters<typeof aSide>[2],
+  preset?: string,
+) {
   const leaders = [one?.leaders ?? north.slice(0, 1), other?.leaders ?? south.slice(0, 1)].flat();
   return aPod(
-    fourteen.map((id) =>
+    fourteenSites.map((id) =>
       aSite(id, { role: leaders.includes(id) ? "primary" : "replica", status: "partitioned" }),
     ),
     { sides: [aSide("North", north, one), aSide("South", south, other)], cutSinceMs: 22_000 },
@@ -95,17 +99,17 @@ const cutOff = aPod(
 );
 
 /** Under consensus, five sites are voters and the rest are learners. */
-const agreed = aPod([leader, ...copies], {}, "etcd-raft");
-const { cluster } = agreed.view;
-const fiveDecide = {
-  ...agreed,
-  view: { ...agreed.view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 5 } } },
+const raftPod = aPod([primarySite, ...replicas], {}, "etcd-raft");
+const { cluster } = raftPod.view;
+const fiveVoters = {
+  ...raftPod,
+  view: { ...raftPod.view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 5 } } },
 };
 
 const fullClass = cities.slice(0, 40).map(({ id }) => id);
 
 /** A class of forty, of which `count` are prompted for a hands-on step. A third have done it. */
-function asking(verb: HandStep["do"], count: number): LabPicture {
+function handsOnLab(verb: HandStep["do"], count: number): LabSnapshot {
   const byHand = {
     do: verb,
     sites: fullClass.slice(-count),
@@ -124,7 +128,7 @@ function asking(verb: HandStep["do"], count: number): LabPicture {
   });
 }
 
-const alones = north.map((name) => ({ name, cast: 2, kept: 0 }));
+const isolatedSides = north.map((name) => ({ name, cast: 2, kept: 0 }));
 const manySides = aResult({
   ...merge,
   missing: ["lima" as SiteId],
@@ -132,29 +136,29 @@ const manySides = aResult({
     cast: 23,
     lww: 9,
     crdt: 23,
-    siblings: [9, ...alones.map(({ cast }) => cast)],
-    bySide: [{ name: "The rest", cast: 9, kept: 9 }, ...alones],
+    siblings: [9, ...isolatedSides.map(({ cast }) => cast)],
+    bySide: [{ name: "The rest", cast: 9, kept: 9 }, ...isolatedSides],
   },
 });
 
-const labs: Readonly<Record<string, LabPicture>> = {
+const labs: Readonly<Record<string, LabSnapshot>> = {
   "screen-lobby": aLab({
-    cities: fourteen.map((id) => aCity(id, { part: "waiting", joinedMs: id === "nairobi" ? 9 : 0 })),
+    cities: fourteenSites.map((id) => aCity(id, { part: "waiting", joinedMs: id === "nairobi" ? 9 : 0 })),
     lesson: aLesson(null),
   }),
   "screen-long-title": aLab({
     title: "Hochverfügbarkeitsarchitekturgrundlagenpraktikumswiederholungsveranstaltung2026W",
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-lobby-empty": aLab({ cities: [], lesson: aLesson(null) }),
   "screen-predict": aLab({
     lesson: aLesson(1, { step: "predict", question, answered: 9 }),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-outage": aLab({
     lesson: aLesson(1),
     pods: [
-      aPod([{ ...leader, status: "dead" }, ...copies], {
+      aPod([{ ...primarySite, status: "dead" }, ...replicas], {
         ...{ outage: { lastOkMs: 56_600, firstOkMs: 60_000, failed: 9 }, nowMs: 60_000 },
         waitingFor: "Noticed after 3.1 s. Choosing a new leader.",
       }),
@@ -162,7 +166,7 @@ const labs: Readonly<Record<string, LabPicture>> = {
   }),
   "screen-customers": aLab({
     lesson: aLesson(0),
-    cities: fourteen.map((id) =>
+    cities: fourteenSites.map((id) =>
       id === "lagos" ? aCity(id) : aCity(id, { part: "customer", servedBy: "lagos" as SiteId }),
     ),
     pods: [
@@ -171,38 +175,41 @@ const labs: Readonly<Record<string, LabPicture>> = {
       }),
     ],
   }),
-  "screen-rift": aLab({ lesson: aLesson(3), pods: [torn({ saved: 14 }, { saved: 9 })] }),
+  "screen-rift": aLab({ lesson: aLesson(3), pods: [partitionedPod({ saved: 14 }, { saved: 9 })] }),
   "screen-rift-no-leader": aLab({
     lesson: aLesson(5),
-    pods: [torn({ leaders: [], canWrite: false, why: "2 of the 5 voters" }, { saved: 9 })],
+    pods: [partitionedPod({ leaders: [], canWrite: false, why: "2 of the 5 voters" }, { saved: 9 })],
   }),
   "screen-rift-all-lead": aLab({
     lesson: aLesson(4),
-    pods: [torn({ leaders: north, saved: 14 }, { leaders: south, saved: 9 }, "yjs")],
+    pods: [partitionedPod({ leaders: north, saved: 14 }, { leaders: south, saved: 9 }, "yjs")],
   }),
   "screen-rift-leader-alone": aLab({
     lesson: aLesson(1),
     cities: rehearsing.map((id) => aCity(id)),
     pods: [cutOff],
   }),
-  "screen-hands-on": asking("isolate", 8),
-  "screen-hands-on-twenty": asking("heal", 20),
-  "screen-hands-on-forty": asking("heal", 40),
+  "screen-hands-on": handsOnLab("isolate", 8),
+  "screen-hands-on-twenty": handsOnLab("heal", 20),
+  "screen-hands-on-forty": handsOnLab("heal", 40),
   "screen-hands-on-unreachable": aLab({
     lesson: aLesson(1),
     pods: [
-      aPod([leader, ...copies.map((site, i) => (i < 2 ? aSite(site.id, { isUnreachable: true }) : site))]),
+      aPod([
+        primarySite,
+        ...replicas.map((site, i) => (i < 2 ? aSite(site.id, { isUnreachable: true }) : site)),
+      ]),
     ],
   }),
   "screen-hands-on-provisional": aLab({
     lesson: aLesson(3, { step: "explain" }, [...results.slice(0, 3), { result: manySides }]),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-rift-many-sides": aLab({
     lesson: aLesson(3),
     pods: [
       aPod(
-        fourteen.map((id) => aSite(id, { role: "primary" })),
+        fourteenSites.map((id) => aSite(id, { role: "primary" })),
         {
           sides: [aSide("The rest", north, { leaders: north }), ...south.map((id) => aSide(id, [id]))],
           cutSinceMs: 22_000,
@@ -211,17 +218,17 @@ const labs: Readonly<Record<string, LabPicture>> = {
       ),
     ],
   }),
-  "screen-calm": aLab({ lesson: aLesson(1), pods: [aPod([leader, ...copies])] }),
-  "screen-learners": aLab({ lesson: aLesson(5), pods: [fiveDecide] }),
+  "screen-calm": aLab({ lesson: aLesson(1), pods: [aPod([primarySite, ...replicas])] }),
+  "screen-learners": aLab({ lesson: aLesson(5), pods: [fiveVoters] }),
   "screen-failover-result": aLab({
     lesson: aLesson(1, { step: "explain", question }, results.slice(0, 2)),
     pods: [
-      aPod([aSite("london" as SiteId, { role: "primary" }), ...copies.filter(({ id }) => id !== "london")]),
+      aPod([aSite("london" as SiteId, { role: "primary" }), ...replicas.filter(({ id }) => id !== "london")]),
     ],
   }),
   "screen-failover-unanswered": aLab({
     lesson: aLesson(1, { step: "explain", question }, [{}, { ...results[1], expected: [0, 0, 0] }]),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-failover-nothing-lost": aLab({
     lesson: aLesson(2, { step: "explain", question }, [
@@ -235,40 +242,40 @@ const labs: Readonly<Record<string, LabPicture>> = {
         ...{ expected: [3, 9, 2], whyNot: ["", "The leader copies first, and then says “saved”."] },
       },
     ]),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-failover-restarted": aLab({
     lesson: aLesson(0, { step: "explain", question }, [
       { result: aResult({ downMs: 15_900, truth: 1 }), expected: [8, 4, 2] },
     ]),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-stopped-early": aLab({
     lesson: aLesson(0, { step: "explain", question }, [
       { result: aResult({ downMs: 2100, truth: null, isTooShort: true }) },
     ]),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-clock-result": aLab({
     lesson: aLesson(3, { step: "explain", question }, [
       ...results.slice(0, 3),
       { asks: "lostShare", shows: "failover", expected: [8, 4, 2], result: fastClock },
     ]),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-majority-result": aLab({
     lesson: aLesson(5, { step: "explain", question }, [
       ...results,
       { asks: "sidesThatSaved", shows: "failover", expected: [8, 4, 2], result: oneSide },
     ]),
-    pods: [fiveDecide],
+    pods: [fiveVoters],
   }),
   "screen-quorum-result": aLab({
     lesson: aLesson(5, { step: "explain", question }, [
       ...results,
       { asks: "answeredWithin1sShare", shows: "failover", expected: [8, 4, 2], result: threeOfFive },
     ]),
-    pods: [aPod(copies.slice(0, 5), {}, "cassandra-one")].map(({ view, ...pod }) => ({
+    pods: [aPod(replicas.slice(0, 5), {}, "cassandra-one")].map(({ view, ...pod }) => ({
       ...pod,
       view: { ...view, cluster: { ...view.cluster, quorum: { ...view.cluster.quorum, n: 5, r: 3, w: 3 } } },
     })),
@@ -301,7 +308,7 @@ const labs: Readonly<Record<string, LabPicture>> = {
         }),
       },
     ]),
-    pods: [aPod([leader, ...copies])],
+    pods: [aPod([primarySite, ...replicas])],
   }),
   "screen-systems": aLab({ lesson: aLesson(4, { step: "explain" }, results) }),
   "screen-last": aLab({
@@ -310,13 +317,13 @@ const labs: Readonly<Record<string, LabPicture>> = {
   "screen-no-lesson": aLab({
     title: "Databases, week 6",
     cities: [],
-    pods: [aPod([leader, ...copies.slice(0, 2)])],
+    pods: [aPod([primarySite, ...replicas.slice(0, 2)])],
   }),
   "screen-two-pods": aLab({
     cities: [],
     pods: [
-      aPod([leader, ...copies.slice(0, 4)]),
-      { ...torn({ saved: 14 }, { saved: 9 }), id: "pod-2" as never },
+      aPod([primarySite, ...replicas.slice(0, 4)]),
+      { ...partitionedPod({ saved: 14 }, { saved: 9 }), id: "pod-2" as never },
     ],
   }),
 };
@@ -327,7 +334,7 @@ const forty = [...cities.slice(0, 40)].sort((a, b) => b.lat - a.lat).map(({ id }
 const halves = [forty.slice(0, 20), forty.slice(20)] as const;
 
 /** The n-th snapshot (five per second) of forty cities at 300 votes per second, alternately partitioned and healed. */
-function busyLab(n: number): LabPicture {
+function busyLab(n: number): LabSnapshot {
   const isCut = n % 50 >= 25;
   const saved = 30 * (n % 25);
   const pod = aPod(

@@ -1,15 +1,15 @@
 import type { EngineSnapshot } from "@/lib/engine/types";
 import { noFaults } from "@/lib/protocol/faults";
 import type { LabCode, OpId, PodId, SiteId } from "@/lib/protocol/ids";
-import type { ActPicture, ActTask, LessonPicture, SidePicture } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { ActSnapshot, ActTask, LessonSnapshot, SideSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import type { LossReason, LostWrite } from "@/lib/protocol/lab/seat";
-import type { SeatPicture } from "@/lib/protocol/lab/seat-picture";
+import type { SeatSnapshot } from "@/lib/protocol/lab/seat-picture";
 import type { Operation } from "@/lib/protocol/operation";
 import type { View } from "@/lib/protocol/view";
 import { cities } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
-import type { CustomerSeat, OpLine, Seat, SeatAct, SiteSeat, WaitingSeat } from "@/lib/session/view-model";
+import type { ClientSeat, OpLine, Seat, SeatAct, SiteSeat, WaitingSeat } from "@/lib/session/view-model";
 
 export const site = (id: string) => id as SiteId;
 
@@ -43,7 +43,7 @@ export function viewOf(preset: string, primary: string | null): View {
   };
 }
 
-export function sides(south_: Partial<SidePicture> = {}): SidePicture[] {
+export function sides(south_: Partial<SideSnapshot> = {}): SideSnapshot[] {
   const side = { canWrite: true, why: null, saved: 14 };
   return [
     { ...side, name: "North", cities: north, leaders: north.slice(0, 1) },
@@ -51,7 +51,11 @@ export function sides(south_: Partial<SidePicture> = {}): SidePicture[] {
   ];
 }
 
-export function pod(preset: string, primary: string | null, more: Partial<PodPicture> = {}): PodPicture {
+export function pod(
+  preset: string,
+  primary: string | null,
+  overrides: Partial<PodSnapshot> = {},
+): PodSnapshot {
   return {
     ...{ id: "pod-1" as PodId, preset, view: viewOf(preset, primary), links: [], faults: noFaults },
     sites: everybody.map((id) => ({
@@ -66,11 +70,11 @@ export function pod(preset: string, primary: string | null, more: Partial<PodPic
       ...{ silentConflicts: 0, failovers: 0, availabilityPct: null },
     },
     ...{ cutSinceMs: null, nowMs: 60_000 },
-    ...more,
+    ...overrides,
   };
 }
 
-export function lab(pods: readonly PodPicture[], lesson: Partial<LessonPicture> = {}): LabPicture {
+export function lab(pods: readonly PodSnapshot[], lesson: Partial<LessonSnapshot> = {}): LabSnapshot {
   return {
     ...{ code: "K7QF3M" as LabCode, title: "Databases, week 6", phase: "", locked: false, frozen: false },
     expiresAt: "2026-12-20T12:00:00Z",
@@ -113,7 +117,7 @@ export function lost(n: number, why: LossReason, what: Operation = aVote): LostW
   return { op: id, what, savedBy: site("mumbai"), savedAtMs: 7_000, lostAtMs: 20_000, why };
 }
 
-export function act(more: Partial<SeatAct> = {}): SeatAct {
+export function act(overrides: Partial<SeatAct> = {}): SeatAct {
   return {
     id: "a",
     step: "see",
@@ -123,12 +127,12 @@ export function act(more: Partial<SeatAct> = {}): SeatAct {
     ...{ answer: null, tried: null },
     side: null,
     prompt: null,
-    ...more,
+    ...overrides,
   };
 }
 
 /** A lab whose teacher has moved on to this act's takeaway. */
-export function showingTakeaway(finished: ActPicture): SeatPicture {
+export function showingTakeaway(finished: ActSnapshot): SeatSnapshot {
   const current = {
     id: finished.id,
     step: "explain",
@@ -143,12 +147,12 @@ export function showingTakeaway(finished: ActPicture): SeatPicture {
   };
 }
 
-function engineOf(id: SiteId, picture: PodPicture): EngineSnapshot {
-  const leads = picture.view.primary === id || picture.view.primary === null;
+function engineOf(id: SiteId, picture: PodSnapshot): EngineSnapshot {
+  const isPrimary = picture.view.primary === id || picture.view.primary === null;
   return {
     ...{
       site: id,
-      role: leads ? "primary" : "replica",
+      role: isPrimary ? "primary" : "replica",
       epoch: 3,
       view: picture.view,
       primary: picture.view.primary,
@@ -158,7 +162,7 @@ function engineOf(id: SiteId, picture: PodPicture): EngineSnapshot {
       { epoch: 2, by: site("london"), beginLsn: 900 },
       { epoch: 3, by: site("mumbai"), beginLsn: 1196 },
     ],
-    ...{ lagOps: leads ? 0 : 2, leaseUntilMono: null, syncSet: [], merges: {}, receipts: [], seen: {} },
+    ...{ lagOps: isPrimary ? 0 : 2, leaseUntilMono: null, syncSet: [], merges: {}, receipts: [], seen: {} },
     keys: {
       pizza: { value: 23, type: "counter", version: "nairobi.1:12" },
       "seat-12": { value: "lima", type: "value", version: "lima.1:3" },
@@ -177,7 +181,7 @@ function engineOf(id: SiteId, picture: PodPicture): EngineSnapshot {
   };
 }
 
-function factsOf(id: SiteId, picture: LabPicture) {
+function factsOf(id: SiteId, picture: LabSnapshot) {
   const { code, title, frozen, locked } = picture;
   return {
     ...{
@@ -211,7 +215,7 @@ function factsOf(id: SiteId, picture: LabPicture) {
 type Change = Omit<Partial<SiteSeat>, "engine"> & { readonly engine?: Partial<EngineSnapshot> };
 
 /** A seat that runs this city's site in the snapshot's first pod. */
-export function siteSeat(id: string, picture: LabPicture, { engine, ...more }: Change = {}): SiteSeat {
+export function siteSeat(id: string, picture: LabSnapshot, { engine, ...overrides }: Change = {}): SiteSeat {
   const [first] = picture.pods;
   if (first === undefined) throw new Error("no pod");
   return {
@@ -220,27 +224,27 @@ export function siteSeat(id: string, picture: LabPicture, { engine, ...more }: C
     engine: { ...engineOf(site(id), first), ...engine },
     page: { ready: true, text: "", lwwText: "", editors: [] },
     clock: { offsetMs: 0, errMs: 3, skewMs: 0 },
-    lostCount: more.lost?.length ?? 0,
-    ...more,
+    lostCount: overrides.lost?.length ?? 0,
+    ...overrides,
   };
 }
 
-export function customerSeat(
+export function aClientSeat(
   id: string,
-  picture: LabPicture,
-  more: Partial<CustomerSeat> = {},
-): CustomerSeat {
+  picture: LabSnapshot,
+  overrides: Partial<ClientSeat> = {},
+): ClientSeat {
   return {
     ...factsOf(site(id), picture),
     part: "customer",
     pod: "pod-1" as PodId,
     servedBy: site("mumbai"),
-    lostCount: more.lost?.length ?? 0,
-    ...more,
+    lostCount: overrides.lost?.length ?? 0,
+    ...overrides,
   };
 }
 
-export function waitingSeat(id: string, picture: LabPicture): WaitingSeat {
+export function waitingSeat(id: string, picture: LabSnapshot): WaitingSeat {
   return { ...factsOf(site(id), picture), podPicture: null, part: "waiting", pod: null };
 }
 
@@ -255,7 +259,7 @@ const refused = {
 } as const;
 
 /** A no-op seat for static rendering. */
-export const stillSeat: Seat = {
+export const stubSeat: Seat = {
   store: { get: () => ({ phase: "joining", trouble: null }), subscribe: () => () => undefined },
   look: () => ({ phase: "joining", trouble: null }),
   ...{

@@ -1,6 +1,6 @@
-import { SeatNow } from "@/app/_seat/seat-now";
+import { CurrentScene } from "@/app/_seat/seat-now";
 import { namesOfClass } from "@/app/_site/names";
-import type { ActPicture, ActTask } from "@/lib/protocol/lab/lesson";
+import type { ActSnapshot, ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { aResult } from "./a-lab";
 import {
@@ -13,7 +13,7 @@ import {
   showingTakeaway,
   sides,
   siteSeat,
-  stillSeat,
+  stubSeat,
   vote,
   waitingSeat,
 } from "./seat-fixtures";
@@ -45,7 +45,7 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
     act: act({ task: { ...vote, do: task, ask: text } }),
     ops: [op(1, aVote, "mumbai")],
   });
-  const finished: ActPicture = {
+  const finished: ActSnapshot = {
     id: "a",
     title,
     minutes: 8,
@@ -106,7 +106,12 @@ function stateOf(name: string, view: RunningSeat): PageState {
     name: `long-seat-${name}`,
     on: ["phone", "laptop"],
     draw: () => (
-      <SeatNow seat={stillSeat} view={view} nameOf={namesOfClass(view.picture)} onDetails={() => undefined} />
+      <CurrentScene
+        seat={stubSeat}
+        view={view}
+        nameOf={namesOfClass(view.picture)}
+        onDetails={() => undefined}
+      />
     ),
   };
 }

@@ -1,17 +1,17 @@
 import { useEffect, useState } from "react";
 import { CustomerDetails } from "@/app/_seat/details/customer-details";
 import { Details } from "@/app/_seat/details/details";
-import { SeatNow } from "@/app/_seat/seat-now";
+import { CurrentScene } from "@/app/_seat/seat-now";
 import { namesOfClass } from "@/app/_site/names";
 import { takeawayFor } from "@/lib/glossary/glossary";
-import type { SidePicture } from "@/lib/protocol/lab/lesson";
+import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LossReason } from "@/lib/protocol/lab/seat";
 import type { OpLine, RunningSeat, SiteSeat } from "@/lib/session/view-model";
 import { aResult } from "./a-lab";
 import {
+  aClientSeat,
   act,
   aVote,
-  customerSeat,
   lab,
   lost,
   op,
@@ -20,77 +20,82 @@ import {
   sides,
   site,
   siteSeat,
-  stillSeat,
+  stubSeat,
   vote,
   waitingSeat,
 } from "./seat-fixtures";
 import { seatLimitStates } from "./seat-limit-states";
 import type { PageState } from "./state";
 
-const both = ["phone", "laptop"] as const;
-const sinceTheCut = (line: OpLine): OpLine => ({ ...line, startedAt: Number.POSITIVE_INFINITY });
+const phoneAndLaptop = ["phone", "laptop"] as const;
+const duringPartition = (line: OpLine): OpLine => ({ ...line, startedAt: Number.POSITIVE_INFINITY });
 
-function now(name: string, view: RunningSeat): PageState {
+function seatState(name: string, view: RunningSeat): PageState {
   const draw = () => (
-    <SeatNow seat={stillSeat} view={view} nameOf={namesOfClass(view.picture)} onDetails={() => undefined} />
+    <CurrentScene
+      seat={stubSeat}
+      view={view}
+      nameOf={namesOfClass(view.picture)}
+      onDetails={() => undefined}
+    />
   );
-  return { name: `seat-${name}`, on: both, draw };
+  return { name: `seat-${name}`, on: phoneAndLaptop, draw };
 }
 
 /** Renders a seat during a partition, then after it heals. */
 function Healed({ before, after }: { readonly before: RunningSeat; readonly after: RunningSeat }) {
   const [view, setView] = useState(before);
   useEffect(() => setView(after), [after]);
-  return now("", view).draw();
+  return seatState("", view).draw();
 }
 
-function healed(name: string, id: string, more: Parameters<typeof siteSeat>[2]): PageState {
-  const [before, after] = [siteSeat(id, torn, more), siteSeat(id, whole, more)];
-  return { name: `seat-${name}`, on: both, draw: () => <Healed before={before} after={after} /> };
+function healedState(name: string, id: string, more: Parameters<typeof siteSeat>[2]): PageState {
+  const [before, after] = [siteSeat(id, partitioned, more), siteSeat(id, healthy, more)];
+  return { name: `seat-${name}`, on: phoneAndLaptop, draw: () => <Healed before={before} after={after} /> };
 }
 
 function details(name: string, view: SiteSeat): PageState {
   const draw = () => (
     <Details
-      seat={stillSeat}
+      seat={stubSeat}
       view={view}
       asked={null}
       nameOf={namesOfClass(view.picture)}
       onClose={() => undefined}
     />
   );
-  return { name: `seat-${name}`, on: both, draw };
+  return { name: `seat-${name}`, on: phoneAndLaptop, draw };
 }
 
-const whole = lab([pod("postgres-async", "mumbai")]);
-const torn = lab([pod("postgres-async", "mumbai", { sides: sides() })]);
-const dark = lab([
+const healthy = lab([pod("postgres-async", "mumbai")]);
+const partitioned = lab([pod("postgres-async", "mumbai", { sides: sides() })]);
+const noQuorum = lab([
   pod("postgres-async", null, { sides: sides({ canWrite: false, why: "2 of the 5 that decide" }) }),
 ]);
 const [north, south] = sides();
-const alone = lab([
+const isolatedPrimary = lab([
   pod("postgres-async", "mumbai", {
     sides: [
       { ...south, name: "Mumbai", cities: [site("mumbai")] },
       { ...north, name: "The rest", canWrite: false, why: "Nobody leads here" },
-    ] as SidePicture[],
+    ] as SideSnapshot[],
   }),
 ]);
-const agreed = pod("etcd-raft", "mumbai");
-const { cluster } = agreed.view;
-const fiveDecide = {
-  ...agreed,
-  view: { ...agreed.view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 5 } } },
+const raftPod = pod("etcd-raft", "mumbai");
+const { cluster } = raftPod.view;
+const fiveVoters = {
+  ...raftPod,
+  view: { ...raftPod.view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 5 } } },
 };
-const everyWriter = lab([pod("dynamodb-global-tables", null)]);
-const tornWriters = lab([pod("dynamodb-global-tables", null, { sides: sides() })]);
+const activeActive = lab([pod("dynamodb-global-tables", null)]);
+const partitionedActiveActive = lab([pod("dynamodb-global-tables", null, { sides: sides() })]);
 const question = {
   ask: "Will every saved vote still be there?",
   answers: ["Yes, all of them", "No, a few are lost", "No, all are lost"],
   soon: "In a moment we crash the leader.",
 };
 /** A lab whose act has a result. */
-const told = lab([pod("postgres-async", "mumbai")], {
+const withResult = lab([pod("postgres-async", "mumbai")], {
   acts: [
     {
       ...{ id: "a", title: "The leader dies", minutes: 8, system: "PostgreSQL", asks: "lostShare" },
@@ -120,8 +125,8 @@ const links = [
 const cutLink = { to: site("lima"), rttMs: null, via: "direct", status: "cut", relayReason: null } as const;
 
 function lostSeat(name: string, ...reasons: readonly LossReason[]): PageState {
-  const view = siteSeat("tokyo", whole, { act: act(), lost: reasons.map((why, i) => lost(i, why)) });
-  return now(`lost-${name}`, view);
+  const view = siteSeat("tokyo", healthy, { act: act(), lost: reasons.map((why, i) => lost(i, why)) });
+  return seatState(`lost-${name}`, view);
 }
 
 const lines = [
@@ -140,40 +145,49 @@ const write = { do: "write", ask: "What else do we pack?", key: "page", by: "sit
 /** Every state of a student's page. */
 export const seatStates: readonly PageState[] = [
   ...seatLimitStates,
-  now("lobby", waitingSeat("nairobi", lab([]))),
-  now(
+  seatState("lobby", waitingSeat("nairobi", lab([]))),
+  seatState(
     "task",
-    siteSeat("nairobi", whole, {
+    siteSeat("nairobi", healthy, {
       act: act(),
       ops: [op(3, aVote, "mumbai"), op(2, aVote, "mumbai"), op(1, aVote, "mumbai")],
       engine: { keys: {} },
     }),
   ),
-  now("customer", customerSeat("nairobi", whole, { act: act(), ops: [op(1, aVote, "unknown")] })),
-  now("hands-on-close-tab", siteSeat("mumbai", whole, { act: act({ prompt: "close-tab" }) })),
-  now("hands-on-go-offline", siteSeat("nairobi", whole, { act: act({ prompt: "go-offline" }) })),
+  seatState("customer", aClientSeat("nairobi", healthy, { act: act(), ops: [op(1, aVote, "unknown")] })),
+  seatState("hands-on-close-tab", siteSeat("mumbai", healthy, { act: act({ prompt: "close-tab" }) })),
+  seatState("hands-on-go-offline", siteSeat("nairobi", healthy, { act: act({ prompt: "go-offline" }) })),
   ...([null, "reconnect"] as const).map((prompt) =>
-    now(
+    seatState(
       `hands-on-${prompt ?? "offline"}`,
-      siteSeat("nairobi", everyWriter, {
+      siteSeat("nairobi", activeActive, {
         act: act({ prompt, task: { ...act().task, by: "site" } }),
         engine: { role: "primary" },
         offline: { sinceMs: 0, saved: 7 },
       }),
     ),
   ),
-  now("learner", siteSeat("nairobi", lab([fiveDecide]), { act: act(), ops: [op(1, aVote, "mumbai")] })),
-  now("predict", siteSeat("nairobi", whole, { act: act({ step: "predict", question, answer: 1 }) })),
-  now("predict-as-leader", siteSeat("mumbai", whole, { act: act({ step: "predict", question, answer: 1 }) })),
-  now("was-wrong", siteSeat("nairobi", told, { act: act({ step: "explain", question, answer: 0 }) })),
-  now("was-right", siteSeat("nairobi", told, { act: act({ step: "explain", question, answer: 1 }) })),
-  now(
-    "was-wrong-and-leads",
-    siteSeat("mumbai", told, { act: act({ step: "explain", question, answer: 0 }) }),
+  seatState("learner", siteSeat("nairobi", lab([fiveVoters]), { act: act(), ops: [op(1, aVote, "mumbai")] })),
+  seatState("predict", siteSeat("nairobi", healthy, { act: act({ step: "predict", question, answer: 1 }) })),
+  seatState(
+    "predict-as-leader",
+    siteSeat("mumbai", healthy, { act: act({ step: "predict", question, answer: 1 }) }),
   ),
-  now(
+  seatState(
+    "was-wrong",
+    siteSeat("nairobi", withResult, { act: act({ step: "explain", question, answer: 0 }) }),
+  ),
+  seatState(
+    "was-right",
+    siteSeat("nairobi", withResult, { act: act({ step: "explain", question, answer: 1 }) }),
+  ),
+  seatState(
+    "was-wrong-and-leads",
+    siteSeat("mumbai", withResult, { act: act({ step: "explain", question, answer: 0 }) }),
+  ),
+  seatState(
     "takeaway",
-    siteSeat("nairobi", whole, {
+    siteSeat("nairobi", healthy, {
       act: act({ step: "explain" }),
       picture: showingTakeaway({
         id: "a",
@@ -190,69 +204,72 @@ export const seatStates: readonly PageState[] = [
       lost: [lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("london") })],
     }),
   ),
-  now("you-lead", siteSeat("mumbai", whole, { act: act(), ops: [op(1, aVote, "mumbai")] })),
-  now(
+  seatState("you-lead", siteSeat("mumbai", healthy, { act: act(), ops: [op(1, aVote, "mumbai")] })),
+  seatState(
     "cut-off",
-    siteSeat("sydney", torn, {
+    siteSeat("sydney", partitioned, {
       act: act({ step: "break" }),
-      ops: [sinceTheCut(op(2, aVote, "mumbai")), op(1, aVote, "refused")],
+      ops: [duringPartition(op(2, aVote, "mumbai")), op(1, aVote, "refused")],
     }),
   ),
-  now(
+  seatState(
     "cut-off-dark",
-    siteSeat("sydney", dark, {
+    siteSeat("sydney", noQuorum, {
       act: act({ step: "break" }),
       ops: [op(1, aVote, "refused")],
       engine: { role: "replica" },
     }),
   ),
-  now(
+  seatState(
     "cut-off-from-the-leader",
-    siteSeat("tokyo", alone, {
+    siteSeat("tokyo", isolatedPrimary, {
       act: act({ step: "break" }),
-      ops: [sinceTheCut(op(2, aVote, "mumbai")), sinceTheCut(op(1, aVote, "mumbai"))],
+      ops: [duringPartition(op(2, aVote, "mumbai")), duringPartition(op(1, aVote, "mumbai"))],
       engine: { role: "replica" },
     }),
   ),
-  now(
+  seatState(
     "cut-off-dark-write",
-    siteSeat("sydney", dark, {
+    siteSeat("sydney", noQuorum, {
       act: act({ step: "break", task: write }),
       ops: [op(1, aVote, "refused")],
       engine: { role: "replica", keys: { page: { value: page, type: "set", version: null } } },
     }),
   ),
-  now("cut-off-book", siteSeat("sydney", tornWriters, { act: act({ step: "see", task: book }) })),
-  now(
+  seatState(
+    "cut-off-book",
+    siteSeat("sydney", partitionedActiveActive, { act: act({ step: "see", task: book }) }),
+  ),
+  seatState(
     "cut-off-cart",
-    siteSeat("sydney", tornWriters, {
+    siteSeat("sydney", partitionedActiveActive, {
       act: act({ step: "see", task: { ...vote, do: "cart", ask: "What do we pack?", key: "cart-9" } }),
-      ops: [sinceTheCut(op(1, { f: "add", key: "cart-9", value: "Tent" }, "sydney"))],
+      ops: [duringPartition(op(1, { f: "add", key: "cart-9", value: "Tent" }, "sydney"))],
       engine: { keys: { "cart-9": { value: ["Tent", "Rope"], type: "set", version: "lagos.2:7" } } },
     }),
   ),
-  now(
+  seatState(
     "write-not-here-yet",
-    siteSeat("tokyo", whole, {
+    siteSeat("tokyo", healthy, {
       act: act({ task: write }),
       ops: [op(1, { f: "add", key: "page", value: { line: "Matches", by: "tokyo" } }, "mumbai")],
       engine: { keys: { page: { value: page, type: "set", version: null } } },
     }),
   ),
-  now("you-lead-alone", siteSeat("mumbai", alone, { act: act({ step: "break" }) })),
-  now("you-lead-book", siteSeat("mumbai", whole, { act: act({ task: book }) })),
-  now(
+  seatState("you-lead-alone", siteSeat("mumbai", isolatedPrimary, { act: act({ step: "break" }) })),
+  seatState("you-lead-book", siteSeat("mumbai", healthy, { act: act({ task: book }) })),
+  seatState(
     "you-lead-write",
-    siteSeat("mumbai", whole, {
+    siteSeat("mumbai", healthy, {
       act: act({ task: write }),
       engine: { keys: { page: { value: page, type: "set", version: null } } },
     }),
   ),
-  now(
+  seatState(
     "you-lead-south",
-    siteSeat("mumbai", torn, { act: act({ step: "break" }), ops: [op(1, aVote, "mumbai")] }),
+    siteSeat("mumbai", partitioned, { act: act({ step: "break" }), ops: [op(1, aVote, "mumbai")] }),
   ),
-  now(
+  seatState(
     "nobody-can-write",
     siteSeat(
       "sydney",
@@ -298,50 +315,50 @@ export const seatStates: readonly PageState[] = [
   }),
   lostSeat("to-a-rule", { kind: "rule", by: site("lima"), rule: "app" }),
   lostSeat("with-the-disk", { kind: "disk-lost", site: site("mumbai") }),
-  healed("booked-twice", "lima", {
+  healedState("booked-twice", "lima", {
     act: act({ task: book }),
     ops: [op(1, { f: "cas", key: "seat-12", from: null, to: "lima" }, "mumbai")],
     engine: {
       keys: { "seat-12": { value: { siblings: ["tokyo", "lima"] }, type: "value", version: "lima.1:1" } },
     },
   }),
-  now(
+  seatState(
     "book",
-    siteSeat("nairobi", whole, {
+    siteSeat("nairobi", healthy, {
       act: act({ task: book }),
     }),
   ),
-  now(
+  seatState(
     "cart",
-    siteSeat("nairobi", whole, {
+    siteSeat("nairobi", healthy, {
       act: act({ task: { ...vote, do: "cart", ask: "What do we pack?", key: "cart-9" } }),
       engine: { keys: { "cart-9": { value: ["Tent", "Rope"], type: "set", version: "lagos.2:7" } } },
     }),
   ),
-  healed("write", "sydney", {
+  healedState("write", "sydney", {
     act: act({ task: write }),
     ops: [op(1, { f: "add", key: "page", value: { line: "Torches", by: "sydney" } }, "sydney")],
     engine: { merges: { crdt: { page }, lww: { page: page.filter((_, i) => i % 2 === 1) } } },
   }),
-  now("down", siteSeat("nairobi", whole, { state: "crashed" })),
-  now("frozen", siteSeat("nairobi", { ...whole, frozen: true })),
-  now(
+  seatState("down", siteSeat("nairobi", healthy, { state: "crashed" })),
+  seatState("frozen", siteSeat("nairobi", { ...healthy, frozen: true })),
+  seatState(
     "server-away",
-    siteSeat("nairobi", whole, { act: act(), server: "away", ops: [op(1, aVote, "mumbai")] }),
+    siteSeat("nairobi", healthy, { act: act(), server: "away", ops: [op(1, aVote, "mumbai")] }),
   ),
-  now(
+  seatState(
     "lesson-over",
     siteSeat(
       "nairobi",
       lab([], { isOver: true }).pods.length === 0
-        ? { ...whole, lesson: lab([], { isOver: true }).lesson }
-        : whole,
+        ? { ...healthy, lesson: lab([], { isOver: true }).lesson }
+        : healthy,
     ),
   ),
-  now("free", siteSeat("nairobi", { ...whole, lesson: null }, { engine: { keys: {} } })),
+  seatState("free", siteSeat("nairobi", { ...healthy, lesson: null }, { engine: { keys: {} } })),
   details(
     "details",
-    siteSeat("nairobi", whole, {
+    siteSeat("nairobi", healthy, {
       links: [...links, cutLink],
       engine: {
         discarded: [1, 2, 3].map((n) => ({
@@ -357,21 +374,21 @@ export const seatStates: readonly PageState[] = [
   ),
   {
     name: "seat-details-customer",
-    on: both,
+    on: phoneAndLaptop,
     draw: () => (
       <CustomerDetails
-        view={customerSeat("nairobi", lab([pod("single", "mumbai")]), {
+        view={aClientSeat("nairobi", lab([pod("single", "mumbai")]), {
           act: act(),
           ops: [op(2, aVote, "refused"), op(1, aVote, "mumbai")],
         })}
-        nameOf={namesOfClass(whole)}
+        nameOf={namesOfClass(healthy)}
         onClose={() => undefined}
       />
     ),
   },
   details(
     "details-cart",
-    siteSeat("nairobi", everyWriter, {
+    siteSeat("nairobi", activeActive, {
       links,
       engine: {
         merges: {
@@ -393,7 +410,7 @@ export const seatStates: readonly PageState[] = [
   ),
   details(
     "details-many-writers",
-    siteSeat("nairobi", everyWriter, {
+    siteSeat("nairobi", activeActive, {
       links,
       engine: {
         merges: {

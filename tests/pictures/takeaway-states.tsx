@@ -1,17 +1,17 @@
 import { ScreenView } from "@/app/_screen/screen-view";
 import { takeawayFor } from "@/lib/glossary/glossary";
-import type { ActPicture } from "@/lib/protocol/lab/lesson";
-import { aLab, aLesson, aResult, fourteen } from "./a-lab";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { aLab, aLesson, aResult, fourteenSites } from "./a-lab";
 import type { PageState } from "./state";
 
-const gone = fourteen.slice(0, 1);
+const gone = fourteenSites.slice(0, 1);
 const sides = (canSouthSave: boolean) => [
-  { name: "North", sites: fourteen.slice(0, 3), canSave: true },
-  { name: "South", sites: fourteen.slice(3, 5), canSave: canSouthSave },
+  { name: "North", sites: fourteenSites.slice(0, 3), canSave: true },
+  { name: "South", sites: fourteenSites.slice(3, 5), canSave: canSouthSave },
 ];
 
 /** One act for each layout of the takeaway screen. */
-export const takeawayActs: Readonly<Record<string, Partial<ActPicture>>> = {
+export const takeawayActs: Readonly<Record<string, Partial<ActSnapshot>>> = {
   failover: { result: aResult({ gone, leaderChanges: 1, downMs: 4200, lostWrites: 3 }) },
   "still-down": { result: aResult({ gone, missing: gone, downMs: 31_000, isStillDown: true }) },
   partition: {

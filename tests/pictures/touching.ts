@@ -5,7 +5,7 @@ type Box = {
   readonly bottom: number;
 };
 /** The visible bounds of a text or a city marker. */
-type Seen = Box & {
+type VisibleBox = Box & {
   readonly name: string;
   readonly element: Element;
   readonly isMark: boolean;
@@ -15,24 +15,24 @@ type Seen = Box & {
  * Lists texts and markers that overlap or leave the viewport. It is serialised into the page, so it must be
  * self-contained. Text is measured by its glyph bounds, because tightly set line boxes can overlap harmlessly.
  */
-export function touching(): string[] {
-  const pen = document.createElement("canvas").getContext("2d");
+export function findOverlaps(): string[] {
+  const canvas = document.createElement("canvas").getContext("2d");
   const root = document.getElementById("root");
-  if (pen === null || root === null) return ["nothing to look at"];
+  if (canvas === null || root === null) return ["nothing to look at"];
   const inks = new Map<string, { up: number; down: number }>();
 
   /** The empty space above and below a text's glyphs. */
-  function inkOf(text: string, style: CSSStyleDeclaration): { up: number; down: number } {
+  function glyphInsetsOf(text: string, style: CSSStyleDeclaration): { up: number; down: number } {
     const font = `${style.fontWeight} 100px ${style.fontFamily}`;
     const known = inks.get(font + text);
-    if (known !== undefined || pen === null) return known ?? { up: 0, down: 0 };
-    pen.font = font;
+    if (known !== undefined || canvas === null) return known ?? { up: 0, down: 0 };
+    canvas.font = font;
     const {
       actualBoundingBoxAscent,
       actualBoundingBoxDescent,
       fontBoundingBoxAscent,
       fontBoundingBoxDescent,
-    } = pen.measureText(style.textTransform === "uppercase" ? text.toUpperCase() : text);
+    } = canvas.measureText(style.textTransform === "uppercase" ? text.toUpperCase() : text);
     const whole = fontBoundingBoxAscent + fontBoundingBoxDescent;
     // As fractions of the font's bounding box.
     const ink = {
@@ -44,7 +44,7 @@ export function touching(): string[] {
   }
 
   /** False for hidden, clipped and screen-reader-only elements. */
-  function isSeen(element: Element): boolean {
+  function isVisible(element: Element): boolean {
     if (!element.checkVisibility()) return false;
     for (let each: Element | null = element; each !== null && each !== root; each = each.parentElement) {
       const style = getComputedStyle(each);
@@ -56,7 +56,7 @@ export function touching(): string[] {
   }
 
   /** Treats markers as circles. */
-  function isApart(a: Seen, b: Seen): boolean {
+  function isApart(a: VisibleBox, b: VisibleBox): boolean {
     if (a.left >= b.right || b.left >= a.right || a.top >= b.bottom || b.top >= a.bottom) return true;
     const [mark, other] = a.isMark ? [a, b] : [b, a];
     if (!mark.isMark) return false;
@@ -77,7 +77,7 @@ export function touching(): string[] {
   }
 
   /** Clips a box to its scrolling or ellipsised ancestors. Null if nothing remains. */
-  function shownOf(box: Box, element: Element): Box | null {
+  function clipToAncestors(box: Box, element: Element): Box | null {
     let { left, top, right, bottom } = box;
     for (let each: Element | null = element; each !== null && each !== root; each = each.parentElement) {
       const { overflowY, textOverflow } = getComputedStyle(each);
@@ -89,25 +89,25 @@ export function touching(): string[] {
     return right - left > 1 && bottom - top > 1 ? { left, top, right, bottom } : null;
   }
 
-  const seen: Seen[] = [];
-  const words = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
-  for (let node = words.nextNode(); node !== null; node = words.nextNode()) {
+  const seen: VisibleBox[] = [];
+  const textNodes = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+  for (let node = textNodes.nextNode(); node !== null; node = textNodes.nextNode()) {
     const [text, element] = [node.textContent?.trim() ?? "", node.parentElement];
-    if (text === "" || element === null || !isSeen(element)) continue;
-    const ink = inkOf(text, getComputedStyle(element));
+    if (text === "" || element === null || !isVisible(element)) continue;
+    const ink = glyphInsetsOf(text, getComputedStyle(element));
     const range = document.createRange();
     range.selectNodeContents(node);
     for (const { left, top, right, bottom, width, height } of range.getClientRects()) {
       if (width < 1) continue;
       const lines = { left, right, top: top + ink.up * height, bottom: bottom - ink.down * height };
-      const shown = shownOf(lines, element);
+      const shown = clipToAncestors(lines, element);
       if (shown !== null) seen.push({ name: `“${text}”`, ...shown, element, isMark: false });
     }
   }
   // City markers, both on the map and inline.
   for (const mark of root.querySelectorAll(".pulse-once, .crown-once")) {
     const { left, top, right, bottom } = mark.getBoundingClientRect();
-    if (isSeen(mark)) seen.push({ name: "a mark", left, top, right, bottom, element: mark, isMark: true });
+    if (isVisible(mark)) seen.push({ name: "a mark", left, top, right, bottom, element: mark, isMark: true });
   }
 
   const found = new Set<string>();

@@ -4,7 +4,7 @@ import type { EngineOutput, JournalRecord } from "@/lib/engine/types";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ConsensusEntry } from "@/lib/protocol/site/consensus";
-import { plainOf } from "@/lib/scenario/cluster";
+import { modeDefaults } from "@/lib/scenario/cluster";
 import { createWorld, site } from "../unit/engine/world";
 
 const names = ["mumbai", "pune", "delhi", "lagos", "lima"] as const;
@@ -43,12 +43,12 @@ function createObserver() {
   const chain = new Map<string, string>();
   /** The entry committed at each LSN, and the earliest epoch known to have committed it. */
   const committed = new Map<number, string>();
-  const since = new Map<number, number>();
+  const commitEpoch = new Map<number, number>();
   const acked = new Set<string>();
   const discarded = new Set<string>();
   const nameOf = ({ epoch, write }: ConsensusEntry) => write?.opId ?? `begin of ${epoch}`;
 
-  function take(name: SiteId, records: readonly JournalRecord[]): void {
+  function applyRecords(name: SiteId, records: readonly JournalRecord[]): void {
     const log = logs.get(name) ?? [];
     for (const record of records) {
       if (record.type === "truncate") log.splice(record.after.lsn);
@@ -68,7 +68,7 @@ function createObserver() {
   function onOutput(name: SiteId, output: EngineOutput): void {
     if (output.type === "persist") {
       if (output.replace) logs.set(name, []);
-      take(name, output.records);
+      applyRecords(name, output.records);
     }
     if (output.type === "reply" && output.outcome.status === "ok") acked.add(output.opId);
     if (output.type === "send" && output.message.type === "entries") {
@@ -78,14 +78,14 @@ function createObserver() {
     if (output.type !== "record") return;
     const { event } = output;
     if (event.kind === "discard") discarded.add(event.op);
-    if (event.kind === "role" && event.role === "primary") lead(name, event.epoch);
+    if (event.kind === "role" && event.role === "primary") onElected(name, event.epoch);
     if (event.kind === "apply") commit(event.position.lsn, event.op);
   }
 
-  function lead(name: SiteId, epoch: number): void {
+  function onElected(name: SiteId, epoch: number): void {
     expect(leaders.get(epoch)?.name ?? name, `election safety in epoch ${epoch}`).toBe(name);
     leaders.set(epoch, { name, held: logs.get(name)?.map(nameOf) ?? [] });
-    for (const lsn of since.keys()) mustHold(epoch, lsn);
+    for (const lsn of commitEpoch.keys()) assertLeaderComplete(epoch, lsn);
   }
 
   function commit(lsn: number, op: string): void {
@@ -97,14 +97,14 @@ function createObserver() {
   function commitIn(epoch: number, entry: ConsensusEntry): void {
     const { lsn } = entry;
     commit(lsn, nameOf(entry));
-    if ((since.get(lsn) ?? Number.POSITIVE_INFINITY) <= epoch) return;
-    since.set(lsn, epoch);
-    for (const later of leaders.keys()) mustHold(later, lsn);
+    if ((commitEpoch.get(lsn) ?? Number.POSITIVE_INFINITY) <= epoch) return;
+    commitEpoch.set(lsn, epoch);
+    for (const later of leaders.keys()) assertLeaderComplete(later, lsn);
   }
 
   /** Leader completeness applies only to later epochs: a late winner of an earlier epoch commits nothing in it. */
-  function mustHold(epoch: number, lsn: number): void {
-    if (epoch <= (since.get(lsn) ?? epoch)) return;
+  function assertLeaderComplete(epoch: number, lsn: number): void {
+    if (epoch <= (commitEpoch.get(lsn) ?? epoch)) return;
     const held = leaders.get(epoch)?.held[lsn - 1];
     expect(held, `leader completeness in epoch ${epoch} at ${lsn}`).toBe(committed.get(lsn));
   }
@@ -112,7 +112,7 @@ function createObserver() {
   /** A crash loses unflushed entries. */
   function forget(name: SiteId, disk: readonly JournalRecord[]): void {
     logs.set(name, []);
-    take(name, disk);
+    applyRecords(name, disk);
   }
 
   return { onOutput, forget, logs, leaders, acked, discarded, nameOf };
@@ -120,7 +120,7 @@ function createObserver() {
 
 function play(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
   const observer = createObserver();
-  const cluster = { ...plainOf.consensus, raft: { ...plainOf.consensus.raft, ...raft } };
+  const cluster = { ...modeDefaults.consensus, raft: { ...modeDefaults.consensus.raft, ...raft } };
   const world = createWorld(names, cluster, { onOutput: observer.onOutput });
   const down = new Set<Name>();
   const ids: string[] = [];
@@ -140,11 +140,12 @@ function play(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
     world.freeze(6000);
     world.input(name, { type: "timer", id: "election" });
   };
-  const one = (pick: number) => pick % Math.max(1, world.network.length);
+  const messageIndex = (pick: number) => pick % Math.max(1, world.network.length);
   function act(step: Step): void {
-    if (step.do === "deliver") world.deliver(one(step.pick));
-    else if (step.do === "drop") world.network.splice(one(step.pick), 1);
-    else if (step.do === "repeat") world.network.push(...world.network.slice(one(step.pick)).slice(0, 1));
+    if (step.do === "deliver") world.deliver(messageIndex(step.pick));
+    else if (step.do === "drop") world.network.splice(messageIndex(step.pick), 1);
+    else if (step.do === "repeat")
+      world.network.push(...world.network.slice(messageIndex(step.pick)).slice(0, 1));
     else if (step.do === "flush") world.flush(step.at);
     else if (step.do === "write") write(step.at, step.by);
     else if (step.do === "coordinate") world.deliverCoordination();
@@ -171,7 +172,7 @@ function play(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
 }
 
 /** Runs the steps, heals all faults, then asserts convergence and durability. */
-function judge(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
+function runAndVerify(steps: readonly Step[], raft: Partial<Cluster["raft"]>) {
   const { world, observer, ids, heal } = play(steps, raft);
   world.cuts.clear();
   heal();
@@ -191,7 +192,7 @@ for (const raft of [{}, { preVote: false }, { checkQuorum: false }, { preVote: f
     const seen = { acked: 0, discarded: 0, leaders: 0 };
     fc.assert(
       fc.property(fc.array(step, { minLength: 30, maxLength: 200 }), (steps) => {
-        const observer = judge(steps, raft);
+        const observer = runAndVerify(steps, raft);
         seen.acked += observer.acked.size;
         seen.discarded += observer.discarded.size;
         seen.leaders += observer.leaders.size;
@@ -219,7 +220,7 @@ test("[E111][E115] seed 244980618: a late winner of epoch 5 lacks epoch 6's comm
     { do: "reign", at: "delhi", by: 5 },
     { do: "reign", at: "lagos", by: 1 },
   ];
-  const { leaders, acked } = judge(steps, { preVote: false, checkQuorum: false });
+  const { leaders, acked } = runAndVerify(steps, { preVote: false, checkQuorum: false });
   expect([...leaders.keys()]).toEqual([2, 3, 6, 5]);
   expect(acked).toContain("c:3");
   expect(leaders.get(5)?.held).not.toContain("c:3");

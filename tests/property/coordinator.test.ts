@@ -10,12 +10,12 @@ import type { SiteId } from "../../lib/protocol/ids";
 import type { View } from "../../lib/protocol/view";
 import { resolveCluster } from "../../lib/scenario/cluster";
 import { presetOf } from "../../lib/scenario/preset-of";
-import type { Life } from "../unit/coordinator/life";
+import type { FakeSite } from "../unit/coordinator/life";
 import { createPod, type TestPod } from "../unit/coordinator/pod";
 import { cluster, trio, views } from "../unit/coordinator/stories";
 
 /** One random action. `site` indexes the three test sites. */
-type Act = { readonly verb: VerbName; readonly site: number; readonly value: number };
+type Action = { readonly verb: VerbName; readonly site: number; readonly value: number };
 
 const patches: readonly ClusterPatch[] = [
   { preset: "postgres-async" },
@@ -41,15 +41,15 @@ const verbs = {
   run: (pod, _, value) => pod.run(value * 40),
   wait: (pod, _, value) => pod.run(value * 4),
   join: (pod, site) => void pod.join(site),
-  crash: ifThere((pod, { site }) => pod.crash(site)),
-  close: ifThere((pod, { site }) => pod.close(site)),
-  cut: ifThere((_, life) => {
+  crash: ifRunning((pod, { site }) => pod.crash(site)),
+  close: ifRunning((pod, { site }) => pod.close(site)),
+  cut: ifRunning((_, life) => {
     life.cut = true;
   }),
-  mend: ifThere((pod, { site }) => pod.mend(site)),
-  freeze: ifThere((pod, { site }) => pod.freeze(site)),
-  thaw: ifThere((pod, { site }) => pod.thaw(site)),
-  write: ifThere((_, life, value) => {
+  mend: ifRunning((pod, { site }) => pod.mend(site)),
+  freeze: ifRunning((pod, { site }) => pod.freeze(site)),
+  thaw: ifRunning((pod, { site }) => pod.thaw(site)),
+  write: ifRunning((_, life, value) => {
     life.position = { epoch: life.view?.epoch ?? 0, lsn: value };
   }),
   propose: (pod, _, value) => {
@@ -64,11 +64,11 @@ const verbs = {
     const last = pod.fences().at(-1);
     if (last !== undefined) pod.fenced(last.site, last.incarnation);
   },
-  claim: ifThere((pod, life, value) => {
+  claim: ifRunning((pod, life, value) => {
     life.claim = pod.view().epoch + (value % 3);
     life.role = value % 2 === 0 ? "primary" : "replica";
   }),
-  stream: ifThere((pod, life, value) => {
+  stream: ifRunning((pod, life, value) => {
     const from = pod.view().primary;
     life.upstream = from === null ? null : { site: from, ok: value % 3 > 0 };
   }),
@@ -89,7 +89,7 @@ function clusterAfter(pod: TestPod, patch: ClusterPatch) {
   return changed.ok ? changed.value : cluster(patch);
 }
 
-function ifThere(act: (pod: TestPod, life: Life, value: number) => void) {
+function ifRunning(act: (pod: TestPod, life: FakeSite, value: number) => void) {
   return (pod: TestPod, site: string, value: number): void => {
     const life = pod.lives().findLast((one) => one.site === site);
     if (life !== undefined && !life.gone) act(pod, life, value);
@@ -137,22 +137,22 @@ const acts = fc.array(
 );
 
 /** Runs a test case over a network with random loss and delays of up to `delayMs`. */
-function play(story: {
-  acts: readonly Act[];
+function play(testCase: {
+  acts: readonly Action[];
   seed: number;
   delayMs: number;
   lossPct: number;
   first: ClusterPatch;
 }): TestPod {
-  const random = randomStream(story.seed, "network");
-  const network = () => (random.below(100) < story.lossPct ? null : random.below(story.delayMs + 1));
-  const pod = createPod({ sites: trio, cluster: cluster(story.first), network });
+  const random = randomStream(testCase.seed, "network");
+  const network = () => (random.below(100) < testCase.lossPct ? null : random.below(testCase.delayMs + 1));
+  const pod = createPod({ sites: trio, cluster: cluster(testCase.first), network });
   for (const site of trio) pod.join(site);
-  for (const { verb, site, value } of story.acts) verbs[verb](pod, trio[site] ?? "mumbai", value);
+  for (const { verb, site, value } of testCase.acts) verbs[verb](pod, trio[site] ?? "mumbai", value);
   return pod;
 }
 
-const storiesFrom = (first: fc.Arbitrary<ClusterPatch>) =>
+const casesFrom = (first: fc.Arbitrary<ClusterPatch>) =>
   fc.record({
     acts,
     seed: fc.integer(),
@@ -160,20 +160,20 @@ const storiesFrom = (first: fc.Arbitrary<ClusterPatch>) =>
     lossPct: fc.constantFrom(0, 0, 20),
     first,
   });
-const stories = storiesFrom(fc.oneof(fc.constantFrom(...patches.slice(0, 3)), fc.constantFrom(...patches)));
+const testCases = casesFrom(fc.oneof(fc.constantFrom(...patches.slice(0, 3)), fc.constantFrom(...patches)));
 
 /** Test cases whose initial cluster satisfies the predicate. A later `configure` may change that. */
-function storiesOf(isMeant: (cluster: Cluster) => boolean) {
-  return storiesFrom(fc.constantFrom(...patches.filter((patch) => isMeant(cluster(patch)))));
+function casesWhere(predicate: (cluster: Cluster) => boolean) {
+  return casesFrom(fc.constantFrom(...patches.filter((patch) => predicate(cluster(patch)))));
 }
 
 /** Promotions decided by the coordinator, excluding those it only observed when sites elect the primary. */
-function appointments(pod: TestPod) {
+function coordinatorPromotions(pod: TestPod) {
   return pod.promotions().filter(({ after }) => !isDecidedBySites(after.view.cluster));
 }
 
 /** Whether the input confirms that this incarnation was fenced. */
-function stops(input: CoordinatorInput, life: { site: SiteId; incarnation: number }): boolean {
+function confirmsFencing(input: CoordinatorInput, life: { site: SiteId; incarnation: number }): boolean {
   return input.type === "fenced" && input.site === life.site && input.incarnation === life.incarnation;
 }
 
@@ -182,8 +182,8 @@ const settings: fc.Parameters<[Parameters<typeof play>[0]]> = { numRuns: 500 };
 test("[C2] view numbers are consecutive and epochs never decrease", () => {
   let epochs = 0;
   fc.assert(
-    fc.property(stories, (story) => {
-      const all = views(play(story)).map(({ view }) => view);
+    fc.property(testCases, (testCase) => {
+      const all = views(play(testCase)).map(({ view }) => view);
       epochs = Math.max(epochs, all.at(-1)?.epoch ?? 0);
       for (const [i, view] of all.entries()) {
         expect(view.number).toBe(i + 1);
@@ -203,17 +203,17 @@ test("[C2] view numbers are consecutive and epochs never decrease", () => {
 test("[C60] [C102] [C103] acknowledgement semantics never change within an epoch", () => {
   let changes = 0;
   fc.assert(
-    fc.property(stories, (story) => {
-      const reigning = new Map<number, View>();
-      for (const { view } of views(play(story))) {
+    fc.property(testCases, (testCase) => {
+      const viewByEpoch = new Map<number, View>();
+      for (const { view } of views(play(testCase))) {
         if (isDecidedBySites(view.cluster) || view.primary === null) continue;
-        const before = reigning.get(view.epoch) ?? view;
+        const before = viewByEpoch.get(view.epoch) ?? view;
         const presets = { from: presetOf(before.cluster), to: presetOf(view.cluster) };
         if (!isTuning(before.cluster, view.cluster, presets))
           throw new Error(`${before.reason} and ${view.reason} in epoch ${view.epoch}`);
         if (view.change !== null) expect(view.epoch).toBeGreaterThan(view.change.above);
-        if (view.change !== reigning.get(view.epoch - 1)?.change) changes += 1;
-        reigning.set(view.epoch, view);
+        if (view.change !== viewByEpoch.get(view.epoch - 1)?.change) changes += 1;
+        viewByEpoch.set(view.epoch, view);
       }
     }),
     settings,
@@ -221,15 +221,15 @@ test("[C60] [C102] [C103] acknowledgement semantics never change within an epoch
   expect(changes).toBeGreaterThan(100);
 });
 
-function told({ life, from, until }: { life: Life; from: number; until: number }): string {
+function describeLease({ life, from, until }: { life: FakeSite; from: number; until: number }): string {
   return `${life.site}#${life.incarnation} from ${from} to ${until}`;
 }
 
 test("[C31] [C32] [C34] leases of two incarnations never overlap, as computed by their holders", () => {
   let successions = 0;
   fc.assert(
-    fc.property(stories, (story) => {
-      const leases = play(story)
+    fc.property(testCases, (testCase) => {
+      const leases = play(testCase)
         .lives()
         .flatMap((life) => life.leases.map((lease) => ({ ...lease, life })))
         .filter(({ from, until }) => until > from);
@@ -237,7 +237,7 @@ test("[C31] [C32] [C34] leases of two incarnations never overlap, as computed by
         for (const other of leases.slice(i + 1).filter(({ life }) => life !== one.life)) {
           successions += 1;
           if (one.from < other.until && other.from < one.until)
-            throw new Error(`${told(one)} and ${told(other)}`);
+            throw new Error(`${describeLease(one)} and ${describeLease(other)}`);
         }
       }
     }),
@@ -249,12 +249,12 @@ test("[C31] [C32] [C34] leases of two incarnations never overlap, as computed by
 test("[C32] [C33] [C36] [C90] promotion before lease expiry requires a release, a step-down or confirmed fencing", () => {
   let promotions = 0;
   fc.assert(
-    fc.property(stories, (story) => {
-      const pod = play(story);
+    fc.property(testCases, (testCase) => {
+      const pod = play(testCase);
       const renewals = pod
         .happenings()
         .flatMap((happening, n) => (happening.what === "renewal" ? [{ ...happening, n }] : []));
-      for (const { atMs, order, after } of appointments(pod)) {
+      for (const { atMs, order, after } of coordinatorPromotions(pod)) {
         promotions += 1;
         for (const { n, site, incarnation, untilMs, atMs: renewedMs } of renewals) {
           // Events can share a millisecond, so use their order to skip renewals after the promotion.
@@ -264,12 +264,15 @@ test("[C32] [C33] [C36] [C90] promotion before lease expiry requires a release, 
             (seen) => renewedMs <= seen.at && seen.at <= atMs && seen.primary !== site,
           );
           const isSame = after.reign?.primary === site && after.reign.incarnation === incarnation;
-          const isProven = pod
+          const isFenced = pod
             .inputs()
             .some(
-              (input) => stops(input, { site, incarnation }) && renewedMs <= input.mono && input.mono <= atMs,
+              (input) =>
+                confirmsFencing(input, { site, incarnation }) &&
+                renewedMs <= input.mono &&
+                input.mono <= atMs,
             );
-          if (isSame || hasSteppedDown || life?.released || isProven) continue;
+          if (isSame || hasSteppedDown || life?.released || isFenced) continue;
           throw new Error(
             `${after.reign?.primary} at ${atMs}, though ${site}#${incarnation} had until ${untilMs}`,
           );
@@ -284,15 +287,15 @@ test("[C32] [C33] [C36] [C90] promotion before lease expiry requires a release, 
 test("[C51] [C52] synchronous replication promotes only the last primary or a member of the recorded sync set", () => {
   let successions = 0;
   fc.assert(
-    fc.property(storiesOf(hasSyncSet), (story) => {
-      for (const { before, after } of appointments(play(story))) {
+    fc.property(casesWhere(hasSyncSet), (testCase) => {
+      for (const { before, after } of coordinatorPromotions(play(testCase))) {
         const isSync = hasSyncSet(before.view.cluster) && after.view.generation === before.view.generation;
         if (!isSync || before.reign === null || after.reign === null) continue;
         const { primary } = after.reign;
         if (primary !== before.reign.primary) successions += 1;
-        const mayReign =
+        const isEligible =
           primary === before.reign.primary ? !before.reign.diskLost : before.syncSet.includes(primary);
-        if (!mayReign)
+        if (!isEligible)
           throw new Error(`${primary} after ${JSON.stringify(before.reign)}, set ${before.syncSet}`);
       }
     }),
@@ -304,15 +307,15 @@ test("[C51] [C52] synchronous replication promotes only the last primary or a me
 test("[C80] the coordinator grants no leases when sites elect the primary", () => {
   let observed = 0;
   fc.assert(
-    fc.property(storiesOf(isDecidedBySites), (story) => {
-      const pod = play(story);
+    fc.property(casesWhere(isDecidedBySites), (testCase) => {
+      const pod = play(testCase);
       let isDecided = false;
       for (const happening of pod.happenings()) {
         if (happening.what === "view") isDecided = isDecidedBySites(happening.view.cluster);
         else if (happening.what === "renewal" && isDecided)
           throw new Error(`${happening.site} got a lease at ${happening.atMs}`);
       }
-      observed += pod.promotions().length - appointments(pod).length;
+      observed += pod.promotions().length - coordinatorPromotions(pod).length;
     }),
     { numRuns: 300 },
   );
@@ -322,9 +325,9 @@ test("[C80] the coordinator grants no leases when sites elect the primary", () =
 test("[C89] with STONITH, failover requires the old primary to step down, release its lease or be confirmed fenced", () => {
   let successions = 0;
   fc.assert(
-    fc.property(storiesOf(needsProof), (story) => {
-      const pod = play(story);
-      for (const { atMs, before, after } of appointments(pod)) {
+    fc.property(casesWhere(needsProof), (testCase) => {
+      const pod = play(testCase);
+      for (const { atMs, before, after } of coordinatorPromotions(pod)) {
         const former = before.reign;
         const isSame = former?.primary === after.reign?.primary;
         if (former === null || isSame || !needsProof(before.view.cluster)) continue;
@@ -334,9 +337,9 @@ test("[C89] with STONITH, failover requires the old primary to step down, releas
           .lives()
           .find((one) => one.site === former.primary && one.incarnation === former.incarnation);
         const stopped = { site: former.primary, incarnation: former.incarnation };
-        const isProven = pod.inputs().some((input) => stops(input, stopped) && input.mono <= atMs);
+        const isFenced = pod.inputs().some((input) => confirmsFencing(input, stopped) && input.mono <= atMs);
         const hasObeyed = life?.obeyed.some(({ at, primary }) => at <= atMs && primary !== former.primary);
-        if (!isProven && !hasObeyed && !life?.released)
+        if (!isFenced && !hasObeyed && !life?.released)
           throw new Error(`${after.reign?.primary} at ${atMs}, though ${former.primary} may be running`);
       }
     }),

@@ -15,7 +15,7 @@ const features: readonly Feature[] = [
   "clock",
 ];
 const seeds = Array.from({ length: 40 }, (_, i) => i + 1);
-const quick = { heartbeatMs: 200, timeoutMs: 1000 };
+const fastDetector = { heartbeatMs: 200, timeoutMs: 1000 };
 
 /** The monitors that were elected, by epoch. */
 function leadersOf(events: readonly TraceEvent[]): Map<string, Set<string>> {
@@ -39,7 +39,7 @@ function expectRisingEpochs(events: readonly TraceEvent[], lostDisks: ReadonlySe
 }
 
 function swarm(seed: number, cluster: ClusterPatch) {
-  const plan = swarmPlan(seed, { ...cluster, detector: quick }, features);
+  const plan = swarmPlan(seed, { ...cluster, detector: fastDetector }, features);
   const { events, report, isSettled } = runPlan(plan, { detail: "outline", checks: [] });
   const lost = plan.timeline.flatMap((verb) =>
     verb.do === "crash" && verb.disk === "lost" ? [verb.site as string] : [],
@@ -73,12 +73,12 @@ describe("failover decided by the sites, under random faults", () => {
     for (const seed of seeds) {
       for (const cluster of [votes(2, false), { preset: "keepalived-pair" }]) {
         const { events, report, isSettled, lost } = swarm(seed, cluster);
-        const reigns = new Map<number, Set<string>>();
+        const primariesByEpoch = new Map<number, Set<string>>();
         for (const event of events) {
           if (event.kind !== "role" || event.role !== "primary") continue;
-          reigns.set(event.epoch, (reigns.get(event.epoch) ?? new Set()).add(event.site));
+          primariesByEpoch.set(event.epoch, (primariesByEpoch.get(event.epoch) ?? new Set()).add(event.site));
         }
-        ties += [...reigns.values()].filter(({ size }) => size > 1).length;
+        ties += [...primariesByEpoch.values()].filter(({ size }) => size > 1).length;
         expectRisingEpochs(events, lost);
         const name = `seed ${seed} ${JSON.stringify(cluster)}`;
         expect(isSettled, name).toBe(true);

@@ -5,7 +5,7 @@ import type { Cluster } from "@/lib/protocol/cluster";
 import { hasSyncSet } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import { comparePositions, origin, type Position } from "@/lib/protocol/position";
-import { votersToHear } from "@/lib/protocol/quorum";
+import { promotionQuorumSize } from "@/lib/protocol/quorum";
 import type { LogEntry } from "@/lib/protocol/site/log-entry";
 import { createWorld, site, type World } from "../unit/engine/world";
 
@@ -78,12 +78,12 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 function createObserver() {
   const logs = new Map<SiteId, LogEntry[]>(names.map((name) => [site(name), []]));
   const chain = new Map<string, string>();
-  const reigning = new Map<number, string>();
+  const primaryByEpoch = new Map<number, string>();
   const acked: { readonly epoch: number; readonly opId: string }[] = [];
   const discarded = new Set<string>();
 
   /** I3 (log matching): a position has the same write and the same predecessor at every site. */
-  function link(entry: LogEntry, before: LogEntry | undefined): void {
+  function assertLogMatching(entry: LogEntry, before: LogEntry | undefined): void {
     const place = `${entry.epoch}/${entry.lsn}`;
     const held = `${entry.opId} after ${before?.epoch ?? 0}/${before?.lsn ?? 0}`;
     expect(chain.get(place) ?? held, `I3 at ${place}`).toBe(held);
@@ -97,21 +97,21 @@ function createObserver() {
       for (const record of output.records) {
         const log = logs.get(name) ?? [];
         if (record.type === "entry") {
-          link(record.entry, log.at(-1));
+          assertLogMatching(record.entry, log.at(-1));
           log.push(record.entry);
         } else if (record.type === "truncate") log.splice(record.after.lsn);
         logs.set(name, log);
       }
     } else if (output.type === "record" && output.event.kind === "append") {
       const { epoch } = output.event;
-      expect(reigning.get(epoch) ?? name, `I1 in epoch ${epoch}`).toBe(name);
-      reigning.set(epoch, name);
+      expect(primaryByEpoch.get(epoch) ?? name, `I1 in epoch ${epoch}`).toBe(name);
+      primaryByEpoch.set(epoch, name);
     } else if (output.type === "record" && output.event.kind === "discard") discarded.add(output.event.op);
-    else noteAnswer(name, output);
+    else recordAck(name, output);
   }
 
   /** I5: once a newer epoch has acknowledged a write, no older one does. */
-  function noteAnswer(name: SiteId, output: EngineOutput): void {
+  function recordAck(name: SiteId, output: EngineOutput): void {
     const answer =
       output.type === "reply"
         ? output
@@ -145,24 +145,24 @@ function createOperator(world: World) {
    * Quorum commit: a site is eligible if it was the last primary, or if enough voters have seen the new view and are
    * not ahead of it.
    */
-  function mayBeAny(name: SiteId): boolean {
+  function isEligibleByQuorum(name: SiteId): boolean {
     const voters = world.recorded();
     const { cluster, number } = world.view();
-    const heard = voters.filter((voter) => (world.lastBeat.get(voter)?.viewNumber ?? 0) >= number);
+    const reported = voters.filter((voter) => (world.lastBeat.get(voter)?.viewNumber ?? 0) >= number);
     const mine = world.lastBeat.get(name);
     if (name === former) return true;
-    if (mine === undefined || !heard.includes(name)) return false;
-    const notAhead = heard.filter((voter) => {
+    if (mine === undefined || !reported.includes(name)) return false;
+    const notAhead = reported.filter((voter) => {
       const theirs = world.lastBeat.get(voter);
       return theirs !== undefined && comparePositions(theirs.position, mine.position) <= 0;
     });
-    return notAhead.length >= votersToHear(cluster.sync, voters.length);
+    return notAhead.length >= promotionQuorumSize(cluster.sync, voters.length);
   }
 
-  function mayBe(name: SiteId): boolean {
+  function isEligible(name: SiteId): boolean {
     const { cluster } = world.view();
     if (!hasSyncSet(cluster)) return true;
-    if (cluster.sync.rule === "any") return mayBeAny(name);
+    if (cluster.sync.rule === "any") return isEligibleByQuorum(name);
     return name === former || world.recorded().includes(name);
   }
 
@@ -179,12 +179,12 @@ function createOperator(world: World) {
     if (world.mono() - lastGrantMono < cluster.detector.timeoutMs) return;
     former = primary ?? former;
     vacate();
-    const able = world
+    const candidates = world
       .hosts()
       .filter(({ engine, name }) => engine !== null && !world.cuts.has(`${name}>coordinator`))
-      .filter(({ name }) => mayBe(name))
+      .filter(({ name }) => isEligible(name))
       .sort((a, b) => comparePositions(claimOf(world, b.name), claimOf(world, a.name)));
-    const [best] = able;
+    const [best] = candidates;
     if (best !== undefined) world.change({ primary: best.name });
   };
 }
@@ -308,8 +308,8 @@ function heal({ world, failOver, down }: ReturnType<typeof play>): void {
   world.advance(10_000);
 }
 
-type Promised = { readonly ack: Cluster["ack"]; readonly rule: "first" | "any"; readonly runs: number };
-const promises: readonly Promised[] = [
+type AckConfig = { readonly ack: Cluster["ack"]; readonly rule: "first" | "any"; readonly runs: number };
+const ackConfigs: readonly AckConfig[] = [
   { ack: "async", rule: "first", runs: 300 },
   { ack: "semi", rule: "first", runs: 150 },
   { ack: "remote-write", rule: "first", runs: 150 },
@@ -319,7 +319,7 @@ const promises: readonly Promised[] = [
   { ack: "remote-write", rule: "any", runs: 150 },
 ];
 
-for (const { ack, rule, runs } of promises) {
+for (const { ack, rule, runs } of ackConfigs) {
   test(`[E1][E12][E25][E41][E50][E68][E90] random faults, ${ack} ${rule}: one primary per epoch, log matching and convergence`, () => {
     let writes = 0;
     let discards = 0;

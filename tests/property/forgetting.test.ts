@@ -4,11 +4,11 @@ import { covers } from "@/lib/clock/vector";
 import { canonicalJson } from "@/lib/kernel/json";
 import type { Cluster, LwwOrder } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
-import { openForRules } from "@/lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "@/lib/sandbox/for-rules";
 import { manyWritersPod } from "../unit/engine/many-writers-pod";
 
-const three = ["delhi", "mumbai", "pune"] as const;
-type Name = (typeof three)[number];
+const siteNames = ["delhi", "mumbai", "pune"] as const;
+type Name = (typeof siteNames)[number];
 type Pod = ReturnType<typeof manyWritersPod>;
 type Event =
   | { readonly do: "op"; readonly site: Name; readonly op: Operation }
@@ -37,7 +37,7 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
     by: fc.integer({ min: 1, max: 3 }),
   }),
 );
-const site = fc.constantFrom(...three);
+const site = fc.constantFrom(...siteNames);
 const faults: fc.Arbitrary<Event> = fc.oneof(
   fc.record({ do: fc.constantFrom("isolate" as const, "crash" as const), site }),
   fc.record({ do: fc.constant("heal" as const) }),
@@ -63,7 +63,7 @@ const script = fc.array(fc.oneof({ weight: 4, arbitrary: work }, { weight: 1, ar
 function podOf(tombstoneMs: Cluster["repair"]["tombstoneMs"], order: LwwOrder, seed: number): Pod {
   const unit = order === "active-directory" ? "field" : "key";
   return manyWritersPod(
-    three,
+    siteNames,
     {
       lww: { order, unit, maxOffsetMs: null },
       merge: "lww-hlc",
@@ -74,7 +74,7 @@ function podOf(tombstoneMs: Cluster["repair"]["tombstoneMs"], order: LwwOrder, s
 }
 
 /** Applies the events, calling `check` after each. */
-function play(pod: Pod, events: readonly Event[], look: () => void): void {
+function play(pod: Pod, events: readonly Event[], check: () => void): void {
   const down = new Set<Name>();
   for (const event of events) {
     if (event.do === "op" && !down.has(event.site)) pod.op(event.site, event.op);
@@ -88,13 +88,13 @@ function play(pod: Pod, events: readonly Event[], look: () => void): void {
       down.delete(event.site);
       pod.restart(event.site, event.disk);
     }
-    look();
+    check();
   }
   for (const id of down) pod.restart(id);
 }
 
 /** Values still visible despite a causally later delete, which must always win under `lww-hlc`. */
-function zombiesAt(pod: Pod, id: Name): readonly string[] {
+function resurrectedAt(pod: Pod, id: Name): readonly string[] {
   const { keys, seen } = pod.snapshot(id);
   const appended = pod.traced.flatMap(({ event }) => (event.kind === "append" ? [event] : []));
   const deletions = appended.filter(
@@ -113,26 +113,26 @@ describe.each(["time", "couchbase", "cosmos", "active-directory"] as const)("lww
       fc.property(script, fc.nat(), (events, seed) => {
         const pod = podOf("stable", order, seed);
         const data = new Map<string, string>();
-        const look = () => {
-          for (const id of three) {
+        const check = () => {
+          for (const id of siteNames) {
             const { seen, dataDigest } = pod.snapshot(id);
             const known = data.get(canonicalJson(seen)) ?? dataDigest;
             data.set(canonicalJson(seen), known);
             expect(dataDigest, `${id} at ${canonicalJson(seen)}`).toBe(known);
-            expect(zombiesAt(pod, id)).toEqual([]);
+            expect(resurrectedAt(pod, id)).toEqual([]);
           }
         };
         pod.weather({ lossPct: 20, duplicatePct: 20, reorder: true });
-        play(pod, events, look);
+        play(pod, events, check);
         pod.weather({ lossPct: 0 });
         pod.heal();
         for (let round = 0; round < 5; round += 1) {
           pod.advance(1000);
-          look();
+          check();
         }
-        const shots = three.map((id) => pod.snapshot(id));
-        expect(new Set(shots.map(({ dataDigest }) => dataDigest)).size).toBe(1);
-        expect(shots.map(({ tombstones }) => tombstones)).toEqual([0, 0, 0]);
+        const snapshots = siteNames.map((id) => pod.snapshot(id));
+        expect(new Set(snapshots.map(({ dataDigest }) => dataDigest)).size).toBe(1);
+        expect(snapshots.map(({ tombstones }) => tombstones)).toEqual([0, 0, 0]);
       }),
       { numRuns: Number(process.env.RUNS ?? 40) },
     );
@@ -173,12 +173,12 @@ test("[M85] no data is resurrected if every outage is shorter than the tombstone
         const pod = podOf(graceMs, "time", seed);
         const events = absences.flatMap(([each, awayMs]) => eventsOf(each, awayMs));
         play(pod, events, () => {
-          for (const id of three) expect(zombiesAt(pod, id)).toEqual([]);
+          for (const id of siteNames) expect(resurrectedAt(pod, id)).toEqual([]);
         });
         pod.advance(2 * graceMs);
-        const shots = three.map((id) => pod.snapshot(id));
-        expect(new Set(shots.map(({ dataDigest }) => dataDigest)).size).toBe(1);
-        expect(shots.map(({ tombstones }) => tombstones)).toEqual([0, 0, 0]);
+        const snapshots = siteNames.map((id) => pod.snapshot(id));
+        expect(new Set(snapshots.map(({ dataDigest }) => dataDigest)).size).toBe(1);
+        expect(snapshots.map(({ tombstones }) => tombstones)).toEqual([0, 0, 0]);
       },
     ),
     { numRuns: Number(process.env.RUNS ?? 40) },
@@ -192,7 +192,7 @@ test("[M85] replicas converge after outages of any length", () => {
       play(pod, events, () => undefined);
       pod.heal();
       pod.advance(4 * graceMs);
-      expect(new Set(three.map((id) => pod.snapshot(id).dataDigest)).size).toBe(1);
+      expect(new Set(siteNames.map((id) => pod.snapshot(id).dataDigest)).size).toBe(1);
     }),
     { numRuns: Number(process.env.RUNS ?? 40) },
   );
@@ -208,14 +208,14 @@ const code = `function merge(a, b, before) {
 const rules = [{ key: "*", rule: "code" as const, code }];
 
 test("[M44][M45] sites with the same writes agree under a bad merge function, despite outages and tombstone collection", async () => {
-  await openForRules(rules);
+  await loadSandboxIfNeeded(rules);
   fc.assert(
     fc.property(script, fc.nat(), (events, seed) => {
       const repair = { hintMs: 0, readRepair: "none", antiEntropyMs: 200, tombstoneMs: "stable" } as const;
-      const pod = manyWritersPod(three, { merge: "app", causal: true, app: { rules }, repair }, seed);
+      const pod = manyWritersPod(siteNames, { merge: "app", causal: true, app: { rules }, repair }, seed);
       const shown = new Map<string, string>();
-      const look = () => {
-        for (const id of three) {
+      const check = () => {
+        for (const id of siteNames) {
           const { seen, keys } = pod.snapshot(id);
           const values = canonicalJson(
             Object.fromEntries(Object.entries(keys).map(([name, { value }]) => [name, value])),
@@ -228,13 +228,13 @@ test("[M44][M45] sites with the same writes agree under a bad merge function, de
       pod.weather({ lossPct: 20, duplicatePct: 20, reorder: true });
       // Keep the disks: in-flight writes from a lost disk are a separate case (M45).
       const kept = events.map((one) => (one.do === "restart" ? { ...one, disk: "kept" as const } : one));
-      play(pod, kept, look);
+      play(pod, kept, check);
       pod.weather({ lossPct: 0 });
       pod.heal();
       pod.advance(5000);
-      look();
-      const shots = three.map((id) => pod.snapshot(id));
-      expect(new Set(shots.map(({ seen }) => canonicalJson(seen))).size).toBe(1);
+      check();
+      const snapshots = siteNames.map((id) => pod.snapshot(id));
+      expect(new Set(snapshots.map(({ seen }) => canonicalJson(seen))).size).toBe(1);
     }),
     { numRuns: Number(process.env.RUNS ?? 40) },
   );

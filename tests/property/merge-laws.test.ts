@@ -5,9 +5,9 @@ import { canonicalJson } from "../../lib/kernel/json";
 import type { MergeStore } from "../../lib/merge/store";
 import { type AppRule, lwwOrderNames, type MergeRule, mergeRules } from "../../lib/protocol/cluster";
 import type { WriteOperation } from "../../lib/protocol/operation";
-import { type MergeCopy, mergeCopySchema } from "../../lib/protocol/site/merge-copy";
+import { type MergeFullSync, mergeFullSyncSchema } from "../../lib/protocol/site/merge-copy";
 import { type ReplicatedOp, replicatedOpSchema } from "../../lib/protocol/site/replicated-op";
-import { openForRules } from "../../lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 import { type TestSite, testSite } from "../unit/merge/pod";
 
 const key = fc.constantFrom("a", "b");
@@ -69,20 +69,20 @@ const code = `function merge(a, b, before) {
   return JSON.stringify([a, b, before]).slice(-30);
 }`;
 const functions: readonly AppRule[] = [{ key: "*", rule: "code", code }];
-beforeAll(() => openForRules(functions));
+beforeAll(() => loadSandboxIfNeeded(functions));
 const lww = fc.record({ order: fc.constantFrom(...lwwOrderNames), unit: fc.constantFrom("key", "field") });
 type Axis = typeof lww extends fc.Arbitrary<infer T> ? T : never;
-function newSite(name: string, index: number, axis?: Axis, ruled = rules): TestSite {
+function newSite(name: string, index: number, axis?: Axis, appRules = rules): TestSite {
   const one = testSite(name, index, 1, axis);
-  one.store.setAppRules(ruled);
+  one.store.setAppRules(appRules);
   return one;
 }
-const newPod = (axis?: Axis, ruled = rules) =>
-  ["pune", "lima", "oslo"].map((name, index) => newSite(name, index, axis, ruled));
+const newPod = (axis?: Axis, appRules = rules) =>
+  ["pune", "lima", "oslo"].map((name, index) => newSite(name, index, axis, appRules));
 const anyRules = fc.constantFrom(rules, functions);
 const overWire = (op: ReplicatedOp) => replicatedOpSchema.parse(JSON.parse(JSON.stringify(op)));
-const copyOf = (store: MergeStore): MergeCopy =>
-  mergeCopySchema.parse(JSON.parse(JSON.stringify(store.copy()))) as MergeCopy;
+const copyOf = (store: MergeStore): MergeFullSync =>
+  mergeFullSyncSchema.parse(JSON.parse(JSON.stringify(store.copy()))) as MergeFullSync;
 const digests = (store: MergeStore) => mergeRules.map((rule) => store.digest(rule));
 
 function repair(from: TestSite, to: TestSite): void {
@@ -126,8 +126,8 @@ const runs = { numRuns: 400 };
 
 test("[M8] equal seen vectors imply equal data under every rule, for any delivery of writes and snapshots", () => {
   fc.assert(
-    fc.property(steps, lww, anyRules, (script, axis, ruled) => {
-      const pod = newPod(axis, ruled);
+    fc.property(steps, lww, anyRules, (script, axis, appRules) => {
+      const pod = newPod(axis, appRules);
       const known = new Map<string, readonly string[]>();
       const check = ({ store }: TestSite) => {
         const name = canonicalJson(store.seen());
@@ -167,12 +167,16 @@ test("[M4] a site's hybrid clock and causal past cover every write it has seen",
 
 test("[M8] merging snapshots is commutative, associative and idempotent under every rule", () => {
   fc.assert(
-    fc.property(steps, lww, anyRules, (script, axis, ruled) => {
-      const pod = newPod(axis, ruled);
+    fc.property(steps, lww, anyRules, (script, axis, appRules) => {
+      const pod = newPod(axis, appRules);
       for (const one of script) perform(pod, one);
-      const [a, b, c] = pod.map(({ store }) => copyOf(store)) as [MergeCopy, MergeCopy, MergeCopy];
-      const merged = (...copies: readonly MergeCopy[]): MergeStore => {
-        const { store } = newSite("reader", 11, axis, ruled);
+      const [a, b, c] = pod.map(({ store }) => copyOf(store)) as [
+        MergeFullSync,
+        MergeFullSync,
+        MergeFullSync,
+      ];
+      const merged = (...copies: readonly MergeFullSync[]): MergeStore => {
+        const { store } = newSite("reader", 11, axis, appRules);
         for (const copy of copies) expect(store.install(copy, 0)).toBeNull();
         return store;
       };
@@ -189,11 +193,11 @@ test("[M8] merging snapshots is commutative, associative and idempotent under ev
 
 test("[M8] a store restored from a snapshot evolves like the original", () => {
   fc.assert(
-    fc.property(steps, steps, lww, anyRules, (before, after, axis, ruled) => {
-      const pod = newPod(axis, ruled);
+    fc.property(steps, steps, lww, anyRules, (before, after, axis, appRules) => {
+      const pod = newPod(axis, appRules);
       for (const one of before) perform(pod, one);
       const original = pod[0] as TestSite;
-      const reader = newSite("reader", 11, axis, ruled);
+      const reader = newSite("reader", 11, axis, appRules);
       reader.store.install(copyOf(original.store), 0);
       for (const one of after) perform(pod, one);
       repair(original, reader);
@@ -208,23 +212,23 @@ test("[M8] a store restored from a snapshot evolves like the original", () => {
 
 test("[M19] state shared between merge rules equals the state each would compute separately", () => {
   // An application rule for a non-existent field changes no values but disables state sharing.
-  const idle: readonly AppRule[] = [{ key: "*", field: "no such field", rule: "latest" }];
-  const kept = ({ store }: TestSite) =>
+  const noOpRules: readonly AppRule[] = [{ key: "*", field: "no such field", rule: "latest" }];
+  const receiptsOf = ({ store }: TestSite) =>
     store.receipts().flatMap((each) => (each.merge === "app" ? [] : [canonicalJson(each)]));
   let agreed = 0;
   fc.assert(
     fc.property(steps, lww, (script, axis) => {
-      const [together, apart] = [false, true].map((isApart) =>
+      const [shared, separate] = [false, true].map((isApart) =>
         ["pune", "lima", "oslo"].map((name, index) => {
           const one = testSite(name, index, 1, axis);
-          if (isApart) one.store.setAppRules(idle);
+          if (isApart) one.store.setAppRules(noOpRules);
           return one;
         }),
       ) as [TestSite[], TestSite[]];
       for (const one of script.filter((each) => each.do !== "copy")) {
-        const [a, b] = [perform(together, one), perform(apart, one)];
+        const [a, b] = [perform(shared, one), perform(separate, one)];
         expect(a.made).toEqual(b.made);
-        expect(kept(a)).toEqual(kept(b));
+        expect(receiptsOf(a)).toEqual(receiptsOf(b));
         expect(digests(a.store)).toEqual(digests(b.store));
         agreed += a.store.copy().agreed.length;
         expect(b.store.copy().agreed).toEqual([]);
@@ -237,11 +241,11 @@ test("[M19] state shared between merge rules equals the state each would compute
 
 test("[M8] a late-arriving version becomes the common ancestor of two descendants that were merged without it", () => {
   const pod = newPod(undefined, functions);
-  const written = (site: number, op: WriteOperation, read: "nothing" | "elsewhere") =>
+  const writeAt = (site: number, op: WriteOperation, read: "nothing" | "elsewhere") =>
     digests(perform(pod, { do: "write", site, op, wall: 0, served: "lww", read }).store);
-  written(2, { f: "insert", key: "a", at: 0, text: "é" }, "nothing");
-  written(1, { f: "delete", key: "a" }, "elsewhere");
-  written(1, { f: "put", key: "a", value: "x" }, "elsewhere");
+  writeAt(2, { f: "insert", key: "a", at: 0, text: "é" }, "nothing");
+  writeAt(1, { f: "delete", key: "a" }, "elsewhere");
+  writeAt(1, { f: "put", key: "a", value: "x" }, "elsewhere");
   for (const to of pod) for (const from of pod) repair(from, to);
   expect(pod.map(({ store }) => store.read("app", "a").value)).toEqual(new Array(3).fill('[null,"x",null]'));
 });

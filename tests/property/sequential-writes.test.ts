@@ -5,7 +5,7 @@ import { applyWrite } from "../../lib/merge/typed-value";
 import { type AppRule, lwwOrderNames, type MergeRule, mergeRules } from "../../lib/protocol/cluster";
 import type { WriteOperation } from "../../lib/protocol/operation";
 import type { TypedValue } from "../../lib/protocol/site/replicated-op";
-import { openForRules } from "../../lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 import { exchange, type TestSite, testSite } from "../unit/merge/pod";
 
 /**
@@ -58,12 +58,12 @@ const kinds = [
 ] as const as readonly (readonly WriteOperation["f"][])[];
 
 /** Keeps one side of a conflict. A later write that has read the result must take full effect. */
-const written: readonly AppRule[] = [{ key, rule: "code", code: "function merge(a, b) { return b; }" }];
-beforeAll(() => openForRules(written));
+const keepOneSide: readonly AppRule[] = [{ key, rule: "code", code: "function merge(a, b) { return b; }" }];
+beforeAll(() => loadSandboxIfNeeded(keepOneSide));
 
 const ruleSets: readonly (readonly AppRule[])[] = [
   [],
-  written,
+  keepOneSide,
   ...(["latest", "first", "max", "min", "sum", "union"] as const).map((rule) => [{ key, rule }]),
   [
     { key, field: "n", rule: "sum" },
@@ -71,7 +71,7 @@ const ruleSets: readonly (readonly AppRule[])[] = [
   ],
 ];
 const site = fc.nat(2);
-const story = fc.constantFrom(...kinds).chain((some) => {
+const testCase = fc.constantFrom(...kinds).chain((some) => {
   const op = fc.oneof(...some.map((f) => ops[f]));
   const served = fc.constantFrom(...mergeRules);
   return fc.record({
@@ -84,7 +84,7 @@ const story = fc.constantFrom(...kinds).chain((some) => {
     line: fc.array(fc.record({ site, op }), { minLength: 1, maxLength: 6 }),
   });
 });
-type Story = typeof story extends fc.Arbitrary<infer T> ? T : never;
+type TestCase = typeof testCase extends fc.Arbitrary<infer T> ? T : never;
 
 const refusals =
   /^(WRONG_TYPE|CAS_MISMATCH|SIBLINGS|RIGHTS_EXHAUSTED|UNSUPPORTED|REVISION_CONFLICT|BAD_OPERATION)/;
@@ -103,7 +103,7 @@ function attempt(at: TestSite, op: WriteOperation, wall: number, served: MergeRu
   }
 }
 
-function play({ lww, fork, before, now, isKept, line }: Story): void {
+function play({ lww, fork, before, now, isKept, line }: TestCase): void {
   const pod = ["pune", "lima", "oslo"].map((name, index) => testSite(name, index, 1, lww)) as TestSite[];
   const rule = isKept ? now : before;
   for (const { store } of pod) store.setAppRules(rule.rules);
@@ -123,30 +123,30 @@ function play({ lww, fork, before, now, isKept, line }: Story): void {
     const refusal = attempt(at, op, wall, now.served);
     exchange(...pod);
     const shown = pod.map(({ store }) => store.read(now.served, key).value);
-    const isApart = held !== null && typeof held === "object" && "siblings" in held;
-    const typed = type === null || isApart ? null : ({ type, value: held } as TypedValue);
-    const meant = applyWrite(typed, op);
-    const told = `${canonicalJson(op)} in ${at.id} upon ${canonicalJson(held)}: ${refusal ?? "ok"}`;
+    const hasSiblings = held !== null && typeof held === "object" && "siblings" in held;
+    const typed = type === null || hasSiblings ? null : ({ type, value: held } as TypedValue);
+    const expected = applyWrite(typed, op);
+    const label = `${canonicalJson(op)} in ${at.id} upon ${canonicalJson(held)}: ${refusal ?? "ok"}`;
     if (refusal === null) {
-      expect(meant.ok, told).toBe(true);
+      expect(expected.ok, label).toBe(true);
       // Deleting the winning revision exposes the next branch.
-      const after = (meant.ok ? meant.value?.value : null) ?? conflicts[0] ?? null;
+      const after = (expected.ok ? expected.value?.value : null) ?? conflicts[0] ?? null;
       // If a key holds several types concurrently, emptying one exposes the next.
       const next = at.store.read(now.served, key);
       const isNext = after === null && op.f !== "delete" && isDocument(now.served) && next.type !== type;
-      expect(shown, told).toEqual(pod.map(() => (isNext ? next.value : after)));
+      expect(shown, label).toEqual(pod.map(() => (isNext ? next.value : after)));
     } else {
-      expect(shown, told).toEqual(pod.map(() => held));
+      expect(shown, label).toEqual(pod.map(() => held));
       // A client that has read the key is rejected only if the operation is invalid for its value.
-      const isSettled = !isApart && now.served !== "bounded";
-      if (isSettled) expect(meant.ok, told).toBe(false);
+      const isSettled = !hasSiblings && now.served !== "bounded";
+      if (isSettled) expect(expected.ok, label).toBe(false);
     }
   }
 }
 
 test.each(mergeRules)("[M25] %s: an acknowledged sequential write takes effect at every site", (served) => {
   fc.assert(
-    fc.property(story, (one) => play({ ...one, now: { ...one.now, served } })),
+    fc.property(testCase, (one) => play({ ...one, now: { ...one.now, served } })),
     { numRuns: 300 },
   );
 });

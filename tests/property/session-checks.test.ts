@@ -15,9 +15,15 @@ const history = fc
     for (const [i, { session, key, isRead, saw }] of steps.entries()) {
       const writes = ops.filter((op) => !op.isRead && op.key === `k${key}`);
       const version = isRead ? (writes[saw % (writes.length + 1)]?.id ?? null) : `w${i}`;
-      const said = { f: isRead ? "get" : "put", arg: null, value: null, isRead, version };
+      const fields = { f: isRead ? "get" : "put", arg: null, value: null, isRead, version };
       const when = { call: 10 * i, ret: 10 * i + 5 };
-      ops.push({ id: isRead ? `r${i}` : `w${i}`, session: `s${session}`, key: `k${key}`, ...said, ...when });
+      ops.push({
+        id: isRead ? `r${i}` : `w${i}`,
+        session: `s${session}`,
+        key: `k${key}`,
+        ...fields,
+        ...when,
+      });
     }
     return { ops, failed: new Set<string>() };
   });
@@ -45,9 +51,9 @@ test("checking a hot key takes linear, not quadratic, steps", () => {
   const stepsOf = (count: number) => {
     const ops = Array.from({ length: count }, (_, i): CheckOp => {
       const isRead = i % 2 === 1;
-      const said = { f: isRead ? "get" : "put", arg: null, value: null, isRead };
+      const fields = { f: isRead ? "get" : "put", arg: null, value: null, isRead };
       return {
-        ...{ id: `${i}`, session: "s", key: "x", ...said, version: `${isRead ? i - 1 : i}` },
+        ...{ id: `${i}`, session: "s", key: "x", ...fields, version: `${isRead ? i - 1 : i}` },
         ...{ call: 2 * i, ret: 2 * i + 1 },
       };
     });

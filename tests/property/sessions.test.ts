@@ -40,27 +40,27 @@ const step: fc.Arbitrary<Step> = fc.oneof(
 function roam(readFrom: "token" | "local", steps: readonly Step[]) {
   const world = createWorld(names, { readFrom, upstream: { [site("lagos")]: site("delhi") } });
   const tokens = createSessionTokens(world.mono);
-  let open: { readonly id: OpId; readonly kind: "read" | "write" } | null = null;
+  let pending: { readonly id: OpId; readonly kind: "read" | "write" } | null = null;
   let written = 0;
   /** The highest counter value observed since the session was last reset. */
   let seen = 0;
   const wrong: string[] = [];
   let reads = 0;
 
-  function look(): void {
-    const outcome = open === null ? null : world.outcome(open.id);
-    if (open === null || outcome === null) return;
+  function collectOutcome(): void {
+    const outcome = pending === null ? null : world.outcome(pending.id);
+    if (pending === null || outcome === null) return;
     const op =
-      open.kind === "read"
+      pending.kind === "read"
         ? ({ f: "get", key: "n" } as const)
         : ({ f: "increment", key: "n", by: 1 } as const);
-    if (outcome.status === "ok") judge(op.f, outcome);
+    if (outcome.status === "ok") checkOutcome(op.f, outcome);
     else if (outcome.error === "SESSION_LOST") seen = 0;
     tokens.learn("c" satisfies string as SessionId, op, outcome);
-    open = null;
+    pending = null;
   }
 
-  function judge(f: "get" | "increment", outcome: Extract<Outcome, { status: "ok" }>): void {
+  function checkOutcome(f: "get" | "increment", outcome: Extract<Outcome, { status: "ok" }>): void {
     const value = Number(outcome.value ?? 0);
     const { position } = tokens.of("c");
     // A write after failover builds on the surviving history, which becomes the session's new baseline.
@@ -78,20 +78,20 @@ function roam(readFrom: "token" | "local", steps: readonly Step[]) {
   world.settle();
   for (const one of steps) {
     perform(world, one);
-    look();
+    collectOutcome();
   }
   function perform(on: World, one: Step): void {
     switch (one.do) {
       case "read":
       case "write": {
-        if (open !== null || on.host(one.at).engine === null) return;
+        if (pending !== null || on.host(one.at).engine === null) return;
         written += 1;
         const op =
           one.do === "read"
             ? ({ f: "get", key: "n" } as const)
             : ({ f: "increment", key: "n", by: 1 } as const);
         const id = on.client(one.at, op, `c:${written}`, 2000, tokens.of("c"));
-        open = { id, kind: one.do };
+        pending = { id, kind: one.do };
         return;
       }
       case "deliver":
@@ -112,14 +112,14 @@ function roam(readFrom: "token" | "local", steps: readonly Step[]) {
         if (on.host(one.at).engine === null) return;
         on.crash(one.at);
         // The client gets no response from a crashed site and continues elsewhere.
-        open = null;
+        pending = null;
         return;
       case "restart":
         if (on.host(one.at).engine === null) on.restart(one.at);
         return;
       case "promote": {
-        const isOver = on.mono() - on.lastGrantMono() >= on.view().cluster.detector.timeoutMs;
-        if (isOver && on.host(one.at).engine !== null) on.change({ primary: site(one.at) });
+        const isLeaseExpired = on.mono() - on.lastGrantMono() >= on.view().cluster.detector.timeoutMs;
+        if (isLeaseExpired && on.host(one.at).engine !== null) on.change({ primary: site(one.at) });
         return;
       }
       default:

@@ -1,25 +1,25 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { differenceOf, linkOf, seenIn } from "@/app/_solo/link";
-import { placeIn } from "@/app/_solo/opened-link";
+import { describeVersionMismatch, encodeRunLink, sharedWriteCountsOf } from "@/app/_solo/link";
+import { decodeRunLink } from "@/app/_solo/opened-link";
 import type { SessionId, SiteId } from "@/lib/protocol/ids";
 import type { Verb } from "@/lib/protocol/verb";
-import { scenarioNamed } from "@/lib/scenario/bundled/all";
+import { findBundledScenario } from "@/lib/scenario/bundled/all";
 import { planOf } from "@/lib/scenario/plan";
-import { createSoloDesk, type SoloCommand, type SoloDesk } from "@/lib/tools/solo/desk";
+import { createSoloController, type SoloCommand, type SoloController } from "@/lib/tools/solo/desk";
 import { firstRun } from "@/lib/tools/solo/first-run";
 import { type Script, underPreset } from "@/lib/tools/solo/scripts";
 import { createSoloRun } from "@/lib/tools/solo/solo";
 import { whatIf } from "@/lib/tools/solo/what-if";
 
-const few = process.env.FAULTLINE_SEEDS === undefined ? 60 : Number(process.env.FAULTLINE_SEEDS);
+const numRuns = process.env.FAULTLINE_SEEDS === undefined ? 60 : Number(process.env.FAULTLINE_SEEDS);
 
 /** The default solo run, and bundled scenarios whose timelines are still pending when opened. */
-const beginnings = ["", "a1-acknowledged-write-lost", "a2-split-brain", "cart-by-rules"] as const;
-const beginning = (id: string) => (scenarioNamed(id)?.scenario ?? firstRun) as Script;
+const initialScenarioIds = ["", "a1-acknowledged-write-lost", "a2-split-brain", "cart-by-rules"] as const;
+const initialScenario = (id: string) => (findBundledScenario(id)?.scenario ?? firstRun) as Script;
 
 /** User actions on one or two cities. Some are invalid and must be rejected with a message. */
-const deeds: readonly ((site: SiteId, other: SiteId) => Verb)[] = [
+const userActions: readonly ((site: SiteId, other: SiteId) => Verb)[] = [
   (site) => ({ do: "crash", site, disk: "kept" }),
   (site) => ({ do: "restart", site }),
   (site) => ({ do: "isolate", site }),
@@ -52,7 +52,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
     weight: 6,
     arbitrary: fc.record({
       act: fc.constant("deed" as const),
-      deed: fc.nat(deeds.length - 1),
+      deed: fc.nat(userActions.length - 1),
       sites: fc.tuple(fc.nat(4), fc.nat(4)),
     }),
   },
@@ -78,7 +78,7 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   },
 );
 
-function commandOf(each: Act, desk: SoloDesk): SoloCommand | null {
+function commandOf(each: Act, desk: SoloController): SoloCommand | null {
   const { headMs, picture } = desk.state();
   switch (each.act) {
     case "wait":
@@ -86,7 +86,7 @@ function commandOf(each: Act, desk: SoloDesk): SoloCommand | null {
       return null;
     case "deed": {
       const [site, other] = each.sites.map((i) => picture.sites[i % picture.sites.length]?.id as SiteId);
-      const verb = deeds[each.deed]?.(site as SiteId, other as SiteId);
+      const verb = userActions[each.deed]?.(site as SiteId, other as SiteId);
       return verb === undefined ? null : { do: "perform", verbs: [verb] };
     }
     case "go":
@@ -101,10 +101,14 @@ function commandOf(each: Act, desk: SoloDesk): SoloCommand | null {
 }
 
 /** Round-trips the current run through a share link. */
-async function shared(desk: SoloDesk) {
+async function roundTripLink(desk: SoloController) {
   const { atMs, picture } = desk.state();
-  const place = await placeIn(
-    await linkOf({ scenario: desk.run().scenario(), atMs, seen: seenIn(picture.figures) }),
+  const place = await decodeRunLink(
+    await encodeRunLink({
+      scenario: desk.run().scenario(),
+      atMs,
+      seen: sharedWriteCountsOf(picture.figures),
+    }),
   );
   if (!place.ok) throw new Error(place.error);
   return place.value;
@@ -113,21 +117,24 @@ async function shared(desk: SoloDesk) {
 const linesOf = (run: ReturnType<typeof createSoloRun>, untilMs: number) =>
   run.events().flatMap((event) => (event.atMs < untilMs ? [JSON.stringify(event)] : []));
 
-const patienceMs = 60_000 + few * 1000;
+const timeoutMs = 60_000 + numRuns * 1000;
 
 test(
   "a run shared after any actions reopens with the same trace and supports what-if comparison",
   async () => {
-    const story = fc.tuple(fc.constantFrom(...beginnings), fc.array(act, { minLength: 1, maxLength: 10 }));
+    const testCase = fc.tuple(
+      fc.constantFrom(...initialScenarioIds),
+      fc.array(act, { minLength: 1, maxLength: 10 }),
+    );
     await fc.assert(
-      fc.asyncProperty(story, async ([id, acts]) => {
-        let desk = createSoloDesk(beginning(id));
+      fc.asyncProperty(testCase, async ([id, acts]) => {
+        let desk = createSoloController(initialScenario(id));
         for (const each of acts) {
           const command = commandOf(each, desk);
           if (each.act === "wait") desk.tick(each.ms);
           else if (each.act === "reopen") {
-            const { scenario, atMs } = await shared(desk);
-            desk = createSoloDesk(scenario, atMs);
+            const { scenario, atMs } = await roundTripLink(desk);
+            desk = createSoloController(scenario, atMs);
           } else if (command !== null) {
             try {
               desk.perform(command);
@@ -137,22 +144,22 @@ test(
             if (command.do === "open" || command.do === "go") desk.perform({ do: "play", speed: 1 });
           }
         }
-        const { scenario, atMs, seen } = await shared(desk);
+        const { scenario, atMs, seen } = await roundTripLink(desk);
         const again = createSoloRun(scenario, atMs);
-        const figures = again.moments().at(-1)?.picture.figures;
-        expect(figures && seen && differenceOf(seen, figures)).toBeNull();
+        const metrics = again.moments().at(-1)?.picture.figures;
+        expect(metrics && seen && describeVersionMismatch(seen, metrics)).toBeNull();
         const headMs = desk.run().nowMs();
         again.advance(headMs);
         const [theirs, own] = [linesOf(again, headMs), linesOf(desk.run(), headMs)];
-        const parted = own.findIndex((line, i) => line !== theirs[i]);
-        expect([own[parted], own.length]).toEqual([theirs[parted], theirs.length]);
+        const firstDifference = own.findIndex((line, i) => line !== theirs[i]);
+        expect([own[firstDifference], own.length]).toEqual([theirs[firstDifference], theirs.length]);
         // Saved scenarios must be valid as they are, because files are not repaired on load.
         for (const run of [desk.run(), again]) expect(planOf(run.scenario()).ok).toBe(true);
         expect(whatIf(underPreset(scenario, "etcd-raft"), "etcd-raft").ok).toBe(true);
         expect(desk.run().report().scenario).toBe(scenario.name);
       }),
-      { numRuns: few },
+      { numRuns },
     );
   },
-  patienceMs,
+  timeoutMs,
 );

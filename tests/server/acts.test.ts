@@ -1,6 +1,6 @@
 import { Manager } from "socket.io-client";
 import { expect, test } from "vitest";
-import type { Placed } from "../../lib/protocol/lab/seat";
+import type { AssignmentUpdate } from "../../lib/protocol/lab/seat";
 import { planes, socketPath } from "../../lib/protocol/lab/wire";
 import { authOf } from "./fake-seat";
 import { claimSeat, command, connect, createLab, openConsole, startServer, until } from "./harness";
@@ -19,7 +19,7 @@ test("a tab stays connected across acts despite late messages to the previous po
   const acts: { readonly pod: string; readonly couldSpeak: boolean }[] = [];
   const lost: string[] = [];
   control.on("disconnect", (reason) => lost.push(reason));
-  control.on("placed", (placed: Placed) => {
+  control.on("placed", (placed: AssignmentUpdate) => {
     if (placed.place.part !== "site") return;
     ({ incarnation } = placed);
     // Only the tab may close this plane: Socket.IO ends a connection over a message to one that the server closed.
@@ -107,9 +107,9 @@ test("restarting the only server at once is reported as too short, not as a fail
   await until("the server is down", () => console.picture?.pods[0]?.outage != null);
   await command(server, lab, { do: "next" });
 
-  const told = () => console.picture?.lesson?.acts.find(({ id }) => id === "one-server");
-  await until("there is a result", () => told()?.result != null);
-  expect(told()).toMatchObject({ expected: null, result: { truth: null, isTooShort: true } });
+  const shownAct = () => console.picture?.lesson?.acts.find(({ id }) => id === "one-server");
+  await until("there is a result", () => shownAct()?.result != null);
+  expect(shownAct()).toMatchObject({ expected: null, result: { truth: null, isTooShort: true } });
   expect(console.picture?.teacher?.say).toContain("too short");
 
   console.socket.close();

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { SeatWord } from "../../lib/protocol/lab/seat";
+import type { PrivateSeatState } from "../../lib/protocol/lab/seat";
 import { authOf } from "./fake-seat";
 import { claimSeat, command, connect, createLab, openConsole, startServer, until } from "./harness";
 
@@ -19,7 +19,7 @@ test("a prediction counts even if its student reloads or leaves", async () => {
   await until("two pages have gone", () => here() === 1);
   const { seatId, secret } = claims[0] ?? {};
   const again = await claimSeat(server, lab.code, { seatId, secret });
-  const words: SeatWord[] = [];
+  const words: PrivateSeatState[] = [];
   const back = await connect(server, "control", authOf(again), (socket) =>
     socket.on("word", (word) => words.push(word)),
   );

@@ -3,10 +3,10 @@ import { expect, test, vi } from "vitest";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
 import { seatsRoom } from "../../server/gateway/rooms";
 import { authOf, join } from "./fake-seat";
-import { connect, createLab, followPicture, openConsole, startServer, until } from "./harness";
+import { connect, createLab, followSnapshots, openConsole, startServer, until } from "./harness";
 
 /** Intervals between consecutive timestamps. */
-function restsOf(madeAt: readonly number[]): readonly number[] {
+function intervalsOf(madeAt: readonly number[]): readonly number[] {
   return madeAt.slice(1).map((at, n) => at - (madeAt[n] ?? 0));
 }
 
@@ -18,7 +18,7 @@ test("an overloaded server backs off updates to seats but not to consoles", asyn
   const server = await startServer();
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
-  const [onPhone, onWall]: [number[], number[]] = [[], []];
+  const [onPhone, onConsole]: [number[], number[]] = [[], []];
   // Seat snapshots have no timestamp and arrival times are noisy, so time them when sent.
   const { to } = Namespace.prototype;
   const sending = vi.spyOn(Namespace.prototype, "to").mockImplementation(function (this: Namespace, room) {
@@ -26,16 +26,16 @@ test("an overloaded server backs off updates to seats but not to consoles", asyn
     return to.call(this, room);
   });
   const phone = await connect(server, "control", authOf(seat.claim));
-  const wall = await openConsole(server, lab);
-  followPicture(wall.socket, () => void onWall.push(performance.now()));
+  const teacher = await openConsole(server, lab);
+  followSnapshots(teacher.socket, () => void onConsole.push(performance.now()));
   const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${now()}.`, diverged: false });
   const reporting = setInterval(() => phone.emit("report", report()), 20);
   await until("the phone has heard for a while", () => onPhone.length > 6);
   clearInterval(reporting);
   // The first two may precede the back-off.
-  expect(Math.min(...restsOf(onPhone).slice(2))).toBeGreaterThan(790);
-  expect(onWall.length).toBeGreaterThan(onPhone.length + 2);
-  for (const each of [seat, phone, wall.socket]) each.close();
+  expect(Math.min(...intervalsOf(onPhone).slice(2))).toBeGreaterThan(790);
+  expect(onConsole.length).toBeGreaterThan(onPhone.length + 2);
+  for (const each of [seat, phone, teacher.socket]) each.close();
   await server.close();
   clock.mockRestore();
   sending.mockRestore();

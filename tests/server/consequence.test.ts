@@ -2,37 +2,45 @@ import { expect, test } from "vitest";
 import { reduceFaults } from "../../lib/faults/reducer";
 import { noFaults } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
-import type { SidePicture } from "../../lib/protocol/lab/lesson";
-import type { PodPicture } from "../../lib/protocol/lab/picture";
+import type { SideSnapshot } from "../../lib/protocol/lab/lesson";
+import type { PodSnapshot } from "../../lib/protocol/lab/picture";
 import { consequenceOf } from "../../server/lab/commands";
 import { aPod, aSide, aSite } from "../pictures/a-lab";
 
 const sites = ["mumbai", "lima", "lagos", "tokyo"] as SiteId[];
 const [mumbai, lima, lagos, tokyo] = sites as [SiteId, SiteId, SiteId, SiteId];
-const podOf = (more: Partial<PodPicture> = {}, preset?: string) =>
+const podOf = (more: Partial<PodSnapshot> = {}, preset?: string) =>
   aPod(
     sites.map((id) => aSite(id, id === mumbai ? { role: "primary" } : {})),
     more,
     preset,
   );
-const silent = (name: string, why: string) => aSide(name, [], { canWrite: false, why });
+const unwritableSide = (name: string, why: string) => aSide(name, [], { canWrite: false, why });
 
 test("a partition's description says which sides can write, and groups the rest by reason", () => {
   const cut = { do: "isolate", site: mumbai } as const;
-  const told = (...sides: SidePicture[]) => consequenceOf(cut, [podOf({ sides })], true);
-  expect(told(silent("The rest", "No primary is reachable"), aSide("Mumbai", [mumbai]))).toBe(
-    "Mumbai can write. The rest cannot: no primary is reachable.",
-  );
+  const describeSides = (...sides: SideSnapshot[]) => consequenceOf(cut, [podOf({ sides })], true);
   expect(
-    told(silent("North", "2 of the 5 voters"), aSide("South", [mumbai]), silent("Lima", "2 of the 5 voters")),
+    describeSides(unwritableSide("The rest", "No primary is reachable"), aSide("Mumbai", [mumbai])),
+  ).toBe("Mumbai can write. The rest cannot: no primary is reachable.");
+  expect(
+    describeSides(
+      unwritableSide("North", "2 of the 5 voters"),
+      aSide("South", [mumbai]),
+      unwritableSide("Lima", "2 of the 5 voters"),
+    ),
   ).toBe("South can write. North and Lima cannot: 2 of the 5 voters.");
   const served = { leaders: [], why: "No primary is reachable" };
   expect(
-    told(aSide("The rest", [mumbai]), aSide("Lima", [lima], served), aSide("Lagos", [lagos], served)),
+    describeSides(
+      aSide("The rest", [mumbai]),
+      aSide("Lima", [lima], served),
+      aSide("Lagos", [lagos], served),
+    ),
   ).toBe(
     "The rest can write. Lima and Lagos cannot replicate; only clients in cities without a site are still served.",
   );
-  expect(told(aSide("North", [tokyo]), aSide("South", [lima, lagos]))).toBe(
+  expect(describeSides(aSide("North", [tokyo]), aSide("South", [lima, lagos]))).toBe(
     "North and South keep accepting writes, but cannot replicate them to each other.",
   );
 });

@@ -88,10 +88,10 @@ test("a crashed coordinator restarts from persisted state without regressing the
   beat();
   expect(errors).toHaveLength(1);
   expect(host.snapshot().view.epoch).toBeGreaterThanOrEqual(epoch);
-  const heard = sent.length;
+  const sentBefore = sent.length;
   beat();
   await until("heartbeats are answered again", () =>
-    sent.slice(heard).some(({ type }) => type === "beat-reply"),
+    sent.slice(sentBefore).some(({ type }) => type === "beat-reply"),
   );
   host.close();
 });
@@ -124,14 +124,14 @@ test("a crash-looping coordinator gives up and reports the cause to callers", as
 
 test("an epoch is withheld until the store accepts it", async () => {
   let refusals = 2;
-  const kept: number[] = [];
+  const stored: number[] = [];
   const { host, sent, beat } = hostOf({
     remember: async ({ view }) => {
       if (view.epoch > 0 && refusals > 0) {
         refusals -= 1;
         throw new Error("the disk is full");
       }
-      kept.push(view.epoch);
+      stored.push(view.epoch);
     },
   });
   host.setConnection(mumbai, 1);
@@ -139,7 +139,7 @@ test("an epoch is withheld until the store accepts it", async () => {
   const epochs = () => sent.flatMap((message) => (message.type === "view" ? [message.view.epoch] : []));
   await until("the epoch is out", () => epochs().includes(1));
   expect(refusals).toBe(0);
-  expect(kept).toContain(1);
+  expect(stored).toContain(1);
   host.close();
 });
 
@@ -154,9 +154,9 @@ test("a cut hides heartbeats and disconnects from the coordinator; a pulled cabl
   );
   host.setConnection(mumbai, null);
   expect(status()).toBe("alive");
-  const heard = sent.length;
+  const sentBefore = sent.length;
   beat();
-  expect(sent.length).toBe(heard);
+  expect(sent.length).toBe(sentBefore);
   host.setFaults(noFaults);
   expect(status()).toBe("suspect");
   host.setConnection(mumbai, 1);
@@ -173,16 +173,16 @@ test("forget() resolves only once the lost disk is recorded durably", async () =
     release = resolve;
   });
   let hold = false;
-  const kept: CoordinatorMemory[] = [];
+  const stored: CoordinatorMemory[] = [];
   const { host, beat } = hostOf({
     remember: async (memory) => {
       if (hold) await held;
-      kept.push(memory);
+      stored.push(memory);
     },
   });
   host.setConnection(mumbai, 1);
   beat();
-  await until("mumbai reigns", () => kept.at(-1)?.reign?.primary === mumbai);
+  await until("mumbai reigns", () => stored.at(-1)?.reign?.primary === mumbai);
   hold = true;
   let forgotten = false;
   const done = host.forget(mumbai).then(() => {
@@ -192,6 +192,6 @@ test("forget() resolves only once the lost disk is recorded durably", async () =
   expect(forgotten).toBe(false);
   release();
   await done;
-  expect(kept.at(-1)?.reign).toMatchObject({ primary: mumbai, diskLost: true });
+  expect(stored.at(-1)?.reign).toMatchObject({ primary: mumbai, diskLost: true });
   host.close();
 });

@@ -7,9 +7,9 @@ import { command, createLab, openConsole, startServer, until } from "./harness";
 
 /** Answers edge requests as a healthy primary would. Returns the live list of requests. */
 function serveClients(seat: FakeSeat): EdgeRequest[] {
-  const asked: EdgeRequest[] = [];
+  const requests: EdgeRequest[] = [];
   seat.edge.on("request", (request: EdgeRequest, answer: (outcome: Outcome) => void) => {
-    asked.push(request);
+    requests.push(request);
     const { site } = seat.claim;
     answer({
       status: "ok",
@@ -19,7 +19,7 @@ function serveClients(seat: FakeSeat): EdgeRequest[] {
       epoch: seat.heard.view?.epoch ?? 0,
     });
   });
-  return asked;
+  return requests;
 }
 
 const put = { f: "put", key: "x", value: "A" };
@@ -34,7 +34,7 @@ test("a routed operation goes to the primary and returns its outcome", async () 
     error: "NO_PRIMARY",
   });
   const [a, b] = [await join(server, lab.code), await join(server, lab.code)];
-  const [askedA, askedB] = [serveClients(a), serveClients(b)];
+  const [requestsA, requestsB] = [serveClients(a), serveClients(b)];
   a.keepBeating();
   b.keepBeating();
   await until("mumbai is primary", () => a.heard.view?.primary === "mumbai");
@@ -46,10 +46,10 @@ test("a routed operation goes to the primary and returns its outcome", async () 
     servedBy: "mumbai",
     unreached: [],
   });
-  expect(askedA).toEqual([
+  expect(requestsA).toEqual([
     { session: "alice", opId: "alice:2", op: put, token: { position: null, sinceWriteMs: null } },
   ]);
-  expect(askedB).toEqual([]);
+  expect(requestsB).toEqual([]);
   a.close();
   b.close();
   await server.close();
@@ -83,21 +83,21 @@ test("background traffic writes unique values, pauses while frozen and stops at 
   const server = await startServer();
   const lab = await createLab(server);
   const a = await join(server, lab.code);
-  const asked = serveClients(a);
+  const requests = serveClients(a);
   const watch = await openConsole(server, lab);
   a.keepBeating();
   await until("a primary", () => a.heard.view?.primary === "mumbai");
   const traffic = { do: "traffic", ratePerSec: 100, mix: { put: 1, get: 0 }, keys: ["k"] };
   await command(server, lab, traffic);
-  await until("operations flow", () => asked.length > 20);
-  const values = asked.map(({ op }) => op.f === "put" && op.value);
+  await until("operations flow", () => requests.length > 20);
+  const values = requests.map(({ op }) => op.f === "put" && op.value);
   expect(new Set(values).size).toBe(values.length);
   await command(server, lab, { do: "freeze" });
-  const frozen = asked.length;
+  const frozen = requests.length;
   await until("the picture says so", () => watch.picture?.frozen === true);
-  expect(asked.length).toBe(frozen);
+  expect(requests.length).toBe(frozen);
   await command(server, lab, { do: "unfreeze" });
-  await until("they go on", () => asked.length > frozen + 5);
+  await until("they go on", () => requests.length > frozen + 5);
   await command(server, lab, { ...traffic, ratePerSec: 0 });
   await until("figures count them", () => watch.picture?.pods[0]?.trafficPerSec === 0);
   expect(watch.picture?.pods[0]?.figures.writesOk).toBeGreaterThan(20);
@@ -139,16 +139,16 @@ test("an isolated site serves only clients in its own city", async () => {
   const server = await startServer();
   const lab = await createLab(server, { preset: "single" });
   const a = await join(server, lab.code);
-  const asked = serveClients(a);
+  const requests = serveClients(a);
   a.keepBeating();
   await until("a primary", () => a.heard.view?.primary === "mumbai");
   await command(server, lab, { do: "isolate", site: "mumbai" });
   const from = (home: string) =>
     command(server, lab, { do: "op", session: "alice", site: "route", home, op: put });
   expect((await from("mumbai")).body).toMatchObject({ status: "ok", servedBy: "mumbai" });
-  const served = asked.length;
+  const served = requests.length;
   expect((await from("lima")).body).toMatchObject({ status: "unknown", error: "TIMEOUT" });
-  expect(asked).toHaveLength(served);
+  expect(requests).toHaveLength(served);
   expect(await from("atlantis")).toMatchObject({ status: 400, body: { error: { code: "BAD_REQUEST" } } });
   a.close();
   await server.close();

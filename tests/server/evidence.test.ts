@@ -35,9 +35,9 @@ test("a reloaded tab continues from the last event received, even if not yet sto
   const mumbai = "mumbai" as SiteId;
   void trace.accept(mumbai, [note("mumbai", 1), note("mumbai", 2)]);
   const first = ((await trace.accept(mumbai, [])) ?? 0) + 1;
-  const heard = trace.accept(mumbai, [note("mumbai", first)]);
+  const stored = trace.accept(mumbai, [note("mumbai", first)]);
   await trace.flush();
-  expect(await heard).toBe(3);
+  expect(await stored).toBe(3);
 });
 
 test("a lost trace batch is retransmitted, so every vote is eventually counted", async () => {
@@ -95,13 +95,13 @@ test("a gap in event numbers is accepted only in the first batch after a restart
   void first.trace.accept(mumbai, [note("mumbai", 1)]);
   await first.trace.close();
   const { trace } = await start();
-  const heard = [trace.accept(mumbai, [note("mumbai", 5)]), trace.accept(mumbai, [note("mumbai", 7)])];
+  const stored = [trace.accept(mumbai, [note("mumbai", 5)]), trace.accept(mumbai, [note("mumbai", 7)])];
   await trace.flush();
-  expect(await Promise.all(heard)).toEqual([5, 5]);
+  expect(await Promise.all(stored)).toEqual([5, 5]);
   await trace.close();
 });
 
-const asked = (n: number) => ({
+const putCall = (n: number) => ({
   ...{ id: `edge-1:${n}` as OpId, session: "edge-1", f: "put", key: `k${n % 7}`, arg: n },
 });
 
@@ -115,9 +115,9 @@ test.each([
     ...createServerClock(),
     wall: () => wallMs,
   }).start();
-  const tell = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
-  tell("coordinator", view(null, 1, "active-active"));
-  for (let n = 1; n <= writes; n += 1) tell("edge", done(`old:${n}`, "mumbai"));
+  const record = (site: "edge" | "coordinator", body: object) => trace.record(site, body as TraceBody);
+  record("coordinator", view(null, 1, "active-active"));
+  for (let n = 1; n <= writes; n += 1) record("edge", done(`old:${n}`, "mumbai"));
   let e = 0;
   /** Mumbai acknowledges a write that loses to another. */
   function lose(op: string): void {
@@ -127,7 +127,7 @@ test.each([
       "mumbai" as SiteId,
       events.map((event) => ({ ...event, e })),
     );
-    tell("edge", done(op, "mumbai"));
+    record("edge", done(op, "mumbai"));
   }
   expect(read().figures).toMatchObject({ writesOk: writes, lostWrites: 0 });
   lose("a:1");
@@ -136,7 +136,7 @@ test.each([
   wallMs += 1;
   expect(read().figures.lostWrites).toBe(1);
   lose("b:1");
-  tell("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
+  record("coordinator", { kind: "fault", verb: "heal", fields: {}, cause: "planned" });
   expect(read().figures.lostWrites).toBe(2);
   await trace.close();
 });
@@ -144,23 +144,30 @@ test.each([
 test("metrics, per-city counts and losses survive a restart after the trace is trimmed", async () => {
   const { start, size } = restartable(100);
   const first = await start();
-  const gone = { ...asked(1), id: "edge-2:1" as OpId, session: "edge-2" };
+  const gone = { ...putCall(1), id: "edge-2:1" as OpId, session: "edge-2" };
   first.trace.record("edge", { kind: "invoke", ...gone });
-  const told = { ...gone, kind: "ok", value: null, version: gone.id, servedBy: "mumbai", epoch: 1 } as const;
-  first.trace.record("edge", told);
+  const okEvent = {
+    ...gone,
+    kind: "ok",
+    value: null,
+    version: gone.id,
+    servedBy: "mumbai",
+    epoch: 1,
+  } as const;
+  first.trace.record("edge", okEvent);
   const byLeader = traceOf(
     [1, "mumbai", arrival("append", gone.id, {}, null)],
     [2, "mumbai", discard(gone.id)],
   );
-  const heard = first.trace.accept("mumbai" as SiteId, byLeader);
+  const stored = first.trace.accept("mumbai" as SiteId, byLeader);
   await first.trace.flush();
-  expect(await heard).toBe(2);
-  const students = { ...asked(1), id: "mumbai.1:1" as OpId, session: "mumbai.1" };
+  expect(await stored).toBe(2);
+  const students = { ...putCall(1), id: "mumbai.1:1" as OpId, session: "mumbai.1" };
   first.trace.record("edge", { kind: "invoke", ...students });
-  first.trace.record("edge", { ...told, ...students, version: students.id });
+  first.trace.record("edge", { ...okEvent, ...students, version: students.id });
   for (let n = 1; n <= 600; n += 1) {
-    const ended = { ...asked(n), value: null, servedBy: "mumbai", epoch: 1 };
-    first.trace.record("edge", { kind: "invoke", ...asked(n) });
+    const ended = { ...putCall(n), value: null, servedBy: "mumbai", epoch: 1 };
+    first.trace.record("edge", { kind: "invoke", ...putCall(n) });
     if (n % 10 === 0) first.trace.record("edge", { kind: "fail", ...ended, error: "NO_PRIMARY", why: "" });
     else first.trace.record("edge", { kind: "ok", ...ended, version: ended.id });
     if (n % 20 === 0) await first.trace.flush();
@@ -186,7 +193,7 @@ test("metrics, per-city counts and losses survive a restart after the trace is t
 test("a write in flight when the server dies is counted once, as unknown", async () => {
   const { start } = restartable(100);
   const first = await start();
-  first.trace.record("edge", { kind: "invoke", ...asked(1) });
+  first.trace.record("edge", { kind: "invoke", ...putCall(1) });
   await first.trace.close();
   for (let restart = 1; restart <= 2; restart += 1) {
     const next = await start();

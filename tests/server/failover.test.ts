@@ -6,13 +6,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { clientTimeoutMs } from "../../server/pod/edge";
 import { freePort } from "../free-port";
 import { findings } from "../soak/findings";
-import { sit, type WritingSeat } from "../soak/seat";
+import { openWritingSeat, type WritingSeat } from "../soak/seat";
 import type { Class } from "../soak/troubles";
-import { type At, createLab, until } from "./harness";
+import { createLab, type ServerAddress, until } from "./harness";
 import { type ServerProcess, startProcess } from "./process";
 import { hasNginx, startNginx } from "./proxies";
 import { hasRedis, startRedis, type TestRedis } from "./redis";
-import { layWire, type Wire } from "./wire";
+import { startTcpProxy, type TcpProxy } from "./wire";
 
 // Failover of the lab server itself: two servers share a Redis behind the example nginx configuration while a class
 // writes. Downtime is the longest gap between acknowledged writes.
@@ -20,10 +20,10 @@ import { layWire, type Wire } from "./wire";
 const canRun = hasRedis && hasNginx;
 const withinMs = 5_000;
 
-type Server = ServerProcess & { readonly wire: Wire };
+type Server = ServerProcess & { readonly wire: TcpProxy };
 
 let redis: TestRedis;
-let balancer: At & { readonly stop: () => Promise<void> };
+let balancer: ServerAddress & { readonly stop: () => Promise<void> };
 let school: Class & {
   readonly longestMs: (sinceMs: number) => number;
   /** Pauses writes while `meanwhile` runs. */
@@ -34,7 +34,7 @@ let servers: Server[] = [];
 const folder = mkdtempSync(join(tmpdir(), "faultline-failover-"));
 
 async function startServer(port?: number): Promise<Server> {
-  const wire = await layWire(redis.port);
+  const wire = await startTcpProxy(redis.port);
   const env = {
     PORT: String(port ?? (await freePort())),
     REDIS_URL: `redis://127.0.0.1:${wire.port}`,
@@ -47,7 +47,8 @@ async function startServer(port?: number): Promise<Server> {
 async function openClass(): Promise<typeof school> {
   const lab = await createLab(balancer, { title: "Our own failover" });
   const seats: WritingSeat[] = [];
-  for (let n = 0; n < 3; n += 1) seats.push(await sit({ ...balancer, isPatient: true }, lab.code));
+  for (let n = 0; n < 3; n += 1)
+    seats.push(await openWritingSeat({ ...balancer, isPatient: true }, lab.code));
   const saved = new Set<string>();
   const savedAt: number[] = [];
   let count = 0;
@@ -60,11 +61,11 @@ async function openClass(): Promise<typeof school> {
       const value = `${lab.code}-${count}`;
       const session = `${claim.site}.${claim.incarnation}`;
       const op = { f: "put", key: `k${count % 20}`, value };
-      const wish = { opId: `${session}:${count}`, session, op };
+      const request = { opId: `${session}:${count}`, session, op };
       unanswered += 1;
       control
         .timeout(2 * clientTimeoutMs)
-        .emit("run", wish, (_: Error | null, answer?: { status: string }) => {
+        .emit("run", request, (_: Error | null, answer?: { status: string }) => {
           unanswered -= 1;
           if (answer?.status !== "ok") return;
           saved.add(value);
@@ -97,22 +98,22 @@ async function openClass(): Promise<typeof school> {
 /** Waits until exactly one responsive server, other than `not`, owns the lab. */
 function ownerOf(not?: Server): Promise<Server> {
   return until("one server has the class", async () => {
-    const asked = servers.filter((server) => server !== not);
-    const answers = asked.map(({ origin }) =>
+    const candidates = servers.filter((server) => server !== not);
+    const answers = candidates.map(({ origin }) =>
       fetch(`${origin}/metrics`, { signal: AbortSignal.timeout(1_000) }).then(
         async (answer) => /^faultline_labs 1$/m.test(await answer.text()),
         () => false,
       ),
     );
     const has = await Promise.all(answers);
-    return has.filter(Boolean).length === 1 && asked[has.indexOf(true)];
+    return has.filter(Boolean).length === 1 && candidates[has.indexOf(true)];
   });
 }
 
 /** Injects a fault, waits for recovery and returns the downtime in ms. */
-async function during(harm: () => Promise<unknown>, isOver = true): Promise<number> {
+async function measureDowntime(injectFault: () => Promise<unknown>, isOver = true): Promise<number> {
   const fromMs = performance.now();
-  await harm();
+  await injectFault();
   const savedBefore = school.saved.size;
   await until("the class saves again", () => school.saved.size > savedBefore + 20);
   const longest = school.longestMs(fromMs);
@@ -149,7 +150,7 @@ describe.skipIf(!canRun)(
 
     test("Redis restarts with all its data", async () => {
       const owner = await ownerOf();
-      const downMs = await during(async () => {
+      const downMs = await measureDowntime(async () => {
         await redis.kill();
         await redis.start();
       });
@@ -158,7 +159,7 @@ describe.skipIf(!canRun)(
     });
 
     test("Redis restarts and loses its last second of writes", async () => {
-      const downMs = await during(async () => {
+      const downMs = await measureDowntime(async () => {
         const [file = ""] = readdirSync(join(redis.folder, "appendonlydir")).filter((name) =>
           name.endsWith(".incr.aof"),
         );
@@ -175,7 +176,7 @@ describe.skipIf(!canRun)(
 
     test("Redis is down for longer than a lease, and writes resume when it returns", async () => {
       let backAt = 0;
-      await during(async () => {
+      await measureDowntime(async () => {
         await redis.kill();
         await new Promise((resolve) => setTimeout(resolve, 3_000));
         await redis.start();
@@ -188,7 +189,7 @@ describe.skipIf(!canRun)(
 
     test("the owner is partitioned from Redis and the other server takes over", async () => {
       const owner = await ownerOf();
-      const downMs = await during(async () => {
+      const downMs = await measureDowntime(async () => {
         owner.wire.cut();
         await ownerOf(owner);
       });
@@ -198,20 +199,20 @@ describe.skipIf(!canRun)(
 
     test("the owner is paused past its lease and has no effect after resuming", async () => {
       const owner = await ownerOf();
-      const downMs = await during(async () => {
+      const downMs = await measureDowntime(async () => {
         owner.process.kill("SIGSTOP");
         await ownerOf(owner);
       }, false);
       const connections = () => school.seats.map(({ control }) => control.id);
       const before = connections();
-      await during(async () => owner.process.kill("SIGCONT"));
+      await measureDowntime(async () => owner.process.kill("SIGCONT"));
       expect(downMs).toBeLessThan(withinMs);
       expect(connections()).toEqual(before);
       expect(await ownerOf()).not.toBe(owner);
     });
 
     test("rolling restart of both servers", async () => {
-      const downMs = await during(async () => {
+      const downMs = await measureDowntime(async () => {
         for (const [index, old] of servers.entries()) {
           const gone = once(old.process, "exit");
           old.process.kill("SIGTERM");
@@ -225,7 +226,7 @@ describe.skipIf(!canRun)(
 
     test("the owner is killed", async () => {
       const owner = await ownerOf();
-      const downMs = await during(async () => {
+      const downMs = await measureDowntime(async () => {
         await owner.kill();
         await ownerOf(owner);
       });

@@ -1,10 +1,10 @@
 import type { Socket } from "socket.io-client";
 import type { CoordinatorToSite, Heartbeat } from "../../lib/protocol/coordination/message";
 import type { FaultState } from "../../lib/protocol/faults";
-import type { ClaimReply, Operate, RelayedFrame, SignalFrom } from "../../lib/protocol/lab/wire";
+import type { ClaimReply, RelayedFrame, SeatCommand, SignalFrom } from "../../lib/protocol/lab/wire";
 import { origin } from "../../lib/protocol/position";
 import type { View } from "../../lib/protocol/view";
-import { type At, claimSeat, connect } from "./harness";
+import { claimSeat, connect, type ServerAddress } from "./harness";
 
 /**
  * A seat without an engine. It opens the sockets, acknowledges commands and sends heartbeats on demand. `heard`
@@ -23,7 +23,7 @@ export type FakeSeat = {
     over: string | null;
     peers: readonly { site: string; incarnation: number }[];
     signals: SignalFrom[];
-    orders: Operate[];
+    orders: SeatCommand[];
     frames: { from: string; bytes: number }[];
     refused: string | null;
   };
@@ -39,12 +39,12 @@ export function authOf({ code, seatId, secret, incarnation }: ClaimReply) {
   return { as: "seat", code, seatId, secret, incarnation };
 }
 
-export async function join(server: At, code: string, body: unknown = {}): Promise<FakeSeat> {
+export async function join(server: ServerAddress, code: string, body: unknown = {}): Promise<FakeSeat> {
   return open(server, await claimSeat(server, code, body));
 }
 
 /** Opens all four planes for a claim. */
-export async function open(server: At, claim: ClaimReply): Promise<FakeSeat> {
+export async function open(server: ServerAddress, claim: ClaimReply): Promise<FakeSeat> {
   const auth = authOf(claim);
   const heard: FakeSeat["heard"] = {
     faults: null,
@@ -57,7 +57,7 @@ export async function open(server: At, claim: ClaimReply): Promise<FakeSeat> {
     frames: [],
     refused: null,
   };
-  const early = (socket: Socket) => hear(socket, heard);
+  const early = (socket: Socket) => recordMessages(socket, heard);
   const sockets: Socket[] = [];
   async function enter(plane: Parameters<typeof connect>[1]): Promise<Socket> {
     const socket = await connect(server, plane, auth, early).catch((error) => {
@@ -125,7 +125,7 @@ export async function open(server: At, claim: ClaimReply): Promise<FakeSeat> {
 }
 
 /** Call before the socket connects, so that the first messages are not missed. */
-function hear(socket: Socket, heard: FakeSeat["heard"]): void {
+function recordMessages(socket: Socket, heard: FakeSeat["heard"]): void {
   socket.on("faults", (faults: FaultState, confirm: (version: number) => void) => {
     heard.faults = faults;
     confirm(faults.version);
@@ -138,7 +138,7 @@ function hear(socket: Socket, heard: FakeSeat["heard"]): void {
   });
   socket.on("probe", (alive: () => void) => alive());
   socket.on("signal", (signal: SignalFrom) => heard.signals.push(signal));
-  socket.on("operate", (order: Operate, done: (result: unknown) => void) => {
+  socket.on("operate", (order: SeatCommand, done: (result: unknown) => void) => {
     heard.orders.push(order);
     done({ ok: true, value: null });
   });

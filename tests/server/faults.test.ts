@@ -6,7 +6,7 @@ import {
   type Created,
   claimSeat,
   command,
-  counted,
+  counterValue,
   createLab,
   openConsole,
   startServer,
@@ -33,7 +33,7 @@ afterAll(async () => {
 });
 
 function dropped(plane: string, error: string): Promise<number> {
-  return counted(server, "faultline_messages_dropped_total", { plane, error });
+  return counterValue(server, "faultline_messages_dropped_total", { plane, error });
 }
 
 function sendFrame(from: FakeSeat, to: FakeSeat, bytes = 100): void {

@@ -6,7 +6,7 @@ import {
   claimSeat,
   command,
   connect,
-  counted,
+  counterValue,
   createLab,
   openConsole,
   startServer,
@@ -44,18 +44,18 @@ const stamp = (site: string, e: number) => ({
   hlc: [0, 0],
 });
 
-function tell(seat: FakeSeat, events: readonly object[]): Promise<number> {
+function sendTrace(seat: FakeSeat, events: readonly object[]): Promise<number> {
   return new Promise((stored) => seat.control.emit("trace", "pod-1", events, stored));
 }
 
 /** Forged events for a write that is acknowledged, logged and then discarded. */
-function ghost(n: number, epoch: number): readonly object[] {
+function forgedWrite(n: number, epoch: number): readonly object[] {
   const op = `alice:${n}`;
-  const asked = { id: op, session: "alice", f: "put", key: "x", arg: n };
+  const call = { id: op, session: "alice", f: "put", key: "x", arg: n };
   const position = { epoch, lsn: n };
   return [
-    { kind: "invoke", ...asked },
-    { kind: "ok", ...asked, value: null, version: op, servedBy: "frankfurt", epoch },
+    { kind: "invoke", ...call },
+    { kind: "ok", ...call, value: null, version: op, servedBy: "frankfurt", epoch },
     {
       ...{ kind: n % 2 === 0 ? "append" : "apply", op, key: "x", position, shadow: {}, f: "put", arg: n },
       ...{ wallMs: 0, epoch, over: null, shows: op },
@@ -66,9 +66,9 @@ function ghost(n: number, epoch: number): readonly object[] {
 
 test("forged events are flagged and count as neither failovers nor lost writes", async () => {
   const watch = await openConsole(server, lab);
-  const told: string[] = [];
+  const noteTexts: string[] = [];
   watch.socket.on("timeline", ({ events }: TimelineUpdate) => {
-    for (const event of events) if (event.kind === "note") told.push(event.text);
+    for (const event of events) if (event.kind === "note") noteTexts.push(event.text);
   });
   const epoch = forger.heard.view?.epoch ?? 0;
   const views = Array.from({ length: 38 }, (_, n) => ({
@@ -81,20 +81,20 @@ test("forged events are flagged and count as neither failovers nor lost writes",
       reason: "",
     },
   }));
-  const crowned = [epoch, epoch + 1].map((mine) => ({
+  const roleClaims = [epoch, epoch + 1].map((mine) => ({
     kind: "role",
     role: "primary",
     epoch: mine,
     reason: "",
   }));
   const promoted = { kind: "fault", verb: "promote", fields: { site: "frankfurt" }, cause: "planned" };
-  const writes = Array.from({ length: 10 }, (_, n) => ghost(n + 1, epoch)).flat();
-  const batch = [...views, ...crowned, promoted, ...writes].map((body, index) => ({
+  const writes = Array.from({ length: 10 }, (_, n) => forgedWrite(n + 1, epoch)).flat();
+  const batch = [...views, ...roleClaims, promoted, ...writes].map((body, index) => ({
     ...stamp("frankfurt", index + 1),
     ...body,
   }));
-  expect(await tell(forger, batch)).toBe(batch.length);
-  const said = await until("it is told", () => told.find((text) => text.includes("contradicts")));
+  expect(await sendTrace(forger, batch)).toBe(batch.length);
+  const said = await until("it is told", () => noteTexts.find((text) => text.includes("contradicts")));
   expect(said).toContain("Frankfurt contradicts the others");
   await command(server, lab, { do: "phase", name: "a picture later" });
   const picture = await until(
@@ -107,8 +107,8 @@ test("forged events are flagged and count as neither failovers nor lost writes",
 
 test("a huge event number is rejected and does not block the site's next holder", async () => {
   const dropped = () =>
-    counted(server, "faultline_messages_dropped_total", { plane: "control", error: "TRACE_NUMBER" });
-  const before = await tell(forger, []);
+    counterValue(server, "faultline_messages_dropped_total", { plane: "control", error: "TRACE_NUMBER" });
+  const before = await sendTrace(forger, []);
   const note = (e: number) => ({ ...stamp("frankfurt", e), kind: "note", text: "here" });
   forger.control.emit("trace", "pod-1", [note(Number.MAX_SAFE_INTEGER)], () => {});
   await until("it is refused by name", async () => (await dropped()) > 0);
@@ -116,43 +116,43 @@ test("a huge event number is rejected and does not block the site's next holder"
   await command(server, lab, { do: "kick", site: "frankfurt" });
   const next = await claimSeat(server, lab.code, { site: "frankfurt" });
   expect(next.site).toBe("frankfurt");
-  const heir = await open(server, next);
-  expect(await tell(heir, [note(before + 1)])).toBe(before + 1);
-  heir.close();
+  const successor = await open(server, next);
+  expect(await sendTrace(successor, [note(before + 1)])).toBe(before + 1);
+  successor.close();
 });
 
 test("a flooding seat does not evict others' events from the timeline", async () => {
   await command(server, lab, { do: "cut", from: "mumbai", to: "virginia" });
-  const from = await tell(primary, []);
+  const from = await sendTrace(primary, []);
   const notes = Array.from({ length: 400 }, (_, n) => ({
     ...stamp("mumbai", from + n + 1),
     ...{ kind: "note", text: "listen to me" },
   }));
-  await tell(primary, notes);
-  const stories: TimelineUpdate[] = [];
+  await sendTrace(primary, notes);
+  const updates: TimelineUpdate[] = [];
   const screen = await connect(server, "control", { as: "screen", code: lab.code }, (socket) =>
-    socket.on("timeline", (update: TimelineUpdate) => stories.push(update)),
+    socket.on("timeline", (update: TimelineUpdate) => updates.push(update)),
   );
-  const late = await until("the story so far", () => stories[0]);
+  const late = await until("the story so far", () => updates[0]);
   screen.close();
   expect(late.events).toContainEqual(expect.objectContaining({ kind: "fault", verb: "cut" }));
 });
 
 test("oversized events are stored but not broadcast", async () => {
-  const from = await tell(primary, []);
+  const from = await sendTrace(primary, []);
   const junk = "x".repeat(10_000);
   const bodies = [
     { kind: "fault", verb: "crash", fields: { site: "mumbai", junk }, cause: "accident" },
     { kind: "discard", op: "alice:1", key: "x", position: { epoch: 1, lsn: 1 }, why: junk },
     { kind: "note", text: "the last word" },
   ];
-  const stories: string[] = [];
+  const updates: string[] = [];
   const screen = await connect(server, "control", { as: "screen", code: lab.code }, (socket) =>
-    socket.on("timeline", (update: TimelineUpdate) => stories.push(JSON.stringify(update))),
+    socket.on("timeline", (update: TimelineUpdate) => updates.push(JSON.stringify(update))),
   );
   const batch = bodies.map((body, n) => ({ ...stamp("mumbai", from + n + 1), ...body }));
-  expect(await tell(primary, batch)).toBe(from + bodies.length);
-  await until("its short words are told", () => stories.some((story) => story.includes("the last word")));
-  expect(stories.join()).not.toContain(junk);
+  expect(await sendTrace(primary, batch)).toBe(from + bodies.length);
+  await until("its short words are told", () => updates.some((story) => story.includes("the last word")));
+  expect(updates.join()).not.toContain(junk);
   screen.close();
 });

@@ -20,7 +20,7 @@ test("a full disk acknowledges nothing unstored, and the lab resumes once there 
     ...{ site: "mumbai", e, vc: { mumbai: e }, atMs: 1, errMs: 0, wallMs: 0, hlc: [0, 0] },
     ...{ kind: "note", text: Array.from({ length: 400 }, () => Math.random().toString(36)[3]).join("") },
   });
-  const tell = (from: number) =>
+  const sendBatch = (from: number) =>
     new Promise<number>((stored) =>
       seat.control.emit(
         "trace",
@@ -29,12 +29,12 @@ test("a full disk acknowledges nothing unstored, and the lab resumes once there 
         stored,
       ),
     );
-  let held = 0;
-  let told = 0;
+  let acknowledged = 0;
+  let sent = 0;
   await until("the disk is full", async () => {
-    held = await tell(told + 1);
-    told += 100;
-    return held < told;
+    acknowledged = await sendBatch(sent + 1);
+    sent += 100;
+    return acknowledged < sent;
   });
   const ready = () => fetch(`${server.origin}/readyz`);
   const refusal = await until("/readyz knows", async () => {
@@ -54,7 +54,7 @@ test("a full disk acknowledges nothing unstored, and the lab resumes once there 
   const headers = { Authorization: `Bearer ${lab.key}` };
   const trace = await (await fetch(`${again.origin}/api/labs/${lab.code}/trace`, { headers })).text();
   const highest = Math.max(...[...trace.matchAll(/"site":"mumbai","e":(\d+)/g)].map(([, e]) => Number(e)));
-  expect(highest).toBeGreaterThanOrEqual(held);
+  expect(highest).toBeGreaterThanOrEqual(acknowledged);
   expect((await fetch(`${again.origin}/readyz`)).status).toBe(200);
   expect((await post(`${again.origin}/api/labs/${lab.code}/seats`, {})).status).toBe(200);
   await again.close();

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from "node:util";
 import { io, type Socket } from "socket.io-client";
-import { createFollower } from "../../lib/kernel/changes";
+import { createDeltaDecoder } from "../../lib/kernel/changes";
 import { relayParser } from "../../lib/net/relay-parser";
-import type { LabPicture } from "../../lib/protocol/lab/picture";
+import type { LabSnapshot } from "../../lib/protocol/lab/picture";
 import { type ClaimReply, planes, socketPath } from "../../lib/protocol/lab/wire";
 import { type Config, readConfig } from "../../server/config";
 import { type LabServer, type LabServerOptions, startLabServer } from "../../server/lab-server";
@@ -12,7 +12,7 @@ import { createMemoryStore } from "./memory-store";
 export type TestServer = LabServer & { readonly origin: string; readonly errors: unknown[] };
 
 /** The address of a server, in this process or another. */
-export type At = Pick<TestServer, "origin"> & {
+export type ServerAddress = Pick<TestServer, "origin"> & {
   /** Use a real page's reconnection delays instead of retrying at once. */
   readonly isPatient?: boolean;
 };
@@ -55,27 +55,31 @@ export async function post(url: string, body: unknown, headers: Record<string, s
   return { status: response.status, body: (await response.json()) as any };
 }
 
-export async function createLab(server: At, body: unknown = {}): Promise<Created> {
+export async function createLab(server: ServerAddress, body: unknown = {}): Promise<Created> {
   const { status, body: created } = await post(`${server.origin}/api/labs`, body);
   if (status !== 201) throw new Error(`not created: ${JSON.stringify(created)}`);
   return created;
 }
 
-export async function claimSeat(server: At, code: string, body: unknown = {}): Promise<ClaimReply> {
+export async function claimSeat(
+  server: ServerAddress,
+  code: string,
+  body: unknown = {},
+): Promise<ClaimReply> {
   const { status, body: claimed } = await post(`${server.origin}/api/labs/${code}/seats`, body);
   if (status !== 200) throw new Error(`not claimed: ${JSON.stringify(claimed)}`);
   return claimed;
 }
 
 /** Runs a console command over HTTP. */
-export function command(server: At, lab: Created, body: unknown) {
+export function command(server: ServerAddress, lab: Created, body: unknown) {
   const headers = { Authorization: `Bearer ${lab.key}` };
   return post(`${server.origin}/api/labs/${lab.code}/command`, body, headers);
 }
 
 /** Connects to one plane. Rejects with the server's error if refused. */
 export async function connect(
-  server: At,
+  server: ServerAddress,
   plane: keyof typeof planes,
   auth: Readonly<Record<string, unknown>>,
   listen: (socket: Socket) => void = () => {},
@@ -108,7 +112,7 @@ export async function connect(
 }
 
 /** The value of one series of a counter. */
-export async function counted(
+export async function counterValue(
   { metrics }: LabServer,
   name: string,
   labels: Readonly<Record<string, string>>,
@@ -122,14 +126,14 @@ export async function counted(
 type Eventually<T> = T | null | undefined | false;
 
 /** Generous, so that a busy machine cannot cause a failure. */
-const patienceMs = 180_000;
+const timeoutMs = 180_000;
 
 /** Polls until `condition` returns a value. Throws on timeout. */
 export async function until<T>(
   what: string,
   condition: () => Eventually<T> | Promise<Eventually<T>>,
 ): Promise<T> {
-  const deadline = performance.now() + patienceMs;
+  const deadline = performance.now() + timeoutMs;
   for (;;) {
     const value = await condition();
     if (value !== null && value !== undefined && value !== false) return value;
@@ -139,17 +143,17 @@ export async function until<T>(
 }
 
 /** Applies incoming deltas and calls `onSnapshot` with each full snapshot. */
-export function followPicture(socket: Socket, look: (picture: LabPicture) => void): void {
-  const follow = createFollower();
-  socket.on("picture", (changes) => look(follow(changes) as LabPicture));
+export function followSnapshots(socket: Socket, onSnapshot: (picture: LabSnapshot) => void): void {
+  const follow = createDeltaDecoder();
+  socket.on("picture", (changes) => onSnapshot(follow(changes) as LabSnapshot));
 }
 
 /** Connects a console that tracks the latest snapshot. */
-export async function openConsole(server: At, lab: Pick<Created, "code" | "key">) {
-  const watch = { picture: null as LabPicture | null };
+export async function openConsole(server: ServerAddress, lab: Pick<Created, "code" | "key">) {
+  const watch = { picture: null as LabSnapshot | null };
   const auth = { as: "console", code: lab.code, key: lab.key };
   const socket = await connect(server, "control", auth, (socket) =>
-    followPicture(socket, (picture) => {
+    followSnapshots(socket, (picture) => {
       watch.picture = picture;
     }),
   );

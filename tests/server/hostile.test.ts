@@ -6,7 +6,7 @@ import { authOf, type FakeSeat, join } from "./fake-seat";
 import {
   type Created,
   connect,
-  counted,
+  counterValue,
   createLab,
   openConsole,
   post,
@@ -33,8 +33,8 @@ afterAll(async () => {
 });
 
 /** Runs `act` and waits for the matching drop counter to increase. */
-async function isDropped(plane: string, error: string, act: () => void): Promise<void> {
-  const total = () => counted(server, "faultline_messages_dropped_total", { plane, error });
+async function expectDropped(plane: string, error: string, act: () => void): Promise<void> {
+  const total = () => counterValue(server, "faultline_messages_dropped_total", { plane, error });
   const before = await total();
   act();
   await until(`${plane} ${error}`, async () => (await total()) > before);
@@ -46,23 +46,23 @@ const note = (site: string, e: number, atMs = 1) => ({
 });
 
 test("malformed and unknown messages are counted on every plane without closing the connection", async () => {
-  await isDropped("control", "MALFORMED", () => student.control.emit("report", { links: "none" }));
-  await isDropped("control", "MALFORMED", () => student.control.emit("signal", null));
-  await isDropped("control", "MALFORMED", () =>
+  await expectDropped("control", "MALFORMED", () => student.control.emit("report", { links: "none" }));
+  await expectDropped("control", "MALFORMED", () => student.control.emit("signal", null));
+  await expectDropped("control", "MALFORMED", () =>
     student.control.emit("clock", "an argument too many", () => {}),
   );
-  await isDropped("control", "UNKNOWN_EVENT", () => student.control.emit("become-primary", {}));
-  await isDropped("coordination", "MALFORMED", () =>
+  await expectDropped("control", "UNKNOWN_EVENT", () => student.control.emit("become-primary", {}));
+  await expectDropped("coordination", "MALFORMED", () =>
     student.coordination.emit("message", { type: "view", view: {} }),
   );
-  await isDropped("coordination", "UNKNOWN_EVENT", () => student.coordination.emit("picture", {}));
-  await isDropped("edge", "UNKNOWN_EVENT", () => student.edge.emit("request", {}));
-  await isDropped("relay", "MALFORMED", () => student.relay.emit("frames", "text"));
-  await isDropped("relay", "MALFORMED", () => student.relay.io.engine.write(new Uint8Array([200, 1])));
-  await isDropped("control", "MALFORMED", () =>
+  await expectDropped("coordination", "UNKNOWN_EVENT", () => student.coordination.emit("picture", {}));
+  await expectDropped("edge", "UNKNOWN_EVENT", () => student.edge.emit("request", {}));
+  await expectDropped("relay", "MALFORMED", () => student.relay.emit("frames", "text"));
+  await expectDropped("relay", "MALFORMED", () => student.relay.io.engine.write(new Uint8Array([200, 1])));
+  await expectDropped("control", "MALFORMED", () =>
     student.control.emit("trace", "pod-1", [note("mumbai", 1)], ['1}\n{"site":"frankfurt"'], () => {}),
   );
-  await isDropped("any", "MALFORMED", () =>
+  await expectDropped("any", "MALFORMED", () =>
     student.control.io.engine.write(`51-${planes.control},["report",{"_placeholder":true,"num":0}]`),
   );
   for (const socket of [student.control, student.coordination, student.edge, student.relay]) {
@@ -72,8 +72,8 @@ test("malformed and unknown messages are counted on every plane without closing 
 
 test("a message over 64 KB is dropped and counted, and the connection stays usable", async () => {
   const huge = "x".repeat(limits.frameBytesMax + 1);
-  await isDropped("any", "OVERSIZE", () => student.control.emit("report", huge));
-  await isDropped("any", "OVERSIZE", () =>
+  await expectDropped("any", "OVERSIZE", () => student.control.emit("report", huge));
+  await expectDropped("any", "OVERSIZE", () =>
     student.relay.emit("frames", [
       { site: "frankfurt", incarnation: 1, bytes: new Uint8Array(limits.frameBytesMax + 1) },
     ]),
@@ -90,9 +90,9 @@ test("seats and projectors cannot issue commands", async () => {
   const screen = await connect(server, "control", { as: "screen", code: lab.code });
   const before = victim.heard.faults?.version;
   const heal = { do: "isolate", site: "frankfurt", key: lab.key };
-  await isDropped("control", "NOT_ALLOWED", () => student.control.emit("command", heal, () => {}));
-  await isDropped("control", "NOT_ALLOWED", () => screen.emit("command", heal, () => {}));
-  await isDropped("control", "UNKNOWN_EVENT", () =>
+  await expectDropped("control", "NOT_ALLOWED", () => student.control.emit("command", heal, () => {}));
+  await expectDropped("control", "NOT_ALLOWED", () => screen.emit("command", heal, () => {}));
+  await expectDropped("control", "UNKNOWN_EVENT", () =>
     screen.emit("trace", "pod-1", [note("mumbai", 1)], () => {}),
   );
   expect(victim.heard.faults?.version).toBe(before);
@@ -105,7 +105,7 @@ test("forged epochs, views and positions change neither the epoch nor the primar
   await until("a primary reigns", () => victim.heard.view?.primary === "mumbai");
   const { epoch, number } = victim.heard.view ?? { epoch: 0, number: 0 };
   victim.beat({ epoch: 999, role: "primary", viewNumber: 999, position: { epoch: 999, lsn: 1_000_000 } });
-  await isDropped("coordination", "WRONG_PEER", () => victim.beat({ incarnation: 7 }));
+  await expectDropped("coordination", "WRONG_PEER", () => victim.beat({ incarnation: 7 }));
   const reply = await new Promise<unknown>((resolve) => victim.control.emit("clock", resolve));
   expect(reply).toBeGreaterThan(0);
   expect(victim.heard.granted).toBe(0);
@@ -115,13 +115,13 @@ test("forged epochs, views and positions change neither the epoch nor the primar
 test("rejects trace events for another site or from the future", async () => {
   const stored = (events: unknown[]) =>
     new Promise<number>((resolve) => victim.control.emit("trace", "pod-1", events, resolve));
-  await isDropped("control", "TRACE_SITE", () =>
+  await expectDropped("control", "TRACE_SITE", () =>
     student.control.emit("trace", "pod-1", [note("frankfurt", 1)], () => {}),
   );
-  await isDropped("control", "TRACE_SITE", () =>
+  await expectDropped("control", "TRACE_SITE", () =>
     student.control.emit("trace", "pod-1", [note("coordinator", 1)], () => {}),
   );
-  await isDropped("control", "TRACE_TIME", () =>
+  await expectDropped("control", "TRACE_TIME", () =>
     student.control.emit("trace", "pod-1", [note("mumbai", 1, 1e12)], () => {}),
   );
   expect(await stored([])).toBe(0);
@@ -132,10 +132,10 @@ test("signals and frames reach only a present incarnation of the same pod", asyn
   const foreigner = await join(server, other.code, { site: "virginia" });
   const signal = { type: "offer", attempt: 1, sdp: "v=0" };
   const to = (site: string, toIncarnation: number) => ({ to: site, toIncarnation, signal });
-  await isDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("virginia", 1)));
-  await isDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("frankfurt", 9)));
-  await isDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("mumbai", 1)));
-  await isDropped("relay", "WRONG_PEER", () =>
+  await expectDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("virginia", 1)));
+  await expectDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("frankfurt", 9)));
+  await expectDropped("control", "WRONG_PEER", () => student.control.emit("signal", to("mumbai", 1)));
+  await expectDropped("relay", "WRONG_PEER", () =>
     student.relay.emit("frames", [{ site: "virginia", incarnation: 1, bytes: new Uint8Array(3) }]),
   );
   expect(foreigner.heard.signals).toEqual([]);
@@ -147,33 +147,35 @@ test("snapshots, timelines and peers do not leak between labs", async () => {
   const other = await createLab(server);
   const foreigner = await join(server, other.code);
   const watch = await openConsole(server, other);
-  const told: string[] = [];
+  const eventSites: string[] = [];
   watch.socket.on("timeline", (update) =>
-    told.push(...update.events.map((event: { site: string }) => event.site)),
+    eventSites.push(...update.events.map((event: { site: string }) => event.site)),
   );
   await until("its own picture", () => watch.picture?.code === other.code);
   student.control.emit("trace", "pod-1", [note("mumbai", 1)], () => {});
   const mine = await openConsole(server, lab);
   await until("a picture of mine", () => mine.picture?.code === lab.code);
   expect(watch.picture?.code).toBe(other.code);
-  expect(told).not.toContain("mumbai");
+  expect(eventSites).not.toContain("mumbai");
   expect(foreigner.heard.peers).toEqual([]);
   for (const socket of [watch.socket, mine.socket]) socket.close();
   foreigner.close();
 });
 
 test("a burst is rate-limited and the seat then recovers", async () => {
-  await isDropped("coordination", "RATE", () => {
+  await expectDropped("coordination", "RATE", () => {
     for (let n = 0; n < 200; n += 1) victim.beat();
   });
-  await isDropped("control", "RATE", () => {
+  await expectDropped("control", "RATE", () => {
     for (let n = 0; n < 1000; n += 1) student.control.emit("clock", () => {});
   });
   await until("heard again", async () => {
     student.control.emit("signal", null);
     return (
-      (await counted(server, "faultline_messages_dropped_total", { plane: "control", error: "MALFORMED" })) >
-      3
+      (await counterValue(server, "faultline_messages_dropped_total", {
+        plane: "control",
+        error: "MALFORMED",
+      })) > 3
     );
   });
   expect(victim.coordination.connected).toBe(true);
@@ -229,10 +231,10 @@ test("deeply nested data is rejected on every plane and over HTTP without affect
   const raw = (plane: keyof typeof planes, event: string, payload: string) =>
     student[plane].io.engine.write(`2${planes[plane]},["${event}",${payload}]`);
   const traced = poison.replace("}]", `,"fields":${nested}}]`);
-  await isDropped("any", "TOO_DEEP", () => raw("control", "trace", traced));
-  await isDropped("any", "TOO_DEEP", () => raw("coordination", "message", nested));
-  await isDropped("any", "TOO_DEEP", () => raw("relay", "frames", nested));
-  await isDropped("any", "TOO_DEEP", () => raw("edge", "request", nested));
+  await expectDropped("any", "TOO_DEEP", () => raw("control", "trace", traced));
+  await expectDropped("any", "TOO_DEEP", () => raw("coordination", "message", nested));
+  await expectDropped("any", "TOO_DEEP", () => raw("relay", "frames", nested));
+  await expectDropped("any", "TOO_DEEP", () => raw("edge", "request", nested));
   expect((await post(`${server.origin}/api/labs`, `{"title":${nested}}`)).status).toBe(400);
   // A reconnecting seat is sent the timeline, which would have included the nested event.
   const again = await connect(server, "control", authOf(victim.claim));

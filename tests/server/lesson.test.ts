@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { classReportSchema } from "../../lib/protocol/lab/class-report";
-import type { ActResult, LessonPicture } from "../../lib/protocol/lab/lesson";
+import type { ActResult, LessonSnapshot } from "../../lib/protocol/lab/lesson";
 import {
   type Created,
   command,
@@ -25,7 +25,7 @@ afterAll(async () => {
 });
 
 /** A class of bots in the lobby of a lesson. */
-async function gather(lesson: string): Promise<{ lab: Created; console: Console }> {
+async function openBotClass(lesson: string): Promise<{ lab: Created; console: Console }> {
   const lab = await createLab(server, { lesson });
   const console = await openConsole(server, lab);
   await command(server, lab, { do: "addBots", count: bots });
@@ -34,7 +34,7 @@ async function gather(lesson: string): Promise<{ lab: Created; console: Console 
   return { lab, console };
 }
 
-async function tell(lab: Created, verb: object): Promise<void> {
+async function runVerb(lab: Created, verb: object): Promise<void> {
   expect((await command(server, lab, verb)).body).toMatchObject({ ok: true });
 }
 
@@ -42,9 +42,9 @@ async function tell(lab: Created, verb: object): Promise<void> {
 async function play(lab: Created, console: Console, id: string): Promise<ActResult> {
   const act = () => console.picture?.lesson?.act ?? null;
   await until(`${id} begins`, () => act()?.id === id && act()?.step === "predict");
-  await tell(lab, { do: "next" });
+  await runVerb(lab, { do: "next" });
   await until(`${id} is explained`, () => act()?.step === "explain");
-  const resultOf = ({ acts }: LessonPicture) => acts.find((each) => each.id === id)?.result ?? null;
+  const resultOf = ({ acts }: LessonSnapshot) => acts.find((each) => each.id === id)?.result ?? null;
   // Reconnected sites report late, so wait until the result is stable.
   let [before, sinceMs] = ["", performance.now()];
   return until(`${id} is measured`, () => {
@@ -88,8 +88,8 @@ const acts: readonly (readonly [string, (result: ActResult) => void])[] = [
 // Acts are independent and mostly idle, so each runs concurrently in its own lab.
 describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () => {
   test.each(acts)("%s produces its expected result", async (id, shows) => {
-    const { lab, console } = await gather("active-passive-or-active-active");
-    await tell(lab, { do: "act", id });
+    const { lab, console } = await openBotClass("active-passive-or-active-active");
+    await runVerb(lab, { do: "act", id });
     const result = await play(lab, console, id);
     shows(result);
     expect(result.system).toBeUndefined();
@@ -97,16 +97,16 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
   });
 
   test("an act's result names the system actually used after reconfiguration", async () => {
-    const { lab, console } = await gather("active-passive-or-active-active");
-    await tell(lab, { do: "act", id: "leader-dies" });
+    const { lab, console } = await openBotClass("active-passive-or-active-active");
+    await runVerb(lab, { do: "act", id: "leader-dies" });
     const own = () => console.picture?.lesson?.acts.find(({ id }) => id === "leader-dies")?.system;
     await until("the act begins", () => console.picture?.lesson?.act?.isForming === false);
     expect(own()).toBe("PostgreSQL, asynchronous");
-    await tell(lab, { do: "configure", cluster: { preset: "postgres-sync" } });
-    await tell(lab, { do: "next" });
-    await tell(lab, { do: "next" });
+    await runVerb(lab, { do: "configure", cluster: { preset: "postgres-sync" } });
+    await runVerb(lab, { do: "next" });
+    await runVerb(lab, { do: "next" });
     await until("the leader is cut off", () => (console.picture?.pods[0]?.sides.length ?? 0) > 1);
-    await tell(lab, { do: "next" });
+    await runVerb(lab, { do: "next" });
     await until("the row is named", () => own() === "PostgreSQL, synchronous");
     const headers = { Authorization: `Bearer ${lab.key}` };
     const report = await fetch(`${server.origin}/api/labs/${lab.code}/report`, { headers });
@@ -115,9 +115,9 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
   });
 
   test("Next immediately after addBots includes all the bots in the act", async () => {
-    const { lab, console } = await gather("taster");
+    const { lab, console } = await openBotClass("taster");
     await command(server, lab, { do: "addBots", count: 5 });
-    await tell(lab, { do: "next" });
+    await runVerb(lab, { do: "next" });
     await until("the act begins", () => console.picture?.lesson?.act?.step === "predict");
     const taking = console.picture?.cities.filter(({ part }) => part !== "waiting") ?? [];
     expect(taking).toHaveLength(bots + 5);
@@ -125,12 +125,12 @@ describe.concurrent("a teacher rehearses with bots", { timeout: 240_000 }, () =>
   });
 
   test("runs a whole lesson from the lobby to the class report", async () => {
-    const { lab, console } = await gather("taster");
-    await tell(lab, { do: "next" });
+    const { lab, console } = await openBotClass("taster");
+    await runVerb(lab, { do: "next" });
     const leaderDies = await play(lab, console, "leader-dies");
-    await tell(lab, { do: "next" });
+    await runVerb(lab, { do: "next" });
     await play(lab, console, "room-splits");
-    await tell(lab, { do: "next" });
+    await runVerb(lab, { do: "next" });
     await until("the lesson is over", () => console.picture?.lesson?.isOver);
     expect(console.picture?.pods).toEqual([]);
     const token = console.picture?.lesson?.reportToken ?? "";

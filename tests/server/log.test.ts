@@ -18,7 +18,7 @@ test("the log includes the lab code but not its key or store commands", async ()
     ...{ config: config.value, dev: false, version: "test" },
     store: { ...store, labs: async () => ["K7M2PQ" as LabCode], read: () => Promise.reject(refused) },
     onError: (err, place, lab) => log.error({ err, place, lab }, "unexpected error"),
-    onNews: (news, lab) => log.info({ lab }, news),
+    onLifecycle: (news, lab) => log.info({ lab }, news),
   });
   const { code, key } = await createLab({ origin: `http://127.0.0.1:${server.port}` });
   await server.close();

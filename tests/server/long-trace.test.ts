@@ -32,7 +32,7 @@ function stamp(e: number) {
 }
 
 /** Awaits `work`. `heldUp` is the longest event-loop stall as a fraction of its duration. */
-async function whileAt<T>(work: Promise<T>): Promise<{ readonly heldUp: number; readonly result: T }> {
+async function measureStall<T>(work: Promise<T>): Promise<{ readonly heldUp: number; readonly result: T }> {
   let isDone = false;
   const finished = work.finally(() => {
     isDone = true;
@@ -51,7 +51,7 @@ async function whileAt<T>(work: Promise<T>): Promise<{ readonly heldUp: number; 
  * Downloads in chunks, since concatenating would stall the in-process server. Uses a new connection, because the
  * server may be about to close one that sat idle during set-up.
  */
-async function piecesOf(url: string, key: string): Promise<readonly Buffer[]> {
+async function downloadChunks(url: string, key: string): Promise<readonly Buffer[]> {
   const headers = { Authorization: `Bearer ${key}` };
   const [response] = await once(get(url, { headers, agent: false }), "response");
   const pieces: Buffer[] = [];
@@ -73,14 +73,14 @@ test("reporting on and downloading a long trace do not block the event loop", as
       "pod-1" as PodId,
       events.slice(n, n + perBatch).map((event) => chunkOf([event])),
     );
-  const ask = (what: string) => piecesOf(`${server.origin}/api/labs/${lab.code}/${what}`, lab.key);
+  const ask = (what: string) => downloadChunks(`${server.origin}/api/labs/${lab.code}/${what}`, lab.key);
 
-  const report = await whileAt(ask("report"));
+  const report = await measureStall(ask("report"));
   expect(reportSchema.parse(JSON.parse(textOf(report.result))).ledger.ackedWrites).toBe(writes);
   // On the main thread, the analysis would stall it for almost the whole time.
   expect(report.heldUp).toBeLessThan(0.3);
 
-  const trace = await whileAt(ask("trace"));
+  const trace = await measureStall(ask("trace"));
   expect(textOf(trace.result).trimEnd().split("\n").length).toBeGreaterThan(2 * writes);
   expect(trace.heldUp).toBeLessThan(0.3);
   await server.close();

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { SeatId, SiteId } from "../../lib/protocol/ids";
 import type { CityLoss, LossReason } from "../../lib/protocol/lab/seat";
 import type { ServerClock } from "../../server/clock";
-import { createWords } from "../../server/lab/class/picture";
+import { createFeedbackTracker } from "../../server/lab/class/picture";
 import type { LabState } from "../../server/lab/state";
 import type { Pod } from "../../server/pod/pod";
 
@@ -15,20 +15,25 @@ test("a seat is notified of a lost write at once, and again when the winning wri
   const pod = { id: "p", connections: { all: () => [{}] }, losses: () => [loss()] } as unknown as Pod;
   const seat = { seatId: "s" as SeatId, site: city, pod: "p" };
   const state = { seats: [seat], pods: [], class: null } as unknown as LabState;
-  let look = () => {};
+  let poll = () => {};
   const clock = {
     after(_ms: number, run: () => void) {
-      look = run;
+      poll = run;
       return () => {};
     },
   } as unknown as ServerClock;
-  const told: SeatId[] = [];
-  const words = createWords({ state: () => state, pods: () => [pod], clock, tell: (id) => told.push(id) });
-  look();
-  look();
-  expect(told).toHaveLength(1);
+  const notified: SeatId[] = [];
+  const feedback = createFeedbackTracker({
+    state: () => state,
+    pods: () => [pod],
+    clock,
+    tell: (id) => notified.push(id),
+  });
+  poll();
+  poll();
+  expect(notified).toHaveLength(1);
   why = { kind: "other-side", by: "tokyo" as SiteId, side: "North", mineMs: 1, theirsMs: 2 };
-  look();
-  expect(told).toHaveLength(2);
-  expect(words.of(state.seats[0] as LabState["seats"][number]).lost).toMatchObject([{ why }]);
+  poll();
+  expect(notified).toHaveLength(2);
+  expect(feedback.of(state.seats[0] as LabState["seats"][number]).lost).toMatchObject([{ why }]);
 });

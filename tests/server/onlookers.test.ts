@@ -1,13 +1,13 @@
 import { expect, test, vi } from "vitest";
-import type { LabPicture } from "../../lib/protocol/lab/picture";
-import { seatPictureSchema } from "../../lib/protocol/lab/seat-picture";
+import type { LabSnapshot } from "../../lib/protocol/lab/picture";
+import { seatSnapshotSchema } from "../../lib/protocol/lab/seat-picture";
 import { authOf, join } from "./fake-seat";
 import {
   claimSeat,
   command,
   connect,
   createLab,
-  followPicture,
+  followSnapshots,
   openConsole,
   startServer,
   until,
@@ -19,10 +19,10 @@ test("early and late subscribers converge on the same snapshot", async () => {
   const seats = [await join(server, lab.code), await join(server, lab.code)];
   for (const seat of seats) seat.keepBeating();
   const early = await openConsole(server, lab);
-  const onPhones: (LabPicture | null)[] = [null, null];
+  const onPhones: (LabSnapshot | null)[] = [null, null];
   const phone = (n: number) =>
     connect(server, "control", authOf(seats[n]?.claim ?? never()), (socket) =>
-      followPicture(socket, (picture) => {
+      followSnapshots(socket, (picture) => {
         onPhones[n] = picture;
       }),
     );
@@ -32,7 +32,7 @@ test("early and late subscribers converge on the same snapshot", async () => {
   await command(server, lab, { do: "traffic", perSec: 5 });
   const late = await openConsole(server, lab);
   const second = await phone(1);
-  const nowOf = (picture: LabPicture | null | undefined) => picture?.pods[0]?.nowMs;
+  const nowOf = (picture: LabSnapshot | null | undefined) => picture?.pods[0]?.nowMs;
   for (const _ of [1, 2, 3]) {
     const since = nowOf(early.picture);
     await until(
@@ -43,7 +43,7 @@ test("early and late subscribers converge on the same snapshot", async () => {
   }
   expect(late.picture?.pods[0]?.faults.links).toHaveLength(2);
   await vi.waitFor(() => {
-    const forSeats = seatPictureSchema.parse(late.picture);
+    const forSeats = seatSnapshotSchema.parse(late.picture);
     expect(onPhones).toEqual([forSeats, forSeats]);
   }, 10_000);
   expect(onPhones[0]?.pods[0]).not.toHaveProperty("faults");
@@ -79,20 +79,20 @@ test("seats get no updates for routine writes, and only deltas for other changes
   const server = await startServer();
   const lab = await createLab(server, { sites: 4 });
   await command(server, lab, { do: "addBots", count: 3 });
-  const told: unknown[] = [];
+  const updates: unknown[] = [];
   const phone = await connect(server, "control", authOf(await claimSeat(server, lab.code)), (socket) =>
-    socket.on("picture", (changes) => told.push(changes)),
+    socket.on("picture", (changes) => updates.push(changes)),
   );
-  const wall = await openConsole(server, lab);
-  const saved = () => wall.picture?.pods[0]?.figures.writesOk ?? 0;
+  const teacher = await openConsole(server, lab);
+  const saved = () => teacher.picture?.pods[0]?.figures.writesOk ?? 0;
   await command(server, lab, { do: "traffic", ratePerSec: 20 });
   let last = { pictures: 0, saved: 0 };
   await until("two seconds of writes have passed without a picture", () => {
-    if (told.length > last.pictures) last = { pictures: told.length, saved: saved() };
+    if (updates.length > last.pictures) last = { pictures: updates.length, saved: saved() };
     return saved() > last.saved + 25;
   });
   await command(server, lab, { do: "freeze" });
-  await expect.poll(() => told).toContainEqual({ frozen: [true] });
-  for (const each of [phone, wall.socket]) each.close();
+  await expect.poll(() => updates).toContainEqual({ frozen: [true] });
+  for (const each of [phone, teacher.socket]) each.close();
   await server.close();
 });

@@ -5,7 +5,7 @@ import { join } from "./fake-seat";
 import {
   type Created,
   command,
-  counted,
+  counterValue,
   createLab,
   openConsole,
   post,
@@ -14,12 +14,12 @@ import {
   until,
 } from "./harness";
 import { hasRedis, startRedis, type TestRedis, whyNoRedis } from "./redis";
-import { layWire, type Wire } from "./wire";
+import { startTcpProxy, type TcpProxy } from "./wire";
 
 // Two servers share a Redis with no load balancer, so requests can reach the one that does not own the lab.
 
 let redis: TestRedis;
-let wire: Wire;
+let wire: TcpProxy;
 let [one, other] = [] as unknown as [TestServer, TestServer];
 let lab: Created;
 
@@ -29,7 +29,7 @@ const read = async (at: TestServer, headers: Record<string, string> = {}) =>
 describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
   beforeAll(async () => {
     redis = await startRedis();
-    wire = await layWire(redis.port);
+    wire = await startTcpProxy(redis.port);
     one = await startServer(await openPeers(`redis://127.0.0.1:${redis.port}`));
     other = await startServer(await openPeers(`redis://127.0.0.1:${wire.port}`));
     lab = await createLab(other, { title: "Tuesday" });
@@ -54,8 +54,8 @@ describe.skipIf(!hasRedis)(`two servers${whyNoRedis}`, () => {
         ),
       ),
     );
-    expect(await counted(other, "faultline_forwarded_total", { kind: "socket" })).toBeGreaterThan(0);
-    expect(await counted(one, "faultline_forwarded_total", { kind: "socket" })).toBe(0);
+    expect(await counterValue(other, "faultline_forwarded_total", { kind: "socket" })).toBeGreaterThan(0);
+    expect(await counterValue(one, "faultline_forwarded_total", { kind: "socket" })).toBe(0);
     teacher.socket.close();
     for (const seat of seats) seat.close();
   });
@@ -93,7 +93,7 @@ test.skipIf(!hasRedis)(
   async () => {
     const [before, after] = [await startRedis(), await startRedis()];
     const [old, successor] = [new Redis(before.port), new Redis(after.port)];
-    const address = await layWire(before.port);
+    const address = await startTcpProxy(before.port);
     const open = async () => startServer(await openPeers(`redis://127.0.0.1:${address.port}`));
     const first = await open();
     await successor.replicaof("127.0.0.1", before.port);

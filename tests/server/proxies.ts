@@ -5,13 +5,13 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort } from "../free-port";
 import { hasProgram } from "../programs";
-import { type At, until } from "./harness";
+import { type ServerAddress, until } from "./harness";
 
 /** Whether the tests that need a real nginx or Caddy can run. */
 export const hasNginx = hasProgram("nginx");
 export const hasCaddy = hasProgram("caddy");
 
-export type TestProxy = At & { readonly stop: () => Promise<void> };
+export type TestProxy = ServerAddress & { readonly stop: () => Promise<void> };
 
 /**
  * Runs nginx with an example deployment configuration, without TLS and on a free port. `addresses` replaces its
@@ -33,7 +33,7 @@ export async function startNginx(
   const file = join(folder, "nginx.conf");
   writeFileSync(file, `daemon off; pid ${folder}/pid; error_log ${folder}/errors; events {}\n${http}`);
   const nginx = spawn("nginx", ["-p", folder, "-e", `${folder}/errors`, "-c", file], { stdio: "inherit" });
-  return running(nginx, port, folder);
+  return waitForProxy(nginx, port, folder);
 }
 
 /** Like `startNginx`, for the example Caddyfile. */
@@ -50,7 +50,7 @@ export async function startCaddy(addresses: Readonly<Record<string, string>>): P
     stdio: "ignore",
     env: { ...process.env, HOME: folder, XDG_CONFIG_HOME: folder, XDG_DATA_HOME: folder },
   });
-  return running(caddy, port, folder);
+  return waitForProxy(caddy, port, folder);
 }
 
 function exampleAt(example: string, addresses: Readonly<Record<string, string>>): string {
@@ -59,7 +59,7 @@ function exampleAt(example: string, addresses: Readonly<Record<string, string>>)
 }
 
 /** Resolves once the lab answers through it. */
-async function running(proxy: ChildProcess, port: number, folder: string): Promise<TestProxy> {
+async function waitForProxy(proxy: ChildProcess, port: number, folder: string): Promise<TestProxy> {
   const origin = `http://127.0.0.1:${port}`;
   await until("the proxy answers", () =>
     fetch(`${origin}/healthz`).then(

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { lostUnder } from "../../lib/history/act/merged";
 import { must } from "../../lib/kernel/assert";
 import { createRedactor, textId } from "../../lib/protocol/lab/redaction";
-import { redactPicture, redactReport } from "../../server/lab/redact";
+import { redactReport, redactSnapshot } from "../../server/lab/redact";
 import { aLab, aLesson, aPod, aResult } from "../pictures/a-lab";
 
 const code = "function merge(rude) { return rude }";
@@ -15,7 +15,7 @@ const conflicts = [{ atMs: 1, text: '"so "rude"": settled.', plain: "Settled.", 
 const lab = aLab({ lesson, pods: [aPod([], { conflicts })] });
 
 test("the projector gets no removed text, and still counts each lost line", () => {
-  const picture = redactPicture(lab, removed);
+  const picture = redactSnapshot(lab, removed);
   expect(JSON.stringify(picture)).not.toContain("rude");
   const merged = must(picture.lesson?.acts[0]?.result?.merged, "a merged page");
   expect(lostUnder(merged, "lww")).toEqual(["[removed 1]", "[removed 2]"]);

@@ -123,7 +123,7 @@ test("an act resumes after a restart with its acknowledged writes still counted"
   await command(first, lab, { do: "next" });
   await until("the act has its pod", () => before.picture?.pods.length === 1);
   /** Reloads both pages, which have each been given a site. */
-  const sit = async (server: typeof first) => {
+  const resumeSeats = async (server: typeof first) => {
     const resume = ({ seatId, secret }: ClaimReply) => claimSeat(server, lab.code, { seatId, secret });
     const seats = await Promise.all(claims.map(async (claim) => open(server, await resume(claim))));
     for (const seat of seats) {
@@ -136,7 +136,7 @@ test("an act resumes after a restart with its acknowledged writes still counted"
     return seats;
   };
   for (const page of pages) page.close();
-  const seats = await sit(first);
+  const seats = await resumeSeats(first);
   const op = { f: "put", key: "x", value: 1 };
   const write = (server: typeof first) =>
     command(server, lab, { do: "op", session: "alice", site: "route", op }).then(
@@ -152,7 +152,7 @@ test("an act resumes after a restart with its acknowledged writes still counted"
   const after = await openConsole(second, lab);
   await until("it is still counted", () => (after.picture?.pods[0]?.figures.writesOk ?? 0) >= saved);
   expect(after.picture?.lesson?.act).toMatchObject({ id: act?.id, step: "predict" });
-  const again = await sit(second);
+  const again = await resumeSeats(second);
   await until("the class writes again", () => write(second));
   await command(second, lab, { do: "next" });
   await until("the act goes on", () => after.picture?.lesson?.act?.step !== "predict");
@@ -198,10 +198,10 @@ test("an epoch is not announced until it is durable", async () => {
   a.keepBeating();
   const watch = await openConsole(server, lab);
   await until("the coordinator has decided", () => watch.picture?.pods[0]?.view.epoch === 1);
-  const heardAt = a.heard.view?.epoch;
+  const epochBeforeStore = a.heard.view?.epoch;
   release();
   await until("now the primary hears of it", () => a.heard.view?.epoch === 1);
-  expect(heardAt).toBe(0);
+  expect(epochBeforeStore).toBe(0);
   a.close();
   watch.socket.close();
   await server.close();

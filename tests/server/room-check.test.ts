@@ -3,11 +3,16 @@ import type { AddressInfo } from "node:net";
 import { Server } from "socket.io";
 import { io as connect, type Socket } from "socket.io-client";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { type DeviceFound, devicesMax, type Room, roomCheckPlane } from "../../lib/protocol/lab/room-check";
+import {
+  type DeviceMeasurements,
+  maxRoomDevices,
+  type Room,
+  roomCheckPlane,
+} from "../../lib/protocol/lab/room-check";
 import { socketPath } from "../../lib/protocol/lab/wire";
 import { networkOf, serveRoomCheck } from "../../server/gateway/room-check";
 import { createMetrics } from "../../server/metrics";
-import { counted, startServer, type TestServer, until } from "./harness";
+import { counterValue, startServer, type TestServer, until } from "./harness";
 
 let server: TestServer;
 beforeAll(async () => {
@@ -44,16 +49,16 @@ test("devices on one network discover each other and exchange signals, echoes an
   const wallMs = await new Promise<number>((answer) => laptop.socket.emit("clock", answer));
   expect(wallMs).toBeGreaterThan(askedAt - 5_000);
   expect(wallMs).toBeLessThan(Date.now() + 5_000);
-  const heard = new Promise((resolve) => phone.socket.once("signal", resolve));
+  const received = new Promise((resolve) => phone.socket.once("signal", resolve));
   laptop.socket.emit("signal", { to: other, signal: { type: "want", attempt: 1 } });
-  expect(await heard).toEqual({ from: met.me, signal: { type: "want", attempt: 1 } });
+  expect(await received).toEqual({ from: met.me, signal: { type: "want", attempt: 1 } });
 
-  const found: DeviceFound = { kind: "laptop", socket: "websocket", clockMs: 3, paths: [] };
+  const found: DeviceMeasurements = { kind: "laptop", socket: "websocket", clockMs: 3, paths: [] };
   laptop.socket.emit("found", { ...found, kind: "a mainframe" });
   laptop.socket.emit("found", found);
   await until("the phone knows", () => phone.room()?.devices.some((device) => device.found?.clockMs === 3));
   expect(
-    await counted(server, "faultline_messages_dropped_total", { plane: "check", error: "MALFORMED" }),
+    await counterValue(server, "faultline_messages_dropped_total", { plane: "check", error: "MALFORMED" }),
   ).toBe(1);
   phone.socket.close();
   await until("the phone is gone", () => laptop.room()?.devices.length === 1);
@@ -61,14 +66,16 @@ test("devices on one network discover each other and exchange signals, echoes an
 });
 
 test("a full room refuses devices until one leaves", async () => {
-  const devices = Array.from({ length: devicesMax }, () => open());
-  await until("all are there", () => devices.every((device) => device.room()?.devices.length === devicesMax));
+  const devices = Array.from({ length: maxRoomDevices }, () => open());
+  await until("all are there", () =>
+    devices.every((device) => device.room()?.devices.length === maxRoomDevices),
+  );
   const late = open();
   await new Promise((resolve) => late.socket.once("disconnect", resolve));
   devices.pop()?.socket.close();
-  await until("one has left", () => devices[0]?.room()?.devices.length === devicesMax - 1);
+  await until("one has left", () => devices[0]?.room()?.devices.length === maxRoomDevices - 1);
   const next = open();
-  expect((await until("the next device is admitted", next.room)).devices).toHaveLength(devicesMax);
+  expect((await until("the next device is admitted", next.room)).devices).toHaveLength(maxRoomDevices);
   for (const { socket } of [...devices, next]) socket.close();
 });
 
@@ -86,20 +93,20 @@ test("an abandoned page is evicted only when the room is full", async () => {
   const old = open(origin);
   await until("the first one is in", () => old.room());
   nowMs = 30 * 60_000;
-  const others = Array.from({ length: devicesMax - 1 }, () => open(origin));
-  await until("all are in", () => old.room()?.devices.length === devicesMax);
+  const others = Array.from({ length: maxRoomDevices - 1 }, () => open(origin));
+  await until("all are in", () => old.room()?.devices.length === maxRoomDevices);
   expect(old.socket.connected).toBe(true);
 
   const late = open(origin);
-  await until("the late one is in", () => late.room()?.devices.length === devicesMax);
+  await until("the late one is in", () => late.room()?.devices.length === maxRoomDevices);
   expect(old.socket.connected).toBe(false);
   expect(others.every(({ socket }) => socket.connected)).toBe(true);
   old.socket.connect();
   await new Promise((resolve) => old.socket.once("disconnect", resolve));
   late.socket.close();
-  await until("a place is free", () => others[0]?.room()?.devices.length === devicesMax - 1);
+  await until("a place is free", () => others[0]?.room()?.devices.length === maxRoomDevices - 1);
   old.socket.connect();
-  await until("it is in again", () => others[0]?.room()?.devices.length === devicesMax);
+  await until("it is in again", () => others[0]?.room()?.devices.length === maxRoomDevices);
   await io.close();
 });
 

@@ -11,7 +11,7 @@ const mumbai = "mumbai" as SiteId;
 const pune = "pune" as SiteId;
 
 /** Stubs the parts of a pod that STONITH uses. */
-function world(failover: "lease" | "managed" = "lease") {
+function setUp(failover: "lease" | "managed" = "lease") {
   const cluster = resolveCluster({ preset: "postgres-sync", failover });
   if (!cluster.ok) throw new Error(cluster.error.expected);
   const state = {
@@ -40,7 +40,7 @@ function world(failover: "lease" | "managed" = "lease") {
 }
 
 test("[C89] fencing succeeds only if the tab confirms its crash", async () => {
-  const { state, tab, fence } = world();
+  const { state, tab, fence } = setUp();
   state.seat = tab(1, { ok: true, value: null });
   expect(await fence(mumbai, 1)).toBe(true);
   expect(state.orders).toEqual([{ do: "crash", disk: "kept" }]);
@@ -49,7 +49,7 @@ test("[C89] fencing succeeds only if the tab confirms its crash", async () => {
 });
 
 test("[C89] a newer incarnation is not crashed, and fencing fails across a partition", async () => {
-  const { state, tab, fence } = world();
+  const { state, tab, fence } = setUp();
   state.seat = tab(2, { ok: true, value: null });
   expect(await fence(mumbai, 1)).toBe(true);
   expect(state.orders).toEqual([]);
@@ -60,7 +60,7 @@ test("[C89] a newer incarnation is not crashed, and fencing fails across a parti
 });
 
 test("[C89] managed failover fences across a partition", async () => {
-  const { state, tab, fence } = world("managed");
+  const { state, tab, fence } = setUp("managed");
   state.seat = tab(1, { ok: true, value: null });
   state.faults = reduceFaults(noFaults, { do: "isolate", site: mumbai }, [mumbai, pune]);
   expect(await fence(mumbai, 1)).toBe(true);
@@ -68,7 +68,7 @@ test("[C89] managed failover fences across a partition", async () => {
 });
 
 test("[C89] a disconnected tab counts as fenced once its lease must have expired", async () => {
-  const { state, fence } = world();
+  const { state, fence } = setUp();
   expect(await fence(mumbai, 1)).toBe(false);
   state.now = 2000;
   expect(await fence(mumbai, 1)).toBe(false);

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join as joinPath } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
-import { scenarioNamed } from "../../lib/scenario/bundled/all";
+import { findBundledScenario } from "../../lib/scenario/bundled/all";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { chunkOf, type TraceChunk, traceLines } from "../../server/store/lab-store";
@@ -19,16 +19,16 @@ const lab = "ABCDEF" as LabCode;
 const pod = "pod-1" as PodId;
 
 /** Trace batches, each the size of half a second from a class of nine. */
-function halfSeconds(count: number): readonly (readonly TraceChunk[])[] {
-  const found = scenarioNamed("paused-primary");
+function traceBatches(count: number): readonly (readonly TraceChunk[])[] {
+  const found = findBundledScenario("paused-primary");
   const plan = found === undefined ? null : planOf(found.scenario);
   if (plan === null || !plan.ok) throw new Error("no such scenario");
   const { events } = runPlan(plan.value, { checks: [] });
   const batch = 250;
   return Array.from({ length: count }, (_, n) => {
     const from = (n * batch) % Math.max(1, events.length - batch);
-    const told = events.slice(from, from + batch);
-    return told.map((event, index) => chunkOf([{ ...event, e: n * batch + index + 1 }]));
+    const slice = events.slice(from, from + batch);
+    return slice.map((event, index) => chunkOf([{ ...event, e: n * batch + index + 1 }]));
   });
 }
 
@@ -51,7 +51,7 @@ test("a trace of 200,000 events stays fast to append, compact and off the event 
     await createSqliteStore(folder),
     await createSqliteStore(joinPath(folder, "empty")),
   ];
-  const batches = halfSeconds(800);
+  const batches = traceBatches(800);
   const write = async (to: typeof store, batch: readonly TraceChunk[]) => {
     const startedAt = performance.now();
     await to.appendTrace(lab, pod, batch);

@@ -109,7 +109,7 @@ test("limits each source to 500 responses a second without affecting others", as
 });
 
 /** The responder's bind address and advertised URLs. */
-function placeOf(env: Readonly<Record<string, string>>) {
+function stunAddressesOf(env: Readonly<Record<string, string>>) {
   const config = readConfig(env);
   if (!config.ok) throw new Error(config.error);
   return { listens: stunHost(config.value), asked: iceServersOf(config.value, 3000).map(({ urls }) => urls) };
@@ -119,11 +119,11 @@ test("the responder is reachable in every proxy layout", () => {
   const page = "stun::3000";
   const [one, redis] = [{ TRUST_PROXY: "1" }, { REDIS_URL: "redis://10.0.0.2:6379" }];
   // No proxy: loopback only, then all interfaces.
-  expect(placeOf({ HOST: "127.0.0.1" })).toEqual({ listens: "127.0.0.1", asked: [page] });
-  expect(placeOf({})).toEqual({ listens: "0.0.0.0", asked: [page] });
+  expect(stunAddressesOf({ HOST: "127.0.0.1" })).toEqual({ listens: "127.0.0.1", asked: [page] });
+  expect(stunAddressesOf({})).toEqual({ listens: "0.0.0.0", asked: [page] });
   // Behind a proxy on the same machine, and on another one.
-  expect(placeOf({ ...one, HOST: "127.0.0.1" })).toEqual({ listens: "0.0.0.0", asked: [page] });
+  expect(stunAddressesOf({ ...one, HOST: "127.0.0.1" })).toEqual({ listens: "0.0.0.0", asked: [page] });
   const own = { listens: "10.0.0.5", asked: [page, "stun:10.0.0.5:3000"] };
-  expect(placeOf({ ...one, HOST: "10.0.0.5" })).toEqual(own);
-  expect(placeOf({ ...one, ...redis, PEER_URL: "http://10.0.0.5:3000" }).asked).toEqual(own.asked);
+  expect(stunAddressesOf({ ...one, HOST: "10.0.0.5" })).toEqual(own);
+  expect(stunAddressesOf({ ...one, ...redis, PEER_URL: "http://10.0.0.5:3000" }).asked).toEqual(own.asked);
 });

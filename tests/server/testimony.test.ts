@@ -5,7 +5,7 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 import { bundledScenarios } from "../../lib/scenario/bundled/all";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { createTestimony } from "../../server/pod/testimony";
+import { createTraceValidator } from "../../server/pod/testimony";
 
 /** This sample covers primary-replica and active-active modes, failovers, resets and live reconfiguration. */
 const sample = bundledScenarios.filter((_, index) => index % 8 === 0);
@@ -16,7 +16,7 @@ test("validation never rejects an honest site's events", () => {
     if (!plan.ok) throw new Error(id);
     const { cluster, sites } = plan.value;
     let now = { ...cluster, epoch: 0, primary: null as SiteId | null };
-    const testimony = createTestimony({
+    const validator = createTraceValidator({
       knowsSinceMs: 0,
       sites: sites.map((site) => site.id),
       reign: () => (now.mode === "active-passive" && !isDecidedBySites(now) ? now : null),
@@ -25,8 +25,8 @@ test("validation never rejects an honest site's events", () => {
     return events.flatMap((event) => {
       if (event.kind === "view")
         now = { ...now, mode: event.mode as typeof now.mode, epoch: event.epoch, primary: event.primary };
-      if (event.site === "coordinator" || event.site === "edge") testimony.know(event);
-      else return contradictions(id, event, testimony.hear(event.site, [event]));
+      if (event.site === "coordinator" || event.site === "edge") validator.know(event);
+      else return contradictions(id, event, validator.hear(event.site, [event]));
       return [];
     });
   });
@@ -34,6 +34,12 @@ test("validation never rejects an honest site's events", () => {
 });
 
 /** Ignores faults: the simulator records them at the site, whereas in a live lab the server does. */
-function contradictions(id: string, told: TraceEvent, heard: readonly TraceEvent[]): readonly string[] {
-  return told.kind === "fault" || heard[0] === told ? [] : [`${id}: ${JSON.stringify([told, heard[0]])}`];
+function contradictions(
+  id: string,
+  reported: TraceEvent,
+  accepted: readonly TraceEvent[],
+): readonly string[] {
+  return reported.kind === "fault" || accepted[0] === reported
+    ? []
+    : [`${id}: ${JSON.stringify([reported, accepted[0]])}`];
 }

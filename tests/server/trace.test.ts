@@ -73,8 +73,8 @@ test("a closed tab is traced as unplanned, a crash command as planned", async ()
     return lines.filter(({ verb }) => verb === "crash").map(({ fields, cause }) => [fields.site, cause]);
   };
   const seen = await until("both are told", async () => {
-    const told = await crashes();
-    return told.length === 2 && told;
+    const reported = await crashes();
+    return reported.length === 2 && reported;
   });
   expect(seen).toEqual([
     ["frankfurt", "planned"],
@@ -215,14 +215,14 @@ test("the report combines the trace with the sites' current data", async () => {
   expect((await fetch(`${server.origin}/api/labs/${lab.code}/report`)).status).toBe(401);
   // A closed tab's traced writes count as surviving. An acknowledged write whose append was never traced is
   // unaccounted for, not lost.
-  const untold = { ...call, id: "alice:2", key: "y" };
-  const last = { kind: "ok", ...untold, value: null, version: "alice:2", servedBy: "mumbai", epoch: 1 };
+  const untraced = { ...call, id: "alice:2", key: "y" };
+  const last = { kind: "ok", ...untraced, value: null, version: "alice:2", servedBy: "mumbai", epoch: 1 };
   await new Promise((stored) =>
     seat.control.emit(
       "trace",
       "pod-1",
       [
-        { ...stamp(4), kind: "invoke", ...untold },
+        { ...stamp(4), kind: "invoke", ...untraced },
         { ...stamp(5), ...last },
       ],
       stored,
@@ -266,15 +266,15 @@ test("compact clocks stay aligned in a partly duplicate batch, and event text is
   const lab = await createLab(server);
   const seat = await join(server, lab.code);
   const text = '"vc":{}\t9,9,9';
-  const told = [1, 2, 3, 4].map((e) => ({ ...note("mumbai", e), vc: {}, text }));
-  await seat.control.emitWithAck("trace", "pod-1", told.slice(0, 1), ["1,3"]);
-  await seat.control.emitWithAck("trace", "pod-1", told, ["1,3", "", "3,3,5,77", ""]);
+  const reported = [1, 2, 3, 4].map((e) => ({ ...note("mumbai", e), vc: {}, text }));
+  await seat.control.emitWithAck("trace", "pod-1", reported.slice(0, 1), ["1,3"]);
+  await seat.control.emitWithAck("trace", "pod-1", reported, ["1,3", "", "3,3,5,77", ""]);
   const { lines } = await fetchTrace(server, lab);
   expect(lines.filter(({ site }) => site === "mumbai")).toEqual([
-    { ...told[0], vc: { mumbai: 1, frankfurt: 3 } },
-    { ...told[1], vc: { mumbai: 2, frankfurt: 3 } },
-    { ...told[2], vc: { mumbai: 3, frankfurt: 3, virginia: 5 } },
-    { ...told[3], vc: { mumbai: 4, frankfurt: 3, virginia: 5 } },
+    { ...reported[0], vc: { mumbai: 1, frankfurt: 3 } },
+    { ...reported[1], vc: { mumbai: 2, frankfurt: 3 } },
+    { ...reported[2], vc: { mumbai: 3, frankfurt: 3, virginia: 5 } },
+    { ...reported[3], vc: { mumbai: 4, frankfurt: 3, virginia: 5 } },
   ]);
   seat.close();
   await server.close();

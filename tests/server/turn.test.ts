@@ -6,10 +6,10 @@ import { claimSeat, createLab, startServer } from "./harness";
 test("credentials follow coturn's shared-secret scheme and expire after a day", () => {
   const turn = { urls: ["turn:192.0.2.7:3478", "turns:192.0.2.7:443"], secret: "north" };
   // printf '1700086400:mumbai' | openssl dgst -sha1 -hmac north -binary | base64
-  const proof = { username: "1700086400:mumbai", credential: "PMTdfInvKj8deQBOVU2u3IE1bpk=" };
+  const credentials = { username: "1700086400:mumbai", credential: "PMTdfInvKj8deQBOVU2u3IE1bpk=" };
   expect(turnServers(turn, "mumbai", 1_700_000_000_000)).toEqual([
-    { urls: "turn:192.0.2.7:3478", ...proof },
-    { urls: "turns:192.0.2.7:443", ...proof },
+    { urls: "turn:192.0.2.7:3478", ...credentials },
+    { urls: "turns:192.0.2.7:443", ...credentials },
   ]);
   expect(turnServers(null, "mumbai", 0)).toEqual([]);
 });

@@ -9,7 +9,7 @@ import { explainStoreError } from "../../server/start-error";
 import { restore } from "../../server/store/backup";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 import { storeVersion } from "../../server/store/version";
-import { claimSeat, connect, followPicture, startServer, until } from "./harness";
+import { claimSeat, connect, followSnapshots, startServer, until } from "./harness";
 
 type Row = Readonly<Record<string, string | number>>;
 /** A version 0 lab with a seat, a link fault and some writes. */
@@ -62,12 +62,12 @@ function oldFolder(
 const headers = { Authorization: `Bearer ${old.key}` };
 
 test("a version 0 lab migrates with its seats, faults, trace and key", async () => {
-  let isTold = false;
+  let wasNotified = false;
   const onOlder = () => {
-    isTold = true;
+    wasNotified = true;
   };
   const store = await createSqliteStore(oldFolder("whole", 3_600_000), { onOlder });
-  expect(isTold).toBe(true);
+  expect(wasNotified).toBe(true);
   const server = await startServer({ store });
   const lab = `${server.origin}/api/labs/${old.code}`;
   const { seatId, secret } = old.seat;
@@ -79,7 +79,7 @@ test("a version 0 lab migrates with its seats, faults, trace and key", async () 
   expect(lines).toBeGreaterThanOrEqual(old.trace.length);
   let faults = 0;
   const watch = await connect(server, "control", { as: "console", code: old.code, key: old.key }, (socket) =>
-    followPicture(socket, ({ pods }) => {
+    followSnapshots(socket, ({ pods }) => {
       faults = pods[0]?.faults.links.length ?? 0;
     }),
   );

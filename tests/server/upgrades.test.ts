@@ -15,11 +15,11 @@ afterAll(async () => {
 /** Sends requests with an `Upgrade` header in turn on one connection, and returns their statuses. */
 async function ask(upgrade: string, requests: readonly (readonly [line: string, body?: string])[]) {
   const socket = connect(server.port, "127.0.0.1");
-  let heard = "";
+  let received = "";
   socket.on("data", (data) => {
-    heard += data;
+    received += data;
   });
-  const answers = () => heard.match(/HTTP\/1\.1 \d+/g) ?? [];
+  const answers = () => received.match(/HTTP\/1\.1 \d+/g) ?? [];
   for (const [i, [line, body = ""]] of requests.entries()) {
     socket.write(
       `${line} HTTP/1.1\r\nHost: localhost\r\nConnection: Upgrade, HTTP2-Settings\r\nUpgrade: ${upgrade}\r\n` +

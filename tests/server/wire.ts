@@ -3,7 +3,7 @@ import type { AddressInfo } from "node:net";
 import { connect, createServer, type Socket } from "node:net";
 
 /** A TCP proxy to a local port. Cutting it stalls traffic without closing connections. */
-export type Wire = {
+export type TcpProxy = {
   readonly port: number;
   readonly cut: () => void;
   readonly mend: () => void;
@@ -12,7 +12,7 @@ export type Wire = {
   readonly close: () => void;
 };
 
-export async function layWire(port: number): Promise<Wire> {
+export async function startTcpProxy(port: number): Promise<TcpProxy> {
   let to = port;
   const ends = new Set<Socket>();
   let isCut = false;

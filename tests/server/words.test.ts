@@ -138,8 +138,8 @@ test("sites outside the primary's side are partitioned, or outside the larger si
 test("a lab can be planned from any bundled scenario, with extra sites added on request", () => {
   const plan = planLab({ scenario: bundledScenarios[0]?.id, sites: 6 });
   if (!plan.ok) throw new Error(plan.error);
-  const told = bundledScenarios[0]?.scenario.sites ?? [];
-  expect(plan.value.sites.slice(0, told.length)).toEqual(told);
+  const scenarioSites = bundledScenarios[0]?.scenario.sites ?? [];
+  expect(plan.value.sites.slice(0, scenarioSites.length)).toEqual(scenarioSites);
   expect(new Set(plan.value.sites).size).toBe(6);
   for (const { id, scenario } of bundledScenarios) {
     expect(planLab({ scenario: id }).ok).toBe(true);

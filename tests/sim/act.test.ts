@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ActFigures } from "../../lib/history/act/act-figures";
+import type { ActMetrics } from "../../lib/history/act/act-figures";
 import { createPodWatch } from "../../lib/history/pod-watch";
 import type { Report } from "../../lib/protocol/report";
 import type { TraceEvent } from "../../lib/protocol/trace";
@@ -17,7 +17,7 @@ function play(
   at: "site" | "route",
   network: object = { delayMs: 2, jitterMs: 1 },
   lateMs = 0,
-): ActFigures & { report: Report } {
+): ActMetrics & { report: Report } {
   const traffic = sites.map((site, i) => ({
     ...{ session: `${site}.1`, site: at === "site" ? site : "route", keys: ["votes"] },
     ...{ everyMs: 830 + 41 * i, fromMs: 100 + 97 * i, toMs: south.includes(site) ? 16_000 : 15_000 },

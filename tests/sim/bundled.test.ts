@@ -3,13 +3,13 @@ import { replayOf } from "../../lib/history/writes/replay";
 import { must } from "../../lib/kernel/assert";
 import { reportSchema } from "../../lib/protocol/report";
 import { traceEventSchema } from "../../lib/protocol/trace";
-import { bundledScenarios, scenarioNamed } from "../../lib/scenario/bundled/all";
+import { bundledScenarios, findBundledScenario } from "../../lib/scenario/bundled/all";
 import { type Plan, planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { countedInReport, countedLive } from "./counted";
+import { liveMetricsOf, reportMetricsOf } from "./counted";
 
 function bundledPlan(id: string): Plan {
-  const plan = planOf(must(scenarioNamed(id), `scenario ${id}`).scenario);
+  const plan = planOf(must(findBundledScenario(id), `scenario ${id}`).scenario);
   if (!plan.ok) throw new Error(`${id}: ${plan.error.path}: ${plan.error.expected}`);
   return plan.value;
 }
@@ -53,7 +53,7 @@ describe.each(bundledScenarios.map(({ id }) => id))("scenario %s", (id) => {
   });
 
   test("has the same metrics live and in the report", () => {
-    expect(countedLive(bundledPlan(id).sites, events)).toEqual(countedInReport(report));
+    expect(liveMetricsOf(bundledPlan(id).sites, events)).toEqual(reportMetricsOf(report));
   });
 });
 

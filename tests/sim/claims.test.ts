@@ -5,7 +5,7 @@ import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
 
 /** Runs a scenario under a preset, to verify a claim that the lab makes about it. */
-function done(preset: string, scenario: Omit<ScenarioInput, "name" | "cluster">): Report {
+function runPreset(preset: string, scenario: Omit<ScenarioInput, "name" | "cluster">): Report {
   const plan = planOf({ name: preset, cluster: { preset }, ...scenario });
   if (!plan.ok) throw new Error(`${plan.error.path}: ${plan.error.expected}`);
   return runPlan(plan.value).report;
@@ -15,7 +15,7 @@ const sites = ["mumbai", "frankfurt", "virginia"];
 const at = (atMs: number, site: string, op: object) => ({ atMs, do: "op", session: site, site, op }) as never;
 
 test("galera: a read-modify-write across transactions overwrites an intervening write", () => {
-  const { ledger, final } = done("galera", {
+  const { ledger, final } = runPreset("galera", {
     ...{ durationMs: 6000, sites },
     timeline: [
       ...["mumbai", "frankfurt"].map((site) => at(1000, site, { f: "get", key: "stock" })),
@@ -29,7 +29,7 @@ test("galera: a read-modify-write across transactions overwrites an intervening 
 
 test("yjs: an unreplicated acknowledged vote survives only if its disk does", () => {
   const votes = (disk: "kept" | "lost") =>
-    done("yjs", {
+    runPreset("yjs", {
       ...{ durationMs: 12_000, sites },
       timeline: [
         { atMs: 1000, do: "partition", groups: [["mumbai"]] },
@@ -44,7 +44,7 @@ test("yjs: an unreplicated acknowledged vote survives only if its disk does", ()
 });
 
 test("rds-multi-az: a primary without its standby keeps acknowledging unreplicated writes", () => {
-  const { ledger, metrics } = done("rds-multi-az", {
+  const { ledger, metrics } = runPreset("rds-multi-az", {
     ...{ durationMs: 30_000, sites: sites.slice(0, 2) },
     timeline: [
       { atMs: 1000, do: "crash", site: "frankfurt" },

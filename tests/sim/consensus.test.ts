@@ -85,8 +85,8 @@ test("[E123] losing a vote with its disk allows two leaders in one epoch", () =>
     { atMs: 7200, do: "mend", from: "frankfurt", to: "coordinator" },
     { atMs: 7200, do: "restart", site: "mumbai" },
   ];
-  const reigns = ({ roles }: Report) =>
+  const terms = ({ roles }: Report) =>
     roles.flatMap(({ role, epoch, site }) => (role === "primary" ? [`${epoch} ${site}`] : []));
-  expect(reigns(play({}, timeline("lost")))).toEqual(["1 mumbai", "2 frankfurt", "2 mumbai"]);
-  expect(reigns(play({}, timeline("kept")))).toEqual(["1 mumbai", "2 frankfurt", "3 frankfurt"]);
+  expect(terms(play({}, timeline("lost")))).toEqual(["1 mumbai", "2 frankfurt", "2 mumbai"]);
+  expect(terms(play({}, timeline("kept")))).toEqual(["1 mumbai", "2 frankfurt", "3 frankfurt"]);
 });

@@ -4,7 +4,7 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 import type { City } from "../../lib/scenario/cities";
 
 /** The metrics computed from the trace alone, as during a live run. */
-export function countedLive(cities: readonly City[], events: readonly TraceEvent[]) {
+export function liveMetricsOf(cities: readonly City[], events: readonly TraceEvent[]) {
   const live = createPodWatch(cities);
   for (const event of events) live.add(event);
   const { lostWrites, silentConflicts, failovers, writesOk } = live.figures();
@@ -12,7 +12,7 @@ export function countedLive(cities: readonly City[], events: readonly TraceEvent
 }
 
 /** The same metrics from the final report. */
-export function countedInReport({ metrics, ledger }: Pick<FullReport, "metrics" | "ledger">) {
+export function reportMetricsOf({ metrics, ledger }: Pick<FullReport, "metrics" | "ledger">) {
   const { lostWrites, silentConflicts, failovers } = metrics;
   return { lostWrites, silentConflicts, failovers, writesOk: ledger.ackedWrites };
 }

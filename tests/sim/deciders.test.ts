@@ -40,11 +40,11 @@ function run(
 }
 
 type RoleEvent = Extract<TraceEvent, { kind: "role" }>;
-const reigns = ({ events }: Run): readonly RoleEvent[] =>
+const promotions = ({ events }: Run): readonly RoleEvent[] =>
   events.filter((event): event is RoleEvent => event.kind === "role" && event.role === "primary");
 /** Excludes the settling phase, which restarts every site. */
 const duringRun = (found: readonly RoleEvent[]) => found.filter(({ atMs }) => atMs < 25_000);
-const said = ({ events }: Run, text: string) =>
+const notesContaining = ({ events }: Run, text: string) =>
   events.filter((event) => event.kind === "note" && event.text.includes(text));
 const three = ["mumbai", "pune", "frankfurt"];
 const five = [...three, "london", "lagos"];
@@ -88,7 +88,7 @@ describe.each([
 describe("votes (Redis Sentinel)", () => {
   test("[E131][E135][E136][E140][E141] a quorum detects a crashed primary and an elected monitor replaces it", () => {
     const outcome = run(three, sentinel, [{ atMs: 3000, do: "crash", site: "mumbai" }]);
-    const [first, second, ...others] = duringRun(reigns(outcome));
+    const [first, second, ...others] = duringRun(promotions(outcome));
     expect(first).toMatchObject({ site: "mumbai", epoch: 1 });
     expect(second?.epoch).toBe(2);
     expect(second?.reason).toContain("was elected by 2 of 3 monitors in epoch 2");
@@ -138,14 +138,14 @@ describe("votes (Redis Sentinel)", () => {
     const monitors = { count: 2, quorum: 1, majority: true };
     const timeline = [{ atMs: 3000, do: "crash", site: "mumbai" }];
     const outcome = run(three, { ...sentinel, monitors }, timeline);
-    expect(duringRun(reigns(outcome))).toHaveLength(1);
+    expect(duringRun(promotions(outcome))).toHaveLength(1);
     const detected = outcome.events.filter(
       (event) => event.kind === "detect" && event.evidence.includes("objectively down"),
     );
     expect(detected).not.toEqual([]);
-    expect(said(outcome, "was not elected in epoch 2: it has 1 of 2 votes")).not.toEqual([]);
+    expect(notesContaining(outcome, "was not elected in epoch 2: it has 1 of 2 votes")).not.toEqual([]);
     const loose = run(three, { ...sentinel, monitors: { ...monitors, majority: false } }, timeline);
-    expect(duringRun(reigns(loose))).toHaveLength(2);
+    expect(duringRun(promotions(loose))).toHaveLength(2);
   });
 
   test.each<[string[], ScenarioInput["network"]]>([
@@ -156,7 +156,8 @@ describe("votes (Redis Sentinel)", () => {
     const outcomes = Array.from({ length: 20 }, (_, seed) =>
       run(sites, sentinel, timeline, { seed, network, durationMs: 12_000, settleMs: 0 }),
     );
-    const isLate = (outcome: Run) => (duringRun(reigns(outcome))[1]?.atMs ?? Number.POSITIVE_INFINITY) > 9000;
+    const isLate = (outcome: Run) =>
+      (duringRun(promotions(outcome))[1]?.atMs ?? Number.POSITIVE_INFINITY) > 9000;
     expect(outcomes.filter(isLate).length).toBeLessThan(3);
   });
 
@@ -172,7 +173,7 @@ describe("votes (Redis Sentinel)", () => {
         ],
       },
     ]);
-    expect(reigns(outcome).map(({ site }) => site)).toEqual(["mumbai"]);
+    expect(promotions(outcome).map(({ site }) => site)).toEqual(["mumbai"]);
     const detectors = outcome.events.flatMap((event) =>
       event.kind === "detect" && event.evidence.includes("objectively down") ? [event.site] : [],
     );
@@ -187,7 +188,7 @@ describe("votes (Redis Sentinel)", () => {
       { atMs: 12_000, do: "heal" },
       { atMs: 20_000, do: "restart", site: "mumbai" },
     ]);
-    const second = reigns(outcome).filter(({ epoch }) => epoch === 2);
+    const second = promotions(outcome).filter(({ epoch }) => epoch === 2);
     expect(new Set(second.map(({ site }) => site))).toEqual(new Set(["pune", "frankfurt"]));
     const contents = Object.values(outcome.report.final).map(({ keys }) => keys);
     for (const keys of contents) expect(keys).toEqual(contents[0]);
@@ -197,12 +198,12 @@ describe("votes (Redis Sentinel)", () => {
 
   test("[E143] a paused monitor declares no site dead", () => {
     const outcome = run(three, sentinel, [{ atMs: 3000, do: "pause", site: "frankfurt", forMs: 8000 }]);
-    expect(said(outcome, "stood still")).toHaveLength(1);
+    expect(notesContaining(outcome, "stood still")).toHaveLength(1);
     const convicted = outcome.events.filter(
       (event) => event.kind === "detect" && event.site === "frankfurt" && event.state !== "alive",
     );
     expect(convicted).toEqual([]);
-    expect(reigns(outcome)).toHaveLength(1);
+    expect(promotions(outcome)).toHaveLength(1);
   });
 
   test("[E158] a restarted primary resumes from its own configuration, without an election", () => {
@@ -210,7 +211,7 @@ describe("votes (Redis Sentinel)", () => {
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 4500, do: "restart", site: "mumbai" },
     ]);
-    expect(reigns(outcome).map(({ site, epoch }) => [site, epoch])).toEqual([
+    expect(promotions(outcome).map(({ site, epoch }) => [site, epoch])).toEqual([
       ["mumbai", 1],
       ["mumbai", 1],
     ]);
@@ -259,7 +260,7 @@ describe("votes (Redis Sentinel)", () => {
       { atMs: 3000, do: "crash", site: "mumbai" },
       { atMs: 3400, do: "restart", site: "mumbai" },
     ]);
-    const [, second] = reigns(outcome);
+    const [, second] = promotions(outcome);
     expect(second?.epoch).toBe(2);
     expect(second?.atMs).toBeGreaterThan(3400 + 5000);
     expect(outcome.report.ledger.unaccounted).toBe(0);
@@ -269,7 +270,7 @@ describe("votes (Redis Sentinel)", () => {
 describe("peer (VRRP)", () => {
   test("[E147] a replica takes over after three missed adverts plus its priority skew", () => {
     const outcome = run(three, vrrp, [{ atMs: 3000, do: "crash", site: "mumbai" }]);
-    const [, second, ...others] = reigns(outcome);
+    const [, second, ...others] = promotions(outcome);
     expect(second).toMatchObject({ site: "pune", epoch: 2 });
     expect(others).toEqual([]);
     const lastAdvertMs = 3000;
@@ -283,7 +284,7 @@ describe("peer (VRRP)", () => {
       { atMs: 3000, do: "cut", from: "pune", to: "frankfurt" },
       { atMs: 14_000, do: "heal" },
     ]);
-    const second = reigns(outcome).filter(({ epoch }) => epoch === 2);
+    const second = promotions(outcome).filter(({ epoch }) => epoch === 2);
     expect(second.map(({ site }) => site)).toEqual(["pune", "frankfurt"]);
     expect((second[1]?.atMs ?? 0) - (second[0]?.atMs ?? 0)).toBeLessThan(100);
     expect(outcome.report.metrics.splitBrainMs).toBeGreaterThan(5000);
@@ -297,12 +298,12 @@ describe("peer (VRRP)", () => {
 
   test("[E148] a paused primary resumes in a higher epoch without announcing itself", () => {
     const outcome = run(["mumbai", "pune"], vrrp, [{ atMs: 3000, do: "pause", site: "mumbai", forMs: 8000 }]);
-    expect(reigns(outcome).map(({ site, epoch }) => [site, epoch])).toEqual([
+    expect(promotions(outcome).map(({ site, epoch }) => [site, epoch])).toEqual([
       ["mumbai", 1],
       ["pune", 2],
       ["mumbai", 3],
     ]);
-    expect(said(outcome, "gratuitous ARP").map(({ site }) => site)).toEqual(["pune"]);
+    expect(notesContaining(outcome, "gratuitous ARP").map(({ site }) => site)).toEqual(["pune"]);
     expect(outcome.report.ledger.erased).toBeGreaterThan(5);
   });
 
@@ -312,9 +313,9 @@ describe("peer (VRRP)", () => {
       { atMs: 12_000, do: "restart", site: "mumbai" },
     ];
     const preempting = run(["mumbai", "pune"], vrrp, timeline);
-    expect(reigns(preempting).map(({ site }) => site)).toEqual(["mumbai", "pune", "mumbai"]);
+    expect(promotions(preempting).map(({ site }) => site)).toEqual(["mumbai", "pune", "mumbai"]);
     const manual = run(["mumbai", "pune"], { ...vrrp, failback: "manual" }, timeline);
-    expect(reigns(manual).map(({ site }) => site)).toEqual(["mumbai", "pune"]);
+    expect(promotions(manual).map(({ site }) => site)).toEqual(["mumbai", "pune"]);
   });
 
   test("[E149] A13: lost adverts with preempt cause flapping, which a longer timeout prevents", () => {
@@ -322,9 +323,9 @@ describe("peer (VRRP)", () => {
     const hasty = { ...vrrp, detector: { heartbeatMs: 1000, timeoutMs: 2000 } };
     const patient = { ...vrrp, detector: { heartbeatMs: 1000, timeoutMs: 12_000 } };
     const flapping = run(["mumbai", "pune"], hasty, [], lossy);
-    expect(reigns(flapping).length).toBeGreaterThan(4);
+    expect(promotions(flapping).length).toBeGreaterThan(4);
     expect(flapping.report.ledger.unaccounted).toBe(0);
-    expect(reigns(run(["mumbai", "pune"], patient, [], lossy))).toHaveLength(1);
+    expect(promotions(run(["mumbai", "pune"], patient, [], lossy))).toHaveLength(1);
   });
 });
 

@@ -3,7 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { measuredOf } from "../../lib/scenario/measured/all";
 import { planOf } from "../../lib/scenario/plan";
 import { presets } from "../../lib/scenario/presets/all";
-import type { DocumentedFault, Told } from "../../lib/scenario/presets/documented";
+import type { DocumentedFault, LastWriteOutcome } from "../../lib/scenario/presets/documented";
 import { runPlan } from "../../lib/sim/run";
 
 const faultMs = 4000;
@@ -30,7 +30,7 @@ function faultOf(fault: DocumentedFault, [first = "", ...others]: readonly strin
 }
 
 /** The last results of a local and a routed client during the fault, and whether any write was lost. */
-function toldInLab(preset: string, fault: DocumentedFault) {
+function simulatedOutcomes(preset: string, fault: DocumentedFault) {
   const { sites: count } = must(
     presets.find(({ name }) => name === preset),
     preset,
@@ -49,11 +49,15 @@ function toldInLab(preset: string, fault: DocumentedFault) {
   } as Parameters<typeof planOf>[0]);
   if (!plan.ok) throw new Error(`${preset}: ${plan.error.path}: ${plan.error.expected}`);
   const { report } = runPlan(plan.value, { checks: [] });
-  const told = (session: string): Told => {
+  const lastOutcomeOf = (session: string): LastWriteOutcome => {
     const last = report.ops.findLast((op) => op.session === session);
     return last?.status === "ok" ? "saved" : last?.status === "fail" ? "refused" : "no answer";
   };
-  return { inside: told("inside"), world: told("world"), isLossy: report.metrics.lostWrites > 0 };
+  return {
+    inside: lastOutcomeOf("inside"),
+    world: lastOutcomeOf("world"),
+    isLossy: report.metrics.lostWrites > 0,
+  };
 }
 
 const documented = presets.flatMap(({ name, documented: runs }) =>
@@ -64,7 +68,7 @@ describe.each(documented)("$name matches its vendor documentation", ({ name, run
   test.each(runs)("$fault: $text", ({ fault, inside, world, inLab, isLossy = false }) => {
     const { why: _, ...differs } = { why: "", ...inLab };
     // Losses are rare here: writes are acknowledged by a majority or a standby, or have a key to themselves.
-    expect(toldInLab(name, fault)).toEqual({ inside, world, isLossy, ...differs });
+    expect(simulatedOutcomes(name, fault)).toEqual({ inside, world, isLossy, ...differs });
   });
 });
 

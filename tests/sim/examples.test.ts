@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, expect, test } from "vitest";
-import { openForRules } from "../../lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 
@@ -45,7 +45,7 @@ test("the documented commands run verbatim and in order, and exit quietly when p
 
 test("the documented merge function sums concurrent increments", async () => {
   const cluster = JSON.parse(codeBlock("A cluster with a merge function, in a scenario", "merge-functions"));
-  await openForRules(cluster.app.rules);
+  await loadSandboxIfNeeded(cluster.app.rules);
   const like = (atMs: number, site: string) => ({
     atMs,
     do: "op",

@@ -1,24 +1,24 @@
 import { beforeAll, expect, test } from "vitest";
-import { type Story, storyOf } from "../../lib/exercise/accidents";
+import { generateTestCase, type MergeTestCase } from "../../lib/exercise/accidents";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
 import firstStories from "../../lib/exercise/first-stories.json";
-import { people } from "../../lib/exercise/people";
+import { exerciseWorkloads } from "../../lib/exercise/people";
 import { must } from "../../lib/kernel/assert";
-import { openForRules } from "../../lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { judgeStory, playStory, smallestStory } from "../../lib/tools/exercise";
+import { replayMergeTest, runMergeTest, shrinkMergeTest } from "../../lib/tools/exercise";
 
 const count = process.env.FAULTLINE_SEEDS === undefined ? 1000 : Number(process.env.FAULTLINE_SEEDS);
 const seeds = Array.from({ length: count }, (_, n) => n + 1);
-beforeAll(() => openForRules([{ key: "*", rule: "code", code: "" }]));
+beforeAll(() => loadSandboxIfNeeded([{ key: "*", rule: "code", code: "" }]));
 
 /** Describes the first failing test case, or returns null. */
 function failure(id: string, cluster: ReturnType<typeof clusterWith>): string | null {
   for (const seed of seeds) {
-    const { wrong } = judgeStory(must(people[id], id), storyOf(seed), cluster);
+    const { wrong } = runMergeTest(must(exerciseWorkloads[id], id), generateTestCase(seed), cluster);
     if (wrong !== null) return `seed ${seed}: ${wrong}`;
   }
   return null;
@@ -39,15 +39,15 @@ test.each(exercises)(
 
 test("judging with a single merge rule matches a full simulation", () => {
   for (const { id, answers, cure } of exercises) {
-    const about = must(people[id], id);
+    const about = must(exerciseWorkloads[id], id);
     const clusters = [
       ...answers.slice(0, 2).map(({ code }) => clusterWith(code)),
       ...(cure ? [cure.cluster] : []),
     ];
     for (const cluster of clusters)
       for (const seed of seeds.slice(0, 12)) {
-        const { wrong, saidYes, end } = playStory(about, storyOf(seed), cluster);
-        expect(judgeStory(about, storyOf(seed), cluster)).toEqual({ wrong, saidYes, end });
+        const { wrong, saidYes, end } = replayMergeTest(about, generateTestCase(seed), cluster);
+        expect(runMergeTest(about, generateTestCase(seed), cluster)).toEqual({ wrong, saidYes, end });
       }
   }
 });
@@ -56,17 +56,21 @@ test.each(exercises)(
   "$id: the precomputed first test case matches a run of the starter function",
   ({ id, start }) => {
     const { story, played } = must(new Map(Object.entries(firstStories)).get(id), id);
-    const again = playStory(must(people[id], id), story as unknown as Story, clusterWith(start));
+    const again = replayMergeTest(
+      must(exerciseWorkloads[id], id),
+      story as unknown as MergeTestCase,
+      clusterWith(start),
+    );
     expect(JSON.parse(JSON.stringify(again))).toEqual(played);
     expect(played.wrong).not.toBeNull();
   },
 );
 
 test("a shrunk test case is short and still fails", () => {
-  const { cart } = people;
+  const { cart } = exerciseWorkloads;
   const code = "function merge(a, b) { return [...a, ...b]; }";
-  const story = smallestStory(must(cart, "cart"), storyOf(1), clusterWith(code));
-  const { lines, merges, wrong, scenario } = playStory(must(cart, "cart"), story, clusterWith(code));
+  const story = shrinkMergeTest(must(cart, "cart"), generateTestCase(1), clusterWith(code));
+  const { lines, merges, wrong, scenario } = replayMergeTest(must(cart, "cart"), story, clusterWith(code));
   expect(wrong).not.toBeNull();
   expect(lines.length).toBeLessThan(8);
   expect(merges).toHaveLength(1);
@@ -109,7 +113,11 @@ test.each([
 
 test("each merge of a test case carries its own console output", () => {
   const code = "function merge(a, b, before) { console.log(a, b, before); return a + b - before; }";
-  const { merges, wrong } = playStory(must(people.likes, "likes"), storyOf(1), clusterWith(code));
+  const { merges, wrong } = replayMergeTest(
+    must(exerciseWorkloads.likes, "likes"),
+    generateTestCase(1),
+    clusterWith(code),
+  );
   expect(wrong).toBeNull();
   expect(merges).not.toEqual([]);
   for (const { args, output } of merges) expect(output).toEqual([args.join(" ")]);

@@ -1,16 +1,16 @@
 import { describe, expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
 import {
-  type Accident,
-  accidentOf,
-  accidents,
   cities,
   durationMs,
   type Expectation,
-  type Kind,
-  type Likely,
-  lookedAtMs,
+  type Likelihood,
   type Range,
+  type StandardFault,
+  type SystemFamily,
+  servedWindowMs,
+  standardFaultScenario,
+  standardFaults,
   untilMs,
 } from "../../lib/scenario/expected/expected";
 import { underPreset } from "../../lib/tools/solo/scripts";
@@ -22,36 +22,40 @@ const seeds = Number(process.env.FAULTLINE_SEEDS ?? 100);
 const shares = Number(process.env.FAULTLINE_SHARES ?? 20);
 
 /** Tests presets against their expected behaviour under each fault. Called from several files, to run in parallel. */
-export function testExpectations(kinds: readonly Kind[]): void {
+export function testExpectations(kinds: readonly SystemFamily[]): void {
   const all = kinds.flatMap(({ presets, ...kind }) => presets.map((name) => ({ ...kind, name })));
   describe.each(all.map((each, place) => ({ ...each, place })))("$name", (each) => {
-    test.each(accidents.map((accident, i) => ({ accident, i })))("$accident", ({ accident, i }) => {
+    test.each(standardFaults.map((accident, i) => ({ accident, i })))("$accident", ({ accident, i }) => {
       const expected = each.expects[accident];
-      const [surprises, late, quiet]: [string[], string[], string[]] = [[], [], []];
+      const [mismatches, late, quiet]: [string[], string[], string[]] = [[], [], []];
       let played = 0;
       for (let seed = 1; seed <= seeds; seed += 1) {
-        if ((seed + accidents.length * each.place + i) % Math.min(shares, seeds) !== 0) continue;
+        if ((seed + standardFaults.length * each.place + i) % Math.min(shares, seeds) !== 0) continue;
         played += 1;
-        const row = befalls(each.name, accident, seed);
+        const row = simulateFault(each.name, accident, seed);
         const isQuiet = expected.lost === "yes" && row.lostWrites === 0;
         if (isQuiet) quiet.push(`seed ${seed}: no write lost`);
-        const kept = keptUnlike(row, isQuiet ? { ...expected, lost: "perhaps" } : expected, each.conflicts);
-        surprises.push(...kept.map((what) => `seed ${seed}: ${what}`));
-        const served = servedUnlike(row, expected);
+        const kept = dataMismatches(
+          row,
+          isQuiet ? { ...expected, lost: "perhaps" } : expected,
+          each.conflicts,
+        );
+        mismatches.push(...kept.map((what) => `seed ${seed}: ${what}`));
+        const served = availabilityMismatches(row, expected);
         if (served.length > 0) late.push(`seed ${seed}: ${served.join(", ")}`);
       }
       // Occasionally the clients of a partitioned primary only read, so nothing is lost.
-      if (quiet.length > played / 10) surprises.push(...quiet);
+      if (quiet.length > played / 10) mismatches.push(...quiet);
       // A few runs in a hundred have several split votes in a row.
-      if (each.isElected !== true || late.length > Math.max(1, played / 20)) surprises.push(...late);
-      expect(surprises).toEqual([]);
+      if (each.isElected !== true || late.length > Math.max(1, played / 20)) mismatches.push(...late);
+      expect(mismatches).toEqual([]);
     });
   });
 }
 
 /** The "What if?" row for a preset and a fault. */
-function befalls(preset: string, accident: Accident, seed: number): WhatIfRow {
-  const row = whatIf(underPreset(accidentOf(accident, seed), preset), preset);
+function simulateFault(preset: string, accident: StandardFault, seed: number): WhatIfRow {
+  const row = whatIf(underPreset(standardFaultScenario(accident, seed), preset), preset);
   if (!row.ok) throw new Error(`${preset}: ${row.error}`);
   return row.value;
 }
@@ -59,12 +63,12 @@ function befalls(preset: string, accident: Accident, seed: number): WhatIfRow {
 /** How many cities were served shortly before everything was repaired. */
 function servedBefore({ served }: Pick<WhatIfRow, "served">): number {
   const stepAt = (ms: number) => Math.floor((ms / durationMs) * servedSteps);
-  const steps = served.slice(stepAt(untilMs - lookedAtMs), stepAt(untilMs));
+  const steps = served.slice(stepAt(untilMs - servedWindowMs), stepAt(untilMs));
   const share = steps.reduce((sum, each) => sum + each, 0) / must(steps.length, "some steps");
   return Math.round(share * cities.length);
 }
 
-function servedUnlike(row: WhatIfRow, { served, downS, worstS }: Expectation): readonly string[] {
+function availabilityMismatches(row: WhatIfRow, { served, downS, worstS }: Expectation): readonly string[] {
   const inRange = (name: string, value: number, [least, most]: Range) =>
     value >= least && value <= most ? [] : [`${name} ${value}, not ${least} to ${most}`];
   return [
@@ -74,8 +78,8 @@ function servedUnlike(row: WhatIfRow, { served, downS, worstS }: Expectation): r
   ];
 }
 
-function keptUnlike(row: WhatIfRow, { lost, stale }: Expectation, conflicts: boolean): readonly string[] {
-  const isLikely = (name: string, count: number, likely: Likely) =>
+function dataMismatches(row: WhatIfRow, { lost, stale }: Expectation, conflicts: boolean): readonly string[] {
+  const isLikely = (name: string, count: number, likely: Likelihood) =>
     likely === "perhaps" || count > 0 === (likely === "yes") ? [] : [`${name} ${count}, not ${likely}`];
   return [
     ...isLikely("lost writes", row.lostWrites, lost),

@@ -1,4 +1,4 @@
-import { writers } from "../../lib/scenario/expected/every-site";
+import { multiWriterFamilies } from "../../lib/scenario/expected/every-site";
 import { testExpectations } from "./expectations";
 
-testExpectations(writers);
+testExpectations(multiWriterFamilies);

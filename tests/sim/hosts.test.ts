@@ -5,13 +5,13 @@ import type { NodeId } from "../../lib/protocol/ids";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
-import type { Machines, Watch } from "../../lib/sim/pod";
+import type { Machines, SimOptions } from "../../lib/sim/pod";
 import { runPlan } from "../../lib/sim/run";
 import type { World } from "../../lib/sim/world";
-import { isCheck, type PromiseRow, violationsOf } from "../../lib/tools/invariants";
-import { promiseRows } from "../../lib/tools/promises";
+import { type GuaranteeRow, isCheck, violationsOf } from "../../lib/tools/invariants";
+import { guaranteeRows } from "../../lib/tools/promises";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
-import { mishearing } from "./mutants/plant";
+import { mutateInputs } from "./mutants/plant";
 
 function planFor(scenario: ScenarioInput) {
   const plan = planOf(scenario);
@@ -20,13 +20,13 @@ function planFor(scenario: ScenarioInput) {
 }
 
 /** Counts of killed sites, failed disks, inbox overflows and retried operations. */
-type Met = { kills: number; failures: number; drops: number; repeats: number };
+type FaultCounts = { kills: number; failures: number; drops: number; repeats: number };
 
 /**
  * Injects host-level faults that scenarios cannot express: kills at arbitrary points, disk failures, a tiny inbox, an
  * outage of the coordinator's store, and client retries.
  */
-function runSurrounded(row: PromiseRow, seed: number, met: Met) {
+function runWithHostFaults(row: GuaranteeRow, seed: number, counts: FaultCounts) {
   const random = randomStream(seed, "surroundings");
   const scenario = { ...swarmScenario(row.swarm, seed), retry: true };
   let world: World | null = null;
@@ -39,13 +39,13 @@ function runSurrounded(row: PromiseRow, seed: number, met: Met) {
     if (site === undefined || schedule.nowMs() > 5000) return;
     schedule.after(random.below(12) / 10, () => {
       if (!host(site)?.isUp()) return;
-      met.kills += 1;
+      counts.kills += 1;
       perform({ do: "crash", site, disk: "kept" });
       schedule.after(300, () => perform({ do: "restart", site }));
     });
   }
 
-  const watch: Watch = {
+  const watch: SimOptions = {
     ...{ detail: "outline", checks: row.holds.filter(isCheck), inboxItems: 3 },
     inspect: (from) => void (random.below(100) === 0 && killSoon(from)),
   };
@@ -63,12 +63,12 @@ function runSurrounded(row: PromiseRow, seed: number, met: Met) {
   });
   const hasFailed = ({ kind, text }: { kind: string; text?: string }) =>
     kind === "note" && text === "This site stopped by itself: The disk failed.";
-  met.failures += run.events.filter(hasFailed).length;
-  met.drops += run.events.filter((event) => event.kind === "drop" && event.msg === "INBOX_FULL").length;
-  const asked = run.events.flatMap((event) =>
+  counts.failures += run.events.filter(hasFailed).length;
+  counts.drops += run.events.filter((event) => event.kind === "drop" && event.msg === "INBOX_FULL").length;
+  const requests = run.events.flatMap((event) =>
     event.kind === "send" && event.msg.startsWith("client ") ? [event.msg] : [],
   );
-  met.repeats += asked.length - new Set(asked).size;
+  counts.repeats += requests.length - new Set(requests).size;
   return violationsOf(run, ["rules", ...row.holds]).map(({ what }) => `seed ${seed}: ${what}`);
 }
 
@@ -85,15 +85,15 @@ function killCoordinator({ schedule, coordinator, connect }: World, seed: number
   }
 }
 
-const surrounded = ["async", "sync", "redis-sentinel", "consensus", "quorum R+W>N", "active-active crdt"];
+const hostFaultRows = ["async", "sync", "redis-sentinel", "consensus", "quorum R+W>N", "active-active crdt"];
 
-test.each(promiseRows.filter(({ name }) => surrounded.includes(name)))(
+test.each(guaranteeRows.filter(({ name }) => hostFaultRows.includes(name)))(
   "[C2] $name: guarantees hold despite kills, disk failures, inbox overflows, store outages and retries",
   (row) => {
-    const met = { kills: 0, failures: 0, drops: 0, repeats: 0 };
+    const counts = { kills: 0, failures: 0, drops: 0, repeats: 0 };
     const seeds = Array.from({ length: 10 }, (_, i) => i + 1);
-    expect(seeds.flatMap((seed) => runSurrounded(row, seed, met))).toEqual([]);
-    expect(Math.min(...Object.values(met)), "everything is met").toBeGreaterThan(0);
+    expect(seeds.flatMap((seed) => runWithHostFaults(row, seed, counts))).toEqual([]);
+    expect(Math.min(...Object.values(counts)), "everything is met").toBeGreaterThan(0);
   },
 );
 
@@ -113,7 +113,7 @@ function lateViews(seed: number): ScenarioInput {
   };
 }
 
-function longestCopyMs(events: readonly TraceEvent[]): number {
+function longestFullSyncMs(events: readonly TraceEvent[]): number {
   let longest = 0;
   const since = new Map<string, number>();
   for (const event of events) {
@@ -126,14 +126,16 @@ function longestCopyMs(events: readonly TraceEvent[]): number {
 }
 
 test("a sync request that arrives before its view causes no stall, whereas dropping it costs nine seconds", () => {
-  const forgetful = mishearing((input, engine) => {
+  const forgetful = mutateInputs((input, engine) => {
     if (input.type !== "message" || input.message.type !== "copy-request") return input;
     return input.message.generation > (engine.snapshot().view?.generation ?? 0) ? null : input;
   });
   const longest = (machines?: Machines) =>
     Math.max(
       ...Array.from({ length: 10 }, (_, seed) =>
-        longestCopyMs(runPlan(planFor(lateViews(seed)), { detail: "outline", checks: [], machines }).events),
+        longestFullSyncMs(
+          runPlan(planFor(lateViews(seed)), { detail: "outline", checks: [], machines }).events,
+        ),
       ),
     );
   expect(longest()).toBeLessThan(1000);

@@ -1,3 +1,3 @@
-import { testPromises } from "./promises";
+import { testGuarantees } from "./promises";
 
-testPromises("single", "active-passive");
+testGuarantees("single", "active-passive");

@@ -1,3 +1,3 @@
-import { testPromises } from "./promises";
+import { testGuarantees } from "./promises";
 
-testPromises("quorum");
+testGuarantees("quorum");

@@ -3,7 +3,7 @@ import { createJudge } from "../../lib/history/writes/judge";
 import type { Run } from "../../lib/sim/run";
 
 /** The live loss and conflict counts must equal those in the final report. */
-export function expectToldLive({ events, report }: Run, seed: number): void {
+export function expectLiveMatchesReport({ events, report }: Run, seed: number): void {
   const live = createJudge();
   for (const event of events) live.add(event);
   const { lostWrites, silentConflicts } = report.metrics;

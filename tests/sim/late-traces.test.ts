@@ -13,7 +13,7 @@ import { shipEveryMs } from "../../lib/runtime/shipping";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { judgeScenario } from "../../lib/tools/soak";
+import { verifyScenario } from "../../lib/tools/soak";
 import { arrival, traceOf } from "../unit/history/events";
 import { switchScenario } from "./switches";
 
@@ -224,11 +224,11 @@ test("a sibling dropped by a switch stays lost when a replica reports it late (c
     ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
     ...{ mix: { add: 1 }, keys: ["k"] },
   }));
-  const { events, report } = judgeScenario({ ...scenario, traffic }, []).run;
+  const { events, report } = verifyScenario({ ...scenario, traffic }, []).run;
   // The next generation's seed reports immediately, and the other city a second late.
-  const toldAt = ({ site, atMs }: TraceEvent) => atMs + (site === "pune" ? shipEveryMs : 0);
+  const reportedAt = ({ site, atMs }: TraceEvent) => atMs + (site === "pune" ? shipEveryMs : 0);
   const watch = createPodWatch(room);
-  for (const event of events.toSorted((a, b) => toldAt(a) - toldAt(b))) watch.add(event);
+  for (const event of events.toSorted((a, b) => reportedAt(a) - reportedAt(b))) watch.add(event);
   expect([report.metrics.lostWrites, watch.figures().lostWrites]).toEqual([1, 1]);
 });
 

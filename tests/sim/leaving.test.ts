@@ -7,7 +7,7 @@ import { runPlan } from "../../lib/sim/run";
 type Event = NonNullable<ScenarioInput["timeline"]>[number];
 
 /** Both sides of a partition write, the network heals, and the cluster switches to another preset. */
-function move(
+function switchAfterConflict(
   cluster: ScenarioInput["cluster"],
   to: string,
   writes: (at: "mumbai" | "pune") => Record<string, unknown>,
@@ -44,7 +44,7 @@ const put = (at: string) => ({ f: "put", key: "seat", value: at });
 
 test("[E57] leaving quorum mode keeps one sibling and discards the other", () => {
   const cluster = { preset: "riak", quorum: { n: 3, r: 1, w: 1 } } as const;
-  const { shown, ledger, discards } = move(cluster, "dynamodb-global-tables", put);
+  const { shown, ledger, discards } = switchAfterConflict(cluster, "dynamodb-global-tables", put);
   const other = shown === "mumbai" ? "pune" : "mumbai";
   expect(["mumbai", "pune"]).toContain(shown);
   expect(ledger).toMatchObject({ surviving: 1, erased: 1 });
@@ -55,7 +55,7 @@ describe.each(["postgres-async", "etcd-raft", "cassandra-one"])("a change to %s"
   test.each(["siblings", "siblings-vv", "revision-tree"] as const)(
     "[E57] keeps one sibling from %s and reports the other as discarded",
     (merge) => {
-      const { shown, ledger, discards } = move({ mode: "active-active", merge }, to, put);
+      const { shown, ledger, discards } = switchAfterConflict({ mode: "active-active", merge }, to, put);
       const other = shown === "mumbai" ? "pune" : "mumbai";
       expect(["mumbai", "pune"]).toContain(shown);
       expect(ledger).toMatchObject({ surviving: 1, erased: 1 });
@@ -65,7 +65,11 @@ describe.each(["postgres-async", "etcd-raft", "cassandra-one"])("a change to %s"
 
   test("[E57] carries over the merged value although the new mode has another rule", () => {
     const increment = (at: string) => ({ f: "increment", key: "seat", by: at === "pune" ? 2 : 3 });
-    const { shown, ledger, discards } = move({ mode: "active-active", merge: "crdt" }, to, increment);
+    const { shown, ledger, discards } = switchAfterConflict(
+      { mode: "active-active", merge: "crdt" },
+      to,
+      increment,
+    );
     expect({ shown, discards }).toEqual({ shown: 5, discards: [] });
     expect(ledger).toMatchObject({ merged: 1, surviving: 1 });
   });
@@ -77,7 +81,7 @@ describe.each(["postgres-async", "etcd-raft", "cassandra-one"])("a change to %s"
       app: { rules: [{ key: "*", rule: "max" }] },
     };
     const count = (at: string) => ({ f: "put", key: "seat", value: at === "pune" ? 2 : 3 });
-    const { shown, ledger, discards } = move(cluster, to, count);
+    const { shown, ledger, discards } = switchAfterConflict(cluster, to, count);
     expect({ shown, discards }).toEqual({ shown: 3, discards: [] });
     expect(ledger).toMatchObject({ merged: 1, surviving: 1, silentlyLost: 0 });
   });

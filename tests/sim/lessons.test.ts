@@ -1,15 +1,15 @@
 import { beforeAll, expect, test } from "vitest";
 import { lostUnder } from "../../lib/history/act/merged";
 import { must } from "../../lib/kernel/assert";
-import { promisedAnswers } from "../../lib/lesson/answers";
-import { actsToTake } from "../../lib/lesson/bundled/all";
+import { expectedAnswers } from "../../lib/lesson/answers";
+import { importableActs } from "../../lib/lesson/bundled/all";
 import { claims } from "../../lib/lesson/claims";
 import { openMergeCalls } from "../../lib/sandbox/for-rules";
 import { playAct } from "../../lib/tools/lesson/play";
 
 beforeAll(openMergeCalls);
 
-const acts = actsToTake().flatMap((lesson) =>
+const acts = importableActs().flatMap((lesson) =>
   lesson.acts.map((act, index) => [`${lesson.id}, ${act.title}`, lesson, index, act] as const),
 );
 
@@ -21,7 +21,7 @@ test.each([
 ])(
   "seed %i, %i students: last-write-wins loses items, but the CRDT and a three-way merge do not",
   (seed, students) => {
-    const lesson = actsToTake().find(({ acts: some }) => some.some(({ runs }) => runs !== undefined));
+    const lesson = importableActs().find(({ acts: some }) => some.some(({ runs }) => runs !== undefined));
     const index = lesson?.acts.findIndex(({ runs }) => runs !== undefined) ?? -1;
     const played = lesson && playAct(lesson, index, { seed, students, isBrief: true });
     if (!played?.ok) throw new Error(played?.error ?? "no act runs a function of the class");
@@ -38,7 +38,7 @@ test.each(acts)("%s: a class of bots meets the act's expectations", (_, lesson, 
   if (!played.ok) throw new Error(played.error);
   const { report } = played.value;
   expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
-  if (act.predict !== null) expect(promisedAnswers(act)).toEqual([report.result.truth]);
+  if (act.predict !== null) expect(expectedAnswers(act)).toEqual([report.result.truth]);
   expect(report.ledger.unaccounted).toBe(0);
   // The textbook claims that this act is meant to measure.
   const claimed = claims.filter(({ acts: [best] }) => best === act.id);

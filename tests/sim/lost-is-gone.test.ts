@@ -1,17 +1,17 @@
 import { expect, test } from "vitest";
 import type { Json } from "../../lib/kernel/json";
-import { valuesIn } from "../../lib/protocol/siblings";
-import { machines, network } from "../../lib/tools/invariants";
-import { judgeScenario } from "../../lib/tools/soak";
+import { siblingValuesOf } from "../../lib/protocol/siblings";
+import { machineFaults, networkFaults } from "../../lib/tools/invariants";
+import { verifyScenario } from "../../lib/tools/soak";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
-import { expectToldLive } from "./judge-live";
+import { expectLiveMatchesReport } from "./judge-live";
 
 /**
  * Checks the reported lost writes against the final data, independently of the trace. Odd seeds increment a counter;
  * even seeds add unique elements to a set.
  */
-function expectLostIsGone(preset: string, seed: number): void {
-  const faults = [...network, ...machines];
+function expectLossesMatchData(preset: string, seed: number): void {
+  const faults = [...networkFaults, ...machineFaults];
   const swarm = { cluster: { preset }, durationMs: 9000, faults, work: "registers", core: null } as const;
   const scenario = swarmScenario({ ...swarm, sites: [2, 5] }, seed);
   const mix = seed % 2 === 1 ? { increment: 1 } : { add: 1 };
@@ -19,19 +19,19 @@ function expectLostIsGone(preset: string, seed: number): void {
     ...{ ...each, everyMs: Math.max(300, each.everyMs) },
     ...{ mix, keys: ["k"] },
   }));
-  const { run } = judgeScenario({ ...scenario, traffic, settleMs: 90_000 }, []);
-  expectToldLive(run, seed);
+  const { run } = verifyScenario({ ...scenario, traffic, settleMs: 90_000 }, []);
+  expectLiveMatchesReport(run, seed);
   const { final, ops, metrics } = run.report;
   const value: Json = Object.values(final).find(({ keys }) => keys.k != null)?.keys.k ?? null;
-  expect(valuesIn(value), "one value stands in the end").toBeNull();
-  const saved = ops.filter(({ status }) => status === "ok");
+  expect(siblingValuesOf(value), "one value stands in the end").toBeNull();
+  const acked = ops.filter(({ status }) => status === "ok");
   if (Array.isArray(value)) {
-    expect(metrics.lostWrites).toBe(saved.filter(({ arg }) => !value.includes(arg)).length);
+    expect(metrics.lostWrites).toBe(acked.filter(({ arg }) => !value.includes(arg)).length);
     return;
   }
   const unknown = ops.filter(({ status }) => status === "unknown").length;
-  expect(Number(value)).toBeGreaterThanOrEqual(saved.length - metrics.lostWrites);
-  expect(Number(value)).toBeLessThanOrEqual(saved.length - metrics.lostWrites + unknown);
+  expect(Number(value)).toBeGreaterThanOrEqual(acked.length - metrics.lostWrites);
+  expect(Number(value)).toBeLessThanOrEqual(acked.length - metrics.lostWrites + unknown);
 }
 
 test.each([
@@ -44,7 +44,7 @@ test.each([
   ["the older of two sibling counters is greater", "riak", 17],
   ["a slow clock puts a vote below the count that it replaced", "riak", 1431],
 ])("the lost count matches the data when %s (%s, seed %i)", (_, preset, seed) => {
-  expectLostIsGone(preset, seed);
+  expectLossesMatchData(preset, seed);
 });
 
 test("two votes that CouchDB collapses into one revision count as one loss, live and in the report", () => {
@@ -55,7 +55,7 @@ test("two votes that CouchDB collapses into one revision count as one loss, live
     { ...vote, atMs: 2500, session: "l", site: "london" },
     { ...vote, atMs: 3000, session: "m", site: "mumbai" },
   ];
-  const { run } = judgeScenario(
+  const { run } = verifyScenario(
     {
       name: "twins",
       durationMs: 4000,
@@ -66,7 +66,7 @@ test("two votes that CouchDB collapses into one revision count as one loss, live
     [],
   );
   expect(run.report.metrics.lostWrites).toBe(1);
-  expectToldLive(run, 1);
+  expectLiveMatchesReport(run, 1);
 });
 
 test.each(["crdt", "siblings", "app", "revision-tree", "lww"] as const)(
@@ -79,13 +79,13 @@ test.each(["crdt", "siblings", "app", "revision-tree", "lww"] as const)(
       { atMs: 3000, do: "crash", site: "pune", disk: "lost" } as const,
     ];
     const cluster = { mode: "active-active", merge } as const;
-    const { run } = judgeScenario(
+    const { run } = verifyScenario(
       { name: "burnt", durationMs: 4000, sites: ["mumbai", "pune"], cluster, timeline },
       [],
     );
     expect(run.report.final.mumbai?.keys).toEqual({});
     expect(run.report.metrics.lostWrites).toBe(3);
-    expectToldLive(run, 1);
+    expectLiveMatchesReport(run, 1);
   },
 );
 
@@ -101,12 +101,12 @@ test.each([
       ...sites.map((site) => ({ atMs: 1000, do: "op", session: site, site, op }) as const),
       { atMs: 3000, do: "configure", cluster: { preset: to } } as const,
     ];
-    const { run } = judgeScenario(
+    const { run } = verifyScenario(
       { name: "changed", durationMs: 6000, sites, cluster: { preset: from }, timeline },
       [],
     );
     expect(run.report.final.mumbai?.keys).toEqual({ k: total });
     expect(run.report.metrics.lostWrites).toBe(2 - total);
-    expectToldLive(run, 1);
+    expectLiveMatchesReport(run, 1);
   },
 );

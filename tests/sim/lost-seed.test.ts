@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
-import { whyAllWait } from "../../lib/picture/hints";
+import { describeSeedWaitWithRemedy } from "../../lib/picture/hints";
 import { cityOf } from "../../lib/protocol/words";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
@@ -11,20 +11,20 @@ type Timeline = NonNullable<ScenarioInput["timeline"]>;
 const sites = ["mumbai", "pune", "london"];
 const [lookMs, helpMs, writeMs] = [25_000, 26_000, 55_000];
 
-const burn = (site: string): Timeline => [
+const loseDisk = (site: string): Timeline => [
   { atMs: 8_000, do: "crash", site, disk: "lost" },
   { atMs: 10_000, do: "restart", site },
 ];
 
-function sayOf({ view, sites: beliefs }: CoordinatorSnapshot): string | null {
-  return whyAllWait({
+function hintOf({ view, sites: beliefs }: CoordinatorSnapshot): string | null {
+  return describeSeedWaitWithRemedy({
     view,
     sites: beliefs.map((one) => ({ ...one, id: one.site, city: cityOf(one.site) })),
   });
 }
 
 /** Mumbai seeds a new generation while partitioned, so no site has synced when the fault occurs. */
-function switched(from: string, to: string, accident: Timeline, { isEmptied = false } = {}) {
+function runSwitch(from: string, to: string, faults: Timeline, { isEmptied = false } = {}) {
   const put = (atMs: number, key: string) =>
     ({ atMs, do: "op", session: key, site: "route", op: { f: "put", key, value: 1 } }) as const;
   const timeline = [
@@ -32,7 +32,7 @@ function switched(from: string, to: string, accident: Timeline, { isEmptied = fa
     { atMs: 4_000, do: "partition", groups: [["mumbai"], ["pune", "london"]] },
     { atMs: 4_000, do: "configure", cluster: { preset: to } },
     { atMs: 9_000, do: "heal" },
-    ...accident,
+    ...faults,
     put(writeMs, "after"),
   ];
   const plan = planOf({ name: to, seed: 1, durationMs: 60_000, sites, cluster: { preset: from }, timeline });
@@ -40,7 +40,7 @@ function switched(from: string, to: string, accident: Timeline, { isEmptied = fa
   const said = new Map<number, string | null>();
   const { report } = runPlan(plan.value, { detail: "outline", checks: [] }, ({ schedule, coordinator }) => {
     for (let ms = 0; ms <= writeMs; ms += 100)
-      schedule.after(ms, () => said.set(ms, sayOf(coordinator.snapshot())));
+      schedule.after(ms, () => said.set(ms, hintOf(coordinator.snapshot())));
     if (isEmptied) schedule.after(helpMs, () => coordinator.input((mono) => ({ type: "reset", mono })));
   });
   const held = new Set(Object.values(report.final).flatMap(({ keys }) => Object.keys(keys)));
@@ -49,18 +49,18 @@ function switched(from: string, to: string, accident: Timeline, { isEmptied = fa
 
 test("[C69] a log with no writes since the last switch still counts as holding data", () => {
   const earlier: Timeline = [{ atMs: 2_500, do: "configure", cluster: { preset: "postgres-async" } }];
-  const { held, lost } = switched("yjs", "cassandra-one", [...earlier, ...burn("mumbai")]);
+  const { held, lost } = runSwitch("yjs", "cassandra-one", [...earlier, ...loseDisk("mumbai")]);
   expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
 });
 
 test("[C69] a former spare that has dropped its data is not chosen as seed", () => {
-  const accident: Timeline = [
+  const faults: Timeline = [
     { atMs: 8_000, do: "crash", site: "mumbai", disk: "lost" },
     { atMs: 9_500, do: "configure", cluster: { preset: "postgres-async" } },
     { atMs: 10_000, do: "restart", site: "mumbai" },
   ];
   const earlier: Timeline = [{ atMs: 2_500, do: "configure", cluster: { preset: "yjs" } }];
-  const { said } = switched("postgres-async", "single", [...earlier, ...accident]);
+  const { said } = runSwitch("postgres-async", "single", [...earlier, ...faults]);
   expect(said.get(lookMs)).toMatch(/which has lost its data/);
 });
 
@@ -73,13 +73,13 @@ describe.each([
   ["postgres-async", "cassandra-one"],
 ])("[C62] from %s to %s", (from, to) => {
   test("shows no hint for a healthy seed", () => {
-    const { said, held } = switched(from, to, []);
+    const { said, held } = runSwitch(from, to, []);
     expect(new Set(said.values())).toEqual(new Set([null]));
     expect(held).toEqual(["after", "before"]);
   });
 
   test("names a crashed seed, and loses nothing once it restarts", () => {
-    const { said, held } = switched(from, to, [
+    const { said, held } = runSwitch(from, to, [
       { atMs: 8_000, do: "crash", site: "mumbai" },
       { atMs: helpMs, do: "restart", site: "mumbai" },
     ]);
@@ -89,18 +89,21 @@ describe.each([
   });
 
   test("[C69] replaces a seed that lost its disk, preserving the other sites' data", () => {
-    const { said, held, lost } = switched(from, to, burn("mumbai"));
+    const { said, held, lost } = runSwitch(from, to, loseDisk("mumbai"));
     expect(said.get(lookMs)).toBeNull();
     expect({ held, lost }).toEqual({ held: ["after", "before"], lost: 0 });
   });
 
   test("[C69] does not replace the seed while a site that may have synced is unreachable", () => {
-    const { said } = switched(from, to, [...burn("mumbai"), { atMs: 8_500, do: "crash", site: "london" }]);
+    const { said } = runSwitch(from, to, [
+      ...loseDisk("mumbai"),
+      { atMs: 8_500, do: "crash", site: "london" },
+    ]);
     expect(said.get(lookMs)).toMatch(/from Mumbai, which has lost its data/);
   });
 
   test("reports that every disk is lost, and accepts writes after a reset", () => {
-    const { said, held } = switched(from, to, sites.flatMap(burn), { isEmptied: true });
+    const { said, held } = runSwitch(from, to, sites.flatMap(loseDisk), { isEmptied: true });
     expect(said.get(lookMs)).toMatch(
       /from Mumbai, which has lost its data\. Restart the missing sites, or reset the lab/,
     );

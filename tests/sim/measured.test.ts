@@ -3,8 +3,8 @@ import { measuredSystems } from "../../lib/scenario/measured/all";
 import { type PlannedRun, titleOf } from "../../lib/scenario/measured/measured";
 import { plannedSystems } from "../../lib/scenario/measured/planned";
 import { conformanceOf } from "../../lib/tools/conformance";
-import { leftBehind } from "../../lib/tools/real/apart";
-import { hindrance } from "../../lib/tools/real/measure";
+import { orphanedFolders } from "../../lib/tools/real/apart";
+import { missingPrerequisite } from "../../lib/tools/real/measure";
 import { openCommandLine } from "./command-line";
 
 const conformance = await openCommandLine("lib/tools/conformance-cli.ts");
@@ -45,24 +45,24 @@ describe("reports missing prerequisites for running a real system", () => {
   const patroni = { packages: ["postgresql", "patroni"] } as const;
 
   test("permission to create network namespaces", () => {
-    expect(hindrance(patroni, { hasNetworks: false, versionOf: () => "1" })).toContain(
+    expect(missingPrerequisite(patroni, { hasNetworks: false, versionOf: () => "1" })).toContain(
       "sudo npm run conformance",
     );
   });
 
   test("packages, with a command that installs them and disables their services", () => {
     const versionOf = (name: string) => (name === "postgresql" ? "15" : null);
-    expect(hindrance(patroni, { hasNetworks: true, versionOf })).toBe(
+    expect(missingPrerequisite(patroni, { hasNetworks: true, versionOf })).toBe(
       "Required packages are missing: apt-get install --no-install-recommends util-linux iproute2 socat patroni && systemctl disable --now patroni",
     );
   });
 
   test("nothing if all are present", () => {
-    expect(hindrance(patroni, { hasNetworks: true, versionOf: () => "1" })).toBe(null);
+    expect(missingPrerequisite(patroni, { hasNetworks: true, versionOf: () => "1" })).toBe(null);
   });
 });
 
 test("identifies leftovers of a killed run by their dead process id", () => {
   const names = ["faultline-real-12-Ab3", "faultline-real-13-Xy9", "faultline-command-12-Ab3", "12"];
-  expect(leftBehind(names, (pid) => pid === 13)).toEqual(["faultline-real-12-Ab3"]);
+  expect(orphanedFolders(names, (pid) => pid === 13)).toEqual(["faultline-real-12-Ab3"]);
 });

@@ -4,8 +4,8 @@ import type { Report } from "../../lib/protocol/report";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
-import { promiseRows } from "../../lib/tools/promises";
-import { judgeScenario, judgeSeed } from "../../lib/tools/soak";
+import { guaranteeRows } from "../../lib/tools/promises";
+import { verifyScenario, verifySeed } from "../../lib/tools/soak";
 import { whatIf } from "../../lib/tools/solo/what-if";
 
 function reportOf(scenario: ScenarioInput): Report {
@@ -199,7 +199,7 @@ test("a write lost in a crash before it was durable does not affect convergence 
       { atMs: 2500, do: "op", session: "s3", site: "london", op: { f: "put", key: "f", value: 1 } },
     ],
   };
-  expect(judgeScenario(scenario, ["strong-convergence"]).violations).toEqual([]);
+  expect(verifyScenario(scenario, ["strong-convergence"]).violations).toEqual([]);
 });
 
 test("[M14] a write is not replicated until it is durable (swarm, active-active, seed 9496)", () => {
@@ -222,7 +222,7 @@ test("[M14] a write is not replicated until it is durable (swarm, active-active,
       patch(5000, "kept"),
     ],
   };
-  expect(judgeScenario(scenario, ["strong-convergence", "settles", "convergence"]).violations).toEqual([]);
+  expect(verifyScenario(scenario, ["strong-convergence", "settles", "convergence"]).violations).toEqual([]);
   expect(reportOf(scenario).final.pune?.keys).toEqual({ record: { field: "kept" } });
 });
 
@@ -244,21 +244,21 @@ test("[M19] an edit made while Yjs awaits an earlier update converges (swarm, ac
       edit(6030, "s3", "london", { f: "insert", key: "text", at: 0, text: "second" }),
     ],
   };
-  expect(judgeScenario(scenario, ["strong-convergence", "settles"]).violations).toEqual([]);
+  expect(verifyScenario(scenario, ["strong-convergence", "settles"]).violations).toEqual([]);
 });
 
 test("a pod is not settled while an owner lacks a sibling (swarm, quorum siblings, seed 70808)", () => {
-  for (const { name, swarm, holds } of promiseRows)
-    if (name === "quorum siblings") expect(judgeSeed(swarm, 70808, holds).violations).toEqual([]);
+  for (const { name, swarm, holds } of guaranteeRows)
+    if (name === "quorum siblings") expect(verifySeed(swarm, 70808, holds).violations).toEqual([]);
 });
 
 test.each([36, 49, 106])(
   "[E159] no position is written twice by a primary that lost its disk (swarm, redis-sentinel, seed %i)",
   (seed) => {
-    for (const { name, swarm } of promiseRows) {
+    for (const { name, swarm } of guaranteeRows) {
       if (name !== "redis-sentinel") continue;
       const losing = { ...swarm, faults: [...swarm.faults, "lost-disk"] as const };
-      expect(judgeSeed(losing, seed, ["log-matching", "election-safety", "accounted"]).violations).toEqual(
+      expect(verifySeed(losing, seed, ["log-matching", "election-safety", "accounted"]).violations).toEqual(
         [],
       );
     }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { SiteId } from "../../lib/protocol/ids";
 import { planOf } from "../../lib/scenario/plan";
 import { presets } from "../../lib/scenario/presets/all";
-import { sound } from "../../lib/sim/pod";
+import { productionMachines } from "../../lib/sim/pod";
 import { machinesFor } from "../../lib/tools/solo/one-rule";
 import { type Script, underPreset } from "../../lib/tools/solo/scripts";
 import { rowOf } from "../../lib/tools/solo/what-if";
@@ -31,22 +31,25 @@ function planUnder(preset: string, script = votes) {
   return plan.value;
 }
 
-const manyWriters = presets
+const activeActivePresets = presets
   .map(({ name }) => name)
   .filter((name) => {
     const { mode, merge } = planUnder(name).cluster;
     return mode === "active-active" && merge !== "certify";
   });
 
-test.each(manyWriters)("%s gives the same result when sites maintain only the active merge rule", (name) => {
-  const plan = planUnder(name);
-  const machines = machinesFor(plan);
-  expect(machines).not.toBe(sound);
-  expect(rowOf(plan, name, machines)).toEqual(rowOf(plan, name, sound));
-});
+test.each(activeActivePresets)(
+  "%s gives the same result when sites maintain only the active merge rule",
+  (name) => {
+    const plan = planUnder(name);
+    const machines = machinesFor(plan);
+    expect(machines).not.toBe(productionMachines);
+    expect(rowOf(plan, name, machines)).toEqual(rowOf(plan, name, productionMachines));
+  },
+);
 
 test("all rules are maintained if the run has deletes or network randomness", () => {
   const deleting = votes.traffic?.map((each) => ({ ...each, mix: { put: 1, delete: 1 } })) ?? [];
-  expect(machinesFor(planUnder("couchdb", { ...votes, traffic: deleting }))).toBe(sound);
-  expect(machinesFor(planUnder("couchdb", { ...votes, network: { jitterMs: 5 } }))).toBe(sound);
+  expect(machinesFor(planUnder("couchdb", { ...votes, traffic: deleting }))).toBe(productionMachines);
+  expect(machinesFor(planUnder("couchdb", { ...votes, network: { jitterMs: 5 } }))).toBe(productionMachines);
 });

@@ -7,7 +7,7 @@ import { runPlan } from "../../lib/sim/run";
 const seeds = Array.from({ length: 100 }, (_, i) => i + 1);
 
 /** Runs only the checks that the scenario's expectations need. */
-function played(scenario: Outage["incident"], seed: number) {
+function runWithSeed(scenario: Outage["incident"], seed: number) {
   const plan = planOf({ ...scenario, seed });
   if (!plan.ok) throw new Error(`${scenario.name}: ${plan.error.path}: ${plan.error.expected}`);
   const checks = plan.value.expect.flatMap((each) => ("check" in each ? [each.check] : []));
@@ -18,11 +18,11 @@ test.each(outages.map((outage) => [outage.id, outage] as const))(
   "%s: the incident reproduces and the fix prevents it, with 100 seeds",
   (_, { incident, cure, measured }) => {
     for (const seed of seeds) {
-      const [report, cured] = [played(incident, seed), played(cure.scenario, seed)];
-      for (const { expect: kept, ledger } of [report, cured]) {
-        expect(kept.length).toBeGreaterThan(0);
+      const [report, cured] = [runWithSeed(incident, seed), runWithSeed(cure.scenario, seed)];
+      for (const { expect: expectations, ledger } of [report, cured]) {
+        expect(expectations.length).toBeGreaterThan(0);
         expect(
-          kept.filter(({ ok }) => !ok),
+          expectations.filter(({ ok }) => !ok),
           `seed ${seed}`,
         ).toEqual([]);
         expect(ledger.unaccounted).toBe(0);

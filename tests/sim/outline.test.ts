@@ -2,13 +2,13 @@ import { expect, test } from "vitest";
 import { checkNames as checks } from "../../lib/protocol/report";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { promiseRows } from "../../lib/tools/promises";
+import { guaranteeRows } from "../../lib/tools/promises";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
-import { countedInReport, countedLive } from "./counted";
+import { liveMetricsOf, reportMetricsOf } from "./counted";
 
 const seeds = [1, 2, 3, 4];
 
-function planFor(row: (typeof promiseRows)[number], seed: number) {
+function planFor(row: (typeof guaranteeRows)[number], seed: number) {
   const plan = planOf(swarmScenario(row.swarm, seed));
   if (!plan.ok) throw new Error(plan.error.expected);
   return plan.value;
@@ -21,13 +21,13 @@ function freeze(value: unknown): void {
   for (const member of Object.values(value)) freeze(member);
 }
 
-test.each(promiseRows)(
+test.each(guaranteeRows)(
   "$name: results do not depend on message encoding, trace detail, earlier runs or live counting",
   (row) => {
     for (const seed of seeds) {
       const plan = planFor(row, seed);
       const { report, events, isSettled } = runPlan(plan, { checks });
-      expect(countedLive(plan.sites, events)).toEqual(countedInReport(report));
+      expect(liveMetricsOf(plan.sites, events)).toEqual(reportMetricsOf(report));
       // An outline trace omits events that reports do not need. Freezing also catches mutation of sent messages.
       const inspect = (_from: unknown, _to: unknown, message: unknown) => freeze(message);
       const outline = runPlan(plan, { detail: "outline", checks, inspect });

@@ -5,8 +5,8 @@ import type { ReportOp } from "../../lib/protocol/report";
 import { planOf } from "../../lib/scenario/plan";
 import type { Machines } from "../../lib/sim/pod";
 import { type Run, runPlan } from "../../lib/sim/run";
-import { expectToldLive } from "./judge-live";
-import { misreading } from "./mutants/plant";
+import { expectLiveMatchesReport } from "./judge-live";
+import { mutateMessages } from "./mutants/plant";
 
 const sites = ["mumbai", "pune", "delhi", "frankfurt", "lima", "tokyo"];
 const sides = [sites.slice(0, 3), sites.slice(3)];
@@ -39,7 +39,7 @@ function classOf(
   if (!plan.ok) throw new Error(plan.error.expected);
   const run = runPlan(plan.value, { checks: [], ...(machines !== undefined && { machines }) });
   expect(run.report.ledger.unaccounted).toBe(0);
-  expectToldLive(run, seed);
+  expectLiveMatchesReport(run, seed);
   return run;
 }
 
@@ -84,7 +84,7 @@ test.each(seeds)(
 );
 
 test("detects a sequential write lost because replicas backdate it", () => {
-  const ages = misreading("quorum-write", (message) => ({
+  const ages = mutateMessages("quorum-write", (message) => ({
     ...message,
     versions: message.versions.map((version) =>
       version.site === "lima" ? { ...version, stamp: version.stamp - 5000 } : version,

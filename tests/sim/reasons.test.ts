@@ -8,7 +8,7 @@ const [cutMs, healMs, endMs] = [4_000, 12_000, 18_000];
 
 const under = (merge: string) => ({ mode: "active-active", merge });
 
-type Story = {
+type Setup = {
   /** The interval in which all cities write, often enough to conflict. */
   readonly writing: readonly [number, number];
   readonly size?: number;
@@ -18,13 +18,13 @@ type Story = {
 };
 
 /** Runs a partition and returns the loss reasons shown to students and on the projector. */
-function told({
+function explainLosses({
   writing: [fromMs, toMs],
   size = 2,
   cluster = under("lww"),
   mix = { increment: 1 },
   faults = [],
-}: Story) {
+}: Setup) {
   const room = cities.slice(0, size);
   const sites = room.map(({ id }) => id);
   const plan = planOf({
@@ -57,7 +57,7 @@ function told({
 }
 
 test("attributes the losing side's votes to the other side, not to its own later votes", () => {
-  const { reasons, kinds, cause } = told({ writing: [cutMs + 500, healMs - 500] });
+  const { reasons, kinds, cause } = explainLosses({ writing: [cutMs + 500, healMs - 500] });
   expect(reasons).toHaveLength(24);
   expect(kinds).toEqual(["other-side"]);
   expect(cause).toMatch(/wrote later/);
@@ -67,20 +67,20 @@ test.each([
   ["before", [1_000, cutMs - 500]],
   ["after", [healMs + 2_000, endMs - 2_000]],
 ] as const)("does not blame a partition for conflicts %s it", (_, writing) => {
-  const { kinds, cause } = told({ writing });
+  const { kinds, cause } = explainLosses({ writing });
   expect(kinds).toEqual(["overwritten"]);
   expect(cause).toMatch(/concurrent/);
 });
 
 test("states the partition's share when most losses are chance conflicts", () => {
-  const { reasons, cause } = told({ writing: [0, cutMs + 1_000] });
+  const { reasons, cause } = explainLosses({ writing: [0, cutMs + 1_000] });
   const across = reasons.filter(({ kind }) => kind === "other-side");
   expect(cause).toBe(`Frankfurt wrote later, which lost ${across.length}. The rest were concurrent writes`);
 });
 
 test("does not claim that a side wrote later when its clock is merely fast", () => {
   const faults = [{ atMs: 500, do: "clock", site: "mumbai", skewMs: 5_000 }];
-  const { reasons } = told({ writing: [cutMs + 500, healMs - 500], faults });
+  const { reasons } = explainLosses({ writing: [cutMs + 500, healMs - 500], faults });
   const older = reasons.filter((why) => "theirsMs" in why && why.theirsMs < why.mineMs - 10);
   expect(older.length).toBeGreaterThan(0);
   for (const why of older) expect(why).toMatchObject({ kind: "overwritten", by: "mumbai", aheadMs: 5_000 });
@@ -91,7 +91,7 @@ test.each([
   ["a revision tree", { increment: 1 }, under("revision-tree")],
   ["the count of updates", { increment: 1 }, { preset: "couchbase-xdcr" }],
 ])("does not blame last-write-wins for writes that %s dropped in a partition", (_, mix, cluster) => {
-  const { kinds, cause } = told({ writing: [cutMs + 500, healMs - 500], cluster, mix });
+  const { kinds, cause } = explainLosses({ writing: [cutMs + 500, healMs - 500], cluster, mix });
   expect(kinds).toEqual(["rule"]);
   expect(cause).not.toMatch(/last-write-wins/);
 });
@@ -101,20 +101,20 @@ test.each([
   ["increment", { preset: "cassandra-one" }],
   ["put", { preset: "cassandra-one" }],
 ])("never attributes a lost %s to its own city's next write: %o", (f, cluster) => {
-  const { losses } = told({ writing: [0, healMs], mix: { [f]: 1 }, cluster, size: 6 });
+  const { losses } = explainLosses({ writing: [0, healMs], mix: { [f]: 1 }, cluster, size: 6 });
   expect(losses.length).toBeGreaterThan(10);
   expect(losses.filter(({ savedBy, why }) => "by" in why && (why.by ?? savedBy) === savedBy)).toEqual([]);
 });
 
 /** The primary and two more of six cities are partitioned from the coordinator beyond the failure timeout. */
-const leaderCutOff = {
+const partitionedPrimary = {
   size: 6,
   cluster: { preset: "postgres-async", fencing: [] },
   writing: [cutMs, healMs],
 } as const;
 
 test("counts replicas that were rewound after the heal", () => {
-  const { reasons, cause } = told(leaderCutOff);
+  const { reasons, cause } = explainLosses(partitionedPrimary);
   expect(reasons.at(0)).toMatchObject({ kind: "not-copied", leader: "mumbai", copies: 2 });
   expect(cause).toMatch(/^Mumbai had replicated them only to \w+ and \w+$/);
 });
@@ -124,7 +124,7 @@ test("does not blame a disk lost before the write was made", () => {
     { atMs: 300, do: "crash", site: "mumbai", disk: "lost" },
     { atMs: 500, do: "restart", site: "mumbai" },
   ];
-  expect(told({ ...leaderCutOff, faults }).kinds).toEqual(["not-copied"]);
+  expect(explainLosses({ ...partitionedPrimary, faults }).kinds).toEqual(["not-copied"]);
 });
 
 test("names a resumed city that incremented a stale total", () => {
@@ -132,7 +132,7 @@ test("names a resumed city that incremented a stale total", () => {
     { atMs: 200, do: "pause", site: "mumbai" },
     { atMs: 3_500, do: "resume", site: "mumbai" },
   ];
-  const { cause } = told({ writing: [0, 3_400], faults });
+  const { cause } = explainLosses({ writing: [0, 3_400], faults });
   expect(cause).toMatch(/^Mumbai wrote later without seeing them/);
 });
 
@@ -141,7 +141,7 @@ test("blames a single server's lost disk, whichever site acknowledged the vote",
     { atMs: 13_000, do: "configure", cluster: { preset: "single" } },
     { atMs: 17_000, do: "crash", site: "mumbai", disk: "lost" },
   ];
-  const { losses } = told({ writing: [1_000, 2_000], cluster: under("crdt"), faults });
+  const { losses } = explainLosses({ writing: [1_000, 2_000], cluster: under("crdt"), faults });
   expect(new Set(losses.map(({ savedBy }) => savedBy)).size).toBe(2);
   for (const { why } of losses) expect(why).toMatchObject({ kind: "disk-lost", site: "mumbai" });
 });

@@ -2,27 +2,29 @@ import { expect, test } from "vitest";
 import { replayOf } from "../../lib/history/writes/replay";
 import { must } from "../../lib/kernel/assert";
 import { reportSchema } from "../../lib/protocol/report";
-import { scenarioNamed } from "../../lib/scenario/bundled/all";
+import { findBundledScenario } from "../../lib/scenario/bundled/all";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
-import { promiseRows } from "../../lib/tools/promises";
+import { guaranteeRows } from "../../lib/tools/promises";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
 
-function replayed(scenario: ScenarioInput) {
+function runAndReplay(scenario: ScenarioInput) {
   const plan = planOf(scenario);
   if (!plan.ok) throw new Error(plan.error.expected);
   const { report, events } = runPlan(plan.value, { checks: [], detail: "outline" });
   return { report, ...replayOf(events, report.config) };
 }
-const bundled = (id: string) => replayed(must(scenarioNamed(id), id).scenario);
-const rows = promiseRows.filter(({ name, swarm }) => name.startsWith("active-active") && swarm.core === null);
+const bundled = (id: string) => runAndReplay(must(findBundledScenario(id), id).scenario);
+const rows = guaranteeRows.filter(
+  ({ name, swarm }) => name.startsWith("active-active") && swarm.core === null,
+);
 
 test.each(rows.filter(({ name }) => !name.endsWith("certify")))(
   "$name: replay under the active rule matches the sites' final data despite faults",
   ({ swarm }) => {
     for (let seed = 1; seed <= 3; seed += 1) {
-      const { report, merges } = replayed(swarmScenario(swarm, seed));
+      const { report, merges } = runAndReplay(swarmScenario(swarm, seed));
       const [end] = Object.values(report.final);
       expect(merges[report.config.merge], `seed ${seed}`).toEqual(end?.keys);
     }
@@ -35,13 +37,13 @@ test("two concurrent votes: last-write-wins keeps one, a counter sums both, sibl
     ...{ lww: { x: 1 }, "lww-hlc": { x: 1 }, crdt: { x: 2 }, "revision-tree": { x: 1 } },
     siblings: { x: { siblings: [1, 1] } },
   });
-  const said = (merge: string) => receipts.filter((each) => each.merge === merge);
-  expect(said("lww")).toEqual([
+  const receiptsOf = (merge: string) => receipts.filter((each) => each.merge === merge);
+  expect(receiptsOf("lww")).toEqual([
     expect.objectContaining({ op: "a:1", outcome: "overwritten", by: "b:1" }),
     expect.objectContaining({ op: "b:1", outcome: "kept" }),
   ]);
-  expect(said("crdt").map(({ outcome }) => outcome)).toEqual(["merged", "merged"]);
-  expect(said("siblings").map(({ outcome }) => outcome)).toEqual(["sibling", "sibling"]);
+  expect(receiptsOf("crdt").map(({ outcome }) => outcome)).toEqual(["merged", "merged"]);
+  expect(receiptsOf("siblings").map(({ outcome }) => outcome)).toEqual(["sibling", "sibling"]);
 });
 
 test("active-active replay keeps a write that a failover lost", () => {
@@ -61,7 +63,7 @@ test("replay gives a rejected write a receipt with its reason, and repeats right
   expect(refused).toEqual([expect.objectContaining({ op: "b:1", key: "stock", by: null })]);
   expect(refused[0]?.why).toMatch(/^This site holds rights to 0 of "stock"/);
   expect(merges.bounded).toEqual({ stock: 0 });
-  const sold = replayed({
+  const sold = runAndReplay({
     name: "two shops, and all that is left is wanted at one of them",
     ...{ durationMs: 6000, sites: ["mumbai", "pune"], cluster: { preset: "antidote-bounded-counter" } },
     timeline: [

@@ -11,7 +11,7 @@ const backMs = 15_000;
 const site = cities[0]?.id;
 
 /** Faults at the first city around the reset. A crash at 4 s leaves time for a failover first. */
-const accidents = {
+const faultCases = {
   "is late": [
     { atMs: resetMs - 100, do: "pause", site },
     { atMs: backMs, do: "resume", site },
@@ -43,14 +43,14 @@ const replicated = presets.filter(({ name }) => name !== "single");
 test.each(replicated)(
   "$name is empty and writable after a reset, despite faults at its first city",
   (system) => {
-    for (const [accident, faults] of Object.entries(accidents)) {
+    for (const [faultName, faults] of Object.entries(faultCases)) {
       const { report, stops } = resetRun(
         system,
         [put(3_000, "before"), ...faults, put(38_000, "after")],
         45_000,
       );
       const held = new Set(Object.values(report.final).flatMap(({ keys }) => Object.keys(keys)));
-      expect({ held: [...held], answers: report.ops.map(({ status }) => status), stops }, accident).toEqual({
+      expect({ held: [...held], answers: report.ops.map(({ status }) => status), stops }, faultName).toEqual({
         held: ["after"],
         answers: ["ok", "ok"],
         stops: [],
@@ -72,7 +72,7 @@ test.each(replicated.filter(({ cluster }) => cluster.failover === "votes"))(
     const { events, report } = resetRun(system, faults, 25_000);
     const begun = events.find((event) => event.kind === "view" && event.generation === 1);
     const fromEpoch = begun?.kind === "view" ? begun.epoch : Number.NaN;
-    const reigns = report.roles.filter(({ epoch, role }) => epoch >= fromEpoch && role === "primary");
-    expect(new Set(reigns.map((reign) => reign.site)).size).toBe(1);
+    const promotions = report.roles.filter(({ epoch, role }) => epoch >= fromEpoch && role === "primary");
+    expect(new Set(promotions.map((promotion) => promotion.site)).size).toBe(1);
   },
 );

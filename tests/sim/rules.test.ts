@@ -1,6 +1,6 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { createCoordinator } from "../../lib/coordinator/coordinator";
-import { coordinatorRules, heldToRules } from "../../lib/coordinator/rules";
+import { coordinatorRules, withInvariantChecks } from "../../lib/coordinator/rules";
 import type { CoordinatorOutput } from "../../lib/coordinator/types";
 import { allParts, createEngine } from "../../lib/engine/all-parts";
 import { succeed } from "../../lib/engine/answer";
@@ -13,50 +13,51 @@ import type { OpId, SiteId } from "../../lib/protocol/ids";
 import { unserved } from "../../lib/protocol/operation";
 import type { View } from "../../lib/protocol/view";
 import type { Machines } from "../../lib/sim/pod";
-import { promiseRows } from "../../lib/tools/promises";
-import { judgeSeed } from "../../lib/tools/soak";
-import { misreading } from "./mutants/plant";
+import { guaranteeRows } from "../../lib/tools/promises";
+import { verifySeed } from "../../lib/tools/soak";
+import { mutateMessages } from "./mutants/plant";
 
 /** The invariant that the module mocks below currently violate, if any. */
 const planted = vi.hoisted((): { rule: string | null } => ({ rule: null }));
 
 vi.mock("../../lib/engine/log/log", async (load) => {
-  const sound = await load<typeof import("../../lib/engine/log/log")>();
+  const original = await load<typeof import("../../lib/engine/log/log")>();
   return {
-    ...sound,
-    isRun: (...run: Parameters<typeof sound.isRun>) => planted.rule === "log" || sound.isRun(...run),
-    showTo(...[log, lsn, each]: Parameters<typeof sound.showTo>) {
-      sound.showTo(log, planted.rule === "committed" ? sound.endOf(log).lsn : lsn, each);
+    ...original,
+    isRun: (...run: Parameters<typeof original.isContiguous>) =>
+      planted.rule === "log" || original.isContiguous(...run),
+    showTo(...[log, lsn, each]: Parameters<typeof original.applyThrough>) {
+      original.applyThrough(log, planted.rule === "committed" ? original.endOf(log).lsn : lsn, each);
     },
-    truncate(...[log, lsn]: Parameters<typeof sound.truncate>) {
+    truncate(...[log, lsn]: Parameters<typeof original.truncate>) {
       const { shownLsn } = log;
-      sound.truncate(log, lsn);
+      original.truncate(log, lsn);
       if (planted.rule === "shown") log.shownLsn = shownLsn;
     },
   };
 });
 
 vi.mock("../../lib/engine/quorum/version", async (load) => {
-  const sound = await load<typeof import("../../lib/engine/quorum/version")>();
-  const join = (...[rule, here, there]: Parameters<typeof sound.join>) =>
-    planted.rule === "versions" ? there : sound.join(rule, here, there);
-  return { ...sound, join };
+  const original = await load<typeof import("../../lib/engine/quorum/version")>();
+  const join = (...[rule, here, there]: Parameters<typeof original.join>) =>
+    planted.rule === "versions" ? there : original.join(rule, here, there);
+  return { ...original, join };
 });
 
 vi.mock("../../lib/engine/quorum/preference-list", async (load) => {
-  const sound = await load<typeof import("../../lib/engine/quorum/preference-list")>();
-  function quotaIn(...asked: Parameters<typeof sound.quotaIn>) {
-    const quota = sound.quotaIn(...asked);
+  const original = await load<typeof import("../../lib/engine/quorum/preference-list")>();
+  function quotaIn(...args: Parameters<typeof original.requiredQuorum>) {
+    const quota = original.requiredQuorum(...args);
     return planted.rule === "quorum" && quota !== null ? { ...quota, isMet: () => true } : quota;
   }
-  return { ...sound, quotaIn };
+  return { ...original, quotaIn };
 });
 
 vi.mock("../../lib/clock/hlc", async (load) => {
-  const sound = await load<typeof import("../../lib/clock/hlc")>();
-  const sendHlc = (...[clock, wall]: Parameters<typeof sound.sendHlc>) =>
-    planted.rule === "stamps" ? { l: wall, c: 0 } : sound.sendHlc(clock, wall);
-  return { ...sound, sendHlc };
+  const original = await load<typeof import("../../lib/clock/hlc")>();
+  const sendHlc = (...[clock, wall]: Parameters<typeof original.sendHlc>) =>
+    planted.rule === "stamps" ? { l: wall, c: 0 } : original.sendHlc(clock, wall);
+  return { ...original, sendHlc };
 });
 
 /** Engines with one replication mode overridden. */
@@ -70,89 +71,89 @@ function withMode(kind: ModeKind, change: (mode: Mode, site: Site) => Partial<Mo
 }
 
 /** Engines that corrupt their state after three seconds. */
-function slipping(slip: (site: Site, mode: Mode) => void, kind: ModeKind = "log"): Machines {
+function withLateBug(corrupt: (site: Site, mode: Mode) => void, kind: ModeKind = "log"): Machines {
   return withMode(kind, (mode, site) => ({
     onTimer(id) {
       mode.onTimer(id);
-      if (site.now.mono > 3000 && site.view !== null) slip(site, mode);
+      if (site.now.mono > 3000 && site.view !== null) corrupt(site, mode);
     },
   }));
 }
 
-const pretending = withMode("log", () => ({
+const allPrimaries = withMode("log", () => ({
   standing: () => ({ role: "primary", reason: "It says so." }),
 }));
 
 /** Drops the first entry of every append. */
-const skipping = misreading("append", (message) => ({ ...message, entries: message.entries.slice(1) }));
+const skipping = mutateMessages("append", (message) => ({ ...message, entries: message.entries.slice(1) }));
 
 /** A site bug and the guarantee row whose swarm triggers it. Without `machines`, a mock above injects it. */
 type Bug = { readonly machines?: Machines; readonly row?: string };
 
 const bugs: Readonly<Record<keyof typeof siteRules, Bug>> = {
   epochs: {
-    machines: slipping((site) => {
+    machines: withLateBug((site) => {
       site.epochSeen -= 1;
     }),
   },
   views: {
-    machines: slipping((site) => {
+    machines: withLateBug((site) => {
       const view = must(site.view, "it has one");
       site.view = { ...view, number: view.number - 1 };
     }),
   },
   generations: {
-    machines: slipping((site) => {
+    machines: withLateBug((site) => {
       site.generation -= 1;
     }),
   },
   disk: {
-    machines: slipping((site) => {
+    machines: withLateBug((site) => {
       site.persistedSeq = site.persistSeq + 1;
     }),
   },
   seen: {
-    machines: slipping((site) => {
+    machines: withLateBug((site) => {
       site.shadow = {};
     }),
   },
   answers: {
-    machines: slipping((site) => {
+    machines: withLateBug((site) => {
       const outcome = unserved("fail", "TIMEOUT");
       site.outputs.push({ type: "reply", opId: "nobody:1" as OpId, outcome });
     }),
   },
   right: {
-    machines: slipping((site) => {
+    machines: withLateBug((site) => {
       for (const request of [...site.requests.values()])
         if (request.op.f !== "get" && site.leadership.primary !== site.identity.site)
           succeed(site, request, null, request.opId);
     }),
   },
   log: { machines: skipping },
-  roles: { machines: pretending },
+  roles: { machines: allPrimaries },
   shown: {},
   committed: { row: "consensus" },
-  merged: { machines: slipping((_, mode) => mode.recovered(), "merge"), row: "active-active lww" },
+  merged: { machines: withLateBug((_, mode) => mode.recovered(), "merge"), row: "active-active lww" },
   stamps: { row: "active-active lww" },
   quorum: { row: "quorum R+W>N" },
   versions: { row: "quorum R+W>N" },
 };
 
 /** A coordinator that corrupts one output, at the first opportunity after three seconds. */
-function misspeaking(
+function withWrongOutput(
   change: (output: CoordinatorOutput, view: View, before: View) => CoordinatorOutput | null,
 ): Machines {
   let hasSlipped = false;
   function create() {
-    const sound = createCoordinator();
-    return heldToRules({
-      ...sound,
+    const original = createCoordinator();
+    return withInvariantChecks({
+      ...original,
       step(input) {
-        if (hasSlipped || input.mono < 3000 || input.type === "start") return sound.step(input);
-        const before = sound.snapshot(input.mono).view;
-        const outputs = sound.step(input);
-        const { view } = sound.snapshot(input.mono);
+        if (hasSlipped || input.mono < 3000 || input.type === "start") return original.step(input);
+        const before = original.snapshot(input.mono).view;
+        const outputs = original.step(input);
+        const { view } = original.snapshot(input.mono);
         return outputs.map((output) => {
           const changed = hasSlipped ? null : change(output, view, before);
           hasSlipped ||= changed !== null;
@@ -165,8 +166,8 @@ function misspeaking(
 }
 
 /** A coordinator that persists a different view from the one it chose. */
-function misremembering(change: (view: View, before: View) => Partial<View> | null): Machines {
-  return misspeaking((output, view, before) => {
+function withWrongStoredView(change: (view: View, before: View) => Partial<View> | null): Machines {
+  return withWrongOutput((output, view, before) => {
     const wrong = output.type === "persist" ? change(view, before) : null;
     if (output.type !== "persist" || wrong === null) return null;
     return { ...output, memory: { ...output.memory, view: { ...view, ...wrong } } };
@@ -174,17 +175,17 @@ function misremembering(change: (view: View, before: View) => Partial<View> | nu
 }
 
 const coordinatorBugs: Readonly<Record<keyof typeof coordinatorRules, Machines>> = {
-  epochs: misremembering(({ epoch }) => ({ epoch: epoch - 2 })),
-  views: misremembering(({ number }) => ({ number: number - 2 })),
-  generations: misremembering(({ generation }) => ({ generation: generation - 1 })),
-  reigns: misremembering(({ epoch }, before) => (epoch > before.epoch ? { epoch: before.epoch } : null)),
-  members: misremembering(({ epoch }) => ({ epoch: epoch + 1, primary: "atlantis" as SiteId })),
-  stored: misspeaking((output) => {
+  epochs: withWrongStoredView(({ epoch }) => ({ epoch: epoch - 2 })),
+  views: withWrongStoredView(({ number }) => ({ number: number - 2 })),
+  generations: withWrongStoredView(({ generation }) => ({ generation: generation - 1 })),
+  reigns: withWrongStoredView(({ epoch }, before) => (epoch > before.epoch ? { epoch: before.epoch } : null)),
+  members: withWrongStoredView(({ epoch }) => ({ epoch: epoch + 1, primary: "atlantis" as SiteId })),
+  stored: withWrongOutput((output) => {
     if (output.type !== "send" || output.message.type !== "view") return null;
     const { view } = output.message;
     return { ...output, message: { type: "view", view: { ...view, number: view.number + 1 } } };
   }),
-  leases: misspeaking((output, view) => {
+  leases: withWrongOutput((output, view) => {
     if (output.type !== "send" || output.message.type !== "beat-reply" || output.to === view.primary)
       return null;
     return { ...output, message: { ...output.message, granted: true } };
@@ -196,11 +197,11 @@ const seeds = Array.from({ length: 20 }, (_, i) => i + 1);
 /** The first invariant failure in any seed. */
 function firstStop({ machines, row = "async" }: Bug): string | null {
   const { swarm } = must(
-    promiseRows.find(({ name }) => name === row),
+    guaranteeRows.find(({ name }) => name === row),
     row,
   );
   for (const seed of seeds) {
-    const [stop] = judgeSeed(swarm, seed, [], machines).run.stops;
+    const [stop] = verifySeed(swarm, seed, [], machines).run.stops;
     if (stop !== undefined) return stop;
   }
   return null;

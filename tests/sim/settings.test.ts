@@ -1,7 +1,11 @@
 import { describe, expect, test } from "vitest";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { resolveCluster } from "../../lib/scenario/cluster";
-import { type Accident, accidentOf, type Likely } from "../../lib/scenario/expected/expected";
+import {
+  type Likelihood,
+  type StandardFault,
+  standardFaultScenario,
+} from "../../lib/scenario/expected/expected";
 import { planOf } from "../../lib/scenario/plan";
 import { settings } from "../../lib/scenario/presets/settings";
 import { systemOf } from "../../lib/scenario/system-of";
@@ -11,9 +15,9 @@ import { whatIf } from "../../lib/tools/solo/what-if";
 const seeds = [1, 12, 23, 34];
 
 /** Lost writes and stale reads for one fault, summed over a few seeds. */
-function counted(cluster: ClusterPatch, accident: Accident) {
+function totalsFor(cluster: ClusterPatch, fault: StandardFault) {
   const rows = seeds.map((seed) => {
-    const row = whatIf({ ...accidentOf(accident, seed), cluster }, "setting");
+    const row = whatIf({ ...standardFaultScenario(fault, seed), cluster }, "setting");
     if (!row.ok) throw new Error(row.error);
     return row.value;
   });
@@ -32,15 +36,15 @@ describe.each(cases)("$preset: $name $value", ({ preset, patch, lost = {}, stale
     if (!resolved.ok) throw new Error(resolved.error.expected);
     // Compare prefixes: PostgreSQL without a synchronous standby matches the asynchronous preset.
     expect(systemOf(resolved.value)?.split("-")[0]).toBe(preset.split("-")[0]);
-    for (const accident of new Set([...Object.keys(lost), ...Object.keys(stale)]) as Set<Accident>) {
-      const found = counted(cluster, accident);
-      const isSo = (count: number, likely: Likely | undefined) =>
+    for (const fault of new Set([...Object.keys(lost), ...Object.keys(stale)]) as Set<StandardFault>) {
+      const found = totalsFor(cluster, fault);
+      const matches = (count: number, likely: Likelihood | undefined) =>
         likely === undefined || likely === "perhaps" || count > 0 === (likely === "yes");
-      expect([
-        accident,
+      expect([fault, found, matches(found.lost, lost[fault]) && matches(found.stale, stale[fault])]).toEqual([
+        fault,
         found,
-        isSo(found.lost, lost[accident]) && isSo(found.stale, stale[accident]),
-      ]).toEqual([accident, found, true]);
+        true,
+      ]);
     }
   });
 });

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { SiteId } from "../../lib/protocol/ids";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { createSoloDesk } from "../../lib/tools/solo/desk";
+import { createSoloController } from "../../lib/tools/solo/desk";
 import type { Script } from "../../lib/tools/solo/scripts";
 import { createSoloRun } from "../../lib/tools/solo/solo";
 
@@ -23,7 +23,7 @@ const scenario: Script = {
   })),
 };
 
-function byHand() {
+function interactiveRun() {
   const run = createSoloRun(scenario);
   run.advance(3000);
   run.perform({ do: "partition", groups: [[frankfurt]] });
@@ -34,7 +34,7 @@ function byHand() {
 }
 
 test("an interactive run exports a scenario that reproduces it event for event", () => {
-  const run = byHand();
+  const run = interactiveRun();
   const plan = planOf(run.scenario());
   if (!plan.ok) throw new Error(plan.error.expected);
   const events = runPlan(plan.value).events.filter(({ atMs }) => atMs < 14_000);
@@ -44,7 +44,7 @@ test("an interactive run exports a scenario that reproduces it event for event",
 });
 
 test("snapshots show the primary, the outage and the lost votes", () => {
-  const run = byHand();
+  const run = interactiveRun();
   const servedAt = (ms: number) => run.served()[Math.floor((ms / run.nowMs()) * run.served().length)];
   expect(servedAt(2000)).toBe(1);
   expect(servedAt(8500)).toBe(0);
@@ -54,7 +54,7 @@ test("snapshots show the primary, the outage and the lost votes", () => {
 });
 
 test("a fork repeats the shared past and then diverges", () => {
-  const whole = byHand();
+  const whole = interactiveRun();
   const back = createSoloRun(
     { ...whole.scenario(), timeline: (whole.scenario().timeline ?? []).filter(({ atMs }) => atMs < 5000) },
     5000,
@@ -66,30 +66,30 @@ test("a fork repeats the shared past and then diverges", () => {
 });
 
 test("an action in the past forks the run and archives the original", () => {
-  const desk = createSoloDesk(scenario);
-  desk.tick(10_000);
-  desk.perform({ do: "go", atMs: 4000 });
-  desk.perform({ do: "perform", verbs: [{ do: "crash", site: frankfurt, disk: "kept" }] });
-  desk.tick(6000);
-  const { deeds, kept, headMs } = desk.state();
+  const controller = createSoloController(scenario);
+  controller.tick(10_000);
+  controller.perform({ do: "go", atMs: 4000 });
+  controller.perform({ do: "perform", verbs: [{ do: "crash", site: frankfurt, disk: "kept" }] });
+  controller.tick(6000);
+  const { deeds, kept, headMs } = controller.state();
   expect(deeds.map(({ do: name }) => name)).toEqual(["crash"]);
   expect(headMs).toBeGreaterThan(9000);
   expect(kept).toHaveLength(1);
-  desk.perform({ do: "undo" });
-  expect(desk.state().deeds).toEqual([]);
-  expect(new Set(desk.state().served)).toEqual(new Set([1]));
-  desk.perform({ do: "return", run: 0 });
-  expect(desk.state().headMs).toBeCloseTo(10_000, 0);
+  controller.perform({ do: "undo" });
+  expect(controller.state().deeds).toEqual([]);
+  expect(new Set(controller.state().served)).toEqual(new Set([1]));
+  controller.perform({ do: "return", run: 0 });
+  expect(controller.state().headMs).toBeCloseTo(10_000, 0);
 });
 
 test("an action at the head never forks the run, even at fractional milliseconds", () => {
-  const desk = createSoloDesk(scenario);
+  const controller = createSoloController(scenario);
   for (let ms = 100.0004; ms < 101; ms += 0.1003) {
-    desk.tick(ms);
-    desk.perform({ do: "perform", verbs: [{ do: "isolate", site: frankfurt }] });
+    controller.tick(ms);
+    controller.perform({ do: "perform", verbs: [{ do: "isolate", site: frankfurt }] });
   }
-  expect(desk.state().kept).toEqual([]);
-  expect(desk.state().deeds).toHaveLength(10);
+  expect(controller.state().kept).toEqual([]);
+  expect(controller.state().deeds).toHaveLength(10);
 });
 
 test("a time that rounds to a snapshot boundary includes that snapshot, also from a shared link", () => {

@@ -56,13 +56,13 @@ test("a lost vote shows its primary, the dropped replication and the message tha
 test("every arrival follows its send, and nothing after the loss is in its causal past", () => {
   const run = lostVotes();
   const [loss] = run.stops().losses;
-  const asked = { fromMs: 0, toMs: 11_000, ops: [loss?.op ?? ""], areLost: true };
-  const { strokes, leftOut, lives } = run.spaceTime().piece(asked);
+  const query = { fromMs: 0, toMs: 11_000, ops: [loss?.op ?? ""], areLost: true };
+  const { strokes, leftOut, lives } = run.spaceTime().piece(query);
   const arrived = strokes.flatMap(({ arrival, sentMs }) => (arrival === null ? [] : [arrival.atMs - sentMs]));
   expect(arrived.length).toBeGreaterThan(100);
   expect(Math.min(...arrived)).toBeGreaterThanOrEqual(0);
   expect(Math.max(...arrived)).toBeLessThan(500);
-  const sent = run.events().filter(({ kind, atMs }) => kind === "send" && atMs < asked.toMs);
+  const sent = run.events().filter(({ kind, atMs }) => kind === "send" && atMs < query.toMs);
   expect(strokes.length + leftOut).toBe(sent.length);
   expect(strokes.length).toBeLessThanOrEqual(400);
   const endMs = lives[0]?.gone?.atMs ?? 0;
@@ -76,8 +76,8 @@ test("highlights the causal past and future of a chosen event", () => {
   const leader = run.stops().newLeaders[0];
   expect(leader).toMatchObject({ before: "frankfurt", site: "lagos" });
   const atMs = leader?.atMs ?? 0;
-  const asked = { fromMs: atMs - 2000, toMs: atMs + 2000, ops: [], areLost: false };
-  const { strokes, chosen } = run.spaceTime().piece({ ...asked, chosen: { node: "lagos", atMs } });
+  const query = { fromMs: atMs - 2000, toMs: atMs + 2000, ops: [], areLost: false };
+  const { strokes, chosen } = run.spaceTime().piece({ ...query, chosen: { node: "lagos", atMs } });
   expect(Math.abs((chosen?.atMs ?? 0) - atMs)).toBeLessThan(5);
   const of = (weight: string) => strokes.filter((stroke) => stroke.weight === weight);
   expect(of("past").length).toBeGreaterThan(5);
@@ -105,8 +105,8 @@ test("chained increments are lost together when the other side's total arrives",
   const { losses } = run.stops();
   expect(losses).toMatchObject([{ savedBy: "frankfurt", count: 6, why: { kind: "other-side" } }]);
   expect(losses[0]?.goneAtMs).toBeGreaterThan(6000);
-  const asked = { fromMs: 0, toMs: 9000, ops: losses.map(({ op }) => op), areLost: true };
-  expect(run.spaceTime().piece(asked).lives, "named as the headline names it").toMatchObject([
+  const query = { fromMs: 0, toMs: 9000, ops: losses.map(({ op }) => op), areLost: true };
+  expect(run.spaceTime().piece(query).lives, "named as the headline names it").toMatchObject([
     { by: "frankfurt" },
   ]);
 });

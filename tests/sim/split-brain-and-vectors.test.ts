@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
-import { ownAnswer, promisedAnswers } from "../../lib/lesson/answers";
+import { actSpecificAnswer, expectedAnswers } from "../../lib/lesson/answers";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import type { Lesson } from "../../lib/lesson/schema";
-import { valuesIn } from "../../lib/protocol/siblings";
+import { siblingValuesOf } from "../../lib/protocol/siblings";
 import { playAct } from "../../lib/tools/lesson/play";
 
 const splitBrain = must(lessonNamed("split-brain"), "the split-brain lesson");
@@ -16,7 +16,7 @@ function play(lesson: Lesson, index: number, students: number) {
   if (!played.ok) throw new Error(played.error);
   const { report } = played.value;
   expect(report.expect.filter(({ ok }) => !ok)).toEqual([]);
-  expect([report.result.truth]).toEqual(promisedAnswers(must(lesson.acts[index], "the act")));
+  expect([report.result.truth]).toEqual(expectedAnswers(must(lesson.acts[index], "the act")));
   return report;
 }
 
@@ -24,15 +24,15 @@ describe.each([2, 3, 12, 40])("with %i students", (students) => {
   test("a lease limits the writes lost to split brain, and synchronous replication loses none", () => {
     const unfenced = play(splitBrain, 0, students).result;
     const fenced = play(splitBrain, 1, students).result;
-    expect(ownAnswer("no-fencing", unfenced)).toBe("Two primaries at once.");
-    expect(ownAnswer("no-fencing", fenced)).toBeNull();
+    expect(actSpecificAnswer("no-fencing", unfenced)).toBe("Two primaries at once.");
+    expect(actSpecificAnswer("no-fencing", fenced)).toBeNull();
     expect(unfenced.lostWrites).toBeGreaterThan(2 * fenced.lostWrites);
     expect(play(splitBrain, 2, students).result.lostWrites).toBe(0);
   });
 
   test("version vectors replace the old price and keep both concurrent prices at every site", () => {
     const { final, result } = play(clocks, 3, students);
-    const prices = Object.values(final).map(({ keys }) => valuesIn(keys.price)?.toSorted());
+    const prices = Object.values(final).map(({ keys }) => siblingValuesOf(keys.price)?.toSorted());
     expect(prices).toEqual(Array(students).fill([12, 15]));
     expect(result.concurrent).toMatchObject({
       ancestor: { value: 10, vector: [1, 0] },

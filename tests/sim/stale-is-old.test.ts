@@ -1,36 +1,36 @@
 import { expect, test } from "vitest";
 import { createClientOps } from "../../lib/history/operations";
 import type { Json } from "../../lib/kernel/json";
-import { valuesIn } from "../../lib/protocol/siblings";
-import { machines, network } from "../../lib/tools/invariants";
-import { judgeScenario } from "../../lib/tools/soak";
+import { siblingValuesOf } from "../../lib/protocol/siblings";
+import { machineFaults, networkFaults } from "../../lib/tools/invariants";
+import { verifyScenario } from "../../lib/tools/soak";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
 
-const thingsIn = (value: Json) =>
-  (valuesIn(value) ?? [value]).flatMap((each) => (Array.isArray(each) ? each : []));
+const elementsIn = (value: Json) =>
+  (siblingValuesOf(value) ?? [value]).flatMap((each) => (Array.isArray(each) ? each : []));
 
 /**
  * Clients add unique elements to one set and read it. A read is truly stale if it lacks an element that was
  * acknowledged earlier and survives. Returns the reported (`told`) and true (`were`) counts.
  */
 function staleReads(preset: string, seed: number): { readonly told: number; readonly were: number } {
-  const faults = [...network, ...machines];
+  const faults = [...networkFaults, ...machineFaults];
   const swarm = { cluster: { preset }, durationMs: 9000, faults, work: "registers", core: null } as const;
   const scenario = swarmScenario({ ...swarm, sites: [2, 5] }, seed);
   const traffic = (scenario.traffic ?? []).map((each) => ({
     ...{ ...each, everyMs: Math.max(200.013, each.everyMs) },
     ...{ mix: { add: 1, get: 1 }, keys: ["k"] },
   }));
-  const { events, report } = judgeScenario({ ...scenario, traffic, settleMs: 90_000 }, []).run;
+  const { events, report } = verifyScenario({ ...scenario, traffic, settleMs: 90_000 }, []).run;
   const leader = Object.values(report.final).find(({ role, keys }) => role === "primary" && keys.k != null);
-  const kept = thingsIn(leader?.keys.k ?? null);
+  const kept = elementsIn(leader?.keys.k ?? null);
   const ops = createClientOps();
   const served = events.flatMap((event) => ops.add(event) ?? []).filter(({ end }) => end.kind === "ok");
   const adds = served.filter(({ call }) => call.f === "add" && kept.includes(call.arg));
   const stale = served.filter(
     ({ call, end }) =>
       call.f === "get" &&
-      adds.some((add) => add.end.atMs < call.atMs && !thingsIn(end.value).includes(add.call.arg)),
+      adds.some((add) => add.end.atMs < call.atMs && !elementsIn(end.value).includes(add.call.arg)),
   );
   return { told: report.metrics.staleReads, were: stale.length };
 }

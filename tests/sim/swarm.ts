@@ -27,7 +27,7 @@ export function swarmPlan(seed: number, cluster: ClusterPatch, features: readonl
   const sites = names.slice(0, 2 + random.below(4));
   const used = features.filter(() => random.below(2) === 0);
   const timeline = used.flatMap((feature) =>
-    Array.from({ length: 1 + random.below(3) }, () => trouble(feature, sites, random)).flat(),
+    Array.from({ length: 1 + random.below(3) }, () => faultActions(feature, sites, random)).flat(),
   );
   const plan = planOf({
     name: `swarm ${seed}`,
@@ -61,7 +61,7 @@ function traffic(session: string, site: string, random: Random) {
   };
 }
 
-function trouble(feature: Feature, sites: readonly string[], random: Random): object[] {
+function faultActions(feature: Feature, sites: readonly string[], random: Random): object[] {
   const atMs = 500 + random.below(durationMs - 3000);
   const endMs = Math.min(durationMs, atMs + 200 + random.below(6000));
   const site = must(sites[random.below(sites.length)], "a site");

@@ -4,7 +4,7 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { type Run, runPlan } from "../../lib/sim/run";
-import { machines, network } from "../../lib/tools/invariants";
+import { machineFaults, networkFaults } from "../../lib/tools/invariants";
 import type { FaultKind } from "../../lib/tools/swarm/faults";
 import { switchScenario } from "./switches";
 
@@ -18,7 +18,7 @@ function chain(
   work: Pick<Traffic, "mix" | "toMs">,
   more: Timeline = [],
 ) {
-  const scenario = switchScenario(seed, [...network, ...faults], ({ name }) => name !== "couchdb");
+  const scenario = switchScenario(seed, [...networkFaults, ...faults], ({ name }) => name !== "couchdb");
   const traffic = (scenario.traffic ?? []).map((each) => ({
     ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
     ...{ ...work, keys: ["k"] },
@@ -29,19 +29,19 @@ function chain(
   return runPlan(plan.value, { detail: "outline", checks: [] });
 }
 
-function wallAfter(events: readonly TraceEvent[]) {
+function liveJudgeOf(events: readonly TraceEvent[]) {
   const wall = createJudge();
   for (const event of events) wall.add(event);
   return wall;
 }
 
-const additions = (seed: number) => chain(seed, machines, { mix: { add: 1 } });
+const additions = (seed: number) => chain(seed, machineFaults, { mix: { add: 1 } });
 
-const mishaps = ["crash", "pause", "lost-disk", "promote", "slow-apply"] as const;
+const siteFaults = ["crash", "pause", "lost-disk", "promote", "slow-apply"] as const;
 
 /** The votes end before the switches and the faults do. */
 function switchedVotes(seed: number) {
-  return chain(seed, mishaps, { mix: { increment: 1 }, toMs: 3000 + (seed % 10) * 1000 });
+  return chain(seed, siteFaults, { mix: { increment: 1 }, toMs: 3000 + (seed % 10) * 1000 });
 }
 
 test.each([
@@ -53,7 +53,7 @@ test.each([
   const { report, events } = additions(seed);
   const left = Object.values(report.final).find(({ role }) => role === "primary")?.keys.k as unknown[];
   const gone = report.ops.filter(({ status, arg }) => status === "ok" && !left.includes(arg));
-  const wall = wallAfter(events);
+  const wall = liveJudgeOf(events);
   const named = wall.lost().map(({ op }) => op);
   expect(gone.length).toBeGreaterThan(0);
   expect(named.sort()).toEqual(gone.map(({ id }) => id).sort());
@@ -70,14 +70,14 @@ function votesGone(preset: string, timeline: Timeline) {
   });
   if (!plan.ok) throw new Error(plan.error.expected);
   const { report, events } = runPlan(plan.value, { detail: "outline", checks: [] });
-  const wall = wallAfter(events);
+  const wall = liveJudgeOf(events);
   const counted = Math.max(...Object.values(report.final).map(({ keys }) => Number(keys.k ?? 0)));
   const gone = report.ops.filter(({ status }) => status === "ok").length - counted;
   return { gone, wall: wall.counts().lostWrites, report: report.metrics.lostWrites };
 }
 
 const switchTo = (preset: string, atMs = 3500) => ({ atMs, do: "configure", cluster: { preset } }) as const;
-const burn = (site: string, atMs: number): Timeline => [
+const loseDisk = (site: string, atMs: number): Timeline => [
   { atMs, do: "crash", site, disk: "lost" },
   { atMs: atMs + 1000, do: "restart", site },
 ];
@@ -85,7 +85,11 @@ const burn = (site: string, atMs: number): Timeline => [
 test.each(["postgres-async", "etcd-raft", "dynamodb-global-tables", "cassandra-one"])(
   "[E14] writes from before a switch to %s survive the loss of their original disks",
   (preset) => {
-    const oneByOne = [...burn("mumbai", 5000), ...burn("pune", 25_000), ...burn("london", 45_000)];
+    const oneByOne = [
+      ...loseDisk("mumbai", 5000),
+      ...loseDisk("pune", 25_000),
+      ...loseDisk("london", 45_000),
+    ];
     expect(votesGone("yjs", [switchTo(preset), ...oneByOne])).toEqual({ gone: 0, wall: 0, report: 0 });
   },
 );
@@ -107,7 +111,7 @@ test("a single server's lost disk loses everything, whatever its former replicas
   const counted = votesGone("postgres-async", [
     switchTo("yjs", 3200),
     switchTo("single", 6000),
-    ...burn("mumbai", 10_000),
+    ...loseDisk("mumbai", 10_000),
   ]);
   expect(counted).toEqual({ gone: 10, wall: 10, report: 10 });
 });
@@ -134,11 +138,11 @@ test.each([
 ])(
   "[C69] votes held by the second seed are not lost with a first seed %s (chain %i)",
   (_, seed, site, atMs) => {
-    const accident: Timeline = [
+    const diskLoss: Timeline = [
       { atMs, do: "crash", site, disk: "lost" },
       { atMs: atMs + 800, do: "restart", site },
     ];
-    const run = chain(seed, mishaps, { mix: { increment: 1 } }, accident);
+    const run = chain(seed, siteFaults, { mix: { increment: 1 } }, diskLoss);
     expect(run.events.some((event) => event.kind === "view" && /before anybody had/.test(event.reason))).toBe(
       true,
     );
@@ -147,7 +151,7 @@ test.each([
 );
 
 function expectCounted({ report, events }: Run): void {
-  const wall = wallAfter(events);
+  const wall = liveJudgeOf(events);
   const counted = Number(Object.values(report.final).find(({ role }) => role === "primary")?.keys.k);
   const { lostWrites, unknownOps } = report.metrics;
   // A vote with an unknown outcome may have been counted.

@@ -4,10 +4,10 @@ import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { planOf } from "../../lib/scenario/plan";
 import { type Run, runPlan } from "../../lib/sim/run";
 import type { Property } from "../../lib/tools/invariants";
-import { judgeScenario } from "../../lib/tools/soak";
+import { verifyScenario } from "../../lib/tools/soak";
 import type { FaultKind } from "../../lib/tools/swarm/faults";
 import { shapeNames } from "../../lib/tools/swarm/shapes";
-import { brokenPromise, switchesOf, switchScenario } from "./switches";
+import { epochViolationOf, switchesOf, switchScenario } from "./switches";
 
 const network: readonly FaultKind[] = [...shapeNames, "flaky", "swizzle", "weather", "clog", "pull"];
 const everything: readonly FaultKind[] = [
@@ -33,11 +33,14 @@ function chains(
   const broken: string[] = [];
   let made = 0;
   for (const seed of seeds) {
-    const { run, violations } = judgeScenario(scenarioOf(seed), properties);
+    const { run, violations } = verifyScenario(scenarioOf(seed), properties);
     const apart = isLeftApart(run);
     const found = violations.filter(({ property }) => !apart || property === "accounted");
-    const promise = run.report.config.mode === "single" ? null : brokenPromise(run);
-    for (const what of [...found.map(({ what }) => what), ...(promise === null ? [] : [promise])]) {
+    const epochViolation = run.report.config.mode === "single" ? null : epochViolationOf(run);
+    for (const what of [
+      ...found.map(({ what }) => what),
+      ...(epochViolation === null ? [] : [epochViolation]),
+    ]) {
       broken.push(`seed ${seed}: ${what}`);
     }
     made += switchesOf(run.events).length;
@@ -91,7 +94,7 @@ test("[E168] a newer version also clears a hinted write (chain 1474)", () => {
 });
 
 /** Five sites 40 ms apart, with a client each and one routed client. Switches to `after` at 3 s. */
-function changed(before: ClusterPatch, after: ClusterPatch): Run {
+function runChange(before: ClusterPatch, after: ClusterPatch): Run {
   const sites = ["mumbai", "pune", "frankfurt", "london", "lagos"];
   const plan = planOf({
     name: "one change",
@@ -142,20 +145,20 @@ const changes: readonly (readonly [string, ClusterPatch, ClusterPatch])[] = [
 ];
 
 /** Matches a change of preset or of individual settings. */
-const said = /^(Switched|Changed) [^.:]+/;
+const reasonPattern = /^(Switched|Changed) [^.:]+/;
 
 test.each(changes)(
   "[C102] [E13] [E17] [E125] [E146] [E151] a new epoch by %s starts promptly at every site, without a full sync",
   (_, before, after) => {
-    const run = changed(before, after);
-    const [change] = switchesOf(run.events, said);
+    const run = runChange(before, after);
+    const [change] = switchesOf(run.events, reasonPattern);
     expect(change).toBeDefined();
     expect(run.events.filter(({ atMs }) => atMs > 5000).filter(({ kind }) => kind === "view")).toEqual([]);
     expect(run.events.some((event) => event.kind === "role" && event.role === "rebuilding")).toBe(false);
     expect(outageMs(run)).toBeLessThan(400);
     expect(run.report.ops.filter(({ status }) => status === "unknown")).toEqual([]);
     expect(run.report.ledger).toMatchObject({ unaccounted: 0, erased: 0 });
-    expect(brokenPromise(run, said)).toBeNull();
+    expect(epochViolationOf(run, reasonPattern)).toBeNull();
   },
 );
 
@@ -169,10 +172,10 @@ test.each([
     ...each,
     everyMs: Math.max(200.013, each.everyMs),
   }));
-  const { run } = judgeScenario({ ...scenario, traffic }, []);
-  const wall = createJudge();
-  for (const event of run.events) wall.add(event);
-  expect(run.report.metrics.lostWrites).toBe(wall.counts().lostWrites);
+  const { run } = verifyScenario({ ...scenario, traffic }, []);
+  const live = createJudge();
+  for (const event of run.events) live.add(event);
+  expect(run.report.metrics.lostWrites).toBe(live.counts().lostWrites);
 });
 
 /** Pune is isolated during a preset switch, while both sides keep writing. */

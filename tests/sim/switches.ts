@@ -1,15 +1,15 @@
-import { keyed } from "../../lib/kernel/random";
+import { keyedRandom } from "../../lib/kernel/random";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { resolveCluster } from "../../lib/scenario/cluster";
-import { unfitFor } from "../../lib/scenario/combinations";
+import { membershipProblem } from "../../lib/scenario/combinations";
 import { presets } from "../../lib/scenario/presets/all";
 import type { Preset } from "../../lib/scenario/presets/preset";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import type { Run } from "../../lib/sim/run";
 import type { FaultKind } from "../../lib/tools/swarm/faults";
 import { swarmScenario } from "../../lib/tools/swarm/swarm";
-import { chanceOf } from "../../lib/tools/swarm/tables";
+import { entityRandom } from "../../lib/tools/swarm/tables";
 
 const draws = { sites: 0, first: 1, count: 2, gap: 10, preset: 30 } as const;
 const firstMs = 1500;
@@ -20,7 +20,7 @@ export function switchScenario(
   faults: readonly FaultKind[],
   among: (preset: Preset) => boolean = () => true,
 ): ScenarioInput {
-  const chance = chanceOf(keyed(seed, "switches"), 0);
+  const chance = entityRandom(keyedRandom(seed, "switches"), 0);
   const size = 2 + chance.below(5, draws.sites);
   const durationMs = 18_000;
   const cluster = { preset: "postgres-async" };
@@ -44,7 +44,7 @@ export function switchScenario(
 
 function fits({ name }: Preset, sites: readonly SiteId[]): boolean {
   const cluster = resolveCluster({ preset: name });
-  return cluster.ok && unfitFor(cluster.value, sites) === null;
+  return cluster.ok && membershipProblem(cluster.value, sites) === null;
 }
 
 type ViewEvent = Extract<TraceEvent, { kind: "view" }>;
@@ -56,10 +56,10 @@ type Switch = { readonly words: string; readonly above: number; readonly atMs: n
 const betweenPresets = /^Switched from \S+ to [^\s,:]+/;
 
 /** The reconfigurations whose view reason matches the pattern, in order. */
-export function switchesOf(events: readonly TraceEvent[], said = betweenPresets): readonly Switch[] {
+export function switchesOf(events: readonly TraceEvent[], pattern = betweenPresets): readonly Switch[] {
   const views = events.filter((event): event is ViewEvent => event.kind === "view");
   return views.flatMap(({ reason, atMs }, i) => {
-    const words = said.exec(reason)?.[0];
+    const words = pattern.exec(reason)?.[0];
     // Skip the repeat in the view for the epoch that the sites then start themselves.
     return words === undefined || reason.startsWith(`${words}. `)
       ? []
@@ -68,7 +68,7 @@ export function switchesOf(events: readonly TraceEvent[], said = betweenPresets)
 }
 
 /** Checks that epochs never fall and that every site reports the last switch. Returns the first violation, or null. */
-export function brokenPromise({ events, report }: Run, said = betweenPresets): string | null {
+export function epochViolationOf({ events, report }: Run, pattern = betweenPresets): string | null {
   const highest = new Map<string, number>();
   for (const event of events) {
     // A crash may lose an epoch that was neither persisted nor announced.
@@ -79,17 +79,17 @@ export function brokenPromise({ events, report }: Run, said = betweenPresets): s
       return `${event.site} goes back from epoch ${before} to ${event.epoch} at ${event.atMs} ms.`;
     highest.set(event.site, event.epoch);
   }
-  const last = switchesOf(events, said).at(-1);
+  const last = switchesOf(events, pattern).at(-1);
   if (last === undefined) return null;
   for (const [site, { epoch }] of Object.entries(report.final)) {
     if (epoch <= last.above) return `${site} is in epoch ${epoch} still: ${last.words}, above ${last.above}.`;
-    if (!says(events, site, last)) return `${site} does not say: ${last.words}.`;
+    if (!reportsSwitch(events, site, last)) return `${site} does not say: ${last.words}.`;
   }
   return null;
 }
 
 /** True if the site traced the switch as the reason for a later epoch. */
-function says(events: readonly TraceEvent[], site: string, { words, above }: Switch): boolean {
+function reportsSwitch(events: readonly TraceEvent[], site: string, { words, above }: Switch): boolean {
   return events.some(
     (event) =>
       event.kind === "role" && event.site === site && event.epoch > above && event.reason.startsWith(words),

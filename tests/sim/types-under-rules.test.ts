@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { canonicalJson, type Json } from "../../lib/kernel/json";
-import { ruleFacts, type Settlement } from "../../lib/merge/rules/facts";
+import { type ConflictResolution, ruleFacts } from "../../lib/merge/rules/facts";
 import type { Cluster } from "../../lib/protocol/cluster";
 import type { WriteOperation } from "../../lib/protocol/operation";
 import type { DataType } from "../../lib/protocol/site/replicated-op";
@@ -30,7 +30,7 @@ const pairs: Readonly<Record<DataType, readonly [WriteOperation, WriteOperation,
 };
 
 /** Issues both writes simultaneously at sites 80 ms apart, and waits for convergence. */
-function meet(merge: Cluster["merge"], type: DataType) {
+function runConflict(merge: Cluster["merge"], type: DataType) {
   const [first, second] = pairs[type];
   const write = (site: string, op: WriteOperation): Step => ({
     atMs: 3000,
@@ -53,8 +53,8 @@ function meet(merge: Cluster["merge"], type: DataType) {
   return { report, value: values[0] ?? null };
 }
 
-function meetingIn(merge: Cluster["merge"], type: DataType): Settlement | null {
-  const { report, value } = meet(merge, type);
+function conflictOutcomeOf(merge: Cluster["merge"], type: DataType): ConflictResolution | null {
+  const { report, value } = runConflict(merge, type);
   const [, , first, second, both] = pairs[type];
   const is = (other: Json) => canonicalJson(value) === canonicalJson(other);
   const { silentlyLost, surviving } = report.ledger;
@@ -69,6 +69,6 @@ function meetingIn(merge: Cluster["merge"], type: DataType): Settlement | null {
 
 describe.each(Object.keys(ruleFacts) as Cluster["merge"][])("under %s", (merge) => {
   test.each(Object.keys(pairs) as DataType[])("a %s merges as documented", (type) => {
-    expect(meetingIn(merge, type)).toBe(ruleFacts[merge].meetings[type]);
+    expect(conflictOutcomeOf(merge, type)).toBe(ruleFacts[merge].meetings[type]);
   });
 });

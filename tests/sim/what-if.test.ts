@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { describeWorkload } from "../../app/_solo/what-if-words";
 import { must } from "../../lib/kernel/assert";
 import type { SiteId } from "../../lib/protocol/ids";
-import { createSoloDesk } from "../../lib/tools/solo/desk";
+import { createSoloController } from "../../lib/tools/solo/desk";
 import { firstRun } from "../../lib/tools/solo/first-run";
 import { resample } from "../../lib/tools/solo/resample";
 import { type Script, underPreset } from "../../lib/tools/solo/scripts";
@@ -25,11 +25,11 @@ function simulate(scenario: Script, preset: string) {
 test.each(["postgres-async", "etcd-raft"])(
   "%s: the timeline and What if? show the same availability",
   (preset) => {
-    const desk = createSoloDesk(underPreset(firstRun, preset), 3000);
-    desk.perform({ do: "perform", verbs: [{ do: "partition", groups: [[frankfurt]] }] });
-    desk.perform({ do: "go", atMs: 9123 });
-    const { served } = desk.state();
-    expect(served).toEqual(simulate(desk.run().scenario(), preset).served);
+    const controller = createSoloController(underPreset(firstRun, preset), 3000);
+    controller.perform({ do: "perform", verbs: [{ do: "partition", groups: [[frankfurt]] }] });
+    controller.perform({ do: "go", atMs: 9123 });
+    const { served } = controller.state();
+    expect(served).toEqual(simulate(controller.run().scenario(), preset).served);
     expect(served[15]).toBe(1);
     expect(Math.min(...served)).toBeLessThan(0.21);
   },

@@ -6,12 +6,12 @@ import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 
 /** The writes of two partitioned sites, in order. */
-type Meeting = readonly (readonly [site: "mumbai" | "pune", op: WriteOperation])[];
+type PartitionedWrites = readonly (readonly [site: "mumbai" | "pune", op: WriteOperation])[];
 
 /** Runs the writes on plain Yjs documents, one of which is also restored from its encoded state. */
-function inYjs(meeting: Meeting): readonly unknown[] {
+function inYjs(writes: PartitionedWrites): readonly unknown[] {
   const docs = { mumbai: documentOf(1), pune: documentOf(2) };
-  for (const [site, op] of meeting) {
+  for (const [site, op] of writes) {
     const doc = docs[site];
     if (op.f === "put") doc.getMap("keys").set(op.key, op.value);
     if (op.f === "insert") doc.getText(op.key).insert(op.at, op.text);
@@ -34,13 +34,13 @@ function exchange(from: Y.Doc, to: Y.Doc): void {
   Y.applyUpdate(to, Y.encodeStateAsUpdate(from, Y.encodeStateVector(to)));
 }
 
-function inLab(meeting: Meeting): readonly (Json | undefined)[] {
+function inLab(writes: PartitionedWrites): readonly (Json | undefined)[] {
   const plan = planOf({
     ...{ name: "two of Yjs", durationMs: 8000, settleMs: 20_000, sites: ["mumbai", "pune"] },
     cluster: { preset: "yjs" },
     timeline: [
       { atMs: 2000, do: "partition", groups: [["mumbai"], ["pune"]] },
-      ...meeting.map(([site, op], i) => ({ atMs: 3000 + i * 500, do: "op", session: site, site, op })),
+      ...writes.map(([site, op], i) => ({ atMs: 3000 + i * 500, do: "op", session: site, site, op })),
       { atMs: 5000, do: "heal" },
     ],
   } as Parameters<typeof planOf>[0]);

@@ -39,7 +39,7 @@ export function attack(seat: FakeSeat, random: Random, count: number): void {
     if (!seat[plane].connected) continue;
     for (let n = 0; n < count; n += 1) {
       const text = messages[plane][random.below(messages[plane].length)] ?? "";
-      engine.write(`2${planes[plane]},${mutated(text, random)}`);
+      engine.write(`2${planes[plane]},${mutate(text, random)}`);
       // Also send garbage acknowledgements.
       engine.write(`3${planes[plane]},${random.below(50)}[${pieces[random.below(pieces.length)]}]`);
     }
@@ -49,7 +49,7 @@ export function attack(seat: FakeSeat, random: Random, count: number): void {
 }
 
 /** Replaces one value, truncates the message, or returns deeply nested arrays. */
-function mutated(text: string, random: Random): string {
+function mutate(text: string, random: Random): string {
   const values = [...text.matchAll(/(?<=[:,[])(-?\d+|"[^"]*"|null|true|false)(?=[,\]}])/g)].slice(1);
   const value = values[random.below(values.length)];
   const piece = pieces[random.below(pieces.length)] ?? "null";

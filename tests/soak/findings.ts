@@ -1,40 +1,42 @@
-import type { At } from "../server/harness";
-import { type Class, pause, tell } from "./troubles";
+import type { ServerAddress } from "../server/harness";
+import { type Class, pause, tryCommand } from "./troubles";
 
 /** Heap limit for a server with a few classes, however long it runs. */
-const heapMostMb = 150;
+const maxHeapMb = 150;
 
 /** If the test process stalled for longer, its seats missed heartbeats and a failover is legitimate. */
-const ownDelayMostMs = 1_000;
+const maxOwnDelayMs = 1_000;
 
 /** The server's heap size after garbage collection. */
-export async function heapMb(server: At): Promise<number> {
+export async function heapMb(server: ServerAddress): Promise<number> {
   return Math.round(Number(await (await fetch(`${server.origin}/heap`)).text()) / 1e6);
 }
 
 /** Lists invariant violations. `ownDelayMs` is the test process's longest stall. */
 export async function findings(
-  server: At,
+  server: ServerAddress,
   classes: readonly Class[],
   ownDelayMs = 0,
 ): Promise<readonly string[]> {
   const held = await heapMb(server);
   const ofClasses = await Promise.all(classes.map((each) => findingsOf(server, each)));
-  const [quiet] = classes;
+  const [controlClass] = classes;
   return [
     ...ofClasses.flat(),
-    ...(quiet === undefined || ownDelayMs > ownDelayMostMs ? [] : await touched(server, quiet)),
-    ...when(held > heapMostMb, `the server holds ${held} MB`),
+    ...(controlClass === undefined || ownDelayMs > maxOwnDelayMs
+      ? []
+      : await spuriousFailovers(server, controlClass)),
+    ...when(held > maxHeapMb, `the server holds ${held} MB`),
   ];
 }
 
-async function findingsOf(server: At, each: Class): Promise<readonly string[]> {
+async function findingsOf(server: ServerAddress, each: Class): Promise<readonly string[]> {
   const { lab, seats, saved } = each;
   const refusal = await lastRefusal(server, each);
   const trace = await traceOf(server, each);
-  const told = new Set([...trace.matchAll(/"kind":"ok"[^\n]*?"arg":"([^"]+)"/g)].map(([, value]) => value));
-  const missing = [...saved].filter((value) => !told.has(value));
-  const foreign = [...told].filter((value) => !value?.startsWith(lab.code) && value !== afterAll);
+  const traced = new Set([...trace.matchAll(/"kind":"ok"[^\n]*?"arg":"([^"]+)"/g)].map(([, value]) => value));
+  const missing = [...saved].filter((value) => !traced.has(value));
+  const foreign = [...traced].filter((value) => !value?.startsWith(lab.code) && value !== finalValue);
   const ended = new Set(
     [...trace.matchAll(/"kind":"(?:ok|fail|unknown)","id":"([^"]+)"/g)].map(([, id]) => id),
   );
@@ -57,38 +59,40 @@ async function findingsOf(server: At, each: Class): Promise<readonly string[]> {
 }
 
 /** The control class suffers only server faults, so its primary must never change. */
-async function touched(server: At, quiet: Class): Promise<readonly string[]> {
-  const views = (await traceOf(server, quiet)).split("\n").filter((line) => line.includes('"kind":"view"'));
-  const reigns = views.flatMap((line) => {
+async function spuriousFailovers(server: ServerAddress, controlClass: Class): Promise<readonly string[]> {
+  const views = (await traceOf(server, controlClass))
+    .split("\n")
+    .filter((line) => line.includes('"kind":"view"'));
+  const tenures = views.flatMap((line) => {
     const { primary, reason } = JSON.parse(line) as {
       readonly primary: string | null;
       readonly reason: string;
     };
     return primary === null ? [] : [{ primary, reason }];
   });
-  const other = reigns.find(({ primary }) => primary !== reigns[0]?.primary);
+  const other = tenures.find(({ primary }) => primary !== tenures[0]?.primary);
   return other === undefined
     ? []
-    : [`${quiet.lab.code}: nobody touched it, and ${other.primary} came to lead: ${other.reason}`];
+    : [`${controlClass.lab.code}: nobody touched it, and ${other.primary} came to lead: ${other.reason}`];
 }
 
-const afterAll = "after all";
+const finalValue = "after all";
 
 /** Heals the lab and retries a write. Returns null on success, or the last failure. */
-async function lastRefusal(server: At, { lab }: Class): Promise<string | null> {
-  await tell(server, lab, { do: "heal" });
+async function lastRefusal(server: ServerAddress, { lab }: Class): Promise<string | null> {
+  await tryCommand(server, lab, { do: "heal" });
   const endsAt = performance.now() + 15_000;
-  const op = { f: "put", key: "x", value: afterAll };
+  const op = { f: "put", key: "x", value: finalValue };
   let answer: object = {};
   while (performance.now() < endsAt) {
-    answer = await tell(server, lab, { do: "op", session: "bob", site: "route", op });
+    answer = await tryCommand(server, lab, { do: "op", session: "bob", site: "route", op });
     if ("status" in answer && answer.status === "ok") return null;
     await pause(200);
   }
   return JSON.stringify(answer);
 }
 
-async function traceOf({ origin }: At, { lab }: Class): Promise<string> {
+async function traceOf({ origin }: ServerAddress, { lab }: Class): Promise<string> {
   const headers = { Authorization: `Bearer ${lab.key}` };
   return (await fetch(`${origin}/api/labs/${lab.code}/trace`, { headers })).text();
 }

@@ -7,20 +7,20 @@ import { randomStream } from "../../lib/kernel/random";
 import { createLab } from "../server/harness";
 import { type ServerProcess, startProcess } from "../server/process";
 import { findings, heapMb } from "./findings";
-import { sit } from "./seat";
-import { type Class, pause, tell, troubles } from "./troubles";
+import { openWritingSeat } from "./seat";
+import { type Class, pause, soakFaults, tryCommand } from "./troubles";
 
 const seatsPerClass = 3;
 const usage = "npm run soak:server -- [--minutes N] [--classes N] [--seed N] [--trouble NAME]";
 
-function wishes() {
+function parseOptions() {
   const text = { type: "string" } as const;
   const options = { minutes: text, classes: text, seed: text, trouble: text };
   const { values } = parseArgs({ options, allowPositionals: false });
   const [minutes, count, seed] = [values.minutes ?? 5, values.classes ?? 4, values.seed ?? 1].map(Number);
   if (!minutes || !count || seed === undefined || Number.isNaN(seed)) throw new Error(usage);
-  const names = Object.keys(troubles).filter((name) => name === (values.trouble ?? name));
-  if (names.length === 0) throw new Error(`${usage}\nNAME is one of: ${Object.keys(troubles).join(", ")}`);
+  const names = Object.keys(soakFaults).filter((name) => name === (values.trouble ?? name));
+  if (names.length === 0) throw new Error(`${usage}\nNAME is one of: ${Object.keys(soakFaults).join(", ")}`);
   return { minutes, count, seed, names };
 }
 
@@ -42,7 +42,7 @@ async function openServer(dataDir: string) {
 async function openClass(server: ServerProcess, title: string): Promise<Class> {
   const lab = await createLab(server, { title });
   const seats = [];
-  for (let n = 0; n < seatsPerClass; n += 1) seats.push(await sit(server, lab.code));
+  for (let n = 0; n < seatsPerClass; n += 1) seats.push(await openWritingSeat(server, lab.code));
   return { lab, seats, saved: new Set() };
 }
 
@@ -55,14 +55,14 @@ async function write(
   for (let n = 1; !isOver(); n += 1) {
     const value = `${lab.code}-${n}`;
     const op = { f: "put", key: `k${n % 20}`, value };
-    const { status } = await tell(server(), lab, { do: "op", session: "alice", site: "route", op });
+    const { status } = await tryCommand(server(), lab, { do: "op", session: "alice", site: "route", op });
     if (status === "ok") saved.add(value);
     await pause(50);
   }
 }
 
 async function main(): Promise<number> {
-  const { minutes, count, seed, names } = wishes();
+  const { minutes, count, seed, names } = parseOptions();
   const dataDir = mkdtempSync(join(tmpdir(), "faultline-soak-"));
   const { now, restart } = await openServer(dataDir);
   const random = randomStream(seed, "soak");
@@ -77,7 +77,7 @@ async function main(): Promise<number> {
   while (performance.now() < endsAt) {
     await pause(3_000);
     const trouble = names[random.below(names.length)] ?? "kill";
-    await troubles[trouble]?.({ random, others: classes.slice(1), server: now, restart });
+    await soakFaults[trouble]?.({ random, others: classes.slice(1), server: now, restart });
     const saved = classes.map((each) => each.saved.size);
     const ownDelayMs = Math.round(ownDelay.max / 1e6);
     process.stdout.write(`${JSON.stringify({ trouble, heapMb: await heapMb(now()), ownDelayMs, saved })}\n`);
@@ -90,8 +90,8 @@ async function main(): Promise<number> {
   for (const { seats } of classes) for (const seat of seats) seat.close();
   await now().kill();
   if (wrong.length === 0) rmSync(dataDir, { recursive: true });
-  const words = wrong.length === 0 ? ["nothing is wrong"] : [...wrong, `its data is left in ${dataDir}`];
-  process.stdout.write(`${words.join("\n")}\n`);
+  const lines = wrong.length === 0 ? ["nothing is wrong"] : [...wrong, `its data is left in ${dataDir}`];
+  process.stdout.write(`${lines.join("\n")}\n`);
   return wrong.length === 0 ? 0 : 1;
 }
 

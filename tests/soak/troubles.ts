@@ -1,8 +1,8 @@
 import type { Random } from "../../lib/kernel/random";
-import { type At, type Created, command } from "../server/harness";
+import { type Created, command, type ServerAddress } from "../server/harness";
 import type { ServerProcess } from "../server/process";
 import { attack } from "./attacks";
-import { sit, type WritingSeat } from "./seat";
+import { openWritingSeat, type WritingSeat } from "./seat";
 
 /** A lab under load. `saved` holds the values of its acknowledged writes. */
 export type Class = {
@@ -23,14 +23,18 @@ export type Round = {
 export const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Sends a command. Returns `{}` if the server is down, which is expected here. */
-export function tell(server: At, lab: Created, body: object): Promise<Record<string, unknown>> {
+export function tryCommand(
+  server: ServerAddress,
+  lab: Created,
+  body: object,
+): Promise<Record<string, unknown>> {
   return command(server, lab, body).then(
     ({ body: answer }) => answer,
     () => ({}),
   );
 }
 
-export const troubles: Readonly<Record<string, (round: Round) => Promise<void>>> = {
+export const soakFaults: Readonly<Record<string, (round: Round) => Promise<void>>> = {
   kill: ({ restart }) => restart(),
   async "full disk"({ restart }) {
     await restart(80);
@@ -61,11 +65,12 @@ export const troubles: Readonly<Record<string, (round: Round) => Promise<void>>>
       await pause(50);
     }
     for (const { lab, seats } of others.slice(0, 1))
-      for (const [index, seat] of seats.entries()) seats[index] = await sit(server(), lab.code, seat);
+      for (const [index, seat] of seats.entries())
+        seats[index] = await openWritingSeat(server(), lab.code, seat);
   },
   async "break and heal"({ server, others }) {
-    for (const { lab } of others) await tell(server(), lab, { do: "isolate", site: "mumbai" });
+    for (const { lab } of others) await tryCommand(server(), lab, { do: "isolate", site: "mumbai" });
     await pause(4_000);
-    for (const { lab } of others) await tell(server(), lab, { do: "heal" });
+    for (const { lab } of others) await tryCommand(server(), lab, { do: "heal" });
   },
 };

@@ -1,28 +1,28 @@
 import {
-  type Accident,
-  accidents,
   cities,
   type Expectation,
-  type Kind,
-  type Likely,
+  type Likelihood,
   type Range,
+  type StandardFault,
+  type SystemFamily,
+  standardFaults,
 } from "@/lib/scenario/expected/expected";
-import { unnoticed } from "@/lib/scenario/measured/course";
+import { negligibleOutage } from "@/lib/scenario/measured/course";
 import {
-  type Course,
-  inLabOf,
+  type ConformanceOutcome,
+  expectedLabOutcome,
   type MeasuredFault,
   type MeasuredRun,
   type MeasuredSystem,
 } from "@/lib/scenario/measured/measured";
-import type { DocumentedFault, DocumentedRun, Told } from "@/lib/scenario/presets/documented";
+import type { DocumentedFault, DocumentedRun, LastWriteOutcome } from "@/lib/scenario/presets/documented";
 import { blocks, code, escapeMarkdown, small, sourceList, table } from "./markdown";
 
 const joinSentences = (parts: readonly string[]) => parts.filter((text) => text !== "").join(" ");
 
 /** The expected result of each standard fault. Simulation tests check the model against the same data. */
-export function expectedSection(expects: Kind["expects"]): string {
-  const rows = accidents.map((fault) => [
+export function expectedSection(expects: SystemFamily["expects"]): string {
+  const rows = standardFaults.map((fault) => [
     faultLabels[fault],
     describeExpectation(expects[fault]),
     escapeMarkdown(expects[fault].why),
@@ -36,7 +36,7 @@ export function expectedSection(expects: Kind["expects"]): string {
   ]);
 }
 
-const faultLabels: Readonly<Record<Accident, string>> = {
+const faultLabels: Readonly<Record<StandardFault, string>> = {
   calm: "None",
   crash: "The first site crashes",
   "cut off": "The first city is isolated",
@@ -60,7 +60,7 @@ function formatRange([min, max]: Range): string {
   return min === max ? `${max}` : `${min} to ${max}`;
 }
 
-function byLikelihood(likelihood: Likely, certain: string, perhaps: string): string {
+function byLikelihood(likelihood: Likelihood, certain: string, perhaps: string): string {
   return { yes: certain, perhaps, no: "" }[likelihood];
 }
 
@@ -85,7 +85,7 @@ const documentedFaultLabels: Readonly<Record<DocumentedFault, string>> = {
   alone: "All other sites crash",
 };
 
-const writeOutcomes: Readonly<Record<Told, string>> = {
+const writeOutcomes: Readonly<Record<LastWriteOutcome, string>> = {
   saved: "succeed",
   refused: "are rejected",
   "no answer": "time out",
@@ -135,7 +135,7 @@ const readDescriptions: Readonly<Record<"found" | "missed", string>> = {
   missed: "A read on another site immediately after an acknowledged write was stale.",
 };
 
-function describeRealRun(real: Course): string {
+function describeRealRun(real: ConformanceOutcome): string {
   const { writer, lost, told, after } = describeRunFields(real);
   return joinSentences([writer, lost, told, after]);
 }
@@ -143,9 +143,9 @@ function describeRealRun(real: Course): string {
 /** Lists likelihood the model differs from the measurement, and why. */
 function measuredInLab(run: MeasuredRun): string {
   const { differs = {} } = run;
-  const names = Object.keys(differs) as (keyof Course)[];
+  const names = Object.keys(differs) as (keyof ConformanceOutcome)[];
   if (names.length === 0) return "Same behaviour.";
-  const text = describeRunFields(inLabOf(run));
+  const text = describeRunFields(expectedLabOutcome(run));
   const reasons = names.map((name) => escapeMarkdown(differs[name]?.why ?? ""));
   return [...new Set([...names.map((name) => text[name]), ...reasons])].join(" ");
 }
@@ -161,10 +161,10 @@ function describeRunFields({
   told,
   after,
   read,
-}: Course): Readonly<Record<keyof Course, string>> {
+}: ConformanceOutcome): Readonly<Record<keyof ConformanceOutcome, string>> {
   const serving = {
     first:
-      (wait ?? 0) <= unnoticed
+      (wait ?? 0) <= negligibleOutage
         ? "The primary keeps accepting writes."
         : `The same primary accepts writes again after ${formatTimeouts(wait ?? 0)}.`,
     successor: `A new primary accepts writes after ${formatTimeouts(wait ?? 0)}.`,

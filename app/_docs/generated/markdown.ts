@@ -1,4 +1,4 @@
-import { type Source, sourceWords } from "@/lib/scenario/presets/source";
+import { formatSource, type Source } from "@/lib/scenario/presets/source";
 
 export function escapeMarkdown(text: string): string {
   return text.replaceAll(/[\\`*<[\]|~]|(?<!\w)_|_(?!\w)/g, "\\$&");
@@ -33,4 +33,4 @@ const collapsible = (title: string, inner: string) =>
 
 /** A collapsed list of citations, without duplicates. */
 export const sourceList = (sources: readonly Source[]) =>
-  collapsible("Sources", list([...new Set(sources.map((source) => escapeMarkdown(sourceWords(source))))]));
+  collapsible("Sources", list([...new Set(sources.map((source) => escapeMarkdown(formatSource(source))))]));

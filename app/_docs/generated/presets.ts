@@ -2,11 +2,11 @@ import { type ErrorCode, errorCodes } from "@/lib/protocol/error-code";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { driverOf } from "@/lib/scenario/drivers";
 import { expectedOf } from "@/lib/scenario/expected/all";
-import type { Accident, Likely } from "@/lib/scenario/expected/expected";
+import type { Likelihood, StandardFault } from "@/lib/scenario/expected/expected";
 import { measuredOf } from "@/lib/scenario/measured/all";
 import type { ClientSide, Driver, Preset } from "@/lib/scenario/presets/preset";
 import type { Setting, SettingValue } from "@/lib/scenario/presets/settings";
-import { type Voice, voiceOf } from "@/lib/scenario/presets/voices";
+import { type VendorErrors, vendorErrorsOf } from "@/lib/scenario/presets/voices";
 import { settingsOf } from "@/lib/scenario/system-of";
 import { groupsBy, questions, whoWrites } from "../../_presets/questions";
 import { documentedSection, expectedSection, measuredSection } from "./fault-behaviour";
@@ -28,7 +28,7 @@ export function comparisonTable(): string {
 export function presetPage(preset: Preset): string {
   const { name, title, paragraph, sites, clients, realParameters, leavesOut, sources, documented } = preset;
   const measured = measuredOf(name);
-  const vendorErrors = voiceOf(name);
+  const vendorErrors = vendorErrorsOf(name);
   const expects = expectedOf(name);
   const parameters = realParameters.map((parameter) => [
     code(parameter.name),
@@ -64,16 +64,16 @@ function settingSection({ name, values, sources }: Setting): string {
   return blocks([`### ${code(name)}`, table(["Value", "Meaning", "Trade-off"], rows), sourceList(sources)]);
 }
 
-const faultConditions: Readonly<Partial<Record<Accident, string>>> = {
+const faultConditions: Readonly<Partial<Record<StandardFault, string>>> = {
   calm: "even without a fault",
   crash: "when the primary crashes",
   "cut off": "when the primary is isolated",
 };
 
 function describeTradeOff({ lost = {}, stale = {} }: SettingValue): string {
-  const when = (of: Readonly<Partial<Record<Accident, Likely>>>) =>
+  const when = (of: Readonly<Partial<Record<StandardFault, Likelihood>>>) =>
     Object.entries(of).flatMap(([fault, likely]) =>
-      likely === "no" ? [] : [faultConditions[fault as Accident] ?? fault],
+      likely === "no" ? [] : [faultConditions[fault as StandardFault] ?? fault],
     );
   const [losses, staleReads] = [when(lost), when(stale)];
   if (losses.length > 0) return `acknowledged writes are lost ${losses.join(", and ")}`;
@@ -98,7 +98,7 @@ function describeRetries({ attemptMs, attempts, fall, backAfterMs, needsCaughtUp
 }
 
 /** Maps the lab's errors to the real system's messages. */
-function errorSection({ speaker, errors }: Voice): string {
+function errorSection({ speaker, errors }: VendorErrors): string {
   const rows = Object.entries(errors).map(([name, message]) => [
     escapeMarkdown(errorCodes[name as ErrorCode]),
     code(message),

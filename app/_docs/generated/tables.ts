@@ -4,8 +4,8 @@ import type { Cluster } from "@/lib/protocol/cluster";
 import { errorCodes } from "@/lib/protocol/error-code";
 import { settingTexts } from "@/lib/protocol/settings";
 import type { DataType } from "@/lib/protocol/site/replicated-op";
-import { capital } from "@/lib/protocol/words";
-import { stateWords } from "../../_site/site-state";
+import { capitalise } from "@/lib/protocol/words";
+import { stateLegend } from "../../_site/site-state";
 import { glossaryTables } from "./glossary";
 import { code, escapeMarkdown, escapeOutsideCode, list, table } from "./markdown";
 import { comparisonTable } from "./presets";
@@ -17,7 +17,7 @@ const types = Object.keys(ruleFacts.crdt.meetings) as DataType[];
 /** The outcome of a conflict for each data type and merge rule. Silent data loss is in bold. */
 const conflictTable = () =>
   table(
-    ["Rule", ...types.map(capital)],
+    ["Rule", ...types.map(capitalise)],
     rules.map((rule) => [
       escapeMarkdown(ruleFacts[rule].name),
       ...types.map((type) => {
@@ -56,7 +56,8 @@ const tables = {
         ]),
       ),
     ),
-  shapes: () => list(Object.entries(stateWords).map(([state, label]) => `![](shapes/${state}.svg) ${label}`)),
+  shapes: () =>
+    list(Object.entries(stateLegend).map(([state, label]) => `![](shapes/${state}.svg) ${label}`)),
   conflicts: conflictTable,
   "merge rules": () =>
     table(

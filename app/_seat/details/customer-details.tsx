@@ -1,8 +1,8 @@
 "use client";
-import type { CustomerSeat } from "@/lib/session/view-model";
+import type { ClientSeat } from "@/lib/session/view-model";
 import { OperationLog } from "../../_keys/operation-log";
 import type { NameOf } from "../../_site/names";
-import { ClusterLine, DetailsHead, DetailsTitle, detailsPage, InItsWords } from "./details-frame";
+import { ClusterLine, DetailsHead, DetailsTitle, detailsPageClass, VendorError } from "./details-frame";
 
 /** Details for a client-only seat. It stores no data, so this is mainly its operation log. */
 export function CustomerDetails({
@@ -10,18 +10,18 @@ export function CustomerDetails({
   nameOf,
   onClose,
 }: {
-  readonly view: CustomerSeat;
+  readonly view: ClientSeat;
   readonly nameOf: NameOf;
   readonly onClose: () => void;
 }) {
   const { city, servedBy, podPicture, ops } = view;
   return (
-    <main className={detailsPage}>
+    <main className={detailsPageClass}>
       <DetailsHead city={city} mark="customer" onClose={onClose} />
       <DetailsTitle>
         {servedBy === null ? "Client, stores no data" : `Client of ${nameOf(servedBy)}, stores no data`}
       </DetailsTitle>
-      <InItsWords view={view} />
+      <VendorError view={view} />
       <div className="mt-6 space-y-4 wide:max-w-[35rem]">
         <OperationLog ops={ops} nameOf={nameOf} />
         {podPicture !== null && <ClusterLine pod={podPicture} />}

@@ -1,13 +1,13 @@
 "use client";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { SeatPod } from "@/lib/protocol/lab/seat-picture";
-import { voiceOf } from "@/lib/scenario/presets/voices";
+import { vendorErrorsOf } from "@/lib/scenario/presets/voices";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { LazyTerms } from "../../_glossary/lazy-terms";
-import { later } from "../../_kit/later";
+import { lazyComponent } from "../../_kit/later";
 import { presetDocsAt } from "../../_kit/pages";
 import type { SiteState } from "../../_site/site-state";
-import { Me } from "../me";
+import { CityHeader } from "../me";
 
 /** The city's name and a Close button. */
 export function DetailsHead({
@@ -21,7 +21,7 @@ export function DetailsHead({
 }) {
   return (
     <header className="flex items-center gap-2.5">
-      <Me city={city} mark={mark} />
+      <CityHeader city={city} mark={mark} />
       <button
         type="button"
         // biome-ignore lint/a11y/noAutofocus: focus must move into the page that has just opened.
@@ -44,18 +44,18 @@ export function DetailsTitle({ children }: { readonly children: string }) {
   );
 }
 
-export const detailsPage = "mx-auto max-w-[100rem] px-6 pt-5 pb-16 wide:px-10 wide:pt-6";
+export const detailsPageClass = "mx-auto max-w-[100rem] px-6 pt-5 pb-16 wide:px-10 wide:pt-6";
 
 /** If the latest write did not succeed, shows the error that the real system behind the preset would have returned. */
-export function InItsWords({ view: { ops, podPicture } }: { readonly view: RunningSeat }) {
+export function VendorError({ view: { ops, podPicture } }: { readonly view: RunningSeat }) {
   const outcome = ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome ?? null;
-  const voice = voiceOf(podPicture?.preset ?? null);
-  if (outcome === null || outcome.status === "ok" || voice === undefined) return null;
-  const error = voice.errors[outcome.error];
+  const vendor = vendorErrorsOf(podPicture?.preset ?? null);
+  if (outcome === null || outcome.status === "ok" || vendor === undefined) return null;
+  const error = vendor.errors[outcome.error];
   if (error === undefined) return null;
   return (
     <p className="mt-2 text-label text-pretty text-muted wide:text-words">
-      For your last write, {voice.speaker} would report:{" "}
+      For your last write, {vendor.speaker} would report:{" "}
       <span translate="no" className="font-medium text-text">
         {error}
       </span>
@@ -64,14 +64,14 @@ export function InItsWords({ view: { ops, podPicture } }: { readonly view: Runni
 }
 
 /** Every seat preloads Details, so the catalogue of presets is left until somebody opens them. */
-const PresetName = later(async () => (await import("./preset-name")).PresetName, "see the docs");
+const PresetName = lazyComponent(async () => (await import("./preset-name")).PresetName, "see the docs");
 
 /** Names the preset that this pod models and links to its documentation. */
 export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
   return (
     <p className="py-4 text-words wide:py-0">
       {pod.preset === null ? (
-        <LazyTerms text={`This cluster uses custom settings: ${settingWords(pod)}.`} />
+        <LazyTerms text={`This cluster uses custom settings: ${describeSettings(pod)}.`} />
       ) : (
         <>
           This cluster models{" "}
@@ -91,7 +91,7 @@ export function ClusterLine({ pod }: { readonly pod: SeatPod }) {
   );
 }
 
-function settingWords({ view: { cluster } }: SeatPod): string {
+function describeSettings({ view: { cluster } }: SeatPod): string {
   if (cluster.mode !== "active-active") return cluster.mode;
   return `${cluster.mode}, merge rule "${ruleFacts[cluster.merge].name}"`;
 }

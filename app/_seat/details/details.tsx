@@ -12,15 +12,15 @@ import { operationText } from "../../_kit/format";
 import { Notice } from "../../_kit/notice";
 import { useSettled } from "../../_kit/use-settled";
 import { ConflictsCard } from "../../_merge/conflicts-card";
-import { inWords } from "../../_site/in-words";
+import { humaniseIds } from "../../_site/in-words";
 import { type NameOf, primaryTerm } from "../../_site/names";
 import { siteStateIn, siteStateOf } from "../../_site/site-state";
-import { DetailsHead, DetailsTitle, detailsPage, InItsWords } from "./details-frame";
+import { DetailsHead, DetailsTitle, detailsPageClass, VendorError } from "./details-frame";
 import { Dial } from "./dial";
-import { Further } from "./further";
+import { AdvancedSections } from "./further";
 import { KeysTable } from "./keys-table";
 import { RulesTable } from "./rules-table";
-import { Tape } from "./tape";
+import { LogTail } from "./tape";
 
 /** A student's technical view of their site: link latencies, log, keys, conflicts and crash controls. */
 export function Details({
@@ -41,21 +41,21 @@ export function Details({
   const cluster = engine.view?.cluster;
   const isDown = view.state === "crashed";
   const hasLog = cluster?.mode !== "active-active" && cluster?.mode !== "quorum";
-  const mine = view.podPicture?.sites.find(({ id }) => id === view.site);
-  const shown = { id: view.site, role: engine.role, status: mine?.status ?? "alive" } as const;
+  const ownSite = view.podPicture?.sites.find(({ id }) => id === view.site);
+  const shown = { id: view.site, role: engine.role, status: ownSite?.status ?? "alive" } as const;
   const mark = isDown ? "dead" : engine.view === null ? siteStateOf(shown) : siteStateIn(shown, engine.view);
   return (
-    <main className={detailsPage}>
+    <main className={detailsPageClass}>
       <DetailsHead city={view.city} mark={mark} onClose={onClose} />
       <div className="grid gap-x-12 gap-y-3 wide:grid-cols-[minmax(0,1fr)_35rem]">
         <div className="min-w-0">
-          <DetailsTitle>{doingOf(view, nameOf)}</DetailsTitle>
-          <InItsWords view={view} />
+          <DetailsTitle>{describeRole(view, nameOf)}</DetailsTitle>
+          <VendorError view={view} />
           <Notices seat={view} onRejoin={seat.rejoin} />
           <Dial view={view} mark={mark} nameOf={nameOf} />
         </div>
         <div className="min-w-0 space-y-4 wide:space-y-6 wide:pt-6">
-          {hasLog && <Tape engine={engine} clockErrMs={view.clock.errMs} nameOf={nameOf} />}
+          {hasLog && <LogTail engine={engine} clockErrMs={view.clock.errMs} nameOf={nameOf} />}
           <KeysTable keys={engine.keys} nameOf={nameOf} />
           {cluster?.mode === "active-active" && cluster.merge !== "certify" && (
             <RulesTable {...{ engine, asked, nameOf }} />
@@ -64,10 +64,10 @@ export function Details({
             <ConflictsCard engine={engine} cluster={cluster} run={seat.run} nameOf={nameOf} />
           )}
           <CrashRow seat={seat} isDown={isDown} />
-          <Discarded seat={seat} view={view} nameOf={nameOf} />
+          <DiscardedWrites seat={seat} view={view} nameOf={nameOf} />
         </div>
       </div>
-      <Further seat={seat} view={view} nameOf={nameOf} />
+      <AdvancedSections seat={seat} view={view} nameOf={nameOf} />
     </main>
   );
 }
@@ -79,7 +79,7 @@ function mayConflict(cluster: Cluster): cluster is Cluster & { readonly merge: M
 }
 
 /** This city's role in its cluster, as a heading. */
-function doingOf({ engine, state, podPicture }: SiteSeat, nameOf: NameOf): string {
+function describeRole({ engine, state, podPicture }: SiteSeat, nameOf: NameOf): string {
   if (state === "crashed") return "Down";
   if (state === "paused") return "Paused";
   if (engine.diverged !== null) return "Diverged from the cluster";
@@ -143,10 +143,10 @@ function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoi
 /** Lets a diverged site discard its extra writes and rejoin. The console offers the same action. */
 function Rejoin({ onRejoin }: { readonly onRejoin: Seat["rejoin"] }) {
   const [busy, setBusy] = useState(false);
-  const [refused, setRefused] = useState<string | null>(null);
+  const [error, setError] = useState<string | null>(null);
   async function rejoin(): Promise<void> {
     setBusy(true);
-    setRefused(await onRejoin());
+    setError(await onRejoin());
     setBusy(false);
   }
   return (
@@ -157,7 +157,7 @@ function Rejoin({ onRejoin }: { readonly onRejoin: Seat["rejoin"] }) {
           Discard writes and rejoin
         </Button>
       </span>
-      {refused !== null && <span className="mt-1 block">Could not rejoin: {refused}</span>}
+      {error !== null && <span className="mt-1 block">Could not rejoin: {error}</span>}
     </>
   );
 }
@@ -168,7 +168,7 @@ const disks = [
 ] as const;
 
 /** On a phone, pins the button to the bottom of the screen and fades out the content behind it. */
-const foot =
+const stickyFooterClass =
   "sticky bottom-0 bg-linear-to-t from-canvas from-80% to-transparent pt-6 pb-3 wide:static wide:min-w-0 wide:grow wide:py-0";
 
 /** Crashes and restarts the site without closing the tab, which is awkward on a phone. */
@@ -180,7 +180,7 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
     "flex min-h-14.5 w-full items-center justify-center gap-2.5 rounded-3xl bg-text px-5 text-lead font-[650] tracking-[-0.02em] text-canvas disabled:opacity-45";
   if (isDown) {
     return (
-      <div className={foot}>
+      <div className={stickyFooterClass}>
         <button type="button" className={button} disabled={!settled} onClick={() => void seat.restart()}>
           <RotateCcw aria-hidden="true" className="size-5.5" />
           Restart my city
@@ -200,7 +200,7 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
           onChange={setDisk}
         />
       </div>
-      <div className={foot}>
+      <div className={stickyFooterClass}>
         <button type="button" className={button} disabled={!settled} onClick={() => void seat.crash(disk)}>
           <Power aria-hidden="true" className="size-5.5" />
           Crash my city
@@ -211,7 +211,7 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
 }
 
 /** Lists this site's writes that did not survive a failover. */
-function Discarded({
+function DiscardedWrites({
   seat,
   view,
   nameOf,
@@ -220,7 +220,7 @@ function Discarded({
   readonly view: SiteSeat;
   readonly nameOf: NameOf;
 }) {
-  const writes = withTold(view);
+  const writes = discardedWritesOf(view);
   if (writes.length === 0) return null;
   const isOne = writes.length === 1;
   const acknowledged = writes.filter((write) => write.acknowledged).length;
@@ -245,9 +245,9 @@ function Discarded({
               {operationText(write.op)}
             </p>
             <p className="text-caption text-muted">
-              {inWords(write.opId, nameOf)}, position {write.position.epoch}:{write.position.lsn},{" "}
+              {humaniseIds(write.opId, nameOf)}, position {write.position.epoch}:{write.position.lsn},{" "}
               {write.acknowledged ? "acknowledged" : "no acknowledgement recorded"}.{" "}
-              {inWords(write.why, nameOf)}
+              {humaniseIds(write.why, nameOf)}
             </p>
           </li>
         ))}
@@ -267,7 +267,9 @@ function Discarded({
 }
 
 /** A crash erases the engine's record of acknowledgements, so restore it from this tab's operation log. */
-function withTold({ engine, ops }: SiteSeat): SiteSeat["engine"]["discarded"] {
-  const told = new Set(ops.filter(({ outcome }) => outcome?.status === "ok").map(({ id }) => id));
-  return engine.discarded.map((write) => (told.has(write.opId) ? { ...write, acknowledged: true } : write));
+function discardedWritesOf({ engine, ops }: SiteSeat): SiteSeat["engine"]["discarded"] {
+  const acknowledgedIds = new Set(ops.filter(({ outcome }) => outcome?.status === "ok").map(({ id }) => id));
+  return engine.discarded.map((write) =>
+    acknowledgedIds.has(write.opId) ? { ...write, acknowledged: true } : write,
+  );
 }

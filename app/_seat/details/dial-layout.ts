@@ -4,7 +4,7 @@ import type { LinkInfo } from "@/lib/net/link";
 type GlobePoint = { readonly lat: number; readonly lon: number };
 type Peer = GlobePoint & { readonly link: LinkInfo; readonly name: string; readonly leads: boolean };
 export type DialPoint = Peer &
-  NamePlace & {
+  LabelPosition & {
     readonly x: number;
     readonly y: number;
     /** Follows the name: the round-trip time in ms, or the link's status if it is not up. */
@@ -17,7 +17,7 @@ type Dial = {
   readonly left: number;
 };
 
-type DialRoom = {
+type DialOptions = {
   /** Radius of the outermost ring. */
   readonly radius: number;
   /** Half the available width; labels should stay within it. */
@@ -28,24 +28,24 @@ type DialRoom = {
   readonly most: number;
 };
 
-const turns = 80;
+const spreadIterations = 80;
 
 /**
  * Lays out a polar chart of a site's peers: distance is round-trip time, angle is geographic bearing. The primary and
  * unreachable peers take priority, then the nearest.
  */
-export function dialOf(me: GlobePoint, peers: readonly Peer[], room: DialRoom): Dial {
+export function layOutDial(me: GlobePoint, peers: readonly Peer[], room: DialOptions): Dial {
   const { radius } = room;
   const ranked = [...peers].sort((a, b) => rankOf(a) - rankOf(b));
   const shown = ranked.slice(0, room.most);
   const rings = ringsFor(Math.max(1, ...shown.map(({ link }) => link.rttMs ?? 0)), radius);
   const outer = rings.at(-1)?.ms ?? 1;
   const inner = radius * 0.28;
-  const angles = spread(shown.map((peer) => directionOf(me, peer)));
+  const angles = spreadAngles(shown.map((peer) => directionOf(me, peer)));
   const ends = shown.map((peer, i) => {
     const angle = angles[i] ?? 0;
-    const far = peer.link.status === "up" ? inSteps((peer.link.rttMs ?? outer) / outer) : 1;
-    const length = inner + (radius - inner) * Math.min(1, far);
+    const fraction = peer.link.status === "up" ? quantise((peer.link.rttMs ?? outer) / outer) : 1;
+    const length = inner + (radius - inner) * Math.min(1, fraction);
     const note = noteOf(peer.link);
     return {
       ...{ ...peer, note, label: `${peer.name} ${note}` },
@@ -54,14 +54,14 @@ export function dialOf(me: GlobePoint, peers: readonly Peer[], room: DialRoom): 
   });
   const shownRings = rings.map(({ ms }) => ({ ms, radius: inner + (radius - inner) * (ms / outer) }));
   return {
-    points: placeNames(ends, { ...room, marks: shownRings.map((ring) => ring.radius) }),
+    points: placeLabels(ends, { ...room, marks: shownRings.map((ring) => ring.radius) }),
     rings: shownRings,
     left: peers.length - shown.length,
   };
 }
 
 /** Stops labels from jittering as the round-trip time fluctuates. */
-function inSteps(share: number): number {
+function quantise(share: number): number {
   return Math.round(share * 15) / 15;
 }
 
@@ -89,10 +89,10 @@ function directionOf(from: GlobePoint, to: GlobePoint): number {
 }
 
 /** Nudges angles apart just enough for their lines to be distinguishable. */
-function spread(wanted: readonly number[]): readonly number[] {
+function spreadAngles(wanted: readonly number[]): readonly number[] {
   const gap = Math.min(0.5, (Math.PI * 1.9) / Math.max(1, wanted.length));
   const order = wanted.map((angle, i) => ({ angle, i })).sort((a, b) => a.angle - b.angle);
-  for (let turn = 0; turn < turns && order.length > 1; turn += 1) {
+  for (let iteration = 0; iteration < spreadIterations && order.length > 1; iteration += 1) {
     for (const [n, here] of order.entries()) {
       const next = order[(n + 1) % order.length] ?? here;
       const between = next.angle - here.angle + (n === order.length - 1 ? Math.PI * 2 : 0);
@@ -107,14 +107,14 @@ function spread(wanted: readonly number[]): readonly number[] {
 }
 
 /** A label's text anchor and vertical centre. */
-type NamePlace = {
+type LabelPosition = {
   readonly labelX: number;
   readonly labelY: number;
   readonly anchor: "start" | "middle" | "end";
 };
-type End = { readonly x: number; readonly y: number; readonly label: string; readonly leads: boolean };
+type Endpoint = { readonly x: number; readonly y: number; readonly label: string; readonly leads: boolean };
 type Box = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
-type Room = {
+type LabelArea = {
   readonly half: number;
   readonly text: number;
   /** The y coordinates of the ring labels, below the centre. */
@@ -123,24 +123,27 @@ type Room = {
 
 const rounds = 3;
 /** Penalties for a label position: for what it overlaps, for pointing inwards, and per pixel away from its dot. */
-const price = { name: 500, edge: 200, dot: 120, mark: 60, line: 40, inwards: 12, away: 0.8 };
+const penalty = { name: 500, edge: 200, dot: 120, mark: 60, line: 40, inwards: 12, away: 0.8 };
 
 /** Gives each label the lowest-cost position around its dot, over several rounds. The primary's label goes first. */
-function placeNames<E extends End>(ends: readonly E[], room: Room): readonly (E & NamePlace)[] {
+function placeLabels<E extends Endpoint>(
+  ends: readonly E[],
+  room: LabelArea,
+): readonly (E & LabelPosition)[] {
   const order = [...ends.keys()].sort((a, b) => Number(ends[b]?.leads) - Number(ends[a]?.leads));
   const boxes: (Box | null)[] = ends.map(() => null);
-  const places: (NamePlace | null)[] = ends.map(() => null);
+  const places: (LabelPosition | null)[] = ends.map(() => null);
   for (let round = 0; round < rounds; round += 1) {
     for (const i of order) {
       const end = ends[i];
       if (end === undefined) continue;
       const names = boxes.flatMap((box, n) => (box === null || n === i ? [] : [box]));
-      let least = Number.POSITIVE_INFINITY;
-      for (const place of placesFor(end, room.text)) {
+      let minCost = Number.POSITIVE_INFINITY;
+      for (const place of candidatePositions(end, room.text)) {
         const box = boxOf(end.label, place, room.text);
         const cost = costOf(box, end, place, { ends, names, room });
-        if (cost >= least) continue;
-        least = cost;
+        if (cost >= minCost) continue;
+        minCost = cost;
         [boxes[i], places[i]] = [box, place];
       }
     }
@@ -152,54 +155,56 @@ function placeNames<E extends End>(ends: readonly E[], room: Room): readonly (E 
 }
 
 /** Estimates a label's bounding box, with a little padding. */
-export function boxOf(label: string, { labelX, labelY, anchor }: NamePlace, text: number): Box {
+export function boxOf(label: string, { labelX, labelY, anchor }: LabelPosition, text: number): Box {
   const width = label.length * text * 0.52;
   const left = labelX - { start: 0, middle: width / 2, end: width }[anchor];
   return { left, right: left + width, top: labelY - text * 0.6, bottom: labelY + text * 0.6 };
 }
 
-function placesFor({ x, y, leads }: End, text: number): readonly NamePlace[] {
+function candidatePositions({ x, y, leads }: Endpoint, text: number): readonly LabelPosition[] {
   const beside = leads ? 22 : 13;
   const over = text * 0.7 + (leads ? 18 : 9);
   const steps = [0, -0.5, 0.5, -1, 1, -1.5, 1.5].map((n) => n * text);
   return [
-    ...steps.flatMap((dy): NamePlace[] => [
+    ...steps.flatMap((dy): LabelPosition[] => [
       { labelX: x + beside, labelY: y + dy, anchor: "start" },
       { labelX: x - beside, labelY: y + dy, anchor: "end" },
     ]),
     ...[-over, over].flatMap((dy) =>
-      [0, -2, 2, -4, 4].map((n): NamePlace => ({ labelX: x + n * text, labelY: y + dy, anchor: "middle" })),
+      [0, -2, 2, -4, 4].map(
+        (n): LabelPosition => ({ labelX: x + n * text, labelY: y + dy, anchor: "middle" }),
+      ),
     ),
   ];
 }
 
 function costOf(
   box: Box,
-  { x, y }: End,
-  { labelX, labelY, anchor }: NamePlace,
-  others: { readonly ends: readonly End[]; readonly names: readonly Box[]; readonly room: Room },
+  { x, y }: Endpoint,
+  { labelX, labelY, anchor }: LabelPosition,
+  others: { readonly ends: readonly Endpoint[]; readonly names: readonly Box[]; readonly room: LabelArea },
 ): number {
   const { half, marks, text } = others.room;
-  const beyond = Math.max(0, box.right - half) + Math.max(0, -half - box.left);
+  const overflow = Math.max(0, box.right - half) + Math.max(0, -half - box.left);
   const isInwards = anchor !== "middle" && (anchor === "start") === x < 0;
   const touched = others.names.filter((name) => isTouching(box, name)).length;
-  const dots = others.ends.filter((end) => isTouching(box, around(end))).length;
+  const dots = others.ends.filter((end) => isTouching(box, dotBox(end))).length;
   const lines = others.ends.filter((end) => isCrossed(box, end)).length;
   const covered = marks.filter((labelY) =>
     isTouching(box, boxOf("0000", { labelX: 0, labelY, anchor: "middle" }, text)),
   ).length;
   return (
-    price.name * touched +
-    price.mark * covered +
-    price.edge * beyond +
-    price.dot * dots +
-    price.line * lines +
-    price.inwards * Number(isInwards) +
-    price.away * Math.hypot(labelX - x, labelY - y)
+    penalty.name * touched +
+    penalty.mark * covered +
+    penalty.edge * overflow +
+    penalty.dot * dots +
+    penalty.line * lines +
+    penalty.inwards * Number(isInwards) +
+    penalty.away * Math.hypot(labelX - x, labelY - y)
   );
 }
 
-function around({ x, y, leads }: End): Box {
+function dotBox({ x, y, leads }: Endpoint): Box {
   const radius = leads ? 15 : 6;
   return { left: x - radius, right: x + radius, top: y - radius, bottom: y + radius };
 }
@@ -209,7 +214,7 @@ export function isTouching(a: Box, b: Box): boolean {
 }
 
 /** Whether the segment from the centre to this endpoint intersects the box (slab method). */
-function isCrossed({ left, right, top, bottom }: Box, { x, y }: End): boolean {
+function isCrossed({ left, right, top, bottom }: Box, { x, y }: Endpoint): boolean {
   let [from, to] = [0, 1];
   for (const [d, low, high] of [
     [x, left, right],

@@ -2,11 +2,11 @@
 import { useRef } from "react";
 import type { SiteSeat } from "@/lib/session/view-model";
 import { useSize } from "../../_kit/use-size";
-import { viaWords } from "../../_site/in-words";
+import { transportLabels } from "../../_site/in-words";
 import type { NameOf } from "../../_site/names";
 import { SiteMark } from "../../_site/site-mark";
 import type { SiteState } from "../../_site/site-state";
-import { type DialPoint, dialOf } from "./dial-layout";
+import { type DialPoint, layOutDial } from "./dial-layout";
 
 /** Polar chart of round-trip times to the other sites. Relayed links are dashed, and cut links end in a gap. */
 export function Dial({
@@ -22,19 +22,19 @@ export function Dial({
   const width = useSize(box)?.width ?? 390;
   const isWide = width > 520;
   const height = isWide ? 560 : 290;
-  const text = isWide ? 17 : 15;
+  const fontSize = isWide ? 17 : 15;
   const places = new Map(view.podPicture?.sites.map((site) => [site.id, site]));
   const me = places.get(view.site) ?? { lat: 0, lon: 0 };
   const peers = view.links.map((link) => {
     const { lat, lon } = places.get(link.to) ?? { lat: 0, lon: 0 };
     return { lat, lon, link, name: nameOf(link.to), leads: link.to === view.engine.primary };
   });
-  const room = {
+  const options = {
     half: width / 2 - (isWide ? 0 : 20),
-    text,
+    text: fontSize,
     ...(isWide ? { radius: 248, most: 12 } : { radius: 130, most: 8 }),
   };
-  const { points, rings, left } = dialOf(me, peers, room);
+  const { points, rings, left } = layOutDial(me, peers, options);
   return (
     <div ref={box} className="-mx-6 wide:mx-0">
       <svg
@@ -42,9 +42,9 @@ export function Dial({
         height={height}
         viewBox={`${-width / 2} ${-height / 2} ${width} ${height}`}
         role="img"
-        aria-label={aloud(points)}
+        aria-label={describeDial(points)}
         className="block overflow-visible"
-        fontSize={text}
+        fontSize={fontSize}
       >
         {[...rings].reverse().map(({ ms, radius }, i) => (
           <circle
@@ -59,7 +59,7 @@ export function Dial({
             key={ms}
             y={radius + 5}
             textAnchor="middle"
-            fontSize={text - 2}
+            fontSize={fontSize - 2}
             strokeWidth="6"
             className="fill-muted stroke-canvas [paint-order:stroke]"
           >
@@ -74,7 +74,7 @@ export function Dial({
           <SiteMark state={mark} />
         </g>
         {points.map((point) => (
-          <End key={point.link.to} point={point} />
+          <Endpoint key={point.link.to} point={point} />
         ))}
       </svg>
       <p className="mx-6 flex justify-between gap-x-4 text-label text-muted wide:mx-0 wide:justify-start">
@@ -122,7 +122,7 @@ function Line({ point }: { readonly point: DialPoint }) {
   );
 }
 
-function End({ point }: { readonly point: DialPoint }) {
+function Endpoint({ point }: { readonly point: DialPoint }) {
   const { x, y, leads, name, note, anchor, labelX, labelY } = point;
   return (
     <>
@@ -155,10 +155,10 @@ function End({ point }: { readonly point: DialPoint }) {
 }
 
 /** Text alternative for screen readers. */
-function aloud(points: readonly DialPoint[]): string {
+function describeDial(points: readonly DialPoint[]): string {
   const each = points.map(({ name, link }) =>
     link.status === "up"
-      ? `${name} ${Math.round(link.rttMs ?? 0)} ms, ${viaWords[link.via]}`
+      ? `${name} ${Math.round(link.rttMs ?? 0)} ms, ${transportLabels[link.via]}`
       : `${name} ${link.status}`,
   );
   return `Round-trip time to each city: ${each.join("; ") || "no other city has joined yet"}.`;

@@ -6,23 +6,23 @@ import { LazyTerms } from "../../_glossary/lazy-terms";
 import { OperationForm } from "../../_keys/operation-form";
 import { OperationLog, OperationResult } from "../../_keys/operation-log";
 import { seconds } from "../../_kit/format";
-import { later } from "../../_kit/later";
+import { lazyComponent } from "../../_kit/later";
 import { FoldedSection } from "../../_kit/section";
 import { VersionsKept } from "../../_merge/versions-kept";
 import { SharedPage } from "../../_page/shared-page";
-import { linkWords, viaWords } from "../../_site/in-words";
+import { linkStatusLabels, transportLabels } from "../../_site/in-words";
 import { type NameOf, primaryTerm } from "../../_site/names";
 
 import { ClusterLine } from "./details-frame";
 
 /** Not preloaded, since it needs the catalogue of presets. */
-const Feed = later(
+const Feed = lazyComponent(
   async () => (await import("../../_timeline/feed")).Feed,
   <p>Waiting for the lab server…</p>,
 );
 
 /** The less commonly used sections of Details, collapsed on a phone. */
-export function Further({
+export function AdvancedSections({
   seat,
   view,
   nameOf,
@@ -57,7 +57,7 @@ export function Further({
         </FoldedSection>
       </div>
       <div className="min-w-0 wide:space-y-8">
-        <Facts view={view} nameOf={nameOf} />
+        <EngineStatus view={view} nameOf={nameOf} />
         {engine.monitor !== null && view.state !== "crashed" && (
           <Monitor monitor={engine.monitor} nameOf={nameOf} />
         )}
@@ -74,7 +74,7 @@ export function Further({
 }
 
 /** The engine's role, epoch, log position and other internal state. */
-function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
+function EngineStatus({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
   const { engine, clock } = view;
   const role = engine.role === "primary" ? primaryTerm(view.podPicture) : engine.role;
   const facts: readonly (readonly [string, string])[] = [
@@ -86,7 +86,7 @@ function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: Nam
       engine.primary === null ? "none" : nameOf(engine.primary),
     ],
     ["Pending operations", String(engine.pendingOps)],
-    ["Clock skew", clockWords(clock)],
+    ["Clock skew", describeClock(clock)],
     ["Tombstones", String(engine.tombstones)],
   ];
   return (
@@ -116,7 +116,7 @@ function Facts({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: Nam
 }
 
 /** The injected skew, if any, and the clock estimate's error bound, by which the checkers widen intervals. */
-function clockWords({ errMs, skewMs }: SiteSeat["clock"]): string {
+function describeClock({ errMs, skewMs }: SiteSeat["clock"]): string {
   const error = `± ${Math.max(1, Math.round(errMs))} ms`;
   return skewMs === 0 ? error : `${skewMs > 0 ? "+" : "−"}${Math.abs(skewMs) / 1000} s, ${error}`;
 }
@@ -133,8 +133,8 @@ function Links({ links, nameOf }: { readonly links: readonly LinkInfo[]; readonl
             <li key={link.to} className="border-t border-line py-1.5 first:border-t-0">
               <p className="flex items-baseline gap-2">
                 <span className="font-medium">{nameOf(link.to)}</span>
-                <span className="min-w-0 flex-1 text-muted">{viaWords[link.via]}</span>
-                <span>{linkWords[link.status]}</span>
+                <span className="min-w-0 flex-1 text-muted">{transportLabels[link.via]}</span>
+                <span>{linkStatusLabels[link.status]}</span>
                 <span className="w-14 text-right font-mono text-caption">
                   {link.rttMs === null ? "…" : `${Math.round(link.rttMs)} ms`}
                 </span>
@@ -148,16 +148,16 @@ function Links({ links, nameOf }: { readonly links: readonly LinkInfo[]; readonl
   );
 }
 
-type Beliefs = NonNullable<EngineSnapshot["monitor"]>;
+type MonitorState = NonNullable<EngineSnapshot["monitor"]>;
 
-const opinionWords = {
+const peerStateLabels = {
   up: "up",
   down: "suspected down",
   "agreed-down": "agreed down",
 } as const;
 
 /** This site's failure detector state, in clusters whose sites monitor each other. */
-function Monitor({ monitor, nameOf }: { readonly monitor: Beliefs; readonly nameOf: NameOf }) {
+function Monitor({ monitor, nameOf }: { readonly monitor: MonitorState; readonly nameOf: NameOf }) {
   const { vote, tilted, opinions, doing } = monitor;
   return (
     <FoldedSection title="Failure detector">
@@ -165,7 +165,7 @@ function Monitor({ monitor, nameOf }: { readonly monitor: Beliefs; readonly name
         {opinions.map(({ site, state, silentMs }) => (
           <li key={site} className="flex items-baseline gap-2 border-t border-line py-1.5 first:border-t-0">
             <span className="min-w-0 flex-1 font-medium">{nameOf(site)}</span>
-            <span className={state === "up" ? "text-muted" : "font-medium"}>{opinionWords[state]}</span>
+            <span className={state === "up" ? "text-muted" : "font-medium"}>{peerStateLabels[state]}</span>
             <span className="w-14 text-right font-mono text-caption">
               {silentMs === null ? "…" : seconds(silentMs)}
             </span>

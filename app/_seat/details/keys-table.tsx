@@ -4,11 +4,11 @@ import type { EngineSnapshot, KeyState } from "@/lib/engine/types";
 import { LazyTerms } from "../../_glossary/lazy-terms";
 import { Section } from "../../_kit/section";
 import { siblingsOf } from "../../_merge/siblings";
-import { inWords } from "../../_site/in-words";
-import { type NameOf, valueWords } from "../../_site/names";
+import { humaniseIds } from "../../_site/in-words";
+import { formatValueForDisplay, type NameOf } from "../../_site/names";
 
-const first = 4;
-const most = 200;
+const collapsedRows = 4;
+const maxRows = 200;
 
 /** This site's keys and values. Even the expanded list is capped, because a site may hold 10,000. */
 export function KeysTable({
@@ -19,10 +19,10 @@ export function KeysTable({
   readonly nameOf: NameOf;
 }) {
   const [isOpen, setOpen] = useState(false);
-  const all = useMemo(() => Object.entries(keys).sort(byPeopleFirst), [keys]);
-  const shown = all.slice(0, isOpen ? most : first);
+  const all = useMemo(() => Object.entries(keys).sort(byStudentsFirst), [keys]);
+  const shown = all.slice(0, isOpen ? maxRows : collapsedRows);
   return (
-    <Section plain title="Keys" aside={all.length > first ? `${all.length} keys` : "written by"}>
+    <Section plain title="Keys" aside={all.length > collapsedRows ? `${all.length} keys` : "written by"}>
       {all.length === 0 && <p className="text-muted">This city has no data yet.</p>}
       <table
         aria-label="Keys, values and their writers"
@@ -40,19 +40,21 @@ export function KeysTable({
               <td className="w-2/5 py-1 text-right text-note break-words text-muted">
                 {state.version === null
                   ? "nobody"
-                  : inWords(state.version, nameOf).replace(/ (?=\d+$)/, "\u00a0")}
+                  : humaniseIds(state.version, nameOf).replace(/ (?=\d+$)/, "\u00a0")}
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {all.length > first && (
+      {all.length > collapsedRows && (
         <button
           type="button"
           onClick={() => setOpen(!isOpen)}
           className="py-1 text-label underline underline-offset-4"
         >
-          {isOpen ? "Show fewer" : `Show ${all.length > most ? `the first ${most}` : `all ${all.length}`}`}
+          {isOpen
+            ? "Show fewer"
+            : `Show ${all.length > maxRows ? `the first ${maxRows}` : `all ${all.length}`}`}
         </button>
       )}
     </Section>
@@ -60,18 +62,18 @@ export function KeysTable({
 }
 
 /** Sorts keys written by students before background traffic, then alphabetically. */
-function byPeopleFirst(
-  [a, { version: mine }]: [string, KeyState],
-  [b, { version: theirs }]: [string, KeyState],
+function byStudentsFirst(
+  [a, { version: versionA }]: [string, KeyState],
+  [b, { version: versionB }]: [string, KeyState],
 ) {
-  const isWorlds = (version: string | null) => version?.startsWith("edge-") === true;
-  return Number(isWorlds(mine)) - Number(isWorlds(theirs)) || (a < b ? -1 : 1);
+  const isBackground = (version: string | null) => version?.startsWith("edge-") === true;
+  return Number(isBackground(versionA)) - Number(isBackground(versionB)) || (a < b ? -1 : 1);
 }
 
 /** A key's value, or the list of its siblings. */
 function Value({ state, nameOf }: { readonly state: KeyState; readonly nameOf: NameOf }) {
   const siblings = siblingsOf(state);
-  if (siblings === null) return <span translate="no">{valueWords(state.value, nameOf)}</span>;
+  if (siblings === null) return <span translate="no">{formatValueForDisplay(state.value, nameOf)}</span>;
   return (
     <>
       <span className="font-normal text-muted">
@@ -80,7 +82,7 @@ function Value({ state, nameOf }: { readonly state: KeyState; readonly nameOf: N
       <ul translate="no">
         {siblings.map((value, i) => (
           <li key={state.beside?.[i] ?? i} className="border-l-2 border-outline pl-2">
-            {valueWords(value, nameOf)}
+            {formatValueForDisplay(value, nameOf)}
           </li>
         ))}
       </ul>

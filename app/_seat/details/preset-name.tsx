@@ -1,5 +1,5 @@
-import { presetWords } from "@/lib/lesson/system-words";
+import { presetLabel } from "@/lib/lesson/system-words";
 
 export function PresetName({ preset }: { readonly preset: string }) {
-  return presetWords(preset);
+  return presetLabel(preset);
 }

@@ -5,17 +5,17 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Receipt } from "@/lib/merge/receipts";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import { type MergeRule, mergeRules } from "@/lib/protocol/cluster";
-import { valuesIn } from "@/lib/protocol/siblings";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import { LazyTerms } from "../../_glossary/lazy-terms";
 import { cx } from "../../_kit/cx";
 import { Section } from "../../_kit/section";
-import { inWords } from "../../_site/in-words";
-import { type NameOf, valueWords } from "../../_site/names";
+import { humaniseIds } from "../../_site/in-words";
+import { formatValueForDisplay, type NameOf } from "../../_site/names";
 
 type Merges = EngineSnapshot["merges"];
 
 /** The best-known rules. The others are behind "More rules". */
-const common: readonly MergeRule[] = ["lww", "lww-hlc", "siblings", "crdt", "app"];
+const commonRules: readonly MergeRule[] = ["lww", "lww-hlc", "siblings", "crdt", "app"];
 
 /**
  * Compares a key's value under every merge rule, given the same writes. Each row expands to list what that rule lost
@@ -42,8 +42,8 @@ export function RulesTable({
     if (asked !== null) box.current?.scrollIntoView({ block: "center" });
   }, [asked]);
   const [isOpen, setOpen] = useState(false);
-  const inForce = engine.view?.cluster.merge;
-  const rules = mergeRules.filter((rule) => isOpen || common.includes(rule) || rule === inForce);
+  const activeRule = engine.view?.cluster.merge;
+  const rules = mergeRules.filter((rule) => isOpen || commonRules.includes(rule) || rule === activeRule);
   const key = chosen !== null && keys.includes(chosen) ? chosen : (differing[0] ?? keys[0]);
   if (key === undefined) return null;
   return (
@@ -79,8 +79,8 @@ export function RulesTable({
         <p className="flex flex-wrap items-center gap-x-5 gap-y-1 pt-1 text-label text-muted">
           {barsOf(merges, key, merges.crdt?.[key] ?? null).length > 1 && (
             <>
-              <BarKey className="bg-sand-vote">kept by last-write-wins</BarKey>
-              <BarKey className="bg-ice-cliff">lost by last-write-wins</BarKey>
+              <LegendItem className="bg-sand-vote">kept by last-write-wins</LegendItem>
+              <LegendItem className="bg-ice-cliff">lost by last-write-wins</LegendItem>
             </>
           )}
           {!isOpen && (
@@ -98,7 +98,7 @@ export function RulesTable({
   );
 }
 
-function BarKey({ className, children }: { readonly className: string; readonly children: string }) {
+function LegendItem({ className, children }: { readonly className: string; readonly children: string }) {
   return (
     <span>
       <span aria-hidden="true" className={`mr-1.5 inline-block h-3 w-5 rounded-[3px] ${className}`} />
@@ -159,7 +159,7 @@ function RuleRow({
               lost.length > 0 && "text-diverged",
             )}
           >
-            {valueWords(value, nameOf, bars.length > 0 ? 40 : 120)}
+            {formatValueForDisplay(value, nameOf, bars.length > 0 ? 40 : 120)}
           </b>
         </summary>
         <div className="pb-3 text-note text-muted">
@@ -190,15 +190,22 @@ type Bar = { readonly share: number; readonly isLater: boolean; readonly apart: 
  * a gap between them (`apart`). Empty for non-numeric values.
  */
 function barsOf(merges: Merges, key: string, value: Json): readonly Bar[] {
-  const all = merges.crdt?.[key];
-  const later = merges.lww?.[key];
-  if (typeof all !== "number" || typeof later !== "number" || all <= 0) return [];
-  const whole = Math.max(all, later) * 1.1;
+  const crdtTotal = merges.crdt?.[key];
+  const lwwTotal = merges.lww?.[key];
+  if (typeof crdtTotal !== "number" || typeof lwwTotal !== "number" || crdtTotal <= 0) return [];
+  const fullScale = Math.max(crdtTotal, lwwTotal) * 1.1;
   const parts =
-    valuesIn(value) ?? (typeof value === "number" && value > later ? [value - later, later] : [value]);
+    siblingValuesOf(value) ??
+    (typeof value === "number" && value > lwwTotal ? [value - lwwTotal, lwwTotal] : [value]);
   return parts.flatMap((part, i) =>
     typeof part === "number" && part > 0
-      ? [{ share: part / whole, isLater: part === later, apart: i > 0 && valuesIn(value) !== null }]
+      ? [
+          {
+            share: part / fullScale,
+            isLater: part === lwwTotal,
+            apart: i > 0 && siblingValuesOf(value) !== null,
+          },
+        ]
       : [],
   );
 }
@@ -214,7 +221,8 @@ function ReceiptList({
     <ul className="mt-1 space-y-1">
       {receipts.slice(0, 6).map((receipt) => (
         <li key={receipt.op}>
-          <span className="text-text">{inWords(receipt.op, nameOf)}</span>: {inWords(receipt.why, nameOf)}
+          <span className="text-text">{humaniseIds(receipt.op, nameOf)}</span>:{" "}
+          {humaniseIds(receipt.why, nameOf)}
         </li>
       ))}
       {receipts.length > 6 && <li>and {receipts.length - 6} more</li>}

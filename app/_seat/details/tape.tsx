@@ -8,13 +8,13 @@ import type { NameOf } from "../../_site/names";
 /** Approximate width of one log entry in px. Cells stretch to fill the row. */
 const cellWidth = { phone: 17, laptop: 20 };
 const gap = 2.5;
-const lostShown = 8;
+const maxLostCells = 8;
 
 /**
  * Draws the tail of the replication log. A vertical line marks the latest epoch change, hollow cells are entries not
  * yet received, and dashed cells below are discarded writes.
  */
-export function Tape({
+export function LogTail({
   engine,
   clockErrMs,
   nameOf,
@@ -27,7 +27,7 @@ export function Tape({
   const width = useSize(box)?.width ?? 342;
   const isWide = width > 520;
   const count = Math.floor((width + gap) / (isWide ? cellWidth.laptop : cellWidth.phone));
-  const tape = tapeOf(engine, count);
+  const tape = logTailOf(engine, count);
   const { lsn } = engine.position;
   const all = lsn + (engine.lagOps ?? 0);
   return (
@@ -54,15 +54,15 @@ function Cells({
 }: {
   readonly step: number;
   readonly tall: number;
-  readonly tape: Model;
+  readonly tape: LogTailModel;
   readonly width: number;
   readonly nameOf: NameOf;
 }) {
-  const line = (newFrom ?? 0) * step - 1.2;
+  const boundaryX = (newFrom ?? 0) * step - 1.2;
   // A recent epoch has no space for its label on the right of the line.
-  const isLate = width - line < 130;
-  const reign = (it: Model["now"]) => (it === null ? "" : `epoch ${it.epoch}, ${nameOf(it.by)}`);
-  const lostWords = `${lost} lost${before === null ? "" : ` with ${nameOf(before.by)}`}`;
+  const isLate = width - boundaryX < 130;
+  const epochLabel = (it: LogTailModel["now"]) => (it === null ? "" : `epoch ${it.epoch}, ${nameOf(it.by)}`);
+  const lostLabel = `${lost} lost${before === null ? "" : ` with ${nameOf(before.by)}`}`;
   const missing = cells.filter(({ state }) => state === "missing").length;
   const height = tall + (newFrom === null && lost === 0 ? 26 : 48);
   return (
@@ -71,7 +71,7 @@ function Cells({
       height={height}
       viewBox={`0 -24 ${width} ${height}`}
       role="img"
-      aria-label={`Latest log entries, ${reign(now)}. ${missing} not yet replicated to this city. ${lost > 0 ? `${lostWords}.` : ""}`}
+      aria-label={`Latest log entries, ${epochLabel(now)}. ${missing} not yet replicated to this city. ${lost > 0 ? `${lostLabel}.` : ""}`}
       className="block overflow-visible"
     >
       {cells.map(({ lsn, state }, i) =>
@@ -97,11 +97,11 @@ function Cells({
           />
         ),
       )}
-      {Array.from({ length: Math.min(lost, lostShown) }, (_, i) => (
+      {Array.from({ length: Math.min(lost, maxLostCells) }, (_, i) => (
         <rect
           // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
           key={i}
-          x={line + 2.2 + i * step}
+          x={boundaryX + 2.2 + i * step}
           y={tall + 8}
           width={step - gap - 2}
           height="12"
@@ -111,24 +111,26 @@ function Cells({
           strokeDasharray="4 3"
         />
       ))}
-      {newFrom !== null && <path d={`M${line}-12V${tall + 22}`} className="stroke-text" strokeWidth="2.5" />}
+      {newFrom !== null && (
+        <path d={`M${boundaryX}-12V${tall + 22}`} className="stroke-text" strokeWidth="2.5" />
+      )}
       <g fontSize="14" className="fill-text">
-        {newFrom !== null && !isLate && line > 110 && (
-          <text x={line - 8} y="-7.7" textAnchor="end" className="fill-muted">
-            {reign(before)}
+        {newFrom !== null && !isLate && boundaryX > 110 && (
+          <text x={boundaryX - 8} y="-7.7" textAnchor="end" className="fill-muted">
+            {epochLabel(before)}
           </text>
         )}
         <text
-          x={isLate ? line - 8 : line + (newFrom === null ? 1.2 : 8)}
+          x={isLate ? boundaryX - 8 : boundaryX + (newFrom === null ? 1.2 : 8)}
           y="-7.7"
           textAnchor={isLate ? "end" : "start"}
           className="font-[650]"
         >
-          {reign(now)}
+          {epochLabel(now)}
         </text>
         {lost > 0 && (
-          <text x={line + 8 + Math.min(lost, lostShown) * step} y={tall + 19.9}>
-            {lostWords}
+          <text x={boundaryX + 8 + Math.min(lost, maxLostCells) * step} y={tall + 19.9}>
+            {lostLabel}
           </text>
         )}
       </g>
@@ -138,7 +140,7 @@ function Cells({
 
 /** One log entry. */
 type Cell = { readonly lsn: number; readonly epoch: number; readonly state: "here" | "missing" };
-type Model = {
+type LogTailModel = {
   readonly cells: readonly Cell[];
   /** Index of the current epoch's first cell; null if all cells belong to one epoch. */
   readonly newFrom: number | null;
@@ -149,24 +151,24 @@ type Model = {
 };
 
 /** The last `count` log positions, including entries that this site knows about but has not received. */
-export function tapeOf(engine: EngineSnapshot, count: number): Model {
+export function logTailOf(engine: EngineSnapshot, count: number): LogTailModel {
   const { position, reigns, discarded } = engine;
   const missing = Math.min(engine.lagOps ?? 0, Math.floor(count / 3));
   const end = position.lsn + missing;
   const first = Math.max(1, end - count + 1);
-  const reignAt = (lsn: number) => reigns.findLast(({ beginLsn }) => beginLsn <= lsn) ?? null;
-  const last = reignAt(end);
+  const epochAt = (lsn: number) => reigns.findLast(({ beginLsn }) => beginLsn <= lsn) ?? null;
+  const last = epochAt(end);
   const cells = Array.from({ length: Math.max(0, end - first + 1) }, (_, i) => {
     const lsn = first + i;
     const state = lsn <= position.lsn ? ("here" as const) : ("missing" as const);
-    return { lsn, epoch: reignAt(lsn)?.epoch ?? position.epoch, state };
+    return { lsn, epoch: epochAt(lsn)?.epoch ?? position.epoch, state };
   });
   const begin = last === null ? -1 : cells.findIndex(({ lsn }) => lsn >= last.beginLsn);
   const newFrom = begin > 0 ? begin : null;
   return {
     cells,
     newFrom,
-    before: newFrom === null ? null : reignAt((last?.beginLsn ?? 1) - 1),
+    before: newFrom === null ? null : epochAt((last?.beginLsn ?? 1) - 1),
     now: last,
     lost: discarded.length,
   };

@@ -13,7 +13,7 @@ type Moment = {
  * Timeline of two or three evenly spaced moments. `ahead` labels an arrow from the first to the last, which shows how
  * a clock shifted a write's timestamp. `aloud` is the text alternative.
  */
-export function ClockPicture({
+export function ClockDiagram({
   moments,
   ahead,
   aloud,
@@ -44,7 +44,7 @@ export function ClockPicture({
       <path d="M0 70H306" className="stroke-outline" strokeWidth="2" />
       {moments.map((moment, i) => {
         const x = xs[i] ?? 0;
-        const [at, anchor] = edges(i, moments.length, x);
+        const [at, anchor] = labelPosition(i, moments.length, x);
         return (
           <g key={moment.what}>
             <circle
@@ -55,7 +55,7 @@ export function ClockPicture({
               strokeWidth="2.5"
             />
             <text x={at} y="97" textAnchor={anchor} fontSize="14" className="fill-muted">
-              {secondOf(moment.atMs, moments)}
+              {formatSeconds(moment.atMs, moments)}
             </text>
             <text x={at} y="128" textAnchor={anchor} fontSize={size} className="fill-text font-semibold">
               {moment.who}
@@ -73,22 +73,22 @@ export function ClockPicture({
 /** The largest font size, up to 17, at which the names do not overlap. */
 function nameSize(names: readonly string[]): number {
   const [first = 0, second = 0, third] = names.map(textWidth);
-  const taken = third === undefined ? first + second : 2 * Math.max(first, third) + second;
-  return Math.min(17, Math.floor((10 * 296) / taken) / 10);
+  const totalWidth = third === undefined ? first + second : 2 * Math.max(first, third) + second;
+  return Math.min(17, Math.floor((10 * 296) / totalWidth) / 10);
 }
 
 /** Aligns the outer labels inwards so that they are not clipped. */
-function edges(i: number, count: number, x: number): readonly [number, "start" | "middle" | "end"] {
+function labelPosition(i: number, count: number, x: number): readonly [number, "start" | "middle" | "end"] {
   if (i === 0) return [0, "start"];
   return i === count - 1 ? [306, "end"] : [x, "middle"];
 }
 
 /** ":05", or ":05.3" where whole seconds would not tell the moments apart. */
-function secondOf(ms: number, all: readonly Moment[]): string {
+function formatSeconds(ms: number, all: readonly Moment[]): string {
   const whole = all.map(({ atMs }) => Math.floor(atMs / 1000));
-  const isApart = new Set(whole).size === all.length;
+  const areDistinct = new Set(whole).size === all.length;
   const seconds = (ms / 1000) % 60;
-  return isApart
+  return areDistinct
     ? `:${String(Math.floor(seconds)).padStart(2, "0")}`
     : `:${(Math.floor(seconds * 10) / 10).toFixed(1).padStart(4, "0")}`;
 }

@@ -2,16 +2,16 @@ import type { ReactNode } from "react";
 import type { LostWrite, MissedAct } from "@/lib/protocol/lab/seat";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { LazyTerms } from "../../_glossary/lazy-terms";
-import { OwnWords } from "../../_kit/own-words";
-import { counted, unitOfTask } from "../../_screen/words";
+import { AuthoredText } from "../../_kit/own-words";
+import { formatCount, unitOfTask } from "../../_screen/words";
 import type { NameOf } from "../../_site/names";
-import { DoButton } from "../do-button";
-import { Frame, Headline, Say } from "../frame";
-import { HeardMark } from "../heard";
+import { MainButton } from "../do-button";
+import { Frame, Headline, Subtext } from "../frame";
+import { FeedbackIcon } from "../heard";
 import { nameOfWrite } from "../heard-lines";
-import { Me, markOf } from "../me";
-import { comparisonOf, mergeWords } from "../offline";
-import { whyLost } from "./why";
+import { CityHeader, ownMarkOf } from "../me";
+import { comparisonOf, describeVoteMerge } from "../offline";
+import { explainLostWrite } from "./why";
 
 /** Tells a student how many of their acknowledged writes were lost, and why. */
 export function LostScene({
@@ -20,7 +20,7 @@ export function LostScene({
   nameOf,
   settled,
   footer,
-  onGoOn,
+  onContinue,
   onCompare,
 }: {
   readonly view: RunningSeat;
@@ -28,22 +28,22 @@ export function LostScene({
   readonly nameOf: NameOf;
   readonly settled: boolean;
   readonly footer: ReactNode;
-  readonly onGoOn: () => void;
+  readonly onContinue: () => void;
   /** Shows the same writes under every merge rule. */
   readonly onCompare?: () => void;
 }) {
   const [newest] = losses;
   if (newest === undefined) return null;
-  const { title, picture, text } = whyLost(newest, {
+  const { title, picture, text } = explainLostWrite(newest, {
     me: view.site,
     leader: view.podPicture?.view.primary ?? null,
     nameOf,
   });
   const others = losses.filter((loss) => loss !== newest && loss.why.kind === newest.why.kind).length;
   /** The lesson made this write on the city's behalf. */
-  const watches = view.act?.task.do === "none";
+  const isScriptedWrite = view.act?.task.do === "none";
   /** A counter under last-write-wins: one side's total replaced the other's. */
-  const isOneTotal =
+  const isSharedTotal =
     newest.what.f === "increment" && (newest.why.kind === "other-side" || newest.why.kind === "overwritten");
   // In an act the projector shows the total, so the phone does too, even if it has shown some of them before.
   const count = view.act === null ? losses.length : view.lostCount;
@@ -51,12 +51,12 @@ export function LostScene({
   const canCompare = onCompare !== undefined && view.part === "site" && view.engine.merges.crdt !== undefined;
   return (
     <Frame
-      header={<Me city={view.city} mark={markOf(view)} />}
+      header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
       top={
         <Headline className="mt-[min(1.875rem,3.4dvh)]">
           {count === 1
-            ? `${watches ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, then lost.`
-            : `${counted(count, unitOfTask(view.act?.task.do))} were saved, then lost.`}
+            ? `${isScriptedWrite ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, then lost.`
+            : `${formatCount(count, unitOfTask(view.act?.task.do))} were saved, then lost.`}
         </Headline>
       }
       middle={
@@ -64,7 +64,7 @@ export function LostScene({
           {[
             text,
             others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
-            isOneTotal && "Storing each vote in its own row would have kept them all.",
+            isSharedTotal && "Storing each vote in its own row would have kept them all.",
             comparison,
           ]
             .filter(Boolean)
@@ -73,9 +73,9 @@ export function LostScene({
       }
       footer={footer}
     >
-      <DoButton size="plain" disabled={!settled} onClick={canCompare ? onCompare : onGoOn}>
+      <MainButton size="plain" disabled={!settled} onClick={canCompare ? onCompare : onContinue}>
         {canCompare ? "See what a CRDT keeps" : "Continue"}
-      </DoButton>
+      </MainButton>
     </Frame>
   );
 }
@@ -86,28 +86,28 @@ export function MissedActScene({
   act,
   nameOf,
   settled,
-  onGoOn,
+  onContinue,
 }: {
   readonly view: RunningSeat;
   readonly act: MissedAct;
   readonly nameOf: NameOf;
   readonly settled: boolean;
-  readonly onGoOn: () => void;
+  readonly onContinue: () => void;
 }) {
-  const why = act.latestLoss && whyLost(act.latestLoss, { me: view.site, leader: null, nameOf });
-  const saved = counted(act.saved, `saved ${unitOfTask(act.does)}`);
+  const why = act.latestLoss && explainLostWrite(act.latestLoss, { me: view.site, leader: null, nameOf });
+  const saved = formatCount(act.saved, `saved ${unitOfTask(act.does)}`);
   return (
     <Frame
-      header={<Me city={view.city} mark={markOf(view)} />}
+      header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
       top={
         <>
           <Headline>
             {act.lost === 0 ? `Your ${saved} survived.` : `You lost ${act.lost} of ${saved}.`}
           </Headline>
-          <Say>
-            “<OwnWords>{act.title}</OwnWords>” ended while you were away.{" "}
-            {act.merges !== null && mergeWords(act.merges)}
-          </Say>
+          <Subtext>
+            “<AuthoredText>{act.title}</AuthoredText>” ended while you were away.{" "}
+            {act.merges !== null && describeVoteMerge(act.merges)}
+          </Subtext>
         </>
       }
       middle={
@@ -118,9 +118,9 @@ export function MissedActScene({
         )
       }
     >
-      <DoButton size="plain" disabled={!settled} onClick={onGoOn}>
+      <MainButton size="plain" disabled={!settled} onClick={onContinue}>
         Continue
-      </DoButton>
+      </MainButton>
     </Frame>
   );
 }
@@ -146,7 +146,7 @@ function Receipt({
         className="relative mx-[-0.25rem] mt-[min(1.625rem,2.6dvh)] shrink-0 rounded-t-md bg-surface px-5.5 pt-[min(1.5rem,2.6dvh)] pb-4 drop-shadow-receipt wide:max-w-120"
       >
         <h2 className="flex items-center gap-3 text-[min(1.375rem,5.6vw)] leading-tight font-[650] tracking-[-0.03em]">
-          <HeardMark look="lost" className="size-7 shrink-0" />
+          <FeedbackIcon look="lost" className="size-7 shrink-0" />
           {title}
         </h2>
         <div className="short:mx-auto short:max-w-52">{picture}</div>

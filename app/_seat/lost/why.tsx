@@ -2,66 +2,68 @@ import type { ReactNode } from "react";
 import { unreachable } from "@/lib/kernel/assert";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
-import { sideInside } from "@/lib/protocol/words";
+import { sideNameMidSentence } from "@/lib/protocol/words";
 import { seconds } from "../../_kit/format";
 import type { NameOf } from "../../_site/names";
-import { ClockPicture } from "./clock-picture";
+import { ClockDiagram } from "./clock-picture";
 
-type Why = { readonly title: string; readonly picture: ReactNode; readonly text: string };
+type LossExplanation = { readonly title: string; readonly picture: ReactNode; readonly text: string };
 
 /** Smaller differences in time are not worth showing to a student. */
-const fastMs = 100;
+const negligibleMs = 100;
 
 /** Explains a lost write to its author. `me` is addressed as "you"; `leader` is the current primary, if known. */
-export function whyLost(
+export function explainLostWrite(
   { why, savedBy }: LostWrite,
   {
     me,
-    leader: now,
+    leader: currentPrimary,
     nameOf,
   }: { readonly me: SiteId; readonly leader: SiteId | null; readonly nameOf: NameOf },
-): Why {
+): LossExplanation {
   const who = (site: SiteId) => (site === me ? "You" : nameOf(site));
   switch (why.kind) {
     case "not-copied": {
-      const leader = who(why.leader);
-      const by = why.by ?? (now === why.leader ? null : now);
+      const oldPrimary = who(why.leader);
+      const by = why.by ?? (currentPrimary === why.leader ? null : currentPrimary);
       const next = by === null ? null : nameOf(by);
-      const then =
+      const failoverText =
         by === null ? "The cluster carried on" : `In the failover, ${by === me ? "you" : next} took over`;
-      const [title, had, said] =
+      const [title, holdersText, replicationText] =
         why.copies === undefined
-          ? ["had not replicated it", `${leader} had the only copy`, "before any replica had it"]
+          ? ["had not replicated it", `${oldPrimary} had the only copy`, "before any replica had it"]
           : [
               "reached too few replicas",
               `Only ${why.copies + 1} cities had it`,
               `but it reached only ${why.copies === 1 ? "one replica" : `${why.copies} replicas`}`,
             ];
       return {
-        title: `${leader} ${title}`,
-        picture: <LogPicture old={leader} next={next} aloud={`${had}. ${then} without it.`} />,
-        text: `${leader} acknowledged your write ${said}. ${then} without it.`,
+        title: `${oldPrimary} ${title}`,
+        picture: (
+          <LogDiagram old={oldPrimary} next={next} aloud={`${holdersText}. ${failoverText} without it.`} />
+        ),
+        text: `${oldPrimary} acknowledged your write ${replicationText}. ${failoverText} without it.`,
       };
     }
     case "overwritten":
       // Never "you": the student's own site may have written on behalf of another client.
-      return overwritten(why, nameOf(why.by));
+      return explainOverwrite(why, nameOf(why.by));
     case "other-side": {
       const by = who(why.by);
       return {
         title: `${why.side} wrote later`,
         picture: (
-          <SidesPicture
+          <SidesDiagram
             lost={{ side: "your side", who: "You" }}
             kept={{ side: why.side, who: by }}
-            aloud={`Both sides accepted writes. Those from ${sideInside(why.side)} were kept, and yours were lost.`}
+            aloud={`Both sides accepted writes. Those from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
           />
         ),
-        text: `Both sides of the partition accepted writes. Last-write-wins kept the version from ${sideInside(why.side)}.`,
+        text: `Both sides of the partition accepted writes. Last-write-wins kept the version from ${sideNameMidSentence(why.side)}.`,
       };
     }
     case "rule":
-      return oneOfTwo(why.by === null ? "Another city" : nameOf(why.by));
+      return explainRuleChoice(why.by === null ? "Another city" : nameOf(why.by));
     case "stranded":
       return {
         title: "It was never replicated",
@@ -71,7 +73,7 @@ export function whyLost(
     case "disk-lost":
       return {
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
-        picture: <DiskPicture owner={who(why.site)} aloud="Your write was on a disk that was lost." />,
+        picture: <DiskDiagram owner={who(why.site)} aloud="Your write was on a disk that was lost." />,
         text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no replica had it" : "the copies on its replicas were lost too"}.`,
       };
     default:
@@ -80,39 +82,41 @@ export function whyLost(
 }
 
 /** A merge rule chose the other of two concurrent writes, for a reason unrelated to clocks. */
-function oneOfTwo(by: string): Why {
+function explainRuleChoice(by: string): LossExplanation {
   return {
     title: `${by}’s write was kept`,
-    picture: <PlacePicture by={by} aloud={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />,
+    picture: (
+      <SameKeyDiagram by={by} aloud={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />
+    ),
     text: "These were concurrent writes: neither had seen the other. The merge rule kept only one.",
   };
 }
 
 type Overwritten = Extract<LostWrite["why"], { kind: "overwritten" }>;
 
-function overwritten({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): Why {
+function explainOverwrite({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): LossExplanation {
   const lost = { who: "You", what: "lost", atMs: mineMs };
   const isOlder = theirsMs < mineMs;
-  if (!isOlder || aheadMs < fastMs) {
+  if (!isOlder || aheadMs < negligibleMs) {
     const apart = seconds(Math.abs(theirsMs - mineMs));
-    const isAtOnce = isOlder || theirsMs - mineMs < fastMs;
+    const isSimultaneous = isOlder || theirsMs - mineMs < negligibleMs;
     return {
-      title: `${by} wrote ${isAtOnce ? "at the same time" : `${apart} later`}`,
+      title: `${by} wrote ${isSimultaneous ? "at the same time" : `${apart} later`}`,
       picture: (
-        <ClockPicture
+        <ClockDiagram
           moments={[lost, { who: by, what: "kept", atMs: Math.max(theirsMs, mineMs) }]}
           ahead={null}
           aloud={`You and ${by} wrote ${apart} apart.`}
         />
       ),
-      text: `${by} had not seen your write. Last-write-wins kept ${isAtOnce ? "one of the two" : "the later one"}.`,
+      text: `${by} had not seen your write. Last-write-wins kept ${isSimultaneous ? "one of the two" : "the later one"}.`,
     };
   }
   const fast = seconds(aheadMs).replace(".0 s", " s");
   return {
     title: `${by}’s clock is ${fast} ahead of yours`,
     picture: (
-      <ClockPicture
+      <ClockDiagram
         moments={[
           { who: by, what: "real time", atMs: theirsMs, hollow: true },
           lost,
@@ -127,7 +131,7 @@ function overwritten({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): Wh
 }
 
 /** Two logs with a common prefix. The old primary's ends with the write that the new one lacks. */
-function LogPicture({
+function LogDiagram({
   old,
   next,
   aloud,
@@ -166,7 +170,7 @@ function LogPicture({
 }
 
 /** Two sides of a partition, only one of whose writes were kept. */
-function SidesPicture({
+function SidesDiagram({
   lost,
   kept,
   aloud,
@@ -204,7 +208,7 @@ function SidesPicture({
 }
 
 /** Two writes to the same key, and the one that was kept. */
-function PlacePicture({ by, aloud }: { readonly by: string; readonly aloud: string }) {
+function SameKeyDiagram({ by, aloud }: { readonly by: string; readonly aloud: string }) {
   return (
     <svg viewBox="0 0 306 132" role="img" aria-label={aloud} className="mt-4 w-full">
       <path
@@ -240,7 +244,7 @@ function PlacePicture({ by, aloud }: { readonly by: string; readonly aloud: stri
 }
 
 /** A lost disk that held the write, beside two surviving disks that do not. */
-function DiskPicture({ owner, aloud }: { readonly owner: string; readonly aloud: string }) {
+function DiskDiagram({ owner, aloud }: { readonly owner: string; readonly aloud: string }) {
   return (
     <svg viewBox="0 0 306 124" role="img" aria-label={aloud} className="mt-4 w-full">
       <g className="fill-none stroke-diverged" strokeWidth="2.5" strokeDasharray="5 3.6">

@@ -1,5 +1,5 @@
 import type { Json } from "@/lib/kernel/json";
-import { valuesIn } from "@/lib/protocol/siblings";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import type { RunningSeat } from "@/lib/session/view-model";
 
 /**
@@ -7,8 +7,8 @@ import type { RunningSeat } from "@/lib/session/view-model";
  * partitioned replica is stale, so booked places may look free.
  */
 export function bookedBy(view: RunningSeat, key: string): string | null {
-  const copied = view.part === "site" ? ownersIn(view.engine.keys[key]?.value ?? null)[0] : undefined;
-  if (copied !== undefined) return copied;
+  const localOwner = view.part === "site" ? ownersIn(view.engine.keys[key]?.value ?? null)[0] : undefined;
+  if (localOwner !== undefined) return localOwner;
   const last = view.ops.find(({ op, outcome }) => op.key === key && outcome !== null);
   if (last?.outcome?.status === "ok") return view.lost.some(({ op }) => op === last.id) ? null : view.site;
   return ownersIn(last?.outcome?.value ?? null)[0] ?? null;
@@ -16,14 +16,14 @@ export function bookedBy(view: RunningSeat, key: string): string | null {
 
 /** A place has several owners if it was booked on both sides of a partition. */
 export function ownersIn(value: Json): readonly string[] {
-  return (valuesIn(value) ?? [value]).filter((owner) => typeof owner === "string");
+  return (siblingValuesOf(value) ?? [value]).filter((owner) => typeof owner === "string");
 }
 
 /** A place booked by both this city and `other`. */
-export type TwiceBooked = { readonly place: string; readonly other: string };
+export type DoubleBooking = { readonly place: string; readonly other: string };
 
 /** The latest place for which both this city's booking and another's were acknowledged. */
-export function twiceBooked(view: RunningSeat, taskKey: string): TwiceBooked | null {
+export function findDoubleBooking(view: RunningSeat, taskKey: string): DoubleBooking | null {
   for (const { op, id, outcome } of view.ops) {
     if (op.f !== "cas" || outcome?.status !== "ok" || !op.key.startsWith(`${taskKey}-`)) continue;
     const other = otherOwner(view, op.key, id);
@@ -32,13 +32,13 @@ export function twiceBooked(view: RunningSeat, taskKey: string): TwiceBooked | n
   return null;
 }
 
-function otherOwner(view: RunningSeat, key: string, mine: string): string | null {
-  const loss = view.lost.find(({ op }) => op === mine);
+function otherOwner(view: RunningSeat, key: string, ownOpId: string): string | null {
+  const loss = view.lost.find(({ op }) => op === ownOpId);
   if (loss !== undefined && "by" in loss.why) return loss.why.by;
   if (view.part !== "site") return null;
-  const beside = ownersIn(view.engine.keys[key]?.value ?? null).find((owner) => owner !== view.site);
-  if (beside !== undefined) return beside;
+  const siblingOwner = ownersIn(view.engine.keys[key]?.value ?? null).find((owner) => owner !== view.site);
+  if (siblingOwner !== undefined) return siblingOwner;
   // If last-write-wins kept this city's booking, the other one has a receipt that names it as the winner.
-  const beaten = view.engine.receipts.find((receipt) => receipt.key === key && receipt.by === mine);
-  return beaten?.op.split(".")[0] ?? null;
+  const overwritten = view.engine.receipts.find((receipt) => receipt.key === key && receipt.by === ownOpId);
+  return overwritten?.op.split(".")[0] ?? null;
 }

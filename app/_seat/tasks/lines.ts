@@ -1,5 +1,5 @@
 import { canonicalJson, type Json } from "@/lib/kernel/json";
-import { valuesIn } from "@/lib/protocol/siblings";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import type { RunningSeat } from "@/lib/session/view-model";
 
 /** A line of the shared page and its author, if known. */
@@ -12,20 +12,20 @@ export type Line = {
 };
 
 /** Every line that the CRDT kept, marking those that last-write-wins lost. Null unless this site tracks both rules. */
-export function linesUnderBoth(view: RunningSeat, key: string): readonly Line[] | null {
+export function linesUnderBothRules(view: RunningSeat, key: string): readonly Line[] | null {
   if (view.part !== "site") return null;
   const { crdt, lww } = view.engine.merges;
   if (crdt === undefined || lww === undefined) return null;
-  const kept = new Set(partsOf(lww[key] ?? null).map(canonicalJson));
-  return partsOf(crdt[key] ?? null).map((part) => ({
-    ...lineOf(part),
-    isLost: !kept.has(canonicalJson(part)),
+  const kept = new Set(elementsOf(lww[key] ?? null).map(canonicalJson));
+  return elementsOf(crdt[key] ?? null).map((element) => ({
+    ...lineOf(element),
+    isLost: !kept.has(canonicalJson(element)),
   }));
 }
 
 /** The lines in a page's value. */
 export function linesOf(value: Json): readonly Line[] {
-  return partsOf(value).map((part) => ({ ...lineOf(part), isLost: false }));
+  return elementsOf(value).map((element) => ({ ...lineOf(element), isLost: false }));
 }
 
 /** In acts where each city writes its own page: the other cities' lines that have replicated to this site. */
@@ -34,9 +34,9 @@ export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
   const readFrom = view.podPicture?.view.cluster.readFrom;
   // Token reads count as local here: a session token waits only for the reader's own writes.
   if (!isOwn || view.part !== "site" || (readFrom !== "local" && readFrom !== "token")) return [];
-  const pages = key.slice(0, -view.site.length);
+  const keyPrefix = key.slice(0, -view.site.length);
   return Object.entries(view.engine.keys)
-    .filter(([other]) => other !== key && other.startsWith(pages))
+    .filter(([other]) => other !== key && other.startsWith(keyPrefix))
     .flatMap(([, { value }]) => linesOf(value));
 }
 
@@ -60,32 +60,32 @@ export function createArrivalOrder(): (lines: readonly Line[]) => readonly Line[
  * Moves the student's own lines to the end, oldest first, so that they are easy to find. `isFresh` means that the
  * read followed their last acknowledged write, so a missing line is a stale read.
  */
-export function withMineLast(
+export function withOwnLinesLast(
   lines: readonly Line[],
   { ops, site }: Pick<RunningSeat, "ops" | "site">,
   key: string,
   isFresh: boolean,
 ): readonly Line[] {
-  const saved = ops.flatMap(({ op, outcome }) =>
+  const acknowledged = ops.flatMap(({ op, outcome }) =>
     op.f === "add" && op.key === key && outcome?.status === "ok" ? [lineOf(op.value).text] : [],
   );
-  const mine = [...new Set(saved)].reverse().flatMap((text): Line[] => {
+  const ownLines = [...new Set(acknowledged)].reverse().flatMap((text): Line[] => {
     const found = lines.find((line) => line.by === site && line.text === text);
     if (found !== undefined) return [found];
     return isFresh ? [{ text, by: site, isLost: false, isAwaited: true }] : [];
   });
-  return [...lines.filter((line) => !mine.includes(line)), ...mine];
+  return [...lines.filter((line) => !ownLines.includes(line)), ...ownLines];
 }
 
-function partsOf(value: Json): readonly Json[] {
-  return (valuesIn(value) ?? [value]).flatMap((page) => (Array.isArray(page) ? page : []));
+function elementsOf(value: Json): readonly Json[] {
+  return (siblingValuesOf(value) ?? [value]).flatMap((page) => (Array.isArray(page) ? page : []));
 }
 
 /** Parses one element of a page's set. */
-export function lineOf(part: Json): { readonly text: string; readonly by: string | null } {
-  if (typeof part === "object" && part !== null && !Array.isArray(part)) {
-    const { line, by } = part as { readonly line?: Json; readonly by?: Json };
+export function lineOf(element: Json): { readonly text: string; readonly by: string | null } {
+  if (typeof element === "object" && element !== null && !Array.isArray(element)) {
+    const { line, by } = element as { readonly line?: Json; readonly by?: Json };
     return { text: String(line ?? ""), by: typeof by === "string" ? by : null };
   }
-  return { text: String(part), by: null };
+  return { text: String(element), by: null };
 }

@@ -1,7 +1,7 @@
 import type { SeatSide } from "@/lib/protocol/lab/seat-picture";
 import { cx } from "../../_kit/cx";
 import type { NameOf } from "../../_site/names";
-import { HeardMark } from "../heard";
+import { FeedbackIcon } from "../heard";
 import { sideOf, toneOfSide } from "../standing";
 import type { Line } from "./lines";
 
@@ -17,7 +17,7 @@ function tintOf(by: string, sides: readonly SeatSide[]): string {
 /** The shared page under a CRDT and under last-write-wins, side by side. */
 export function PageSheets({ lines, ...writers }: { readonly lines: readonly Line[] } & Writers) {
   const lost = lines.filter(({ isLost }) => isLost).length;
-  const later = laterSide(lines, writers.sides);
+  const winner = winningSide(lines, writers.sides);
   return (
     <div className="hidden gap-5 py-6 pr-7 wide:absolute wide:inset-y-0 wide:right-0 wide:left-100 wide:grid wide:grid-cols-2">
       <Sheet
@@ -31,7 +31,7 @@ export function PageSheets({ lines, ...writers }: { readonly lines: readonly Lin
         name="Last-write-wins"
         verdict={lost === 0 ? "No lines lost" : `${lost} of ${lines.length} lost`}
         lines={lines}
-        foot={later && `${later}’s version had the later timestamp.`}
+        foot={winner && `${winner}’s version had the later timestamp.`}
         {...writers}
       />
     </div>
@@ -39,7 +39,7 @@ export function PageSheets({ lines, ...writers }: { readonly lines: readonly Lin
 }
 
 /** The side whose version won. Known only if there are two sides and all lost lines came from one of them. */
-function laterSide(lines: readonly Line[], sides: Writers["sides"]): string | null {
+function winningSide(lines: readonly Line[], sides: Writers["sides"]): string | null {
   const losers = new Set(lines.filter(({ isLost }) => isLost).map(({ by }) => sideOf(sides, by ?? "")));
   const [loser, ...others] = losers;
   if (loser == null || others.length > 0 || sides.length !== 2) return null;
@@ -78,7 +78,7 @@ function Sheet({
             key={i}
             className="relative flex min-h-[min(5.125rem,10dvh)] items-center gap-2.5 border-t border-line text-[min(1.5625rem,1.9vw)] leading-tight tracking-[-0.015em]"
           >
-            {isLost && <HeardMark look="lost" className="absolute -left-8.5 size-5.5" />}
+            {isLost && <FeedbackIcon look="lost" className="absolute -left-8.5 size-5.5" />}
             <span className={cx("min-w-0 py-1", isLost && "text-muted line-through decoration-2")}>
               {text}
             </span>
@@ -102,7 +102,7 @@ function Sheet({
 }
 
 /** Only the newest lines are rendered, to save work on a phone. */
-const drawnMost = 40;
+const maxRenderedLines = 40;
 
 /** The shared page as one list, with lines lost under last-write-wins struck through. */
 export function PageSheet({
@@ -119,7 +119,7 @@ export function PageSheet({
 } & Pick<Writers, "nameOf">) {
   if (lines.length === 0) return null;
   const lost = lines.filter(({ isLost }) => isLost).length;
-  const here = lines.filter(({ isAwaited }) => isAwaited !== true).length;
+  const presentCount = lines.filter(({ isAwaited }) => isAwaited !== true).length;
   return (
     <div className={cx("flex-1 [container-type:size]", keepsHeight ? "min-h-32 wide:min-h-3" : "min-h-3")}>
       <section
@@ -134,15 +134,15 @@ export function PageSheet({
         )}
       >
         <h2 className="font-[650] tracking-[-0.02em]">
-          {here} {here === 1 ? "line" : "lines"}
+          {presentCount} {presentCount === 1 ? "line" : "lines"}
           {lost > 0 && <span className="font-normal">, {lost} lost under last-write-wins</span>}
-          {here < lines.length && (
-            <span className="font-normal">, and {lines.length - here} of yours missing</span>
+          {presentCount < lines.length && (
+            <span className="font-normal">, and {lines.length - presentCount} of yours missing</span>
           )}
         </h2>
         <ul>
           {lines
-            .slice(-drawnMost)
+            .slice(-maxRenderedLines)
             .reverse()
             .map(({ text, by, isLost, isAwaited }, i) => (
               <li
@@ -150,8 +150,8 @@ export function PageSheet({
                 key={i}
                 className="mt-1.5 flex items-baseline gap-2 border-t border-line pt-1.5 text-lg leading-tight"
               >
-                {isLost && <HeardMark look="lost" className="size-4 shrink-0 self-center" />}
-                {isAwaited && <HeardMark look="waiting" className="size-4 shrink-0 self-center" />}
+                {isLost && <FeedbackIcon look="lost" className="size-4 shrink-0 self-center" />}
+                {isAwaited && <FeedbackIcon look="waiting" className="size-4 shrink-0 self-center" />}
                 <span
                   className={cx("min-w-0", isLost && "text-muted line-through", isAwaited && "text-muted")}
                 >

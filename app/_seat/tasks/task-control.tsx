@@ -1,15 +1,15 @@
 "use client";
 import { type FormEvent, type ReactNode, useState } from "react";
 import type { Json } from "@/lib/kernel/json";
-import { findOf, goods, places, type TaskDeed } from "@/lib/lesson/deeds";
+import { bookableSeats, exclusiveItemOf, goods, type TaskAction } from "@/lib/lesson/deeds";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation } from "@/lib/protocol/operation";
-import { valuesIn } from "@/lib/protocol/siblings";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { cx } from "../../_kit/cx";
 import { parseValue } from "../../_kit/format";
 import type { NameOf } from "../../_site/names";
-import { DoButton } from "../do-button";
+import { MainButton } from "../do-button";
 import { bookedBy } from "./booked";
 
 /** The input for a task: a Vote button, a text field, or a grid of seats or goods. */
@@ -25,7 +25,7 @@ export function TaskControl({
   /** The value of the task's key as this city sees it. */
   readonly value: Json;
   readonly nameOf: NameOf;
-  readonly onDo: (deed: TaskDeed) => void;
+  readonly onDo: (action: TaskAction) => void;
 }) {
   switch (task.do) {
     case "merge":
@@ -33,13 +33,13 @@ export function TaskControl({
       return null;
     case "vote":
       return (
-        <DoButton size="thumb" onClick={() => onDo({ do: "vote" })}>
+        <MainButton size="thumb" onClick={() => onDo({ do: "vote" })}>
           Vote
-        </DoButton>
+        </MainButton>
       );
     case "write":
       return (
-        <WriteBox
+        <LineForm
           label="Your line"
           placeholder="Type a line"
           button={view.part === "site" && view.engine.merges.lww !== undefined ? "Write to both" : "Write"}
@@ -49,15 +49,15 @@ export function TaskControl({
     case "book":
       return <BookTask view={view} taskKey={task.key} nameOf={nameOf} onDo={onDo} />;
     case "cart":
-      return <CartTask value={value} find={findIn(view)} onDo={onDo} />;
+      return <CartTask value={value} find={extraItemFor(view)} onDo={onDo} />;
   }
 }
 
-const boxField =
+const fieldClass =
   "h-17 min-w-0 border-2 border-b-0 border-(--do) bg-surface px-5 text-field text-text placeholder:text-muted";
 
 /** A form whose fields are visually joined to the submit button. */
-function Box({
+function JoinedForm({
   button,
   onSubmit,
   children,
@@ -87,11 +87,11 @@ function Box({
 }
 
 /** Writes any key and value. */
-export function KeyBox({ onRun }: { readonly onRun: (op: Operation) => void }) {
+export function KeyValueForm({ onRun }: { readonly onRun: (op: Operation) => void }) {
   const [key, setKey] = useState("x");
   const [value, setValue] = useState("");
   return (
-    <Box button="Write" onSubmit={() => onRun({ f: "put", key, value: parseValue(value) })}>
+    <JoinedForm button="Write" onSubmit={() => onRun({ f: "put", key, value: parseValue(value) })}>
       <div className="grid shrink-0 grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
         <input
           aria-label="Key"
@@ -101,7 +101,7 @@ export function KeyBox({ onRun }: { readonly onRun: (op: Operation) => void }) {
           autoCapitalize="off"
           value={key}
           onChange={(event) => setKey(event.target.value)}
-          className={`${boxField} rounded-tl-[1.375rem] border-r-0`}
+          className={`${fieldClass} rounded-tl-[1.375rem] border-r-0`}
         />
         <input
           aria-label="Value"
@@ -110,15 +110,15 @@ export function KeyBox({ onRun }: { readonly onRun: (op: Operation) => void }) {
           enterKeyHint="send"
           value={value}
           onChange={(event) => setValue(event.target.value)}
-          className={`${boxField} rounded-tr-[1.375rem]`}
+          className={`${fieldClass} rounded-tr-[1.375rem]`}
         />
       </div>
-    </Box>
+    </JoinedForm>
   );
 }
 
 /** Submits one line of text, then clears the field. */
-function WriteBox({
+function LineForm({
   label,
   button,
   placeholder,
@@ -137,7 +137,7 @@ function WriteBox({
     setText("");
   }
   return (
-    <Box button={button} onSubmit={submit}>
+    <JoinedForm button={button} onSubmit={submit}>
       <input
         aria-label={label}
         placeholder={placeholder}
@@ -147,9 +147,9 @@ function WriteBox({
         enterKeyHint="send"
         value={text}
         onChange={(event) => setText(event.target.value)}
-        className={`${boxField} w-full shrink-0 rounded-t-[1.375rem]`}
+        className={`${fieldClass} w-full shrink-0 rounded-t-[1.375rem]`}
       />
-    </Box>
+    </JoinedForm>
   );
 }
 
@@ -163,11 +163,11 @@ function BookTask({
   readonly view: RunningSeat;
   readonly taskKey: string;
   readonly nameOf: NameOf;
-  readonly onDo: (deed: TaskDeed) => void;
+  readonly onDo: (action: TaskAction) => void;
 }) {
   return (
     <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-3 gap-3 wide:flex-none wide:h-75">
-      {places.map((place) => {
+      {bookableSeats.map((place) => {
         const owner = bookedBy(view, `${taskKey}-${place}`);
         const isMine = owner === view.site;
         return (
@@ -205,26 +205,26 @@ function CartTask({
 }: {
   readonly value: Json;
   readonly find: string | null;
-  readonly onDo: (deed: TaskDeed) => void;
+  readonly onDo: (action: TaskAction) => void;
 }) {
-  const inside = new Set(itemsOf(value));
-  const offered = new Set([...goods, ...(find === null ? [] : [find]), ...inside]);
+  const inCart = new Set(itemsOf(value));
+  const offered = new Set([...goods, ...(find === null ? [] : [find]), ...inCart]);
   return (
     <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-2 gap-3 wide:flex-none wide:h-90">
       {[...offered].slice(0, 8).map((item) => (
         <li key={item} className="min-h-12">
           <button
             type="button"
-            aria-pressed={inside.has(item)}
-            onClick={() => onDo(inside.has(item) ? { do: "cart", remove: item } : { do: "cart", add: item })}
+            aria-pressed={inCart.has(item)}
+            onClick={() => onDo(inCart.has(item) ? { do: "cart", remove: item } : { do: "cart", add: item })}
             className={cx(
               "flex size-full flex-col items-start justify-center rounded-[min(1.75rem,3.5dvh)] border-2 px-[min(1.25rem,5vw)] text-left leading-tight [container-type:size]",
-              inside.has(item) ? "border-(--do) bg-(--do) text-(--do-ink)" : "border-outline bg-surface",
+              inCart.has(item) ? "border-(--do) bg-(--do) text-(--do-ink)" : "border-outline bg-surface",
             )}
           >
             <b className="text-[min(1.75rem,7vw)] font-[650] tracking-[-0.03em]">{item}</b>
             <span className="mt-1.5 text-base [@container_(height<4rem)]:hidden">
-              {inside.has(item) ? "in the cart" : "add"}
+              {inCart.has(item) ? "in the cart" : "add"}
             </span>
           </button>
         </li>
@@ -233,10 +233,10 @@ function CartTask({
   );
 }
 
-function findIn({ podPicture, site }: RunningSeat): string | null {
+function extraItemFor({ podPicture, site }: RunningSeat): string | null {
   const { sides = [], sites = [] } = podPicture ?? {};
   const isSite = (city: string) => sites.some(({ id }) => id === city);
-  return findOf(
+  return exclusiveItemOf(
     sides.map(({ cities }) => cities.filter(isSite)),
     site,
   );
@@ -244,7 +244,7 @@ function findIn({ podPicture, site }: RunningSeat): string | null {
 
 /** The items in a cart, or in all of its siblings. */
 function itemsOf(value: Json): readonly string[] {
-  const carts = valuesIn(value) ?? [value];
+  const carts = siblingValuesOf(value) ?? [value];
   return carts.flatMap((cart) =>
     Array.isArray(cart) ? cart.filter((item) => typeof item === "string") : [],
   );

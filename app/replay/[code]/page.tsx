@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { tidyCode } from "../../_join/join-url";
+import { normaliseLabCode } from "../../_join/join-url";
 import { ClassEntry } from "../../_replay/replay-entry";
 
 export const metadata: Metadata = { title: "Replay a class" };
@@ -8,6 +8,6 @@ type Props = { readonly params: Promise<{ readonly code: string }> };
 
 /** Replays a recorded class. Requires the token in the URL fragment. */
 export default async function ClassPage({ params }: Props) {
-  const code = tidyCode((await params).code);
+  const code = normaliseLabCode((await params).code);
   return <ClassEntry code={code} />;
 }

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { tidyCode } from "../../_join/join-url";
+import { normaliseLabCode } from "../../_join/join-url";
 import { ReportEntry } from "../../_report/report-entry";
 
 export const metadata: Metadata = { title: "What your class broke" };
@@ -10,6 +10,6 @@ export default async function ReportPage({
 }: {
   readonly params: Promise<{ readonly code: string }>;
 }) {
-  const code = tidyCode((await params).code);
+  const code = normaliseLabCode((await params).code);
   return <ReportEntry code={code} />;
 }

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { tidyCode } from "../../_join/join-url";
+import { normaliseLabCode } from "../../_join/join-url";
 import { ScreenEntry } from "../../_screen/screen-entry";
 import { InlineScript } from "../../_server/inline-script";
 import { screenThemeCookie, themeScript } from "../../_theme/theme";
@@ -7,12 +7,12 @@ import { screenThemeCookie, themeScript } from "../../_theme/theme";
 type Params = { readonly params: Promise<{ readonly code: string }> };
 
 export async function generateMetadata({ params }: Params): Promise<Metadata> {
-  return { title: `Projector, ${tidyCode((await params).code)}` };
+  return { title: `Projector, ${normaliseLabCode((await params).code)}` };
 }
 
 /** The projector: read-only, no controls, no secrets. */
 export default async function Screen({ params }: Params) {
-  const code = tidyCode((await params).code);
+  const code = normaliseLabCode((await params).code);
   return (
     <>
       <InlineScript code={themeScript(screenThemeCookie, "projector")} />

@@ -9,9 +9,9 @@ export function createChecks() {
 
   return {
     /** Sets each server's state before its first check (HAProxy's `init-state`). */
-    begin(members: readonly SiteId[], isTakenForWell: (site: SiteId) => boolean): void {
+    begin(members: readonly SiteId[], isInitiallyUp: (site: SiteId) => boolean): void {
       for (const site of members)
-        if (!sites.has(site)) sites.set(site, { up: isTakenForWell(site), streak: 0 });
+        if (!sites.has(site)) sites.set(site, { up: isInitiallyUp(site), streak: 0 });
     },
     check(
       { fall, rise }: { readonly fall: number; readonly rise: number },

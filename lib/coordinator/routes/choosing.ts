@@ -5,18 +5,18 @@ import type { View } from "../../protocol/view";
 import { cityOf } from "../../protocol/words";
 import { gslb } from "./health";
 import type { Routing } from "./state";
-import { type Choice, fromHome, none, type Surroundings } from "./surroundings";
+import { type Choice, fromHome, noRoute, type RoutingEnvironment } from "./surroundings";
 
-type Asking = { readonly session: SessionId; readonly nowMs: number };
+type RouteRequest = { readonly session: SessionId; readonly nowMs: number };
 
 /** Picks the site for a request. A `sticky` session stays with its site until that becomes unreachable. */
-export function choose(routing: Routing, view: View, asking: Asking): Choice {
+export function choose(routing: Routing, view: View, request: RouteRequest): Choice {
   const { route, session: guarantees } = view.cluster;
-  if (route === "sticky" || !guarantees.includes("sticky")) return byRoute(routing, view, asking);
-  return stick(routing, view, asking.session, () => byRoute(routing, view, asking));
+  if (route === "sticky" || !guarantees.includes("sticky")) return byRoute(routing, view, request);
+  return stick(routing, view, request.session, () => byRoute(routing, view, request));
 }
 
-function byRoute(routing: Routing, view: View, { session, nowMs }: Asking): Choice {
+function byRoute(routing: Routing, view: View, { session, nowMs }: RouteRequest): Choice {
   const { around, checks, dns } = routing;
   const { route } = view.cluster;
   switch (route) {
@@ -56,7 +56,7 @@ function byRoute(routing: Routing, view: View, { session, nowMs }: Asking): Choi
     const up = view.members.filter(checks.isUp);
     return up.length > 0
       ? firstOf(around, nextInTurn(routing, up))
-      : none("NO_PRIMARY", "No site passes the proxy's checks.");
+      : noRoute("NO_PRIMARY", "No site passes the proxy's checks.");
   }
   return unreachable(route);
 }
@@ -69,17 +69,17 @@ function primaryOf({ vip }: Routing, { cluster, primary }: View): SiteId | null 
   return cluster.mode === "active-passive" && cluster.failover === "peer" ? (vip ?? primary) : primary;
 }
 
-function reach({ isConnected }: Surroundings, site: SiteId | null): Choice {
-  if (site === null) return none("NO_PRIMARY", "No site is primary at the moment.");
+function reach({ isConnected }: RoutingEnvironment, site: SiteId | null): Choice {
+  if (site === null) return noRoute("NO_PRIMARY", "No site is primary at the moment.");
   return isConnected(site)
     ? { site }
-    : none("SITE_DOWN", `${cityOf(site)} is the primary, and nothing listens there.`);
+    : noRoute("SITE_DOWN", `${cityOf(site)} is the primary, and nothing listens there.`);
 }
 
 /** Clients that learn only by trying (`isWell`) start again with the first site once all have failed. */
-function firstOf({ isConnected, isWell }: Surroundings, sites: readonly SiteId[]): Choice {
+function firstOf({ isConnected, isWell }: RoutingEnvironment, sites: readonly SiteId[]): Choice {
   const site = isWell === undefined ? sites.find(isConnected) : (sites.find(isWell) ?? sites[0]);
-  return site === undefined ? none("SITE_DOWN", "No site can be reached.") : { site };
+  return site === undefined ? noRoute("SITE_DOWN", "No site can be reached.") : { site };
 }
 
 function nextInTurn(routing: Routing, sites: readonly SiteId[]): readonly SiteId[] {
@@ -88,16 +88,16 @@ function nextInTurn(routing: Routing, sites: readonly SiteId[]): readonly SiteId
   return [...sites.slice(start), ...sites.slice(0, start)];
 }
 
-function stick({ homes, around }: Routing, view: View, session: SessionId, anew: () => Choice): Choice {
-  const kept = homes.get(session);
+function stick({ homes, around }: Routing, view: View, session: SessionId, chooseNew: () => Choice): Choice {
+  const pinned = homes.get(session);
   const isThere = around.isWell ?? around.isConnected;
-  if (kept !== undefined && view.members.includes(kept) && isThere(kept)) return { site: kept };
-  const choice = anew();
+  if (pinned !== undefined && view.members.includes(pinned) && isThere(pinned)) return { site: pinned };
+  const choice = chooseNew();
   if (choice.site !== null) homes.set(session, choice.site);
   return choice;
 }
 
-function byDelay(around: Surroundings, view: View, session: SessionId): readonly SiteId[] {
+function byDelay(around: RoutingEnvironment, view: View, session: SessionId): readonly SiteId[] {
   const { home: city, delayMs } = around;
   const near = fromHome(view, session, around);
   const [home] = near;
@@ -111,22 +111,22 @@ function byDelay(around: Surroundings, view: View, session: SessionId): readonly
  */
 function askMonitors(
   { members, cluster }: View,
-  { ask, isConnected }: Surroundings,
-  whom: "first" | "most",
+  { ask, isConnected }: RoutingEnvironment,
+  policy: "first" | "most",
 ): Choice {
   const monitors = members.slice(0, cluster.monitors.count);
   const all = monitors.flatMap((site) => ask(site)?.configured ?? []);
-  const answers = whom === "first" ? all.slice(0, 1) : all;
-  const needed = whom === "first" ? 1 : Math.floor(monitors.length / 2) + 1;
+  const answers = policy === "first" ? all.slice(0, 1) : all;
+  const needed = policy === "first" ? 1 : Math.floor(monitors.length / 2) + 1;
   if (answers.length < needed)
-    return none(
+    return noRoute(
       "NO_PRIMARY",
       `Only ${answers.length} of ${monitors.length} monitors answer; ${needed} must.`,
     );
   const named = answers.filter(({ primary }) => primary !== null);
   const site = named.toSorted((a, b) => b.epoch - a.epoch)[0]?.primary ?? null;
-  if (site === null) return none("NO_PRIMARY", "The monitors that answer know of no primary.");
+  if (site === null) return noRoute("NO_PRIMARY", "The monitors that answer know of no primary.");
   return isConnected(site)
     ? { site }
-    : none("SITE_DOWN", `The monitors still name ${cityOf(site)}, and nothing listens there.`);
+    : noRoute("SITE_DOWN", `The monitors still name ${cityOf(site)}, and nothing listens there.`);
 }

@@ -1,11 +1,11 @@
 import type { SessionId, SiteId } from "../../protocol/ids";
 import { cityOf } from "../../protocol/words";
 import { createChecks } from "./checks";
-import { type Choice, none, type Surroundings } from "./surroundings";
+import { type Choice, noRoute, type RoutingEnvironment } from "./surroundings";
 
 /** The router's mutable state. */
 export type Routing = {
-  readonly around: Surroundings;
+  readonly around: RoutingEnvironment;
   /** The clients' DNS caches and connections. */
   dns: ReturnType<typeof createDns>;
   /** Which sites pass the checks of a proxy or a name server. */
@@ -18,16 +18,16 @@ export type Routing = {
   vip: SiteId | null;
 };
 
-export function createRouting(around: Surroundings): Routing {
-  return { around, ...nothingKnown(), turn: 0, vip: null };
+export function createRouting(around: RoutingEnvironment): Routing {
+  return { around, ...emptyCaches(), turn: 0, vip: null };
 }
 
 /** Clears DNS caches, health checks and sticky sessions after the routing policy changes. */
 export function forgetRoutes(routing: Routing): void {
-  Object.assign(routing, nothingKnown());
+  Object.assign(routing, emptyCaches());
 }
 
-function nothingKnown(): Pick<Routing, "dns" | "checks" | "homes"> {
+function emptyCaches(): Pick<Routing, "dns" | "checks" | "homes"> {
   return { dns: createDns(), checks: createChecks(), homes: new Map() };
 }
 
@@ -60,15 +60,15 @@ function createDns() {
     choose(
       session: SessionId,
       { answer, ttlMs, nowMs }: { answer: () => SiteId | null; ttlMs: number; nowMs: number },
-      { isConnected }: Surroundings,
+      { isConnected }: RoutingEnvironment,
     ): Choice {
       const kept = open.get(session);
       if (kept !== undefined && isConnected(kept)) return { site: kept };
       open.delete(session);
       const site = resolve(session, answer, ttlMs, nowMs);
-      if (site === null) return none("NO_PRIMARY", "The name points to no site: nobody is primary.");
+      if (site === null) return noRoute("NO_PRIMARY", "The name points to no site: nobody is primary.");
       if (!isConnected(site))
-        return none("SITE_DOWN", `The name still points to ${cityOf(site)}, and nothing listens there.`);
+        return noRoute("SITE_DOWN", `The name still points to ${cityOf(site)}, and nothing listens there.`);
       open.set(session, site);
       return { site };
     },

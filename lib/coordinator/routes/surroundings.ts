@@ -14,7 +14,7 @@ export type SelfReport = {
 };
 
 /** The network as seen from the edge or from one city. */
-export type Surroundings = {
+export type RoutingEnvironment = {
   /** The clients' city. Absent at the edge. */
   readonly home?: SiteId;
   /** True when a connection to the site stands, or would be accepted. */
@@ -32,7 +32,7 @@ export type Choice =
   | { readonly site: SiteId }
   | { readonly site: null; readonly error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED"; readonly why: string };
 
-export function none(error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED", why: string): Choice {
+export function noRoute(error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED", why: string): Choice {
   return { site: null, error, why };
 }
 
@@ -40,7 +40,11 @@ export function none(error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED", why: string):
  * The members in the order in which a session tries them: from its home the nearest first. Sessions without a
  * home have one of the members for it, and numbered ones are spread evenly.
  */
-export function fromHome({ members }: View, session: SessionId, around: Surroundings): readonly SiteId[] {
+export function fromHome(
+  { members }: View,
+  session: SessionId,
+  around: RoutingEnvironment,
+): readonly SiteId[] {
   const { home: city, delayMs } = around;
   if (city !== undefined) return members.toSorted((a, b) => delayMs(city, a) - delayMs(city, b));
   const digits = /(\d+)$/.exec(session)?.[1];

@@ -35,11 +35,11 @@ export function tickExecuting({ site, executing }: Consensus): void {
  * Operations independent of any client read. The server retries them (Galera's `wsrep_retry_autocommit`), so they are
  * never rolled back.
  */
-const triedAgain: ReadonlySet<WriteOperation["f"]> = new Set(["increment", "reserve", "add", "remove"]);
+const autoRetried: ReadonlySet<WriteOperation["f"]> = new Set(["increment", "reserve", "add", "remove"]);
 
 /** Why a write is rolled back at its turn in the order; null where it is certified. */
 export function conflictOf({ log }: Consensus, request: Request, { f, key }: WriteOperation): Refusal | null {
-  if (triedAgain.has(f)) return null;
+  if (autoRetried.has(f)) return null;
   const first = versionOf(log.tip, key);
   if (request.basis === undefined || request.basis === first) return null;
   const why = `"${key}" was changed by ${first ?? "another write"} before this write had its turn in the order of all sites: the first one wins, and this one is rolled back.`;
@@ -48,8 +48,8 @@ export function conflictOf({ log }: Consensus, request: Request, { f, key }: Wri
 
 /** Delivers a certification outcome. A success waits until the write is applied locally. */
 export function deliver({ site, log, waiting }: Consensus, request: Request, outcome: Outcome): void {
-  const told = { ...outcome, servedBy: site.identity.site };
+  const localOutcome = { ...outcome, servedBy: site.identity.site };
   const lsn = outcome.status === "ok" ? (outcome.position?.lsn ?? 0) : 0;
-  if (lsn <= log.shownLsn) finish(site, request, told);
-  else waiting.push({ lsn, request, sinceMono: site.now.mono, outcome: () => told });
+  if (lsn <= log.shownLsn) finish(site, request, localOutcome);
+  else waiting.push({ lsn, request, sinceMono: site.now.mono, outcome: () => localOutcome });
 }

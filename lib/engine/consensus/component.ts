@@ -34,7 +34,7 @@ export function closesAlone(state: Consensus): boolean {
   return state.site.view?.cluster.raft.closeAlone === true && !isInComponent(state);
 }
 
-export function alone({ site }: Consensus): Refusal {
+export function noLeaderRefusal({ site }: Consensus): Refusal {
   const me = cityOf(site.identity.site);
   return { error: "UNAVAILABLE", why: `${me} hears no leader, so it serves nobody, not even readers.` };
 }

@@ -4,12 +4,20 @@ import type { SiteMessageOf } from "../../protocol/site/message";
 import { cityOf, seconds } from "../../protocol/words";
 import { fail } from "../answer";
 import { voidGrants } from "../heartbeat";
-import { owesEpoch } from "../leadership";
+import { needsNewEpoch } from "../leadership";
 import { endOf } from "../log/log";
 import { atEnd, persist, send, setTimer, whenDurable } from "../site";
 import type { Ballot } from "../types";
-import { beginReign, quorumDeadline } from "./leading";
-import { type Consensus, isVoter, majorityOf, nobody, type Stage, timeoutMs, voters } from "./state";
+import { becomeLeader, quorumDeadline } from "./leading";
+import {
+  type Consensus,
+  isVoter,
+  leaderlessFollower,
+  majorityOf,
+  type Stage,
+  timeoutMs,
+  voters,
+} from "./state";
 
 /** Arms a randomised election timeout in [T, 2T), which makes split votes rare. */
 export function armElection(state: Consensus): void {
@@ -41,7 +49,11 @@ export function seekElection(state: Consensus): void {
   const { site } = state;
   armElection(state);
   if (!isVoter(state)) {
-    enter(state, { ...nobody }, `${silence(state)}. It has no vote, and waits for those that do.`);
+    enterStage(
+      state,
+      { ...leaderlessFollower },
+      `${silence(state)}. It has no vote, and waits for those that do.`,
+    );
     return;
   }
   if (!(site.view?.cluster.raft.preVote ?? true)) {
@@ -49,7 +61,7 @@ export function seekElection(state: Consensus): void {
     return;
   }
   const epoch = state.ballot.epoch + 1;
-  enter(state, { kind: "trial", epoch, granted: new Set([site.identity.site]) }, whyTrial(state, epoch));
+  enterStage(state, { kind: "trial", epoch, granted: new Set([site.identity.site]) }, whyTrial(state, epoch));
   if (majorityOf(state) === 1) campaign(state);
   else askForVotes(state);
 }
@@ -79,10 +91,11 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
     return;
   }
   // Leader stickiness: while in contact with a leader, ignore other candidates and their terms.
-  const isItsOwnEnd = state.upstream.site === from;
-  const isDeaf = (site.view?.cluster.raft.checkQuorum ?? true) && hasPrimary(state) && !isItsOwnEnd;
+  const isFromLeader = state.upstream.site === from;
+  const ignoresCandidate =
+    (site.view?.cluster.raft.checkQuorum ?? true) && hasPrimary(state) && !isFromLeader;
   if (epoch > state.ballot.epoch) {
-    if (isDeaf) return;
+    if (ignoresCandidate) return;
     adoptEpoch(state, epoch, `${cityOf(from)} asks for votes in epoch ${epoch}.`);
   }
   const { stage, ballot } = state;
@@ -92,7 +105,7 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
     answerVote(state, from, { trial, granted: false, epoch: ballot.epoch });
     return;
   }
-  if (ballot.votedFor === null) cast(state, { epoch, votedFor: from });
+  if (ballot.votedFor === null) persistBallot(state, { epoch, votedFor: from });
   postponeElection(state);
   whenDurable(site, () => {
     if (state.ballot.epoch === epoch) answerVote(state, from, { trial, granted: true, epoch });
@@ -100,9 +113,9 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
 }
 
 /** After a configuration change, the leader steps down and campaigns at once, like a leadership transfer to itself. */
-export function renewReign(state: Consensus): void {
+export function renewTerm(state: Consensus): void {
   const { site, stage } = state;
-  if (stage.kind !== "primary" || !owesEpoch(site.view, site.leadership)) return;
+  if (stage.kind !== "primary" || !needsNewEpoch(site.view, site.leadership)) return;
   stepDown(state, `${cityOf(site.identity.site)} ends its reign, since the cluster was changed.`);
   campaign(state);
 }
@@ -116,19 +129,19 @@ export function onVote(state: Consensus, from: SiteId, message: SiteMessageOf<"v
   }
   if (stage.kind !== (trial ? "trial" : "campaign") || epoch !== stage.epoch || !granted) return;
   stage.granted.add(from);
-  count(state);
+  tallyVotes(state);
 }
 
 /** Moves to a newer term as a follower that has not voted. */
 export function adoptEpoch(state: Consensus, epoch: number, why: string): void {
-  cast(state, { epoch, votedFor: null });
+  persistBallot(state, { epoch, votedFor: null });
   stepDown(state, why);
 }
 
 /** Stops leading or asking for votes. `why` is the reason, as a sentence. */
 function stepDown(state: Consensus, why: string): void {
   const { stage } = state;
-  enter(state, { ...nobody }, why);
+  enterStage(state, { ...leaderlessFollower }, why);
   if (stage.kind !== "primary") return;
   armElection(state);
   const city = cityOf(state.site.identity.site);
@@ -138,7 +151,7 @@ function stepDown(state: Consensus, why: string): void {
 }
 
 /** Switches to `stage` and records the reason. */
-export function enter(state: Consensus, stage: Stage, reason: string): void {
+export function enterStage(state: Consensus, stage: Stage, reason: string): void {
   const { site } = state;
   voidGrants(site, null);
   state.stage = stage;
@@ -166,18 +179,18 @@ function campaign(state: Consensus): void {
   const { site } = state;
   const me = site.identity.site;
   const epoch = state.ballot.epoch + 1;
-  cast(state, { epoch, votedFor: me });
+  persistBallot(state, { epoch, votedFor: me });
   const stage: Stage = { kind: "campaign", epoch, granted: new Set() };
-  enter(state, stage, `${cityOf(me)} asks for the votes of epoch ${epoch}.`);
+  enterStage(state, stage, `${cityOf(me)} asks for the votes of epoch ${epoch}.`);
   whenDurable(site, () => {
     if (state.stage !== stage) return;
     stage.granted.add(me);
     askForVotes(state);
-    count(state);
+    tallyVotes(state);
   });
 }
 
-function count(state: Consensus): void {
+function tallyVotes(state: Consensus): void {
   const { stage, site } = state;
   if ((stage.kind !== "trial" && stage.kind !== "campaign") || stage.granted.size < majorityOf(state)) return;
   if (stage.kind === "trial") {
@@ -186,7 +199,7 @@ function count(state: Consensus): void {
   }
   const votes = `${stage.granted.size} of ${voters(state).length}`;
   const reason = `${cityOf(site.identity.site)} won the vote of epoch ${stage.epoch}: ${votes}.`;
-  beginReign(state, (reign) => enter(state, reign, reason));
+  becomeLeader(state, (reign) => enterStage(state, reign, reason));
   watchQuorum(state);
   atEnd(site, state.calls.serveUnanswered);
 }
@@ -198,7 +211,7 @@ function hasPrimary(state: Consensus): boolean {
   return upstream.heardMono !== null && site.now.mono - upstream.heardMono < timeoutMs(state);
 }
 
-function cast(state: Consensus, ballot: Ballot): void {
+function persistBallot(state: Consensus, ballot: Ballot): void {
   const { site } = state;
   state.ballot = ballot;
   state.ballotDurable = false;

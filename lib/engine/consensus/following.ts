@@ -2,17 +2,17 @@ import { covers } from "../../clock/vector";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { ConsensusEntry } from "../../protocol/site/consensus";
-import type { Copy, SiteMessageOf } from "../../protocol/site/message";
+import type { FullSync, SiteMessageOf } from "../../protocol/site/message";
 import { cityOf } from "../../protocol/words";
 import { leaveUnknown } from "../answer";
 import { noteCopied, noteDiscarded } from "../journal";
 import { forwardAgain } from "../log/forwarding";
-import { appendEntry, endOf, flushTo, holds, isRun, positionAt, truncate } from "../log/log";
+import { appendEntry, endOf, flushTo, holds, isContiguous, positionAt, truncate } from "../log/log";
 import { atEnd, persist, send, whenDurable } from "../site";
 import type { DiscardedWrite } from "../types";
-import { enter, postponeElection } from "./elections";
-import { show } from "./leading";
-import { type Consensus, installLog, lastNotAfter, nobody } from "./state";
+import { enterStage, postponeElection } from "./elections";
+import { applyCommitted } from "./leading";
+import { type Consensus, installLog, lastNotAfter, leaderlessFollower } from "./state";
 
 /** Becomes a follower of this term's leader. Returns false if this site is itself the leader. */
 export function follow(state: Consensus, from: SiteId): boolean {
@@ -20,7 +20,11 @@ export function follow(state: Consensus, from: SiteId): boolean {
   // Two leaders in one term: a voter lost its ballot with its disk. Neither yields.
   if (stage.kind === "primary") return false;
   if (stage.kind !== "replica" || stage.primary !== from) {
-    enter(state, { ...nobody, primary: from }, `${cityOf(from)} leads epoch ${ballot.epoch}.`);
+    enterStage(
+      state,
+      { ...leaderlessFollower, primary: from },
+      `${cityOf(from)} leads epoch ${ballot.epoch}.`,
+    );
     state.upstream = { site: from, sinceMono: site.now.mono, heardMono: site.now.mono };
     forwardAgain(state, from);
   }
@@ -33,7 +37,7 @@ export function follow(state: Consensus, from: SiteId): boolean {
 export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf<"entries">): void {
   const { site, log, stage } = state;
   const { prev, entries, round, committed } = message;
-  if (stage.kind !== "replica" || !isRun(prev, entries, message.epoch)) return;
+  if (stage.kind !== "replica" || !isContiguous(prev, entries, message.epoch)) return;
   stage.end = Math.max(stage.end ?? 0, prev.lsn + entries.length, committed);
   // What is in the base is committed, so the primary's log cannot differ there.
   if (prev.lsn >= log.base.lsn && !holds(log, prev)) {
@@ -41,10 +45,10 @@ export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf
     reply(state, from, { round, agrees: false, position });
     return;
   }
-  const isNew = take(state, from, entries);
+  const isNew = appendNew(state, from, entries);
   stage.agreed = Math.max(stage.agreed, prev.lsn + entries.length);
   state.committed = Math.max(state.committed, Math.min(committed, stage.agreed));
-  show(state);
+  applyCommitted(state);
   // New entries are acknowledged once durable; a new heartbeat round is acknowledged at once.
   if (!isNew || round > stage.round) answer(state, from, round);
   stage.round = Math.max(stage.round, round);
@@ -56,7 +60,7 @@ export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf
 }
 
 /** Rejects a stale leader's append, which informs it of the newer term. */
-export function refuseOld(state: Consensus, to: SiteId, round: number): void {
+export function rejectStaleLeader(state: Consensus, to: SiteId, round: number): void {
   reply(state, to, { round, agrees: false, position: endOf(state.log) });
 }
 
@@ -67,14 +71,14 @@ export function answerPrimary(state: Consensus): void {
 }
 
 /** Handles InstallSnapshot. */
-export function onCopy(state: Consensus, from: SiteId, copy: Copy): void {
+export function onCopy(state: Consensus, from: SiteId, copy: FullSync): void {
   const { site, log, stage } = state;
   if (stage.kind !== "replica" || copy.kind !== "consensus") return;
   const { position } = copy;
   // Keep a log that already contains the snapshot's position: it may have acknowledged later entries.
   if (position.lsn > log.base.lsn && !holds(log, position)) {
     const lost = lostTo(state, copy);
-    forget(state, 0, from);
+    abandonWaitersAfter(state, 0, from);
     installLog(site, log, copy);
     state.committed = Math.max(state.committed, position.lsn);
     noteDiscarded(site, lost);
@@ -89,20 +93,20 @@ export function onCopy(state: Consensus, from: SiteId, copy: Copy): void {
 }
 
 /** Local writes missing from the snapshot. */
-export function lostTo(state: Consensus, copy: Copy): readonly DiscardedWrite[] {
+export function lostTo(state: Consensus, copy: FullSync): readonly DiscardedWrite[] {
   const past = copy.kind === "merge" ? copy.past : copy.shadow;
   const isLost = ({ write }: ConsensusEntry) => write !== null && !covers(past, write.shadow);
   return discardedOf(state, state.log.entries.filter(isLost), "The surviving history does not have it.");
 }
 
 /** Appends new entries after truncating any conflicting, uncommitted suffix. Returns true if any were new. */
-function take(state: Consensus, from: SiteId, entries: readonly ConsensusEntry[]): boolean {
+function appendNew(state: Consensus, from: SiteId, entries: readonly ConsensusEntry[]): boolean {
   if (entries.length === 0) return false;
   const { site, log } = state;
   const fresh = entries.filter(({ lsn, epoch }) => lsn > log.base.lsn && !holds(log, { epoch, lsn }));
   const first = fresh[0];
   if (first === undefined) return false;
-  if (positionAt(log, first.lsn) !== null) cut(state, first.lsn - 1, from);
+  if (positionAt(log, first.lsn) !== null) truncateConflicts(state, first.lsn - 1, from);
   for (const entry of fresh) appendEntry(site, log, entry);
   persist(
     site,
@@ -112,11 +116,11 @@ function take(state: Consensus, from: SiteId, entries: readonly ConsensusEntry[]
 }
 
 /** Truncates after `lsn` and reports the discarded writes. */
-function cut(state: Consensus, lsn: number, from: SiteId): void {
+function truncateConflicts(state: Consensus, lsn: number, from: SiteId): void {
   const { site, log, ballot } = state;
   const why = `${cityOf(from)} became primary in epoch ${ballot.epoch} without it: no majority had it.`;
   const lost = discardedOf(state, log.entries.slice(lsn - log.base.lsn), why);
-  forget(state, lsn, from);
+  abandonWaitersAfter(state, lsn, from);
   truncate(log, lsn);
   state.committed = Math.min(state.committed, lsn);
   const discarded = lost.slice(-limits.discardedShown);
@@ -125,7 +129,7 @@ function cut(state: Consensus, lsn: number, from: SiteId): void {
 }
 
 /** Completes requests waiting on entries after `lsn` as unknown: another site may still hold them. */
-function forget(state: Consensus, lsn: number, from: SiteId): void {
+function abandonWaitersAfter(state: Consensus, lsn: number, from: SiteId): void {
   const { site } = state;
   const why = `${cityOf(from)} is primary now and does not have it; another site may still.`;
   for (const waiting of state.waiting) {

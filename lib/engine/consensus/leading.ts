@@ -6,11 +6,11 @@ import type { ConsensusEntry } from "../../protocol/site/consensus";
 import type { TraceBody } from "../../protocol/trace";
 import { fail, finish, isOpen, leaveUnknown } from "../answer";
 import { evaluate, type Keys, resultOf, versionOf } from "../log/keys";
-import { appendEntry, endOf, flushTo, positionAt, showTo } from "../log/log";
+import { appendEntry, applyThrough, endOf, flushTo, positionAt } from "../log/log";
 import { atEnd, peersOf, persist, record, whenDurable } from "../site";
-import { isAskedAgain, type Request } from "../types";
+import { isRetriedAcrossEpochs, type Request } from "../types";
 import { conflictOf, isCertifying } from "./certifying";
-import { awaitReading, settleReadings } from "./reading";
+import { awaitReadIndex, servePendingReads } from "./reading";
 import {
   type Consensus,
   newProgress,
@@ -21,11 +21,11 @@ import {
 } from "./state";
 
 /** Becomes leader and appends the term's no-op entry. `enter` installs the new stage. */
-export function beginReign(state: Consensus, enter: (reign: PrimaryStage) => void): void {
+export function becomeLeader(state: Consensus, enter: (leader: PrimaryStage) => void): void {
   const { site, log } = state;
   const now = site.now.mono;
   const begin = { epoch: state.ballot.epoch, lsn: endOf(log).lsn + 1 };
-  const reign: PrimaryStage = {
+  const leader: PrimaryStage = {
     kind: "primary",
     progress: new Map(
       peersOf(site).map((peer) => [peer, newProgress(voters(state).includes(peer), begin.lsn, now)]),
@@ -36,14 +36,14 @@ export function beginReign(state: Consensus, enter: (reign: PrimaryStage) => voi
     quorum: { round: 0, sentMono: now },
     readings: [],
   };
-  enter(reign);
+  enter(leader);
   state.upstream = { site: null, sinceMono: now, heardMono: now };
   append(state, { ...begin, write: null });
   atEnd(site, state.calls.startRound);
 }
 
 /** A write at the primary: answered from the log if it is a repeat, refused, or appended and shipped. */
-export function propose(state: Consensus, reign: PrimaryStage, request: Request, op: WriteOperation): void {
+export function propose(state: Consensus, leader: PrimaryStage, request: Request, op: WriteOperation): void {
   const { site, log, ballot } = state;
   const logged = log.logged.get(request.opId);
   if (logged !== undefined) {
@@ -51,15 +51,15 @@ export function propose(state: Consensus, reign: PrimaryStage, request: Request,
     answerAt(state, logged.lsn, request, () => okOf(state, request, logged));
     return;
   }
-  if (request.asked !== null && isAskedAgain(request) && log.base.epoch >= request.asked.first) {
-    leaveUnknown(site, request, forgotten);
+  if (request.asked !== null && isRetriedAcrossEpochs(request) && log.base.epoch >= request.asked.first) {
+    leaveUnknown(site, request, compactedRefusal);
     return;
   }
   const conflict = conflictOf(state, request, op);
   const next = conflict === null ? evaluate(log.tip, op) : err(conflict);
   if (!next.ok) {
     // A refusal reveals state, so it must be linearised like a read.
-    awaitReading(state, reign, request, endOf(log).lsn, () => fail(site, request, next.error));
+    awaitReadIndex(state, leader, request, endOf(log).lsn, () => fail(site, request, next.error));
     return;
   }
   const { opId, session } = request;
@@ -74,7 +74,7 @@ export function propose(state: Consensus, reign: PrimaryStage, request: Request,
   answerAt(state, lsn, request, () => okOf(state, request, { lsn, value }));
 }
 
-const forgotten: Refusal = {
+const compactedRefusal: Refusal = {
   error: "FENCED",
   why: "Its primary died before it answered, and the log no longer reaches back to when it was asked.",
 };
@@ -83,22 +83,22 @@ const forgotten: Refusal = {
  * Commits what is on a majority of the voters' disks, this one included once it is flushed here. Only an entry of the
  * present epoch is counted; those before it are committed with it (Raft, section 5.4.2).
  */
-export function commit(state: Consensus, reign: PrimaryStage): void {
+export function commit(state: Consensus, leader: PrimaryStage): void {
   const { log, ballot } = state;
-  const lsn = reachedByMajority(state, log.flushed.lsn, reign, ({ acked }) => acked);
+  const lsn = reachedByMajority(state, log.flushed.lsn, leader, ({ acked }) => acked);
   if (lsn <= state.committed || positionAt(log, lsn)?.epoch !== ballot.epoch) return;
   state.committed = lsn;
-  show(state);
-  settleReadings(state, reign);
+  applyCommitted(state);
+  servePendingReads(state, leader);
   atEnd(state.site, state.calls.ship);
 }
 
 /** Applies committed entries and completes the requests waiting on them. */
-export function show(state: Consensus): void {
+export function applyCommitted(state: Consensus): void {
   const { site, log } = state;
   const lsn = Math.min(state.committed, endOf(log).lsn);
   if (lsn <= log.shownLsn && state.waiting.length === 0) return;
-  showTo(log, lsn, (entry) => {
+  applyThrough(log, lsn, (entry) => {
     const { write } = entry;
     if (write === null || state.proposed.has(entry)) return;
     record(site, entryEvent("apply", log.shownKeys, entry, write));
@@ -158,12 +158,12 @@ type Logged = { readonly lsn: number; readonly value: Outcome["value"] };
 function okOf(state: Consensus, { opId }: Request, { lsn, value }: Logged): Outcome {
   const { site } = state;
   const { epoch, primary } = site.leadership;
-  const at = whereTold(state, lsn);
+  const at = positionFieldOf(state, lsn);
   return { status: "ok", value, version: opId, servedBy: primary ?? site.identity.site, epoch, ...at };
 }
 
 /** The write's position, if certification or a session token needs it. */
-function whereTold(state: Consensus, lsn: number): Pick<Outcome, "position"> {
+function positionFieldOf(state: Consensus, lsn: number): Pick<Outcome, "position"> {
   const { site, log } = state;
   if (isCertifying(state)) return { position: { epoch: site.leadership.epoch, lsn } };
   return site.view?.cluster.readFrom === "token" ? { position: positionAt(log, lsn) ?? log.base } : {};

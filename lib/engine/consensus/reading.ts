@@ -3,7 +3,7 @@ import { readKey, versionOf } from "../log/keys";
 import { positionAt } from "../log/log";
 import { atEnd } from "../site";
 import type { Request } from "../types";
-import type { Consensus, PrimaryStage, Reading } from "./state";
+import type { Consensus, PendingRead, PrimaryStage } from "./state";
 
 /**
  * True if the read may be served locally: always under `local`, and under `token` once the session's position is
@@ -22,8 +22,8 @@ export function readHere({ site, log }: Consensus, request: Request): void {
 }
 
 /** Serves a leader read that reflects everything committed when it arrived. */
-export function read(state: Consensus, reign: PrimaryStage, request: Request): void {
-  awaitReading(state, reign, request, state.committed, () => readHere(state, request));
+export function read(state: Consensus, leader: PrimaryStage, request: Request): void {
+  awaitReadIndex(state, leader, request, state.committed, () => readHere(state, request));
 }
 
 /**
@@ -32,35 +32,35 @@ export function read(state: Consensus, reign: PrimaryStage, request: Request): v
  * a majority answered within T and will not vote again before T is over. Lease reads can be stale if the page sleeps
  * or its clock runs slow.
  */
-export function awaitReading(
+export function awaitReadIndex(
   state: Consensus,
-  reign: PrimaryStage,
+  leader: PrimaryStage,
   request: Request,
   lsn: number,
   answer: () => void,
 ): void {
   const { site } = state;
   const isLeased = site.view?.cluster.raft.reads === "lease";
-  reign.readings.push({
-    round: isLeased ? 0 : reign.round + 1,
-    lsn: Math.max(lsn, reign.beginLsn),
+  leader.readings.push({
+    round: isLeased ? 0 : leader.round + 1,
+    lsn: Math.max(lsn, leader.beginLsn),
     request,
     answer,
   });
-  if (isLeased) settleReadings(state, reign);
+  if (isLeased) servePendingReads(state, leader);
   else atEnd(site, state.calls.startRound);
 }
 
 /** Serves the pending reads that are ready. */
-export function settleReadings({ log }: Consensus, reign: PrimaryStage): void {
-  const { quorum, readings } = reign;
-  const due: Reading[] = [];
-  const early: Reading[] = [];
+export function servePendingReads({ log }: Consensus, leader: PrimaryStage): void {
+  const { quorum, readings } = leader;
+  const due: PendingRead[] = [];
+  const early: PendingRead[] = [];
   for (const reading of readings) {
     const isDue = reading.round <= quorum.round && reading.lsn <= log.shownLsn;
     (isDue ? due : early).push(reading);
   }
   if (due.length === 0) return;
-  reign.readings = early;
+  leader.readings = early;
   for (const reading of due) reading.answer();
 }

@@ -6,7 +6,7 @@ import { endOf, entriesFrom, positionAt } from "../log/log";
 import { batch, beginCopy, firstWaitMs, hasRoom, timesOut } from "../log/window";
 import { send } from "../site";
 import { commit } from "./leading";
-import { settleReadings } from "./reading";
+import { servePendingReads } from "./reading";
 import {
   type Consensus,
   lastNotAfter,
@@ -45,46 +45,46 @@ export function ship(state: Consensus): void {
 }
 
 /** Retransmits at once when a link comes up. */
-export function resume(state: Consensus, reign: PrimaryStage, peer: SiteId): void {
-  const progress = reign.progress.get(peer);
-  if (progress !== undefined) sendAgain(state, reign, peer, progress);
+export function resume(state: Consensus, leader: PrimaryStage, peer: SiteId): void {
+  const progress = leader.progress.get(peer);
+  if (progress !== undefined) retransmit(state, leader, peer, progress);
 }
 
 /** Retransmits timed-out appends and sends due heartbeats. */
-export function tickShipping(state: Consensus, reign: PrimaryStage): void {
+export function tickShipping(state: Consensus, leader: PrimaryStage): void {
   const { site } = state;
-  const lastMono = reign.sentMono.get(reign.round) ?? reign.quorum.sentMono;
+  const lastMono = leader.sentMono.get(leader.round) ?? leader.quorum.sentMono;
   const quietMs = site.now.mono - lastMono;
   const isDue = quietMs >= (site.view?.cluster.detector.heartbeatMs ?? 0);
-  const isWaitedFor = reign.readings.some(({ round }) => round > reign.quorum.round);
+  const isWaitedFor = leader.readings.some(({ round }) => round > leader.quorum.round);
   if (isDue || (isWaitedFor && quietMs >= firstWaitMs)) startRound(state);
-  for (const [peer, progress] of reign.progress) {
+  for (const [peer, progress] of leader.progress) {
     const isOpen = !progress.matched || progress.next - 1 > progress.acked;
-    if (isOpen && timesOut(progress, progress.sentMono, site)) sendAgain(state, reign, peer, progress);
+    if (isOpen && timesOut(progress, progress.sentMono, site)) retransmit(state, leader, peer, progress);
   }
 }
 
 /** Handles an AppendEntries reply. A majority of replies confirms leadership; a majority of durable logs commits. */
 export function onEntriesReply(
   state: Consensus,
-  reign: PrimaryStage,
+  leader: PrimaryStage,
   from: SiteId,
   { round, agrees, position }: SiteMessageOf<"entries-reply">,
 ): void {
-  const progress = reign.progress.get(from);
-  if (progress === undefined || round > reign.round) return;
+  const progress = leader.progress.get(from);
+  if (progress === undefined || round > leader.round) return;
   if (round > progress.round) {
     progress.round = round;
-    countRounds(state, reign);
+    countRounds(state, leader);
   }
   if (agrees) {
-    const isNews = position.lsn > progress.acked;
-    if (isNews || !progress.matched) progress.waitMs = firstWaitMs;
+    const hasAdvanced = position.lsn > progress.acked;
+    if (hasAdvanced || !progress.matched) progress.waitMs = firstWaitMs;
     progress.acked = Math.max(progress.acked, position.lsn);
     progress.next = progress.matched ? Math.max(progress.next, position.lsn + 1) : position.lsn + 1;
     progress.matched = true;
-    if (isNews) commit(state, reign);
-    shipTo(state, reign, from, progress);
+    if (hasAdvanced) commit(state, leader);
+    shipTo(state, leader, from, progress);
     return;
   }
   // Return to probing, even if the rejection is stale or comes from a disk that has since been lost.
@@ -94,32 +94,32 @@ export function onEntriesReply(
   progress.matched = false;
   progress.acked = Math.min(progress.acked, position.lsn);
   progress.next = isBelow ? base.lsn : at.lsn + 1;
-  sendAgain(state, reign, from, progress);
+  retransmit(state, leader, from, progress);
 }
 
-function countRounds(state: Consensus, reign: PrimaryStage): void {
-  const round = reachedByMajority(state, reign.round, reign, (replica) => replica.round);
-  if (round <= reign.quorum.round) return;
-  const sentMono = reign.sentMono.get(round) ?? reign.quorum.sentMono;
-  reign.quorum = { round, sentMono };
-  for (const n of reign.sentMono.keys()) if (n < round) reign.sentMono.delete(n);
-  settleReadings(state, reign);
+function countRounds(state: Consensus, leader: PrimaryStage): void {
+  const round = reachedByMajority(state, leader.round, leader, (replica) => replica.round);
+  if (round <= leader.quorum.round) return;
+  const sentMono = leader.sentMono.get(round) ?? leader.quorum.sentMono;
+  leader.quorum = { round, sentMono };
+  for (const n of leader.sentMono.keys()) if (n < round) leader.sentMono.delete(n);
+  servePendingReads(state, leader);
 }
 
-function sendAgain(state: Consensus, reign: PrimaryStage, peer: SiteId, progress: Progress): void {
+function retransmit(state: Consensus, leader: PrimaryStage, peer: SiteId, progress: Progress): void {
   if (progress.matched) {
     progress.next = progress.acked + 1;
-    shipTo(state, reign, peer, progress);
+    shipTo(state, leader, peer, progress);
   } else
-    append(state, reign, peer, progress, entriesFrom(state.log, progress.next, limits.entriesPerMessage));
+    append(state, leader, peer, progress, entriesFrom(state.log, progress.next, limits.entriesPerMessage));
 }
 
 /** Sends entries while the window has room. False when there was nothing to send. */
-function shipTo(state: Consensus, reign: PrimaryStage, peer: SiteId, progress: Progress): boolean {
+function shipTo(state: Consensus, leader: PrimaryStage, peer: SiteId, progress: Progress): boolean {
   const { log } = state;
   let sent = false;
   while (progress.matched && progress.next <= endOf(log).lsn && hasRoom(progress, progress.acked)) {
-    append(state, reign, peer, progress, entriesFrom(log, progress.next, limits.entriesPerMessage));
+    append(state, leader, peer, progress, entriesFrom(log, progress.next, limits.entriesPerMessage));
     sent = true;
   }
   return sent;
@@ -127,7 +127,7 @@ function shipTo(state: Consensus, reign: PrimaryStage, peer: SiteId, progress: P
 
 function append(
   state: Consensus,
-  reign: PrimaryStage,
+  leader: PrimaryStage,
   peer: SiteId,
   progress: Progress,
   candidates: readonly ConsensusEntry[],
@@ -135,13 +135,13 @@ function append(
   const { site, log, ballot, committed } = state;
   const prev = positionAt(log, progress.next - 1);
   if (prev === null) {
-    copyTo(state, peer, progress);
+    sendSnapshot(state, peer, progress);
     return;
   }
   const entries = batch(candidates).slice();
   const { epoch } = ballot;
   const { generation } = site;
-  const { round } = reign;
+  const { round } = leader;
   send(site, peer, { type: "entries", epoch, generation, round, prev, committed, entries }, "replication");
   progress.sentMono = site.now.mono;
   // `next` does not advance while probing.
@@ -149,7 +149,7 @@ function append(
 }
 
 /** Sends a snapshot to a follower whose next entry has been compacted. */
-function copyTo(state: Consensus, peer: SiteId, progress: Progress): void {
+function sendSnapshot(state: Consensus, peer: SiteId, progress: Progress): void {
   const { site, log, ballot } = state;
   const { generation, now } = site;
   progress.sentMono = now.mono;

@@ -3,10 +3,10 @@ import { votersOf } from "../../protocol/deciders";
 import type { SiteId } from "../../protocol/ids";
 import type { Outcome } from "../../protocol/operation";
 import type { Position } from "../../protocol/position";
-import type { ConsensusCopy, ConsensusEntry } from "../../protocol/site/consensus";
+import type { ConsensusEntry, ConsensusFullSync } from "../../protocol/site/consensus";
 import type { Forwarded, Forwarder } from "../log/forwarding";
 import { type Keys, storedKeys } from "../log/keys";
-import { createLog, endOf, type Log, positionAt, restartAt, shownOf } from "../log/log";
+import { appliedPositionOf, createLog, endOf, type Log, positionAt, restartAt } from "../log/log";
 import { firstWaitMs, type SendWindow } from "../log/window";
 import type { Site } from "../site";
 import type { Ballot, Request } from "../types";
@@ -22,22 +22,22 @@ export function lastNotAfter(log: ConsensusLog, { epoch, lsn }: Position): Posit
 }
 
 /** A snapshot of the applied state. */
-export function shownCopy(site: Site, log: ConsensusLog): ConsensusCopy {
-  return copyAt(site, shownOf(log), log.shownKeys);
+export function shownCopy(site: Site, log: ConsensusLog): ConsensusFullSync {
+  return copyAt(site, appliedPositionOf(log), log.shownKeys);
 }
 
 /** A snapshot of the compacted prefix. */
-export function baseCopy(site: Site, log: ConsensusLog): ConsensusCopy {
+export function baseCopy(site: Site, log: ConsensusLog): ConsensusFullSync {
   return copyAt(site, log.base, log.baseKeys);
 }
 
 /** Replaces the log with a snapshot. */
-export function installLog(site: Site, log: ConsensusLog, copy: ConsensusCopy): void {
+export function installLog(site: Site, log: ConsensusLog, copy: ConsensusFullSync): void {
   restartAt(log, copy.position, copy.keys);
   site.shadow = mergeVectors(site.shadow, copy.shadow);
 }
 
-function copyAt(site: Site, position: Position, keys: Keys): ConsensusCopy {
+function copyAt(site: Site, position: Position, keys: Keys): ConsensusFullSync {
   return { kind: "consensus", position, keys: [...storedKeys(keys)], shadow: site.shadow };
 }
 
@@ -66,7 +66,7 @@ export function newProgress(votes: boolean, next: number, now: number): Progress
 }
 
 /** A read, or a state-dependent refusal, waiting for `round` to be acknowledged and `lsn` to be applied. */
-export type Reading = {
+export type PendingRead = {
   readonly round: number;
   readonly lsn: number;
   readonly request: Request;
@@ -96,7 +96,7 @@ export type Stage =
       readonly sentMono: Map<number, number>;
       /** The latest round that a majority has answered, and when it was sent. */
       quorum: { readonly round: number; readonly sentMono: number };
-      readings: Reading[];
+      readings: PendingRead[];
     };
 export type PrimaryStage = Extract<Stage, { kind: "primary" }>;
 
@@ -148,7 +148,7 @@ type Calls = {
   readonly serveUnanswered: () => void;
 };
 
-export const nobody: Extract<Stage, { kind: "replica" }> = {
+export const leaderlessFollower: Extract<Stage, { kind: "replica" }> = {
   kind: "replica",
   primary: null,
   agreed: 0,
@@ -163,7 +163,7 @@ export function createState(site: Site, calls: (state: () => Consensus) => Calls
     proposed: new WeakSet(),
     ballot: { epoch: 0, votedFor: null },
     ballotDurable: true,
-    stage: { ...nobody },
+    stage: { ...leaderlessFollower },
     committed: 0,
     upstream: { site: null, sinceMono: 0, heardMono: null },
     electionMono: 0,

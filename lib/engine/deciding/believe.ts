@@ -4,28 +4,28 @@ import type { View } from "../../protocol/view";
 import { cityOf } from "../../protocol/words";
 import { beat, isNamedPrimary, leads, voidGrants } from "../heartbeat";
 import { persistMeta } from "../journal";
-import { goesOnByMemory, isFirstWord, type Leadership } from "../leadership";
-import { isFirstLife, isMember, type Site } from "../site";
-import { type Shell, settleRole } from "../standing";
+import { isInitialView, type Leadership, resumesAfterRestart } from "../leadership";
+import { isFirstIncarnation, isMember, type Site } from "../site";
+import { recordRoleChange, type Shell } from "../standing";
 
 /**
  * Adopts the primary that the sites chose. If that is this site it takes over at once, since no grant is needed. The
  * epoch is journalled before any write made in it.
  */
-export function believe(shell: Shell, leadership: Leadership): void {
+export function adoptLeadership(shell: Shell, leadership: Leadership): void {
   const { site } = shell;
   site.leadership = leadership;
   site.epochSeen = Math.max(site.epochSeen, leadership.epoch);
   voidGrants(site, null);
   if (shell.rebuild === null) shell.mode.onView(site.view);
-  if (isNamedPrimary(site)) assume(shell);
+  if (isNamedPrimary(site)) assumePrimary(shell);
   persistMeta(site);
-  settleRole(shell);
+  recordRoleChange(shell);
   beat(site, shell.mode);
 }
 
 /** Starts acting as primary without a grant from the coordinator. */
-export function assume(shell: Shell): void {
+export function assumePrimary(shell: Shell): void {
   const { beats, now, view } = shell.site;
   beats.granted = true;
   beats.challengedBy = null;
@@ -52,29 +52,29 @@ export function founderOf({ seed, members }: View): SiteId | null {
 }
 
 /** Resumes as primary after a restart where the cluster allows it, even if another site was promoted meanwhile. */
-export function resumeReign(shell: Shell): void {
+export function resumeAsPrimary(shell: Shell): void {
   const { site } = shell;
-  const isPrimary = goesOnByMemory(site.view) && isNamedPrimary(site) && !hasForgotten(site);
-  if (isPrimary && !leads(site) && isReady(shell)) assume(shell);
+  const isPrimary = resumesAfterRestart(site.view) && isNamedPrimary(site) && !hasLostEpochLog(site);
+  if (isPrimary && !leads(site) && isReady(shell)) assumePrimary(shell);
 }
 
 /** True if an earlier incarnation may have led this epoch and lost its disk. Resuming would reuse log positions. */
-export function hasForgotten({ leadership: { epoch }, epochAtStart, history, identity }: Site): boolean {
+export function hasLostEpochLog({ leadership: { epoch }, epochAtStart, history, identity }: Site): boolean {
   return (
     epoch <= epochAtStart && !history.some((reign) => reign.epoch === epoch && reign.by === identity.site)
   );
 }
 
 /** The founder becomes the first primary, unless an earlier incarnation may already have done so. */
-export function foundReign(shell: Shell, before: View | null): void {
+export function bootstrapPrimary(shell: Shell, before: View | null): void {
   const { site } = shell;
   const { view, identity } = site;
   if (view === null || view.primary !== null || founderOf(view) !== identity.site || !isReady(shell)) return;
-  const isNewHere = before !== null || isFirstLife(site);
-  if (!isFirstWord(view, before) || !isNewHere || leads(site)) return;
+  const isNewHere = before !== null || isFirstIncarnation(site);
+  if (!isInitialView(view, before) || !isNewHere || leads(site)) return;
   const epoch = Math.max(1, view.epoch, site.epochAtStart + 1);
   const why = view.seed === null ? "it leads the list of sites" : "it holds the data";
-  believe(shell, {
+  adoptLeadership(shell, {
     epoch,
     primary: identity.site,
     reason: `${cityOf(identity.site)} is the first primary: ${why}.`,

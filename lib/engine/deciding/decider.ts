@@ -2,23 +2,23 @@ import { must } from "../../kernel/assert";
 import { type DeciderKind, deciderKindsOf, type Parts } from "../parts";
 import { cancelTimer, isMember, setTimer } from "../site";
 import type { Shell } from "../standing";
-import type { Part } from "../types";
-import { createSelfDoubt } from "./self-doubt";
+import type { DeciderPart } from "../types";
+import { createPauseGuard } from "./self-doubt";
 
 /** Maximum interval between ticks. */
 const tickMs = 100;
 
 /** Dispatches inputs to the site's active failure detectors and election protocols. */
-export type Decider = Omit<Part, "dueMs">;
+export type Decider = Omit<DeciderPart, "dueMs">;
 
 /** Starts and stops the protocols as the cluster configuration changes. */
 export function createDecider(shell: Shell, available: Parts): Decider {
   const { site } = shell;
-  const parts = new Map<DeciderKind, Part>();
-  const doubt = createSelfDoubt(site);
+  const parts = new Map<DeciderKind, DeciderPart>();
+  const pauseGuard = createPauseGuard(site);
 
-  function make(kind: DeciderKind): Part {
-    return must(available.deciders[kind], `the part for ${kind} was loaded in time`)(shell, doubt);
+  function make(kind: DeciderKind): DeciderPart {
+    return must(available.deciders[kind], `the part for ${kind} was loaded in time`)(shell, pauseGuard);
   }
 
   function setWatch(): void {
@@ -39,7 +39,7 @@ export function createDecider(shell: Shell, available: Parts): Decider {
         site.peers = [];
         if (!wasIdle) cancelTimer(site, "watch");
       } else if (wasIdle) {
-        doubt.begin();
+        pauseGuard.begin();
         setWatch();
       }
     },
@@ -49,7 +49,7 @@ export function createDecider(shell: Shell, available: Parts): Decider {
     },
     onTick() {
       if (site.view === null || parts.size === 0) return;
-      doubt.tick();
+      pauseGuard.tick();
       for (const part of parts.values()) part.onTick();
       setWatch();
     },

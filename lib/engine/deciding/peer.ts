@@ -1,12 +1,12 @@
 import type { SiteId } from "../../protocol/ids";
 import { cityOf, seconds } from "../../protocol/words";
 import { isNamedPrimary, leads } from "../heartbeat";
-import { outranks, owesEpoch } from "../leadership";
+import { needsNewEpoch, outranks } from "../leadership";
 import { note, peersOf, record, type Site, send } from "../site";
 import type { Shell } from "../standing";
-import type { Part, SiteOpinion } from "../types";
-import { believe, foundReign, isReady, keepActing } from "./believe";
-import type { SelfDoubt } from "./self-doubt";
+import type { DeciderPart, SiteOpinion } from "../types";
+import { adoptLeadership, bootstrapPrimary, isReady, keepActing } from "./believe";
+import type { PauseGuard } from "./self-doubt";
 
 /** VRRP priority, descending in member order. */
 export function priorityOf(members: readonly SiteId[], site: SiteId): number {
@@ -17,7 +17,7 @@ export function priorityOf(members: readonly SiteId[], site: SiteId): number {
 /** Volatile VRRP state. The primary and epoch live in `site`, which is journalled. */
 type Peer = {
   readonly shell: Shell;
-  readonly doubt: SelfDoubt;
+  readonly doubt: PauseGuard;
   /** When a primary of a high enough priority was last heard. */
   heardMono: number;
   /** When it last advertised itself. */
@@ -30,13 +30,13 @@ type Peer = {
  * VRRP failover (keepalived): a site that receives no advertisement in time promotes itself, with no quorum and no
  * log comparison.
  */
-export function createPeer(shell: Shell, doubt: SelfDoubt): Part {
+export function createPeer(shell: Shell, doubt: PauseGuard): DeciderPart {
   const { site } = shell;
   const heardMono = site.now.mono;
   const peer: Peer = { shell, doubt, heardMono, advertMono: Number.NEGATIVE_INFINITY, claimed: 0 };
   return {
     onView(before) {
-      foundReign(shell, before);
+      bootstrapPrimary(shell, before);
       renew(peer);
     },
     onMessage(from, message) {
@@ -45,7 +45,9 @@ export function createPeer(shell: Shell, doubt: SelfDoubt): Part {
     onTick: () => tick(peer),
     /** Must be exact: only the priority skew stops two peers taking over together. */
     dueMs: () =>
-      leads(site) ? heartbeatMs(site) - (site.now.mono - peer.advertMono) : patienceMs(site) - silentMs(peer),
+      leads(site)
+        ? heartbeatMs(site) - (site.now.mono - peer.advertMono)
+        : masterDownMs(site) - silentMs(peer),
     show: () => ({ vote: null, tilted: doubt.isTilted(), opinions: opinionsOf(peer), doing: null }),
   };
 }
@@ -63,7 +65,7 @@ function tick(peer: Peer): void {
   if (leads(site)) {
     peer.heardMono = mono;
     if (mono - peer.advertMono >= heartbeatMs(site)) advertise(peer);
-  } else if (!doubt.isTilted() && silentMs(peer) >= patienceMs(site)) takeOver(peer);
+  } else if (!doubt.isTilted() && silentMs(peer) >= masterDownMs(site)) takeOver(peer);
 }
 
 function onAdvert(peer: Peer, from: SiteId, epoch: number, priority: number): void {
@@ -77,13 +79,13 @@ function onAdvert(peer: Peer, from: SiteId, epoch: number, priority: number): vo
   const isHigher = priorityOf(members, from) > ownPriority(site);
   if (leads(site) && !isHigher) {
     if (epoch > site.leadership.epoch) reassert(peer, from);
-    else tell(site, from, ownPriority(site));
+    else sendAdvert(site, from, ownPriority(site));
     return;
   }
-  if (leads(site)) stepBack(peer, from);
+  if (leads(site)) stepDown(peer, from);
   const claim = { epoch, primary: from, reason: `${cityOf(from)} advertises itself as primary.` };
-  if (epoch < site.leadership.epoch) tell(site, from, 0);
-  else if (outranks(claim, site.leadership, members)) believe(peer.shell, claim);
+  if (epoch < site.leadership.epoch) sendAdvert(site, from, 0);
+  else if (outranks(claim, site.leadership, members)) adoptLeadership(peer.shell, claim);
   if (isHigher || site.view?.cluster.failback !== "preempt") peer.heardMono = site.now.mono;
 }
 
@@ -94,19 +96,19 @@ function takeOver(peer: Peer): void {
   const city = cityOf(me);
   const silent = seconds(silentMs(peer));
   if (before !== null && before !== me) {
-    const evidence = `${city} has heard no advertisement for ${silent}; its limit is ${seconds(patienceMs(site))}.`;
+    const evidence = `${city} has heard no advertisement for ${silent}; its limit is ${seconds(masterDownMs(site))}.`;
     record(site, { kind: "detect", target: before, state: "dead", evidence });
   }
-  const heardNone = `${city} has heard no advertisement of its priority ${ownPriority(site)} or higher for ${silent}`;
-  lead(peer, `${heardNone} and makes itself primary.`);
+  const silenceText = `${city} has heard no advertisement of its priority ${ownPriority(site)} or higher for ${silent}`;
+  lead(peer, `${silenceText} and makes itself primary.`);
   note(site, `${city} announces the virtual address as its own (gratuitous ARP).`);
 }
 
 /** Of two primaries the one with the higher priority stays, whatever either has written. */
-function stepBack(peer: Peer, from: SiteId): void {
+function stepDown(peer: Peer, from: SiteId): void {
   const { site } = peer.shell;
   const reason = `${cityOf(from)} advertises a higher priority than ${cityOf(site.identity.site)}, which steps back.`;
-  believe(peer.shell, { epoch: site.leadership.epoch, primary: null, reason });
+  adoptLeadership(peer.shell, { epoch: site.leadership.epoch, primary: null, reason });
   peer.heardMono = site.now.mono;
 }
 
@@ -119,7 +121,7 @@ function reassert(peer: Peer, from: SiteId): void {
 /** Starts a new epoch after a configuration change. */
 function renew(peer: Peer): void {
   const { site } = peer.shell;
-  if (!leads(site) || !owesEpoch(site.view, site.leadership)) return;
+  if (!leads(site) || !needsNewEpoch(site.view, site.leadership)) return;
   lead(peer, `${cityOf(site.identity.site)} goes on advertising itself.`);
 }
 
@@ -127,7 +129,7 @@ function lead(peer: Peer, reason: string): void {
   const { site } = peer.shell;
   const epoch = Math.max(site.epochSeen, site.leadership.epoch, peer.claimed) + 1;
   peer.heardMono = site.now.mono;
-  believe(peer.shell, { epoch, primary: site.identity.site, reason });
+  adoptLeadership(peer.shell, { epoch, primary: site.identity.site, reason });
   advertise(peer);
 }
 
@@ -135,11 +137,11 @@ function advertise(peer: Peer): void {
   const { shell } = peer;
   peer.advertMono = shell.site.now.mono;
   keepActing(shell);
-  for (const other of peersOf(shell.site)) tell(shell.site, other, ownPriority(shell.site));
+  for (const other of peersOf(shell.site)) sendAdvert(shell.site, other, ownPriority(shell.site));
 }
 
 /** Priority 0 only reports the sender's epoch. */
-function tell(site: Site, to: SiteId, priority: number): void {
+function sendAdvert(site: Site, to: SiteId, priority: number): void {
   send(site, to, { type: "advert", epoch: site.leadership.epoch, priority }, "replication");
 }
 
@@ -152,7 +154,7 @@ function heartbeatMs({ view }: Site): number {
 }
 
 /** VRRP's master down interval: three adverts, and a skew that lets the higher priority go first. */
-function patienceMs(site: Site): number {
+function masterDownMs(site: Site): number {
   const timeoutMs = site.view?.cluster.detector.timeoutMs ?? 3000;
   return timeoutMs + (heartbeatMs(site) * (256 - ownPriority(site))) / 256;
 }

@@ -8,7 +8,7 @@ const tiltTriggerMs = 2000;
  * Guards against local pauses (Redis Sentinel's tilt mode). To a tab that was frozen every peer looks silent, so for
  * three heartbeats it declares none down and answers "unknown".
  */
-export type SelfDoubt = {
+export type PauseGuard = {
   readonly begin: () => void;
   readonly tick: () => void;
   /** True in tilt mode, including between a pause and the next tick. */
@@ -17,7 +17,7 @@ export type SelfDoubt = {
   readonly countsFromMono: () => number;
 };
 
-export function createSelfDoubt(site: Site): SelfDoubt {
+export function createPauseGuard(site: Site): PauseGuard {
   let lastTickMono = 0;
   let tiltUntilMono = Number.NEGATIVE_INFINITY;
   let fromMono = 0;

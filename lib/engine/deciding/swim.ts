@@ -4,8 +4,8 @@ import type { SiteMessageOf } from "../../protocol/site/message";
 import { cityOf, listOf, seconds } from "../../protocol/words";
 import { peersOf, record, type Site, send } from "../site";
 import type { Shell } from "../standing";
-import type { MonitorView, Part, SiteOpinion } from "../types";
-import type { SelfDoubt } from "./self-doubt";
+import type { DeciderPart, MonitorView, SiteOpinion } from "../types";
+import type { PauseGuard } from "./self-doubt";
 import { mergeRow, type Row, suspicionMs } from "./swim/table";
 
 /**
@@ -13,7 +13,7 @@ import { mergeRow, type Row, suspicionMs } from "./swim/table";
  * every message; a suspect must refute it with a higher incarnation in time or is declared dead. A site whose probes
  * fail slows down.
  */
-export function createSwim({ site }: Shell, doubt: SelfDoubt): Part {
+export function createSwim({ site }: Shell, doubt: PauseGuard): DeciderPart {
   const swim = createState(site, doubt);
   const { rows } = swim;
   return {
@@ -22,7 +22,7 @@ export function createSwim({ site }: Shell, doubt: SelfDoubt): Part {
     },
     onMessage(from, message) {
       if (message.type !== "probe" && message.type !== "probe-answer") return;
-      hear(swim, from, message.table);
+      mergeTable(swim, from, message.table);
       if (message.type === "probe") onProbe(swim, from, message);
       else if (!relayAnswer(swim, message)) onOwnAnswer(swim, message);
     },
@@ -31,7 +31,7 @@ export function createSwim({ site }: Shell, doubt: SelfDoubt): Part {
       if (doubt.isTilted()) swim.current = null;
       else {
         tickProbe(swim);
-        judgeSuspicions(swim);
+        expireSuspicions(swim);
       }
       site.peers = peersOf(site).map((name) => ({ site: name, state: rowOf(swim, name).state }));
     },
@@ -62,13 +62,13 @@ function show(swim: Swim): MonitorView {
 }
 
 /** Merges a peer's membership table. */
-function hear(swim: Swim, from: SiteId, heard: readonly MemberRow[]): void {
+function mergeTable(swim: Swim, from: SiteId, table: readonly MemberRow[]): void {
   const { site } = swim;
-  for (const row of heard) {
+  for (const row of table) {
     if (row.site === site.identity.site) refute(swim, row);
     else if (site.view?.members.includes(row.site)) {
       const next = mergeRow(rowOf(swim, row.site), row, site.now.mono);
-      put(swim, row.site, next, evidenceOf(from, row));
+      setRow(swim, row.site, next, evidenceOf(from, row));
     }
   }
 }
@@ -85,11 +85,11 @@ function evidenceOf(from: SiteId, { state, incarnation, by }: MemberRow): string
 function refute(swim: Swim, row: MemberRow): void {
   if (row.state === "alive" || row.incarnation < swim.incarnation) return;
   swim.incarnation = row.incarnation + 1;
-  feel(swim, 1);
+  adjustHealth(swim, 1);
 }
 
 /** Declares suspects dead once their timeout expires. */
-function judgeSuspicions(swim: Swim): void {
+function expireSuspicions(swim: Swim): void {
   const { site, rows, doubt } = swim;
   for (const [name, row] of rows) {
     if (row.state !== "suspect") continue;
@@ -97,7 +97,7 @@ function judgeSuspicions(swim: Swim): void {
     const ageMs = site.now.mono - Math.max(row.sinceMono, doubt.countsFromMono());
     if (ageMs < limitMs) continue;
     const evidence = `Suspected by ${listOf(row.by.map(cityOf))} and not refuted for ${seconds(ageMs)}.`;
-    put(swim, name, { ...row, state: "dead" }, evidence);
+    setRow(swim, name, { ...row, state: "dead" }, evidence);
   }
 }
 
@@ -124,7 +124,7 @@ function onOwnAnswer(swim: Swim, { probe, target, reached }: SiteMessageOf<"prob
   if (!reached) current.nacks += 1;
   else if (!current.answered) {
     current.answered = true;
-    feel(swim, -1);
+    adjustHealth(swim, -1);
   }
 }
 
@@ -137,7 +137,7 @@ function probeNext(swim: Swim): void {
   swim.numbers += 1;
   const number = swim.numbers;
   swim.current = { number, target, sentMono: site.now.mono, asked: null, nacks: 0, answered: false };
-  tell(swim, target, { type: "probe", probe: number, target });
+  sendWithTable(swim, target, { type: "probe", probe: number, target });
 }
 
 function askHelpers(swim: Swim, probe: Probe): void {
@@ -146,7 +146,7 @@ function askHelpers(swim: Swim, probe: Probe): void {
   const asked = shuffled(site, able).slice(0, helpers);
   probe.asked = asked.length;
   for (const helper of asked) {
-    tell(swim, helper, { type: "probe", probe: probe.number, target: probe.target });
+    sendWithTable(swim, helper, { type: "probe", probe: probe.number, target: probe.target });
   }
 }
 
@@ -154,13 +154,13 @@ function fail(swim: Swim, { target, asked, nacks, sentMono }: Probe): void {
   const { site } = swim;
   const { mono } = site.now;
   const me = site.identity.site;
-  feel(swim, asked === null || asked === 0 ? 1 : asked - nacks);
+  adjustHealth(swim, asked === null || asked === 0 ? 1 : asked - nacks);
   const row = rowOf(swim, target);
   if (row.state === "dead") return;
   const silent = seconds(mono - sentMono);
   const evidence = `It answered neither ${cityOf(me)} nor the ${asked ?? 0} asked to try for it within ${silent}.`;
   const accused: MemberRow = { site: target, incarnation: row.incarnation, state: "suspect", by: [me] };
-  put(swim, target, mergeRow(row, accused, mono), evidence);
+  setRow(swim, target, mergeRow(row, accused, mono), evidence);
 }
 
 function shuffled({ random }: Site, names: readonly SiteId[]): SiteId[] {
@@ -172,14 +172,14 @@ function shuffled({ random }: Site, names: readonly SiteId[]): SiteId[] {
 function onProbe(swim: Swim, from: SiteId, { probe, target }: SiteMessageOf<"probe">): void {
   const { site, relays } = swim;
   if (target === site.identity.site) {
-    tell(swim, from, { type: "probe-answer", probe, target, reached: true });
+    sendWithTable(swim, from, { type: "probe-answer", probe, target, reached: true });
     return;
   }
   if (!peersOf(site).includes(target)) return;
   swim.numbers += 1;
   const dueMono = site.now.mono + paceOf(swim).heartbeatMs / 4;
   relays.set(swim.numbers, { asker: from, probe, target, dueMono });
-  tell(swim, target, { type: "probe", probe: swim.numbers, target });
+  sendWithTable(swim, target, { type: "probe", probe: swim.numbers, target });
 }
 
 /** Forwards an indirect probe's ack. Returns false if no relay matches. */
@@ -187,7 +187,7 @@ function relayAnswer(swim: Swim, { probe, target, reached }: SiteMessageOf<"prob
   const relay = swim.relays.get(probe);
   if (relay?.target !== target || !reached) return false;
   swim.relays.delete(probe);
-  tell(swim, relay.asker, { type: "probe-answer", probe: relay.probe, target, reached: true });
+  sendWithTable(swim, relay.asker, { type: "probe-answer", probe: relay.probe, target, reached: true });
   return true;
 }
 
@@ -197,7 +197,7 @@ function tickRelays(swim: Swim): void {
   for (const [number, { asker, probe, target, dueMono }] of relays) {
     if (site.now.mono < dueMono) continue;
     relays.delete(number);
-    tell(swim, asker, { type: "probe-answer", probe, target, reached: false });
+    sendWithTable(swim, asker, { type: "probe-answer", probe, target, reached: false });
   }
 }
 
@@ -223,7 +223,7 @@ type RelayedProbe = {
 
 type Swim = {
   readonly site: Site;
-  readonly doubt: SelfDoubt;
+  readonly doubt: PauseGuard;
   readonly rows: Map<SiteId, Row>;
   readonly relays: Map<number, RelayedProbe>;
   incarnation: number;
@@ -236,7 +236,7 @@ type Swim = {
   queue: SiteId[];
 };
 
-function createState(site: Site, doubt: SelfDoubt): Swim {
+function createState(site: Site, doubt: PauseGuard): Swim {
   return {
     site,
     doubt,
@@ -258,21 +258,21 @@ function rowOf({ site, rows }: Swim, name: SiteId): Row {
   return rows.get(name) ?? { incarnation: 0, state: "alive", by: [], sinceMono: site.now.mono };
 }
 
-function put(swim: Swim, name: SiteId, next: Row, evidence: string): void {
+function setRow(swim: Swim, name: SiteId, next: Row, evidence: string): void {
   const before = rowOf(swim, name).state;
   swim.rows.set(name, next);
   if (before === next.state) return;
   record(swim.site, { kind: "detect", target: name, state: next.state, evidence });
 }
 
-function feel(swim: Swim, change: number): void {
+function adjustHealth(swim: Swim, change: number): void {
   swim.health = Math.min(worstHealth, Math.max(0, swim.health + change));
 }
 
-type Told = Omit<SiteMessageOf<"probe">, "table"> | Omit<SiteMessageOf<"probe-answer">, "table">;
+type ProbeMessage = Omit<SiteMessageOf<"probe">, "table"> | Omit<SiteMessageOf<"probe-answer">, "table">;
 
 /** Piggybacks the whole membership table on every message. */
-function tell(swim: Swim, to: SiteId, message: Told): void {
+function sendWithTable(swim: Swim, to: SiteId, message: ProbeMessage): void {
   send(swim.site, to, { ...message, table: tableOf(swim) }, "replication");
 }
 

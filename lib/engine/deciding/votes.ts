@@ -4,16 +4,30 @@ import type { View } from "../../protocol/view";
 import { cityOf, seconds } from "../../protocol/words";
 import { isNamedPrimary, leads } from "../heartbeat";
 import { persistMeta } from "../journal";
-import { goesOnByMemory, isFirstWord, type Leadership, outranks, owesEpoch } from "../leadership";
-import { isFirstLife, note, peersOf, send, whenDurable } from "../site";
+import { isInitialView, type Leadership, needsNewEpoch, outranks, resumesAfterRestart } from "../leadership";
+import { isFirstIncarnation, note, peersOf, send, whenDurable } from "../site";
 import type { Shell } from "../standing";
-import type { MonitorView, Part, SiteOpinion } from "../types";
-import { assume, believe, founderOf, foundReign, hasForgotten, keepActing, resumeReign } from "./believe";
-import type { SelfDoubt } from "./self-doubt";
-import { doing, obeyPromotion, onVote, pacesOf, stepElection, yieldTo } from "./votes/election";
+import type { DeciderPart, MonitorView, SiteOpinion } from "../types";
 import {
-  ask,
-  createMajority,
+  adoptLeadership,
+  assumePrimary,
+  bootstrapPrimary,
+  founderOf,
+  hasLostEpochLog,
+  keepActing,
+  resumeAsPrimary,
+} from "./believe";
+import type { PauseGuard } from "./self-doubt";
+import {
+  acceptPromotion,
+  describeAttempt,
+  failoverTimingsOf,
+  onVote,
+  stepElection,
+  yieldTo,
+} from "./votes/election";
+import {
+  createMajorityLease,
   createMonitor,
   heartbeatMs,
   isAgreedDown,
@@ -22,32 +36,33 @@ import {
   type Monitor,
   monitorsOf,
   noticeRestart,
-  primarysAccount,
+  primaryReportOf,
+  sendDownQueries,
   watchedPrimary,
 } from "./votes/monitor";
-import { type Account, accountOf, type Watched } from "./votes/watch";
+import { type PingReport, pingReportOf, type Watched } from "./votes/watch";
 
 /**
  * Sentinel-style failover. The first sites each run a monitor; all sites answer pings and adopt the configuration
  * with the highest epoch. A replaced primary is only demoted some seconds after it becomes reachable again.
  */
-export function createVotes(shell: Shell, doubt: SelfDoubt): Part {
+export function createVotes(shell: Shell, doubt: PauseGuard): DeciderPart {
   const { site } = shell;
   const monitor = createMonitor(shell, doubt);
-  const hearMonitor = createMajority(shell);
+  const onMonitorPing = createMajorityLease(shell);
   return {
     show: () => (isMonitor(shell) ? show(monitor) : null),
     onView(before) {
-      foundReign(shell, before);
-      if (before === null) resumeReign(shell);
+      bootstrapPrimary(shell, before);
+      if (before === null) resumeAsPrimary(shell);
       if (!isMonitor(shell)) return;
       initialConfiguration(monitor, before);
       publish(monitor);
     },
     onMessage(from, message) {
       if (message.type === "ping") {
-        hearMonitor(from);
-        send(site, from, { type: "pong", ...accountOf(shell) }, "replication");
+        onMonitorPing(from);
+        send(site, from, { type: "pong", ...pingReportOf(shell) }, "replication");
         return;
       }
       if (message.type === "pong" && isMonitor(shell)) onPong(monitor, from, message);
@@ -62,17 +77,17 @@ export function createVotes(shell: Shell, doubt: SelfDoubt): Part {
 /** Handles messages that only monitors may send. */
 function onMonitor(monitor: Monitor, from: SiteId, message: SiteMessage): void {
   const { shell } = monitor;
-  if (message.type === "promote") obeyPromotion(shell, message.epoch, message.reason);
+  if (message.type === "promote") acceptPromotion(shell, message.epoch, message.reason);
   else if (message.type === "configuration") onConfiguration(monitor, message);
   else if (message.type === "down-query" && isMonitor(shell)) onDownQuery(monitor, from, message);
   else if (message.type === "down-answer" && isMonitor(shell)) onDownAnswer(monitor, from, message);
 }
 
-function onPong(monitor: Monitor, from: SiteId, account: Account): void {
+function onPong(monitor: Monitor, from: SiteId, account: PingReport): void {
   monitor.watch.onPong(from, account);
-  monitor.epochHeard = Math.max(monitor.epochHeard, account.epoch);
+  monitor.maxEpochReceived = Math.max(monitor.maxEpochReceived, account.epoch);
   adopt(monitor, from, account);
-  convertStray(monitor, monitor.watch.of(from), account);
+  demoteStrayPrimary(monitor, monitor.watch.of(from), account);
 }
 
 function tick(monitor: Monitor): void {
@@ -96,12 +111,12 @@ function round(monitor: Monitor): void {
   monitor.roundMono = now.mono;
   keepActing(shell);
   watch.ping();
-  const own = accountOf(shell);
+  const own = pingReportOf(shell);
   adopt(monitor, identity.site, own);
-  convertStray(monitor, watch.of(identity.site), own);
+  demoteStrayPrimary(monitor, watch.of(identity.site), own);
   publish(monitor);
   const primary = watchedPrimary(monitor);
-  if (primary !== null && isDown(monitor, primary)) ask(monitor);
+  if (primary !== null && isDown(monitor, primary)) sendDownQueries(monitor);
 }
 
 /**
@@ -110,12 +125,12 @@ function round(monitor: Monitor): void {
  */
 function isRenewable(monitor: Monitor, primary: SiteId): boolean {
   const { view, configuration, identity } = monitor.shell.site;
-  const account = primarysAccount(monitor, primary);
+  const account = primaryReportOf(monitor, primary);
   if (configuration === null || account?.epoch !== configuration.epoch || isDown(monitor, primary))
     return false;
-  if (account.leads) return owesEpoch(view, configuration);
+  if (account.leads) return needsNewEpoch(view, configuration);
   const isNamed = account.primary === primary && primary !== identity.site;
-  return isNamed && account.ready && goesOnByMemory(view);
+  return isNamed && account.ready && resumesAfterRestart(view);
 }
 
 function show(monitor: Monitor): MonitorView {
@@ -123,7 +138,7 @@ function show(monitor: Monitor): MonitorView {
   const opinions = watch.all().map((one) => {
     return { site: one.site, state: opinionOf(monitor, one), silentMs: watch.silentMs(one) };
   });
-  return { vote: shell.site.vote, tilted: doubt.isTilted(), opinions, doing: doing(monitor) };
+  return { vote: shell.site.vote, tilted: doubt.isTilted(), opinions, doing: describeAttempt(monitor) };
 }
 
 function opinionOf(monitor: Monitor, { site, down }: Watched): SiteOpinion["state"] {
@@ -138,7 +153,7 @@ function opinionOf(monitor: Monitor, { site, down }: Watched): SiteOpinion["stat
 const strayBeats = 4 * 2;
 
 /** Demotes a replaced primary once it has been reachable for `strayBeats` heartbeats. */
-function convertStray(monitor: Monitor, watched: Watched, account: Account): void {
+function demoteStrayPrimary(monitor: Monitor, watched: Watched, account: PingReport): void {
   const { shell, doubt } = monitor;
   const { site } = shell;
   const { configuration } = site;
@@ -149,7 +164,7 @@ function convertStray(monitor: Monitor, watched: Watched, account: Account): voi
   if (sinceMs < strayBeats * heartbeatMs(monitor) || doubt.isTilted()) return;
   const { epoch, primary } = configuration;
   const reason = `${cityOf(primary)} is primary in epoch ${epoch}; ${cityOf(watched.site)} went on as primary of epoch ${account.epoch} for ${seconds(sinceMs)} after it was reached again.`;
-  if (watched.site === site.identity.site) obey(shell, { epoch, primary, reason }, true);
+  if (watched.site === site.identity.site) applyToSite(shell, { epoch, primary, reason }, true);
   else {
     const order = { type: "configuration", epoch, primary, reason, converts: true } as const;
     send(site, watched.site, order, "replication");
@@ -165,8 +180,8 @@ function onDownQuery(
   const { shell, doubt } = monitor;
   const { site } = shell;
   const me = site.identity.site;
-  monitor.epochHeard = Math.max(monitor.epochHeard, epoch);
-  const mayVote = candidate && !doubt.isTilted() && !isForgetful(monitor);
+  monitor.maxEpochReceived = Math.max(monitor.maxEpochReceived, epoch);
+  const mayVote = candidate && !doubt.isTilted() && !mayHaveLostVote(monitor);
   if (mayVote && epoch > Math.max(site.vote?.epoch ?? 0, site.configuration?.epoch ?? 0)) {
     site.vote = { epoch, leader: from };
     yieldTo(monitor, epoch);
@@ -179,9 +194,9 @@ function onDownQuery(
 }
 
 /** A monitor that lost its disk may already have voted, so it abstains until earlier elections have expired. */
-function isForgetful({ shell: { site }, startedMono }: Monitor): boolean {
-  if (site.view === null || isFirstLife(site) || site.vote !== null) return false;
-  return site.now.mono - startedMono < 2 * pacesOf(site.view.cluster).electionMs;
+function mayHaveLostVote({ shell: { site }, startedMono }: Monitor): boolean {
+  if (site.view === null || isFirstIncarnation(site) || site.vote !== null) return false;
+  return site.now.mono - startedMono < 2 * failoverTimingsOf(site.view.cluster).electionMs;
 }
 
 function onDownAnswer(
@@ -192,7 +207,7 @@ function onDownAnswer(
   const { site } = monitor.shell;
   if (down === null) monitor.answers.delete(from);
   else monitor.answers.set(from, { mono: site.now.mono, about, down });
-  monitor.epochHeard = Math.max(monitor.epochHeard, vote?.epoch ?? 0);
+  monitor.maxEpochReceived = Math.max(monitor.maxEpochReceived, vote?.epoch ?? 0);
   if (vote?.leader === site.identity.site) onVote(monitor, from, vote.epoch);
 }
 
@@ -200,7 +215,7 @@ function onDownAnswer(
 function initialConfiguration(monitor: Monitor, before: View | null): void {
   const { site } = monitor.shell;
   const { view, leadership } = site;
-  const isNew = before !== null && view !== null && isFirstWord(view, before);
+  const isNew = before !== null && view !== null && isInitialView(view, before);
   if (view === null || (site.configuration !== null && !isNew)) return;
   const founder = founderOf(view);
   const reason = founder === null ? "" : `${cityOf(founder)} was configured as the first primary.`;
@@ -220,11 +235,11 @@ function onConfiguration(
   const { shell } = monitor;
   const claim = { epoch, primary, reason };
   if (isMonitor(shell)) configure(monitor, claim);
-  obey(shell, claim, converts);
+  applyToSite(shell, claim, converts);
 }
 
 /** Updates the configuration when a site reports being primary in a later epoch. */
-function adopt(monitor: Monitor, from: SiteId, { leads: isLeading, epoch }: Account): void {
+function adopt(monitor: Monitor, from: SiteId, { leads: isLeading, epoch }: PingReport): void {
   const { site } = monitor.shell;
   if (!isLeading || epoch <= (site.configuration?.epoch ?? 0)) return;
   const isOwn = from === site.identity.site;
@@ -241,7 +256,7 @@ function publish({ shell }: Monitor): void {
   const { epoch, primary, reason } = configuration;
   const message = { type: "configuration", epoch, primary, reason, converts: false } as const;
   for (const peer of peersOf(site)) send(site, peer, message, "replication");
-  obey(shell, configuration, false);
+  applyToSite(shell, configuration, false);
 }
 
 /** Applies a configuration to the monitor, if it outranks the current one. */
@@ -266,17 +281,17 @@ function beginWatching(monitor: Monitor): void {
 }
 
 /** Applies a configuration to the site. A primary yields only if `converts` is set or fencing is on. */
-function obey(shell: Shell, claim: Leadership, converts: boolean): void {
+function applyToSite(shell: Shell, claim: Leadership, converts: boolean): void {
   const { site } = shell;
   const { leadership, view } = site;
   const me = site.identity.site;
   if (claim.epoch === leadership.epoch && claim.primary === me && isNamedPrimary(site)) {
-    if (!leads(site) && !hasForgotten(site)) assume(shell);
+    if (!leads(site) && !hasLostEpochLog(site)) assumePrimary(shell);
     return;
   }
   if (!outranks(claim, leadership, view?.members ?? [])) return;
   const isFenced = view?.cluster.fencing.some((level) => level === "epoch" || level === "majority") ?? false;
   if (leads(site) && !converts && !isFenced) return;
   const forgotten = `${cityOf(me)} led epoch ${claim.epoch} in an earlier life: it waits for the monitors.`;
-  believe(shell, claim.primary === me ? { ...claim, primary: null, reason: forgotten } : claim);
+  adoptLeadership(shell, claim.primary === me ? { ...claim, primary: null, reason: forgotten } : claim);
 }

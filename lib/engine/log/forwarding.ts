@@ -33,7 +33,7 @@ export type Forwarder = {
  * Forwards a request to the primary, or refuses it as `writeAt` requires. `instead` is the refusal to use if the
  * primary is unreachable.
  */
-export function passOn(writer: Forwarder, request: Request, instead: Refusal | null): void {
+export function forwardOrRefuse(writer: Forwarder, request: Request, instead: Refusal | null): void {
   const { site } = writer;
   const { asker, op } = request;
   const { primary, reason } = site.leadership;
@@ -60,11 +60,11 @@ export function passOn(writer: Forwarder, request: Request, instead: Refusal | n
 /** Passes an operation on to the primary. A repeat keeps its number, so it is carried out once. */
 export function forward(writer: Forwarder, request: Request, to: SiteId): void {
   request.mayHaveHappened = true;
-  ask(writer, request, to, writer.site.now.mono);
+  startAttempt(writer, request, to, writer.site.now.mono);
 }
 
 /** Queues a request for the next primary. */
-export function hold({ site, forwarded, upstream }: Forwarder, request: Request): void {
+export function queueForPrimary({ site, forwarded, upstream }: Forwarder, request: Request): void {
   // The client cannot tell that it was never sent.
   request.mayHaveHappened = true;
   site.lastRequest += 1;
@@ -80,10 +80,10 @@ export function onForwardReply(
   { request: number, opId, outcome }: SiteMessageOf<"forward-reply">,
   deliver = (request: Request) => finish(site, request, outcome),
 ): void {
-  const one = forwarded.get(number);
-  if (one === undefined || one.to !== from || one.request.opId !== opId) return;
+  const pending = forwarded.get(number);
+  if (pending === undefined || pending.to !== from || pending.request.opId !== opId) return;
   forwarded.delete(number);
-  deliver(one.request);
+  deliver(pending.request);
 }
 
 /** Retransmits with exponential backoff until the client's deadline, or for two timeouts if another site sent it. */
@@ -91,14 +91,14 @@ export function resendForwarded(writer: Forwarder): void {
   const { site, forwarded } = writer;
   const { mono } = site.now;
   const patienceMs = 2 * (site.view?.cluster.detector.timeoutMs ?? 0);
-  for (const [number, one] of forwarded) {
-    if (one.request.asker.kind === "site" && mono - one.firstMono > patienceMs) {
-      leaveUnknown(site, one.request, { error: "TIMEOUT", why: "The primary did not answer in time." });
+  for (const [number, pending] of forwarded) {
+    if (pending.request.asker.kind === "site" && mono - pending.firstMono > patienceMs) {
+      leaveUnknown(site, pending.request, { error: "TIMEOUT", why: "The primary did not answer in time." });
     }
-    if (!isOpen(site, one.request)) forwarded.delete(number);
-    else if (one.epoch === site.leadership.epoch && mono - one.lastMono >= one.waitMs) {
-      one.waitMs *= 2;
-      transmit(writer, number, one);
+    if (!isOpen(site, pending.request)) forwarded.delete(number);
+    else if (pending.epoch === site.leadership.epoch && mono - pending.lastMono >= pending.waitMs) {
+      pending.waitMs *= 2;
+      transmit(writer, number, pending);
     }
   }
 }
@@ -108,13 +108,13 @@ export function resendForwarded(writer: Forwarder): void {
  * Other sites retry their own requests.
  */
 export function forwardAgain(writer: Forwarder, to: SiteId): void {
-  for (const { request, firstMono } of takeUnanswered(writer)) ask(writer, request, to, firstMono);
+  for (const { request, firstMono } of takeUnanswered(writer)) startAttempt(writer, request, to, firstMono);
 }
 
 /** Retransmits on first contact with a new primary, which dropped requests that arrived before it took over. */
-export function hastenForwarded(writer: Forwarder): void {
-  for (const [number, one] of writer.forwarded) {
-    if (one.epoch === writer.site.leadership.epoch) transmit(writer, number, one);
+export function retransmitForwarded(writer: Forwarder): void {
+  for (const [number, pending] of writer.forwarded) {
+    if (pending.epoch === writer.site.leadership.epoch) transmit(writer, number, pending);
   }
 }
 
@@ -122,32 +122,33 @@ export function hastenForwarded(writer: Forwarder): void {
 export function takeUnanswered({ site, forwarded }: Forwarder): readonly Forwarded[] {
   const { epoch } = site.leadership;
   const taken = [...forwarded].filter(
-    ([, one]) => one.epoch < epoch && one.request.asker.kind === "client" && isOpen(site, one.request),
+    ([, pending]) =>
+      pending.epoch < epoch && pending.request.asker.kind === "client" && isOpen(site, pending.request),
   );
   for (const [number] of taken) forwarded.delete(number);
-  return taken.map(([, one]) => one);
+  return taken.map(([, pending]) => pending);
 }
 
 /** Records that the request went to this epoch's primary. */
-export function noteAsked({ site }: Forwarder, request: Request): void {
+export function recordAttempt({ site }: Forwarder, request: Request): void {
   const { epoch } = site.leadership;
   request.asked = { first: request.asked?.first ?? epoch, last: epoch };
 }
 
-function ask(writer: Forwarder, request: Request, to: SiteId, firstMono: number): void {
+function startAttempt(writer: Forwarder, request: Request, to: SiteId, firstMono: number): void {
   const { site } = writer;
   const { epoch } = site.leadership;
-  noteAsked(writer, request);
+  recordAttempt(writer, request);
   site.lastRequest += 1;
-  const one: Forwarded = { request, to, epoch, firstMono, lastMono: 0, waitMs: firstWaitMs };
-  writer.forwarded.set(site.lastRequest, one);
-  transmit(writer, site.lastRequest, one);
+  const pending: Forwarded = { request, to, epoch, firstMono, lastMono: 0, waitMs: firstWaitMs };
+  writer.forwarded.set(site.lastRequest, pending);
+  transmit(writer, site.lastRequest, pending);
 }
 
-function transmit({ site }: Forwarder, number: number, one: Forwarded): void {
-  const { request, to, epoch } = one;
+function transmit({ site }: Forwarder, number: number, pending: Forwarded): void {
+  const { request, to, epoch } = pending;
   const { opId, session, op, asker, asked, token, basis } = request;
-  one.lastMono = site.now.mono;
+  pending.lastMono = site.now.mono;
   const hops = asker.kind === "client" ? 1 : asker.hops + 1;
   const since = asked?.first ?? epoch;
   const { position } = token;

@@ -8,11 +8,11 @@ import type { LogEntry, StoredKey } from "../../protocol/site/log-entry";
 import { type TypedValue, typedValueSchema } from "../../protocol/site/replicated-op";
 import type { KeyState } from "../types";
 
-type Held = { readonly typed: TypedValue; readonly version: string };
+type VersionedValue = { readonly typed: TypedValue; readonly version: string };
 
 /** The key-value state at one log position. Each version is the id of a write. */
 export type Keys = {
-  readonly live: Map<string, Held>;
+  readonly live: Map<string, VersionedValue>;
   /** Tombstones, oldest first, so that a read can name the deletion it saw. */
   readonly deleted: Map<string, string>;
 };
@@ -42,7 +42,7 @@ const tooManyKeys: Refusal = {
 export function applyEntry(keys: Keys, { op, opId }: Pick<LogEntry, "op" | "opId">): Json {
   const next = evaluate(keys, op);
   if (!next.ok) return null;
-  if (next.value === null) bury(keys, op.key, opId);
+  if (next.value === null) addTombstone(keys, op.key, opId);
   else {
     keys.deleted.delete(op.key);
     keys.live.set(op.key, { typed: next.value, version: opId });
@@ -65,7 +65,7 @@ export function resultOf(op: WriteOperation, typed: TypedValue | null): Json {
   return op.f === "increment" ? (typed?.value ?? null) : null;
 }
 
-function bury(keys: Keys, key: string, version: string): void {
+function addTombstone(keys: Keys, key: string, version: string): void {
   keys.live.delete(key);
   keys.deleted.delete(key);
   keys.deleted.set(key, version);
@@ -115,7 +115,7 @@ function digestOfKeys(keys: Keys): string {
 type ShownLog = { readonly keys: () => Readonly<Record<string, KeyState>>; readonly digest: () => string };
 
 /** Memoises the visible keys and their digest separately: the digest costs far more and is rarely needed. */
-export function createShown(log: { readonly shownKeys: Keys; readonly changes: number }): ShownLog {
+export function memoizeVisibleKeys(log: { readonly shownKeys: Keys; readonly changes: number }): ShownLog {
   function derived<T>(derive: (keys: Keys) => T): () => T {
     let known: { readonly at: number; readonly value: T } | null = null;
     return () => {

@@ -68,7 +68,7 @@ export function endOf<Entry extends Position>(log: Log<Entry>): Position {
 }
 
 /** The last position that readers see. */
-export function shownOf<Entry extends Position>(log: Log<Entry>): Position {
+export function appliedPositionOf<Entry extends Position>(log: Log<Entry>): Position {
   return positionAt(log, log.shownLsn) ?? log.base;
 }
 
@@ -88,7 +88,7 @@ export function entriesFrom<Entry extends Position>(
 }
 
 /** Validates a peer's entries: consecutive LSNs after `prev`, with non-decreasing epochs up to `epoch`. */
-export function isRun(prev: Position, entries: readonly Position[], epoch: number): boolean {
+export function isContiguous(prev: Position, entries: readonly Position[], epoch: number): boolean {
   let last = prev;
   for (const entry of entries) {
     if (entry.lsn !== last.lsn + 1 || entry.epoch < last.epoch || entry.epoch > epoch) return false;
@@ -121,7 +121,7 @@ export function flushTo<Entry extends Position>(log: Log<Entry>, position: Posit
 }
 
 /** Lets readers see the log up to `lsn`, calling `each` before an entry is applied. */
-export function showTo<Entry extends Position>(
+export function applyThrough<Entry extends Position>(
   log: Log<Entry>,
   lsn: number,
   each: (entry: Entry) => void,
@@ -135,7 +135,11 @@ export function showTo<Entry extends Position>(
   }
 }
 
-export function holdShown<Entry extends Position>({ shownLsn, base, entries }: Log<Entry>): void {
+export function assertAppliedWithinLog<Entry extends Position>({
+  shownLsn,
+  base,
+  entries,
+}: Log<Entry>): void {
   assert(shownLsn <= base.lsn + entries.length, siteRules.shown);
 }
 
@@ -170,7 +174,7 @@ export function restartAt<Entry extends Position>(
 }
 
 /** Compacts applied, durable entries into the base, retaining half the log limit. */
-export function fold<Entry extends Position>(log: Log<Entry>): void {
+export function compactLog<Entry extends Position>(log: Log<Entry>): void {
   const upTo = Math.min(endOf(log).lsn - limits.logEntries / 2, log.shownLsn, log.flushed.lsn);
   for (const entry of log.entries.splice(0, Math.max(0, upTo - log.base.lsn))) {
     applyTo(log.baseKeys, log, entry);

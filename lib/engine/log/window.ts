@@ -1,6 +1,6 @@
 import { immutableBytes } from "../../kernel/json";
 import { limits } from "../../protocol/limits";
-import { copyPatienceMs, type Site } from "../site";
+import { fullSyncTimeoutMs, type Site } from "../site";
 
 /** Initial retransmission timeout; it doubles on each retry. */
 export const firstWaitMs = 500;
@@ -35,7 +35,7 @@ export function timesOut(sent: SendWindow, sinceMono: number, { now, view }: Sit
 /** Marks a snapshot as in flight. Returns false if one already is. */
 export function beginCopy(sent: SendWindow, site: Site): boolean {
   const { mono } = site.now;
-  if (sent.copySentMono !== null && mono - sent.copySentMono < copyPatienceMs(site)) return false;
+  if (sent.copySentMono !== null && mono - sent.copySentMono < fullSyncTimeoutMs(site)) return false;
   sent.copySentMono = mono;
   return true;
 }

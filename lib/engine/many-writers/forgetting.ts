@@ -1,14 +1,14 @@
 import { covers } from "../../clock/vector";
 import { digestOf } from "../../kernel/digest";
-import type { Grave } from "../../merge/graves";
+import type { DeletedKey } from "../../merge/graves";
 import { mergeRules } from "../../protocol/cluster";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import { peersOf, persist, type Site, whenDurable } from "../site";
 import type { JournalRecord, KeptVersions } from "../types";
-import type { Held } from "./held";
+import type { ReplicaState } from "./held";
 
 /** Garbage collection of tombstones (`repair.tombstoneMs`) and old versions. */
-export type Forgetting = {
+export type TombstoneGc = {
   /** Purges whatever is eligible. Runs once per anti-entropy round. */
   readonly round: () => void;
   /** The fields that garbage collection adds to a digest. */
@@ -20,24 +20,24 @@ export type Forgetting = {
   readonly versions: () => KeptVersions | null;
 };
 
-type Told = Held["told"] extends ReadonlyMap<unknown, infer T> ? T : never;
+type PeerDigest = ReplicaState["told"] extends ReadonlyMap<unknown, infer T> ? T : never;
 
-const atOnce = 256;
+const maxPurgesPerRound = 256;
 /** How many purged tombstones the trace can still name. */
-const forgottenKept = 2000;
+const maxPurgedTracked = 2000;
 
 /** True if tombstones expire by age, whether or not every site has seen them. */
-export function forgetsInTime({ view }: Site): boolean {
+export function expiresTombstonesByAge({ view }: Site): boolean {
   return typeof view?.cluster.repair.tombstoneMs === "number";
 }
 
-export function createForgetting(site: Site, held: Held, stamps: Stamps): Forgetting {
+export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps): TombstoneGc {
   let remembered = 0;
   let waits = Number.POSITIVE_INFINITY;
   const policy = () => site.view?.cluster.repair.tombstoneMs ?? "keep";
 
   /** Age is measured from the tombstone's timestamp, so a fast clock purges early. */
-  function isPast({ writes }: Grave, graceMs: number): boolean {
+  function isPast({ writes }: DeletedKey, graceMs: number): boolean {
     return writes.every(({ wallMs }) => site.now.wall - wallMs >= graceMs);
   }
 
@@ -45,13 +45,13 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
    * Causal stability: every member has seen the deletion, and all they had written by then is here. Any future write
    * follows the deletion and has a later timestamp, so purging is unobservable.
    */
-  function stableOnes(graves: readonly Grave[]): readonly Grave[] {
+  function causallyStable(tombstones: readonly DeletedKey[]): readonly DeletedKey[] {
     const mine = stamps.bound();
-    const told = peersOf(site).map((peer) => held.told.get(peer));
+    const digests = peersOf(site).map((peer) => held.told.get(peer));
     const seen = held.store.seen();
-    if (mine === null || !told.every((one) => hasToldAll(one) && covers(seen, one.seen))) return [];
-    const all = [{ seen, stampsFrom: mine }, ...told.filter(hasToldAll)];
-    return graves.filter(({ writes }) =>
+    if (mine === null || !digests.every((one) => hasReportedFloor(one) && covers(seen, one.seen))) return [];
+    const all = [{ seen, stampsFrom: mine }, ...digests.filter(hasReportedFloor)];
+    return tombstones.filter(({ writes }) =>
       writes.every(({ stream, seq, wallMs }) =>
         all.every((one) => (one.seen[stream] ?? 0) >= seq && one.stampsFrom > wallMs),
       ),
@@ -60,16 +60,16 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
 
   /** The cluster-wide timestamp floor; null until every site has reported one. */
   function lowestBound(): number | null {
-    const told = peersOf(site).map((peer) => held.told.get(peer)?.stampsFrom ?? null);
-    return [stamps.bound(), ...told].reduce((a, b) => (a === null || b === null ? null : Math.min(a, b)));
+    const digests = peersOf(site).map((peer) => held.told.get(peer)?.stampsFrom ?? null);
+    return [stamps.bound(), ...digests].reduce((a, b) => (a === null || b === null ? null : Math.min(a, b)));
   }
 
-  function due(graves: readonly Grave[]): readonly Grave[] {
+  function due(tombstones: readonly DeletedKey[]): readonly DeletedKey[] {
     const kept = policy();
-    if (kept === "keep" || graves.length === 0) return [];
-    if (kept !== "stable") return graves.filter((grave) => isPast(grave, kept));
-    stamps.passBy(nextOf(graves, stamps.bound()));
-    return stableOnes(graves);
+    if (kept === "keep" || tombstones.length === 0) return [];
+    if (kept !== "stable") return tombstones.filter((tombstone) => isPast(tombstone, kept));
+    stamps.passBy(nextOf(tombstones, stamps.bound()));
+    return causallyStable(tombstones);
   }
 
   /**
@@ -77,25 +77,25 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
    * writes are here, its ancestors cannot be a merge base.
    */
   function forgetVersions(): void {
-    const told = peersOf(site).map((peer) => held.told.get(peer));
+    const digests = peersOf(site).map((peer) => held.told.get(peer));
     const seen = held.store.seen();
-    if (!told.every((one) => one !== undefined && !one.isNew && covers(seen, one.seen))) return;
-    held.store.forgetVersions(({ stream, seq }) => told.every((one) => (one?.seen[stream] ?? 0) >= seq));
+    if (!digests.every((one) => one !== undefined && !one.isNew && covers(seen, one.seen))) return;
+    held.store.pruneVersions(({ stream, seq }) => digests.every((one) => (one?.seen[stream] ?? 0) >= seq));
   }
 
   return {
     round() {
       forgetVersions();
-      const graves = held.store.graves();
-      const keys = due(graves)
-        .slice(0, atOnce)
+      const tombstones = held.store.graves();
+      const keys = due(tombstones)
+        .slice(0, maxPurgesPerRound)
         .map(({ key }) => key);
-      remembered = graves.length - keys.length;
-      waits = policy() === "stable" ? nextOf(graves, lowestBound()) : Number.POSITIVE_INFINITY;
+      remembered = tombstones.length - keys.length;
+      waits = policy() === "stable" ? nextOf(tombstones, lowestBound()) : Number.POSITIVE_INFINITY;
       if (keys.length === 0) return;
       for (const key of keys) {
-        note(held, key);
-        held.store.bury(key, forgetsInTime(site));
+        trackPurged(held, key);
+        held.store.bury(key, expiresTombstonesByAge(site));
       }
       persist(site, [{ type: "forget", keys }]);
     },
@@ -105,7 +105,7 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
       return {
         ...(bound !== null && { stampsFrom: bound }),
         ...(Number.isFinite(waits) && { waits }),
-        ...(forgetsInTime(site) && { data: dataDigestOf(held) }),
+        ...(expiresTombstonesByAge(site) && { data: dataDigestOf(held) }),
         ...(held.isNew && { isNew: true }),
       };
     },
@@ -126,28 +126,28 @@ export function createForgetting(site: Site, held: Held, stamps: Stamps): Forget
 }
 
 /** Remembers a purged tombstone, so that the trace can say what a later write replaced. */
-function note({ store, rule, forgotten }: Held, key: string): void {
+function trackPurged({ store, rule, forgotten }: ReplicaState, key: string): void {
   const version = store.version(rule, key);
   forgotten.delete(key);
   if (version !== null) forgotten.set(key, version);
   const oldest = forgotten.keys().next();
-  if (forgotten.size > forgottenKept && !oldest.done) forgotten.delete(oldest.value);
+  if (forgotten.size > maxPurgedTracked && !oldest.done) forgotten.delete(oldest.value);
 }
 
 /** Equal for sites that hold the same under every rule. */
-export function dataDigestOf({ store }: Held): string {
+export function dataDigestOf({ store }: ReplicaState): string {
   return digestOf(mergeRules.map((rule) => store.digest(rule)).join(" "));
 }
 
 /** The lowest stamp that `bound` has not passed; infinite where there is none. */
-function nextOf(graves: readonly Grave[], bound: number | null): number {
-  const waiting = graves.flatMap(({ writes }) => writes.map(({ wallMs }) => wallMs));
+function nextOf(tombstones: readonly DeletedKey[], bound: number | null): number {
+  const waiting = tombstones.flatMap(({ writes }) => writes.map(({ wallMs }) => wallMs));
   const beyond = waiting.filter((wallMs) => bound === null || wallMs >= bound);
   return beyond.reduce((a, b) => Math.min(a, b), Number.POSITIVE_INFINITY);
 }
 
 /** True if the peer has reported a timestamp floor and is not recovering from a lost disk. */
-function hasToldAll(one: Told | undefined): one is Told & { readonly stampsFrom: number } {
+function hasReportedFloor(one: PeerDigest | undefined): one is PeerDigest & { readonly stampsFrom: number } {
   return one !== undefined && one.stampsFrom !== null && !one.isNew;
 }
 
@@ -170,12 +170,12 @@ export type Stamps = {
 };
 
 export function createStamps(site: Site): Stamps {
-  let least: number | null = null;
+  let floor: number | null = null;
   let onDisk: number | null = null;
 
   function raise(wallMs: number): void {
-    if (least !== null && wallMs <= least) return;
-    least = wallMs;
+    if (floor !== null && wallMs <= floor) return;
+    floor = wallMs;
     persist(site, [{ type: "stamps", wallMs }]);
     whenDurable(site, () => {
       onDisk = Math.max(onDisk ?? wallMs, wallMs);
@@ -183,16 +183,16 @@ export function createStamps(site: Site): Stamps {
   }
 
   return {
-    wall: () => Math.max(site.now.wall, least ?? site.now.wall),
+    wall: () => Math.max(site.now.wall, floor ?? site.now.wall),
     bound: () => onDisk,
     passBy(wallMs) {
-      if ((least === null || least <= wallMs) && site.now.wall > wallMs) raise(site.now.wall);
+      if ((floor === null || floor <= wallMs) && site.now.wall > wallMs) raise(site.now.wall);
     },
     raise,
-    journal: () => (least === null ? [] : [{ type: "stamps", wallMs: least }]),
+    journal: () => (floor === null ? [] : [{ type: "stamps", wallMs: floor }]),
     restore(wallMs) {
-      least = Math.max(least ?? wallMs, wallMs);
-      onDisk = least;
+      floor = Math.max(floor ?? wallMs, wallMs);
+      onDisk = floor;
     },
   };
 }

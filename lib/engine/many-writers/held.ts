@@ -5,14 +5,14 @@ import { streamOf } from "../../merge/write";
 import type { MergeRule } from "../../protocol/cluster";
 import type { SiteId } from "../../protocol/ids";
 import { argOf, type WriteOperation } from "../../protocol/operation";
-import { valuesIn } from "../../protocol/siblings";
+import { siblingValuesOf } from "../../protocol/siblings";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import type { View } from "../../protocol/view";
 import { record, type Site } from "../site";
 
 /** State shared by the active-active components. `life` is the incarnation that created this disk. */
-export type Held = {
+export type ReplicaState = {
   store: MergeStore;
   /** The merge rule that answers clients; all rules are kept whichever it is. */
   rule: MergeRule;
@@ -22,11 +22,11 @@ export type Held = {
   /** Purged tombstones, for the trace only. Bounded and not persisted. */
   readonly forgotten: Map<string, string>;
   /** Each peer's latest digest. */
-  readonly told: Map<SiteId, Told>;
+  readonly told: Map<SiteId, PeerDigest>;
 };
 
 /** `stampsFrom`: the peer's timestamp floor, if reported. `isNew`: it has lost its disk. */
-type Told = {
+type PeerDigest = {
   readonly stream: string;
   readonly seen: Vector;
   readonly stampsFrom: number | null;
@@ -34,7 +34,7 @@ type Told = {
 };
 
 /** The streams of every member, as far as they are known: a site's first disk writes under its name. */
-export function streamsOf(site: Site, { store, told }: Held): readonly string[] {
+export function streamsOf(site: Site, { store, told }: ReplicaState): readonly string[] {
   const members = site.view?.members ?? [];
   return members.map((id) => (id === site.identity.site ? store.stream : (told.get(id)?.stream ?? id)));
 }
@@ -47,25 +47,25 @@ export function ruleOf(view: View | null): MergeRule {
 }
 
 /** Runs `change` and traces the write with the versions visible before and after, under the serving rule. */
-export function traced<T extends { readonly op: ReplicatedOp } | null>(
+export function withWriteTrace<T extends { readonly op: ReplicatedOp } | null>(
   site: Site,
-  held: Held,
+  held: ReplicaState,
   kind: "append" | "apply",
-  made: WriteOperation,
+  operation: WriteOperation,
   change: () => T,
 ): T {
   if (site.identity.traced === "none") return change();
   const { rule } = held;
-  const { key } = made;
-  const over = held.store.versionMet(rule, made) ?? held.forgotten.get(key) ?? null;
-  const before = kind === "append" ? unsettled(held.store, rule, key) : [];
+  const { key } = operation;
+  const over = held.store.versionReplacedBy(rule, operation) ?? held.forgotten.get(key) ?? null;
+  const before = kind === "append" ? unresolvedWritesOf(held.store, rule, key) : [];
   const done = change();
   if (done === null) return done;
   const { opId, shadow, op, wallMs, seq, context } = done.op;
   const epoch = site.leadership.epoch;
   const position = { epoch, lsn: seq };
-  const shows = held.store.versionMet(rule, made);
-  const beside = held.store.stalledWrites(rule, key) ?? unsettled(held.store, rule, key);
+  const shows = held.store.versionReplacedBy(rule, operation);
+  const beside = held.store.stalledWrites(rule, key) ?? unresolvedWritesOf(held.store, rule, key);
   const isSettled = before.length > 0 && beside.length === 0;
   record(site, {
     kind,
@@ -88,8 +88,8 @@ export function traced<T extends { readonly op: ReplicatedOp } | null>(
 }
 
 /** Ids of a key's unresolved siblings or conflicting revisions. */
-function unsettled(store: MergeStore, rule: MergeRule, key: string): string[] {
+function unresolvedWritesOf(store: MergeStore, rule: MergeRule, key: string): string[] {
   if (!isSiblingRule(rule) && rule !== "revision-tree") return [];
-  const { value, beside = [], conflicts = valuesIn(value) } = store.read(rule, key);
+  const { value, beside = [], conflicts = siblingValuesOf(value) } = store.read(rule, key);
   return conflicts === null ? [] : [...beside];
 }

@@ -4,8 +4,8 @@ import type { SiteId } from "../../protocol/ids";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import { cityOf } from "../../protocol/words";
 import { note, persist, type Site } from "../site";
-import { type Held, traced } from "./held";
-import type { Offset } from "./offset";
+import { type ReplicaState, withWriteTrace } from "./held";
+import type { ClockOffsetGuard } from "./offset";
 import type { Repair } from "./repair";
 
 /** Receives replicated writes into the store. */
@@ -18,10 +18,15 @@ export type Intake = {
 };
 
 /** Maximum number of (origin, reason) counters. */
-const refusalsCounted = 100;
+const maxRefusalCounters = 100;
 
 /** Takes writes in, each stream in order, journals them and asks for those that are missing. */
-export function createIntake(site: Site, held: Held, repair: Repair, offset: Offset): Intake {
+export function createIntake(
+  site: Site,
+  held: ReplicaState,
+  repair: Repair,
+  offset: ClockOffsetGuard,
+): Intake {
   const inbox = createInbox((op) => held.store.isDue(op) && offset.isNear(op.hlc));
   const refused = new Map<string, number>();
 
@@ -30,14 +35,14 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
     const name = `${op.origin} ${refusal}`;
     const count = (refused.get(name) ?? 0) + 1;
     // A hostile site can invent unlimited origins.
-    if (refused.size >= refusalsCounted) refused.clear();
+    if (refused.size >= maxRefusalCounters) refused.clear();
     refused.set(name, count);
     if (count % 100 === 1)
-      note(site, `Refused ${op.opId} from ${refusedFrom(op.origin, refusal)}; ${count} so far.`);
+      note(site, `Refused ${op.opId} from ${describeRefusal(op.origin, refusal)}; ${count} so far.`);
   }
 
   /** Tries to apply a write. `early`: it must wait. `done`: a duplicate, or refused. */
-  function take(op: ReplicatedOp): "applied" | "early" | "done" {
+  function tryApply(op: ReplicatedOp): "applied" | "early" | "done" {
     // Fast path: a third of anti-entropy writes are duplicates.
     if ((held.store.seen()[streamOf(op.origin, op.actor)] ?? 0) >= op.seq) return "done";
     let outcome: "applied" | "early" | "done" = "done";
@@ -45,7 +50,7 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
       offset.holdBack(op);
       return "early";
     }
-    traced(site, held, "apply", op.op, () => {
+    withWriteTrace(site, held, "apply", op.op, () => {
       const applied = held.store.apply(op, site.now.wall);
       if (applied.kind === "early") outcome = "early";
       if (applied.kind === "refused") countRefusal(op, applied.refusal);
@@ -58,16 +63,17 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
   }
 
   /** Applies a write, then any that it unblocks. */
-  function takeInOrder(first: ReplicatedOp): ReplicatedOp[] {
-    const outcome = take(first);
+  function applyInOrder(first: ReplicatedOp): ReplicatedOp[] {
+    const outcome = tryApply(first);
     if (outcome === "early") inbox.hold(streamOf(first.origin, first.actor), first);
     if (outcome !== "applied") return [];
-    return [first, ...takeWaiting()];
+    return [first, ...applyUnblocked()];
   }
 
-  function takeWaiting(): ReplicatedOp[] {
+  function applyUnblocked(): ReplicatedOp[] {
     const taken: ReplicatedOp[] = [];
-    for (let op = inbox.next(); op !== null; op = inbox.next()) if (take(op) === "applied") taken.push(op);
+    for (let op = inbox.next(); op !== null; op = inbox.next())
+      if (tryApply(op) === "applied") taken.push(op);
     return taken;
   }
 
@@ -92,13 +98,13 @@ export function createIntake(site: Site, held: Held, repair: Repair, offset: Off
       if (ops.some(({ origin }) => origin !== from)) repair.onAnswer();
       for (const op of ops) {
         if (isForged(op)) countRefusal(op, "ACTOR_FORGED");
-        else taken.push(...takeInOrder(op));
+        else taken.push(...applyInOrder(op));
       }
       journal(taken);
       if (!inbox.isEmpty()) repair.ask(from);
     },
     hasGaps: () => !inbox.isEmpty(),
-    tick: () => journal(takeWaiting()),
+    tick: () => journal(applyUnblocked()),
   };
 }
 
@@ -111,14 +117,14 @@ type Inbox = {
 };
 
 /** What does not fit is dropped: anti-entropy brings it again. */
-const opsAtMost = 256;
+const maxBufferedOps = 256;
 
 /** An empty inbox; `isDue` says that a write has nothing left to wait for. */
 function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {
   const held = new Map<string, ReplicatedOp>();
   return {
     hold(stream, op) {
-      if (held.size < opsAtMost) held.set(`${stream} ${op.seq}`, op);
+      if (held.size < maxBufferedOps) held.set(`${stream} ${op.seq}`, op);
     },
     next() {
       for (const [name, op] of held) {
@@ -133,7 +139,7 @@ function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {
 }
 
 /** User-facing text for each refusal code. */
-const words: Readonly<Record<ApplyRefusal, string>> = {
+const refusalText: Readonly<Record<ApplyRefusal, string>> = {
   UPDATE_UNREADABLE: "Yjs cannot read it",
   UPDATE_FORGED: "it edits under another site's Yjs client id",
   UPDATE_OUT_OF_TURN: "it does not go on where its site's last edit ended",
@@ -143,6 +149,6 @@ const words: Readonly<Record<ApplyRefusal, string>> = {
 };
 
 /** "Pune: it is written in the name of another site (ACTOR_FORGED)". */
-export function refusedFrom(site: SiteId, refusal: ApplyRefusal): string {
-  return `${cityOf(site)}: ${words[refusal]} (${refusal})`;
+export function describeRefusal(site: SiteId, refusal: ApplyRefusal): string {
+  return `${cityOf(site)}: ${refusalText[refusal]} (${refusal})`;
 }

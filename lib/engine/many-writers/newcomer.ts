@@ -2,27 +2,27 @@ import { covers } from "../../clock/vector";
 import type { UpdateRefusal } from "../../merge/rules/crdt-guard";
 import type { Refusal } from "../../merge/typed-value";
 import type { SiteId } from "../../protocol/ids";
-import type { MergeCopy, StampedKey, Write } from "../../protocol/site/merge-copy";
-import type { Copy } from "../../protocol/site/message";
+import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-copy";
+import type { FullSync } from "../../protocol/site/message";
 import { cityOf, seconds } from "../../protocol/words";
 import { noteCopied, notReceived, notSettled, versionsIn } from "../journal";
 import { note, peersOf, persist, record, type Site } from "../site";
 import type { DiscardedWrite } from "../types";
-import { forgetsInTime, type Stamps } from "./forgetting";
-import type { Held } from "./held";
+import { expiresTombstonesByAge, type Stamps } from "./forgetting";
+import type { ReplicaState } from "./held";
 
 /**
  * Blocks requests after a lost disk until the site has caught up with one peer, since peers may have purged
  * tombstones it once held (like a replaced Redis Active-Active instance).
  */
-export type Newcomer = {
+export type CatchUpGate = {
   /** Null once the site may serve. */
   readonly refusal: () => Refusal | null;
   /** Checks whether the site has caught up. */
   readonly look: () => void;
 };
 
-export function createNewcomer(site: Site, held: Held, stamps: Stamps): Newcomer {
+export function createCatchUpGate(site: Site, held: ReplicaState, stamps: Stamps): CatchUpGate {
   return {
     refusal() {
       if (!held.isNew) return null;
@@ -31,25 +31,25 @@ export function createNewcomer(site: Site, held: Held, stamps: Stamps): Newcomer
     },
     look() {
       if (!held.isNew) return;
-      const told = peersOf(site).map((peer) => held.told.get(peer));
-      const teacher = told.find((one) => one?.isNew === false && covers(held.store.seen(), one.seen));
+      const digests = peersOf(site).map((peer) => held.told.get(peer));
+      const source = digests.find((one) => one?.isNew === false && covers(held.store.seen(), one.seen));
       // If every site lost its disk, there is nothing to catch up with.
-      if (teacher === undefined && !told.every((one) => one?.isNew)) return;
+      if (source === undefined && !digests.every((one) => one?.isNew)) return;
       held.isNew = false;
       persist(site, [{ type: "life", incarnation: held.life }]);
-      if (teacher?.stampsFrom != null) stamps.raise(teacher.stampsFrom);
+      if (source?.stampsFrom != null) stamps.raise(source.stampsFrom);
       note(site, "Caught up with what was written and deleted before its disk was lost, and serves again.");
     },
   };
 }
 
 /** Siblings that are lost on switching to a single-value mode. */
-export function lostBeside(
+export function lostSiblingsOf(
   site: Site,
-  { store, rule }: Held,
+  { store, rule }: ReplicaState,
   isLost: (write: Write) => boolean = () => true,
 ): readonly DiscardedWrite[] {
-  const left = store.leftBeside(rule).filter(({ write }) => isLost(write));
+  const left = store.droppedSiblings(rule).filter(({ write }) => isLost(write));
   return left.map(({ key, value, write }) => ({
     opId: write.opId,
     op: { f: "put", key, value: value.value },
@@ -60,7 +60,7 @@ export function lostBeside(
 }
 
 /** This site's own writes that the incoming snapshot lacks. */
-export function lostTo(site: Site, held: Held, copy: Copy): readonly DiscardedWrite[] {
+export function lostTo(site: Site, held: ReplicaState, copy: FullSync): readonly DiscardedWrite[] {
   const me = site.identity.site;
   const { epoch } = site.leadership;
   const missing = held.store.missingFor(copy.kind === "merge" ? copy.seen : copy.shadow);
@@ -72,20 +72,25 @@ export function lostTo(site: Site, held: Held, copy: Copy): readonly DiscardedWr
     }));
   const known = new Set<string>([...unreceived.map(({ opId }) => opId), ...versionsIn(copy)]);
   const isLost = (write: Write) => write.site === me && !known.has(write.opId);
-  return [...unreceived, ...lostBeside(site, held, isLost)];
+  return [...unreceived, ...lostSiblingsOf(site, held, isLost)];
 }
 
 /** Merges a snapshot and traces its writes. If tombstones expire by age, this can resurrect deleted values. */
-export function mergeIn(site: Site, held: Held, from: SiteId, copy: MergeCopy): UpdateRefusal | null {
-  const forgets = forgetsInTime(site);
-  const back = forgets ? held.store.returning(copy) : [];
+export function mergeSnapshot(
+  site: Site,
+  held: ReplicaState,
+  from: SiteId,
+  copy: MergeFullSync,
+): UpdateRefusal | null {
+  const forgets = expiresTombstonesByAge(site);
+  const resurrected = forgets ? held.store.returning(copy) : [];
   const seen = held.store.seen();
   const shown = (key: string) => held.store.version(held.rule, key);
-  const brought = held.store.writesIn(held.rule, copy).map((each) => ({ each, before: shown(each.key) }));
+  const incoming = held.store.writesIn(held.rule, copy).map((each) => ({ each, before: shown(each.key) }));
   const refusal = held.store.install(copy, site.now.wall, forgets);
   if (refusal !== null) return refusal;
-  for (const each of back) noteReturn(site, held, from, each);
-  for (const { each, before } of brought) {
+  for (const each of resurrected) noteResurrection(site, held, from, each);
+  for (const { each, before } of incoming) {
     const { opId, stream, seq } = each.write;
     const isShownNow = before !== opId && shown(each.key) === opId;
     if (isShownNow || seq > (seen[stream] ?? 0)) trace(site, held, each, before);
@@ -94,7 +99,7 @@ export function mergeIn(site: Site, held: Held, from: SiteId, copy: MergeCopy): 
   return null;
 }
 
-function noteReturn(site: Site, held: Held, from: SiteId, { key, write }: StampedKey): void {
+function noteResurrection(site: Site, held: ReplicaState, from: SiteId, { key, write }: StampedKey): void {
   const over = held.forgotten.get(key) ?? null;
   const graceMs = Number(site.view?.cluster.repair.tombstoneMs);
   const here = cityOf(site.identity.site);
@@ -105,7 +110,12 @@ function noteReturn(site: Site, held: Held, from: SiteId, { key, write }: Stampe
 }
 
 /** Snapshots hold values, so this traces a put or delete. The origin's trace has the real operation. */
-function trace(site: Site, held: Held, { key, value, write }: StampedKey, before: string | null): void {
+function trace(
+  site: Site,
+  held: ReplicaState,
+  { key, value, write }: StampedKey,
+  before: string | null,
+): void {
   const { opId: op, stream, seq, shadow, wallMs } = write;
   const { epoch } = site.leadership;
   record(site, {

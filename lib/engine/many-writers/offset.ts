@@ -7,7 +7,7 @@ import { roundsForAll } from "../partners";
 import { note, peersOf, type Site, send } from "../site";
 
 /** Enforces the maximum clock offset under `lww-hlc` (CockroachDB's `--max-offset`). */
-export type Offset = {
+export type ClockOffsetGuard = {
   /** False for a stamp that is too far ahead: what carries it waits until the clock here is near. */
   readonly isNear: (hlc: Hlc) => boolean;
   /** Traces a write deferred because its timestamp is too far ahead. */
@@ -15,7 +15,7 @@ export type Offset = {
   /** Warns a peer whose clock is too far ahead. */
   readonly compare: (peer: SiteId, wallMs: number) => void;
   /** A peer says that this site's clock is too far ahead of its own. */
-  readonly onTold: (peer: SiteId, byMs: number) => void;
+  readonly onResults: (peer: SiteId, byMs: number) => void;
   /** Refuses writes once most peers report this clock as too far ahead. */
   readonly refusal: () => Refusal | null;
 };
@@ -23,8 +23,8 @@ export type Offset = {
 /** Anti-entropy rounds for which a warning stays valid. */
 const roundsRemembered = 3;
 
-export function createOffset(site: Site): Offset {
-  const told = new Map<SiteId, { readonly byMs: number; readonly mono: number }>();
+export function createClockOffsetGuard(site: Site): ClockOffsetGuard {
+  const warnings = new Map<SiteId, { readonly byMs: number; readonly mono: number }>();
   let heldBack = 0;
 
   function limit(): number | null {
@@ -39,7 +39,7 @@ export function createOffset(site: Site): Offset {
   function complaints(): readonly [SiteId, number][] {
     const patienceMs = roundsRemembered * roundsForAll(site) * (site.view?.cluster.repair.antiEntropyMs ?? 0);
     return peersOf(site).flatMap((peer): [SiteId, number][] => {
-      const last = told.get(peer);
+      const last = warnings.get(peer);
       return last !== undefined && site.now.mono - last.mono <= patienceMs ? [[peer, last.byMs]] : [];
     });
   }
@@ -57,15 +57,15 @@ export function createOffset(site: Site): Offset {
       const byMs = Math.round(aheadMs(wallMs));
       if (isFar(wallMs)) send(site, peer, { type: "clock-ahead", generation, byMs }, "replication");
     },
-    onTold(peer, byMs) {
-      told.set(peer, { byMs, mono: site.now.mono });
+    onResults(peer, byMs) {
+      warnings.set(peer, { byMs, mono: site.now.mono });
     },
     refusal() {
-      const most = limit();
-      const all = most === null ? [] : complaints();
-      if (most === null || 2 * all.length <= peersOf(site).length) return null;
+      const maxOffsetMs = limit();
+      const all = maxOffsetMs === null ? [] : complaints();
+      if (maxOffsetMs === null || 2 * all.length <= peersOf(site).length) return null;
       const far = listOf(all.map(([peer, byMs]) => `${seconds(byMs)} ahead of ${cityOf(peer)}'s`));
-      const why = `The clock of ${cityOf(site.identity.site)} is ${far}, and at most ${seconds(most)} are allowed: its writes would win by their clock alone.`;
+      const why = `The clock of ${cityOf(site.identity.site)} is ${far}, and at most ${seconds(maxOffsetMs)} are allowed: its writes would win by their clock alone.`;
       return { error: "CLOCK_AHEAD", why };
     },
   };

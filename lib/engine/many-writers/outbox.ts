@@ -39,7 +39,7 @@ export type Outbox = {
   /** Sends everything that is on disk by now. */
   readonly flush: () => void;
   /** True while a local write to the key is not yet durable. */
-  readonly mayVanish: (key: string) => boolean;
+  readonly hasUnflushedWrite: (key: string) => boolean;
   readonly isEmpty: () => boolean;
 };
 
@@ -61,7 +61,7 @@ export function createOutbox(site: Site): Outbox {
         for (const peer of peersOf(site)) send(site, peer, message, laneOf(batch));
       }
     },
-    mayVanish: (key) => waiting.some(({ logged }) => logged.op.op.key === key),
+    hasUnflushedWrite: (key) => waiting.some(({ logged }) => logged.op.op.key === key),
     isEmpty: () => waiting.length === 0,
   };
 }

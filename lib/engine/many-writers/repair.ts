@@ -5,9 +5,9 @@ import type { SiteMessage, SiteMessageOf } from "../../protocol/site/message";
 import type { Vector } from "../../protocol/vector";
 import { createPartners, roundsForAll } from "../partners";
 import { type Site, send, whenDurable } from "../site";
-import { dataDigestOf, type Forgetting } from "./forgetting";
-import type { Held } from "./held";
-import type { Offset } from "./offset";
+import { dataDigestOf, type TombstoneGc } from "./forgetting";
+import type { ReplicaState } from "./held";
+import type { ClockOffsetGuard } from "./offset";
 import { batchesOf, type Outbox, opsOf } from "./outbox";
 
 /** Anti-entropy: sites exchange version vectors and send each other the missing writes. */
@@ -33,12 +33,12 @@ const copyEveryMs = 2_000;
 /** Also relays other sites' writes, so gossip routes around a cut link. */
 export function createRepair(
   site: Site,
-  held: Held,
+  held: ReplicaState,
   outbox: Outbox,
-  offset: Offset,
-  forgetting: Forgetting,
+  offset: ClockOffsetGuard,
+  forgetting: TombstoneGc,
 ): Repair {
-  const askedMono = new Map<SiteId, number>();
+  const requestedMono = new Map<SiteId, number>();
   const copiedMono = new Map<SiteId, number>();
   const partners = createPartners(site);
   let answeredMono = Number.NEGATIVE_INFINITY;
@@ -57,8 +57,8 @@ export function createRepair(
   }
 
   /** In a large pod periodic digests only advertise; a site that is behind pulls from one sender. */
-  function tell(peer: SiteId, asks: boolean): void {
-    askedMono.set(peer, site.now.mono);
+  function sendDigest(peer: SiteId, asks: boolean): void {
+    requestedMono.set(peer, site.now.mono);
     const { generation } = site;
     sendDurable(
       peer,
@@ -76,7 +76,7 @@ export function createRepair(
     );
   }
 
-  function giveCopy(peer: SiteId): void {
+  function sendSnapshot(peer: SiteId): void {
     if (!isDue(copiedMono, peer, copyEveryMs)) return;
     const { generation, leadership } = site;
     const copy = held.store.copy();
@@ -86,7 +86,7 @@ export function createRepair(
   function answer(peer: SiteId, missing: ReturnType<MergeStore["missingFor"]>): void {
     const { generation } = site;
     if (missing === "copy") {
-      giveCopy(peer);
+      sendSnapshot(peer);
       return;
     }
     for (const batch of batchesOf(missing)) {
@@ -108,19 +108,19 @@ export function createRepair(
   function ask(peer: SiteId): void {
     const isDueNow = isLarge()
       ? site.now.mono - answeredMono >= answerMs
-      : isDue(askedMono, peer, askEveryMs);
+      : isDue(requestedMono, peer, askEveryMs);
     if (!isDueNow) return;
     answeredMono = site.now.mono;
-    tell(peer, true);
+    sendDigest(peer, true);
   }
 
   return {
     ask,
     greet(peer) {
-      if (partners.greets()) tell(peer, !isLarge());
+      if (partners.greets()) sendDigest(peer, !isLarge());
     },
     round() {
-      for (const peer of partners.next()) tell(peer, !isLarge());
+      for (const peer of partners.next()) sendDigest(peer, !isLarge());
     },
     onAnswer() {
       answeredMono = site.now.mono;
@@ -140,7 +140,7 @@ export function createRepair(
       const ours = held.store.seen();
       if (isNew === true || !covers(ours, seen)) ask(from);
       // Same writes but different data: one site purged a tombstone that the other never saw.
-      else if (data !== undefined && covers(seen, ours) && data !== dataDigestOf(held)) giveCopy(from);
+      else if (data !== undefined && covers(seen, ours) && data !== dataDigestOf(held)) sendSnapshot(from);
     },
   };
 }

@@ -7,7 +7,7 @@ import { seconds } from "../../protocol/words";
 import { fail, isOpen } from "../answer";
 import { peersOf, persist, type Site, send, whenDurable } from "../site";
 import type { Request } from "../types";
-import { type Held, traced } from "./held";
+import { type ReplicaState, withWriteTrace } from "./held";
 import type { Outbox } from "./outbox";
 
 /** Escrow for bounded counters: transfers decrement rights between sites. */
@@ -31,9 +31,9 @@ type Waiting = {
 
 export function createRights(
   site: Site,
-  held: Held,
+  held: ReplicaState,
   outbox: Outbox,
-  again: (request: Request, op: WriteOperation) => void,
+  retryWrite: (request: Request, op: WriteOperation) => void,
 ): Rights {
   let waiting: readonly Waiting[] = [];
   const session = `rights.${site.identity.site}.${site.identity.incarnation}` as SessionId;
@@ -51,19 +51,19 @@ export function createRights(
   return {
     wait(request, op, refusal) {
       const rights = held.store.rights(op.key);
-      const short = amountOf(op) - (rights[held.store.stream] ?? 0);
-      if (short > restOf(rights, held.store.stream)) return false;
+      const shortfall = amountOf(op) - (rights[held.store.stream] ?? 0);
+      if (shortfall > restOf(rights, held.store.stream)) return false;
       const known = waiting.find((each) => each.request === request);
       if (known !== undefined) return true;
       waiting = [...waiting, { request, op, refusal, sinceMono: site.now.mono }];
       for (const peer of peersOf(site)) {
-        if ((rights[held.told.get(peer)?.stream ?? peer] ?? 0) > 0) ask(peer, op.key, short);
+        if ((rights[held.told.get(peer)?.stream ?? peer] ?? 0) > 0) ask(peer, op.key, shortfall);
       }
       return true;
     },
     onAsked({ key, amount, stream }) {
       const wall = site.now.wall;
-      const moved = traced(site, held, "append", { f: "increment", key, by: 0 }, () =>
+      const moved = withWriteTrace(site, held, "append", { f: "increment", key, by: 0 }, () =>
         held.store.transfer({ session, wall, key, to: stream, amount }),
       );
       if (moved === null) return;
@@ -78,7 +78,7 @@ export function createRights(
         ({ op }) => (held.store.rights(op.key)[held.store.stream] ?? 0) >= amountOf(op),
       );
       waiting = before.filter((each) => !ready.includes(each));
-      for (const { request, op } of ready) again(request, op);
+      for (const { request, op } of ready) retryWrite(request, op);
     },
     tick() {
       const late = waiting.filter(({ sinceMono }) => site.now.mono - sinceMono >= patienceMs());

@@ -8,7 +8,7 @@ import { cityOf } from "../../protocol/words";
 import { fail, finish, isOpen } from "../answer";
 import type { Site } from "../site";
 import type { Request } from "../types";
-import type { Held } from "./held";
+import type { ReplicaState } from "./held";
 
 /**
  * Session guarantees (Terry et al. 1994). A token carries the session's read and write vectors, and a request waits
@@ -35,16 +35,16 @@ type Waiting = {
 };
 
 /** Requests wait for at most one heartbeat. */
-export function createSessions(site: Site, held: Held): Sessions {
+export function createSessions(site: Site, held: ReplicaState): Sessions {
   let waiting: readonly Waiting[] = [];
-  const axis = () => site.view?.cluster.session ?? [];
-  const isAsked = () => axis().some((each) => each !== "sticky");
+  const guarantees = () => site.view?.cluster.session ?? [];
+  const needsToken = () => guarantees().some((each) => each !== "sticky");
 
   /** The vector this site must cover before serving the request. */
   function needOf({ op, token: { past } }: Request): Vector {
     if (past === undefined || past.generation !== site.generation) return {};
     const isRead = op.f === "get";
-    return axis().reduce<Vector>((need, guarantee) => {
+    return guarantees().reduce<Vector>((need, guarantee) => {
       switch (guarantee) {
         case "sticky":
           return need;
@@ -80,8 +80,8 @@ export function createSessions(site: Site, held: Held): Sessions {
     if (now === undefined || now === stream) return false;
     const others = (site.view?.members ?? []).filter((member) => member !== site.identity.site);
     return others.every((member) => {
-      const told = held.told.get(member);
-      return told !== undefined && (told.seen[stream] ?? 0) < (need[stream] ?? 0);
+      const digest = held.told.get(member);
+      return digest !== undefined && (digest.seen[stream] ?? 0) < (need[stream] ?? 0);
     });
   }
 
@@ -134,6 +134,6 @@ export function createSessions(site: Site, held: Held): Sessions {
       const need = needOf(request);
       return Object.keys(need).length === 0 ? null : need;
     },
-    mark: (seen) => (isAsked() ? { mark: { generation: site.generation, seen: seen() } } : {}),
+    mark: (seen) => (needsToken() ? { mark: { generation: site.generation, seen: seen() } } : {}),
   };
 }

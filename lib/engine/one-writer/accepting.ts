@@ -2,16 +2,16 @@ import type { Refusal } from "../../merge/typed-value";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { Position } from "../../protocol/position";
-import { cityOf, listOf, placeOf, seconds } from "../../protocol/words";
+import { cityOf, describeLogPosition, listOf, seconds } from "../../protocol/words";
 import { isNamedPrimary, mayAct } from "../heartbeat";
 import { endOf } from "../log/log";
-import type { RoleStanding } from "../mode";
+import type { RoleStatus } from "../mode";
 import { peersOf, type Site } from "../site";
-import type { OneWriter } from "./state";
-import { acknowledgedLsn, aloneForMs, awaited } from "./sync-set";
+import type { PrimaryReplica } from "./state";
+import { acknowledgedLsn, aloneForMs, pendingAcksOf } from "./sync-set";
 
 /** Admission control: why the primary refuses a write before logging it, or null. */
-export function whyNotAccepting(writer: OneWriter): Refusal | null {
+export function whyNotAccepting(writer: PrimaryReplica): Refusal | null {
   return whyGuarded(writer) ?? whyFull(writer);
 }
 
@@ -19,24 +19,24 @@ export function whyNotAccepting(writer: OneWriter): Refusal | null {
  * Redis's `min-replicas-to-write`. A partitioned primary stops accepting writes after `maxLagMs`; one whose replicas
  * crash stops at once.
  */
-function whyGuarded({ site, replicas }: OneWriter): Refusal | null {
+function whyGuarded({ site, replicas }: PrimaryReplica): Refusal | null {
   const cluster = site.view?.cluster;
   if (cluster?.mode !== "active-passive" || cluster.guard.replicas === 0) return null;
   const { replicas: wanted, maxLagMs } = cluster.guard;
-  const heard = peersOf(site).filter((peer) => {
+  const liveReplicas = peersOf(site).filter((peer) => {
     // A closed connection does not count, however recent its last message.
     if (site.linkUp.get(peer) === false) return false;
     const heardMono = replicas.get(peer)?.heardMono ?? Number.NEGATIVE_INFINITY;
     return site.now.mono - heardMono <= maxLagMs;
   });
-  if (heard.length >= wanted) return null;
+  if (liveReplicas.length >= wanted) return null;
   const me = cityOf(site.identity.site);
-  const why = `${me} has heard from ${heard.length} of the ${wanted} replicas it needs within ${seconds(maxLagMs)}.`;
+  const why = `${me} has heard from ${liveReplicas.length} of the ${wanted} replicas it needs within ${seconds(maxLagMs)}.`;
   return { error: "NO_REPLICAS", why };
 }
 
 /** Unacknowledged entries cannot be compacted, so their number is bounded. */
-function whyFull({ log }: OneWriter): Refusal | null {
+function whyFull({ log }: PrimaryReplica): Refusal | null {
   if (endOf(log).lsn - log.shownLsn < limits.logEntries / 2) return null;
   return { error: "TOO_BUSY", why: `${limits.logEntries / 2} writes already wait to be acknowledged.` };
 }
@@ -48,7 +48,7 @@ export function whyNotActing(site: Site): string {
   if (beats.challengedBy !== null) {
     return `Another site knows epoch ${beats.challengedBy}, so ${me} stops until the coordinator has confirmed epoch ${leadership.epoch}.`;
   }
-  if (isOfEarlierLife(site)) return `${me} was primary before it restarted and waits for a new epoch.`;
+  if (isOfEarlierIncarnation(site)) return `${me} was primary before it restarted and waits for a new epoch.`;
   if (site.preparing !== null) return site.preparing;
   if (!beats.granted) return `${me} has just been made primary and waits for the coordinator to confirm it.`;
   if (site.view?.cluster.fencing.includes("majority"))
@@ -58,43 +58,45 @@ export function whyNotActing(site: Site): string {
 }
 
 /** What PostgreSQL writes into a standby's log when its timeline left the primary's. */
-export function divergedSentence({ site, log }: OneWriter, from: SiteId, fork: Position): string {
+export function describeDivergence({ site, log }: PrimaryReplica, from: SiteId, fork: Position): string {
   const [me, upstream] = [cityOf(site.identity.site), cityOf(from)];
-  const start = `REFUSE DIVERGED: the requested starting point, ${placeOf(endOf(log))}, is not in this server's history`;
-  return `${start}: ${me} left the history of ${upstream} after ${placeOf(fork)}.`;
+  const start = `REFUSE DIVERGED: the requested starting point, ${describeLogPosition(endOf(log))}, is not in this server's history`;
+  return `${start}: ${me} left the history of ${upstream} after ${describeLogPosition(fork)}.`;
 }
 
 /** Why this replica is detached (diverged or resyncing), or null. */
-export function whyOut(writer: OneWriter): Refusal | null {
+export function whyDetached(writer: PrimaryReplica): Refusal | null {
   const { out } = writer;
   if (out === null) return null;
   if (out.kind === "diverged") {
-    return { error: "STALE", why: divergedSentence(writer, out.from, out.message.fork) };
+    return { error: "STALE", why: describeDivergence(writer, out.from, out.message.fork) };
   }
   return { error: "REBUILDING", why: `This site is copying its data from ${cityOf(out.from)}.` };
 }
 
 /** True if the epoch belongs to an earlier incarnation of this site. */
-function isOfEarlierLife({ leadership, beats, epochAtStart }: Site): boolean {
+function isOfEarlierIncarnation({ leadership, beats, epochAtStart }: Site): boolean {
   return leadership.epoch <= epochAtStart && !beats.granted;
 }
 
 /** The site's role and the reason for it. */
-export function standing(writer: OneWriter): RoleStanding {
+export function standing(writer: PrimaryReplica): RoleStatus {
   const { site, out } = writer;
   const { leadership, beats } = site;
   if (!isNamedPrimary(site)) {
     const role = out?.kind === "copying" ? "rebuilding" : "replica";
-    return { role, reason: whyOut(writer)?.why ?? leadership.reason };
+    return { role, reason: whyDetached(writer)?.why ?? leadership.reason };
   }
   if (mayAct(site)) return { role: "primary", reason: leadership.reason };
   const isNew =
-    (!beats.granted || site.preparing !== null) && beats.challengedBy === null && !isOfEarlierLife(site);
+    (!beats.granted || site.preparing !== null) &&
+    beats.challengedBy === null &&
+    !isOfEarlierIncarnation(site);
   return { role: isNew ? "candidate" : "fenced", reason: whyNotActing(site) };
 }
 
 /** Why a write here would not be acknowledged now; null when it would. */
-export function cannotWrite(writer: OneWriter): string | null {
+export function cannotWrite(writer: PrimaryReplica): string | null {
   const { site } = writer;
   const { primary, reason } = site.leadership;
   if (site.view === null) return null;
@@ -102,7 +104,7 @@ export function cannotWrite(writer: OneWriter): string | null {
   return isNamedPrimary(site) ? whyPrimaryCannot(writer) : whyReplicaCannot(writer, primary);
 }
 
-function whyPrimaryCannot(writer: OneWriter): string | null {
+function whyPrimaryCannot(writer: PrimaryReplica): string | null {
   const { site } = writer;
   if (!mayAct(site)) return whyNotActing(site);
   const alone = aloneForMs(writer);
@@ -119,12 +121,12 @@ function whyPrimaryCannot(writer: OneWriter): string | null {
 }
 
 /** Whom the oldest unacknowledged write waits for, and for what. */
-function whyWaiting(writer: OneWriter, lsn: number): string | null {
+function whyWaiting(writer: PrimaryReplica, lsn: number): string | null {
   const ack = writer.site.view?.cluster.ack;
   if (ack === "semi" && acknowledgedLsn(writer) !== null && writer.semi.degradedLsn === null) {
     return "Writes wait until one replica has received them.";
   }
-  const { sites, needed } = awaited(writer, lsn);
+  const { sites, needed } = pendingAcksOf(writer, lsn);
   if (sites.length === 0) return null;
   const some = listOf(sites.map(cityOf));
   const whom = needed < sites.length ? `${needed} of ${some}` : some;
@@ -133,7 +135,7 @@ function whyWaiting(writer: OneWriter, lsn: number): string | null {
   return `Writes wait until they are on the disk of ${whom}.`;
 }
 
-function whyReplicaCannot({ site, upstream }: OneWriter, primary: SiteId): string | null {
+function whyReplicaCannot({ site, upstream }: PrimaryReplica, primary: SiteId): string | null {
   const me = `${cityOf(site.identity.site)} is a replica`;
   const writeAt = site.view?.cluster.writeAt;
   if (writeAt !== "forward") return `${me} and takes no writes: send them to the primary ${cityOf(primary)}.`;

@@ -1,22 +1,22 @@
 import { limits } from "../../protocol/limits";
 import { cityOf, seconds } from "../../protocol/words";
 import { isNamedPrimary } from "../heartbeat";
-import { endOf, showTo } from "../log/log";
+import { applyThrough, endOf } from "../log/log";
 import { atEnd, record, setTimer } from "../site";
 import { entryEvent } from "./leading";
 import { wakeReads } from "./reads";
-import type { OneWriter } from "./state";
+import type { PrimaryReplica } from "./state";
 import { coldStandby } from "./tail";
 
 /** Shorter waits are batched. */
-const leastTimerMs = 5;
+const minTimerMs = 5;
 
 /** Applies durable entries, subject to any rate limit. Receiving and flushing continue independently. */
-export function applyFlushed(writer: OneWriter): void {
+export function applyFlushed(writer: PrimaryReplica): void {
   if (isDormant(writer)) return;
   const { site, log, applying } = writer;
   const { mono } = site.now;
-  const perSec = paceOf(writer);
+  const perSec = applyRateOf(writer);
   if (applying.restoredMono !== null && mono < applying.restoredMono) {
     setTimer(site, "apply", applying.restoredMono - mono);
   } else if (perSec === null) {
@@ -29,7 +29,7 @@ export function applyFlushed(writer: OneWriter): void {
 /**
  * Runs on a leadership change. A new primary first applies its backlog; a cold standby first restores its base image.
  */
-export function prepareReign(writer: OneWriter): void {
+export function prepareTenure(writer: PrimaryReplica): void {
   const { site, applying } = writer;
   const { primary } = site.leadership;
   const wasCold = applying.lastPrimary !== null && applying.lastPrimary !== site.identity.site;
@@ -45,12 +45,12 @@ export function prepareReign(writer: OneWriter): void {
 }
 
 /** The last LSN from before this site's tenure. Its own writes become visible only when acknowledged. */
-function inheritedLsn({ site, reign }: OneWriter): number {
+function inheritedLsn({ site, reign }: PrimaryReplica): number {
   const own = reign === null ? undefined : site.history.at(-1);
   return own === undefined ? Number.POSITIVE_INFINITY : own.beginLsn - 1;
 }
 
-function applyAtPace(writer: OneWriter, gapMs: number): void {
+function applyAtPace(writer: PrimaryReplica, gapMs: number): void {
   const { site, log, applying } = writer;
   const { mono } = site.now;
   let lsn = log.shownLsn;
@@ -63,20 +63,20 @@ function applyAtPace(writer: OneWriter, gapMs: number): void {
   }
   showUpTo(writer, lsn);
   if (lsn < log.flushed.lsn && applying.doneMono !== null) {
-    setTimer(site, "apply", Math.max(leastTimerMs, applying.doneMono - mono));
+    setTimer(site, "apply", Math.max(minTimerMs, applying.doneMono - mono));
   } else applying.doneMono = null;
 }
 
-function showUpTo(writer: OneWriter, lsn: number): void {
+function showUpTo(writer: PrimaryReplica, lsn: number): void {
   const { site, log } = writer;
   if (lsn <= log.shownLsn) return;
-  showTo(log, lsn, (entry) => record(site, entryEvent("apply", log.shownKeys, entry)));
+  applyThrough(log, lsn, (entry) => record(site, entryEvent("apply", log.shownKeys, entry)));
   wakeReads(writer);
   if (site.view?.cluster.ack === "remote-apply") atEnd(site, writer.acknowledgeUpstream);
 }
 
 /** Remaining capacity of the apply backlog, in entries. */
-export function roomOf(writer: OneWriter): number {
+export function roomOf(writer: PrimaryReplica): number {
   const { log } = writer;
   return isDormant(writer)
     ? limits.logEntries
@@ -84,19 +84,19 @@ export function roomOf(writer: OneWriter): number {
 }
 
 /** A cold standby whose archive has grown long gets a newer base image, so that its log stays bounded. */
-export function renewBase(writer: OneWriter): void {
+export function renewBase(writer: PrimaryReplica): void {
   const { log } = writer;
   if (isDormant(writer))
-    showTo(log, Math.min(log.flushed.lsn, endOf(log).lsn - limits.logEntries / 2), () => {});
+    applyThrough(log, Math.min(log.flushed.lsn, endOf(log).lsn - limits.logEntries / 2), () => {});
 }
 
 /** A cold standby keeps what is archived and runs nothing. */
-export function isDormant({ site }: OneWriter): boolean {
+export function isDormant({ site }: PrimaryReplica): boolean {
   return site.view?.cluster.standby === "cold" && !isNamedPrimary(site);
 }
 
 /** Apply rate in entries per second, or null if unlimited, as on a primary. */
-function paceOf({ site, applying, reign }: OneWriter): number | null {
+function applyRateOf({ site, applying, reign }: PrimaryReplica): number | null {
   if (reign !== null) return null;
   const { applyPerSec } = site;
   if (applying.restoredMono === null) return applyPerSec;
@@ -104,7 +104,7 @@ function paceOf({ site, applying, reign }: OneWriter): number | null {
 }
 
 /** Once the backlog is applied, sends a heartbeat to request the grant. */
-function settlePreparing(writer: OneWriter): void {
+function settlePreparing(writer: PrimaryReplica): void {
   const { site } = writer;
   if (site.preparing === null) return;
   const why = whyPreparing(writer);
@@ -113,14 +113,14 @@ function settlePreparing(writer: OneWriter): void {
 }
 
 /** On a heartbeat reply, ends preparation if the backlog is applied. */
-export function endPreparing(writer: OneWriter): void {
+export function endPreparing(writer: PrimaryReplica): void {
   const { site, applying } = writer;
   if (site.preparing === null || whyPreparing(writer) !== null) return;
   applying.restoredMono = null;
   site.preparing = null;
 }
 
-function whyPreparing(writer: OneWriter): string | null {
+function whyPreparing(writer: PrimaryReplica): string | null {
   const { site, log, applying } = writer;
   const me = cityOf(site.identity.site);
   const left = endOf(log).lsn - log.shownLsn;
@@ -129,6 +129,6 @@ function whyPreparing(writer: OneWriter): string | null {
     const took = seconds(coldStandby.restoreMs);
     return `${me} restores its base image, which takes ${took}, and then replays ${writes} before it takes over.`;
   }
-  if (left === 0 || paceOf(writer) === null) return null;
+  if (left === 0 || applyRateOf(writer) === null) return null;
   return `${me} applies the ${writes} it has received before it takes over.`;
 }

@@ -1,10 +1,10 @@
 import type { SiteId } from "../../protocol/ids";
-import type { Position, Reign } from "../../protocol/position";
+import type { Position, Tenure } from "../../protocol/position";
 import { isNamedPrimary, leads } from "../heartbeat";
 import { endOf } from "../log/log";
 import { peersOf, type Site } from "../site";
-import { addReign, reignAt } from "./reigns";
-import type { OneWriter } from "./state";
+import { addTenure, tenureAt } from "./reigns";
+import type { PrimaryReplica } from "./state";
 
 /**
  * The site `child` replicates from: its configured `upstream`, or the primary. Null for the primary or without one. A
@@ -19,7 +19,7 @@ export function parentOf(site: Site, child: SiteId): SiteId | null {
 }
 
 /** Whose log this site follows. */
-export function upstreamOf({ site }: OneWriter): SiteId | null {
+export function upstreamOf({ site }: PrimaryReplica): SiteId | null {
   return parentOf(site, site.identity.site);
 }
 
@@ -29,7 +29,7 @@ export function childrenOf(site: Site): readonly SiteId[] {
 }
 
 /** True for the primary, and for a standby whose log is known to be a prefix of the primary's. */
-export function ships({ site, upstream }: OneWriter): boolean {
+export function canShip({ site, upstream }: PrimaryReplica): boolean {
   return isNamedPrimary(site) ? leads(site) : upstream.joined;
 }
 
@@ -37,19 +37,19 @@ export function ships({ site, upstream }: OneWriter): boolean {
  * True if a child's longer log may still be a prefix of the primary's. It has diverged if an older epoch wrote past
  * the primary's end.
  */
-export function isOnlyAhead(writer: OneWriter, fork: Position, history: readonly Reign[]): boolean {
+export function isOnlyAhead(writer: PrimaryReplica, fork: Position, history: readonly Tenure[]): boolean {
   const { site, log, upstream } = writer;
   if (isNamedPrimary(site) || fork.lsn < endOf(log).lsn) return false;
-  const isOfThisReign = reignAt(history, fork.lsn + 1)?.epoch === site.leadership.epoch;
-  return isOfThisReign || upstream.end === null || upstream.end.lsn > fork.lsn;
+  const isOfThisEpoch = tenureAt(history, fork.lsn + 1)?.epoch === site.leadership.epoch;
+  return isOfThisEpoch || upstream.end === null || upstream.end.lsn > fork.lsn;
 }
 
 /**
  * The history to compare a child against. A standby learns of a tenure from its first write; before that, the tenure
  * is taken to start at the end of the primary's log.
  */
-export function historyFor({ site, log }: OneWriter, fork: Position): Reign[] {
+export function historyFor({ site, log }: PrimaryReplica, fork: Position): Tenure[] {
   const { epoch, primary } = site.leadership;
   if (primary === null || fork.lsn < endOf(log).lsn) return [...site.history];
-  return [...addReign(site.history, { epoch, by: primary, beginLsn: fork.lsn + 1 })];
+  return [...addTenure(site.history, { epoch, by: primary, beginLsn: fork.lsn + 1 })];
 }

@@ -5,29 +5,29 @@ import type { LogEntry } from "../../protocol/site/log-entry";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import { cityOf } from "../../protocol/words";
 import { noteCopied, noteDiscarded } from "../journal";
-import { hastenForwarded } from "../log/forwarding";
-import { endOf, flushTo, isRun } from "../log/log";
-import { atEnd, copyPatienceMs, isMember, persist, send, whenDurable } from "../site";
+import { retransmitForwarded } from "../log/forwarding";
+import { endOf, flushTo, isContiguous } from "../log/log";
+import { atEnd, fullSyncTimeoutMs, isMember, persist, send, whenDurable } from "../site";
 import type { DiscardedWrite } from "../types";
 import { applyFlushed, roomOf } from "./applying";
 import { childrenOf, upstreamOf } from "./cascade";
 import { bringsMore, discardedWrite, entriesBeyond, installLog } from "./copy";
-import { agrees, appendToReign, authorAt } from "./reigns";
+import { agrees, appendWithHistory, authorAt } from "./reigns";
 import { resume, ship } from "./shipping";
-import { nothingHeard, type OneWriter } from "./state";
+import { noUpstream, type PrimaryReplica } from "./state";
 import { stageOf } from "./sync-set";
 
 /** Resets replication after a change of primary or upstream. */
-export function beginFollowing(writer: OneWriter): void {
+export function beginFollowing(writer: PrimaryReplica): void {
   const { mono } = writer.site.now;
-  writer.upstream = { ...nothingHeard, site: upstreamOf(writer), sinceMono: mono };
+  writer.upstream = { ...noUpstream, site: upstreamOf(writer), sinceMono: mono };
   writer.out = null;
   writer.replicas.clear();
   askToFollow(writer);
 }
 
 /** Asks the upstream to stream from the end of this log. */
-export function askToFollow(writer: OneWriter): void {
+export function askToFollow(writer: PrimaryReplica): void {
   const { site, log, upstream } = writer;
   const from = upstreamOf(writer);
   if (from === null || site.view === null || !isMember(site)) return;
@@ -43,11 +43,11 @@ export function askToFollow(writer: OneWriter): void {
 }
 
 /** Repeats the follow request after 1.5 heartbeats of silence, or retries a pending full sync. */
-export function tickFollowing(writer: OneWriter): void {
+export function tickFollowing(writer: PrimaryReplica): void {
   const { site, upstream, out } = writer;
   if (site.view === null) return;
   if (out?.kind === "copying") {
-    askForCopy(writer, out.from, site.generation);
+    requestFullSync(writer, out.from, site.generation);
     return;
   }
   const lastMono = Math.max(upstream.heardMono ?? Number.NEGATIVE_INFINITY, upstream.askedMono);
@@ -55,12 +55,12 @@ export function tickFollowing(writer: OneWriter): void {
 }
 
 /** Appends entries that extend this log. On a gap or mismatch, requests the stream again. */
-export function onAppend(writer: OneWriter, from: SiteId, message: SiteMessageOf<"append">): void {
+export function onAppend(writer: PrimaryReplica, from: SiteId, message: SiteMessageOf<"append">): void {
   const { site, log, upstream } = writer;
   const { prev, prevBy, entries, end } = message;
-  if (from !== upstreamOf(writer) || !isRun(prev, entries, message.epoch)) return;
+  if (from !== upstreamOf(writer) || !isContiguous(prev, entries, message.epoch)) return;
   if (writer.out?.kind === "copying") return;
-  if (upstream.heardMono === null) hastenForwarded(writer);
+  if (upstream.heardMono === null) retransmitForwarded(writer);
   upstream.heardMono = site.now.mono;
   upstream.reach = farther(upstream.reach, end);
   upstream.end = farther(upstream.end, message.primaryEnd ?? end);
@@ -74,13 +74,13 @@ export function onAppend(writer: OneWriter, from: SiteId, message: SiteMessageOf
     return;
   }
   const fresh = kept.filter(({ lsn }) => lsn > endOf(log).lsn).slice(0, roomOf(writer));
-  take(writer, fresh);
+  appendAndPersist(writer, fresh);
   if (fresh.length > 0 && stageOf(site) === "received") atEnd(site, writer.acknowledgeUpstream);
   if (endOf(log).lsn > upstream.reach.lsn) {
     followSoon(writer);
     return;
   }
-  shipOn(writer);
+  shipDownstream(writer);
   const position = endOf(log);
   whenDurable(site, () => {
     if (flushTo(log, position)) applyFlushed(writer);
@@ -89,7 +89,7 @@ export function onAppend(writer: OneWriter, from: SiteId, message: SiteMessageOf
 }
 
 /** Installs the upstream's snapshot. Returns false if it was ignored. */
-export function onCopy(writer: OneWriter, from: SiteId, message: SiteMessageOf<"copy">): boolean {
+export function onCopy(writer: PrimaryReplica, from: SiteId, message: SiteMessageOf<"copy">): boolean {
   const { site, log } = writer;
   const isAwaited = writer.out?.kind === "copying";
   if (from !== upstreamOf(writer) || !(isAwaited || bringsMore(site, log, message.copy))) return false;
@@ -101,15 +101,15 @@ export function onCopy(writer: OneWriter, from: SiteId, message: SiteMessageOf<"
 }
 
 /** Requests a full sync, unless one may still be in flight. */
-export function askForCopy({ site, upstream }: OneWriter, from: SiteId, generation: number): void {
+export function requestFullSync({ site, upstream }: PrimaryReplica, from: SiteId, generation: number): void {
   const { mono } = site.now;
-  if (mono - upstream.copyAskedMono < copyPatienceMs(site)) return;
+  if (mono - upstream.copyAskedMono < fullSyncTimeoutMs(site)) return;
   upstream.copyAskedMono = mono;
   send(site, from, { type: "copy-request", generation }, "stream");
 }
 
 /** Writes of this log that the surviving history does not have, as the student is shown them. */
-export function lostWrites(writer: OneWriter, entries: readonly LogEntry[]): readonly DiscardedWrite[] {
+export function lostWrites(writer: PrimaryReplica, entries: readonly LogEntry[]): readonly DiscardedWrite[] {
   const { site, log } = writer;
   const { primary } = site.leadership;
   const why =
@@ -122,7 +122,7 @@ export function lostWrites(writer: OneWriter, entries: readonly LogEntry[]): rea
 }
 
 /** Everything appended so far becomes flushed and visible once it is on disk. */
-export function showWhenDurable(writer: OneWriter): void {
+export function applyWhenDurable(writer: PrimaryReplica): void {
   const position = endOf(writer.log);
   whenDurable(writer.site, () => {
     if (flushTo(writer.log, position)) applyFlushed(writer);
@@ -130,7 +130,7 @@ export function showWhenDurable(writer: OneWriter): void {
 }
 
 /** Stream health for the coordinator. Streams send at least once per heartbeat, so two missed mean broken. */
-export function upstreamHealth(writer: OneWriter): Heartbeat["upstream"] {
+export function upstreamHealth(writer: PrimaryReplica): Heartbeat["upstream"] {
   const { site, upstream } = writer;
   const from = upstreamOf(writer);
   if (from === null || site.view === null) return null;
@@ -139,7 +139,7 @@ export function upstreamHealth(writer: OneWriter): Heartbeat["upstream"] {
 }
 
 /** Reports the received, flushed and applied positions. */
-export function acknowledgeUpstream(writer: OneWriter): void {
+export function acknowledgeUpstream(writer: PrimaryReplica): void {
   const { site, log } = writer;
   const to = upstreamOf(writer);
   if (to === null || site.view === null) return;
@@ -161,9 +161,9 @@ export function acknowledgeUpstream(writer: OneWriter): void {
   );
 }
 
-function take({ site, log }: OneWriter, fresh: readonly LogEntry[]): void {
+function appendAndPersist({ site, log }: PrimaryReplica, fresh: readonly LogEntry[]): void {
   if (fresh.length === 0) return;
-  for (const entry of fresh) appendToReign(site, log, entry);
+  for (const entry of fresh) appendWithHistory(site, log, entry);
   persist(
     site,
     fresh.map((entry) => ({ type: "entry", entry }) as const),
@@ -171,7 +171,7 @@ function take({ site, log }: OneWriter, fresh: readonly LogEntry[]): void {
 }
 
 /** Cascades entries downstream without waiting for the local disk. */
-function shipOn(writer: OneWriter): void {
+function shipDownstream(writer: PrimaryReplica): void {
   const { site, upstream } = writer;
   if (upstream.joined) ship(writer);
   else {
@@ -185,7 +185,7 @@ function farther(a: Position | null, b: Position): Position {
 }
 
 /** Rate-limited, so that a reordered burst counts as one gap. */
-function followSoon(writer: OneWriter): void {
+function followSoon(writer: PrimaryReplica): void {
   const { site, upstream } = writer;
   if (site.now.mono - upstream.askedMono >= followAgainMs) askToFollow(writer);
 }

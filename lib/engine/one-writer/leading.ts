@@ -8,24 +8,24 @@ import { fail, finish, giveUp, isOpen, leaveUnknown } from "../answer";
 import { hasLease, leads, mayAct } from "../heartbeat";
 import { persistMeta } from "../journal";
 import { evaluate, type Keys, resultOf, versionOf } from "../log/keys";
-import { endOf, flushTo, positionAt, showTo } from "../log/log";
+import { applyThrough, endOf, flushTo, positionAt } from "../log/log";
 import { persist, record, whenDurable } from "../site";
-import { isAskedAgain, type Request } from "../types";
+import { isRetriedAcrossEpochs, type Request } from "../types";
 import { whyNotAccepting, whyNotActing } from "./accepting";
 import { childrenOf } from "./cascade";
 import { wakeReads } from "./reads";
-import { addReign, appendToReign } from "./reigns";
+import { addTenure, appendWithHistory } from "./reigns";
 import { resume, ship } from "./shipping";
-import { freshSemi, type OneWriter } from "./state";
+import { freshSemi, type PrimaryReplica } from "./state";
 import { acknowledgedLsn, beginSync, chooseSync, isSync, watchSemi } from "./sync-set";
 import { beginArchive, shipsFlushed } from "./tail";
 
 /** Starts acting as primary. `beat` is the heartbeat whose reply carried the grant. */
-export function beginReign(writer: OneWriter, beat: number): void {
+export function beginTenure(writer: PrimaryReplica, beat: number): void {
   const { site, log } = writer;
   const epoch = site.leadership.epoch;
   writer.reign = epoch;
-  site.history = addReign(site.history, { epoch, by: site.identity.site, beginLsn: endOf(log).lsn + 1 });
+  site.history = addTenure(site.history, { epoch, by: site.identity.site, beginLsn: endOf(log).lsn + 1 });
   persistMeta(site);
   writer.replicas.clear();
   beginSync(writer, beat);
@@ -35,7 +35,7 @@ export function beginReign(writer: OneWriter, beat: number): void {
 }
 
 /** Steps down and abandons all unacknowledged requests. */
-export function endReign(writer: OneWriter): void {
+export function endTenure(writer: PrimaryReplica): void {
   const { site, waiting } = writer;
   writeTail(writer);
   writer.waiting = [];
@@ -48,7 +48,7 @@ export function endReign(writer: OneWriter): void {
 }
 
 /** A write at the primary: refused, answered from the log if it is a repeat, or appended and shipped. */
-export function write(writer: OneWriter, request: Request, op: WriteOperation): void {
+export function write(writer: PrimaryReplica, request: Request, op: WriteOperation): void {
   const { site, log } = writer;
   if (!mayAct(site)) {
     fail(site, request, { error: "NO_LEASE", why: whyNotActing(site) });
@@ -61,7 +61,7 @@ export function write(writer: OneWriter, request: Request, op: WriteOperation): 
     return;
   }
   const { asked } = request;
-  if (asked !== null && isAskedAgain(request) && log.base.epoch >= asked.first) {
+  if (asked !== null && isRetriedAcrossEpochs(request) && log.base.epoch >= asked.first) {
     const why = "An earlier primary may have carried this out: the log no longer reaches back so far.";
     leaveUnknown(site, request, { error: "FENCED", why });
     return;
@@ -85,12 +85,12 @@ export function write(writer: OneWriter, request: Request, op: WriteOperation): 
 }
 
 /** Acknowledges what has reached its acknowledgement point. The lease is checked again here. */
-export function acknowledge(writer: OneWriter): void {
+export function acknowledge(writer: PrimaryReplica): void {
   const { site, log } = writer;
   if (!leads(site)) return;
   const lsn = acknowledgedLsn(writer);
   if (lsn === null) return;
-  showTo(log, lsn, () => {});
+  applyThrough(log, lsn, () => {});
   wakeReads(writer);
   const due = writer.waiting.filter((waiting) => waiting.lsn <= log.shownLsn);
   if (due.length === 0) return;
@@ -104,7 +104,7 @@ export function acknowledge(writer: OneWriter): void {
 }
 
 /** The periodic part: the sync set, and acknowledgements that only waited for the coordinator. */
-export function tickLeading(writer: OneWriter): void {
+export function tickLeading(writer: PrimaryReplica): void {
   chooseSync(writer);
   watchSemi(writer);
   acknowledge(writer);
@@ -129,7 +129,7 @@ export function entryEvent(kind: "append" | "apply", keys: Keys, entry: LogEntry
   };
 }
 
-function appendWrite(writer: OneWriter, request: Request, op: WriteOperation): void {
+function appendWrite(writer: PrimaryReplica, request: Request, op: WriteOperation): void {
   const { site, log } = writer;
   const { opId, session } = request;
   const epoch = site.leadership.epoch;
@@ -138,7 +138,7 @@ function appendWrite(writer: OneWriter, request: Request, op: WriteOperation): v
   const by = site.identity.site;
   const entry: LogEntry = { epoch, by, lsn, opId, session, op, wallMs: site.now.wall, shadow };
   record(site, entryEvent("append", log.tip, entry));
-  appendToReign(site, log, entry);
+  appendWithHistory(site, log, entry);
   request.mayHaveHappened = true;
   writer.tail.unwritten.push(entry);
   if (site.view?.cluster.ack !== "off") writeTail(writer);
@@ -148,7 +148,7 @@ function appendWrite(writer: OneWriter, request: Request, op: WriteOperation): v
  * Persists buffered entries. With `ack: off` this runs periodically, like PostgreSQL's WAL writer, so a crash loses
  * the writes acknowledged since the last run.
  */
-export function writeTail(writer: OneWriter): void {
+export function writeTail(writer: PrimaryReplica): void {
   const { site, log, tail } = writer;
   if (tail.unwritten.length === 0) return;
   const records = tail.unwritten.map((entry) => ({ type: "entry", entry }) as const);
@@ -164,7 +164,7 @@ export function writeTail(writer: OneWriter): void {
 }
 
 /** Defers `outcome` until the log is acknowledged up to `lsn`, so that it reveals no unacknowledged state. */
-function answerAt(writer: OneWriter, lsn: number, request: Request, outcome: Outcome): void {
+function answerAt(writer: PrimaryReplica, lsn: number, request: Request, outcome: Outcome): void {
   if (lsn <= writer.log.shownLsn) {
     confirm(writer, request, outcome);
     return;
@@ -176,13 +176,13 @@ function answerAt(writer: OneWriter, lsn: number, request: Request, outcome: Out
   writer.waiting.push({ lsn, request, outcome });
 }
 
-function confirm({ site, log }: OneWriter, request: Request, outcome: Outcome): void {
+function confirm({ site, log }: PrimaryReplica, request: Request, outcome: Outcome): void {
   const logged = log.logged.get(request.opId);
   if (logged !== undefined && outcome.status === "ok") logged.acknowledged = true;
   finish(site, request, outcome);
 }
 
-function okOf({ site, log }: OneWriter, { opId }: Request, value: Json): Outcome {
+function okOf({ site, log }: PrimaryReplica, { opId }: Request, value: Json): Outcome {
   const { epoch } = site.leadership;
   const position = positionAt(log, log.logged.get(opId)?.lsn ?? 0) ?? endOf(log);
   return { status: "ok", value, version: opId, servedBy: site.identity.site, epoch, position };

@@ -2,32 +2,32 @@ import { unreachable } from "../../kernel/assert";
 import type { Refusal } from "../../merge/typed-value";
 import type { Cluster } from "../../protocol/cluster";
 import type { Position } from "../../protocol/position";
-import { cityOf, placeOf, seconds } from "../../protocol/words";
+import { cityOf, describeLogPosition, seconds } from "../../protocol/words";
 import { fail, isOpen, succeed } from "../answer";
 import { isNamedPrimary, mayAct } from "../heartbeat";
-import { passOn } from "../log/forwarding";
+import { forwardOrRefuse } from "../log/forwarding";
 import { readKey, versionOf } from "../log/keys";
-import { shownOf } from "../log/log";
+import { appliedPositionOf } from "../log/log";
 import { isMember } from "../site";
 import type { Request } from "../types";
-import { whyNotActing, whyOut } from "./accepting";
-import { reignAt } from "./reigns";
-import type { OneWriter } from "./state";
+import { whyDetached, whyNotActing } from "./accepting";
+import { tenureAt } from "./reigns";
+import type { PrimaryReplica } from "./state";
 
 /** Where a read is served. `later` means here, once more of the log is applied. */
-type Verdict =
+type ReadRoute =
   | { readonly by: "here" | "later" }
   /** `else` overrides the refusal if the primary is unreachable. */
   | { readonly by: "primary"; readonly else: Refusal | null }
   | { readonly by: "nobody"; readonly why: Refusal };
 
-const here: Verdict = { by: "here" };
-const later: Verdict = { by: "later" };
-const primary: Verdict = { by: "primary", else: null };
+const here: ReadRoute = { by: "here" };
+const later: ReadRoute = { by: "later" };
+const primary: ReadRoute = { by: "primary", else: null };
 
 /** Routes a read according to `readFrom`. `sinceMono` is when it started waiting. */
-export function routeRead(writer: OneWriter, request: Request, sinceMono = writer.site.now.mono): void {
-  const verdict = verdictOf(writer, request, writer.site.now.mono - sinceMono);
+export function routeRead(writer: PrimaryReplica, request: Request, sinceMono = writer.site.now.mono): void {
+  const verdict = readRouteOf(writer, request, writer.site.now.mono - sinceMono);
   switch (verdict.by) {
     case "here":
       read(writer, request);
@@ -36,7 +36,7 @@ export function routeRead(writer: OneWriter, request: Request, sinceMono = write
       writer.reading.push({ request, sinceMono });
       return;
     case "primary":
-      passOn(writer, request, verdict.else);
+      forwardOrRefuse(writer, request, verdict.else);
       return;
     case "nobody":
       fail(writer.site, request, verdict.why);
@@ -47,7 +47,7 @@ export function routeRead(writer: OneWriter, request: Request, sinceMono = write
 }
 
 /** Re-routes waiting reads after an apply, a view change or a tick. */
-export function wakeReads(writer: OneWriter): void {
+export function wakeReads(writer: PrimaryReplica): void {
   const { reading } = writer;
   if (reading.length === 0) return;
   writer.reading = [];
@@ -57,17 +57,17 @@ export function wakeReads(writer: OneWriter): void {
 }
 
 /** Apply lag in entries, or null if unknown. */
-function knownLag({ log, upstream }: OneWriter): number | null {
+function knownLag({ log, upstream }: PrimaryReplica): number | null {
   return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.shownLsn);
 }
 
-function read({ site, log }: OneWriter, request: Request): void {
+function read({ site, log }: PrimaryReplica, request: Request): void {
   const { key } = request.op;
   const version = versionOf(log.shownKeys, key);
-  succeed(site, request, readKey(log.shownKeys, key), version, shownOf(log));
+  succeed(site, request, readKey(log.shownKeys, key), version, appliedPositionOf(log));
 }
 
-function verdictOf(writer: OneWriter, request: Request, waitedMs: number): Verdict {
+function readRouteOf(writer: PrimaryReplica, request: Request, waitedMs: number): ReadRoute {
   const { site } = writer;
   const cluster = site.view?.cluster;
   // A site outside the view's members holds nothing, so it serves nothing.
@@ -81,17 +81,22 @@ function verdictOf(writer: OneWriter, request: Request, waitedMs: number): Verdi
   }
   // Forwarded reads are meant for the primary.
   if (request.asker.kind === "site") return primary;
-  const why = whyOut(writer) ?? whyUnread(writer, cluster);
+  const why = whyDetached(writer) ?? whyUnreadable(writer, cluster);
   if (why === null) return atReplica(writer, request, cluster, waitedMs);
   return cluster.readFrom === "local" ? { by: "nobody", why } : primary;
 }
 
-function atReplica(writer: OneWriter, { token }: Request, cluster: Cluster, waitedMs: number): Verdict {
+function atReplica(
+  writer: PrimaryReplica,
+  { token }: Request,
+  cluster: Cluster,
+  waitedMs: number,
+): ReadRoute {
   const { readFrom, detector } = cluster;
   if (readFrom === "local") return here;
   if (readFrom === "primary") return primary;
   if (readFrom === "token") {
-    if (isShown(writer, token.position)) return here;
+    if (isApplied(writer, token.position)) return here;
     if (waitedMs < detector.heartbeatMs) return later;
     return { by: "primary", else: whyBehindToken(writer, token.position) };
   }
@@ -101,11 +106,11 @@ function atReplica(writer: OneWriter, { token }: Request, cluster: Cluster, wait
   return { by: "primary", else: whyBehind(writer, lag, readFrom.maxLagOps) };
 }
 
-function atPrimary(writer: OneWriter, { token, asker }: Request, { readFrom }: Cluster): Verdict {
+function atPrimary(writer: PrimaryReplica, { token, asker }: Request, { readFrom }: Cluster): ReadRoute {
   const { site } = writer;
   if (readFrom === "local") return here;
   if (readFrom === "token") {
-    if (isShown(writer, token.position)) return here;
+    if (isApplied(writer, token.position)) return here;
     if (isInHistory(writer, token.position)) return later;
     if (mayAct(site)) return { by: "nobody", why: whyLost(writer, token.position) };
   } else if (typeof readFrom === "object" && "pinMs" in readFrom && asker.kind === "client") {
@@ -119,7 +124,7 @@ function isPinned(pinMs: number, sinceWriteMs: number | null): boolean {
 }
 
 /** True if the position is in this history and applied. */
-function isShown(writer: OneWriter, position: Position | null): boolean {
+function isApplied(writer: PrimaryReplica, position: Position | null): boolean {
   return position === null || (position.lsn <= writer.log.shownLsn && isInHistory(writer, position));
 }
 
@@ -127,36 +132,36 @@ function isShown(writer: OneWriter, position: Position | null): boolean {
  * True if this log contains, or will contain, the position. Logs that share an `(epoch, lsn)` match up to it;
  * positions older than the retained history are assumed shared.
  */
-function isInHistory({ site }: OneWriter, position: Position | null): boolean {
+function isInHistory({ site }: PrimaryReplica, position: Position | null): boolean {
   if (position === null || position.lsn === 0) return true;
-  const reign = reignAt(site.history, position.lsn);
+  const reign = tenureAt(site.history, position.lsn);
   if (reign === null) return site.history.length > 0;
   return reign.epoch === position.epoch;
 }
 
 /** Only a hot standby serves reads. */
-function whyUnread({ site }: OneWriter, { standby }: Cluster): Refusal | null {
+function whyUnreadable({ site }: PrimaryReplica, { standby }: Cluster): Refusal | null {
   if (standby === "hot") return null;
   const does = standby === "warm" ? "applies the log" : "keeps shipped segments";
   const why = `${cityOf(site.identity.site)} is a ${standby} standby: it ${does} and serves no reads.`;
   return { error: "NOT_PRIMARY", why };
 }
 
-function whyBehindToken({ site }: OneWriter, position: Position | null): Refusal {
-  const place = position === null ? "what this session has seen" : placeOf(position);
+function whyBehindToken({ site }: PrimaryReplica, position: Position | null): Refusal {
+  const place = position === null ? "what this session has seen" : describeLogPosition(position);
   const waited = seconds(site.view?.cluster.detector.heartbeatMs ?? 0);
   const why = `This session has seen ${place}, and ${cityOf(site.identity.site)} does not show that after ${waited}.`;
   return { error: "STALE", why };
 }
 
-function whyBehind({ site }: OneWriter, lag: number | null, most: number): Refusal {
+function whyBehind({ site }: PrimaryReplica, lag: number | null, maxLag: number): Refusal {
   const me = cityOf(site.identity.site);
   const behind = lag === null ? `${me} does not know how far it is behind` : `${me} is ${lag} writes behind`;
-  return { error: "STALE", why: `${behind}, and at most ${most} are allowed for a read here.` };
+  return { error: "STALE", why: `${behind}, and at most ${maxLag} are allowed for a read here.` };
 }
 
-function whyLost({ site, log }: OneWriter, position: Position | null): Refusal {
-  const place = position === null ? "it" : placeOf(position);
-  const now = `${cityOf(site.identity.site)} reigns in epoch ${site.leadership.epoch} over ${placeOf(shownOf(log))}`;
+function whyLost({ site, log }: PrimaryReplica, position: Position | null): Refusal {
+  const place = position === null ? "it" : describeLogPosition(position);
+  const now = `${cityOf(site.identity.site)} reigns in epoch ${site.leadership.epoch} over ${describeLogPosition(appliedPositionOf(log))}`;
   return { error: "SESSION_LOST", why: `This session has seen ${place}, which did not survive: ${now}.` };
 }

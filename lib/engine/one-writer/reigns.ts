@@ -1,38 +1,41 @@
 import type { SiteId } from "../../protocol/ids";
-import { origin, type Position, type Reign } from "../../protocol/position";
+import { origin, type Position, type Tenure } from "../../protocol/position";
 import type { LogEntry } from "../../protocol/site/log-entry";
 import { appendEntry, endOf, holds, type Log, truncate } from "../log/log";
 import type { Site } from "../site";
 
 /** A log that forked before the retained tenures needs a full sync. */
-const reignsKept = 500;
+const maxTenures = 500;
 
 /** What is needed to compare logs: the tenures, oldest first, and the last position. */
-type Lineage = { readonly history: readonly Reign[]; readonly end: Position };
+type Lineage = { readonly history: readonly Tenure[]; readonly end: Position };
 
 /** Appends a tenure, dropping any that start at or after it, since those wrote nothing. */
-export function addReign(history: readonly Reign[], reign: Reign): readonly Reign[] {
-  if (isSame(history.at(-1), reign)) return history;
-  const before = cutReigns(history, reign.beginLsn - 1);
-  return isSame(before.at(-1), reign) ? before : [...before, reign].slice(-reignsKept);
+export function addTenure(history: readonly Tenure[], tenure: Tenure): readonly Tenure[] {
+  if (isSameTenureAs(history.at(-1), tenure)) return history;
+  const before = truncateTenures(history, tenure.beginLsn - 1);
+  return isSameTenureAs(before.at(-1), tenure) ? before : [...before, tenure].slice(-maxTenures);
 }
 
 /** `history` of the same log cut off after `lsn`. */
-export function cutReigns(history: readonly Reign[], lsn: number): readonly Reign[] {
-  return history.filter((reign) => reign.beginLsn <= lsn);
+export function truncateTenures(history: readonly Tenure[], lsn: number): readonly Tenure[] {
+  return history.filter((tenure) => tenure.beginLsn <= lsn);
 }
 
 /** The tenure that covers `lsn`; null before the first. */
-export function reignAt(history: readonly Reign[], lsn: number): Reign | null {
-  return history.findLast((reign) => reign.beginLsn <= lsn) ?? null;
+export function tenureAt(history: readonly Tenure[], lsn: number): Tenure | null {
+  return history.findLast((tenure) => tenure.beginLsn <= lsn) ?? null;
 }
 
 /** Who wrote `lsn` in the log with this history; null before the first entry. */
-export function authorAt(history: readonly Reign[], lsn: number): SiteId | null {
-  return lsn === 0 ? null : (reignAt(history, lsn)?.by ?? null);
+export function authorAt(history: readonly Tenure[], lsn: number): SiteId | null {
+  return lsn === 0 ? null : (tenureAt(history, lsn)?.by ?? null);
 }
 
-export function isSame(a: Pick<Reign, "epoch" | "by"> | null | undefined, b: Pick<Reign, "epoch" | "by">) {
+export function isSameTenureAs(
+  a: Pick<Tenure, "epoch" | "by"> | null | undefined,
+  b: Pick<Tenure, "epoch" | "by">,
+) {
   return a?.epoch === b.epoch && a.by === b.by;
 }
 
@@ -42,20 +45,20 @@ export function isSame(a: Pick<Reign, "epoch" | "by"> | null | undefined, b: Pic
  */
 export function forkOf(a: Lineage, b: Lineage): Position {
   for (let i = a.history.length - 1; i >= 0; i -= 1) {
-    const reign = a.history[i];
-    if (reign === undefined) continue;
-    const mine = rangeOf(a, reign);
-    const theirs = rangeOf(b, reign);
+    const tenure = a.history[i];
+    if (tenure === undefined) continue;
+    const mine = rangeOf(a, tenure);
+    const theirs = rangeOf(b, tenure);
     if (mine === null || theirs === null) continue;
     const lsn = Math.min(mine.last, theirs.last);
-    if (lsn >= Math.max(mine.first, theirs.first)) return { epoch: reign.epoch, lsn };
+    if (lsn >= Math.max(mine.first, theirs.first)) return { epoch: tenure.epoch, lsn };
   }
   return origin;
 }
 
 /** The LSN range written in a tenure, or null if the log lacks it. */
-function rangeOf({ history, end }: Lineage, sought: Reign): { first: number; last: number } | null {
-  const i = history.findIndex((reign) => isSame(reign, sought));
+function rangeOf({ history, end }: Lineage, sought: Tenure): { first: number; last: number } | null {
+  const i = history.findIndex((tenure) => isSameTenureAs(tenure, sought));
   const reign = history[i];
   if (reign === undefined) return null;
   const next = history[i + 1];
@@ -75,13 +78,13 @@ export function lineageOf(site: Site, log: WriterLog): Lineage {
 }
 
 /** Appends an entry and updates the tenure history. */
-export function appendToReign(site: Site, log: WriterLog, entry: LogEntry): void {
+export function appendWithHistory(site: Site, log: WriterLog, entry: LogEntry): void {
   appendEntry(site, log, entry);
-  site.history = addReign(site.history, { epoch: entry.epoch, by: entry.by, beginLsn: entry.lsn });
+  site.history = addTenure(site.history, { epoch: entry.epoch, by: entry.by, beginLsn: entry.lsn });
 }
 
 /** Truncates the log and the tenure history after `fork`, which the log must hold. */
 export function rewindTo(site: Site, log: WriterLog, fork: Position): void {
   truncate(log, fork.lsn);
-  site.history = cutReigns(site.history, fork.lsn);
+  site.history = truncateTenures(site.history, fork.lsn);
 }

@@ -11,27 +11,27 @@ import { peersOf, send } from "../site";
 import { childrenOf, historyFor, isOnlyAhead } from "./cascade";
 import { logCopy } from "./copy";
 import { agrees, authorAt, forkOf, lineageOf } from "./reigns";
-import type { OneWriter, Progress } from "./state";
+import type { PrimaryReplica, Progress } from "./state";
 import { shippableLsn } from "./tail";
 
 /** Lower bound of the RTT-based retransmission timeout. */
-const leastWaitMs = 100;
+const minWaitMs = 100;
 
 /** Sends every replica what it lacks, as far as its window allows. */
-export function ship(writer: OneWriter): void {
+export function ship(writer: PrimaryReplica): void {
   for (const peer of childrenOf(writer.site)) shipTo(writer, peer, progressOf(writer, peer));
 }
 
 /** When a link comes up, retransmits, or sends an empty append that reveals any gap. */
-export function resume(writer: OneWriter, peer: SiteId): void {
+export function resume(writer: PrimaryReplica, peer: SiteId): void {
   const progress = progressOf(writer, peer);
   progress.waitMs = waitOf(progress);
-  if (isUnanswered(progress)) shipAgain(writer, peer, progress);
+  if (isUnanswered(progress)) retransmit(writer, peer, progress);
   else append(writer, peer, progress, []);
 }
 
 /** Answers a follow request by streaming, reporting divergence or sending a snapshot. */
-export function onFollow(writer: OneWriter, from: SiteId, message: SiteMessageOf<"follow">): void {
+export function onFollow(writer: PrimaryReplica, from: SiteId, message: SiteMessageOf<"follow">): void {
   const { site, log } = writer;
   const { position, history, generation } = message;
   const progress = progressOf(writer, from);
@@ -41,7 +41,7 @@ export function onFollow(writer: OneWriter, from: SiteId, message: SiteMessageOf
   const fork = forkOf(lineageOf(site, log), { history, end: position });
   progress.streaming &&= fork.lsn === position.lsn;
   if (fork.lsn < log.base.lsn) {
-    copyTo(writer, from, progress);
+    sendSnapshot(writer, from, progress);
     return;
   }
   if (fork.lsn < position.lsn) {
@@ -53,7 +53,7 @@ export function onFollow(writer: OneWriter, from: SiteId, message: SiteMessageOf
   progress.matched = true;
   progress.next = position.lsn + 1;
   progress.heldLsn = position.lsn;
-  progress.streaming &&= isClose(writer, position);
+  progress.streaming &&= isCaughtUp(writer, position);
   // A replica that lost its disk has less than it once acknowledged.
   if (progress.acked.lsn > position.lsn) progress.acked = position;
   if (progress.received.lsn > position.lsn) progress.received = position;
@@ -64,7 +64,7 @@ export function onFollow(writer: OneWriter, from: SiteId, message: SiteMessageOf
 }
 
 /** Records a replica's progress, if its flushed position is in this log. */
-export function onAck(writer: OneWriter, from: SiteId, message: SiteMessageOf<"ack">): void {
+export function onAck(writer: PrimaryReplica, from: SiteId, message: SiteMessageOf<"ack">): void {
   const { site, log } = writer;
   const { flushed, flushedBy, received, receivedBy } = message;
   const progress = progressOf(writer, from);
@@ -86,25 +86,25 @@ export function onAck(writer: OneWriter, from: SiteId, message: SiteMessageOf<"a
     progress.rttMs = progress.rttMs === null ? sample : (7 * progress.rttMs + sample) / 8;
     progress.probe = null;
   }
-  progress.streaming ||= isClose(writer, flushed);
+  progress.streaming ||= isCaughtUp(writer, flushed);
   shipTo(writer, from, progress);
 }
 
 /** Retransmits timed-out entries and sends keepalives. */
-export function resendEntries(writer: OneWriter): void {
+export function resendEntries(writer: PrimaryReplica): void {
   const { now, view } = writer.site;
   if (view === null) return;
   const { heartbeatMs } = view.cluster.detector;
   for (const peer of childrenOf(writer.site)) {
     const progress = progressOf(writer, peer);
     if (isUnanswered(progress) && timesOut(progress, progress.shippedMono, writer.site))
-      shipAgain(writer, peer, progress);
+      retransmit(writer, peer, progress);
     else if (now.mono - progress.sentMono >= heartbeatMs) append(writer, peer, progress, []);
   }
 }
 
 /** Replicas in recent contact, for the lease store's failsafe mode. */
-export function confirmedBy(writer: OneWriter): Heartbeat["peers"] {
+export function confirmedBy(writer: PrimaryReplica): Heartbeat["peers"] {
   const { now, view } = writer.site;
   if (view === null || !view.cluster.store.failsafe) return [];
   const { timeoutMs } = view.cluster.detector;
@@ -117,7 +117,7 @@ function isUnanswered({ matched, next, acked }: Progress): boolean {
   return matched && next - 1 > acked.lsn;
 }
 
-function shipAgain(writer: OneWriter, peer: SiteId, progress: Progress): void {
+function retransmit(writer: PrimaryReplica, peer: SiteId, progress: Progress): void {
   progress.next = arrivedLsn(progress) + 1;
   progress.probe = null;
   if (progress.next > shippableLsn(writer)) append(writer, peer, progress, []);
@@ -130,11 +130,11 @@ function arrivedLsn({ acked, heldLsn }: Progress): number {
 }
 
 /** Near enough to the end to be waited for. */
-function isClose({ log }: OneWriter, { lsn }: Position): boolean {
+function isCaughtUp({ log }: PrimaryReplica, { lsn }: Position): boolean {
   return endOf(log).lsn - lsn <= limits.entriesPerMessage;
 }
 
-function shipTo(writer: OneWriter, peer: SiteId, progress: Progress): void {
+function shipTo(writer: PrimaryReplica, peer: SiteId, progress: Progress): void {
   const { site, log } = writer;
   if (!progress.matched) return;
   const last = shippableLsn(writer);
@@ -146,7 +146,12 @@ function shipTo(writer: OneWriter, peer: SiteId, progress: Progress): void {
   }
 }
 
-function append(writer: OneWriter, peer: SiteId, progress: Progress, entries: readonly LogEntry[]): void {
+function append(
+  writer: PrimaryReplica,
+  peer: SiteId,
+  progress: Progress,
+  entries: readonly LogEntry[],
+): void {
   const { site, log } = writer;
   const end = endOf(log);
   // Probe an unmatched replica at the end of this log. An older, shared entry would hide its divergent tail for ever.
@@ -163,7 +168,7 @@ function append(writer: OneWriter, peer: SiteId, progress: Progress, entries: re
   progress.next = prev.lsn + entries.length + 1;
 }
 
-function copyTo({ site, log }: OneWriter, peer: SiteId, progress: Progress): void {
+function sendSnapshot({ site, log }: PrimaryReplica, peer: SiteId, progress: Progress): void {
   const { generation } = site;
   if (!beginCopy(progress, site)) return;
   send(
@@ -174,7 +179,7 @@ function copyTo({ site, log }: OneWriter, peer: SiteId, progress: Progress): voi
   );
 }
 
-function progressOf({ site, log, replicas }: OneWriter, peer: SiteId): Progress {
+function progressOf({ site, log, replicas }: PrimaryReplica, peer: SiteId): Progress {
   const known = replicas.get(peer);
   if (known !== undefined) return known;
   const fresh: Progress = {
@@ -198,5 +203,5 @@ function progressOf({ site, log, replicas }: OneWriter, peer: SiteId): Progress 
 }
 
 function waitOf({ rttMs }: Progress): number {
-  return rttMs === null ? firstWaitMs : Math.max(leastWaitMs, 2 * rttMs + leastWaitMs / 2);
+  return rttMs === null ? firstWaitMs : Math.max(minWaitMs, 2 * rttMs + minWaitMs / 2);
 }

@@ -49,7 +49,7 @@ type SyncState = {
 };
 
 /** A read waiting for its session's position to be applied. */
-export type Reading = { readonly request: Request; readonly sinceMono: number };
+export type PendingRead = { readonly request: Request; readonly sinceMono: number };
 
 /** What a replica knows of the site whose log it follows, and of the primary behind it. */
 export type Upstream = {
@@ -68,7 +68,7 @@ export type Upstream = {
   copyAskedMono: number;
 };
 
-export const nothingHeard: Upstream = {
+export const noUpstream: Upstream = {
   site: null,
   sinceMono: 0,
   heardMono: null,
@@ -80,12 +80,12 @@ export const nothingHeard: Upstream = {
 };
 
 /** Why a replica is not replicating: it diverged and may not rewind, or it awaits a full sync. */
-export type Out =
+export type Detachment =
   | { readonly kind: "diverged"; readonly from: SiteId; readonly message: SiteMessageOf<"diverged"> }
   | { readonly kind: "copying"; readonly from: SiteId };
 
 /** What `ack: semi` remembers (MySQL's semi-synchronous replication, wait point AFTER_SYNC). */
-export type Semi = {
+export type SemiSyncState = {
   /** The farthest entry that any one replica has received. */
   confirmedLsn: number;
   /** Since when there have been entries that no replica has, without any progress; null while there are none. */
@@ -94,7 +94,7 @@ export type Semi = {
   degradedLsn: number | null;
 };
 
-export const freshSemi: Semi = { confirmedLsn: 0, sinceMono: null, degradedLsn: null };
+export const freshSemi: SemiSyncState = { confirmedLsn: 0, sinceMono: null, degradedLsn: null };
 
 /** The part of a primary's log not yet persisted or archived. */
 type Tail = {
@@ -123,7 +123,7 @@ type Applying = {
 export const idle: Applying = { doneMono: null, restoredMono: null, lastPrimary: null };
 
 /** State of a primary-replica site. It covers both roles, since the role can change. */
-export type OneWriter = {
+export type PrimaryReplica = {
   readonly site: Site;
   readonly log: WriterLog;
   /** The epoch in which this site is acting as primary, or null. */
@@ -132,15 +132,15 @@ export type OneWriter = {
   obeyed: Leadership | null;
   readonly replicas: Map<SiteId, Progress>;
   readonly sync: SyncState;
-  semi: Semi;
+  semi: SemiSyncState;
   readonly tail: Tail;
   readonly applying: Applying;
   waiting: Waiting[];
-  reading: Reading[];
+  reading: PendingRead[];
   readonly forwarded: Map<number, Forwarded>;
   upstream: Upstream;
   /** Null while replicating normally. */
-  out: Out | null;
+  out: Detachment | null;
   /** Sends a heartbeat now instead of at its time. */
   readonly beatNow: () => void;
   /** Has a stable identity, so that `atEnd` sends one acknowledgement per input. */
@@ -149,8 +149,8 @@ export type OneWriter = {
 
 export function createState(
   site: Site,
-  calls: Pick<OneWriter, "beatNow" | "acknowledgeUpstream">,
-): OneWriter {
+  calls: Pick<PrimaryReplica, "beatNow" | "acknowledgeUpstream">,
+): PrimaryReplica {
   return {
     site,
     log: createLog((entry) => entry),
@@ -171,7 +171,7 @@ export function createState(
     waiting: [],
     reading: [],
     forwarded: new Map(),
-    upstream: { ...nothingHeard },
+    upstream: { ...noUpstream },
     out: null,
     ...calls,
   };

@@ -6,7 +6,7 @@ import { confirmationsNeeded, confirmedByAtLeast } from "../../protocol/quorum";
 import { cityOf, seconds } from "../../protocol/words";
 import { endOf } from "../log/log";
 import { note, peersOf, type Site } from "../site";
-import { freshSemi, type OneWriter, type Progress } from "./state";
+import { freshSemi, type PrimaryReplica, type Progress } from "./state";
 
 /** What a replica must have done with a write before it counts. */
 export type Stage = "received" | "flushed" | "applied";
@@ -26,7 +26,7 @@ export function stageOf({ view }: Site): Stage | null {
 }
 
 /** The last LSN known to have reached `stage` on a replica. */
-export function reached({ received, acked, appliedLsn }: Progress, stage: Stage | null): number {
+export function lsnAtStage({ received, acked, appliedLsn }: Progress, stage: Stage | null): number {
   if (stage === "received") return received.lsn;
   return stage === "applied" ? appliedLsn : acked.lsn;
 }
@@ -36,12 +36,12 @@ export function reached({ received, acked, appliedLsn }: Progress, stage: Stage 
  * set, so every acknowledged write must be on enough of its members. During a change, writes wait for both the old
  * and the new set.
  */
-export function isSync({ site }: OneWriter): boolean {
+export function isSync({ site }: PrimaryReplica): boolean {
   return site.view !== null && hasSyncSet(site.view.cluster);
 }
 
 /** Resets the sync set on a new tenure or guarantee. The coordinator must confirm it again. */
-export function beginSync({ site, sync }: OneWriter, fromBeat: number): void {
+export function beginSync({ site, sync }: PrimaryReplica, fromBeat: number): void {
   sync.recorded = null;
   sync.recordsFrom = fromBeat;
   sync.proposals.clear();
@@ -54,22 +54,22 @@ export function beginSync({ site, sync }: OneWriter, fromBeat: number): void {
  * Chooses the target set. `first`: `count` healthy replicas, preferring current members. `any` and `all`: every
  * healthy replica.
  */
-export function chooseSync(writer: OneWriter): void {
+export function chooseSync(writer: PrimaryReplica): void {
   const { site, sync } = writer;
   if (!isSync(writer)) return;
   const { rule, count } = rulesOf(writer);
-  const able = peersOf(site).filter((peer) => isAble(writer, peer));
-  const kept = sync.wanted.filter((peer) => able.includes(peer));
-  const first = [...kept, ...able.filter((peer) => !kept.includes(peer))].slice(0, count);
-  const chosen = rule === "first" ? first : able;
-  sync.aloneSinceMono = able.length > 0 ? null : (sync.aloneSinceMono ?? site.now.mono);
+  const healthy = peersOf(site).filter((peer) => isHealthy(writer, peer));
+  const kept = sync.wanted.filter((peer) => healthy.includes(peer));
+  const first = [...kept, ...healthy.filter((peer) => !kept.includes(peer))].slice(0, count);
+  const chosen = rule === "first" ? first : healthy;
+  sync.aloneSinceMono = healthy.length > 0 ? null : (sync.aloneSinceMono ?? site.now.mono);
   const hasChanged = !sameSet(chosen, sync.wanted);
   sync.wanted = chosen;
   if (sync.recorded !== null && (hasChanged || !sameSet(proposal(writer), sync.proposed))) writer.beatNow();
 }
 
 /** The set that heartbeat `beat` asks the coordinator to record. */
-export function propose(writer: OneWriter, beat: number): readonly SiteId[] {
+export function propose(writer: PrimaryReplica, beat: number): readonly SiteId[] {
   const { sync } = writer;
   if (!isSync(writer) || sync.recorded === null) return [];
   const set = proposal(writer);
@@ -79,7 +79,7 @@ export function propose(writer: OneWriter, beat: number): readonly SiteId[] {
 }
 
 /** The coordinator has answered heartbeat `beat`: `set` is what it had recorded then. */
-export function onRecorded({ sync }: OneWriter, beat: number, set: readonly SiteId[]): void {
+export function onRecorded({ sync }: PrimaryReplica, beat: number, set: readonly SiteId[]): void {
   if (beat < sync.recordsFrom) return;
   if (sync.recorded === null) sync.proposed = set;
   sync.recorded = set;
@@ -87,7 +87,7 @@ export function onRecorded({ sync }: OneWriter, beat: number, set: readonly Site
 }
 
 /** The highest LSN that satisfies the `ack` level; null while nothing may be acknowledged. */
-export function acknowledgedLsn(writer: OneWriter): number | null {
+export function acknowledgedLsn(writer: PrimaryReplica): number | null {
   const { log, sync, site } = writer;
   const here = log.flushed.lsn;
   if (isSync(writer)) {
@@ -105,8 +105,8 @@ export function acknowledgedLsn(writer: OneWriter): number | null {
 }
 
 /** The sites that a write up to `lsn` still waits for, and how many of them must confirm it. */
-export function awaited(
-  writer: OneWriter,
+export function pendingAcksOf(
+  writer: PrimaryReplica,
   lsn: number,
 ): { readonly sites: readonly SiteId[]; readonly needed: number } {
   const late = setsOf(writer).filter((set) => confirmedLsn(writer, set) < lsn);
@@ -114,24 +114,24 @@ export function awaited(
     const sites = set.filter((peer) => ackedBy(writer, peer) < lsn);
     return { sites, needed: sites.length - (set.length - confirmationsNeeded(rulesOf(writer), set.length)) };
   });
-  const most = Math.max(0, ...missing.map(({ needed }) => needed));
-  return { sites: [...new Set(missing.flatMap(({ sites }) => sites))], needed: most };
+  const maxNeeded = Math.max(0, ...missing.map(({ needed }) => needed));
+  return { sites: [...new Set(missing.flatMap(({ sites }) => sites))], needed: maxNeeded };
 }
 
 /** The last LSN a replica has confirmed at the stage that `ack` requires. */
-function ackedBy({ site, replicas }: OneWriter, peer: SiteId): number {
+function ackedBy({ site, replicas }: PrimaryReplica, peer: SiteId): number {
   const progress = replicas.get(peer);
-  return progress === undefined ? 0 : reached(progress, stageOf(site));
+  return progress === undefined ? 0 : lsnAtStage(progress, stageOf(site));
 }
 
 /** The sets a write must satisfy: recorded, proposed and target. */
-function setsOf({ sync, site }: OneWriter): readonly (readonly SiteId[])[] {
+function setsOf({ sync, site }: PrimaryReplica): readonly (readonly SiteId[])[] {
   const me = site.identity.site;
   const sets = [sync.recorded ?? [], ...[...sync.proposals.values()].map(({ set }) => set), sync.wanted];
   return sets.map((set) => set.filter((peer) => peer !== me));
 }
 
-function confirmedLsn(writer: OneWriter, set: readonly SiteId[]): number {
+function confirmedLsn(writer: PrimaryReplica, set: readonly SiteId[]): number {
   const needed = confirmationsNeeded(rulesOf(writer), set.length);
   return confirmedByAtLeast(
     needed,
@@ -139,12 +139,12 @@ function confirmedLsn(writer: OneWriter, set: readonly SiteId[]): number {
   );
 }
 
-function rulesOf({ site }: OneWriter): Cluster["sync"] {
+function rulesOf({ site }: PrimaryReplica): Cluster["sync"] {
   return site.view?.cluster.sync ?? { rule: "first", count: 0, strict: false };
 }
 
 /** How long strict synchronous replication has had no standby, or null. */
-export function aloneForMs(writer: OneWriter): number | null {
+export function aloneForMs(writer: PrimaryReplica): number | null {
   const { site, sync } = writer;
   if (!isSync(writer) || !rulesOf(writer).strict || sync.aloneSinceMono === null) return null;
   return site.now.mono - sync.aloneSinceMono;
@@ -154,14 +154,14 @@ export function aloneForMs(writer: OneWriter): number | null {
  * The wanted set, once enough of its members hold everything acknowledged so far. Strict replication never asks
  * for the empty set: a write acknowledged by nobody else is what it exists to prevent.
  */
-function proposal(writer: OneWriter): readonly SiteId[] {
+function proposal(writer: PrimaryReplica): readonly SiteId[] {
   const { log, sync } = writer;
   if (sync.wanted.length === 0 && rulesOf(writer).strict) return sync.proposed;
   const isReady = confirmedLsn(writer, sync.wanted) >= log.shownLsn;
   return isReady ? sync.wanted : sync.proposed;
 }
 
-function isAble({ site, replicas }: OneWriter, peer: SiteId): boolean {
+function isHealthy({ site, replicas }: PrimaryReplica, peer: SiteId): boolean {
   const progress = replicas.get(peer);
   if (site.view === null || isReadOnly(peer, site.view)) return false;
   const { timeoutMs } = site.view.cluster.detector;
@@ -180,7 +180,7 @@ function nameOf(set: readonly SiteId[]): string {
  * Falls back to asynchronous replication after one timeout without progress, unnoticed by clients. Recovers when a
  * replica catches up.
  */
-export function watchSemi(writer: OneWriter): void {
+export function watchSemi(writer: PrimaryReplica): void {
   const { site, log, semi } = writer;
   if (site.view?.cluster.ack !== "semi") {
     writer.semi = { ...freshSemi };
@@ -211,18 +211,21 @@ export function watchSemi(writer: OneWriter): void {
 }
 
 /** Why `ack: semi` has fallen back to asynchronous, or null. */
-export function whyDegraded({ site, semi }: OneWriter): string | null {
+export function whyDegraded({ site, semi }: PrimaryReplica): string | null {
   if (semi.degradedLsn === null) return null;
   const me = cityOf(site.identity.site);
   return `Degraded: ${me} acknowledges writes alone, because no replica confirmed one in time.`;
 }
 
 /** The end of what one replica has received, or of everything while this primary does not wait. */
-function semiConfirmedLsn({ semi }: OneWriter): number {
+function semiConfirmedLsn({ semi }: PrimaryReplica): number {
   return semi.degradedLsn === null ? semi.confirmedLsn : Number.POSITIVE_INFINITY;
 }
 
-function bestReplica({ site, replicas }: OneWriter): { readonly site: SiteId; readonly lsn: number } | null {
+function bestReplica({
+  site,
+  replicas,
+}: PrimaryReplica): { readonly site: SiteId; readonly lsn: number } | null {
   let best: { readonly site: SiteId; readonly lsn: number } | null = null;
   for (const peer of peersOf(site)) {
     if (site.view !== null && isReadOnly(peer, site.view)) continue;

@@ -1,8 +1,8 @@
 import { isNamedPrimary } from "../heartbeat";
-import { goesOnByMemory } from "../leadership";
+import { resumesAfterRestart } from "../leadership";
 import { endOf } from "../log/log";
 import { note, type Site } from "../site";
-import type { OneWriter } from "./state";
+import type { PrimaryReplica } from "./state";
 
 /**
  * A cold standby runs nothing: segments of the log are archived for it now and then, and it is restored
@@ -19,7 +19,7 @@ export const coldStandby = {
 } as const;
 
 /** The last entry that may leave this site: what is not yet written stays, and cold standbys get what is archived. */
-export function shippableLsn({ site, log, tail }: OneWriter): number {
+export function shippableLsn({ site, log, tail }: PrimaryReplica): number {
   const end = endOf(log).lsn;
   if (!isNamedPrimary(site)) return end;
   if (site.view?.cluster.standby === "cold") return Math.min(end, tail.archivedLsn);
@@ -31,17 +31,17 @@ export function shippableLsn({ site, log, tail }: OneWriter): number {
  * LSN that a replica already holds.
  */
 export function shipsFlushed({ view }: Site): boolean {
-  return goesOnByMemory(view);
+  return resumesAfterRestart(view);
 }
 
 /** Takes the current log as the base image at the start of a tenure. */
-export function beginArchive({ site, log, tail }: OneWriter): void {
+export function beginArchive({ site, log, tail }: PrimaryReplica): void {
   tail.archivedLsn = endOf(log).lsn;
   tail.archivedMono = site.now.mono;
 }
 
 /** Archives what is on disk, once its time has come. True when there is a new segment to ship. */
-export function archive({ site, log, tail }: OneWriter): boolean {
+export function archive({ site, log, tail }: PrimaryReplica): boolean {
   if (site.view?.cluster.standby !== "cold") return false;
   if (site.now.mono - tail.archivedMono < coldStandby.archiveMs) return false;
   const size = log.flushed.lsn - tail.archivedLsn;

@@ -22,13 +22,13 @@ export type AntiEntropy = {
 export function createAntiEntropy({ site, merkle, held }: Quorum): AntiEntropy {
   const partners = createPartners(site);
 
-  function tell(peer: SiteId, paths: readonly string[]): void {
+  function sendDigests(peer: SiteId, paths: readonly string[]): void {
     const nodes = paths.map((path): [string, string] => [path, merkle.digest(peer, path)]);
     const { generation } = site;
     send(site, peer, { type: "quorum-tree", generation, nodes }, "replication");
   }
 
-  function tellLeaf(peer: SiteId, path: string): void {
+  function sendLeaf(peer: SiteId, path: string): void {
     const entries = merkle
       .leaf(peer, path)
       .slice(0, limits.keysPerSite)
@@ -36,7 +36,7 @@ export function createAntiEntropy({ site, merkle, held }: Quorum): AntiEntropy {
     send(site, peer, { type: "quorum-leaf", generation: site.generation, path, entries }, "stream");
   }
 
-  function bring(peer: SiteId, versions: readonly Version[]): void {
+  function sendVersions(peer: SiteId, versions: readonly Version[]): void {
     const { generation } = site;
     for (let rest = versions; rest.length > 0; ) {
       const part = batch(rest.slice(0, limits.entriesPerMessage)).slice();
@@ -54,13 +54,13 @@ export function createAntiEntropy({ site, merkle, held }: Quorum): AntiEntropy {
 
   return {
     round() {
-      for (const peer of partners.next()) tell(peer, [""]);
+      for (const peer of partners.next()) sendDigests(peer, [""]);
     },
     onTree(from, { nodes }) {
       const differing = nodes.filter(([path, digest]) => merkle.digest(from, path) !== digest);
       const below = differing.flatMap(([path]) => (path.length < 2 ? childrenOf(path) : []));
-      for (let i = 0; i < below.length; i += 256) tell(from, below.slice(i, i + 256));
-      for (const [path] of differing) if (path.length === 2) tellLeaf(from, path);
+      for (let i = 0; i < below.length; i += 256) sendDigests(from, below.slice(i, i + 256));
+      for (const [path] of differing) if (path.length === 2) sendLeaf(from, path);
     },
     onLeaf(from, { path, entries }) {
       const theirs = new Set<string>(entries.map(([, opId]) => opId));
@@ -68,12 +68,12 @@ export function createAntiEntropy({ site, merkle, held }: Quorum): AntiEntropy {
       const isHere = (key: string, id: string) => held.get(key)?.some(({ opId }) => opId === id) === true;
       const lacking = entries.filter(([key, opId]) => !isHere(key, opId));
       const keys = [...new Set(lacking.map(([key]) => key))];
-      bring(from, differing.toReversed());
+      sendVersions(from, differing.toReversed());
       if (keys.length > 0)
         send(site, from, { type: "quorum-want", generation: site.generation, keys }, "stream");
     },
     onWant(from, { keys }) {
-      bring(
+      sendVersions(
         from,
         keys.flatMap((key) => (held.get(key) ?? none).toReversed()),
       );

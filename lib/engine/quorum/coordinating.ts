@@ -1,6 +1,6 @@
 import { assert, must } from "../../kernel/assert";
 import type { Json } from "../../kernel/json";
-import { tooManyLeft, unsettled } from "../../merge/rules/siblings";
+import { tooManySiblingsError, unresolvedSiblingsError } from "../../merge/rules/siblings";
 import { applyWrite, setOf, typeOfWrite } from "../../merge/typed-value";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
@@ -14,15 +14,15 @@ import { siteRules } from "../rules";
 import { whenDurable } from "../site";
 import type { Request } from "../types";
 import {
+  failIfUnavailable,
   type PreferenceList,
-  placesOf,
   preferenceListOf,
-  quotaIn,
   type RequestCoordinator,
-  refuses,
+  replicaSlotsOf,
+  requiredQuorum,
 } from "./preference-list";
 import { markOf, read } from "./reading";
-import { hasTooMany, streamIn, take, versionsHere } from "./state";
+import { hasTooManySiblings, storeVersion, streamIn, versionsHere } from "./state";
 import { contentOf, contextOf, join, none, presentIn, shownOf, type Versions, wholeOf } from "./version";
 
 /** Keeps one coordinator's timestamps strictly increasing, as in Cassandra. */
@@ -32,12 +32,12 @@ const stampStepMs = 1 / 1024;
 export function coordinate(by: RequestCoordinator, request: Request): void {
   const { op } = request;
   const preferred = preferenceListOf(by, op.key);
-  if (op.f !== "get") change(by, request, op, preferred);
-  else if (!refuses(by, request, preferred, "r"))
-    read(by, request, preferred, (found) => show(by, request, found));
+  if (op.f !== "get") coordinateWrite(by, request, op, preferred);
+  else if (!failIfUnavailable(by, request, preferred, "r"))
+    read(by, request, preferred, (found) => answerRead(by, request, found));
 }
 
-function show({ state }: RequestCoordinator, request: Request, found: Versions): void {
+function answerRead({ state }: RequestCoordinator, request: Request, found: Versions): void {
   const { value, version } = shownOf(found);
   const context = state.rule === "siblings" ? { context: contextOf(found) } : {};
   answer(state, request, value, version, { ...context, ...markOf(state, found[0] ?? null) });
@@ -48,13 +48,20 @@ function answer(
   request: Request,
   value: Json,
   version: string | null,
-  told: object,
+  sessionFields: object,
 ): void {
   const { epoch } = site.leadership;
-  finish(site, request, { status: "ok", value, version, servedBy: site.identity.site, epoch, ...told });
+  finish(site, request, {
+    status: "ok",
+    value,
+    version,
+    servedBy: site.identity.site,
+    epoch,
+    ...sessionFields,
+  });
 }
 
-function change(
+function coordinateWrite(
   by: RequestCoordinator,
   request: Request,
   op: WriteOperation,
@@ -68,15 +75,19 @@ function change(
     fail(state.site, request, { error: "TOO_MANY_KEYS", why });
     return;
   }
-  if (refuses(by, request, preferred, "w")) return;
-  const context = knownTo(by, request, op);
+  if (failIfUnavailable(by, request, preferred, "w")) return;
+  const context = writeContextOf(by, request, op);
   if (context !== null) write(by, request, preferred, { op, value: undefined, context });
-  else if (!refuses(by, request, preferred, "r"))
-    read(by, request, preferred, (found) => changeWhatIsFound(by, request, op, found));
+  else if (!failIfUnavailable(by, request, preferred, "r"))
+    read(by, request, preferred, (found) => modifyAndWrite(by, request, op, found));
 }
 
 /** The write's causal context, or null if it needs a quorum read first. Only puts and deletes can skip the read. */
-function knownTo({ state }: RequestCoordinator, { token }: Request, { f }: WriteOperation): Vector | null {
+function writeContextOf(
+  { state }: RequestCoordinator,
+  { token }: Request,
+  { f }: WriteOperation,
+): Vector | null {
   if (f !== "put" && f !== "delete") return null;
   if (state.rule === "lww") return {};
   if (token.context === "held") return null;
@@ -84,24 +95,19 @@ function knownTo({ state }: RequestCoordinator, { token }: Request, { f }: Write
 }
 
 /** Second half of a read-modify-write. Not atomic: other writes may intervene. */
-function changeWhatIsFound(
-  by: RequestCoordinator,
-  request: Request,
-  op: WriteOperation,
-  found: Versions,
-): void {
+function modifyAndWrite(by: RequestCoordinator, request: Request, op: WriteOperation, found: Versions): void {
   const { site } = by.state;
   const present = presentIn(found);
   const isWhole = op.f === "put" || op.f === "delete";
-  const isApart = by.state.rule === "siblings" && present.length > 1 && !isWhole;
-  const settled = isApart
-    ? resolved(
+  const hasSiblings = by.state.rule === "siblings" && present.length > 1 && !isWhole;
+  const settled = hasSiblings
+    ? resolveSiblings(
         op,
         present.flatMap((version) => contentOf(version) ?? []),
       )
     : null;
-  if (isApart && settled === null) {
-    fail(site, request, unsettled(op, present.length, shownOf(found).value));
+  if (hasSiblings && settled === null) {
+    fail(site, request, unresolvedSiblingsError(op, present.length, shownOf(found).value));
     return;
   }
   const one = by.state.rule === "siblings" ? contentOf(present[0] ?? null) : wholeOf(found);
@@ -111,7 +117,7 @@ function changeWhatIsFound(
     return;
   }
   const preferred = preferenceListOf(by, op.key);
-  if (refuses(by, request, preferred, "w")) return;
+  if (failIfUnavailable(by, request, preferred, "w")) return;
   const context = contextOf(found);
   if (op.f === "patch" && isByField(by, found, op.field)) {
     const value = { type: "record", value: { [op.field]: op.value } } as const;
@@ -147,41 +153,41 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
   const me = site.identity.site;
   const { owners, standIns } = preferred;
   const version = versionOf(by, request, made);
-  if (hasTooMany(state, version)) {
-    fail(site, request, tooManyLeft(version.key));
+  if (hasTooManySiblings(state, version)) {
+    fail(site, request, tooManySiblingsError(version.key));
     return;
   }
   const value = made.op.f === "increment" ? (made.value?.value ?? null) : null;
-  const needed = quotaIn(by, preferred, "w");
-  const least = leastSites(by, preferred);
-  const has = new Set<SiteId>();
+  const needed = requiredQuorum(by, preferred, "w");
+  const least = minAcks(by, preferred);
+  const ackedBy = new Set<SiteId>();
   request.mayHaveHappened = true;
   waits.add(request, () => {
-    const who = has.size === 0 ? "No site" : `Only ${listOf([...has].map(cityOf))}`;
+    const who = ackedBy.size === 0 ? "No site" : `Only ${listOf([...ackedBy].map(cityOf))}`;
     const why = `${who} confirmed it, and a write needs ${needed?.words}: nothing is taken back, so it may yet be seen.`;
     return { error: "TIMEOUT", why };
   });
   const count = (site: SiteId) => {
-    has.add(site);
-    const places = placesOf(preferred, has);
+    ackedBy.add(site);
+    const places = replicaSlotsOf(preferred, ackedBy);
     if (!needed?.isMet(places)) return;
     assert(places.length >= least, siteRules.quorum);
     answer(state, request, value, version.opId, markOf(state, version));
   };
   const others = owners.filter((owner) => owner !== me);
   if (owners.includes(me)) {
-    take(state, version, "append", made.read);
+    storeVersion(state, version, "append", made.read);
     for (const owner of others) hints.owe(owner, version, false);
   } else hints.host(version, others, "append", made.read);
   if (owners.includes(me) || standIns.has(me)) whenDurable(site, () => count(me));
   // Siblings are told apart by version vectors, in which a coordinator's later write covers its earlier ones. So
   // whoever gets the later one must have the earlier ones too.
   const isWhole = state.rule === "lww" && version.field === undefined;
-  const parcel = isWhole ? [version] : join(state.rule, versionsHere(state, version.key), [version]);
+  const payload = isWhole ? [version] : join(state.rule, versionsHere(state, version.key), [version]);
   // Send only once durable: after a crash the sequence number would be reused.
   whenDurable(site, () => {
     for (const owner of others) {
-      post.write(owner, parcel, null, (site) => {
+      post.write(owner, payload, null, (site) => {
         hints.confirm(site, version);
         count(site);
       });
@@ -189,13 +195,13 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     for (const [standIn, places] of standIns) {
       // A replica of the key has been sent the write as such; the hint for the replica that is down is kept here.
       if (standIn === me || owners.includes(standIn)) continue;
-      for (const owner of places) post.write(standIn, parcel, owner, count);
+      for (const owner of places) post.write(standIn, payload, owner, count);
     }
   });
 }
 
 /** The fewest replicas that can acknowledge a write, whatever their regions. */
-function leastSites({ state: { site } }: RequestCoordinator, { owners }: PreferenceList): number {
+function minAcks({ state: { site } }: RequestCoordinator, { owners }: PreferenceList): number {
   const { w, scope } = must(site.view, "requests come with a view").cluster.quorum;
   return scope === "each" ? (owners.length >> 1) + 1 : w;
 }
@@ -230,7 +236,7 @@ function versionOf(
  * Resolves siblings before a partial update, as in Riak's client examples: union for sets, maximum for counters
  * (which may lose increments). Null if the user must resolve them.
  */
-export function resolved(op: WriteOperation, values: readonly TypedValue[]): TypedValue | null {
+export function resolveSiblings(op: WriteOperation, values: readonly TypedValue[]): TypedValue | null {
   const counts = values.flatMap((each) => (each.type === "counter" ? [each.value] : []));
   const sets = values.flatMap((each) => (each.type === "set" ? [each.value] : []));
   const wanted = typeOfWrite[op.f] ?? "counter";

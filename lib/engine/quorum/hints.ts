@@ -3,8 +3,8 @@ import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { Version } from "../../protocol/site/quorum";
 import { batch } from "../log/window";
-import type { Post, Reach } from "./post";
-import { keep, type Quorum, traceGuest, type Way } from "./state";
+import type { Reachability, ReplicaRpc } from "./post";
+import { persistQuorumRecord, type Quorum, traceGuest, type VersionSource } from "./state";
 import { join, none, type Versions } from "./version";
 
 /** Hinted handoff (Dynamo, section 4.6): what other sites have not confirmed is offered to them again. */
@@ -16,7 +16,7 @@ export type Hints = {
    * Keeps a version of a key that this site does not own, for those that do: one written here (`append`), one
    * that it stands in for (`apply`), or one that has to move because the owners have changed (`repair`).
    */
-  readonly host: (version: Version, targets: readonly SiteId[], way: Way, read?: Versions) => void;
+  readonly host: (version: Version, targets: readonly SiteId[], way: VersionSource, read?: Versions) => void;
   /** Drops hints superseded by a tombstone that is being sent to every member. */
   readonly bury: (version: Version) => void;
   readonly tick: () => void;
@@ -24,7 +24,7 @@ export type Hints = {
   readonly debts: () => ReadonlyMap<string, readonly SiteId[]>;
 };
 
-type Debt = {
+type Hint = {
   readonly opId: string;
   readonly sinceMono: number;
   readonly forever: boolean;
@@ -34,71 +34,78 @@ type Debt = {
 };
 
 /** One key of which another site has not confirmed a version: its hint, and the versions held here. */
-type Due = { readonly key: string; readonly debt: Debt; readonly versions: Versions };
+type DueHint = { readonly key: string; readonly debt: Hint; readonly versions: Versions };
 
 /** The hints, by the site that they are for and by key. */
-type Ledger = {
+type HintStore = {
   readonly state: Quorum;
-  readonly post: Post;
-  readonly reach: Reach;
-  readonly owed: Map<SiteId, Map<string, Debt>>;
+  readonly post: ReplicaRpc;
+  readonly reach: Reachability;
+  readonly owed: Map<SiteId, Map<string, Hint>>;
 };
 
-export function createHints(state: Quorum, post: Post, reach: Reach): Hints {
+export function createHints(state: Quorum, post: ReplicaRpc, reach: Reachability): Hints {
   const { site } = state;
-  const ledger: Ledger = { state, post, reach, owed: new Map() };
+  const ledger: HintStore = { state, post, reach, owed: new Map() };
   const { owed } = ledger;
   return {
-    owe: (to, version, forever) => owe(ledger, to, version, { forever, isKept: false }),
+    owe: (to, version, forever) => addHint(ledger, to, version, { forever, isKept: false }),
     confirm(by, { key, opId }) {
-      const debts = owed.get(by);
-      if (debts?.get(key)?.opId === opId) settle(ledger, debts, key);
+      const hints = owed.get(by);
+      if (hints?.get(key)?.opId === opId) removeHint(ledger, hints, key);
     },
     host: (version, targets, way, read) => host(ledger, version, targets, way, read),
-    bury: (version) => bury(ledger, version),
+    bury: (version) => dropSuperseded(ledger, version),
     tick() {
-      for (const [to, debts] of owed) {
-        if (site.view?.members.includes(to) === true && to !== site.identity.site) offer(ledger, to, debts);
+      for (const [to, hints] of owed) {
+        if (site.view?.members.includes(to) === true && to !== site.identity.site)
+          deliverHints(ledger, to, hints);
         else owed.delete(to);
       }
     },
     debts() {
       const byKey = new Map<string, SiteId[]>();
-      for (const [to, debts] of owed)
-        for (const key of debts.keys()) byKey.set(key, [...(byKey.get(key) ?? []), to]);
+      for (const [to, hints] of owed)
+        for (const key of hints.keys()) byKey.set(key, [...(byKey.get(key) ?? []), to]);
       return byKey;
     },
   };
 }
 
-function owe(
-  { state, owed }: Ledger,
+function addHint(
+  { state, owed }: HintStore,
   to: SiteId,
   { key, opId }: Version,
-  kind: Pick<Debt, "forever" | "isKept">,
+  kind: Pick<Hint, "forever" | "isKept">,
 ): void {
-  const debts = owed.get(to) ?? new Map<string, Debt>();
-  owed.set(to, debts);
+  const hints = owed.get(to) ?? new Map<string, Hint>();
+  owed.set(to, hints);
   const { mono } = state.site.now;
   // Replacing a hint's version keeps its age.
-  const sinceMono = debts.get(key)?.sinceMono ?? mono;
-  debts.set(key, { opId, sinceMono, sentMono: mono, ...kind });
+  const sinceMono = hints.get(key)?.sinceMono ?? mono;
+  hints.set(key, { opId, sinceMono, sentMono: mono, ...kind });
 }
 
-function settle(ledger: Ledger, debts: Map<string, Debt>, key: string): void {
-  debts.delete(key);
+function removeHint(ledger: HintStore, hints: Map<string, Hint>, key: string): void {
+  hints.delete(key);
   release(ledger, key);
 }
 
 /** Drops a version that was held for replicas elsewhere, once none of them needs it. */
-function release({ state, owed }: Ledger, key: string): void {
+function release({ state, owed }: HintStore, key: string): void {
   const kept = state.guests.get(key);
-  if (kept === undefined || [...owed.values()].some((debts) => debts.has(key))) return;
+  if (kept === undefined || [...owed.values()].some((hints) => hints.has(key))) return;
   state.guests.delete(key);
-  for (const { opId } of kept) keep(state, { kind: "forget", key, opId });
+  for (const { opId } of kept) persistQuorumRecord(state, { kind: "forget", key, opId });
 }
 
-function host(ledger: Ledger, version: Version, targets: readonly SiteId[], way: Way, read?: Versions): void {
+function host(
+  ledger: HintStore,
+  version: Version,
+  targets: readonly SiteId[],
+  way: VersionSource,
+  read?: Versions,
+): void {
   const { state } = ledger;
   const before = state.guests.get(version.key) ?? none;
   const isRepeat = before.some(({ opId }) => opId === version.opId);
@@ -107,54 +114,54 @@ function host(ledger: Ledger, version: Version, targets: readonly SiteId[], way:
   state.guests.set(version.key, after);
   const kept = after.includes(version) ? version : must(after[0], "what replaced it");
   const forever = way === "repair" || state.rule === "siblings";
-  for (const to of targets) owe(ledger, to, kept, { forever, isKept: true });
-  keep(state, { kind: "version", version: kept, guest: true, owed: targets.slice() });
+  for (const to of targets) addHint(ledger, to, kept, { forever, isKept: true });
+  persistQuorumRecord(state, { kind: "version", version: kept, guest: true, owed: targets.slice() });
 }
 
-function bury(ledger: Ledger, version: Version): void {
+function dropSuperseded(ledger: HintStore, version: Version): void {
   const { state, owed } = ledger;
   const kept = state.guests.get(version.key) ?? none;
   if (join(state.rule, [version], kept).some(({ opId }) => opId !== version.opId)) return;
-  for (const debts of owed.values()) debts.delete(version.key);
+  for (const hints of owed.values()) hints.delete(version.key);
   release(ledger, version.key);
 }
 
-function offer(ledger: Ledger, to: SiteId, debts: Map<string, Debt>): void {
-  const offered = due(ledger, to, debts);
+function deliverHints(ledger: HintStore, to: SiteId, hints: Map<string, Hint>): void {
+  const offered = due(ledger, to, hints);
   if (offered.length === 0) return;
-  for (const { debt } of offered) debt.sentMono = ledger.state.site.now.mono;
+  for (const { debt: hint } of offered) hint.sentMono = ledger.state.site.now.mono;
   const versions = offered.flatMap((each) => each.versions);
   ledger.post.write(to, versions, null, () => {
     // What was sent may be newer than the hinted version; whoever has it does not need that one any more.
-    for (const { key, debt } of offered) if (debts.get(key) === debt) settle(ledger, debts, key);
+    for (const { key, debt: hint } of offered) if (hints.get(key) === hint) removeHint(ledger, hints, key);
   });
 }
 
 /** The hints due for delivery to a site. Drops expired ones. */
-function due(ledger: Ledger, to: SiteId, debts: Map<string, Debt>): readonly Due[] {
+function due(ledger: HintStore, to: SiteId, hints: Map<string, Hint>): readonly DueHint[] {
   const { state, reach } = ledger;
   const { view, now } = state.site;
   const hintMs = view?.cluster.repair.hintMs ?? 0;
   const paceMs = view?.cluster.detector.heartbeatMs ?? 0;
-  const found: Due[] = [];
+  const found: DueHint[] = [];
   let count = 0;
-  for (const [key, debt] of debts) {
+  for (const [key, hint] of hints) {
     const versions = state.held.get(key) ?? state.guests.get(key) ?? none;
-    if (versions.length === 0 || (!debt.forever && now.mono - debt.sinceMono >= hintMs)) {
-      settle(ledger, debts, key);
-    } else if (now.mono - debt.sentMono >= paceMs) {
+    if (versions.length === 0 || (!hint.forever && now.mono - hint.sinceMono >= hintMs)) {
+      removeHint(ledger, hints, key);
+    } else if (now.mono - hint.sentMono >= paceMs) {
       count += versions.length;
       if (count > limits.entriesPerMessage) break;
-      if (!debt.isKept) remember(state, to, versions, debt);
-      if (reach.isUp(to)) found.push({ key, debt, versions });
+      if (!hint.isKept) persistHint(state, to, versions, hint);
+      if (reach.isUp(to)) found.push({ key, debt: hint, versions });
     }
   }
   return batch(found);
 }
 
 /** Journals an overdue hint so that it survives a restart. */
-function remember(state: Quorum, to: SiteId, versions: Versions, debt: Debt): void {
-  debt.isKept = true;
+function persistHint(state: Quorum, to: SiteId, versions: Versions, hint: Hint): void {
+  hint.isKept = true;
   for (const version of versions)
-    keep(state, { kind: "version", version, guest: !state.held.has(version.key), owed: [to] });
+    persistQuorumRecord(state, { kind: "version", version, guest: !state.held.has(version.key), owed: [to] });
 }

@@ -28,7 +28,7 @@ export function childrenOf(path: string): readonly string[] {
 }
 
 /** A leaf, and the paths that lead to it. */
-function wayTo(leaf: string): readonly string[] {
+function pathsTo(leaf: string): readonly string[] {
   return ["", leaf.slice(0, 1), leaf];
 }
 
@@ -39,7 +39,7 @@ export function createMerkle(
 ): Merkle {
   const leaves = new Map<string, Set<string>>();
   /** Paths that have ever held a key; all others are empty. */
-  const taken = new Set<string>();
+  const occupied = new Set<string>();
   const digests = new Map<SiteId, Map<string, string>>();
 
   function leaf(peer: SiteId, path: string): readonly Version[] {
@@ -58,7 +58,7 @@ export function createMerkle(
   }
 
   function digest(peer: SiteId, path: string): string {
-    if (!taken.has(path)) return empty;
+    if (!occupied.has(path)) return empty;
     const known = digests.get(peer) ?? new Map<string, string>();
     digests.set(peer, known);
     const value = known.get(path) ?? compute(peer, path);
@@ -73,8 +73,8 @@ export function createMerkle(
       leaves.set(path, keys);
       if (held.has(key)) keys.add(key);
       else keys.delete(key);
-      for (const stale of wayTo(path)) {
-        taken.add(stale);
+      for (const stale of pathsTo(path)) {
+        occupied.add(stale);
         for (const known of digests.values()) known.delete(stale);
       }
     },

@@ -5,7 +5,7 @@ import { peersOf, type Site, send } from "../site";
 import { none, type Versions } from "./version";
 
 /** Request-response calls to other replicas. Unanswered calls expire. */
-export type Post = {
+export type ReplicaRpc = {
   /** Asks a site to keep versions; `owed` is the owner that it stands in for. `done`: they are on its disk. */
   readonly write: (to: SiteId, versions: Versions, owed: SiteId | null, done: (by: SiteId) => void) => void;
   readonly read: (to: SiteId, key: string, done: (by: SiteId, versions: Versions) => void) => void;
@@ -17,36 +17,36 @@ export type Post = {
   readonly tick: () => void;
 };
 
-type Asked = {
+type PendingCall = {
   readonly to: SiteId;
   readonly sinceMono: number;
   readonly done: (by: SiteId, versions: Versions) => void;
 };
 
-const keptMs = 30_000;
+const callExpiryMs = 30_000;
 
 /** Request numbers include the incarnation, so replies to an earlier one are ignored. */
-export function createPost(site: Site): Post {
-  const open = new Map<number, Asked>();
+export function createReplicaRpc(site: Site): ReplicaRpc {
+  const open = new Map<number, PendingCall>();
   let last = site.identity.incarnation * 2 ** 24;
 
-  function ask(to: SiteId, done: Asked["done"], messageOf: (request: number) => SiteMessage): void {
+  function call(to: SiteId, done: PendingCall["done"], messageOf: (request: number) => SiteMessage): void {
     last += 1;
     open.set(last, { to, sinceMono: site.now.mono, done });
     send(site, to, messageOf(last), "stream");
   }
 
-  function answered(from: SiteId, request: number, versions: Versions): void {
-    const asked = open.get(request);
-    if (asked === undefined || asked.to !== from) return;
+  function onReply(from: SiteId, request: number, versions: Versions): void {
+    const pending = open.get(request);
+    if (pending === undefined || pending.to !== from) return;
     open.delete(request);
-    asked.done(from, versions);
+    pending.done(from, versions);
   }
 
   return {
     write(to, versions, owed, done) {
       const { generation } = site;
-      ask(to, done, (request) => ({
+      call(to, done, (request) => ({
         type: "quorum-write",
         generation,
         request,
@@ -56,17 +56,17 @@ export function createPost(site: Site): Post {
     },
     read(to, key, done) {
       const { generation } = site;
-      ask(to, done, (request) => ({ type: "quorum-read", generation, request, key }));
+      call(to, done, (request) => ({ type: "quorum-read", generation, request, key }));
     },
     bury(to, version, done) {
       const { generation } = site;
-      ask(to, done, (request) => ({ type: "quorum-bury", generation, request, version }));
+      call(to, done, (request) => ({ type: "quorum-bury", generation, request, version }));
     },
-    onWritten: (from, { request }) => answered(from, request, none),
-    onValue: (from, { request, versions }) => answered(from, request, versions),
+    onWritten: (from, { request }) => onReply(from, request, none),
+    onValue: (from, { request, versions }) => onReply(from, request, versions),
     tick() {
       for (const [request, { sinceMono }] of open) {
-        if (site.now.mono - sinceMono < keptMs) return;
+        if (site.now.mono - sinceMono < callExpiryMs) return;
         open.delete(request);
       }
     },
@@ -74,7 +74,7 @@ export function createPost(site: Site): Post {
 }
 
 /** This site's local view of which peers are reachable. */
-export type Reach = {
+export type Reachability = {
   readonly hear: (peer: SiteId) => void;
   readonly onLink: (peer: SiteId, up: boolean) => void;
   readonly isUp: (peer: SiteId) => boolean;
@@ -86,7 +86,7 @@ export type Reach = {
 const sleptMs = 1000;
 
 /** At first everybody counts as reachable, for one timeout. */
-export function createReach(site: Site): Reach {
+export function createReachability(site: Site): Reachability {
   const heardMono = new Map<SiteId, number>();
   /** Peers whose link was reported down, until they are heard again. */
   const severed = new Set<SiteId>();

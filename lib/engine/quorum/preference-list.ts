@@ -8,11 +8,11 @@ import { fail, giveUp, isOpen } from "../answer";
 import type { Site } from "../site";
 import type { Request } from "../types";
 import type { Hints } from "./hints";
-import type { Post, Reach } from "./post";
+import type { Reachability, ReplicaRpc } from "./post";
 import { ownersIn, type Quorum } from "./state";
 
 /** How many answers make a quorum, and whose. */
-type Quota = {
+type QuorumRequirement = {
   readonly isMet: (by: Iterable<SiteId>) => boolean;
   /** What is needed, as part of a sentence. */
   readonly words: string;
@@ -22,12 +22,12 @@ type Quota = {
  * A request's quorum: `needed` responses from any region, or from the coordinator's (Cassandra's `LOCAL_QUORUM`), or
  * a majority of the owners in every region (`EACH_QUORUM`, which ignores `needed`).
  */
-export function quotaOf(
+export function quorumRequirementOf(
   { members, cluster }: View,
   coordinator: SiteId,
   owners: readonly SiteId[],
   needed: number,
-): Quota {
+): QuorumRequirement {
   const { scope } = cluster.quorum;
   const here = regionOf(members, coordinator);
   const inRegion = (sites: Iterable<SiteId>, region: 0 | 1) =>
@@ -84,9 +84,9 @@ export function createWaits(site: Site): Waits {
 /** What a site coordinates its clients' requests with. */
 export type RequestCoordinator = {
   readonly state: Quorum;
-  readonly post: Post;
+  readonly post: ReplicaRpc;
   readonly hints: Hints;
-  readonly reach: Reach;
+  readonly reach: Reachability;
   readonly waits: Waits;
 };
 
@@ -112,7 +112,10 @@ export function preferenceListOf({ state, reach }: RequestCoordinator, key: stri
 }
 
 /** Lists each site once per replica slot it fills, as owner or stand-in. */
-export function placesOf({ owners, standIns }: PreferenceList, sites: Iterable<SiteId>): readonly SiteId[] {
+export function replicaSlotsOf(
+  { owners, standIns }: PreferenceList,
+  sites: Iterable<SiteId>,
+): readonly SiteId[] {
   return [...sites].flatMap((site) => [
     ...(owners.includes(site) ? [site] : []),
     ...(standIns.get(site) ?? []).map(() => site),
@@ -120,25 +123,25 @@ export function placesOf({ owners, standIns }: PreferenceList, sites: Iterable<S
 }
 
 /** The answers that a read (`r`) or a write (`w`) needs; null before the first view. */
-export function quotaIn(
+export function requiredQuorum(
   { state: { site } }: RequestCoordinator,
   { owners }: PreferenceList,
   kind: "r" | "w",
-): Quota | null {
+): QuorumRequirement | null {
   const { view, identity } = site;
-  return view === null ? null : quotaOf(view, identity.site, owners, view.cluster.quorum[kind]);
+  return view === null ? null : quorumRequirementOf(view, identity.site, owners, view.cluster.quorum[kind]);
 }
 
 /** Fails the request, before anything is sent, if no quorum is reachable. Returns true if it did. */
-export function refuses(
+export function failIfUnavailable(
   by: RequestCoordinator,
   request: Request,
   preferred: PreferenceList,
   kind: "r" | "w",
 ): boolean {
-  const needed = quotaIn(by, preferred, kind);
+  const needed = requiredQuorum(by, preferred, kind);
   const up = [...new Set([...preferred.owners.filter(by.reach.isUp), ...preferred.standIns.keys()])];
-  if (needed?.isMet(placesOf(preferred, up))) return false;
+  if (needed?.isMet(replicaSlotsOf(preferred, up))) return false;
   const who = up.length === 0 ? "none" : `only ${listOf(up.map(cityOf))}`;
   const verb = kind === "r" ? "read" : "write";
   const why = `A ${verb} needs ${needed?.words ?? "sites"}, and of those that hold "${request.op.key}" ${who} can be reached.`;

@@ -5,8 +5,13 @@ import type { View } from "../../protocol/view";
 import { isOpen } from "../answer";
 import { whenDurable } from "../site";
 import type { Request } from "../types";
-import { type PreferenceList, placesOf, quotaIn, type RequestCoordinator } from "./preference-list";
-import { learn, type Quorum, take, versionsHere } from "./state";
+import {
+  type PreferenceList,
+  type RequestCoordinator,
+  replicaSlotsOf,
+  requiredQuorum,
+} from "./preference-list";
+import { observeVersion, type Quorum, storeVersion, versionsHere } from "./state";
 import { join, none, type Versions } from "./version";
 
 /** The minimum versions that session guarantees require. Per key, since keys replicate independently. */
@@ -27,18 +32,20 @@ export function floorsOf({ site }: Quorum, { token: { past } }: Request): readon
 export function isFresh(
   newest: Version | null,
   floors: readonly StampedVersion[],
-  isEverybody: boolean,
+  allAnswered: boolean,
 ): boolean {
   return floors.every(({ stamp, version }) => {
-    if (newest === null) return isEverybody;
-    return newest.stamp > stamp || newest.opId === version || (newest.stamp === stamp && isEverybody);
+    if (newest === null) return allAnswered;
+    return newest.stamp > stamp || newest.opId === version || (newest.stamp === stamp && allAnswered);
   });
 }
 
 /** The token update for a response; empty if no guarantee needs one. */
 export function markOf({ site }: Quorum, version: Version | null): { readonly mark?: SessionMark } {
-  const isAsked = site.view?.cluster.session.some((each) => each !== "sticky") === true;
-  return isAsked && version !== null ? { mark: { generation: site.generation, stamp: version.stamp } } : {};
+  const needsToken = site.view?.cluster.session.some((each) => each !== "sticky") === true;
+  return needsToken && version !== null
+    ? { mark: { generation: site.generation, stamp: version.stamp } }
+    : {};
 }
 
 /** One read under way. */
@@ -46,7 +53,7 @@ type Read = {
   readonly by: RequestCoordinator;
   readonly request: Request;
   readonly preferred: PreferenceList;
-  readonly needed: ReturnType<typeof quotaIn>;
+  readonly needed: ReturnType<typeof requiredQuorum>;
   readonly floors: ReturnType<typeof floorsOf>;
   readonly answers: Map<SiteId, Versions>;
   /** Replies from outside the preference list. With sloppy quorums any site may hold the session's version. */
@@ -67,7 +74,7 @@ export function read(
   const { state, post, waits } = by;
   const me = state.site.identity.site;
   const { key } = request.op;
-  const asked = [...new Set([...preferred.owners, ...preferred.standIns.keys()])];
+  const targets = [...new Set([...preferred.owners, ...preferred.standIns.keys()])];
   const floors = floorsOf(state, request);
   const reading: Read = {
     by,
@@ -75,17 +82,17 @@ export function read(
     preferred,
     done,
     floors,
-    needed: quotaIn(by, preferred, "r"),
+    needed: requiredQuorum(by, preferred, "r"),
     answers: new Map(),
-    beyond: floors.length > 0 ? membersBeyond(state.site.view, asked) : new Map(),
+    beyond: floors.length > 0 ? membersBeyond(state.site.view, targets) : new Map(),
     decided: null,
     isDone: false,
   };
   waits.add(request, () => whyLate(reading));
-  for (const one of [...asked, ...reading.beyond.keys()]) {
+  for (const one of [...targets, ...reading.beyond.keys()]) {
     if (one !== me) post.read(one, key, (from, versions) => onAnswer(reading, from, versions));
   }
-  if (asked.includes(me) || reading.beyond.has(me)) {
+  if (targets.includes(me) || reading.beyond.has(me)) {
     const versions = versionsHere(state, key);
     // Count only durable versions.
     whenDurable(state.site, () => onAnswer(reading, me, versions));
@@ -93,8 +100,8 @@ export function read(
 }
 
 /** Empty reply slots for the members outside the preference list. Sloppy quorums only. */
-function membersBeyond(view: View | null, asked: readonly SiteId[]): Map<SiteId, null> {
-  const others = view?.members.filter((member) => !asked.includes(member)) ?? [];
+function membersBeyond(view: View | null, targets: readonly SiteId[]): Map<SiteId, null> {
+  const others = view?.members.filter((member) => !targets.includes(member)) ?? [];
   return new Map(view?.cluster.quorum.sloppy === true ? others.map((member) => [member, null]) : []);
 }
 
@@ -102,7 +109,7 @@ function onAnswer(reading: Read, owner: SiteId, versions: Versions): void {
   const { answers, beyond, decided } = reading;
   (beyond.has(owner) ? beyond : answers).set(owner, versions);
   if (decided === null) decide(reading);
-  else if (answers.has(owner)) check(reading, owner, versions);
+  else if (answers.has(owner)) countOrRepair(reading, owner, versions);
   conclude(reading);
 }
 
@@ -111,20 +118,23 @@ function decide(reading: Read): void {
   const { by, preferred, needed, floors, answers } = reading;
   const { state } = by;
   const beyond = [...reading.beyond.values()];
-  const isEverybody = preferred.owners.every((each) => answers.has(each)) && !beyond.includes(null);
+  const allAnswered = preferred.owners.every((each) => answers.has(each)) && !beyond.includes(null);
   const found = [...answers.values(), ...beyond].reduce<Versions>(
     (all, each) => join(state.rule, all, each ?? none),
     none,
   );
-  if (!needed?.isMet(placesOf(preferred, answers.keys())) || !isFresh(found[0] ?? null, floors, isEverybody))
+  if (
+    !needed?.isMet(replicaSlotsOf(preferred, answers.keys())) ||
+    !isFresh(found[0] ?? null, floors, allAnswered)
+  )
     return;
-  for (const version of found) learn(state, version);
+  for (const version of found) observeVersion(state, version);
   reading.decided = { found, holders: new Set() };
-  for (const [each, theirs] of answers) check(reading, each, theirs);
+  for (const [each, theirs] of answers) countOrRepair(reading, each, theirs);
 }
 
 /** Counts an owner that has what will be answered, and repairs one that is behind. */
-function check(reading: Read, owner: SiteId, versions: Versions): void {
+function countOrRepair(reading: Read, owner: SiteId, versions: Versions): void {
   const { by, preferred, decided } = reading;
   const { site, rule } = by.state;
   if (decided === null) return;
@@ -143,7 +153,7 @@ function bringUpToDate(reading: Read, owner: SiteId, { found, holders }: NonNull
   };
   if (owner !== state.site.identity.site) post.write(owner, found, null, onDisk);
   else {
-    for (const version of found) take(state, version, "repair");
+    for (const version of found) storeVersion(state, version, "repair");
     whenDurable(state.site, onDisk);
   }
 }
@@ -151,13 +161,13 @@ function bringUpToDate(reading: Read, owner: SiteId, { found, holders }: NonNull
 function conclude(reading: Read): void {
   const { by, request, preferred, needed, decided } = reading;
   if (reading.isDone || decided === null || !isOpen(by.state.site, request)) return;
-  if (!needed?.isMet(placesOf(preferred, decided.holders))) return;
+  if (!needed?.isMet(replicaSlotsOf(preferred, decided.holders))) return;
   reading.isDone = true;
   reading.done(decided.found);
 }
 
 function whyLate({ request, preferred, needed, answers, decided }: Read) {
-  if (needed?.isMet(placesOf(preferred, answers.keys())) && decided === null) {
+  if (needed?.isMet(replicaSlotsOf(preferred, answers.keys())) && decided === null) {
     const why = `The sites that answered hold less of "${request.op.key}" than this session has written or read.`;
     return { error: "STALE", why } as const;
   }

@@ -12,10 +12,10 @@ import { siteRules } from "../rules";
 import { note, persist, record, type Site } from "../site";
 import { createMerkle, type Merkle } from "./merkle";
 import {
-  isGrave,
+  competingVersionIn,
+  isFullyDeleted,
   isNewer,
   join,
-  metIn,
   none,
   presentIn,
   type QuorumRule,
@@ -43,7 +43,7 @@ export type Quorum = {
   lastStamp: number;
 };
 
-const knownAtMost = 2000;
+const maxKnownKeys = 2000;
 
 /** A site without data. */
 export function createQuorumState(site: Site): Quorum {
@@ -98,50 +98,51 @@ export function streamIn({ site: { identity }, life }: Quorum): string {
 }
 
 /** Appends to this site's journal. */
-export function keep({ site }: Quorum, record: QuorumJournal): void {
+export function persistQuorumRecord({ site }: Quorum, record: QuorumJournal): void {
   persist(site, [{ type: "quorum", record }]);
 }
 
 /** Records a version as observed without storing it, so that later local writes causally follow it. */
-export function learn(state: Quorum, version: Version): void {
+export function observeVersion(state: Quorum, version: Version): void {
   const { site, known } = state;
   site.shadow = mergeVectors(site.shadow, version.shadow);
-  const heard = join(state.rule, known.get(version.key) ?? none, [version]);
+  const observed = join(state.rule, known.get(version.key) ?? none, [version]);
   known.delete(version.key);
-  known.set(version.key, heard);
+  known.set(version.key, observed);
   const [oldest] = known.keys();
-  if (known.size > knownAtMost && oldest !== undefined) known.delete(oldest);
+  if (known.size > maxKnownKeys && oldest !== undefined) known.delete(oldest);
 }
 
 /**
  * How a version arrived: from a local client (`append`), from its coordinator (`apply`), or by `repair`, which is
  * traced only if it changes something.
  */
-export type Way = "append" | "apply" | "repair";
+export type VersionSource = "append" | "apply" | "repair";
 
 /** Merges in a version of an owned key. `read` is what its writer saw. Returns true if the key changed. */
-export function take(state: Quorum, version: Version, way: Way, read?: Versions): boolean {
+export function storeVersion(state: Quorum, version: Version, way: VersionSource, read?: Versions): boolean {
   const { held, rule } = state;
   const { key } = version;
   const before = held.get(key) ?? none;
   const isNoRoom = before === none && isFull(state, key);
   const after = isNoRoom ? before : join(rule, before, [version]);
-  const isNews = after !== before;
-  const met = metBy(state, before, version, way, read);
-  if (isNews) {
+  const hasChanged = after !== before;
+  const prior = priorVersionOf(state, before, version, way, read);
+  if (hasChanged) {
     assert(isNewer(rule, after, before), siteRules.versions);
-    hold(state, key, after);
-    keep(state, { kind: "version", version, guest: false, owed: [] });
+    setVersions(state, key, after);
+    persistQuorumRecord(state, { kind: "version", version, guest: false, owed: [] });
     warnOfSiblings(state, key, before, after);
   }
-  learn(state, version);
+  observeVersion(state, version);
   const isRepeat = before.some(({ opId }) => opId === version.opId);
-  if (isNews || (way !== "repair" && !isRepeat && !isNoRoom)) trace(state, version, way, met, before, after);
-  return isNews;
+  if (hasChanged || (way !== "repair" && !isRepeat && !isNoRoom))
+    trace(state, version, way, prior, before, after);
+  return hasChanged;
 }
 
 /** Replaces what is held of an owned key. */
-export function hold(state: Quorum, key: string, versions: Versions): void {
+export function setVersions(state: Quorum, key: string, versions: Versions): void {
   if (versions.length === 0) {
     state.held.delete(key);
     state.shown.settle(key);
@@ -153,16 +154,16 @@ export function hold(state: Quorum, key: string, versions: Versions): void {
 }
 
 /** Purges a tombstone of an owned key. */
-export function drop(state: Quorum, { key, opId }: Version): void {
+export function purgeVersion(state: Quorum, { key, opId }: Version): void {
   const before = state.held.get(key) ?? none;
   const after = before.filter((version) => version.opId !== opId);
   if (after.length === before.length) return;
-  hold(state, key, after);
-  keep(state, { kind: "forget", key, opId });
+  setVersions(state, key, after);
+  persistQuorumRecord(state, { kind: "forget", key, opId });
 }
 
 /** True if this version would exceed the sibling limit. */
-export function hasTooMany(state: Quorum, version: Version): boolean {
+export function hasTooManySiblings(state: Quorum, version: Version): boolean {
   const { rule } = state;
   const after = rule === "lww" ? none : join(rule, versionsHere(state, version.key), [version]);
   return presentIn(after).length > limits.siblingsMost;
@@ -180,18 +181,24 @@ function warnOfSiblings({ site, rule }: Quorum, key: string, before: Versions, a
  * The version a new one is traced against: the newest its author observed, even if the local replica is older, or the
  * purged tombstone of a resurrected key.
  */
-function metBy(state: Quorum, before: Versions, version: Version, way: Way, read?: Versions): string | null {
+function priorVersionOf(
+  state: Quorum,
+  before: Versions,
+  version: Version,
+  way: VersionSource,
+  read?: Versions,
+): string | null {
   // A read-modify-write replaces exactly what it read, not concurrent writes.
-  if (read !== undefined) return metIn(read, version);
+  if (read !== undefined) return competingVersionIn(read, version);
   const { rule } = state;
   const known = state.known.get(version.key) ?? none;
-  const shown = metIn(before, version);
-  if (way !== "append") return shown ?? (isGrave(known) ? shownOf(known).version : null);
-  const heard = join(rule, before, known);
-  const after = heard.length > 0 ? join(rule, heard, [version]) : none;
+  const shown = competingVersionIn(before, version);
+  if (way !== "append") return shown ?? (isFullyDeleted(known) ? shownOf(known).version : null);
+  const observed = join(rule, before, known);
+  const after = observed.length > 0 ? join(rule, observed, [version]) : none;
   // Versions are sorted newest first; each field has its own newest.
-  const top = version.field === undefined ? after[0]?.opId : metIn(after, version);
-  return top === version.opId ? metIn(heard, version) : shown;
+  const top = version.field === undefined ? after[0]?.opId : competingVersionIn(after, version);
+  return top === version.opId ? competingVersionIn(observed, version) : shown;
 }
 
 /** Traces a version stored here on behalf of its owners. */
@@ -199,20 +206,20 @@ export function traceGuest(
   state: Quorum,
   version: Version,
   before: Versions,
-  way: Way,
+  way: VersionSource,
   read?: Versions,
 ): void {
-  const met = metBy(state, before, version, way, read);
-  learn(state, version);
+  const prior = priorVersionOf(state, before, version, way, read);
+  observeVersion(state, version);
   // A non-owner never stores what it read. Include that, or a write with a slow clock would appear to win.
   const against = state.rule === "lww" ? join("lww", before, read ?? none) : before;
-  trace(state, version, way, met, before, join(state.rule, against, [version]));
+  trace(state, version, way, prior, before, join(state.rule, against, [version]));
 }
 
 function trace(
   { site, rule }: Quorum,
   version: Version,
-  way: Way,
+  way: VersionSource,
   over: string | null,
   before: Versions,
   after: Versions,
@@ -221,7 +228,7 @@ function trace(
   // Inherited data was traced when it was written.
   if (op === null) return;
   const { epoch } = site.leadership;
-  const shows = metIn(after, version);
+  const shows = competingVersionIn(after, version);
   const [{ beside: were }, { beside }] = [shownOf(before), shownOf(after)];
   record(site, {
     kind: way === "append" ? "append" : "apply",

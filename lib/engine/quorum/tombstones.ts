@@ -3,9 +3,9 @@ import type { SiteMessageOf } from "../../protocol/site/message";
 import type { Version } from "../../protocol/site/quorum";
 import { send, whenDurable } from "../site";
 import type { Hints } from "./hints";
-import type { Post, Reach } from "./post";
-import { drop, isOwner, ownersIn, type Quorum, take } from "./state";
-import { isGrave, isTombstone } from "./version";
+import type { Reachability, ReplicaRpc } from "./post";
+import { isOwner, ownersIn, purgeVersion, type Quorum, storeVersion } from "./state";
+import { isFullyDeleted, isTombstone } from "./version";
 
 /** Tombstone garbage collection. */
 export type Tombstones = {
@@ -17,9 +17,14 @@ export type Tombstones = {
   readonly onForget: (message: SiteMessageOf<"quorum-forget">) => void;
 };
 
-const atOnce = 64;
+const maxPerSweep = 64;
 
-export function createTombstones(state: Quorum, post: Post, hints: Hints, reach: Reach): Tombstones {
+export function createTombstones(
+  state: Quorum,
+  post: ReplicaRpc,
+  hints: Hints,
+  reach: Reachability,
+): Tombstones {
   const { site, held } = state;
   /** By tombstone: who has confirmed it, where this site is the first of its owners. */
   const confirmed = new Map<string, Set<SiteId>>();
@@ -32,12 +37,13 @@ export function createTombstones(state: Quorum, post: Post, hints: Hints, reach:
   }
 
   /** Sends a tombstone to every member and purges it once all confirm, when the key cannot be resurrected. */
-  function takeRound(version: Version): void {
-    const has = confirmed.get(version.opId) ?? new Set([site.identity.site]);
-    confirmed.set(version.opId, has);
+  function propagate(version: Version): void {
+    const confirmedBy = confirmed.get(version.opId) ?? new Set([site.identity.site]);
+    confirmed.set(version.opId, confirmedBy);
     const members = site.view?.members ?? [];
-    const lacking = members.filter((member) => !has.has(member));
-    for (const member of lacking) if (reach.isUp(member)) post.bury(member, version, (by) => has.add(by));
+    const lacking = members.filter((member) => !confirmedBy.has(member));
+    for (const member of lacking)
+      if (reach.isUp(member)) post.bury(member, version, (by) => confirmedBy.add(by));
     if (lacking.length > 0) return;
     confirmed.delete(version.opId);
     const { generation } = site;
@@ -46,32 +52,32 @@ export function createTombstones(state: Quorum, post: Post, hints: Hints, reach:
       if (member !== site.identity.site)
         send(site, member, { type: "quorum-forget", generation, key, opId }, "stream");
     }
-    drop(state, version);
+    purgeVersion(state, version);
   }
 
   return {
     isExpired,
     sweep() {
-      const graves = [...held.values()].filter(isGrave).flat();
+      const tombstones = [...held.values()].filter(isFullyDeleted).flat();
       if (graceMs() === "keep") return;
       if (graceMs() !== "stable") {
-        for (const version of graves) if (isExpired(version)) drop(state, version);
+        for (const version of tombstones) if (isExpired(version)) purgeVersion(state, version);
         return;
       }
-      const present = new Set<string>(graves.map(({ opId }) => opId));
+      const present = new Set<string>(tombstones.map(({ opId }) => opId));
       for (const opId of confirmed.keys()) if (!present.has(opId)) confirmed.delete(opId);
-      const mine = graves.filter(({ key }) => ownersIn(state, key)[0] === site.identity.site);
-      for (const version of mine.slice(0, atOnce)) takeRound(version);
+      const mine = tombstones.filter(({ key }) => ownersIn(state, key)[0] === site.identity.site);
+      for (const version of mine.slice(0, maxPerSweep)) propagate(version);
     },
     onBury(from, { request, version }) {
-      if (isOwner(state, version.key)) take(state, version, "repair");
+      if (isOwner(state, version.key)) storeVersion(state, version, "repair");
       hints.bury(version);
       const { generation } = site;
       whenDurable(site, () => send(site, from, { type: "quorum-written", generation, request }, "stream"));
     },
     onForget({ key, opId }) {
       const version = held.get(key)?.find((each) => each.opId === opId);
-      if (version !== undefined && isTombstone(version)) drop(state, version);
+      if (version !== undefined && isTombstone(version)) purgeVersion(state, version);
     },
   };
 }

@@ -36,7 +36,7 @@ export function isTombstone(version: Version): boolean {
 }
 
 /** True if only tombstones remain. */
-export function isGrave(versions: Versions): boolean {
+export function isFullyDeleted(versions: Versions): boolean {
   return versions.length > 0 && versions.every(isTombstone);
 }
 
@@ -61,9 +61,9 @@ export function compareVersions(a: Version, b: Version): number {
  */
 export function join(rule: QuorumRule, here: Versions, there: Versions): Versions {
   const isHere = ({ opId }: Version) => here.some((one) => one.opId === opId);
-  const news = there.filter((one) => !isHere(one));
-  if (news.length === 0) return here;
-  const all = [...here, ...news].sort((a, b) => compareVersions(b, a));
+  const added = there.filter((one) => !isHere(one));
+  if (added.length === 0) return here;
+  const all = [...here, ...added].sort((a, b) => compareVersions(b, a));
   const left = all.filter((one, i) => {
     if (rule === "siblings") return !all.some((by) => replaces(by, one));
     return !all.slice(0, i).some(({ field }) => field === undefined || field === one.field);
@@ -107,7 +107,7 @@ export function presentIn(versions: Versions): Versions {
 }
 
 /** Id of the newest version that a write to this key or field competes with. */
-export function metIn(versions: Versions, { field }: Version): string | null {
+export function competingVersionIn(versions: Versions, { field }: Version): string | null {
   if (field === undefined) return shownOf(versions).version;
   return versions.find((each) => each.field === undefined || each.field === field)?.opId ?? null;
 }

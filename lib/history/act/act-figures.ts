@@ -4,25 +4,25 @@ import type { Measures } from "../../protocol/lab/measures";
 import type { Outage } from "../../protocol/lab/picture";
 import type { CityLoss } from "../../protocol/lab/seat";
 import type { City } from "../../scenario/cities";
-import type { Cuts } from "../outages/cuts";
+import type { PartitionTracker } from "../outages/cuts";
 import { quantilesOf } from "../outages/latencies";
 import { lengthOf } from "../outages/outages";
-import { type Wait, worstOf } from "../outages/waits";
+import { type Wait, worstDowntimeOf } from "../outages/waits";
 import type { StaleReads } from "../reads/stale-reads";
 import type { Tally } from "../tally";
 import type { Judge, UnreportedWrites } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
 import type { CityCounts } from "./by-city";
-import { lostBySide, mergesOf, type Saved, sidesOfCut, takenOutOf } from "./by-side";
-import { causeOf, heldBack } from "./causes";
+import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
+import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { fastClockOf } from "./fast-clock";
-import type { Steps } from "./phases";
+import type { FailoverPhases } from "./phases";
 import { type Service, shareOf } from "./service";
 import type { VotesUnderLww } from "./votes";
 
 /** The results of an act so far. */
-export type ActFigures = {
+export type ActMetrics = {
   /** Omits the correct answer to the prediction, which the lesson derives from `measures`. */
   readonly result: Omit<ActResult, "truth">;
   readonly measures: Measures;
@@ -37,12 +37,12 @@ type ActEvidence = {
   readonly judge: Judge;
   readonly tally: Tally;
   readonly service: Service;
-  readonly steps: Steps;
-  readonly cuts: Cuts;
+  readonly steps: FailoverPhases;
+  readonly cuts: PartitionTracker;
   readonly votes: VotesUnderLww;
   readonly staleReads: StaleReads;
   readonly unreported: UnreportedWrites;
-  readonly saved: ReadonlyMap<string, Saved>;
+  readonly saved: ReadonlyMap<string, AckedWrite>;
   /** Lost acknowledged writes per city. */
   readonly lostBy: CityCounts;
   readonly lostByStudents: CityCounts;
@@ -60,7 +60,7 @@ type ActEvidence = {
 };
 
 /** Computes an act's result, which is provisional until the act ends. */
-export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
+export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const { cities, judge, cuts, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
   const { lostWrites, silentConflicts } = judge.counts();
   const { failovers } = evidence.tally.read();
@@ -72,9 +72,9 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
   const downMs = outage === null ? 0 : lengthOf(outage, nowMs);
   const unknownWrites = evidence.unreported.count(nowMs);
   const cut = cuts.latest();
-  const sides = sidesOfCut(cut, nowMs);
+  const sides = partitionSidesOf(cut, nowMs);
   const fast = [...cuts.fast().keys()];
-  const slow = heldBack(cuts.slow(), evidence.losses);
+  const slow = slowClockLosers(cuts.slow(), evidence.losses);
   const fastClock = fastClockOf({
     ...{ fast: cuts.fast(), losses: evidence.losses, rule },
     ...{ saved: saved.keys(), write: judge.write },
@@ -87,16 +87,16 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   return {
     result: {
-      ...{ downMs, ...worstOf(evidence.wait, downMs) },
+      ...{ downMs, ...worstDowntimeOf(evidence.wait, downMs) },
       ...{ phases: evidence.steps.of(outage), saved: served.saved, lostWrites },
       ...(unknownWrites > 0 && { unknownWrites }),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
       ...(evidence.failover !== null && { failover: evidence.failover }),
       ...{ leaderChanges: failovers, customersWaitMs: served.customersWaitMs },
-      lostBy: mostFirst(evidence),
+      lostBy: rankLossesByCity(evidence),
       cause: causeOf({ lost, winnerOver, savedAt, cut, rule, isByUpdates, fast, slow, nameOf }),
       ...{ staleReads, reads, conflicts: silentConflicts, writeP50Ms: served.writeP50Ms, refused, atOnce },
-      ...distanceOf(saved),
+      ...localityOf(saved),
       ...{ sides, gone: [...cuts.gone()], ...(fastClock !== null && { fastClock }) },
       ...(concurrent && { concurrent }),
       merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
@@ -115,7 +115,7 @@ export function actFiguresOf(evidence: ActEvidence, nowMs: number): ActFigures {
       refusedShare: shareOf(refused, served.saved + refused),
       answeredWithin1sShare: shareOf(atOnce.saved, atOnce.asked),
     },
-    takenOut: takenOutOf(cut, saved, judge.write),
+    takenOut: removedElementsOf(cut, saved, judge.write),
   };
 }
 
@@ -124,14 +124,14 @@ const totalOf = (counts: CityCounts) => Object.values(counts).reduce((sum, count
 /** An unpartitioned network counts as one side. Null if there was no fault. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
 
-function mostFirst({ lostBy, lostByStudents }: ActEvidence): ActResult["lostBy"] {
+function rankLossesByCity({ lostBy, lostByStudents }: ActEvidence): ActResult["lostBy"] {
   return Object.entries(lostBy)
     .map(([site, count]) => ({ site: site as SiteId, count, own: lostByStudents[site] ?? 0 }))
     .sort((a, b) => b.count - a.count);
 }
 
 /** The number of sites that accepted writes, and the median latency of local and remote writes. */
-function distanceOf(saved: ReadonlyMap<string, Saved>): Pick<ActResult, "writers" | "nearMs" | "farMs"> {
+function localityOf(saved: ReadonlyMap<string, AckedWrite>): Pick<ActResult, "writers" | "nearMs" | "farMs"> {
   const writes = [...saved.values()];
   const took = (isNear: boolean) =>
     quantilesOf(writes.flatMap(({ by, servedBy, tookMs }) => ((by === servedBy) === isNear ? [tookMs] : [])))

@@ -8,14 +8,14 @@ export type ByCity = {
   readonly savedBy: () => CityCounts;
   readonly lostBy: () => CityCounts;
   /** Restores a checkpoint, which may include losses older than the retained trace. */
-  readonly goOnFrom: (counted: {
+  readonly restore: (counted: {
     readonly savedBy: CityCounts;
     readonly lostBy?: CityCounts | undefined;
   }) => void;
 };
 
 /** True if the city's student issued the write, false for background traffic. */
-export function isStudents(op: string, city: SiteId): boolean {
+export function isStudentWrite(op: string, city: SiteId): boolean {
   return op.startsWith(`${city}.`);
 }
 
@@ -27,7 +27,7 @@ export function createByCity(
   let saved: Record<string, number> = {};
   let forgotten: CityCounts = {};
 
-  function lostBeside(others: CityCounts): CityCounts {
+  function addLosses(others: CityCounts): CityCounts {
     const all = { ...others };
     for (const [op, city] of lost()) if (counts(op, city)) all[city] = (all[city] ?? 0) + 1;
     return all;
@@ -38,12 +38,12 @@ export function createByCity(
       if (counts(op, city)) saved[city] = (saved[city] ?? 0) + 1;
     },
     savedBy: () => ({ ...saved }),
-    lostBy: () => lostBeside(forgotten),
-    goOnFrom({ savedBy, lostBy = {} }) {
+    lostBy: () => addLosses(forgotten),
+    restore({ savedBy, lostBy = {} }) {
       saved = { ...savedBy };
-      const told = lostBeside({});
+      const traced = addLosses({});
       forgotten = Object.fromEntries(
-        Object.entries(lostBy).map(([city, count]) => [city, count - (told[city] ?? 0)]),
+        Object.entries(lostBy).map(([city, count]) => [city, count - (traced[city] ?? 0)]),
       );
     },
   };

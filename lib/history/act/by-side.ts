@@ -2,13 +2,13 @@ import { covers, mergeVectors } from "../../clock/vector";
 import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Vector } from "../../protocol/vector";
-import { type Cut, sideOf } from "../outages/cuts";
+import { type PartitionPeriod, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
 import type { Write } from "../writes/write";
-import { lastWhileOf } from "./service";
+import { finalWindowStartOf } from "./service";
 
 /** An acknowledged write. */
-export type Saved = {
+export type AckedWrite = {
   /** The originating city, or null if the session does not identify one. */
   readonly by: SiteId | null;
   readonly servedBy: string;
@@ -22,21 +22,21 @@ export type Saved = {
  * decides whether they survive, so they never count as lost. Uses causality rather than trace order, because live
  * sites report up to a second apart.
  */
-export function takenOutOf(
-  cut: Cut | null,
-  saved: ReadonlyMap<string, Saved>,
+export function removedElementsOf(
+  cut: PartitionPeriod | null,
+  saved: ReadonlyMap<string, AckedWrite>,
   write: (op: string) => Write | undefined,
 ): readonly string[] {
   if (cut === null) return [];
-  const made = (f: string, untilMs = Number.POSITIVE_INFINITY) =>
+  const writesOfKind = (f: string, untilMs = Number.POSITIVE_INFINITY) =>
     [...saved].flatMap(([op, { atMs }]) => {
       const one = write(op);
       return one?.f === f && atMs <= untilMs ? { thing: String(one.arg), shadow: one.shadow } : [];
     });
-  const removals = made("remove");
+  const removals = writesOfKind("remove");
   if (removals.length === 0) return [];
   const knownToAdders = new Map<string, Vector>();
-  for (const { thing, shadow } of made("add", cut.healedMs ?? undefined))
+  for (const { thing, shadow } of writesOfKind("add", cut.healedMs ?? undefined))
     knownToAdders.set(thing, mergeVectors(knownToAdders.get(thing) ?? {}, shadow));
   const standing = removals.filter(({ thing, shadow }) => !covers(knownToAdders.get(thing) ?? {}, shadow));
   return [...new Set(standing.map(({ thing }) => thing))];
@@ -44,7 +44,7 @@ export function takenOutOf(
 
 /** The outcome of votes cast during a partition. `gone` holds the lost writes. */
 type Votes = {
-  readonly saved: ReadonlyMap<string, Saved>;
+  readonly saved: ReadonlyMap<string, AckedWrite>;
   readonly gone: ReadonlySet<string>;
   /** Lost writes that never left an unreachable site. No merge rule could have kept these. */
   readonly stranded: ReadonlySet<string>;
@@ -58,12 +58,12 @@ type Votes = {
  * is measured and the others are replayed. A CRDT sums all votes; siblings keep each side's total.
  */
 export function mergesOf(
-  cut: Cut | null,
+  cut: PartitionPeriod | null,
   { saved, gone, stranded, rule, keptUnderLww }: Votes,
 ): ActResult["merges"] {
   if (cut === null) return null;
   const { sinceMs, healedMs, sides } = cut;
-  const isIn = ({ isVote, atMs }: Saved) =>
+  const isIn = ({ isVote, atMs }: AckedWrite) =>
     isVote && atMs >= sinceMs && (healedMs === null || atMs <= healedMs);
   const cast = [...saved].filter(([, write]) => isIn(write));
   const bySide = sides.map(({ name, sites }) => {
@@ -86,7 +86,7 @@ export function mergesOf(
 
 /** Which side of a partition lost the most writes: 0 for none, 1 for the side that wrote last, 2 for another. */
 export function lostBySide(
-  cut: Cut | null,
+  cut: PartitionPeriod | null,
   lost: readonly JudgedLoss[],
   savedAt: (op: string) => string,
 ): number | null {
@@ -102,9 +102,12 @@ export function lostBySide(
 }
 
 /** The sides of a partition, and whether each still acknowledged writes shortly before it ended. */
-export function sidesOfCut(cut: Cut | null, nowMs: number): NonNullable<ActResult["sides"]> {
+export function partitionSidesOf(
+  cut: PartitionPeriod | null,
+  nowMs: number,
+): NonNullable<ActResult["sides"]> {
   if (cut === null) return [];
-  const sinceMs = lastWhileOf(cut.sinceMs, cut.healedMs ?? nowMs);
+  const sinceMs = finalWindowStartOf(cut.sinceMs, cut.healedMs ?? nowMs);
   return cut.sides.map(({ name, sites, lastMs }) => ({
     ...{ name, sites: [...sites] },
     canSave: lastMs !== null && lastMs >= sinceMs,

@@ -1,17 +1,17 @@
 import type { SiteId } from "../../protocol/ids";
 import type { CityLoss } from "../../protocol/lab/seat";
-import { listOf, sideInside } from "../../protocol/words";
-import { type Cut, keptApart, sideOf } from "../outages/cuts";
+import { listOf, sideNameMidSentence } from "../../protocol/words";
+import { areAcrossPartition, type PartitionPeriod, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
 import { copiesOf } from "./losses";
 
-type Circumstances = {
+type LossContext = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
   /** The site that acknowledged a write. */
   readonly savedAt: (op: string) => string;
-  readonly cut: Cut | null;
+  readonly cut: PartitionPeriod | null;
   /** The merge rule. */
   readonly rule: string;
   /** Last-write-wins compares update counts before timestamps. */
@@ -24,15 +24,15 @@ type Circumstances = {
 };
 
 /** Explains why acknowledged writes were lost, in one sentence without a full stop. Null if none were. */
-export function causeOf(found: Circumstances): string | null {
-  const { lost } = found;
+export function causeOf(context: LossContext): string | null {
+  const { lost } = context;
   if (lost.length === 0) return null;
   const overwritten = lost.filter(({ fate }) => fate === "silentlyLost");
-  return 2 * overwritten.length > lost.length ? overwrittenBecause(found) : erasedBecause(found);
+  return 2 * overwritten.length > lost.length ? describeOverwrite(context) : describeErasure(context);
 }
 
 /** Explains writes that were under-replicated when their site failed or was deposed. */
-function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
+function describeErasure({ lost, savedAt, nameOf }: LossContext): string {
   const author = commonest(lost.map(({ op }) => savedAt(op)));
   if (lost.every(({ isStranded }) => isStranded))
     return `${nameOf(author)} was still unreachable when the act ended`;
@@ -47,10 +47,10 @@ function erasedBecause({ lost, savedAt, nameOf }: Circumstances): string {
 /** A conflicting write this much later is no coincidence: its site was paused or lagging. */
 const instantMs = 1_000;
 
-function overwrittenBecause(found: Circumstances): string {
-  const { lost, winnerOver, cut, rule, fast, slow, nameOf } = found;
+function describeOverwrite(context: LossContext): string {
+  const { lost, winnerOver, cut, rule, fast, slow, nameOf } = context;
   if (rule === "crdt" || rule === "bounded") return "A CRDT register keeps only one of two concurrent values";
-  if (found.isByUpdates) return "The version with more updates wins, even if it is older";
+  if (context.isByUpdates) return "The version with more updates wins, even if it is older";
   if (!rule.startsWith("lww")) return "Cities wrote concurrently, and the merge rule discarded some writes";
   // A hybrid logical clock never orders a write before one that its site has seen, so clock skew loses writes only
   // across a partition.
@@ -67,18 +67,18 @@ function overwrittenBecause(found: Circumstances): string {
     return winner === undefined ? [] : [{ write, winner }];
   });
   const winners = pairs.flatMap(({ write, winner }) =>
-    keptApart(cut, write, winner) ? (sideOf(cut, winner.author ?? "")?.name ?? []) : [],
+    areAcrossPartition(cut, write, winner) ? (sideOf(cut, winner.author ?? "")?.name ?? []) : [],
   );
   const late = pairs.filter(({ write, winner }) => winner.atMs - write.atMs > instantMs);
   if (winners.length === 0 && 2 * late.length > lost.length) {
     const unaware = commonest(late.map(({ winner }) => winner.author ?? ""));
     return `${nameOf(unaware)} wrote later without seeing them, and the later write wins`;
   }
-  return concurrentBecause(lost.length, winners);
+  return describeConcurrentLoss(lost.length, winners);
 }
 
 /** Explains last-write-wins losses. `winners` names the winning side for each loss caused by a partition. */
-function concurrentBecause(lost: number, winners: readonly string[]): string {
+function describeConcurrentLoss(lost: number, winners: readonly string[]): string {
   if (winners.length === 0)
     return "Cities wrote concurrently, and last-write-wins kept only one write each time";
   const side = commonest(winners);
@@ -87,12 +87,12 @@ function concurrentBecause(lost: number, winners: readonly string[]): string {
   if (2 * winners.length < lost)
     return `${because}, which lost ${winners.length}. The rest were concurrent writes`;
   return isOneSided
-    ? `${because}, so last-write-wins kept ${sideInside(side)}’s writes`
+    ? `${because}, so last-write-wins kept ${sideNameMidSentence(side)}’s writes`
     : `${because}, and the later write won each conflict`;
 }
 
 /** The site of each write that lost to an older one because that site's clock was slow. */
-export function heldBack(slow: ReadonlySet<SiteId>, losses: readonly CityLoss[]): readonly SiteId[] {
+export function slowClockLosers(slow: ReadonlySet<SiteId>, losses: readonly CityLoss[]): readonly SiteId[] {
   const isMisjudged = ({ savedBy, why }: CityLoss) =>
     slow.has(savedBy) &&
     why.kind === "overwritten" &&

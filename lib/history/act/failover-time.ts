@@ -3,45 +3,46 @@ import type { TimedFailover } from "../../protocol/lab/lesson";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultStartMs } from "../outages/absences";
 import { siteOf } from "../outcomes";
-import type { NewLeader } from "./reigns";
+import type { PrimaryChange } from "./reigns";
 
 /** Times an act's first failover, from the primary's failure to its successor's promotion. Needs no client traffic. */
 export type FailoverTimer = {
   readonly add: (event: TraceEvent) => void;
-  readonly first: (changes: readonly NewLeader[]) => TimedFailover | null;
+  readonly first: (changes: readonly PrimaryChange[]) => TimedFailover | null;
 };
 
-type Sign = {
+type Signal = {
   readonly site: string | null;
   readonly atMs: number;
   readonly is: "fault" | "timeout" | "vacancy";
 };
 
-const maxSigns = 500;
+const maxSignals = 500;
 /** A closing tab releases its lease first, so its connection may close up to this long after the promotion. */
 const closingMs = 1_000;
 
 export function createFailoverTimer(): FailoverTimer {
-  const signs: Sign[] = [];
+  const signals: Signal[] = [];
   let primary: SiteId | null = null;
   return {
     add(event) {
-      if (signs.length >= maxSigns) return;
+      if (signals.length >= maxSignals) return;
       const { atMs } = event;
       if (event.kind === "fault" && (event.verb === "crash" || event.verb === "isolate"))
-        signs.push({ is: "fault", site: siteOf(event.fields), atMs: faultStartMs(event) });
+        signals.push({ is: "fault", site: siteOf(event.fields), atMs: faultStartMs(event) });
       else if (event.kind === "detect" && (event.state === "dead" || event.state === "asleep"))
-        signs.push({ is: "timeout", site: event.target, atMs });
+        signals.push({ is: "timeout", site: event.target, atMs });
       else if (event.kind === "view") {
-        if (event.primary !== primary) signs.push({ is: "vacancy", site: primary, atMs });
+        if (event.primary !== primary) signals.push({ is: "vacancy", site: primary, atMs });
         primary = event.primary;
       }
     },
     first(changes) {
       for (const { before: from, site: to, atMs } of changes) {
-        const last = (is: Sign["is"]) =>
-          signs.findLast((sign) => sign.is === is && sign.site === from && sign.atMs <= atMs + closingMs)
-            ?.atMs;
+        const last = (is: Signal["is"]) =>
+          signals.findLast(
+            (signal) => signal.is === is && signal.site === from && signal.atMs <= atMs + closingMs,
+          )?.atMs;
         const faultMs = last("fault");
         if (faultMs === undefined) continue;
         const failedMs = Math.min(faultMs, last("vacancy") ?? atMs, atMs);

@@ -1,17 +1,17 @@
 import { opIdSchema, type SiteId, siteIdSchema } from "../../protocol/ids";
-import { type CityLoss, type LossReason, type LostWrite, lossesToldMost } from "../../protocol/lab/seat";
+import { type CityLoss, type LossReason, type LostWrite, maxReportedLosses } from "../../protocol/lab/seat";
 import { recordedOperation } from "../operations";
-import { type Cut, keptApart, sideOf } from "../outages/cuts";
+import { areAcrossPartition, type PartitionPeriod, sideOf } from "../outages/cuts";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
-import { isStudents } from "./by-city";
-import type { Saved } from "./by-side";
+import { isStudentWrite } from "./by-city";
+import type { AckedWrite } from "./by-side";
 
 export type LossSources = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
-  readonly saved: ReadonlyMap<string, Saved>;
-  readonly cut: Cut | null;
+  readonly saved: ReadonlyMap<string, AckedWrite>;
+  readonly cut: PartitionPeriod | null;
   /** The merge rule. */
   readonly rule: string;
   /** Last-write-wins compares update counts before timestamps. */
@@ -19,7 +19,7 @@ export type LossSources = {
   /** The successor of the site that was primary at `atMs`, if any. */
   readonly leaderAfter: (site: SiteId, atMs: number) => SiteId | null;
   /** When each site's disk was last lost. */
-  readonly burntMs: ReadonlyMap<string, number>;
+  readonly diskLostMs: ReadonlyMap<string, number>;
   /** When the loss was first detected. */
   readonly knownAtMs: (op: string) => number;
 };
@@ -31,7 +31,7 @@ export function lossesFor(
   onlyWatches: boolean,
 ): readonly LostWrite[] {
   return losses
-    .filter((loss) => loss.city === city && (onlyWatches || isStudents(loss.op, city)))
+    .filter((loss) => loss.city === city && (onlyWatches || isStudentWrite(loss.op, city)))
     .map(({ city: _, ...loss }) => loss);
 }
 
@@ -59,7 +59,7 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
 }
 
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
-  const { cut, leaderAfter, rule, isByUpdates, burntMs } = sources;
+  const { cut, leaderAfter, rule, isByUpdates, diskLostMs } = sources;
   if (write.isStranded) return { kind: "stranded" };
   if (write.fate === "erased") {
     const copies = copiesOf(write, savedBy).length;
@@ -67,8 +67,8 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
     // After a reconfiguration, the last disk to hold the write may be another site's.
     const last =
       write.holders.size === 0 ? siteIdSchema.safeParse(write.formerHolders.at(-1)).data : undefined;
-    const isBurnt = (site: SiteId) => (burntMs.get(site) ?? -1) >= write.atMs - write.errMs;
-    const site = write.discarded ? undefined : [savedBy, last ?? savedBy].find(isBurnt);
+    const lostDisk = (site: SiteId) => (diskLostMs.get(site) ?? -1) >= write.atMs - write.errMs;
+    const site = write.discarded ? undefined : [savedBy, last ?? savedBy].find(lostDisk);
     if (site !== undefined) return { kind: "disk-lost", site, ...copied };
     return { kind: "not-copied", leader: savedBy, by: leaderAfter(savedBy, mineMs), ...copied };
   }
@@ -81,7 +81,8 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   if (!isByClock) return { kind: "rule", by: by.data, rule };
   const theirsMs = winner.atMs;
   // If an older write won, the reason is clock skew, even during a partition.
-  const side = keptApart(cut, write, winner) && theirsMs >= write.atMs ? sideOf(cut, by.data) : undefined;
+  const side =
+    areAcrossPartition(cut, write, winner) && theirsMs >= write.atMs ? sideOf(cut, by.data) : undefined;
   if (side !== undefined) return { kind: "other-side", by: by.data, side: side.name, mineMs, theirsMs };
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.
   const aheadMs = winner.wallMs - theirsMs - (write.wallMs - write.atMs);
@@ -94,14 +95,14 @@ export function copiesOf({ holders, formerHolders }: JudgedLoss, savedBy: string
 }
 
 /** Each city's most recent losses, up to the number shown to a student. */
-export function latestOfEach(losses: readonly CityLoss[]): CityLoss[] {
-  const told = new Map<SiteId, number>();
+export function latestLossesPerCity(losses: readonly CityLoss[]): CityLoss[] {
+  const counts = new Map<SiteId, number>();
   return [...losses]
     .reverse()
     .filter(({ city }) => {
-      const count = (told.get(city) ?? 0) + 1;
-      told.set(city, count);
-      return count <= lossesToldMost;
+      const count = (counts.get(city) ?? 0) + 1;
+      counts.set(city, count);
+      return count <= maxReportedLosses;
     })
     .reverse();
 }

@@ -23,17 +23,17 @@ export function mergedOf(
   for (const one of shown) counts.set(canonicalJson(one), votesFor(one) + 1);
   const [value] = shown.toSorted((a, b) => votesFor(b) - votesFor(a));
   if (value === undefined) return null;
-  const all = thingsOf(value);
-  const told = { ...value, takenOut: takenOut.filter((thing) => all.includes(thing)) };
-  return { value: told, isAgreed: counts.size === 1 };
+  const all = mergedItemsOf(value);
+  const result = { ...value, takenOut: takenOut.filter((item) => all.includes(item)) };
+  return { value: result, isAgreed: counts.size === 1 };
 }
 
 /** Every item present under at least one rule. */
-export const thingsOf = ({ own, lww, crdt }: Merged): readonly string[] =>
-  [...new Set([own, lww, crdt].flatMap(thingsIn))].sort();
+export const mergedItemsOf = ({ own, lww, crdt }: Merged): readonly string[] =>
+  [...new Set([own, lww, crdt].flatMap(itemsInValue))].sort();
 
 /** The items in a cart, or the lines of a page. */
-export function thingsIn(value: Json): readonly string[] {
+export function itemsInValue(value: Json): readonly string[] {
   if (!Array.isArray(value)) return [];
   return value.map((each) =>
     each !== null && typeof each === "object" && "line" in each ? String(each.line) : String(each),
@@ -42,6 +42,6 @@ export function thingsIn(value: Json): readonly string[] {
 
 /** Items missing under a rule although neither side removed them. */
 export function lostUnder(merged: Merged, of: "own" | "lww" | "crdt"): readonly string[] {
-  const kept = thingsIn(merged[of]);
-  return thingsOf(merged).filter((thing) => !kept.includes(thing) && !merged.takenOut?.includes(thing));
+  const kept = itemsInValue(merged[of]);
+  return mergedItemsOf(merged).filter((item) => !kept.includes(item) && !merged.takenOut?.includes(item));
 }

@@ -4,7 +4,7 @@ import type { Outage } from "../../protocol/lab/picture";
 import type { TraceEvent } from "../../protocol/trace";
 
 /** Splits an outage into detection, promotion and recovery time. */
-export type Steps = {
+export type FailoverPhases = {
   readonly add: (event: TraceEvent) => void;
   /** Null if the outage is ongoing or included no failover. */
   readonly of: (outage: Outage | null) => ActResult["phases"];
@@ -12,21 +12,21 @@ export type Steps = {
 
 type Step = { atMs: number; readonly is: "noticed" | "decided"; readonly site: string };
 
-const stepsKept = 200;
+const maxSteps = 200;
 
 /** Tracks failure detections and promotions. */
-export function createSteps(): Steps {
+export function createFailoverPhases(): FailoverPhases {
   const steps: Step[] = [];
   let leader: string | null = null;
   /** Every site accepts writes, so there is no failover. */
-  let isMany = false;
+  let isMultiWriter = false;
 
   function note(step: Step): void {
-    if (steps.push(step) > stepsKept) steps.shift();
+    if (steps.push(step) > maxSteps) steps.shift();
   }
 
   function onLeader(site: string, atMs: number): void {
-    if (isMany) return;
+    if (isMultiWriter) return;
     const last = steps.findLast(({ is }) => is === "decided");
     if (site !== leader && leader !== null) note({ atMs, is: "decided", site });
     // In a live run the coordinator's view may be traced before the site's own event, although it is later: the
@@ -44,8 +44,8 @@ export function createSteps(): Steps {
       else if (event.kind === "role" && event.role === "candidate") note({ atMs, is: "noticed", site });
       else if (event.kind === "role" && event.role === "primary") onLeader(site, atMs);
       else if (event.kind === "view") {
-        isMany = everySiteWrites(event.mode);
-        if (isMany) leader = null;
+        isMultiWriter = everySiteWrites(event.mode);
+        if (isMultiWriter) leader = null;
         else if (event.primary !== null) onLeader(event.primary, atMs);
       }
     },

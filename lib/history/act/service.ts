@@ -1,6 +1,6 @@
 import { isDisruptive } from "../../faults/all";
 import type { TraceEvent } from "../../protocol/trace";
-import type { Ended } from "../operations";
+import type { CompletedOp } from "../operations";
 import { intendedFault } from "../outages/absences";
 import { createLatencies } from "../outages/latencies";
 import { type EventOf, isRead, isServed } from "../outcomes";
@@ -8,7 +8,7 @@ import { type EventOf, isRead, isServed } from "../outcomes";
 /** Client-side availability and latency during an act. */
 export type Service = {
   readonly add: (event: TraceEvent) => void;
-  readonly ended: (operation: Ended) => void;
+  readonly ended: (operation: CompletedOp) => void;
   /** Median write latency. */
   readonly usualMs: () => number;
   /** The time of the first fault, or -Infinity before it, so that every request counts. */
@@ -28,23 +28,23 @@ export type Service = {
 };
 
 /** A slow disk makes writes slower, which counts as a fault here; setting a clock right does not. */
-function isBreak(event: Pick<EventOf<"fault">, "verb" | "fields">): boolean {
+function isDegradingFault(event: Pick<EventOf<"fault">, "verb" | "fields">): boolean {
   const { delayMs, skewMs } = event.fields as { readonly delayMs?: number; readonly skewMs?: number };
   if (event.verb === "disk") return (delayMs ?? 0) > 0;
   return isDisruptive(event.verb) && !(event.verb === "clock" && skewMs === 0);
 }
 
 /** One fault may consist of several verbs, each of which takes time in a live run. */
-const oneBreakMs = 1_000;
-const atOnceMs = 1_000;
-const lastWhileMs = 5_000;
+const faultSpreadMs = 1_000;
+const fastWriteMs = 1_000;
+const finalWindowMs = 5_000;
 
 /**
  * The start of the window in which an acknowledged write proves availability during a fault. It covers the end of the
  * fault and excludes the start, when earlier writes are still completing.
  */
-export function lastWhileOf(faultMs: number, endMs: number): number {
-  return Math.max(endMs - lastWhileMs, faultMs + Math.min(oneBreakMs, (endMs - faultMs) / 2));
+export function finalWindowStartOf(faultMs: number, endMs: number): number {
+  return Math.max(endMs - finalWindowMs, faultMs + Math.min(faultSpreadMs, (endMs - faultMs) / 2));
 }
 
 export function createService(): Service {
@@ -62,14 +62,14 @@ export function createService(): Service {
   const waits = new Map<string, number | null>();
 
   /** The metrics describe the fault, so earlier samples are dropped. */
-  function onFirstBreak(atMs: number): void {
+  function onFirstFault(atMs: number): void {
     first.fromMs = atMs;
     latencies = createLatencies();
     count.reads = 0;
   }
   const sinceMs = () => (Number.isFinite(first.fromMs) ? first.fromMs : Number.NEGATIVE_INFINITY);
 
-  function onWrite({ call, end }: Ended): void {
+  function onWrite({ call, end }: CompletedOp): void {
     const tookMs = end.atMs - call.atMs;
     const isSaved = end.kind === "ok";
     const isAnswered = isSaved || isServed(end.kind, end.error);
@@ -80,34 +80,34 @@ export function createService(): Service {
       if (repairedMs === null || end.atMs < repairedMs) lastSavedMs = Math.max(lastSavedMs, end.atMs);
     } else if (!isAnswered) count.refused += 1;
     // A write that overlaps the repair says nothing about the fault.
-    if (call.atMs >= first.fromMs && Math.min(end.atMs, call.atMs + atOnceMs) < first.toMs) {
+    if (call.atMs >= first.fromMs && Math.min(end.atMs, call.atMs + fastWriteMs) < first.toMs) {
       first.asked += 1;
-      if (isSaved && tookMs <= atOnceMs) first.quick += 1;
+      if (isSaved && tookMs <= fastWriteMs) first.quick += 1;
     }
-    if (call.site === "edge") onCustomer(call.session, isAnswered ? end.atMs : null);
+    if (call.site === "edge") trackClientWait(call.session, isAnswered ? end.atMs : null);
   }
 
   /** A client without a request after the fault did not wait. */
-  function onCustomer(session: string, servedAtMs: number | null): void {
+  function trackClientWait(session: string, servedAtMs: number | null): void {
     if (brokenMs === null) return;
     const waitedMs = waits.get(session) ?? null;
     if (servedAtMs !== null) waits.set(session, waitedMs ?? servedAtMs - brokenMs);
     // In a live run a fault takes a moment to reach its site: a client that was still served in that moment and then
     // fails counts as waiting.
-    else if (waitedMs === null || waitedMs < oneBreakMs) waits.set(session, null);
+    else if (waitedMs === null || waitedMs < faultSpreadMs) waits.set(session, null);
   }
 
   return {
     add(traced) {
       const event = intendedFault(traced);
       if (event === null) return;
-      if (first.fromMs + oneBreakMs < event.atMs) first.toMs = Math.min(first.toMs, event.atMs);
-      if (!isBreak(event)) {
+      if (first.fromMs + faultSpreadMs < event.atMs) first.toMs = Math.min(first.toMs, event.atMs);
+      if (!isDegradingFault(event)) {
         if (brokenMs !== null) repairedMs ??= event.atMs;
         if (event.verb === "heal") healedMs = Math.min(healedMs, event.atMs);
         return;
       }
-      if (event.atMs < first.fromMs) onFirstBreak(event.atMs);
+      if (event.atMs < first.fromMs) onFirstFault(event.atMs);
       brokenMs = event.atMs;
       repairedMs = null;
       healedMs = Number.POSITIVE_INFINITY;
@@ -125,7 +125,7 @@ export function createService(): Service {
       return {
         ...{ saved, reads, writeP50Ms: latencies.quantile(0.5) },
         ...{ refused, atOnce: { asked: first.asked, saved: first.quick } },
-        isServing: lastMs === null ? null : lastSavedMs >= lastWhileOf(lastMs, repairedMs ?? nowMs),
+        isServing: lastMs === null ? null : lastSavedMs >= finalWindowStartOf(lastMs, repairedMs ?? nowMs),
         customersWaitMs:
           lastMs === null
             ? null

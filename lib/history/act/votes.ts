@@ -3,7 +3,7 @@ import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import { type Arrival, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
-import { writesKept } from "../writes/judge";
+import { maxTrackedWrites } from "../writes/judge";
 
 /** A vote modelled as a write of a new total to a last-write-wins register. */
 type Vote = {
@@ -28,7 +28,7 @@ export type VotesUnderLww = {
 /** Replays every `increment` as a read-modify-write of the latest total at its site. One total per key survives. */
 export function createVotesUnderLww(): VotesUnderLww {
   // Only recent votes matter. An evicted vote drops its predecessor so that the chain can be collected.
-  const votes = createRecent<string, Vote>(writesKept, (vote) => {
+  const votes = createRecent<string, Vote>(maxTrackedWrites, (vote) => {
     vote.over = null;
   });
   const latest = new Map<string, Vote>();
@@ -58,7 +58,7 @@ export function createVotesUnderLww(): VotesUnderLww {
       null,
     );
   }
-  const overOf = (vote: Vote) => (vote.over === undefined ? latestSeenBy(vote) : vote.over);
+  const predecessorOf = (vote: Vote) => (vote.over === undefined ? latestSeenBy(vote) : vote.over);
 
   return {
     add(event) {
@@ -67,7 +67,7 @@ export function createVotesUnderLww(): VotesUnderLww {
     kept() {
       const kept = new Set<string>();
       for (const last of latest.values())
-        for (let vote: Vote | null = last; vote !== null && !kept.has(vote.op); vote = overOf(vote))
+        for (let vote: Vote | null = last; vote !== null && !kept.has(vote.op); vote = predecessorOf(vote))
           kept.add(vote.op);
       return kept;
     },

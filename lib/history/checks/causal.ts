@@ -1,6 +1,6 @@
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { type SessionOrder, sessionOrderOf, topologicalOrder } from "./orders";
-import { abortedRead, type CheckOp, type History, named, versionName } from "./record";
+import { abortedRead, type CheckOp, describeCheckOp, type History, versionName } from "./record";
 
 /**
  * Checks causal consistency with the bad patterns of Bouajjani et al. (POPL 2017): a thin-air read, a causal cycle,
@@ -8,9 +8,9 @@ import { abortedRead, type CheckOp, type History, named, versionName } from "./r
  * clocks, O(n·k·log n) for k session chains.
  */
 export function checkCausal(history: History): Finding {
-  const ready = prepared(history);
+  const ready = prepareGraph(history);
   if ("verdict" in ready) return ready;
-  return stalePast(ready) ?? holds("Every read saw every write in its causal past.", ready.steps);
+  return findStaleRead(ready) ?? holds("Every read saw every write in its causal past.", ready.steps);
 }
 
 /**
@@ -18,16 +18,16 @@ export function checkCausal(history: History): Finding {
  * A read of w2 with w1 in its past says that w1 was ordered before w2.
  */
 export function checkCausalConvergence(history: History): Finding {
-  const ready = prepared(history);
+  const ready = prepareGraph(history);
   if ("verdict" in ready) return ready;
   return (
-    stalePast(ready) ??
-    disagreement(ready) ??
+    findStaleRead(ready) ??
+    findOrderConflict(ready) ??
     holds("One order of the writes to each key explains what every session saw.", ready.steps)
   );
 }
 
-function prepared(history: History): CausalGraph | Finding {
+function prepareGraph(history: History): CausalGraph | Finding {
   const aborted = abortedRead(history);
   if (aborted !== null) return violated(`key ${aborted.key}`, aborted.ops, aborted.text, 0);
   if (!history.ops.some((op) => op.isRead)) return noEvidence("No client read anything.");
@@ -35,7 +35,7 @@ function prepared(history: History): CausalGraph | Finding {
   if (graph === null) return unknown("all", "The history is too large for vector clocks.", 0);
   const thin = graph.ops.find((op) => op.isRead && op.version !== null && !graph.indexOf.has(op.version));
   if (thin !== undefined) {
-    const text = `${named(thin)} returned ${thin.version}, which nobody wrote.`;
+    const text = `${describeCheckOp(thin)} returned ${thin.version}, which nobody wrote.`;
     return violated(`key ${thin.key}`, [thin.id], text, graph.steps);
   }
   if (graph.order !== null) return graph;
@@ -86,13 +86,13 @@ function lastBelow(sorted: readonly number[], limit: number): number | undefined
   return sorted[low - 1];
 }
 
-function stalePast(graph: CausalGraph): Finding | null {
+function findStaleRead(graph: CausalGraph): Finding | null {
   for (const [read, write] of overwriters(graph)) {
     const [reader, writer] = [graph.ops[read] as CheckOp, graph.ops[write] as CheckOp];
     const source = reader.version === null ? undefined : graph.indexOf.get(reader.version);
     if (source !== undefined && !graph.happenedBefore(source, write)) continue;
     const text =
-      `${named(reader)} returned ${versionName(reader.version)}, although ${named(writer)}, ` +
+      `${describeCheckOp(reader)} returned ${versionName(reader.version)}, although ${describeCheckOp(writer)}, ` +
       "a later write, was in its causal past.";
     return violated(
       `key ${reader.key}`,
@@ -104,7 +104,7 @@ function stalePast(graph: CausalGraph): Finding | null {
   return null;
 }
 
-function disagreement(graph: CausalGraph): Finding | null {
+function findOrderConflict(graph: CausalGraph): Finding | null {
   const ordered = new Map<number, Set<number>>();
   for (const [read, write] of overwriters(graph)) {
     const version = graph.ops[read]?.version ?? null;
@@ -146,7 +146,7 @@ type CausalGraph = {
 };
 
 /** Memory limit for the vector clocks. A larger history gets the verdict `unknown`. */
-const vectorEntries = 1 << 26;
+const maxVectorEntries = 1 << 26;
 
 /** Returns null if the history is too large. Omits unread writes with an unknown outcome. */
 function causalGraphOf(history: readonly CheckOp[]): CausalGraph | null {
@@ -154,7 +154,7 @@ function causalGraphOf(history: readonly CheckOp[]): CausalGraph | null {
   const ops = history.filter((op) => op.ret !== Number.POSITIVE_INFINITY || read.has(op.version));
   const sessions = sessionOrderOf(ops);
   const width = sessions.chains.length;
-  if (ops.length * width > vectorEntries) return null;
+  if (ops.length * width > maxVectorEntries) return null;
   const indexOf = new Map<string, number>();
   for (const [i, op] of ops.entries()) if (!op.isRead) indexOf.set(op.id, i);
   const source = ops.map((op) => (op.isRead && op.version !== null ? indexOf.get(op.version) : undefined));

@@ -5,16 +5,16 @@ import type { RunEvidence, SiteAtEnd } from "../evidence";
 import { operationsOf } from "../operations";
 import { type Acknowledgement, acknowledgements, splitBrainOf } from "../outages/split-brain";
 import { isRead } from "../outcomes";
-import { withKeysApart } from "../resets";
-import { fatesOf } from "../writes/fates";
-import { type Fate, keysAsTheyStand, keysOf, sitesShowing } from "../writes/standing";
+import { withPreResetKeysRenamed } from "../resets";
+import { writeOutcomesOf } from "../writes/fates";
+import { keyStatesOf, keysOf, type LedgerOutcome, sitesShowing } from "../writes/standing";
 import { saw, type Writes } from "../writes/write";
 import { writesOf } from "../writes/write-log";
 import { checkCausal, checkCausalConvergence } from "./causal";
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
 import { checkLinearizable } from "./linearizable";
-import { beforeLastChange, type Promised, promises } from "./promises";
-import { clockErrors, historyOf, withUntold } from "./record";
+import { beforeLastChange, type GuaranteeStatus, guaranteesByCheck } from "./promises";
+import { clockErrors, historyOf, withUnreportedWrites } from "./record";
 import { checkSequential } from "./sequential";
 import { checkGuarantee } from "./sessions";
 import { versionOrderOf } from "./version-order";
@@ -34,28 +34,28 @@ const reportBudget = 50_000;
  * `no-evidence` if nothing exercised the property; `not-promised` only if the property does not apply to the cluster.
  */
 export function checksOf(
-  run: Checked,
+  run: CheckInput,
   ops: readonly ReportOp[],
   wanted: readonly CheckName[] = checkNames,
 ): CheckResult[] {
   return judgementsOf(run, ops, wanted, reportBudget).map(({ result }) => result);
 }
 
-export type Checked = Pick<RunEvidence, "events" | "sites" | "config" | "authority" | "isProvisional">;
+export type CheckInput = Pick<RunEvidence, "events" | "sites" | "config" | "authority" | "isProvisional">;
 
 /** Like `checksOf`, but limits each search to `budget` steps and returns each check's cost. */
 export function judgementsOf(
-  run: Checked,
-  asAsked: readonly ReportOp[],
+  run: CheckInput,
+  reportedOps: readonly ReportOp[],
   wanted: readonly CheckName[],
   budget: number,
 ): readonly Judgement[] {
   if (wanted.length === 0) return [];
   const { sites, config } = run;
-  const events = withKeysApart(run.events);
-  const ops = events === run.events ? asAsked : operationsOf(events);
+  const events = withPreResetKeysRenamed(run.events);
+  const ops = events === run.events ? reportedOps : operationsOf(events);
   const history = lazy(() =>
-    historyOf(run.isProvisional ? withUntold(ops, events) : ops, clockErrors(events)),
+    historyOf(run.isProvisional ? withUnreportedWrites(ops, events) : ops, clockErrors(events)),
   );
   const order = lazy(() => versionOrderOf(events));
   const linearizable = lazy(() => checkLinearizable(history(), budget));
@@ -72,24 +72,27 @@ export function judgementsOf(
     "split-brain": () => checkSplitBrain(acknowledgements(events, ops)),
     "lost-update": () => {
       const writes = writesOf(events);
-      return checkLostUpdate(ops, writes, fatesOf(writes, keysAsTheyStand(run, writes)));
+      return checkLostUpdate(ops, writes, writeOutcomesOf(writes, keyStatesOf(run, writes)));
     },
   };
   return wanted.map((check): Judgement => {
-    const promised = promises[check](config);
+    const promised = guaranteesByCheck[check](config);
     if (promised === "meaningless") return { result: notPromised(check, config.mode), steps: 0 };
     const finding = finders[check]();
     const { verdict, scope, text, steps } = finding;
     if (verdict !== "violated") return { result: { check, verdict, scope, witness: null, text }, steps };
     const shown = ops.filter(({ id }) => finding.ops.includes(id));
-    const told = text + reservationOf(promised, shown, events);
-    return { result: { check, verdict, scope, witness: { ops: [...finding.ops] }, text: told }, steps };
+    const explanation = text + caveatOf(promised, shown, events);
+    return {
+      result: { check, verdict, scope, witness: { ops: [...finding.ops] }, text: explanation },
+      steps,
+    };
   });
 }
 
 /** A note for a violation that breaks no guarantee of the current configuration. */
-function reservationOf(
-  promised: Promised,
+function caveatOf(
+  promised: GuaranteeStatus,
   shown: readonly ReportOp[],
   events: readonly TraceEvent[],
 ): string {
@@ -118,9 +121,9 @@ function checkConvergence(
     const thin = thinAir(ops, sites);
     if (thin !== null) return violated(`key ${thin.key}`, [thin.version], thin.text, steps);
   }
-  const apart = firstApart(sites, showing);
-  if (apart !== null) {
-    const { key, a, b } = apart;
+  const divergence = firstDivergence(sites, showing);
+  if (divergence !== null) {
+    const { key, a, b } = divergence;
     if (isProvisional)
       return unknown(`key ${key}`, `${a.site} and ${b.site} differ on key ${key} at present.`, steps);
     const versions = [a.versions[key], b.versions[key]].flatMap((version) => version ?? []);
@@ -134,7 +137,7 @@ function checkConvergence(
 }
 
 /** Two replicas that disagree on a key, or null. */
-function firstApart(sites: readonly SiteAtEnd[], showing: (key: string) => readonly SiteAtEnd[]) {
+function firstDivergence(sites: readonly SiteAtEnd[], showing: (key: string) => readonly SiteAtEnd[]) {
   for (const key of keysOf(sites)) {
     const [a, ...rest] = showing(key);
     const b = rest.find(({ state }) => canonicalJson(state.keys[key]) !== canonicalJson(a?.state.keys[key]));
@@ -171,14 +174,14 @@ function lazy<T>(compute: () => T): () => T {
 function checkLostUpdate(
   ops: readonly ReportOp[],
   writes: Writes,
-  fates: ReadonlyMap<string, Fate>,
+  outcomes: ReadonlyMap<string, LedgerOutcome>,
 ): Finding {
   const acked = new Set(ops.filter((op) => op.status === "ok" && !isRead(op.f)).map((op) => op.id));
   if (![...acked].some((id) => writes.has(id)))
     return noEvidence("No acknowledged write was seen in a site's data.");
   for (const id of acked) {
     const write = writes.get(id);
-    if (write === undefined || fates.get(id) !== "silentlyLost") continue;
+    if (write === undefined || outcomes.get(id) !== "silentlyLost") continue;
     const by = [...write.yieldedTo].find((other) => acked.has(other)) ?? [...write.yieldedTo][0];
     const winner = by === undefined ? undefined : writes.get(by);
     const text =
@@ -201,11 +204,11 @@ function checkLostUpdate(
 function checkSplitBrain(acked: readonly Acknowledgement[]): Finding {
   if (acked.length === 0) return noEvidence("No primary acknowledged a write.");
   const steps = acked.length;
-  const rulers = new Map<number, Acknowledgement>();
+  const firstAckByEpoch = new Map<number, Acknowledgement>();
   for (const ack of acked) {
     const { epoch, servedBy } = ack.op;
-    const first = rulers.get(epoch);
-    if (first === undefined) rulers.set(epoch, ack);
+    const first = firstAckByEpoch.get(epoch);
+    if (first === undefined) firstAckByEpoch.set(epoch, ack);
     else if (first.op.servedBy !== servedBy) {
       const text = `${first.op.servedBy} acknowledged ${first.op.id} and ${servedBy} acknowledged ${ack.op.id}, both as the primary of epoch ${epoch}.`;
       return violated("all", [first.op.id, ack.op.id], text, steps);

@@ -1,6 +1,6 @@
 import { canonicalJson, type Json } from "../../kernel/json";
 import { type Contradiction, contradiction, type Finding, holds, noEvidence, violated } from "./finding";
-import { type ForeignOp, foreignByKey, placeOf, scopeOf, told } from "./model";
+import { describeForeignOp, type ForeignOp, foreignByKey, placeOf, scopeOf } from "./model";
 
 /**
  * Checks imported histories of sets, counters and queues, following Jepsen's checkers of the same names. Reads may be
@@ -58,7 +58,7 @@ function setRule(ops: readonly ForeignOp[]): Contradiction | null {
       const why =
         failed === undefined
           ? "which nobody added"
-          : `but ${told(failed)} ${source ? "came later" : "had failed"}`;
+          : `but ${describeForeignOp(failed)} ${source ? "came later" : "had failed"}`;
       return contradiction([failed?.id ?? op.id, op.id], `read (${placeOf(op)}) contains ${member}, ${why}.`);
     }
   }
@@ -79,7 +79,7 @@ function setRule(ops: readonly ForeignOp[]): Contradiction | null {
   if (lost !== undefined) {
     return contradiction(
       [lost.id, last.op.id],
-      `${told(lost)} was acknowledged, but is missing from the last read (${placeOf(last.op)}).`,
+      `${describeForeignOp(lost)} was acknowledged, but is missing from the last read (${placeOf(last.op)}).`,
     );
   }
   for (const { op, members } of reads.filter((read) => read.op.ret < last.op.call)) {
@@ -104,7 +104,7 @@ export function checkCounter(ops: readonly ForeignOp[]): Finding {
 }
 
 /** Up to this many pending additions, every subset is tried. Beyond that only the bounds are checked. */
-const combinedMost = 10;
+const maxEnumeratedAdds = 10;
 
 function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
   const byCall = (a: ForeignOp, b: ForeignOp) => a.call - b.call;
@@ -128,7 +128,8 @@ function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
       saved,
       [...open, ...during].map((op) => Number(op.in)),
     );
-    if (found !== null) return contradiction([read.id], `${told(read)}: the sum of the additions ${found}.`);
+    if (found !== null)
+      return contradiction([read.id], `${describeForeignOp(read)}: the sum of the additions ${found}.`);
   }
   return null;
 }
@@ -136,7 +137,7 @@ function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
 function outOfRange(value: number, saved: number, open: readonly number[]): string | null {
   const least = open.reduce((sum, by) => sum + Math.min(by, 0), saved);
   const most = open.reduce((sum, by) => sum + Math.max(by, 0), saved);
-  if (value >= least && value <= most && (open.length > combinedMost || sumsOf(saved, open).has(value)))
+  if (value >= least && value <= most && (open.length > maxEnumeratedAdds || sumsOf(saved, open).has(value)))
     return null;
   if (least === most) return `was ${least}`;
   return value < least || value > most ? `was between ${least} and ${most}` : "cannot have had that value";
@@ -150,14 +151,19 @@ function sumsOf(saved: number, open: readonly number[]): ReadonlySet<number> {
 
 /** `queue`: every dequeued item was enqueued earlier, and is dequeued only once. */
 export function checkQueue(ops: readonly ForeignOp[]): Finding {
-  return judge(ops, isTaken, queueRule, "Every dequeued item had been enqueued, and was dequeued only once.");
+  return judge(
+    ops,
+    isDequeue,
+    queueRule,
+    "Every dequeued item had been enqueued, and was dequeued only once.",
+  );
 }
 
-const isTaken = ({ f }: ForeignOp) => f === "dequeue" || f === "drain";
+const isDequeue = ({ f }: ForeignOp) => f === "dequeue" || f === "drain";
 
 /** The items that an operation removed. A `drain` removes all that remain. */
-function takenBy(op: ForeignOp): readonly string[] {
-  if (!isTaken(op) || op.status !== "ok" || op.out === null) return [];
+function dequeuedBy(op: ForeignOp): readonly string[] {
+  if (!isDequeue(op) || op.status !== "ok" || op.out === null) return [];
   return (op.f === "drain" && Array.isArray(op.out) ? op.out : [op.out]).map(canonicalJson);
 }
 
@@ -169,16 +175,19 @@ function queueRule(ops: readonly ForeignOp[]): Contradiction | null {
   }
   const taken = new Map<string, ForeignOp[]>();
   for (const op of [...ops].sort((a, b) => a.ret - b.ret)) {
-    for (const member of takenBy(op)) {
+    for (const member of dequeuedBy(op)) {
       const before = taken.get(member) ?? [];
       const sources = (put.get(member) ?? []).filter(({ call }) => call <= op.ret);
       if (sources.length === 0)
-        return contradiction([op.id], `${told(op)} returned ${member}, which had not been enqueued.`);
+        return contradiction(
+          [op.id],
+          `${describeForeignOp(op)} returned ${member}, which had not been enqueued.`,
+        );
       if (sources.length <= before.length) {
         const again = before.at(-1) as ForeignOp;
         return contradiction(
           [again.id, op.id],
-          `${told(op)} returned ${member}, which had already been dequeued: ${told(again)}.`,
+          `${describeForeignOp(op)} returned ${member}, which had already been dequeued: ${describeForeignOp(again)}.`,
         );
       }
       taken.set(member, [...before, op]);
@@ -190,23 +199,29 @@ function queueRule(ops: readonly ForeignOp[]): Contradiction | null {
 /** `total-queue`: every enqueued item is dequeued. A loss is provable only once the queue is seen empty. */
 export function checkTotalQueue(ops: readonly ForeignOp[]): Finding {
   const isEmptied = (op: ForeignOp) => op.f === "drain" || (op.f === "dequeue" && op.out === null);
-  const untold = "The queue was never drained, so missing items may still be in it.";
-  return judge(ops, isEmptied, (own) => lostIn(own, isEmptied), "Every enqueued item was dequeued.", untold);
+  const undrainedText = "The queue was never drained, so missing items may still be in it.";
+  return judge(
+    ops,
+    isEmptied,
+    (own) => lostIn(own, isEmptied),
+    "Every enqueued item was dequeued.",
+    undrainedText,
+  );
 }
 
 function lostIn(ops: readonly ForeignOp[], isEmptied: (op: ForeignOp) => boolean): Contradiction | null {
   const emptied = ops.filter((op) => op.status === "ok" && isEmptied(op)).at(-1);
   if (emptied === undefined) return null;
-  const taken = new Set(ops.flatMap(takenBy));
+  const taken = new Set(ops.flatMap(dequeuedBy));
   const lost = ops.filter(
     (op) =>
       op.f === "enqueue" && op.status === "ok" && op.ret < emptied.call && !taken.has(canonicalJson(op.in)),
   );
   // A dequeue without an answer may have taken one element, and a drain any number.
-  const crashed = ops.filter((op) => isTaken(op) && op.status === "info");
+  const crashed = ops.filter((op) => isDequeue(op) && op.status === "info");
   const [first] = lost;
   if (first === undefined || lost.length <= crashed.length || crashed.some(({ f }) => f === "drain"))
     return null;
-  const text = `${told(first)} was acknowledged but never dequeued, although the queue was drained (${placeOf(emptied)}).`;
+  const text = `${describeForeignOp(first)} was acknowledged but never dequeued, although the queue was drained (${placeOf(emptied)}).`;
   return contradiction([first.id, emptied.id], text);
 }

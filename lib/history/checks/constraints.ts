@@ -4,18 +4,18 @@ import { versionName } from "./record";
 import type { VersionOrder } from "./version-order";
 
 /** Builds the counterexample for a violated constraint. */
-type Why = () => Contradiction;
+type Explain = () => Contradiction;
 
 /** Requires one version of a key to precede or equal another. */
-type Demand = {
+type Constraint = {
   readonly before: string;
   /** Null is the initial state, before which nothing comes. */
   readonly after: string | null;
-  readonly why: Why;
+  readonly why: Explain;
 };
 
 /** An append-only list of versions that supports range constraints. */
-export type Line = {
+export type VersionSequence = {
   /** Returns the version's index. */
   readonly push: (version: string) => number;
   /** Requires every version in [from, to) to precede `after`. */
@@ -25,9 +25,9 @@ export type Line = {
 /** Collects ordering constraints and decides whether any version order satisfies them all. */
 export type Constraints = {
   /** Adds a constraint. Returns a contradiction if the known order already violates it. */
-  readonly demand: (demand: Demand) => Contradiction | null;
+  readonly demand: (demand: Constraint) => Contradiction | null;
   /** Starts a sequence, for versions whose order the cluster did not report. */
-  readonly line: () => Line;
+  readonly line: () => VersionSequence;
   /** The number of constraints added, including satisfied ones. */
   readonly made: () => number;
   /** The number of undecided constraints, which determines the cost of `conclude`. */
@@ -40,7 +40,7 @@ export function createConstraints(order: VersionOrder): Constraints {
   const graph = createGraph();
   let made = 0;
 
-  function line(): Line {
+  function line(): VersionSequence {
     const versions: number[] = [];
     const blocks = new Map<string, number>();
 
@@ -101,7 +101,7 @@ function createGraph() {
   let size = 0;
 
   /** Describes a cycle by its versions, skipping block nodes. */
-  function told(cycle: readonly number[]): Contradiction {
+  function explainCycle(cycle: readonly number[]): Contradiction {
     const first = cycle.findIndex((node) => names[node] !== null);
     const steps: (readonly [string, string])[] = [];
     const ops: string[] = [];
@@ -137,7 +137,7 @@ function createGraph() {
     size: () => size,
     contradiction(): Contradiction | null {
       const { cycle } = topologicalOrder(names.length, (node) => [...(before[node]?.keys() ?? [])]);
-      return cycle.length === 0 ? null : told(cycle);
+      return cycle.length === 0 ? null : explainCycle(cycle);
     },
   };
 }

@@ -8,7 +8,7 @@ import {
   unknown,
   violated,
 } from "./finding";
-import { type ForeignOp, foreignByKey, type Model, scopeOf, told, typedObject } from "./model";
+import { describeForeignOp, type ForeignOp, foreignByKey, type Model, scopeOf, typedObject } from "./model";
 import { byKey, type CheckOp } from "./record";
 import { searchOrder, stuckText } from "./wgl";
 import { zoneContradiction } from "./zones";
@@ -31,7 +31,7 @@ export type ForeignHistory = {
 /** Linearizability of a foreign history, key by key, for at most `budget` steps over all keys. */
 export function checkForeign(history: ForeignHistory, budget: number): Finding {
   const evidence = history.ops.filter((op) => isEvidence(history, op));
-  if (!evidence.some(({ f, status }) => status !== "info" && telling.has(f)))
+  if (!evidence.some(({ f, status }) => status !== "info" && observingOps.has(f)))
     return noEvidence("No completed operation observed the state.");
   if (history.model === "register-unique") return byZones(history, evidence);
   const keys = foreignByKey(evidence);
@@ -46,7 +46,7 @@ export function checkForeign(history: ForeignHistory, budget: number): Finding {
     steps += end.steps;
     if (end.verdict === "violated") {
       const stuck = end.stuck.flatMap((id) => ops.find((op) => op.id === id) ?? []);
-      return violated(scopeOf(key), end.stuck, stuckText(stuck.map(told)), steps);
+      return violated(scopeOf(key), end.stuck, stuckText(stuck.map(describeForeignOp)), steps);
     }
     if (end.verdict === "unknown") {
       const text = `The search for an order ended after ${budget} steps without a result.`;
@@ -74,18 +74,18 @@ function thinAir(history: ForeignHistory, ops: readonly ForeignOp[]): Contradict
   if (refused === undefined && similar !== undefined)
     return contradiction(
       [similar.id, finder.id],
-      `${told(finder)}: nobody wrote that value; the value of ${told(similar)} has a different type.`,
+      `${describeForeignOp(finder)}: nobody wrote that value; the value of ${describeForeignOp(similar)} has a different type.`,
     );
   return refused === undefined
-    ? contradiction([finder.id], `${told(finder)}: nobody wrote that value.`)
+    ? contradiction([finder.id], `${describeForeignOp(finder)}: nobody wrote that value.`)
     : contradiction(
         [refused.id, finder.id],
-        `${told(finder)}: that value comes from ${told(refused)}, which failed.`,
+        `${describeForeignOp(finder)}: that value comes from ${describeForeignOp(refused)}, which failed.`,
       );
 }
 
 /** Operations whose response reveals something about the state. */
-const telling: ReadonlySet<string> = new Set(["read", "get", "cas", "acquire", "release", "reserve"]);
+const observingOps: ReadonlySet<string> = new Set(["read", "get", "cas", "acquire", "release", "reserve"]);
 
 /** False for operations that did not happen or returned nothing, since they constrain nothing. */
 function isEvidence({ casFail, nilRead, model }: ForeignHistory, op: ForeignOp): boolean {

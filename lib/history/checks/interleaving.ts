@@ -1,7 +1,7 @@
 import { type KeyValue, keyModel } from "./model";
 import { type SessionOrder, sessionOrderOf } from "./orders";
 import type { CheckOp } from "./record";
-import type { SearchEnd } from "./wgl";
+import type { OrderSearchResult } from "./wgl";
 
 /** An undo record for one scheduled operation. An eager read is not a choice point. */
 type Move = {
@@ -31,7 +31,7 @@ type Search = {
  * Reads are scheduled eagerly, and a version with pending reads is never overwritten. Exact if it finishes within
  * `budget` steps.
  */
-export function searchInterleaving(ops: readonly CheckOp[], budget: number): SearchEnd {
+export function searchInterleaving(ops: readonly CheckOp[], budget: number): OrderSearchResult {
   const search = start(ops);
   let steps = readAll(search);
   let chain = 0;

@@ -1,5 +1,5 @@
 import { type Finding, holds, noEvidence, unknown, violated } from "./finding";
-import { buildsOnWhatItFound, keyModel } from "./model";
+import { isReadModifyWrite, keyModel } from "./model";
 import { abortedRead, byKey, type CheckOp, type History, siblingsRead } from "./record";
 import { searchOrder, stuckText } from "./wgl";
 import { zoneContradiction } from "./zones";
@@ -11,21 +11,21 @@ import { zoneContradiction } from "./zones";
  * for at most `budget` steps over all keys.
  */
 export function checkLinearizable(history: History, budget: number): Finding {
-  const odd = abortedRead(history) ?? siblingsRead(history);
-  if (odd !== null) return violated(`key ${odd.key}`, odd.ops, odd.text, 0);
-  if (!history.ops.some(tells)) return noEvidence("No client read anything.");
+  const anomaly = abortedRead(history) ?? siblingsRead(history);
+  if (anomaly !== null) return violated(`key ${anomaly.key}`, anomaly.ops, anomaly.text, 0);
+  if (!history.ops.some(observesState)) return noEvidence("No client read anything.");
   const keys = byKey(history.ops);
   for (const [key, ops] of keys) {
     const found = zoneContradiction(ops);
     if (found !== null) return violated(`key ${key}`, found.ops, found.text, ops.length);
   }
-  return searched(keys, history.ops.length, budget);
+  return searchKeys(keys, history.ops.length, budget);
 }
 
-function searched(keys: ReadonlyMap<string, readonly CheckOp[]>, size: number, budget: number): Finding {
+function searchKeys(keys: ReadonlyMap<string, readonly CheckOp[]>, size: number, budget: number): Finding {
   let steps = size;
   let open: Finding | null = null;
-  const harder = [...keys].filter(([, ops]) => ops.some(buildsOnWhatItFound));
+  const harder = [...keys].filter(([, ops]) => ops.some(isReadModifyWrite));
   // Shortest first, to find a violation before the budget runs out.
   for (const [key, ops] of harder.sort(([, a], [, b]) => a.length - b.length)) {
     const { verdict, steps: more, stuck } = searchOrder(ops, keyModel, budget - steps);
@@ -41,7 +41,7 @@ function searched(keys: ReadonlyMap<string, readonly CheckOp[]>, size: number, b
     : { ...open, steps };
 }
 
-function tells(op: CheckOp): boolean {
+function observesState(op: CheckOp): boolean {
   const isAnswered = op.ret !== Number.POSITIVE_INFINITY;
   return op.isRead || (isAnswered && (op.f === "cas" || op.f === "increment"));
 }

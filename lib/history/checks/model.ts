@@ -43,7 +43,7 @@ export type ForeignOp = TimedOp & {
 };
 
 /** Formats an operation, e.g. `read b 5 (line 3)`. */
-export function told({ id, f, key, in: given, out, status, place }: ForeignOp): string {
+export function describeForeignOp({ id, f, key, in: given, out, status, place }: ForeignOp): string {
   const value = (f === "read" || f === "get" || f === "dequeue") && status === "ok" ? out : given;
   const shown = value === null ? "" : canonicalJson(value);
   const words = [f, key, shown.length > 40 ? `${shown.slice(0, 40)}…` : shown];
@@ -130,7 +130,7 @@ export const keyModel: Model<CheckOp, KeyValue> = {
 };
 
 /** True for writes whose outcome, or whose effect, depends on the value they found. */
-export function buildsOnWhatItFound(op: CheckOp): boolean {
+export function isReadModifyWrite(op: CheckOp): boolean {
   return !op.isRead && op.f !== "put" && op.f !== "delete";
 }
 

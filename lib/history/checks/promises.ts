@@ -4,21 +4,21 @@ import type { CheckName, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 
 /** Whether a cluster guarantees a property. `meaningless` means that it does not apply. */
-export type Promised = "yes" | "no" | "meaningless";
+export type GuaranteeStatus = "yes" | "no" | "meaningless";
 
-type Row = (cluster: Cluster) => Promised;
+type Row = (cluster: Cluster) => GuaranteeStatus;
 
-const yesIf = (holds: boolean): Promised => (holds ? "yes" : "no");
+const yesIf = (holds: boolean): GuaranteeStatus => (holds ? "yes" : "no");
 
 /** At most one primary is active: either the old one is fenced or there is no failover. */
-const hasOneVoice = ({ mode, fencing, failover }: Cluster) =>
+const hasUniquePrimary = ({ mode, fencing, failover }: Cluster) =>
   mode === "consensus" ||
   mode === "single" ||
   (mode === "active-passive" &&
     (failover === "none" || (fencing.includes("epoch") && fencing.includes("lease-request"))));
 
 /** No acknowledged write is lost in a failover. */
-export const keepsWhatItAcknowledged = ({ mode, ack, sync, failover }: Cluster) =>
+export const preservesAckedWrites = ({ mode, ack, sync, failover }: Cluster) =>
   mode === "consensus" ||
   (ack !== "off" && (mode === "single" || failover === "none")) ||
   (mode === "active-passive" &&
@@ -30,8 +30,8 @@ const readsAtThePrimary = ({ mode, readFrom }: Cluster) => mode === "single" || 
 
 const isLinearizable = (cluster: Cluster) =>
   !everySiteWrites(cluster.mode) &&
-  hasOneVoice(cluster) &&
-  keepsWhatItAcknowledged(cluster) &&
+  hasUniquePrimary(cluster) &&
+  preservesAckedWrites(cluster) &&
   readsAtThePrimary(cluster) &&
   (cluster.mode !== "consensus" || cluster.raft.reads === "read-index");
 
@@ -60,7 +60,7 @@ const followsFromToken =
  * inapplicable properties: split brain when every site writes, and convergence with a cold standby, which has no data
  * until promoted.
  */
-export const promises: Readonly<Record<CheckName, Row>> = {
+export const guaranteesByCheck: Readonly<Record<CheckName, Row>> = {
   linearizable: followsFromOrder,
   sequential: followsFromOrder,
   causal: followsFromOrder,
@@ -71,7 +71,8 @@ export const promises: Readonly<Record<CheckName, Row>> = {
   "writes-follow-reads": followsFromToken("writes-follow-reads"),
   convergence: ({ mode, standby }) =>
     mode === "active-passive" && standby === "cold" ? "meaningless" : "yes",
-  "split-brain": (cluster) => (everySiteWrites(cluster.mode) ? "meaningless" : yesIf(hasOneVoice(cluster))),
+  "split-brain": (cluster) =>
+    everySiteWrites(cluster.mode) ? "meaningless" : yesIf(hasUniquePrimary(cluster)),
   "lost-update": (cluster) => yesIf(!hasNoLog(cluster)),
 };
 

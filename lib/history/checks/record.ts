@@ -1,6 +1,6 @@
 import type { Json } from "../../kernel/json";
 import type { ReportOp } from "../../protocol/report";
-import { valuesIn } from "../../protocol/siblings";
+import { siblingValuesOf } from "../../protocol/siblings";
 import type { TraceEvent } from "../../protocol/trace";
 import { isArrival, isCompletion, isRead } from "../outcomes";
 import type { Contradiction } from "./finding";
@@ -47,7 +47,7 @@ export function historyOf(reported: readonly ReportOp[], errMs: (id: string) => 
   const ops = reported
     .filter((op) => op.status === "ok" || (op.status === "unknown" && !isRead(op.f)))
     .map((op) => checkOp(op, errMs(op.id)))
-    .filter((op) => !isNothingKnown(op, deleted));
+    .filter((op) => !isAmbiguousRead(op, deleted));
   return { ops: ops.sort((a, b) => a.call - b.call), failed };
 }
 
@@ -55,25 +55,28 @@ export function historyOf(reported: readonly ReportOp[], errMs: (id: string) => 
  * Compensates for late or missing traces, such as a closed tab's. Adds writes that only other sites reported, with an
  * unknown outcome, and drops reads of writes that no site has reported.
  */
-export function withUntold(ops: readonly ReportOp[], events: readonly TraceEvent[]): readonly ReportOp[] {
+export function withUnreportedWrites(
+  ops: readonly ReportOp[],
+  events: readonly TraceEvent[],
+): readonly ReportOp[] {
   const known = new Set(ops.map(({ id }) => id));
-  const lastToldMs = new Map(events.map(({ site, atMs, errMs }) => [site as string, atMs - errMs]));
-  const untold: ReportOp[] = [];
+  const lastReportedMs = new Map(events.map(({ site, atMs, errMs }) => [site as string, atMs - errMs]));
+  const unreported: ReportOp[] = [];
   for (const event of events) {
     if (!isArrival(event) || known.has(event.op)) continue;
     const { op: id, f, key, arg } = event;
     known.add(id);
     // It was issued after its site's last reported event, or else predates the trace.
-    const sinceMs = lastToldMs.get(cityIn(id)) ?? 0;
+    const sinceMs = lastReportedMs.get(cityIn(id)) ?? 0;
     const callMs = sinceMs <= event.atMs ? sinceMs : 0;
-    untold.push({
+    unreported.push({
       ...{ id, session: id, site: "route", f, key, arg: arg as ReportOp["arg"], value: null, version: null },
       ...{ status: "unknown", callMs, retMs: null, error: null, servedBy: null, epoch: 0 },
     });
   }
   const isAhead = ({ f, version }: ReportOp) =>
-    isRead(f) && version !== null && !known.has(version) && lastToldMs.has(cityIn(version));
-  return [...untold, ...ops.filter((op) => !isAhead(op))];
+    isRead(f) && version !== null && !known.has(version) && lastReportedMs.has(cityIn(version));
+  return [...unreported, ...ops.filter((op) => !isAhead(op))];
 }
 
 /** A student's session is named after the city: `lima.1:7`. */
@@ -100,7 +103,7 @@ function checkOp(op: ReportOp, errMs: number): CheckOp {
  * Tombstones are eventually collected, so a versionless read of a deleted key may have seen either the deletion or
  * the initial state.
  */
-function isNothingKnown(op: CheckOp, deleted: ReadonlyMap<string, number>): boolean {
+function isAmbiguousRead(op: CheckOp, deleted: ReadonlyMap<string, number>): boolean {
   return op.isRead && op.version === null && (deleted.get(op.key) ?? Number.POSITIVE_INFINITY) < op.ret;
 }
 
@@ -116,7 +119,7 @@ export function clockErrors(events: readonly TraceEvent[]): (id: string) => numb
 }
 
 /** Formats an operation, e.g. `alice:3 (get x)`. */
-export function named(op: CheckOp): string {
+export function describeCheckOp(op: CheckOp): string {
   return `${op.id} (${op.f} ${op.key})`;
 }
 
@@ -142,18 +145,18 @@ export function abortedRead({ ops, failed }: History): (Contradiction & { readon
   return {
     ops: [read.version, read.id],
     key: read.key,
-    text: `${named(read)} returned ${read.version}, a write that had been rejected.`,
+    text: `${describeCheckOp(read)} returned ${read.version}, a write that had been rejected.`,
   };
 }
 
 /** Finds a read that returned siblings, which no total order of the writes can explain. */
 export function siblingsRead({ ops }: History): (Contradiction & { readonly key: string }) | null {
-  const read = ops.find((op) => op.isRead && valuesIn(op.value) !== null);
+  const read = ops.find((op) => op.isRead && siblingValuesOf(op.value) !== null);
   if (read === undefined) return null;
-  const count = valuesIn(read.value)?.length;
+  const count = siblingValuesOf(read.value)?.length;
   return {
     ops: [read.id],
     key: read.key,
-    text: `${named(read)} returned ${count} siblings, which no sequential order of the writes can produce.`,
+    text: `${describeCheckOp(read)} returned ${count} siblings, which no sequential order of the writes can produce.`,
   };
 }

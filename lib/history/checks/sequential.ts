@@ -2,7 +2,7 @@ import { comparePositions } from "../../protocol/position";
 import { checkCausalConvergence } from "./causal";
 import { type Finding, holds, unknown, violated } from "./finding";
 import { searchInterleaving } from "./interleaving";
-import { buildsOnWhatItFound } from "./model";
+import { isReadModifyWrite } from "./model";
 import { sessionOrderOf, topologicalOrder } from "./orders";
 import { byKey, type CheckOp, type History, siblingsRead } from "./record";
 import type { VersionOrder } from "./version-order";
@@ -20,15 +20,16 @@ export function checkSequential(
   budget: number,
 ): Finding {
   if (linearizable.verdict === "no-evidence") return linearizable;
-  const beside = siblingsRead(history);
-  if (beside !== null) return violated(`key ${beside.key}`, beside.ops, beside.text, 0);
+  const siblings = siblingsRead(history);
+  if (siblings !== null) return violated(`key ${siblings.key}`, siblings.ops, siblings.text, 0);
   const explained = "One order of all operations respects the order within every session.";
-  if (linearizable.verdict === "holds" && !touches(history.ops)) return holds(explained, linearizable.steps);
+  if (linearizable.verdict === "holds" && !hasTouchingIntervals(history.ops))
+    return holds(explained, linearizable.steps);
   const convergent = checkCausalConvergence(history);
   const steps = linearizable.steps + convergent.steps;
   if (convergent.verdict === "violated") return { ...convergent, steps };
   const read = new Set(history.ops.filter((op) => op.isRead).map((op) => op.version));
-  const isBlind = !history.ops.some(buildsOnWhatItFound);
+  const isBlind = !history.ops.some(isReadModifyWrite);
   // If all writes are blind, unread writes with an unknown outcome can be dropped.
   const ops = history.ops.filter(
     (op) => !isBlind || op.ret !== Number.POSITIVE_INFINITY || read.has(op.version),
@@ -56,7 +57,7 @@ export function checkSequential(
  * True if a session made a call at the instant of its previous response. The two are concurrent in real time but
  * ordered in the session, so linearizability does not imply sequential consistency.
  */
-function touches(ops: readonly CheckOp[]): boolean {
+function hasTouchingIntervals(ops: readonly CheckOp[]): boolean {
   const { before } = sessionOrderOf(ops);
   return ops.some(({ call }, i) => before(i).some((earlier) => ops[earlier]?.ret === call));
 }

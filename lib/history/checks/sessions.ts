@@ -1,5 +1,5 @@
 import type { CheckName } from "../../protocol/report";
-import { type Constraints, createConstraints, type Line } from "./constraints";
+import { type Constraints, createConstraints, type VersionSequence } from "./constraints";
 import {
   type Contradiction,
   contradiction,
@@ -9,7 +9,7 @@ import {
   unknown,
   violated,
 } from "./finding";
-import { type CheckOp, type History, named, versionName } from "./record";
+import { type CheckOp, describeCheckOp, type History, versionName } from "./record";
 import type { VersionOrder } from "./version-order";
 
 export type Guarantee = Extract<
@@ -69,7 +69,7 @@ type Walk = {
 };
 
 /** The limit on undecided constraints. A cluster that reports its version order leaves none. */
-const openDemands = 500_000;
+const maxOpenConstraints = 500_000;
 
 /**
  * Checks one session guarantee. It is violated exactly when no version order consistent with the cluster's reported
@@ -83,7 +83,7 @@ export function checkGuarantee(guarantee: Guarantee, history: History, order: Ve
   for (const [session, log] of walk.logs.sessions) {
     const found = walkSession(walk, log);
     if (found !== null) return violated(`session ${session}`, found.ops, found.text, constraints.made());
-    if (constraints.open() > openDemands) {
+    if (constraints.open() > maxOpenConstraints) {
       return unknown(
         "all",
         "The cluster did not report a version order, and there are too many possible orders to check.",
@@ -167,7 +167,11 @@ function highestFloors({ rule, order, constraints }: Walk): Floors {
   };
 }
 
-type KeyFloors = { readonly line: Line; readonly places: Map<string, number>; readonly all: Floor[] };
+type KeyFloors = {
+  readonly line: VersionSequence;
+  readonly places: Map<string, number>;
+  readonly all: Floor[];
+};
 
 /** Without a known version order every version is a floor, so range constraints are used. */
 function allFloors({ constraints }: Walk): Floors {
@@ -198,15 +202,15 @@ function allFloors({ constraints }: Walk): Floors {
 }
 
 function contradicting(op: CheckOp, { version, from }: Floor): Contradiction {
-  return contradiction([from.id, version, op.id], sentence(op, version, from));
+  return contradiction([from.id, version, op.id], describeViolation(op, version, from));
 }
 
-function sentence(op: CheckOp, version: string, from: CheckOp): string {
+function describeViolation(op: CheckOp, version: string, from: CheckOp): string {
   const did = op.isRead ? `returned ${versionName(op.version)}` : "was ordered first";
   const had = from.isRead ? `read ${versionName(version)} in ${from.id}` : `written ${version}`;
   return from.session === op.session
-    ? `${named(op)} ${did}, although session ${op.session} had already ${had}.`
-    : `${named(op)} ${did}, although session ${op.session} had seen what ${from.session} did after it had ${had}.`;
+    ? `${describeCheckOp(op)} ${did}, although session ${op.session} had already ${had}.`
+    : `${describeCheckOp(op)} ${did}, although session ${op.session} had seen what ${from.session} did after it had ${had}.`;
 }
 
 /** One session's operations from its client's point of view. */

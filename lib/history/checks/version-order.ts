@@ -33,7 +33,7 @@ type Version = {
 };
 
 /** Merge rules that keep one of two concurrent writes, and so define their order. */
-const choosing: ReadonlySet<string> = new Set(["lww", "lww-hlc"]);
+const singleWinnerRules: ReadonlySet<string> = new Set(["lww", "lww-hlc"]);
 
 /**
  * Extracts the version order from a trace: log order with a single primary; otherwise causal order plus the outcomes
@@ -42,19 +42,20 @@ const choosing: ReadonlySet<string> = new Set(["lww", "lww-hlc"]);
 export function versionOrderOf(events: readonly TraceEvent[]): VersionOrder {
   const versions = new Map<string, Version>();
   const settled = new Map<string, readonly [string, string]>();
-  let isMany = false;
-  let isChoosing = false;
+  let isMultiWriter = false;
+  let hasSingleWinner = false;
   for (const event of events) {
     if (event.kind === "view") {
-      isMany = hasNoLog(event);
-      isChoosing = choosing.has(event.merge);
+      isMultiWriter = hasNoLog(event);
+      hasSingleWinner = singleWinnerRules.has(event.merge);
     } else if (isArrival(event)) {
       const { op, shadow, position } = event;
       const known = versions.get(op);
-      if (known === undefined) versions.set(op, { place: isMany ? null : position, shadow, hasMoved: false });
-      else if (known.place !== null && !isMany && comparePositions(known.place, position) !== 0)
+      if (known === undefined)
+        versions.set(op, { place: isMultiWriter ? null : position, shadow, hasMoved: false });
+      else if (known.place !== null && !isMultiWriter && comparePositions(known.place, position) !== 0)
         known.hasMoved = true;
-      const pair = isMany && isChoosing ? meeting(event) : null;
+      const pair = isMultiWriter && hasSingleWinner ? conflictOrderOf(event) : null;
       if (pair !== null) settled.set(pair.join("\n"), pair);
     }
   }
@@ -75,7 +76,7 @@ export function versionOrderOf(events: readonly TraceEvent[]): VersionOrder {
 }
 
 /** The [loser, winner] pair when a write arrives at a site, or null if neither lost. */
-function meeting({ op, over, shows }: Arrival): readonly [string, string] | null {
+function conflictOrderOf({ op, over, shows }: Arrival): readonly [string, string] | null {
   if (over === null || shows === null || over === op) return null;
   return shows === op ? [over, op] : shows === over ? [op, over] : null;
 }

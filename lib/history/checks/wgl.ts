@@ -2,7 +2,7 @@ import { type Interned, intern } from "./interned";
 import type { Model, TimedOp } from "./model";
 
 /** `stuck` ends with the operation that cannot be linearized, preceded by those that block it. */
-export type SearchEnd = {
+export type OrderSearchResult = {
   readonly verdict: "holds" | "violated" | "unknown";
   readonly steps: number;
   readonly stuck: readonly string[];
@@ -44,7 +44,7 @@ export function searchOrder<Op extends TimedOp, State>(
   given: readonly Op[],
   model: Model<Op, State>,
   budget: number,
-): SearchEnd {
+): OrderSearchResult {
   const ops = [...given].sort((a, b) => a.call - b.call);
   const interned = intern(ops, model);
   const isPending = Uint8Array.from(ops, (op) => (op.ret === Number.POSITIVE_INFINITY ? 1 : 0));
@@ -76,7 +76,7 @@ export function stuckText(stuck: readonly string[]): string {
   return `No order that respects real time can explain ${stuck.at(-1)}${beside}.`;
 }
 
-function run(search: Search, budget: number): Pick<SearchEnd, "verdict" | "steps"> {
+function run(search: Search, budget: number): Pick<OrderSearchResult, "verdict" | "steps"> {
   const { list, moves } = search;
   let steps = readAll(search);
   let entry = list.next[0] as number;
@@ -91,7 +91,7 @@ function run(search: Search, budget: number): Pick<SearchEnd, "verdict" | "steps
       } else entry = list.next[entry] as number;
       continue;
     }
-    noteWall(search, op);
+    recordDeadEnd(search, op);
     const undone = undoToAChoice(search);
     if (undone === null) return { verdict: "violated", steps };
     entry = list.next[list.callAt[undone] as number] as number;
@@ -171,7 +171,7 @@ function isNew({ seen, done, state }: Search): boolean {
   return true;
 }
 
-function noteWall(search: Search, op: number): void {
+function recordDeadEnd(search: Search, op: number): void {
   const { moves } = search;
   if (moves.length <= search.longest) return;
   search.longest = moves.length;

@@ -1,5 +1,5 @@
 import type { Contradiction } from "./finding";
-import { type CheckOp, named, versionName } from "./record";
+import { type CheckOp, describeCheckOp, versionName } from "./record";
 
 /** A write with all reads that saw it. `f` is the earliest return, `s` the latest call (Gibbons & Korach). */
 type Cluster = {
@@ -93,12 +93,12 @@ function lastStartingBefore(sorted: readonly Cluster[], time: number): Cluster |
 }
 
 function thinAir({ version, last }: Cluster): Contradiction {
-  const reader = last === null ? "A read" : named(last);
+  const reader = last === null ? "A read" : describeCheckOp(last);
   return { ops: ids(last), text: `${reader} returned ${version}, which nobody wrote.` };
 }
 
 function fromTheFuture({ first }: Cluster, write: CheckOp): Contradiction {
-  const reader = first === null ? "A read" : named(first);
+  const reader = first === null ? "A read" : describeCheckOp(first);
   return { ops: ids(first, write), text: `${reader} returned ${write.id} before that write had begun.` };
 }
 
@@ -113,7 +113,7 @@ function bothWays(a: Cluster, b: Cluster): Contradiction {
 
 function order({ first }: Cluster, { last }: Cluster): string {
   if (first === null || last === null) return "The initial state comes first";
-  return `${named(first)} finished before ${named(last)} began`;
+  return `${describeCheckOp(first)} finished before ${describeCheckOp(last)} began`;
 }
 
 function ids(...ops: readonly (CheckOp | null)[]): readonly string[] {

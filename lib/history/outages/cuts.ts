@@ -1,7 +1,7 @@
 import { faultsAfter } from "../../faults/holding";
 import { reduceFaults } from "../../faults/reducer";
 import { type Side, sidesOf } from "../../faults/sides";
-import { type FaultState, noFaults, slowedMsOf } from "../../protocol/faults";
+import { type FaultState, injectedLatencyMs, noFaults } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
 import type { TraceEvent } from "../../protocol/trace";
 import type { City } from "../../scenario/cities";
@@ -10,28 +10,28 @@ import type { Write } from "../writes/write";
 import { type Absence, type Absences, intendedFault } from "./absences";
 
 /** The writes that one side acknowledged during a partition. */
-export type SideSaved = Side & {
+export type SideWrites = Side & {
   readonly saved: number;
   /** The time of the last acknowledgement, if any. */
   readonly lastMs: number | null;
 };
 
 /** One network partition. `healedMs` is null while it lasts. */
-export type Cut = {
+export type PartitionPeriod = {
   readonly sinceMs: number;
   readonly healedMs: number | null;
-  readonly sides: readonly SideSaved[];
+  readonly sides: readonly SideWrites[];
 };
 
 /** Tracks a pod's faults and the writes acknowledged on each side of a partition. */
-export type Cuts = {
+export type PartitionTracker = {
   readonly add: (event: TraceEvent) => void;
   /** Records an acknowledged write. */
   readonly saved: (servedBy: string, atMs: number) => void;
   /** The current partition, if any. */
-  readonly now: () => Cut | null;
+  readonly now: () => PartitionPeriod | null;
   /** The current or last partition. A site that acknowledged writes while unreachable is a side of its own. */
-  readonly latest: () => Cut | null;
+  readonly latest: () => PartitionPeriod | null;
   /** Every site whose clock has been ahead, with its maximum skew in ms. */
   readonly fast: () => ReadonlyMap<SiteId, number>;
   /** Every site whose clock has been behind. */
@@ -42,23 +42,23 @@ export type Cuts = {
   readonly slowedMs: () => number;
 };
 
-type Saved = { readonly count: number; readonly lastMs: number };
+type AckCount = { readonly count: number; readonly lastMs: number };
 
 /** Periods closer than this belong to one partition: a class does not go offline all at once. */
 const sameIncidentMs = 30_000;
 const maxSavesPerSite = 5_000;
 
-export function createCuts(cities: readonly City[], absences: Absences["all"]): Cuts {
+export function createPartitionTracker(cities: readonly City[], absences: Absences["all"]): PartitionTracker {
   const ids = cities.map(({ id }) => id);
   let faults: FaultState = noFaults;
-  let isCut = false;
+  let isPartitioned = false;
   let sinceMs: number | null = null;
   let healedMs: number | null = null;
   const fast = new Map<SiteId, number>();
   const slow = new Set<SiteId>();
   const gone = new Set<SiteId>();
   let sides: readonly Side[] = [];
-  let savedAt = new Map<string, Saved>();
+  let savedAt = new Map<string, AckCount>();
 
   /** The faults behind the last partition, before its sites began to reconnect one by one. */
   let widest = { faults, sides };
@@ -74,18 +74,18 @@ export function createCuts(cities: readonly City[], absences: Absences["all"]): 
       if (condition.paused) gone.add(site);
     }
     const after = sidesOf(faults, cities);
-    const wasCut = isCut;
-    isCut = after.length > 0;
-    if (isCut) sides = after;
-    if (isCut && verb !== "reconnect") widest = { faults, sides };
-    if (isCut === wasCut) return;
-    healedMs = isCut ? null : atMs;
-    if (!isCut) return;
+    const wasPartitioned = isPartitioned;
+    isPartitioned = after.length > 0;
+    if (isPartitioned) sides = after;
+    if (isPartitioned && verb !== "reconnect") widest = { faults, sides };
+    if (isPartitioned === wasPartitioned) return;
+    healedMs = isPartitioned ? null : atMs;
+    if (!isPartitioned) return;
     sinceMs = atMs;
     savedAt = new Map();
   }
 
-  function savedBy(side: Side): SideSaved {
+  function savedBy(side: Side): SideWrites {
     const each = side.sites.flatMap((site) => savedAt.get(site) ?? []);
     const lastMs = each.length === 0 ? null : Math.max(...each.map((saved) => saved.lastMs));
     return { ...side, saved: each.reduce((sum, { count }) => sum + count, 0), lastMs };
@@ -98,7 +98,7 @@ export function createCuts(cities: readonly City[], absences: Absences["all"]): 
     return (saveTimes.get(site) ?? []).filter((atMs) => atMs > fromMs && (toMs === null || atMs < toMs));
   }
 
-  function latest(): Cut | null {
+  function latest(): PartitionPeriod | null {
     const planned: Period[] = sinceMs === null ? [] : [{ fromMs: sinceMs, toMs: healedMs }];
     const active = absences().filter((absence) => savesIn(absence, absence.site).length > 0);
     const periods = lastIncident([...planned, ...active]);
@@ -133,12 +133,12 @@ export function createCuts(cities: readonly City[], absences: Absences["all"]): 
       const { count, lastMs } = savedAt.get(servedBy) ?? { count: 0, lastMs: atMs };
       savedAt.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
     },
-    now: () => (isCut ? injected(sides) : null),
+    now: () => (isPartitioned ? injected(sides) : null),
     latest,
     fast: () => fast,
     slow: () => slow,
     gone: () => [...gone],
-    slowedMs: () => slowedMsOf(faults),
+    slowedMs: () => injectedLatencyMs(faults),
   };
 }
 
@@ -172,10 +172,10 @@ export function sideOf<On extends Side>(
   return cut?.sides.find(({ sites }) => sites.includes(site as SiteId));
 }
 
-type Made = Pick<Write, "author" | "atMs">;
+type WriteOrigin = Pick<Write, "author" | "atMs">;
 
 /** True if two writes were made on different sides, and neither both before nor both after the partition. */
-export function keptApart(cut: Cut | null, a: Made, b: Made): boolean {
+export function areAcrossPartition(cut: PartitionPeriod | null, a: WriteOrigin, b: WriteOrigin): boolean {
   const [here, there] = [sideOf(cut, a.author ?? ""), sideOf(cut, b.author ?? "")];
   if (cut === null || here === undefined || there === undefined || here === there) return false;
   return Math.max(a.atMs, b.atMs) >= cut.sinceMs && Math.min(a.atMs, b.atMs) < (cut.healedMs ?? Infinity);

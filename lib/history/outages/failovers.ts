@@ -1,5 +1,5 @@
 import { faultsAfter } from "../../faults/holding";
-import { partsOf } from "../../faults/sides";
+import { connectedComponents } from "../../faults/sides";
 import { everySiteWrites } from "../../protocol/deciders";
 import { type FaultState, noFaults, siteCondition } from "../../protocol/faults";
 import type { SiteId } from "../../protocol/ids";
@@ -16,7 +16,7 @@ export type JudgedFailover = Failover & { readonly isFalse: boolean };
 export function failoversOf(events: readonly TraceEvent[]): readonly JudgedFailover[] {
   const watch = createFailoverWatch();
   /** Primaries that crashed during their epoch. Replacing one is justified even if it has restarted. */
-  const fallen = new Set<string>();
+  const crashed = new Set<string>();
   let epoch = -1;
   const faultsBefore = followFaults(events);
   const found: JudgedFailover[] = [];
@@ -24,12 +24,12 @@ export function failoversOf(events: readonly TraceEvent[]): readonly JudgedFailo
     const failover = watch.add(event);
     if (event.kind === "view") {
       if (failover !== null) {
-        const isGone = fallen.has(failover.from) || isAway(failover.from, faultsBefore(i), event.members);
+        const isGone = crashed.has(failover.from) || isAway(failover.from, faultsBefore(i), event.members);
         found.push({ ...failover, isFalse: !isGone });
       }
-      if (event.epoch > epoch && event.primary !== null) fallen.delete(event.primary);
+      if (event.epoch > epoch && event.primary !== null) crashed.delete(event.primary);
       epoch = Math.max(epoch, event.epoch);
-    } else if (event.kind === "fault" && event.verb === "crash") fallen.add(siteOf(event.fields) ?? "");
+    } else if (event.kind === "fault" && event.verb === "crash") crashed.add(siteOf(event.fields) ?? "");
   });
   return found;
 }
@@ -51,7 +51,7 @@ function followFaults(events: readonly TraceEvent[]): (end: number) => FaultStat
 
 /** True if the site is paused, or partitioned into a side without a majority. */
 function isAway(site: string, faults: FaultState, members: readonly SiteId[]): boolean {
-  const own = partsOf(faults, members).find((part) => part.some((each) => each === site));
+  const own = connectedComponents(faults, members).find((part) => part.some((each) => each === site));
   const isCutOff = own !== undefined && own.length < members.length && 2 * own.length <= members.length;
   return isCutOff || siteCondition(faults, site as SiteId).paused;
 }
@@ -74,11 +74,11 @@ export function createFailoverWatch(): FailoverWatch {
   let primary: string | null = null;
   let epoch = -1;
   /** The target of a manual promotion, which does not count as a failover. */
-  let asked: string | null = null;
+  let requested: string | null = null;
 
   return {
     add(event) {
-      if (event.kind === "fault" && event.verb === "promote") asked = siteOf(event.fields) ?? "";
+      if (event.kind === "fault" && event.verb === "promote") requested = siteOf(event.fields) ?? "";
       if (event.kind !== "view") return null;
       // Where every site is a primary there is nobody to fail over from.
       if (everySiteWrites(event.mode)) primary = null;
@@ -86,9 +86,9 @@ export function createFailoverWatch(): FailoverWatch {
       const from = primary;
       primary = event.primary;
       epoch = event.epoch;
-      const isAsked = asked === event.primary;
-      if (isAsked) asked = null;
-      if (from === null || from === event.primary || isAsked) return null;
+      const isRequested = requested === event.primary;
+      if (isRequested) requested = null;
+      if (from === null || from === event.primary || isRequested) return null;
       return { atMs: event.atMs, from, to: event.primary, epoch };
     },
   };

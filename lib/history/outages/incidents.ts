@@ -6,7 +6,7 @@ import type { JudgedFailover } from "./failovers";
 
 type Fault = EventOf<"fault">;
 /** The point at which a session's writes began to fail: its last success and first failure. */
-type Break = {
+type Interruption = {
   readonly session: string;
   readonly before: ReportOp;
   readonly first: ReportOp;
@@ -30,7 +30,7 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
   const faults = evidence.events.filter(
     (event): event is Fault => event.kind === "fault" && isDisruptive(event.verb),
   );
-  const breaks = breaksOf(evidence.ops).map((each) => ({ ...each, cause: causeOf(each, faults) }));
+  const breaks = interruptionsOf(evidence.ops).map((each) => ({ ...each, cause: causeOf(each, faults) }));
   const found = faults.map((fault) => ({
     fault,
     breaks: breaks.filter(({ cause }) => cause === fault),
@@ -40,22 +40,22 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
     ({ fault, breaks: own, failover }) =>
       own.length > 0 || (failover !== null && hadServedWrites(evidence.ops, fault.atMs)),
   );
-  const gone = evidence.ops.filter((op) => evidence.lost.includes(op.id));
+  const lostOps = evidence.ops.filter((op) => evidence.lost.includes(op.id));
   return opened.map((each) => {
-    const own = gone.filter((op) => ownerOf(op, opened) === each);
+    const own = lostOps.filter((op) => ownerOf(op, opened) === each);
     return incident(each, own, evidence);
   });
 }
 
 /** Attributes a lost write to the failover that ended its epoch, or else to the incident during which it completed. */
-function ownerOf(op: ReportOp, opened: readonly Found[]): Found | undefined {
-  const byReign = opened.find(({ failover }) => failover !== null && failover.epoch > op.epoch);
-  return byReign ?? opened.findLast(({ fault }) => fault.atMs <= (op.retMs ?? op.callMs)) ?? opened[0];
+function ownerOf(op: ReportOp, opened: readonly IncidentCandidate[]): IncidentCandidate | undefined {
+  const byEpoch = opened.find(({ failover }) => failover !== null && failover.epoch > op.epoch);
+  return byEpoch ?? opened.findLast(({ fault }) => fault.atMs <= (op.retMs ?? op.callMs)) ?? opened[0];
 }
 
-function breaksOf(ops: readonly ReportOp[]): readonly Break[] {
+function interruptionsOf(ops: readonly ReportOp[]): readonly Interruption[] {
   const lastServed = new Map<string, ReportOp>();
-  const breaks: Break[] = [];
+  const breaks: Interruption[] = [];
   const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null);
   for (const op of [...ended].sort((a, b) => (a.retMs ?? 0) - (b.retMs ?? 0))) {
     const before = lastServed.get(op.session);
@@ -69,7 +69,7 @@ function breaksOf(ops: readonly ReportOp[]): readonly Break[] {
 }
 
 /** The first fault since the last write that was served; failing that, the last one before the failure. */
-function causeOf({ before, first }: Break, faults: readonly Fault[]): Fault | undefined {
+function causeOf({ before, first }: Interruption, faults: readonly Fault[]): Fault | undefined {
   const between = faults.find(({ atMs }) => atMs > before.callMs && atMs <= (first.retMs ?? first.callMs));
   return between ?? lastBefore(faults, first.callMs);
 }
@@ -82,21 +82,21 @@ function hadServedWrites(ops: readonly ReportOp[], beforeMs: number): boolean {
   return ops.some((op) => !isRead(op.f) && op.status === "ok" && (op.retMs ?? beforeMs) < beforeMs);
 }
 
-type Found = {
+type IncidentCandidate = {
   readonly fault: Fault;
-  readonly breaks: readonly Break[];
+  readonly breaks: readonly Interruption[];
   readonly failover: JudgedFailover | null;
 };
 
 function incident(
-  { fault, breaks, failover }: Found,
-  gone: readonly ReportOp[],
+  { fault, breaks, failover }: IncidentCandidate,
+  lostOps: readonly ReportOp[],
   { events, ops, isProvisional }: Evidence,
 ): Incident {
   const { atMs } = fault;
   const recovered = ops.filter((op) => isRecovery(op, breaks, failover, atMs)).map(ackedMs);
   const firstSuccessMs = recovered.length === 0 ? null : Math.min(...recovered);
-  const before = gone.filter((op) => ackedMs(op) <= atMs);
+  const before = lostOps.filter((op) => ackedMs(op) <= atMs);
   return {
     fault: fault.verb,
     site: siteOf(fault.fields),
@@ -104,10 +104,10 @@ function incident(
     ...phases(events, fault, failover),
     firstSuccessMs,
     rtoMs: firstSuccessMs === null ? null : firstSuccessMs - atMs,
-    lostOps: gone.map((op) => op.id),
+    lostOps: lostOps.map((op) => op.id),
     rpoOps: before.length,
     rpoMs: Math.max(0, atMs - Math.min(atMs, ...before.map(ackedMs))),
-    zombieOps: gone.length - before.length,
+    zombieOps: lostOps.length - before.length,
     provisional: isProvisional,
   };
 }
@@ -119,7 +119,7 @@ function ackedMs(op: ReportOp): number {
 /** True for a successful write in the new epoch or, without a failover, by an interrupted session. */
 function isRecovery(
   op: ReportOp,
-  breaks: readonly Break[],
+  breaks: readonly Interruption[],
   failover: JudgedFailover | null,
   atMs: number,
 ): boolean {

@@ -8,7 +8,7 @@ type Latencies = {
 };
 
 /** Samples are clamped to this, which exceeds every client timeout. */
-const longestMs = 60_000;
+const maxLatencyMs = 60_000;
 
 /** Memory and query cost are bounded regardless of the length of the run. */
 export function createLatencies(): Latencies {
@@ -16,7 +16,7 @@ export function createLatencies(): Latencies {
   let n = 0;
   return {
     add(ms) {
-      const rounded = Math.min(longestMs, Math.max(0, Math.round(ms)));
+      const rounded = Math.min(maxLatencyMs, Math.max(0, Math.round(ms)));
       counts.set(rounded, (counts.get(rounded) ?? 0) + 1);
       n += 1;
     },

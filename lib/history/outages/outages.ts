@@ -1,7 +1,7 @@
-import { isNobodyThere } from "../../protocol/error-code";
+import { isUnavailabilityError } from "../../protocol/error-code";
 import type { Outage } from "../../protocol/lab/picture";
 import type { TraceEvent } from "../../protocol/trace";
-import type { Ended } from "../operations";
+import type { CompletedOp } from "../operations";
 import { type EventOf, isRead } from "../outcomes";
 import type { Interval } from "./availability";
 import { createServedClients } from "./served-clients";
@@ -10,7 +10,7 @@ import { createServedClients } from "./served-clients";
 export type Outages = {
   readonly add: (event: TraceEvent) => void;
   /** Records a completed write. */
-  readonly ended: (write: Ended) => void;
+  readonly ended: (write: CompletedOp) => void;
   /** The current or most recent outage. */
   readonly latest: (nowMs: number) => Outage | null;
   readonly longest: (nowMs: number) => Outage | null;
@@ -43,7 +43,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
   let longest: Outage | null = null;
   const past: Interval[] = [];
 
-  function isAwaited(atMs: number): boolean {
+  function hasHangingWrite(atMs: number): boolean {
     const calledBefore = atMs - hangingMs - 2 * usualMs();
     for (const { f, atMs: calledMs } of open()) if (!isRead(f) && calledMs <= calledBefore) return true;
     return false;
@@ -51,7 +51,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
 
   function underWay(nowMs: number): Outage | null {
     if (sinceMs === null || nowMs - sinceMs < noticeableMs || canWrite === true) return null;
-    const isOut = canWrite === false || failed > 0 || isAwaited(nowMs);
+    const isOut = canWrite === false || failed > 0 || hasHangingWrite(nowMs);
     return isOut ? { lastOkMs: sinceMs, firstOkMs: null, failed } : null;
   }
 
@@ -71,7 +71,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
     return outage !== null && canWrite === null && served.someAt(nowMs) ? null : outage;
   }
 
-  function onSaved(write: Ended): void {
+  function onAcked(write: CompletedOp): void {
     const {
       call,
       end: { atMs },
@@ -90,7 +90,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
     end(isPause ? null : outage, atMs);
   }
 
-  function onRefused({ call }: Ended): void {
+  function onRefused({ call }: CompletedOp): void {
     sinceMs ??= call.atMs;
     if (call.atMs >= sinceMs) failed += 1;
     // A call made during the outage counts towards it even if it times out afterwards.
@@ -111,8 +111,8 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
       if (over !== null) end(over, event.atMs);
     },
     ended(write) {
-      if (write.end.kind === "ok") onSaved(write);
-      else if (isNobodyThere(write.end.error)) onRefused(write);
+      if (write.end.kind === "ok") onAcked(write);
+      else if (isUnavailabilityError(write.end.error)) onRefused(write);
       served.ended(write);
     },
     latest: (nowMs) => ongoing(nowMs) ?? latest,

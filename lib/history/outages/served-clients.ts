@@ -1,6 +1,6 @@
-import { isNobodyThere } from "../../protocol/error-code";
+import { isUnavailabilityError } from "../../protocol/error-code";
 import type { TraceEvent } from "../../protocol/trace";
-import type { Ended } from "../operations";
+import type { CompletedOp } from "../operations";
 import { type EventOf, isRead, siteOf } from "../outcomes";
 
 /**
@@ -9,9 +9,9 @@ import { type EventOf, isRead, siteOf } from "../outcomes";
  */
 export type ServedClients = {
   readonly add: (event: TraceEvent) => void;
-  readonly ended: (write: Ended) => void;
+  readonly ended: (write: CompletedOp) => void;
   /** True if this write's client has been served by the same site since its last write, with no sign of trouble. */
-  readonly includes: (write: Ended) => boolean;
+  readonly includes: (write: CompletedOp) => boolean;
   /** True if such a client is between two of its regular writes. */
   readonly someAt: (nowMs: number) => boolean;
 };
@@ -41,7 +41,7 @@ export function createServedClients(open: () => Iterable<EventOf<"invoke">>): Se
       if (end.kind === "ok") {
         const { servedBy, epoch, atMs } = end;
         clients.set(session, { servedBy, epoch, atMs, everyMs: atMs - (clients.get(session)?.atMs ?? atMs) });
-      } else if (isNobodyThere(end.error)) {
+      } else if (isUnavailabilityError(end.error)) {
         clients.delete(session);
         forgetSite(end.servedBy);
       }

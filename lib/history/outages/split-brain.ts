@@ -32,11 +32,11 @@ export function acknowledgements(
   events: readonly TraceEvent[],
   ops: readonly ReportOp[],
 ): readonly Acknowledgement[] {
-  const manyWriters = manyWriterEpochs(events);
-  const sentMs = answersOf(events);
-  const acceptedMs = acceptancesOf(events);
+  const isMultiWriter = multiWriterEpochs(events);
+  const sentMs = replyTimesOf(events);
+  const acceptedMs = appendTimesOf(events);
   return ops.flatMap((op) => {
-    if (op.status !== "ok" || isRead(op.f) || manyWriters(op.epoch ?? 0)) return [];
+    if (op.status !== "ok" || isRead(op.f) || isMultiWriter(op.epoch ?? 0)) return [];
     const name = `${op.servedBy} ${op.id}`;
     const atMs =
       sentMs.get(name) ?? (op.site === op.servedBy ? op.retMs : (acceptedMs.get(name) ?? op.callMs));
@@ -49,18 +49,18 @@ export function acknowledgements(
  * began acknowledging later then counts as newer.
  */
 export function splitBrainOf(acked: readonly Acknowledgement[]): SplitBrain | null {
-  const reigns = new Map<string, { first: Acknowledgement; last: Acknowledgement }>();
+  const tenures = new Map<string, { first: Acknowledgement; last: Acknowledgement }>();
   for (const ack of acked) {
     const name = `${ack.op.epoch} ${ack.op.servedBy}`;
-    const { first, last } = reigns.get(name) ?? { first: ack, last: ack };
-    reigns.set(name, {
+    const { first, last } = tenures.get(name) ?? { first: ack, last: ack };
+    tenures.set(name, {
       first: ack.atMs < first.atMs ? ack : first,
       last: ack.atMs > last.atMs ? ack : last,
     });
   }
   let worst: SplitBrain | null = null;
-  for (const { first: newer } of reigns.values()) {
-    for (const { first, last: older } of reigns.values()) {
+  for (const { first: newer } of tenures.values()) {
+    for (const { first, last: older } of tenures.values()) {
       // Ignore two tenures of one site: it may repeat a reply from the first during the second.
       if (older.op.servedBy === newer.op.servedBy) continue;
       const ms = older.atMs - newer.atMs;
@@ -80,13 +80,13 @@ function isOlder(a: Acknowledgement, b: Acknowledgement): boolean {
  * When each write was appended: a lower bound on its acknowledgement, even if it was first sent to an earlier
  * primary.
  */
-function acceptancesOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
+function appendTimesOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
   const appends = events.filter((event): event is Arrival => event.kind === "append");
   return new Map(appends.map(({ site, op, atMs }) => [`${site} ${op}`, atMs]));
 }
 
 /** When each reply was sent. Incomplete, because a busy site traces no messages. */
-function answersOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
+function replyTimesOf(events: readonly TraceEvent[]): ReadonlyMap<string, number> {
   const sent = new Map<string, number>();
   for (const event of events) {
     if (event.kind !== "send" || !isAnswer(event.msg)) continue;
@@ -103,7 +103,7 @@ function isAnswer(msg: string): boolean {
 }
 
 /** Decides by epoch, not time: an active-active site that missed a reconfiguration is not a rival primary. */
-function manyWriterEpochs(events: readonly TraceEvent[]): (epoch: number) => boolean {
+function multiWriterEpochs(events: readonly TraceEvent[]): (epoch: number) => boolean {
   const views = events.filter((event) => event.kind === "view");
   return (epoch) => everySiteWrites(views.findLast((view) => view.epoch <= epoch)?.mode ?? "single");
 }

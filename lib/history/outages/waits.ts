@@ -1,6 +1,6 @@
-import { isPassing } from "../../protocol/error-code";
+import { isTransientError } from "../../protocol/error-code";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
-import type { Ended } from "../operations";
+import type { CompletedOp } from "../operations";
 import { type EventOf, isRead, isServed } from "../outcomes";
 import { availabilityIn, type Interval } from "./availability";
 import { noticeableMs } from "./outages";
@@ -11,7 +11,7 @@ export type Wait = { readonly site: SiteId; readonly fromMs: number; readonly to
 /** Tracks write unavailability per city. */
 export type Waits = {
   /** Records a completed write. */
-  readonly ended: (write: Ended) => void;
+  readonly ended: (write: CompletedOp) => void;
   /** Includes ongoing waits. */
   readonly longest: (nowMs: number) => Wait | null;
   /** Write availability in each of `steps` equal intervals up to now. */
@@ -23,7 +23,7 @@ export type Waits = {
 /** A client that has not retried for this long has given up, in ms. */
 const patienceMs = 5_000;
 
-type City = {
+type CityState = {
   /** When a write was last served. */
   servedMs: number;
   /** Start of the current run of failed writes, or null. */
@@ -38,10 +38,10 @@ export function createWaits(
   open: () => Iterable<EventOf<"invoke">>,
   usualMs: () => number,
 ): Waits {
-  const cities = new Map<SiteId, City>();
-  const over: Wait[] = [];
+  const cities = new Map<SiteId, CityState>();
+  const finished: Wait[] = [];
 
-  function cityOf(site: SiteId): City {
+  function cityOf(site: SiteId): CityState {
     const city = cities.get(site) ?? { servedMs: 0, sinceMs: null, triedMs: 0 };
     cities.set(site, city);
     return city;
@@ -58,11 +58,11 @@ export function createWaits(
   }
 
   function close(site: SiteId, fromMs: number, toMs: number): void {
-    if (toMs - fromMs >= noticeableMs) over.push({ site, fromMs, toMs });
+    if (toMs - fromMs >= noticeableMs) finished.push({ site, fromMs, toMs });
   }
 
   /** Ends the city's wait if its clients had given up before this call. */
-  function hadLeft(city: City, site: SiteId, calledMs: number): void {
+  function closeIfAbandoned(city: CityState, site: SiteId, calledMs: number): void {
     if (city.sinceMs === null || calledMs - city.triedMs <= patienceMs) return;
     close(site, city.sinceMs, city.triedMs);
     city.sinceMs = null;
@@ -81,7 +81,7 @@ export function createWaits(
   /** Ignores gaps that normal write latency explains. */
   function all(nowMs: number, graceMs: number): readonly Wait[] {
     const leastMs = noticeableMs + usualMs();
-    return [...over, ...underWay(nowMs, graceMs)].filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
+    return [...finished, ...underWay(nowMs, graceMs)].filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
   }
 
   return {
@@ -89,15 +89,23 @@ export function createWaits(
       const site = homeOf(call, sites);
       if (site === null) return;
       const city = cityOf(site);
-      hadLeft(city, site, call.atMs);
-      const askedMs = Math.min(city.sinceMs ?? Number.POSITIVE_INFINITY, call.atMs);
+      closeIfAbandoned(city, site, call.atMs);
+      const firstAttemptMs = Math.min(city.sinceMs ?? Number.POSITIVE_INFINITY, call.atMs);
       if (end.kind === "ok" || isServed(end.kind, end.error)) {
         if (end.atMs <= city.servedMs) return;
-        close(site, Math.max(city.servedMs, Math.min(askedMs, openSince(site, city.servedMs))), end.atMs);
+        close(
+          site,
+          Math.max(city.servedMs, Math.min(firstAttemptMs, openSince(site, city.servedMs))),
+          end.atMs,
+        );
         city.servedMs = end.atMs;
         city.sinceMs = null;
-      } else if (isPassing(end.error) && !isGone(call, end.error) && call.atMs >= city.servedMs) {
-        city.sinceMs = askedMs;
+      } else if (
+        isTransientError(end.error) &&
+        !failedWithSite(call, end.error) &&
+        call.atMs >= city.servedMs
+      ) {
+        city.sinceMs = firstAttemptMs;
         city.triedMs = Math.max(city.triedMs, end.atMs);
       }
     },
@@ -117,13 +125,13 @@ export function createWaits(
     },
     recall(wait) {
       cityOf(wait.site);
-      over.push(wait);
+      finished.push(wait);
     },
   };
 }
 
 /** The worst downtime of any city, which is at least that of the cluster. */
-export function worstOf(
+export function worstDowntimeOf(
   wait: Wait | null,
   downMs: number,
 ): { readonly worstMs: number; readonly worstCity: SiteId | null } {
@@ -131,7 +139,7 @@ export function worstOf(
 }
 
 /** A client at a failed site fails with it, and is not waiting. */
-function isGone({ site }: EventOf<"invoke">, error: string): boolean {
+function failedWithSite({ site }: EventOf<"invoke">, error: string): boolean {
   return site !== "edge" && error === "SITE_DOWN";
 }
 

@@ -1,38 +1,38 @@
 import { covers, mergeVectors } from "../../clock/vector";
 import { canonicalJson, type Json } from "../../kernel/json";
-import { valuesIn } from "../../protocol/siblings";
+import { siblingValuesOf } from "../../protocol/siblings";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
-import type { Ended } from "../operations";
+import type { CompletedOp } from "../operations";
 import { type Arrival, type EventOf, isArrival, isDiskLoss, isRead, siteOf } from "../outcomes";
 import { createRecent, type Recent } from "../recent";
 import type { Write } from "../writes/write";
-import { canEmpty, carries, merges } from "../writes/write-kind";
+import { canEmpty, mergesConcurrent, preservesEffect } from "../writes/write-kind";
 
 /** Finds reads that missed a write acknowledged, at any site, before they began. */
-export type LackFinder = {
+export type MissedWriteFinder = {
   /** Must receive each event before the write log does. */
   readonly add: (event: TraceEvent) => void;
-  readonly saved: (write: Ended) => void;
-  readonly read: (read: Ended) => void;
+  readonly saved: (write: CompletedOp) => void;
+  readonly read: (read: CompletedOp) => void;
   /** Evaluates the pending reads that are decidable at `nowMs`. */
   readonly settle: (nowMs: number) => void;
 };
 
-type Saved = { readonly op: string; readonly atMs: number; readonly errMs: number };
+type Ack = { readonly op: string; readonly atMs: number; readonly errMs: number };
 /** A read, and what was known to be missing at its site when it was first judged. */
-type Judged = Ended & { readonly missing: readonly string[] };
+type Judged = CompletedOp & { readonly missing: readonly string[] };
 
-const keysKept = 2_000;
-const readsKept = 2_000;
+const maxKeys = 2_000;
+const maxReads = 2_000;
 /** Older writes are not needed: a site that lacks one also lacks its author's newer ones. */
-const savedKept = 200;
+const maxAcksPerKey = 200;
 /** Per site, because every event scans the list. Only scripts exceed this; their extra reads are evaluated once. */
-const judgedAgainMost = 200;
+const maxRechecks = 200;
 /** A site whose trace is silent for this long had nothing to report, in ms. */
 const silentMs = 2_000;
 /** Reads are evaluated after this long even without `settle`, since a site that only serves reads may never report. */
-const unaskedMs = 30_000;
+const forceJudgeMs = 30_000;
 
 /**
  * A local read is answered immediately, so it is compared with the site's state at invocation. A remote read waits
@@ -40,22 +40,22 @@ const unaskedMs = 30_000;
  * live reads are re-evaluated once all sites have reported. `onJudged` receives the missed writes, which may since
  * have been lost; its last call for a read is final.
  */
-export function createLackFinder(
+export function createMissedWriteFinder(
   writeOf: (op: string) => Write | undefined,
-  onJudged: (read: Ended, lacked: readonly string[]) => void,
-): LackFinder {
-  const saved = createRecent<string, Saved[]>(keysKept);
+  onJudged: (read: CompletedOp, lacked: readonly string[]) => void,
+): MissedWriteFinder {
+  const saved = createRecent<string, Ack[]>(maxKeys);
   /** For each local read, the writes missing from its site at invocation. */
-  const lackedAt = createRecent<string, readonly string[]>(readsKept);
+  const missingAtInvoke = createRecent<string, readonly string[]>(maxReads);
   /** Per key, the merged version vectors of all removals. */
-  const seenByRemovals = createRecent<string, Vector>(keysKept);
+  const seenByRemovals = createRecent<string, Vector>(maxKeys);
   /** By the site that served them. */
-  const waiting = new Map<string, Ended[]>();
+  const waiting = new Map<string, CompletedOp[]>();
   const judgedOnce = new Map<string, Judged[]>();
   /** Earliest possible arrival times of recent writes, for each site that serves reads. */
-  const cameMs = new Map<string, Recent<string, number>>();
+  const arrivedMs = new Map<string, Recent<string, number>>();
   /** When each site last finished a full sync. The trace omits its contents, so no older write counts as missing. */
-  const copiedMs = new Map<string, number>();
+  const fullSyncMs = new Map<string, number>();
   const rebuilding = new Set<string>();
   let isQuorum = false;
   let lastMs = Number.NEGATIVE_INFINITY;
@@ -65,35 +65,36 @@ export function createLackFinder(
   function judge(site: string, beforeMs: number): void {
     for (const read of takeEnded(waiting, site, beforeMs)) {
       const { call } = read;
-      const absent = (call.site === site ? lackedAt.get(call.id) : undefined) ?? missingFor(read, site);
+      const absent =
+        (call.site === site ? missingAtInvoke.get(call.id) : undefined) ?? missingFor(read, site);
       const missing = [...absent, ...heldBackFrom(read, site)];
-      if (missing.length > 0) onJudged(read, lackedBy(read, site, missing));
+      if (missing.length > 0) onJudged(read, missedBy(read, site, missing));
       if (!isOutOfOrder) continue;
       const again = listIn(judgedOnce, site);
-      if (again.length < judgedAgainMost) again.push({ missing, ...read });
+      if (again.length < maxRechecks) again.push({ missing, ...read });
     }
   }
 
   function judgeAgain(site: string, beforeMs: number): void {
     for (const read of takeEnded(judgedOnce, site, beforeMs)) {
       const missing = [...new Set([...read.missing, ...missingFor(read, site)])];
-      if (missing.length > 0) onJudged(read, lackedBy(read, site, missing));
+      if (missing.length > 0) onJudged(read, missedBy(read, site, missing));
     }
   }
 
   /** Assumes that every site has reported up to `beforeMs`. */
-  function judgeForGood(site: string, beforeMs: number): void {
+  function judgeFinally(site: string, beforeMs: number): void {
     judge(site, beforeMs);
     judgeAgain(site, beforeMs);
   }
 
-  function missingFor({ call, end }: Ended, site: string): readonly string[] {
+  function missingFor({ call, end }: CompletedOp, site: string): readonly string[] {
     return missingAt(site, call, call.site === site ? call.atMs - call.errMs : end.atMs + end.errMs);
   }
 
   /** Writes to the key, acknowledged before the call, that had not reached the site by `untilMs`. */
-  function missingAt(site: string, call: Ended["call"], untilMs: number): readonly string[] {
-    const since = copiedMs.get(site) ?? Number.NEGATIVE_INFINITY;
+  function missingAt(site: string, call: CompletedOp["call"], untilMs: number): readonly string[] {
+    const since = fullSyncMs.get(site) ?? Number.NEGATIVE_INFINITY;
     const missing: string[] = [];
     for (const { op, atMs, errMs } of saved.get(call.key) ?? []) {
       if (atMs + errMs >= call.atMs - call.errMs || atMs < since) continue;
@@ -103,57 +104,60 @@ export function createLackFinder(
   }
 
   function isAbsent(site: string, op: string, untilMs: number): boolean {
-    return writeOf(op)?.holders.has(site) === false || (cameMs.get(site)?.get(op) ?? untilMs) > untilMs;
+    return writeOf(op)?.holders.has(site) === false || (arrivedMs.get(site)?.get(op) ?? untilMs) > untilMs;
   }
 
   /** Acknowledged writes that are logged but not applied, as when a restarted site awaits the commit index. */
-  function heldBackFrom({ call, end }: Ended, site: string): readonly string[] {
+  function heldBackFrom({ call, end }: CompletedOp, site: string): readonly string[] {
     const version = end.kind === "ok" ? end.version : null;
     const shown = version === null ? (seenByRemovals.get(call.key) ?? {}) : writeOf(version)?.shadow;
     if (shown === undefined) return none;
     const all = saved.get(call.key) ?? [];
     const held: string[] = [];
     for (let i = all.length - 1; i >= 0; i -= 1) {
-      const { op, atMs, errMs } = all[i] as Saved;
+      const { op, atMs, errMs } = all[i] as Ack;
       const write = writeOf(op);
-      if (write?.era !== null || atMs < (copiedMs.get(site) ?? atMs) || covers(shown, write.shadow)) break;
+      if (write?.era !== null || atMs < (fullSyncMs.get(site) ?? atMs) || covers(shown, write.shadow)) break;
       if (atMs + errMs < call.atMs - call.errMs && write.holders.has(site)) held.push(op);
     }
     return held;
   }
 
   /** The subset of `missing` that the response did not reflect. */
-  function lackedBy({ call, end }: Ended, site: string, missing: readonly string[]): readonly string[] {
+  function missedBy({ call, end }: CompletedOp, site: string, missing: readonly string[]): readonly string[] {
     const version = end.kind === "ok" ? end.version : null;
     const shown = version === null ? undefined : writeOf(version);
     const last = lastBefore(saved.get(end.key) ?? [], call.atMs);
     // If the latest write emptied the key, a read that finds nothing is up to date.
     if (version === null && canEmpty(writeOf(last?.op ?? "")?.f ?? "")) return [];
     const removed = seenByRemovals.get(end.key) ?? {};
-    const things = new Set(Array.isArray(end.value) ? end.value.map((thing) => canonicalJson(thing)) : none);
-    const isLacked = (op: string) => {
+    const elements = new Set(
+      Array.isArray(end.value) ? end.value.map((element) => canonicalJson(element)) : none,
+    );
+    const isMissed = (op: string) => {
       const write = writeOf(op);
       if (write === undefined || op === version) return false;
       // A paused site may catch up before answering, and a retried write may have arrived through another primary.
-      if (write.f === "add" && things.has(canonicalJson(write.arg))) return false;
+      if (write.f === "add" && elements.has(canonicalJson(write.arg))) return false;
       // Another primary has since re-executed it, so its holders say nothing about the first attempt.
       if (write.atMs - write.errMs > call.atMs + call.errMs) return false;
       if (shown === undefined) return true;
       const mayBeRemoved = covers(removed, write.shadow);
-      if (isQuorum) return isLackedByQuorum(write, { shown, value: end.value, mayBeRemoved });
+      if (isQuorum) return isMissedByQuorum(write, { shown, value: end.value, mayBeRemoved });
       // A CRDT applies updates in any order, so a later update does not imply the earlier ones.
-      const isPart = merges(write.era?.rule ?? "", write) && carries(shown, write) && !mayBeRemoved;
+      const isPart =
+        mergesConcurrent(write.era?.rule ?? "", write) && preservesEffect(shown, write) && !mayBeRemoved;
       return !covers(shown.shadow, write.shadow) || (isPart && isAbsent(site, op, end.atMs + end.errMs));
     };
-    return missing.filter(isLacked);
+    return missing.filter(isMissed);
   }
 
   function watch(site: string): void {
-    if (isOutOfOrder && !cameMs.has(site)) cameMs.set(site, createRecent(savedKept));
+    if (isOutOfOrder && !arrivedMs.has(site)) arrivedMs.set(site, createRecent(maxAcksPerKey));
   }
 
   function onArrival({ site, op, f, key, shadow, atMs, errMs }: Arrival): void {
-    cameMs.get(site)?.set(op, atMs - errMs);
+    arrivedMs.get(site)?.set(op, atMs - errMs);
     if (canEmpty(f)) seenByRemovals.set(key, mergeVectors(seenByRemovals.get(key) ?? {}, shadow));
   }
 
@@ -161,7 +165,7 @@ export function createLackFinder(
     // After a role change, the write log may no longer reflect what the site held at the time of the read.
     judgeAgain(site, Number.POSITIVE_INFINITY);
     if (role === "rebuilding") rebuilding.add(site);
-    else if (rebuilding.delete(site)) copiedMs.set(site, atMs);
+    else if (rebuilding.delete(site)) fullSyncMs.set(site, atMs);
   }
 
   return {
@@ -176,7 +180,7 @@ export function createLackFinder(
       if (isArrival(event)) onArrival(event);
       else if (event.kind === "invoke" && isRead(event.f) && site !== "edge") {
         watch(site);
-        lackedAt.set(event.id, missingAt(site, event, Number.POSITIVE_INFINITY));
+        missingAtInvoke.set(event.id, missingAt(site, event, Number.POSITIVE_INFINITY));
       } else if (event.kind === "view") isQuorum = event.mode === "quorum";
       else if (event.kind === "role") onRole(event);
       else if (event.kind === "fault" && isDiskLoss(event))
@@ -184,7 +188,7 @@ export function createLackFinder(
     },
     saved({ end }) {
       const of = saved.get(end.key) ?? [];
-      if (of.push({ op: end.id, atMs: end.atMs, errMs: end.errMs }) > savedKept) of.shift();
+      if (of.push({ op: end.id, atMs: end.atMs, errMs: end.errMs }) > maxAcksPerKey) of.shift();
       saved.set(end.key, of);
     },
     read(read) {
@@ -194,10 +198,10 @@ export function createLackFinder(
       const reads = listIn(waiting, servedBy);
       reads.push(read);
       // Batched, because each pass scans every pending read.
-      if ((reads[0]?.end.atMs ?? atMs) < atMs - 2 * unaskedMs) judgeForGood(servedBy, atMs - unaskedMs);
+      if ((reads[0]?.end.atMs ?? atMs) < atMs - 2 * forceJudgeMs) judgeFinally(servedBy, atMs - forceJudgeMs);
     },
     settle(nowMs) {
-      for (const site of waiting.keys()) judgeForGood(site, nowMs - silentMs);
+      for (const site of waiting.keys()) judgeFinally(site, nowMs - silentMs);
     },
   };
 }
@@ -206,13 +210,13 @@ export function createLackFinder(
 type Answer = { readonly shown: Write; readonly value: Json; readonly mayBeRemoved: boolean };
 
 /** A quorum coordinator answers from its replicas, so what it lacks locally proves little. */
-function isLackedByQuorum(write: Write, { shown, value, mayBeRemoved }: Answer): boolean {
+function isMissedByQuorum(write: Write, { shown, value, mayBeRemoved }: Answer): boolean {
   if (covers(shown.shadow, write.shadow)) return false;
   // Among siblings a deletion is invisible, and leaves the versions that its author had not read.
   if (write.f === "delete" && write.yieldedTo.has(shown.op)) return false;
-  const wouldStandBeside = write.era?.rule.startsWith("siblings") === true && !mayBeRemoved;
+  const wouldBeSibling = write.era?.rule.startsWith("siblings") === true && !mayBeRemoved;
   // The response names only the newest version. Others are superseded or its siblings.
-  return shown.wallMs < write.wallMs || (wouldStandBeside && valuesIn(value) === null);
+  return shown.wallMs < write.wallMs || (wouldBeSibling && siblingValuesOf(value) === null);
 }
 
 function listIn<Read>(bySite: Map<string, Read[]>, site: string): Read[] {
@@ -224,7 +228,7 @@ function listIn<Read>(bySite: Map<string, Read[]>, site: string): Read[] {
 const none: readonly never[] = [];
 
 /** Removes and returns a site's reads that certainly completed before `beforeMs`. */
-function takeEnded<Read extends Ended>(
+function takeEnded<Read extends CompletedOp>(
   bySite: Map<string, Read[]>,
   site: string,
   beforeMs: number,
@@ -239,8 +243,8 @@ function takeEnded<Read extends Ended>(
   return reads.filter(hasEnded);
 }
 
-function lastBefore(saved: readonly Saved[], beforeMs: number): Saved | undefined {
-  let last: Saved | undefined;
+function lastBefore(saved: readonly Ack[], beforeMs: number): Ack | undefined {
+  let last: Ack | undefined;
   for (const each of saved) if (each.atMs < beforeMs && each.atMs >= (last?.atMs ?? each.atMs)) last = each;
   return last;
 }

@@ -2,13 +2,13 @@ import type { TraceEvent } from "../../protocol/trace";
 import { createClientOps } from "../operations";
 import { isRead } from "../outcomes";
 import { createRecent } from "../recent";
-import { type Fate, isLoss } from "../writes/standing";
+import { isLoss, type LedgerOutcome } from "../writes/standing";
 import type { Write, Writes } from "../writes/write";
 import { createWriteLog } from "../writes/write-log";
-import { createLackFinder, type LackFinder } from "./lacking";
+import { createMissedWriteFinder, type MissedWriteFinder } from "./lacking";
 
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
-export type StaleReads = Pick<LackFinder, "add" | "saved" | "read"> & {
+export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read"> & {
   /** Counts the stale reads that are decidable at `nowMs`. */
   readonly count: (nowMs: number) => number;
   /** The oldest retained stale reads, up to `maxListed`. */
@@ -26,9 +26,9 @@ export type StaleRead = {
 /** A read that lacked writes, of which some may turn out to be lost. */
 type Candidate = Omit<StaleRead, "missed"> & { readonly lacked: readonly string[] };
 
-const toldMost = 200;
+const maxListed = 200;
 /** This many recent reads are re-evaluated as write outcomes change. */
-const candidatesKept = 2_000;
+const maxCandidates = 2_000;
 
 /**
  * Counts reads invoked after `sinceMs`. A read that missed only lost writes is not stale, however late the loss
@@ -42,11 +42,11 @@ export function createStaleReads(
   let settled = 0;
   const isCounted = (read: Candidate) => read.calledMs >= sinceMs() && missedBy(read) !== undefined;
   const missedBy = ({ lacked }: Candidate) => lacked.find((op) => !isLost(op));
-  const recent = createRecent<string, Candidate>(candidatesKept, (oldest) => {
+  const recent = createRecent<string, Candidate>(maxCandidates, (oldest) => {
     if (isCounted(oldest)) settled += 1;
   });
   const candidates = () => [...recent.entries.values()];
-  const { add, saved, read, settle } = createLackFinder(writeOf, ({ call, end }, lacked) => {
+  const { add, saved, read, settle } = createMissedWriteFinder(writeOf, ({ call, end }, lacked) => {
     if (lacked.length === 0) recent.forget(end.id);
     else recent.set(end.id, { op: end.id, lacked, calledMs: call.atMs, atMs: end.atMs });
   });
@@ -65,7 +65,7 @@ export function createStaleReads(
           const { op, calledMs, atMs } = each;
           return missed === undefined ? [] : [{ op, missed, calledMs, atMs }];
         })
-        .slice(0, toldMost),
+        .slice(0, maxListed),
   };
 }
 
@@ -76,14 +76,14 @@ type WritesAndReads = {
    * Counts reads that missed a previously acknowledged write (A3). Missing a lost write is data loss rather than
    * replica lag, and is excluded.
    */
-  readonly staleReads: (fates: ReadonlyMap<string, Fate>) => number;
+  readonly staleReads: (outcomes: ReadonlyMap<string, LedgerOutcome>) => number;
 };
 
 export function writesAndReadsOf(events: readonly TraceEvent[]): WritesAndReads {
   const log = createWriteLog();
   const ops = createClientOps();
   const lacking = new Map<string, readonly string[]>();
-  const reads = createLackFinder(log.get, ({ end }, writes) => void lacking.set(end.id, writes));
+  const reads = createMissedWriteFinder(log.get, ({ end }, writes) => void lacking.set(end.id, writes));
   for (const event of events) {
     reads.add(event);
     log.add(event);
@@ -95,7 +95,7 @@ export function writesAndReadsOf(events: readonly TraceEvent[]): WritesAndReads 
   reads.settle(Number.POSITIVE_INFINITY);
   return {
     writes: log.all(),
-    staleReads: (fates) =>
-      [...lacking.values()].filter((writes) => writes.some((op) => !isLoss(fates.get(op)))).length,
+    staleReads: (outcomes) =>
+      [...lacking.values()].filter((writes) => writes.some((op) => !isLoss(outcomes.get(op)))).length,
   };
 }

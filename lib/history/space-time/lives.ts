@@ -9,13 +9,13 @@ import type { Role } from "../../protocol/view";
 import type { City } from "../../scenario/cities";
 import { homeOf } from "../outages/waits";
 import { type Arrival, type EventOf, isArrival, isCompletion, isDiskLoss, siteOf } from "../outcomes";
-import { isWhole } from "../writes/write-kind";
+import { replacesWholeValue } from "../writes/write-kind";
 
 /** An event on a node's timeline. `e` is the node's event counter. */
 export type TimePoint = { readonly node: string; readonly atMs: number; readonly e: number };
 
 /** The key events of one operation. */
-export type Life = {
+export type OpLifecycle = {
   readonly op: string;
   readonly f: string;
   /** The client's city, or its session name if the city is unknown. */
@@ -30,22 +30,22 @@ export type Life = {
   readonly gone: (TimePoint & { readonly vc: Vector }) | null;
 };
 
-type Lives = {
+type Lifecycles = {
   readonly add: (event: TraceEvent) => void;
   /** Null for an operation that the trace does not know. */
-  readonly of: (op: string) => Life | null;
+  readonly of: (op: string) => OpLifecycle | null;
 };
 
 /** Indexes events by operation, without copying them. */
-export function createLives(): Lives {
-  const naming = new Map<string, TraceEvent[]>();
-  const reigns: EventOf<"role">[] = [];
-  const burnt: TraceEvent[] = [];
+export function createLifecycles(): Lifecycles {
+  const eventsByOp = new Map<string, TraceEvent[]>();
+  const promotions: EventOf<"role">[] = [];
+  const diskLosses: TraceEvent[] = [];
   const values = createValues();
 
   function note(op: string, event: TraceEvent): void {
-    const events = naming.get(op);
-    if (events === undefined) naming.set(op, [event]);
+    const events = eventsByOp.get(op);
+    if (events === undefined) eventsByOp.set(op, [event]);
     else events.push(event);
   }
 
@@ -57,11 +57,11 @@ export function createLives(): Lives {
     const isItsDisk = (event: TraceEvent) =>
       event.atMs > saved.atMs && event.kind === "fault" && siteOf(event.fields) === saved.site;
     // A quorum coordinator may not be a replica, so fall back to the sites that are.
-    let hidden = values.withoutIt(saved);
-    for (const event of events) if (isArrival(event)) hidden ??= values.withoutIt(event);
-    const disk = burnt.find(isItsDisk);
+    let hidden = values.firstValueWithout(saved);
+    for (const event of events) if (isArrival(event)) hidden ??= values.firstValueWithout(event);
+    const disk = diskLosses.find(isItsDisk);
     const first = hidden === undefined || (disk !== undefined && disk.atMs < hidden.atMs) ? disk : hidden;
-    return reigns.find(isWithout) ?? first ?? null;
+    return promotions.find(isWithout) ?? first ?? null;
   }
 
   return {
@@ -71,31 +71,31 @@ export function createLives(): Lives {
       else if (isArrival(event)) {
         note(event.op, event);
         values.add(event);
-      } else if (event.kind === "role" && event.role === "primary") reigns.push(event);
-      else if (event.kind === "fault" && isDiskLoss(event)) burnt.push(event);
+      } else if (event.kind === "role" && event.role === "primary") promotions.push(event);
+      else if (event.kind === "fault" && isDiskLoss(event)) diskLosses.push(event);
     },
     of(op) {
-      const events = naming.get(op) ?? [];
-      const asked = events.find((event) => event.kind === "invoke");
-      if (asked === undefined) return null;
+      const events = eventsByOp.get(op) ?? [];
+      const invoked = events.find((event) => event.kind === "invoke");
+      if (invoked === undefined) return null;
       const saved = events.find((event) => event.kind === "append" && event.op === op);
       const answered = events.find(
-        (event) => isCompletion(event) && event.id === op && event.site === asked.site,
+        (event) => isCompletion(event) && event.id === op && event.site === invoked.site,
       );
       const gone = saved !== undefined && isArrival(saved) ? goneAt(events, saved) : null;
       return {
         ...{
           op,
-          f: asked.f,
-          by: homeOf(asked, []) ?? asked.session.replace(/\..*$/, ""),
-          asked: spotOf(asked),
+          f: invoked.f,
+          by: homeOf(invoked, []) ?? invoked.session.replace(/\..*$/, ""),
+          asked: pointOf(invoked),
         },
-        saved: saved === undefined ? null : spotOf(saved),
+        saved: saved === undefined ? null : pointOf(saved),
         copies: new Set(
           events.flatMap((event) => (event.kind === "apply" && event.op === op ? [event.site] : [])),
         ).size,
-        answered: answered === undefined ? null : { ...spotOf(answered), vc: answered.vc },
-        gone: gone === null ? null : { ...spotOf(gone), vc: gone.vc },
+        answered: answered === undefined ? null : { ...pointOf(answered), vc: answered.vc },
+        gone: gone === null ? null : { ...pointOf(gone), vc: gone.vc },
       };
     },
   };
@@ -105,38 +105,38 @@ export function createLives(): Lives {
 type Values = {
   readonly add: (event: Arrival) => void;
   /** The first event at which the write's site showed a value that excludes it. */
-  readonly withoutIt: (saved: Arrival) => Arrival | undefined;
+  readonly firstValueWithout: (saved: Arrival) => Arrival | undefined;
 };
 
 /** An increment survives in the totals built on it, so only values that start a new chain are stored. */
 function createValues(): Values {
   const keys = new Map<string, { shown: Arrival; readonly anew: Arrival[] }>();
-  const isOn = (later: Arrival, earlier: Arrival) =>
-    later.shows === later.op && !isWhole(later.f) && covers(later.shadow, earlier.shadow);
+  const buildsOn = (later: Arrival, earlier: Arrival) =>
+    later.shows === later.op && !replacesWholeValue(later.f) && covers(later.shadow, earlier.shadow);
   return {
     add(event) {
       const name = `${event.site} ${event.key}`;
       const key = keys.get(name);
       if (key === undefined) keys.set(name, { shown: event, anew: [] });
       if (key === undefined || event.shows === key.shown.shows) return;
-      if (!isOn(event, key.shown)) key.anew.push(event);
+      if (!buildsOn(event, key.shown)) key.anew.push(event);
       key.shown = event;
     },
-    withoutIt(saved) {
+    firstValueWithout(saved) {
       if (saved.shows !== saved.op) return saved;
       const isLater = ({ atMs, e }: Arrival) => (atMs - saved.atMs || e - saved.e) > 0;
       const anew = keys.get(`${saved.site} ${saved.key}`)?.anew;
-      return anew?.find((later) => isLater(later) && later.shows !== saved.op && !isOn(later, saved));
+      return anew?.find((later) => isLater(later) && later.shows !== saved.op && !buildsOn(later, saved));
     },
   };
 }
 
-const spotOf = ({ site, atMs, e }: TraceEvent): TimePoint => ({ node: site, atMs, e });
+const pointOf = ({ site, atMs, e }: TraceEvent): TimePoint => ({ node: site, atMs, e });
 
 const isBefore = (a: Position, b: Position) => a.epoch < b.epoch || (a.epoch === b.epoch && a.lsn < b.lsn);
 
 /** A period in which a site had one role in one epoch. */
-export type Stretch = {
+export type RoleSpan = {
   readonly node: string;
   readonly role: Role | "dead";
   readonly epoch: number;
@@ -146,23 +146,27 @@ export type Stretch = {
 };
 
 /** A period in which the network was partitioned into the same sides. */
-export type Parted = { readonly fromMs: number; readonly toMs: number; readonly sides: readonly Side[] };
+export type PartitionSpan = {
+  readonly fromMs: number;
+  readonly toMs: number;
+  readonly sides: readonly Side[];
+};
 
 /** The diagram's background: roles and partitions over time. */
 type Background = {
   readonly add: (event: TraceEvent) => void;
-  readonly stretches: () => readonly Stretch[];
-  readonly parted: () => readonly Parted[];
+  readonly stretches: () => readonly RoleSpan[];
+  readonly parted: () => readonly PartitionSpan[];
 };
 
 export function createBackground(cities: readonly City[]): Background {
   const ids = cities.map(({ id }) => id);
-  const stretches: Stretch[] = [];
+  const stretches: RoleSpan[] = [];
   const open = new Map<string, number>();
-  const parted: Parted[] = [];
+  const parted: PartitionSpan[] = [];
   let faults: FaultState = noFaults;
 
-  function begin(stretch: Omit<Stretch, "toMs">): void {
+  function begin(stretch: Omit<RoleSpan, "toMs">): void {
     const place = open.get(stretch.node);
     const last = place === undefined ? undefined : stretches[place];
     if (last?.role === stretch.role && last.epoch === stretch.epoch) return;

@@ -1,9 +1,9 @@
 import type { SiteId } from "../../protocol/ids";
 import type { LostWrite } from "../../protocol/lab/seat";
-import type { NewLeader } from "../act/reigns";
+import type { PrimaryChange } from "../act/reigns";
 import type { PodWatch } from "../pod-watch";
 import type { StaleRead } from "../reads/stale-reads";
-import type { Life } from "./lives";
+import type { OpLifecycle } from "./lives";
 import type { SpaceTime } from "./space-time";
 
 /** A group of acknowledged writes lost together, represented by the last of them. */
@@ -21,12 +21,12 @@ export type Loss = {
 };
 
 /** One site's losses within this window form a group. */
-const togetherMs = 250;
+const groupWindowMs = 250;
 
 /** Returns the groups in order of loss. */
-function togetherLost(
+function groupLosses(
   lost: readonly (LostWrite & { readonly city: SiteId })[],
-  lifeOf: (op: string) => Life | null,
+  lifeOf: (op: string) => OpLifecycle | null,
 ): readonly Loss[] {
   const each = lost.map(({ op, what, city, savedBy, why, savedAtMs, lostAtMs }) => {
     const gone = lifeOf(op)?.gone ?? null;
@@ -36,7 +36,7 @@ function togetherLost(
   const losses: Loss[] = [];
   for (const loss of each.sort((a, b) => a.goneAtMs - b.goneAtMs || a.savedAtMs - b.savedAtMs)) {
     const place = losses.findLastIndex(
-      (other) => other.savedBy === loss.savedBy && loss.goneAtMs - other.goneAtMs < togetherMs,
+      (other) => other.savedBy === loss.savedBy && loss.goneAtMs - other.goneAtMs < groupWindowMs,
     );
     const others = losses[place];
     if (others === undefined) losses.push(loss);
@@ -47,11 +47,11 @@ function togetherLost(
 
 /** The index of the loss whose acknowledged-to-lost interval contains `atMs`, or else is nearest to it. */
 export function lossAt(losses: readonly Loss[], atMs: number): number {
-  const far = ({ savedAtMs, goneAtMs }: Loss) =>
+  const distanceTo = ({ savedAtMs, goneAtMs }: Loss) =>
     savedAtMs <= atMs && atMs <= goneAtMs
       ? 0
       : Math.min(...[savedAtMs, goneAtMs].map((ms) => Math.abs(ms - atMs)));
-  const distances = losses.map(far);
+  const distances = losses.map(distanceTo);
   return Math.max(0, distances.indexOf(Math.min(...distances)));
 }
 
@@ -59,10 +59,10 @@ export function lossAt(losses: readonly Loss[], atMs: number): number {
 export type Stops = {
   readonly losses: readonly Loss[];
   readonly oldReads: readonly StaleRead[];
-  readonly newLeaders: readonly NewLeader[];
+  readonly newLeaders: readonly PrimaryChange[];
 };
 
 export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): Stops {
-  const losses = togetherLost(watch.losses(nowMs), life);
+  const losses = groupLosses(watch.losses(nowMs), life);
   return { losses, oldReads: watch.oldReads(), newLeaders: watch.newLeaders() };
 }

@@ -2,7 +2,14 @@ import { mergeVectors } from "../../clock/vector";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import type { City } from "../../scenario/cities";
-import { createBackground, createLives, type Life, type Parted, type Stretch, type TimePoint } from "./lives";
+import {
+  createBackground,
+  createLifecycles,
+  type OpLifecycle,
+  type PartitionSpan,
+  type RoleSpan,
+  type TimePoint,
+} from "./lives";
 import { createStrokes, type Stroke } from "./strokes";
 
 /**
@@ -16,22 +23,22 @@ export type WeighedStroke = Pick<Stroke, "from" | "to" | "msg" | "sentMs" | "isD
 };
 
 /** One time window of a space-time diagram, thinned to what can be drawn. */
-export type SpaceTimePiece = {
+export type SpaceTimeWindow = {
   readonly fromMs: number;
   readonly toMs: number;
   /** Nodes that send, receive or invoke anywhere in the run. A live trace has no coordinator messages. */
   readonly speakers: readonly string[];
-  readonly stretches: readonly Stretch[];
-  readonly parted: readonly Parted[];
+  readonly stretches: readonly RoleSpan[];
+  readonly parted: readonly PartitionSpan[];
   readonly strokes: readonly WeighedStroke[];
   /** The number of omitted messages. */
   readonly leftOut: number;
-  readonly lives: readonly Life[];
+  readonly lives: readonly OpLifecycle[];
   /** The event that was chosen, or the one nearest to it. */
   readonly chosen: TimePoint | null;
 };
 
-export type PieceAsked = {
+export type SpaceTimeQuery = {
   readonly fromMs: number;
   readonly toMs: number;
   /** The operations to highlight, if any. */
@@ -45,21 +52,21 @@ export type PieceAsked = {
 /** A run as a space-time (Lamport) diagram, indexed for fast window queries. */
 export type SpaceTime = {
   readonly add: (event: TraceEvent) => void;
-  readonly piece: (asked: PieceAsked) => SpaceTimePiece;
-  readonly life: (op: string) => Life | null;
+  readonly piece: (query: SpaceTimeQuery) => SpaceTimeWindow;
+  readonly life: (op: string) => OpLifecycle | null;
 };
 
 /** A diagram with more messages is unreadable. */
-const strokesMost = 400;
+const maxStrokes = 400;
 
 export function createSpaceTime(cities: readonly City[]): SpaceTime {
   const strokes = createStrokes();
-  const lives = createLives();
+  const lives = createLifecycles();
   const background = createBackground(cities);
   const speakers = new Set<string>();
   const parts = [strokes, lives, background];
-  const isIn = (asked: PieceAsked) => (time: { readonly fromMs: number; readonly toMs: number }) =>
-    time.fromMs < asked.toMs && time.toMs > asked.fromMs;
+  const isIn = (query: SpaceTimeQuery) => (time: { readonly fromMs: number; readonly toMs: number }) =>
+    time.fromMs < query.toMs && time.toMs > query.fromMs;
 
   return {
     add(event) {
@@ -68,22 +75,24 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
       else if ("msg" in event) speakers.add(event.from).add(event.to);
     },
     life: lives.of,
-    piece(asked) {
-      const under = strokes.between(asked.fromMs, asked.toMs);
-      const chosen = asked.chosen ? nearestTo(asked.chosen, under) : null;
-      const about = (chosen === null ? asked.ops : []).flatMap((op) => {
+    piece(query) {
+      const inWindow = strokes.between(query.fromMs, query.toMs);
+      const chosen = query.chosen ? nearestTo(query.chosen, inWindow) : null;
+      const about = (chosen === null ? query.ops : []).flatMap((op) => {
         const life = lives.of(op);
-        return life === null ? [] : [asked.areLost ? life : { ...life, gone: null }];
+        return life === null ? [] : [query.areLost ? life : { ...life, gone: null }];
       });
-      const weighed = chosen === null ? weigh(under, about) : weighAround(chosen, under);
-      const telling =
-        about.length === 0 ? weighed : weighed.filter(({ weight, msg }) => weight === "own" || !isAside(msg));
-      const shown = mostTelling(telling, strokesMost);
+      const weighed = chosen === null ? weigh(inWindow, about) : weighAround(chosen, inWindow);
+      const relevant =
+        about.length === 0
+          ? weighed
+          : weighed.filter(({ weight, msg }) => weight === "own" || !isUnrelated(msg));
+      const shown = mostRelevant(relevant, maxStrokes);
       return {
-        ...{ fromMs: asked.fromMs, toMs: asked.toMs, lives: about, strokes: shown },
+        ...{ fromMs: query.fromMs, toMs: query.toMs, lives: about, strokes: shown },
         speakers: [...speakers],
-        stretches: background.stretches().filter(isIn(asked)),
-        parted: background.parted().filter(isIn(asked)),
+        stretches: background.stretches().filter(isIn(query)),
+        parted: background.parted().filter(isIn(query)),
         leftOut: weighed.length - shown.length,
         chosen: chosen && { node: chosen.node, atMs: chosen.atMs, e: chosen.e },
       };
@@ -102,8 +111,11 @@ function nearestTo(
     if (from === node) return [{ node, atMs: sentMs, e: sentE, seen }];
     return to === node && arrival !== null ? [{ node, ...arrival }] : [];
   });
-  const far = (spot: Seen) => Math.abs(spot.atMs - atMs);
-  return spots.reduce<Seen | null>((best, spot) => (best && far(best) <= far(spot) ? best : spot), null);
+  const distanceTo = (spot: Seen) => Math.abs(spot.atMs - atMs);
+  return spots.reduce<Seen | null>(
+    (best, spot) => (best && distanceTo(best) <= distanceTo(spot) ? best : spot),
+    null,
+  );
 }
 
 /** Weighs messages around one event: those in its causal past, and those sent in its causal future. */
@@ -113,16 +125,19 @@ function weighAround({ node, e, seen }: Seen, strokes: readonly Stroke[]): reado
     const isOwn = (from === node && sentE === e) || (to === node && arrival?.e === e);
     const isPast = arrival !== null && arrival.e <= (seen[to] ?? 0);
     const isFuture = (stroke.seen[node] ?? 0) >= e;
-    return drawn(stroke, isOwn ? "own" : isPast ? "past" : isFuture ? "future" : "other");
+    return withWeight(stroke, isOwn ? "own" : isPast ? "past" : isFuture ? "future" : "other");
   });
 }
 
-const drawn = ({ from, to, msg, sentMs, isDropped, arrival }: Stroke, weight: Weight): WeighedStroke => ({
+const withWeight = (
+  { from, to, msg, sentMs, isDropped, arrival }: Stroke,
+  weight: Weight,
+): WeighedStroke => ({
   ...{ from, to, msg, sentMs, isDropped, weight },
   arrival: arrival && { atMs: arrival.atMs },
 });
 
-function weigh(strokes: readonly Stroke[], lives: readonly Life[]): readonly WeighedStroke[] {
+function weigh(strokes: readonly Stroke[], lives: readonly OpLifecycle[]): readonly WeighedStroke[] {
   const ends = lives.map(({ gone, answered }) => (gone ?? answered)?.vc ?? {});
   const past = ends.reduce<Vector>(mergeVectors, {});
   const own = new Set<Stroke>();
@@ -130,12 +145,12 @@ function weigh(strokes: readonly Stroke[], lives: readonly Life[]): readonly Wei
   return strokes.map((stroke) => {
     const { to, arrival } = stroke;
     const isPast = arrival !== null && arrival.e <= (past[to] ?? 0);
-    return drawn(stroke, own.has(stroke) ? "own" : isPast ? "past" : "other");
+    return withWeight(stroke, own.has(stroke) ? "own" : isPast ? "past" : "other");
   });
 }
 
 /** An operation's request and reply, its dropped replication messages, and the last message before its loss. */
-function ownOf({ op, saved, gone }: Life, strokes: readonly Stroke[]): readonly Stroke[] {
+function ownOf({ op, saved, gone }: OpLifecycle, strokes: readonly Stroke[]): readonly Stroke[] {
   const carried = strokes.filter(({ msg }) => msg === `client ${op}` || msg === `reply ${op}`);
   const next = strokes.find(
     ({ to, arrival }) => saved !== null && to === saved.node && arrival !== null && arrival.e > saved.e,
@@ -160,10 +175,10 @@ function ownOf({ op, saved, gone }: Life, strokes: readonly Stroke[]): readonly 
 const routine: ReadonlySet<string> = new Set(["heartbeat", "beat-reply", "ping", "pong"]);
 
 /** True for messages that do not explain what became of an operation: heartbeats, and the traffic of other clients. */
-const isAside = (msg: string) => routine.has(msg) || /^(client|reply) /.test(msg);
+const isUnrelated = (msg: string) => routine.has(msg) || /^(client|reply) /.test(msg);
 
 /** Takes messages in order of relevance up to `limit`, sampling evenly from a tier that does not fit. */
-function mostTelling(strokes: readonly WeighedStroke[], most: number): readonly WeighedStroke[] {
+function mostRelevant(strokes: readonly WeighedStroke[], limit: number): readonly WeighedStroke[] {
   const rank = ({ weight, msg }: WeighedStroke) => {
     if (weight === "own") return 0;
     if (routine.has(msg)) return 3;
@@ -172,8 +187,8 @@ function mostTelling(strokes: readonly WeighedStroke[], most: number): readonly 
   const shown = new Set<WeighedStroke>();
   for (const sort of [0, 1, 2, 3]) {
     const alike = strokes.filter((stroke) => rank(stroke) === sort);
-    const step = Math.max(1, Math.ceil(alike.length / Math.max(1, most - shown.size)));
-    if (shown.size < most) for (let i = 0; i < alike.length; i += step) shown.add(alike[i] as WeighedStroke);
+    const step = Math.max(1, Math.ceil(alike.length / Math.max(1, limit - shown.size)));
+    if (shown.size < limit) for (let i = 0; i < alike.length; i += step) shown.add(alike[i] as WeighedStroke);
   }
   return strokes.filter((stroke) => shown.has(stroke));
 }

@@ -38,7 +38,7 @@ type Link = {
 /** A message is presumed lost once one sent this much later has arrived. */
 const overtakenMs = 1_000;
 /** Per link. Bounded because messages lost in a crash never arrive. */
-const awaitedMost = 200;
+const maxInFlight = 200;
 
 /** Expects events in time order. */
 export function createStrokes(): Strokes {
@@ -60,16 +60,16 @@ export function createStrokes(): Strokes {
    * advanced through other nodes, picks the send that best fits the link's last latency. There may be no match: live
    * traces omit drops on cut links, and skip messages under load.
    */
-  function arrived(
+  function matchSend(
     { from, site, vc, atMs }: LinkEvent,
-    alike: readonly Stroke[],
+    candidates: readonly Stroke[],
     link: Link,
   ): Stroke | undefined {
     const knownE = vc[from] ?? 0;
-    const exact = alike.find(({ sentE }) => sentE === knownE);
+    const exact = candidates.find(({ sentE }) => sentE === knownE);
     if (exact !== undefined || knownE > (seenBy.get(site)?.[from] ?? 0)) return exact;
     const offBy = ({ sentMs }: Stroke) => Math.abs(atMs - sentMs - link.tookMs);
-    return alike
+    return candidates
       .filter(({ sentE, sentMs }) => sentE < knownE && sentMs > link.latestMs - overtakenMs)
       .reduce<Stroke | undefined>(
         (best, each) => (best && offBy(best) <= offBy(each) ? best : each),
@@ -82,17 +82,17 @@ export function createStrokes(): Strokes {
     const stroke = { from, to, msg, sentMs: atMs, sentE: e, seen: vc, arrival: null, isDropped: false };
     const { awaited } = linkOf(event);
     awaited.push(stroke);
-    if (awaited.length > awaitedMost) awaited.shift();
+    if (awaited.length > maxInFlight) awaited.shift();
     all.push(stroke);
   }
 
   function finish(event: LinkEvent): void {
     const link = linkOf(event);
-    const alike = link.awaited.filter(({ msg }) => msg === event.msg);
+    const candidates = link.awaited.filter(({ msg }) => msg === event.msg);
     const stroke =
       event.kind === "recv"
-        ? arrived(event, alike, link)
-        : (alike.find(({ sentMs }) => sentMs === event.atMs) ?? alike[0]);
+        ? matchSend(event, candidates, link)
+        : (candidates.find(({ sentMs }) => sentMs === event.atMs) ?? candidates[0]);
     if (stroke === undefined) return;
     link.awaited.splice(link.awaited.indexOf(stroke), 1);
     longestMs = Math.max(longestMs, event.atMs - stroke.sentMs);

@@ -42,7 +42,7 @@ type Eras = {
   readonly isLeftOut: (epoch: number, shadow: Vector) => boolean;
 };
 
-const generationsKept = 100;
+const maxGenerations = 100;
 
 function generationOf(number: number, fromEpoch: number, isSeeded: boolean): Generation {
   return { number, fromEpoch, isSeeded, isAbandoned: false, era: null, takenOver: null };
@@ -60,7 +60,7 @@ export function createEras(): Eras {
       const { mode, merge: rule, generation: number = now.number } = view;
       const { era } = now;
       // An orderly change drains first.
-      const isSownAgain = wasServing && now.isSeeded && view.seed !== undefined;
+      const isReseeded = wasServing && now.isSeeded && view.seed !== undefined;
       wasServing = view.phase === "serving";
       // A new generation starts from the old rule's result. Within one, a new rule reinterprets the same writes.
       const isSameData = number === now.number;
@@ -70,8 +70,8 @@ export function createEras(): Eras {
       }
       if (era !== null) Object.assign(era, { isOver: true, seed: view.seed });
       if (!isSameData) {
-        now.isAbandoned = isSownAgain;
-        past = [...past, now].slice(-generationsKept);
+        now.isAbandoned = isReseeded;
+        past = [...past, now].slice(-maxGenerations);
         now = generationOf(number, view.epoch, view.seed !== undefined);
         const taken = source()?.era;
         if (taken) taken.seed = view.seed;

@@ -1,39 +1,56 @@
 import { canonicalJson, type Json } from "../../kernel/json";
-import { adds } from "../../merge/rules/revision-rule";
-import { valuesIn } from "../../protocol/siblings";
+import { isAdditive } from "../../merge/rules/revision-rule";
+import { siblingValuesOf } from "../../protocol/siblings";
 import {
-  add,
+  addToGroup,
   childrenIn,
-  type Fate,
   type FinalKey,
   findAfter,
+  inferKeyState,
   isLoss,
+  type LedgerOutcome,
+  overwroteField,
   readerOf,
-  standingOn,
-  tookAway,
 } from "./standing";
 import { hasRead, saw, type Write, type Writes } from "./write";
-import { canEmpty, carries, fieldOf, isOfOneField, isWhole, keepsUnread, merges, slotOf } from "./write-kind";
+import {
+  canEmpty,
+  fieldOf,
+  isFieldRegisterWrite,
+  keepsUnread,
+  mergesConcurrent,
+  preservesEffect,
+  replacesWholeValue,
+  slotOf,
+} from "./write-kind";
 
 /**
  * Classifies every write of a run against its key's final state. That state proves a loss only if a site that held
  * the write still responds; otherwise the trace alone decides.
  */
-export function fatesOf(writes: Writes, finalOf: (key: string) => FinalKey): ReadonlyMap<string, Fate> {
+export function writeOutcomesOf(
+  writes: Writes,
+  finalOf: (key: string) => FinalKey,
+): ReadonlyMap<string, LedgerOutcome> {
   const byKey = new Map<string, Write[]>();
-  for (const write of writes.values()) add(byKey, write.key, write);
-  const fates = new Map<string, Fate>();
-  for (const [key, on] of byKey) {
+  for (const write of writes.values()) addToGroup(byKey, write.key, write);
+  const outcomes = new Map<string, LedgerOutcome>();
+  for (const [key, keyWrites] of byKey) {
     const final = finalOf(key);
-    const shown = fatesOn(on, final);
+    const shown = outcomesForKey(keyWrites, final);
     const isWitnessed = ({ holders }: Write) => final.sites.some((site) => holders.has(site));
-    const told = on.every(isWitnessed) ? shown : fatesOn(on, standingOn(on));
-    for (const write of on) {
-      const fate = shown.get(write.op) ?? "erased";
-      fates.set(write.op, isLoss(fate) && !isWitnessed(write) ? (told.get(write.op) ?? fate) : fate);
+    const fromTrace = keyWrites.every(isWitnessed)
+      ? shown
+      : outcomesForKey(keyWrites, inferKeyState(keyWrites));
+    for (const write of keyWrites) {
+      const outcome = shown.get(write.op) ?? "erased";
+      outcomes.set(
+        write.op,
+        isLoss(outcome) && !isWitnessed(write) ? (fromTrace.get(write.op) ?? outcome) : outcome,
+      );
     }
   }
-  return fates;
+  return outcomes;
 }
 
 /**
@@ -41,47 +58,51 @@ export function fatesOf(writes: Writes, finalOf: (key: string) => FinalKey): Rea
  * that saw and replaced it. Ancestors of the final version survived or were knowingly overwritten; any other leaf was
  * silently dropped by the merge rule. Each write is judged under its era's last rule.
  */
-export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<string, Fate> {
-  const children = childrenIn(on);
-  const named = new Map(on.map((write) => [write.op, write]));
-  const key: OnKey = { on, named, takers: takersIn(on) };
-  const sameAs = sameRevisions(on);
-  const afterLog = on.filter(({ era }) => era !== null);
-  const fates = new Map<string, Fate>();
+export function outcomesForKey(
+  keyWrites: readonly Write[],
+  final: FinalKey,
+): ReadonlyMap<string, LedgerOutcome> {
+  const children = childrenIn(keyWrites);
+  const named = new Map(keyWrites.map((write) => [write.op, write]));
+  const key: KeyIndex = { on: keyWrites, named, takers: overwritersIn(keyWrites) };
+  const sameAs = sameRevisions(keyWrites);
+  const afterLog = keyWrites.filter(({ era }) => era !== null);
+  const outcomes = new Map<string, LedgerOutcome>();
 
-  function fateOf(write: Write): Fate {
-    const known = fates.get(write.op);
+  function outcomeOf(write: Write): LedgerOutcome {
+    const known = outcomes.get(write.op);
     if (known !== undefined) return known;
     // Traces come from untrusted tabs and may contain parent cycles. This placeholder ends the recursion.
-    fates.set(write.op, "erased");
-    const fate = judge(write);
-    fates.set(write.op, fate);
-    return fate;
+    outcomes.set(write.op, "erased");
+    const outcome = judge(write);
+    outcomes.set(write.op, outcome);
+    return outcome;
   }
 
-  function judge(write: Write): Fate {
+  function judge(write: Write): LedgerOutcome {
     const rule = write.era?.rule ?? null;
     if (isCountedByAnother(write)) return "silentlyLost";
     if (isShown(write)) {
       // The application's rules merged several values into one.
       const isMerged =
-        rule === "app" && valuesIn(final.value ?? null) === null && final.beside.includes(write.op);
+        rule === "app" && siblingValuesOf(final.value ?? null) === null && final.beside.includes(write.op);
       return isMerged && final.version !== write.op ? "merged" : "surviving";
     }
     if (write.discarded || write.absent) return "erased";
-    if (rule !== null && merges(rule, write)) return fateInMerge(write, final, key);
-    const heirs = (children.get(write.op) ?? []).map((child) => inherit(write, child));
-    if (rule !== null && isOfOneField(rule, write.f)) return fateInField(write, final, key, heirs);
-    for (const fate of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const) {
-      if (heirs.includes(fate)) return fate;
+    if (rule !== null && mergesConcurrent(rule, write)) return outcomeInMerge(write, final, key);
+    const childOutcomes = (children.get(write.op) ?? []).map((child) => inherit(write, child));
+    if (rule !== null && isFieldRegisterWrite(rule, write.f))
+      return outcomeInField(write, final, key, childOutcomes);
+    for (const outcome of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const) {
+      if (childOutcomes.includes(outcome)) return outcome;
     }
     // Under a rule that drops no unread value, a value that is gone was replaced knowingly.
     const isReplaced = rule !== null && keepsUnread(rule);
     // A write to a part of the value, such as an increment, first resolves the siblings to one value, which
     // does not add them up.
-    const reader = rule === "siblings" ? readerOf(write, on) : undefined;
-    if (reader !== undefined && !isWhole(reader.f)) return fateInResolved(write);
-    if (isReplaced && isSeenByKept(on, write)) return "overwrittenKnowingly";
+    const reader = rule === "siblings" ? readerOf(write, keyWrites) : undefined;
+    if (reader !== undefined && !replacesWholeValue(reader.f)) return outcomeAfterResolve(write);
+    if (isReplaced && isSeenByKept(keyWrites, write)) return "overwrittenKnowingly";
     // A deletion removes only the versions that its author had read, so it took effect even where
     // another value is left.
     if (isReplaced && write.holders.size > 0 && canEmpty(write.f)) return "surviving";
@@ -93,14 +114,16 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
   }
 
   /** A partial update survives in the values derived from it, but a reconfiguration carries over only one sibling. */
-  function fateInResolved(write: Write): Fate {
-    if (adds(write.f)) return "silentlyLost";
-    const isHeir = (other: Write) => other !== write && other.era === write.era && hasRead(other, write);
+  function outcomeAfterResolve(write: Write): LedgerOutcome {
+    if (isAdditive(write.f)) return "silentlyLost";
+    const isDescendant = (other: Write) =>
+      other !== write && other.era === write.era && hasRead(other, write);
     const isLeftBehind =
       write.era?.isOver === true &&
-      findAfter(on, write, (other) => isHeir(other) && !isLoss(fateOf(other))) === undefined &&
-      on.some((other) => isHeir(other) && isLeftBeside(other));
-    return isLeftBehind ? "erased" : fateInMerge(write, final, key);
+      findAfter(keyWrites, write, (other) => isDescendant(other) && !isLoss(outcomeOf(other))) ===
+        undefined &&
+      keyWrites.some((other) => isDescendant(other) && isDroppedSibling(other));
+    return isLeftBehind ? "erased" : outcomeInMerge(write, final, key);
   }
 
   /**
@@ -112,20 +135,20 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
     if (version === write.op || beside.includes(write.op)) return true;
     const isAbsent = version === null || isDeletion(version);
     if (!canEmpty(write.f) || !isAbsent || !yieldedToDeletionsOnly(write)) return false;
-    return (children.get(write.op) ?? []).every((child) => fateOf(child) === "erased");
+    return (children.get(write.op) ?? []).every((child) => outcomeOf(child) === "erased");
   }
 
   /** Identical additions that collapsed into one revision count once, for the one that was built on or is shown. */
   function isCountedByAnother(write: Write): boolean {
     const same = sameAs.get(write.op);
-    if (same === undefined || livesOn(write)) return false;
-    const counted = same.find(livesOn) ?? same.find(({ op }) => op === final.version) ?? same[0];
+    if (same === undefined || hasSurvivingChild(write)) return false;
+    const counted = same.find(hasSurvivingChild) ?? same.find(({ op }) => op === final.version) ?? same[0];
     return counted !== write;
   }
 
-  function livesOn({ op }: Write): boolean {
+  function hasSurvivingChild({ op }: Write): boolean {
     return (children.get(op) ?? []).some((child) =>
-      ["surviving", "overwrittenKnowingly"].includes(fateOf(child)),
+      ["surviving", "overwrittenKnowingly"].includes(outcomeOf(child)),
     );
   }
 
@@ -138,12 +161,12 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
    * A deletion that lost only to concurrent deletions took effect, so it shares the outcome of the last of them.
    * Deletions that had seen it are not concurrent.
    */
-  function lastAlike(write: Write, passed: readonly Write[] = []): Write {
+  function lastConcurrentDelete(write: Write, passed: readonly Write[] = []): Write {
     if (write.f !== "delete" || !yieldedToDeletionsOnly(write)) return write;
     const next = [...write.yieldedTo]
       .flatMap((op) => named.get(op) ?? [])
       .find((one) => one.f === "delete" && one.over !== write.op && !passed.includes(one));
-    return next === undefined ? write : lastAlike(next, [...passed, write]);
+    return next === undefined ? write : lastConcurrentDelete(next, [...passed, write]);
   }
 
   function isDeletion(op: string): boolean {
@@ -151,20 +174,20 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
   }
 
   /** The outcome that a child implies for its parent. */
-  function inherit(write: Write, child: Write): Fate {
-    const fate = fateOf(child);
-    if (fate === "erased" || carries(child, write)) return fate;
+  function inherit(write: Write, child: Write): LedgerOutcome {
+    const outcome = outcomeOf(child);
+    if (outcome === "erased" || preservesEffect(child, write)) return outcome;
     return "overwrittenKnowingly";
   }
 
   // Newest first: a write mostly comes after the one that it replaced, so this order keeps the recursion shallow.
-  for (const write of [...on].reverse()) fateOf(write);
-  for (const write of on) {
-    const alike = lastAlike(write);
-    if (alike !== write && fates.get(write.op) === "silentlyLost")
-      fates.set(write.op, fates.get(alike.op) ?? "erased");
+  for (const write of [...keyWrites].reverse()) outcomeOf(write);
+  for (const write of keyWrites) {
+    const alike = lastConcurrentDelete(write);
+    if (alike !== write && outcomes.get(write.op) === "silentlyLost")
+      outcomes.set(write.op, outcomes.get(alike.op) ?? "erased");
   }
-  return fates;
+  return outcomes;
 }
 
 /**
@@ -172,29 +195,29 @@ export function fatesOn(on: readonly Write[], final: FinalKey): ReadonlyMap<stri
  * may otherwise never have taken effect.
  */
 export function isSilentConflict(
-  fate: Fate | undefined,
+  outcome: LedgerOutcome | undefined,
   { holders }: Write,
   status: "ok" | "fail" | "unknown" | undefined,
 ): boolean {
-  return fate === "silentlyLost" && (status === "ok" || (status !== "fail" && holders.size > 1));
+  return outcome === "silentlyLost" && (status === "ok" || (status !== "fail" && holders.size > 1));
 }
 
 /** The writes to one key, in acceptance order (`on`) and by operation id (`named`). */
-type OnKey = {
+type KeyIndex = {
   readonly on: readonly Write[];
   readonly named: ReadonlyMap<string, Write>;
   /** Writes that can undo others, by element or field. Whole-key writes are under null. */
   readonly takers: ReadonlyMap<string | null, readonly Write[]>;
 };
 
-function takersIn(on: readonly Write[]): OnKey["takers"] {
+function overwritersIn(keyWrites: readonly Write[]): KeyIndex["takers"] {
   const takers = new Map<string | null, Write[]>();
-  for (const write of on) if (!adds(write.f)) add(takers, slotOf(write), write);
+  for (const write of keyWrites) if (!isAdditive(write.f)) addToGroup(takers, slotOf(write), write);
   return takers;
 }
 
 /** True for a sibling that the next generation's seed held but could not carry over. */
-function isLeftBeside({ era, discarded, formerHolders }: Write): boolean {
+function isDroppedSibling({ era, discarded, formerHolders }: Write): boolean {
   return discarded && era?.seed !== undefined && formerHolders.includes(era.seed);
 }
 
@@ -207,7 +230,7 @@ function isSeenIn(writes: readonly Write[], write: Write): boolean {
  * key.
  */
 function isReplacedAfterLog(write: Write, afterLog: readonly Write[]): boolean {
-  return afterLog.some((other) => (isWhole(other.f) || canEmpty(write.f)) && saw(other, write));
+  return afterLog.some((other) => (replacesWholeValue(other.f) || canEmpty(write.f)) && saw(other, write));
 }
 
 /** True if a write that some site still holds had seen this one. */
@@ -216,7 +239,7 @@ function isSeenByKept(writes: readonly Write[], write: Write): boolean {
 }
 
 /** Under a rule that keeps concurrent writes, only a write that knew this one can have undone it. */
-function fateInMerge(write: Write, final: FinalKey, key: OnKey): Fate {
+function outcomeInMerge(write: Write, final: FinalKey, key: KeyIndex): LedgerOutcome {
   if (write.holders.size === 0 && !isSeenByKept(key.on, write)) return "erased";
   if (isInForce(write, final, key)) {
     // Where the final version's author had seen this write, nothing had to be merged for it.
@@ -230,41 +253,48 @@ function fateInMerge(write: Write, final: FinalKey, key: OnKey): Fate {
  * Per-field registers: one of two concurrent writes to a field is lost, and a whole-key write replaces every field
  * that it saw. `childOutcomes` belong to the field writes that replaced this one.
  */
-function fateInField(write: Write, final: FinalKey, key: OnKey, heirs: readonly Fate[]): Fate {
-  if (isInForce(write, final, key)) return fateInMerge(write, final, key);
-  for (const fate of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
-    if (heirs.includes(fate)) return fate;
+function outcomeInField(
+  write: Write,
+  final: FinalKey,
+  key: KeyIndex,
+  childOutcomes: readonly LedgerOutcome[],
+): LedgerOutcome {
+  if (isInForce(write, final, key)) return outcomeInMerge(write, final, key);
+  for (const outcome of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
+    if (childOutcomes.includes(outcome)) return outcome;
   const isBeaten = knownAmong(write.yieldedTo, key).some((other) => !saw(other, write));
   // Under another system a write of the same field names the record before it as its parent, not the field.
   const canReplace = (other: Write) =>
-    other.f === "patch" ? other.era !== write.era && !carries(other, write) : !adds(other.f);
+    other.f === "patch" ? other.era !== write.era && !preservesEffect(other, write) : !isAdditive(other.f);
   const isReplaced = key.on.some(
-    (other) => canReplace(other) && (saw(other, write) || tookAway(other, write, key.named)),
+    (other) => canReplace(other) && (saw(other, write) || overwroteField(other, write, key.named)),
   );
   if (isReplaced && !isBeaten) return "overwrittenKnowingly";
   return write.holders.size === 0 ? "erased" : "silentlyLost";
 }
 
 /** A write of one element or field can be undone by a write of the same, or of the whole key; a whole value by any. */
-function isUndone(write: Write, { takers }: OnKey): boolean {
-  const slots = isWhole(write.f) ? [...takers.keys()] : [null, slotOf(write)];
+function isUndone(write: Write, { takers }: KeyIndex): boolean {
+  const slots = replacesWholeValue(write.f) ? [...takers.keys()] : [null, slotOf(write)];
   return slots.some((slot) => isSeenIn(takers.get(slot) ?? [], write));
 }
 
 /** True where a site shows another value of the same field, whose author had not seen this one. */
-function isBeaten(write: Write, key: OnKey): boolean {
+function isBeaten(write: Write, key: KeyIndex): boolean {
   const beaters = knownAmong(write.beatenAt.values(), key).filter(({ holders }) => holders.size > 0);
-  return beaters.some((other) => !adds(other.f) && !carries(other, write) && !saw(other, write));
+  return beaters.some(
+    (other) => !isAdditive(other.f) && !preservesEffect(other, write) && !saw(other, write),
+  );
 }
 
-function knownAmong(ops: Iterable<string>, { named }: OnKey): readonly Write[] {
+function knownAmong(ops: Iterable<string>, { named }: KeyIndex): readonly Write[] {
   return [...ops].flatMap((op) => named.get(op) ?? []);
 }
 
 /** True if the write's effect is in the final value. Inferred from the other writes if that value is unknown. */
-function isInForce(write: Write, { version, value }: FinalKey, key: OnKey): boolean {
+function isInForce(write: Write, { version, value }: FinalKey, key: KeyIndex): boolean {
   if (value !== undefined)
-    return (valuesIn(value) ?? [value]).some((each) => isVisible(write, version, each));
+    return (siblingValuesOf(value) ?? [value]).some((each) => isVisible(write, version, each));
   return !isUndone(write, key) && !(write.f === "patch" && isBeaten(write, key));
 }
 
@@ -281,7 +311,7 @@ function isVisible(write: Write, version: string | null, value: Json): boolean {
         canonicalJson(memberOf(value, fieldOf(write.arg))) === canonicalJson(memberOf(write.arg, "value"))
       );
     case "insert":
-      return typeof value === "string" && isPartOf(memberOf(write.arg, "text"), value);
+      return typeof value === "string" && isSubsequence(memberOf(write.arg, "text"), value);
     default:
       // An increment is in the sum, a removal or an erasure has removed what it saw.
       return true;
@@ -289,7 +319,7 @@ function isVisible(write: Write, version: string | null, value: Json): boolean {
 }
 
 /** Concurrent edits may split inserted text, but its characters must remain in order. */
-function isPartOf(text: Json, whole: string): boolean {
+function isSubsequence(text: Json, whole: string): boolean {
   let at = 0;
   for (const letter of String(text)) {
     const found = whole.indexOf(letter, at);
@@ -308,10 +338,10 @@ function memberOf(value: Json, name: string): Json {
  * Under `revision-tree` equal edits of one revision are one revision (M51), so equal additions count once. Maps each
  * addition to all that became one revision with it; empty under other rules.
  */
-function sameRevisions(on: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
+function sameRevisions(keyWrites: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
   const same = new Map<string, Write[]>();
-  if (!on.some(({ era }) => era?.rule === "revision-tree")) return same;
-  const named = new Map(on.map((write) => [write.op, write]));
+  if (!keyWrites.some(({ era }) => era?.rule === "revision-tree")) return same;
+  const named = new Map(keyWrites.map((write) => [write.op, write]));
   /** The revision that each write made, by the edits that lead to it. */
   const numbers = new Map<string, number>();
   const made = new Map<string, { readonly revision: number; readonly writes: Write[] }>();
@@ -332,8 +362,8 @@ function sameRevisions(on: readonly Write[]): ReadonlyMap<string, readonly Write
   }
 
   // Oldest first: a parent mostly comes before its children, so this order keeps the recursion shallow.
-  for (const write of on) if (write.era?.rule === "revision-tree") revisionOf(write);
+  for (const write of keyWrites) if (write.era?.rule === "revision-tree") revisionOf(write);
   for (const { writes } of made.values())
-    if (writes.length > 1) for (const write of writes) if (adds(write.f)) same.set(write.op, writes);
+    if (writes.length > 1) for (const write of writes) if (isAdditive(write.f)) same.set(write.op, writes);
   return same;
 }

@@ -1,10 +1,10 @@
-import type { PodFigures } from "../../protocol/lab/picture";
+import type { PodMetrics } from "../../protocol/lab/picture";
 import type { TraceEvent } from "../../protocol/trace";
-import { createClientCompletions, type Ended } from "../operations";
+import { type CompletedOp, createClientCompletions } from "../operations";
 import { isRead } from "../outcomes";
 import { createRecent } from "../recent";
-import { fatesOn, isSilentConflict } from "./fates";
-import { type Fate, isLoss, standingOn } from "./standing";
+import { isSilentConflict, outcomesForKey } from "./fates";
+import { inferKeyState, isLoss, type LedgerOutcome } from "./standing";
 import type { Write } from "./write";
 import { createWriteLog } from "./write-log";
 
@@ -18,7 +18,7 @@ export type Judge = {
   /** The numbers of lost acknowledged writes and of writes overwritten by a concurrent one. */
   readonly counts: () => { readonly lostWrites: number; readonly silentConflicts: number };
   /** Restores a checkpoint. */
-  readonly goOnFrom: (counts: Pick<PodFigures, "lostWrites" | "silentConflicts">) => void;
+  readonly restore: (counts: Pick<PodMetrics, "lostWrites" | "silentConflicts">) => void;
   /** Lost acknowledged writes, oldest first. */
   readonly lost: () => readonly JudgedLoss[];
   /**
@@ -27,7 +27,7 @@ export type Judge = {
    */
   readonly hasCaughtUp: (sites: readonly string[], untilMs: number) => boolean;
   /** The outcome as of the last call to `counts` or `lost`. */
-  readonly fateOf: (op: string) => Fate | undefined;
+  readonly writeOutcomeOf: (op: string) => LedgerOutcome | undefined;
 };
 
 /**
@@ -37,10 +37,10 @@ export type Judge = {
 export type JudgedLoss = Write & { readonly fate: "erased" | "silentlyLost" };
 
 /** Older writes are evicted and keep their last outcome. */
-export const writesKept = 20_000;
+export const maxTrackedWrites = 20_000;
 
-type OnKey = {
-  readonly fates: ReadonlyMap<string, Fate>;
+type KeyVerdicts = {
+  readonly fates: ReadonlyMap<string, LedgerOutcome>;
   readonly lost: readonly JudgedLoss[];
   readonly conflicts: number;
 };
@@ -49,17 +49,17 @@ type OnKey = {
 export function createJudge(): Judge {
   const log = createWriteLog();
   const completionIn = createClientCompletions();
-  const ends = createRecent<string, "ok" | "fail" | "unknown">(2 * writesKept);
-  const keys = new Map<string, OnKey>();
+  const ends = createRecent<string, "ok" | "fail" | "unknown">(2 * maxTrackedWrites);
+  const keys = new Map<string, KeyVerdicts>();
   const settled = { lostWrites: 0, silentConflicts: 0 };
   let answered = new Set<string>();
 
   function judge(key: string): void {
-    const on = log.on(key);
-    const fates = fatesOn(on, standingOn(on));
+    const keyWrites = log.on(key);
+    const fates = outcomesForKey(keyWrites, inferKeyState(keyWrites));
     const lost: JudgedLoss[] = [];
     let conflicts = 0;
-    for (const write of on) {
+    for (const write of keyWrites) {
       const fate = fates.get(write.op);
       if (isSilentConflict(fate, write, ends.get(write.op))) conflicts += 1;
       if (isLoss(fate) && ends.get(write.op) === "ok") lost.push({ fate, ...write });
@@ -71,8 +71,8 @@ export function createJudge(): Judge {
     const changed = new Set([...log.takeChanged(), ...answered]);
     answered = new Set();
     for (const key of changed) judge(key);
-    if (log.size() <= writesKept) return;
-    for (const write of log.forget(writesKept * 0.9)) {
+    if (log.size() <= maxTrackedWrites) return;
+    for (const write of log.forget(maxTrackedWrites * 0.9)) {
       const { op, key } = write;
       const fate = keys.get(key)?.fates.get(op);
       if (isSilentConflict(fate, write, ends.get(op))) settled.silentConflicts += 1;
@@ -101,7 +101,7 @@ export function createJudge(): Judge {
     },
     write: log.get,
     counts,
-    goOnFrom({ lostWrites, silentConflicts }) {
+    restore({ lostWrites, silentConflicts }) {
       const now = counts();
       settled.lostWrites += lostWrites - now.lostWrites;
       settled.silentConflicts += silentConflicts - now.silentConflicts;
@@ -117,7 +117,7 @@ export function createJudge(): Judge {
         .filter(isAwaited)
         .every(({ holders }) => sites.every((site) => holders.has(site)));
     },
-    fateOf: (op) => keys.get(log.get(op)?.key ?? "")?.fates.get(op),
+    writeOutcomeOf: (op) => keys.get(log.get(op)?.key ?? "")?.fates.get(op),
   };
 }
 
@@ -128,24 +128,24 @@ export function createJudge(): Judge {
 export type UnreportedWrites = {
   readonly add: (event: TraceEvent) => void;
   /** Records an acknowledged write. `isReported` is true if a site has already traced it. */
-  readonly saved: (write: Ended, isTold: boolean) => void;
+  readonly saved: (write: CompletedOp, isReported: boolean) => void;
   readonly count: (nowMs: number) => number;
 };
 
 /** In a live run the sites' traces arrive later than the clients' answers, by up to this many ms. */
 const lateMs = 5_000;
-const kept = 20_000;
+const maxUnreported = 20_000;
 
 export function createUnreportedWrites(): UnreportedWrites {
-  const savedMs = createRecent<string, number>(kept);
+  const ackedMs = createRecent<string, number>(maxUnreported);
   return {
     add(event) {
-      if (event.kind === "append" || event.kind === "apply") savedMs.forget(event.op);
+      if (event.kind === "append" || event.kind === "apply") ackedMs.forget(event.op);
     },
-    saved({ end }, isTold) {
+    saved({ end }, isReported) {
       // A no-op, such as deleting an absent key, is never logged.
-      if (!isTold && end.kind === "ok" && end.version === end.id) savedMs.set(end.id, end.atMs);
+      if (!isReported && end.kind === "ok" && end.version === end.id) ackedMs.set(end.id, end.atMs);
     },
-    count: (nowMs) => [...savedMs.entries.values()].filter((atMs) => atMs < nowMs - lateMs).length,
+    count: (nowMs) => [...ackedMs.entries.values()].filter((atMs) => atMs < nowMs - lateMs).length,
   };
 }

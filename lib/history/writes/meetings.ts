@@ -1,17 +1,17 @@
 import { covers } from "../../clock/vector";
 import { unreachable } from "../../kernel/assert";
 import { canonicalJson } from "../../kernel/json";
-import { adds } from "../../merge/rules/revision-rule";
+import { isAdditive } from "../../merge/rules/revision-rule";
 import type { ErrorCode } from "../../protocol/error-code";
 import type { TraceEvent } from "../../protocol/trace";
 import { type Arrival, type EventOf, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { createEras } from "./eras";
 import type { Write } from "./write";
-import { carries, fieldOf, isOfOneField, keepsUnread, merges } from "./write-kind";
+import { fieldOf, isFieldRegisterWrite, keepsUnread, mergesConcurrent, preservesEffect } from "./write-kind";
 
 /** `atMs` is observer time; `wallMs` is the originating site's clock. */
-type Made = {
+type ConflictingWrite = {
   readonly op: string;
   readonly site: string;
   readonly f: string;
@@ -23,52 +23,56 @@ type Made = {
  * How concurrent writes to a key were first resolved or rejected. `beside` means kept as siblings, `ruled` merged by
  * application rules, and `settled` that siblings were resolved.
  */
-export type Meeting = { readonly atMs: number; readonly key: string } & (
-  | { readonly outcome: "overwritten" | "merged" | "hidden"; readonly shown: Made; readonly other: Made }
+export type WriteConflict = { readonly atMs: number; readonly key: string } & (
+  | {
+      readonly outcome: "overwritten" | "merged" | "hidden";
+      readonly shown: ConflictingWrite;
+      readonly other: ConflictingWrite;
+    }
   | { readonly outcome: "beside" | "ruled"; readonly sites: readonly string[]; readonly count: number }
   | { readonly outcome: "settled"; readonly site: string; readonly count: number }
   | { readonly outcome: "refused"; readonly site: string; readonly f: string; readonly why: string }
 );
 
 /** Tracks a trace's write conflicts in bounded memory. */
-type Meetings = {
+type ConflictTracker = {
   readonly add: (event: TraceEvent) => void;
   /**
    * The latest conflicts, newest first. `isLost` filters out overwrites whose loser survives in a later write from
    * its own site.
    */
-  readonly latest: (count: number, isLost: (op: string) => boolean) => readonly Meeting[];
+  readonly latest: (count: number, isLost: (op: string) => boolean) => readonly WriteConflict[];
 };
 
 /** Sentence endings for rejections caused by another writer. */
-const lateWords: Partial<Record<ErrorCode, string>> = {
+const rejectionReasons: Partial<Record<ErrorCode, string>> = {
   CERTIFICATION_FAILED: "a conflicting write committed first",
   REVISION_CONFLICT: "it was based on an outdated revision",
   RIGHTS_EXHAUSTED: "it exceeded its site's share of the counter",
   TOO_MANY_SIBLINGS: "the key has too many unresolved siblings",
 };
 
-const toldKept = 5_000;
-const meetingsKept = 60;
+const maxSeen = 5_000;
+const maxConflicts = 60;
 
 /** The log behind `writeOf` must receive each event first. */
-export function createMeetings(writeOf: (op: string) => Write | undefined): Meetings {
+export function createConflictTracker(writeOf: (op: string) => Write | undefined): ConflictTracker {
   const eras = createEras();
-  const told = createRecent<string, true>(toldKept);
-  let meetings: readonly Meeting[] = [];
+  const seen = createRecent<string, true>(maxSeen);
+  let conflicts: readonly WriteConflict[] = [];
 
   /** Every site reports the same pair of writes; it is kept once. */
-  function keep(name: string, meeting: Meeting): void {
-    if (told.get(name) !== undefined) return;
-    told.set(name, true);
-    meetings = [meeting, ...meetings].slice(0, meetingsKept);
+  function recordOnce(name: string, conflict: WriteConflict): void {
+    if (seen.get(name) !== undefined) return;
+    seen.set(name, true);
+    conflicts = [conflict, ...conflicts].slice(0, maxConflicts);
   }
 
   function onArrival(event: Arrival): void {
     const rule = eras.of(event.position.epoch).era?.rule;
     if (rule === undefined) return;
     if (event.settled !== undefined) onSettled(event, event.settled.length);
-    else if (event.beside !== undefined && rule !== "revision-tree") onBeside(event, event.beside, rule);
+    else if (event.beside !== undefined && rule !== "revision-tree") onSiblings(event, event.beside, rule);
     else onPair(event, rule);
   }
 
@@ -76,31 +80,31 @@ export function createMeetings(writeOf: (op: string) => Write | undefined): Meet
    * Where conflicts are prevented (by certification, revisions or rights), the writer that comes too late is refused.
    */
   function onRefusal({ id, f, key, atMs, error, servedBy, site }: EventOf<"fail" | "unknown">): void {
-    const why = lateWords[error];
+    const why = rejectionReasons[error];
     if (why !== undefined)
-      keep(`refused ${id}`, { atMs, key, outcome: "refused", site: servedBy ?? site, f, why });
+      recordOnce(`refused ${id}`, { atMs, key, outcome: "refused", site: servedBy ?? site, f, why });
   }
 
   function onSettled({ op, key, atMs, site }: Arrival, count: number): void {
-    keep(`settled ${op}`, { atMs, key, outcome: "settled", site, count });
+    recordOnce(`settled ${op}`, { atMs, key, outcome: "settled", site, count });
   }
 
-  function onBeside({ key, atMs }: Arrival, ops: readonly string[], rule: string): void {
+  function onSiblings({ key, atMs }: Arrival, ops: readonly string[], rule: string): void {
     const sites = [...new Set(ops.flatMap((op) => authorOf(writeOf(op)) ?? []))];
     const outcome = rule === "app" ? "ruled" : "beside";
-    keep(`beside ${[...ops].sort()}`, { atMs, key, outcome, sites, count: ops.length });
+    recordOnce(`beside ${[...ops].sort()}`, { atMs, key, outcome, sites, count: ops.length });
   }
 
   function onPair({ op, key, atMs, over, shows }: Arrival, rule: string): void {
     const shown = writeOf(shows ?? "");
     const other = writeOf(shows === op ? (over ?? "") : op);
     if (shown === undefined || other === undefined || !isConcurrent(shown, other)) return;
-    const [winner, loser] = [madeOf(shown), madeOf(other)];
+    const [winner, loser] = [conflictingWriteOf(shown), conflictingWriteOf(other)];
     if (winner === null || loser === null) return;
     const outcome = outcomeOf(rule, shown, other);
     if (outcome === null) return;
     const name = outcome === "merged" ? [shown.op, other.op].sort().join(" ") : other.op;
-    keep(`${outcome} ${name}`, { atMs, key, outcome, shown: winner, other: loser });
+    recordOnce(`${outcome} ${name}`, { atMs, key, outcome, shown: winner, other: loser });
   }
 
   return {
@@ -110,8 +114,8 @@ export function createMeetings(writeOf: (op: string) => Write | undefined): Meet
       else if (event.kind === "fail") onRefusal(event);
     },
     latest: (count, isLost) =>
-      meetings
-        .filter((meeting) => meeting.outcome !== "overwritten" || isLost(meeting.other.op))
+      conflicts
+        .filter((conflict) => conflict.outcome !== "overwritten" || isLost(conflict.other.op))
         .slice(0, count),
   };
 }
@@ -121,7 +125,7 @@ function authorOf(write: Write | undefined): string | null {
   return write?.dot?.stream.replace(/#\d+$/, "") ?? write?.author ?? null;
 }
 
-function madeOf(write: Write): Made | null {
+function conflictingWriteOf(write: Write): ConflictingWrite | null {
   const site = authorOf(write);
   const { op, f, atMs, wallMs } = write;
   return site === null ? null : { op, site, f, atMs, wallMs };
@@ -134,58 +138,58 @@ function isConcurrent(a: Write, b: Write): boolean {
 /** Null if the writes did not conflict, or the trace cannot show which took effect. */
 function outcomeOf(rule: string, shown: Write, other: Write): "overwritten" | "merged" | "hidden" | null {
   if (shown.f === "delete" && other.f === "delete") return null;
-  if (isOfOneField(rule, shown.f) && isOfOneField(rule, other.f))
+  if (isFieldRegisterWrite(rule, shown.f) && isFieldRegisterWrite(rule, other.f))
     return fieldOf(shown.arg) === fieldOf(other.arg) ? "overwritten" : null;
-  if (merges(rule, shown) && merges(rule, other))
-    return carries(shown, other) || shown.f === "put" ? "merged" : null;
+  if (mergesConcurrent(rule, shown) && mergesConcurrent(rule, other))
+    return preservesEffect(shown, other) || shown.f === "put" ? "merged" : null;
   // Equal edits are one revision: nothing is hidden, and what was added twice counts once.
   const isSame =
-    adds(shown.f) && shown.f === other.f && canonicalJson(shown.arg) === canonicalJson(other.arg);
+    isAdditive(shown.f) && shown.f === other.f && canonicalJson(shown.arg) === canonicalJson(other.arg);
   if (rule === "revision-tree") return isSame ? "overwritten" : "hidden";
   return keepsUnread(rule) ? null : "overwritten";
 }
 
 /** A one-sentence technical description. Omits values, which are shown only on the seats. */
-export function meetingSentence(meeting: Meeting, cityOf: (site: string) => string): string {
-  return `"${meeting.key}": ${becameWords(meeting, cityOf)}.`;
+export function describeWriteConflict(conflict: WriteConflict, cityOf: (site: string) => string): string {
+  return `"${conflict.key}": ${describeOutcome(conflict, cityOf)}.`;
 }
 
-function becameWords(meeting: Meeting, cityOf: (site: string) => string): string {
-  switch (meeting.outcome) {
+function describeOutcome(conflict: WriteConflict, cityOf: (site: string) => string): string {
+  switch (conflict.outcome) {
     case "overwritten": {
-      const [shown, other] = pairWords(meeting, cityOf);
+      const [shown, other] = describePair(conflict, cityOf);
       return `${shown} silently overwrote ${other}`;
     }
     case "merged": {
-      const [shown, other] = pairWords(meeting, cityOf);
+      const [shown, other] = describePair(conflict, cityOf);
       return `${shown} and ${other} both count`;
     }
     case "hidden": {
-      const [shown, other] = pairWords(meeting, cityOf);
+      const [shown, other] = describePair(conflict, cityOf);
       return `${shown} is shown, ${other} is kept as a hidden conflict`;
     }
     case "beside":
-      return `${meeting.count} siblings from ${listed(meeting.sites, cityOf)} are unresolved`;
+      return `${conflict.count} siblings from ${listCities(conflict.sites, cityOf)} are unresolved`;
     case "ruled":
-      return `the application's rules merge ${meeting.count} writes from ${listed(meeting.sites, cityOf)}`;
+      return `the application's rules merge ${conflict.count} writes from ${listCities(conflict.sites, cityOf)}`;
     case "settled":
-      return `${cityOf(meeting.site)} resolved ${meeting.count} siblings into one value`;
+      return `${cityOf(conflict.site)} resolved ${conflict.count} siblings into one value`;
     case "refused":
-      return `${cityOf(meeting.site)}'s ${meeting.f} was rejected because ${meeting.why}`;
+      return `${cityOf(conflict.site)}'s ${conflict.f} was rejected because ${conflict.why}`;
     default:
-      return unreachable(meeting);
+      return unreachable(conflict);
   }
 }
 
-type Pair = { readonly shown: Made; readonly other: Made };
+type Pair = { readonly shown: ConflictingWrite; readonly other: ConflictingWrite };
 
 /** E.g. "Virginia's put" and "Mumbai's". The second operation is named only if it differs. */
-function pairWords({ shown, other }: Pair, cityOf: (site: string) => string): readonly [string, string] {
+function describePair({ shown, other }: Pair, cityOf: (site: string) => string): readonly [string, string] {
   const verb = other.f === shown.f ? "" : ` ${other.f}`;
   return [`${cityOf(shown.site)}'s ${shown.f}`, `${cityOf(other.site)}'s${verb}`];
 }
 
-function listed(sites: readonly string[], cityOf: (site: string) => string): string {
+function listCities(sites: readonly string[], cityOf: (site: string) => string): string {
   const cities = sites.map(cityOf);
   if (cities.length < 2) return cities[0] ?? "several sessions";
   return `${cities.slice(0, -1).join(", ")} and ${cities.at(-1)}`;
@@ -205,29 +209,29 @@ function isByClock({ shown, other }: Pair): boolean {
 }
 
 /** A description for the projector, without keys or operation names. */
-export function plainMeeting(meeting: Meeting, cityOf: (site: string) => string): string {
-  const thing = meeting.key === votesKey ? "vote" : "write";
-  switch (meeting.outcome) {
+export function describeConflictPlainly(conflict: WriteConflict, cityOf: (site: string) => string): string {
+  const thing = conflict.key === votesKey ? "vote" : "write";
+  switch (conflict.outcome) {
     case "overwritten": {
-      const [shown, other] = [cityOf(meeting.shown.site), cityOf(meeting.other.site)];
-      if (meeting.other.atMs - meeting.shown.atMs > muchOlderMs)
+      const [shown, other] = [cityOf(conflict.shown.site), cityOf(conflict.other.site)];
+      if (conflict.other.atMs - conflict.shown.atMs > muchOlderMs)
         return `${shown}'s older ${thing} replaced ${other}'s newer one.`;
-      if (isByClock(meeting)) return `${shown}'s ${thing} replaced ${other}'s: their clocks disagree.`;
+      if (isByClock(conflict)) return `${shown}'s ${thing} replaced ${other}'s: their clocks disagree.`;
       return `${shown}'s ${thing} replaced ${other}'s: they were concurrent.`;
     }
     case "merged":
-      return `${cityOf(meeting.shown.site)}'s ${thing} and ${cityOf(meeting.other.site)}'s both count.`;
+      return `${cityOf(conflict.shown.site)}'s ${thing} and ${cityOf(conflict.other.site)}'s both count.`;
     case "hidden":
-      return `${cityOf(meeting.shown.site)}'s ${thing} is shown, ${cityOf(meeting.other.site)}'s is hidden.`;
+      return `${cityOf(conflict.shown.site)}'s ${thing} is shown, ${cityOf(conflict.other.site)}'s is hidden.`;
     case "beside":
-      return `${meeting.count} versions from ${listed(meeting.sites, cityOf)} are kept as siblings.`;
+      return `${conflict.count} versions from ${listCities(conflict.sites, cityOf)} are kept as siblings.`;
     case "ruled":
-      return `The application chooses between ${meeting.count} ${thing}s from ${listed(meeting.sites, cityOf)}.`;
+      return `The application chooses between ${conflict.count} ${thing}s from ${listCities(conflict.sites, cityOf)}.`;
     case "settled":
-      return `${cityOf(meeting.site)} resolved ${meeting.count} siblings into one value.`;
+      return `${cityOf(conflict.site)} resolved ${conflict.count} siblings into one value.`;
     case "refused":
-      return `${cityOf(meeting.site)}'s ${thing} was rejected: ${meeting.why}.`;
+      return `${cityOf(conflict.site)}'s ${thing} was rejected: ${conflict.why}.`;
     default:
-      return unreachable(meeting);
+      return unreachable(conflict);
   }
 }

@@ -29,7 +29,7 @@ export type ReplaySites = {
 export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): ReplaySites {
   const places: SiteId[] = [];
   const stores = new Map<SiteId, MergeStore>();
-  const made = new Map<string, ReplicatedOp>();
+  const accepted = new Map<string, ReplicatedOp>();
   const streams = new Map<string, ReplicatedOp[]>();
   /** The first store's latest receipt per write and rule. */
   const receipts = new Map<string, Receipt>();
@@ -40,9 +40,9 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
 
   function open(site: SiteId, stream: string): MergeStore {
     enter(site);
-    const life = Number(/#(\d+)$/.exec(stream)?.[1] ?? 1);
+    const incarnation = Number(/#(\d+)$/.exec(stream)?.[1] ?? 1);
     const [first = site] = stores.keys();
-    const actor = actorOf(places.indexOf(site), life);
+    const actor = actorOf(places.indexOf(site), incarnation);
     const store = createMergeStore(site, actor, lww, site === first ? "kept" : "none");
     store.setAppRules(app.rules);
     stores.set(site, store);
@@ -64,12 +64,12 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
 
   function noteReceipts(store: MergeStore): void {
     if (store !== firstStore()) return;
-    const news: Receipt[] = [];
+    const newReceipts: Receipt[] = [];
     for (const receipt of store.receipts()) {
       if (receipts.get(nameOf(receipt)) === receipt) break;
-      news.push(receipt);
+      newReceipts.push(receipt);
     }
-    for (const receipt of news.reverse()) {
+    for (const receipt of newReceipts.reverse()) {
       receipts.delete(nameOf(receipt));
       receipts.set(nameOf(receipt), receipt);
     }
@@ -92,16 +92,16 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
       return store;
     },
     streamOf: (site) => stores.get(site)?.stream ?? site,
-    isMade: (name) => made.has(name),
+    isMade: (name) => accepted.has(name),
     keep(name, op) {
       const stream = streamOf(op.origin, op.actor);
-      made.set(name, op);
+      accepted.set(name, op);
       const before = streams.get(stream);
       if (before === undefined) streams.set(stream, [op]);
       else before.push(op);
     },
     bring(store, name) {
-      const op = name === null ? undefined : made.get(name);
+      const op = name === null ? undefined : accepted.get(name);
       if (op !== undefined) bringUpTo(store, streamOf(op.origin, op.actor), op.seq);
     },
     noteReceipts,

@@ -6,7 +6,7 @@ import { operationSchema, type WriteOperation } from "../../protocol/operation";
 import type { FullReport } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
-import { settler } from "../../protocol/verb";
+import { manualResolutionSession } from "../../protocol/verb";
 import {
   type Arrival,
   type Completion,
@@ -22,7 +22,7 @@ import { createReplaySites, type ReplaySites } from "./replay-sites";
 /** The final values under every merge rule, with receipts for the conflicting writes. */
 type Replay = Pick<FullReport, "merges" | "receipts">;
 
-type Play = {
+type ReplayState = {
   readonly sites: ReplaySites;
   /** What each session has read of each key. */
   readonly contexts: Map<string, Vector>;
@@ -44,39 +44,39 @@ type Config = Pick<Cluster, "lww" | "app">;
  */
 export function replayOf(events: readonly TraceEvent[], config: Config): Replay {
   const vanished = vanishedIn(events);
-  let play = begin(config);
+  let state = begin(config);
   const resets = resetsIn(events);
   for (const event of events) {
     if (event.kind === "view") {
       // A reset discards all earlier data.
-      if (resets.includes(event)) play = begin(config);
-      onView(play, event);
-    } else if (isArrival(event) && !vanished.has(event.op)) onArrival(play, event);
-    else if (isCompletion(event)) onCompletion(play, event);
+      if (resets.includes(event)) state = begin(config);
+      onView(state, event);
+    } else if (isArrival(event) && !vanished.has(event.op)) onArrival(state, event);
+    else if (isCompletion(event)) onCompletion(state, event);
   }
-  return end(play);
+  return end(state);
 }
 
-function begin(config: Config): Play {
+function begin(config: Config): ReplayState {
   return {
     ...{ sites: createReplaySites(config), contexts: new Map(), answered: new Set(), refused: [] },
     ...{ members: [], rule: "", isMany: false },
   };
 }
 
-function onView(play: Play, { members, merge, mode }: EventOf<"view">): void {
-  for (const member of members) play.sites.enter(member);
-  play.members = members;
-  play.rule = merge.replace(" by field", "");
-  play.isMany = everySiteWrites(mode);
+function onView(state: ReplayState, { members, merge, mode }: EventOf<"view">): void {
+  for (const member of members) state.sites.enter(member);
+  state.members = members;
+  state.rule = merge.replace(" by field", "");
+  state.isMany = everySiteWrites(mode);
 }
 
-function onArrival(play: Play, event: Arrival): void {
-  const { sites, contexts } = play;
+function onArrival(state: ReplayState, event: Arrival): void {
+  const { sites, contexts } = state;
   const { op: name, f, key, over, settled = [] } = event;
   const store = sites.at(event.site as SiteId, event.kind === "append" ? event : undefined);
   // The site held the versions that this write replaced, possibly through an untraced full sync.
-  for (const met of [over, ...settled]) sites.bring(store, met);
+  for (const version of [over, ...settled]) sites.bring(store, version);
   if (sites.isMade(name)) {
     sites.bring(store, name);
     return;
@@ -90,12 +90,22 @@ function onArrival(play: Play, event: Arrival): void {
   }
   const op = operationSchema.safeParse({ f, key, ...argumentsOf(f, event.arg) });
   if (!op.success || op.data.f === "get") return;
-  write(play, event, op.data, session === settler ? "held" : (contexts.get(nameOf(session, key)) ?? null));
+  write(
+    state,
+    event,
+    op.data,
+    session === manualResolutionSession ? "held" : (contexts.get(nameOf(session, key)) ?? null),
+  );
 }
 
 /** Accepts a write at its original site, under the active rule or else the first rule that allows it. */
-function write(play: Play, event: Arrival, op: WriteOperation, context: Vector | "held" | null): void {
-  const { sites, members, rule, contexts } = play;
+function write(
+  state: ReplayState,
+  event: Arrival,
+  op: WriteOperation,
+  context: Vector | "held" | null,
+): void {
+  const { sites, members, rule, contexts } = state;
   const store = sites.at(event.site as SiteId);
   const session = sessionOf(event.op);
   const holders = members.map(sites.streamOf);
@@ -113,7 +123,10 @@ function write(play: Play, event: Arrival, op: WriteOperation, context: Vector |
   }
 }
 
-function onCompletion({ sites, contexts, answered, refused, rule, isMany }: Play, event: Completion): void {
+function onCompletion(
+  { sites, contexts, answered, refused, rule, isMany }: ReplayState,
+  event: Completion,
+): void {
   const { id, kind, f, key, session } = event;
   if (answered.has(id)) return;
   answered.add(id);
@@ -126,15 +139,15 @@ function onCompletion({ sites, contexts, answered, refused, rule, isMany }: Play
     refused.push({ op: id, key, merge: rule, outcome: "refused", by: null, why: event.why });
 }
 
-function end({ sites, refused }: Play): Replay {
+function end({ sites, refused }: ReplayState): Replay {
   const { store, receipts } = sites.gather();
   const merges = mergeRules.map((rule) => [rule, store?.values(rule) ?? {}] as const);
-  const told = receipts.map(({ op, key, merge, outcome, by, why }) => {
+  const reported = receipts.map(({ op, key, merge, outcome, by, why }) => {
     return { op, key, merge, outcome, by, why };
   });
   return {
     merges: Object.fromEntries(merges) as Replay["merges"],
-    receipts: [...told, ...refused.slice(-limits.receiptsReported)],
+    receipts: [...reported, ...refused.slice(-limits.receiptsReported)],
   };
 }
 
@@ -169,7 +182,7 @@ function rightsIn({ f, arg }: Arrival): { readonly to: string; readonly amount: 
   return first === undefined ? null : { to: first[0], amount: Number(first[1]) };
 }
 
-type Fresh = {
+type AppendedWrite = {
   readonly op: string;
   readonly lsn: number;
   /** Another site has it, it was acknowledged, or it is known to be on the disk. */
@@ -182,8 +195,8 @@ type Fresh = {
  * have been reused.
  */
 function vanishedIn(events: readonly TraceEvent[]): ReadonlySet<string> {
-  const fresh = new Map<string, Fresh>();
-  const bySite = new Map<string, Fresh[]>();
+  const fresh = new Map<string, AppendedWrite>();
+  const bySite = new Map<string, AppendedWrite[]>();
   for (const event of events) {
     if (event.kind === "ok" || event.kind === "apply") {
       const known = fresh.get(event.kind === "ok" ? event.id : event.op);

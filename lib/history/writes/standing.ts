@@ -2,10 +2,10 @@ import type { Json } from "../../kernel/json";
 import { placementOf } from "../../protocol/ring";
 import type { RunEvidence, SiteAtEnd } from "../evidence";
 import { hasRead, saw, type Write, type Writes } from "./write";
-import { isOfOneField, isWhole, keepsUnread, merges } from "./write-kind";
+import { isFieldRegisterWrite, keepsUnread, mergesConcurrent, replacesWholeValue } from "./write-kind";
 
 /** A write's final outcome, as counted in a report's `ledger`. */
-export type Fate = "surviving" | "overwrittenKnowingly" | "merged" | "silentlyLost" | "erased";
+export type LedgerOutcome = "surviving" | "overwrittenKnowingly" | "merged" | "silentlyLost" | "erased";
 
 /** A key's version and value. Both are null if it is absent. */
 export type FinalKey = {
@@ -18,24 +18,26 @@ export type FinalKey = {
   readonly sites: readonly string[];
 };
 
-export function isLoss(fate: Fate | undefined): fate is "silentlyLost" | "erased" {
+export function isLoss(fate: LedgerOutcome | undefined): fate is "silentlyLost" | "erased" {
   return fate === "silentlyLost" || fate === "erased";
 }
 
 /** Infers a key's state from the trace alone: the writes that were neither replaced nor beaten in a conflict. */
-export function standingOn(on: readonly Write[]): FinalKey {
-  const children = childrenIn(on);
+export function inferKeyState(keyWrites: readonly Write[]): FinalKey {
+  const children = childrenIn(keyWrites);
   const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
-  const gone = new Set(on.filter(isGone).map(({ op }) => op));
-  const heads = on.filter((write) => {
-    const heirs = children.get(write.op) ?? [];
-    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, heirs, gone);
+  const gone = new Set(keyWrites.filter(isGone).map(({ op }) => op));
+  const heads = keyWrites.filter((write) => {
+    const successors = children.get(write.op) ?? [];
+    const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, successors, gone);
     // With a slow clock, a write can lose to its own parent.
-    const isReplaced = heirs.some((heir) => !isGone(heir) && !heir.yieldedTo.has(write.op));
+    const isReplaced = successors.some(
+      (successor) => !isGone(successor) && !successor.yieldedTo.has(write.op),
+    );
     const isStanding = !isGone(write) && !isBeaten && !isReplaced;
     // A write that replaces siblings names only one of them as its parent, but its author had read all of them, and
     // so replaced them all.
-    return isStanding && (write.era?.rule !== "siblings" || readerOf(write, on) === undefined);
+    return isStanding && (write.era?.rule !== "siblings" || readerOf(write, keyWrites) === undefined);
   });
   const ops = heads.map(({ op }) => op);
   return { version: ops.at(-1) ?? null, value: undefined, beside: ops, sites: [] };
@@ -47,16 +49,16 @@ export function standingOn(on: readonly Write[]): FinalKey {
  */
 function isBehind(
   { f, beatenAt, yieldedTo }: Write,
-  heirs: readonly Write[],
+  successors: readonly Write[],
   gone: ReadonlySet<string>,
 ): boolean {
   for (const other of beatenAt.values()) if (!gone.has(other)) return true;
-  return f === "delete" && [...yieldedTo].some((other) => heirs.every(({ op }) => op !== other));
+  return f === "delete" && [...yieldedTo].some((other) => successors.every(({ op }) => op !== other));
 }
 
 /** The first write whose session had read `write`, ignoring those dropped by a reconfiguration. */
-export function readerOf(write: Write, on: readonly Write[]): Write | undefined {
-  return findAfter(on, write, (other) => other !== write && !other.absent && hasRead(other, write));
+export function readerOf(write: Write, keyWrites: readonly Write[]): Write | undefined {
+  return findAfter(keyWrites, write, (other) => other !== write && !other.absent && hasRead(other, write));
 }
 
 /**
@@ -66,18 +68,18 @@ export function readerOf(write: Write, on: readonly Write[]): Write | undefined 
 export function findAfter(
   writes: readonly Write[],
   write: Write,
-  isIt: (other: Write) => boolean,
+  matches: (other: Write) => boolean,
 ): Write | undefined {
-  const from = placeAfter(writes, write);
+  const from = indexAfter(writes, write);
   for (let i = 0; i < writes.length; i += 1) {
     const other = writes[(from + i) % writes.length] as Write;
-    if (isIt(other)) return other;
+    if (matches(other)) return other;
   }
   return undefined;
 }
 
 /** Binary search for the first write accepted after this one. */
-function placeAfter(writes: readonly Write[], { n }: Write): number {
+function indexAfter(writes: readonly Write[], { n }: Write): number {
   let [low, high] = [0, writes.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -88,19 +90,20 @@ function placeAfter(writes: readonly Write[], { n }: Write): number {
 }
 
 /** The writes to a key, by the write that they replaced. */
-export function childrenIn(on: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
+export function childrenIn(keyWrites: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
   const children = new Map<string, Write[]>();
-  const replacedBy = replacedIn(on);
-  for (const write of on) for (const replaced of replacedBy(write)) add(children, replaced, write);
+  const replacedBy = replacedIn(keyWrites);
+  for (const write of keyWrites)
+    for (const replaced of replacedBy(write)) addToGroup(children, replaced, write);
   // Tombstones are collected and omitted from full syncs, but a write that recreated the key still saw the deletion.
-  const deletions = on.filter((write) => write.f === "delete");
+  const deletions = keyWrites.filter((write) => write.f === "delete");
   if (deletions.length === 0) return children;
-  for (const fresh of on.filter((write) => write.over === null)) {
+  for (const fresh of keyWrites.filter((write) => write.over === null)) {
     const gone = deletions.findLast(
       (deletion) =>
         deletion !== fresh && (deletion.era === null || fresh.onNothing) && isAfter(fresh, deletion),
     );
-    if (gone !== undefined) add(children, gone.op, fresh);
+    if (gone !== undefined) addToGroup(children, gone.op, fresh);
   }
   return children;
 }
@@ -108,11 +111,12 @@ export function childrenIn(on: readonly Write[]): ReadonlyMap<string, readonly W
 /** An empty quorum read does not name the deletion it saw, so any acknowledged one qualifies. */
 function isAfter(fresh: Write, deletion: Write): boolean {
   return (
-    saw(fresh, deletion) || (fresh.era?.mode === "quorum" && !isWhole(fresh.f) && isBefore(deletion, fresh))
+    saw(fresh, deletion) ||
+    (fresh.era?.mode === "quorum" && !replacesWholeValue(fresh.f) && isBefore(deletion, fresh))
   );
 }
 
-export function add<Name>(map: Map<Name, Write[]>, name: Name, write: Write): void {
+export function addToGroup<Name>(map: Map<Name, Write[]>, name: Name, write: Write): void {
   const list = map.get(name);
   if (list === undefined) map.set(name, [write]);
   else list.push(write);
@@ -125,13 +129,13 @@ export function add<Name>(map: Map<Name, Write[]>, name: Name, write: Write): vo
  * replaced at any replica also counts as seen if it was acknowledged, and unbeaten, before the write began. Of two
  * overlapping writes, one silently overwrites the other.
  */
-function replacedIn(on: readonly Write[]): (write: Write) => readonly string[] {
+function replacedIn(keyWrites: readonly Write[]): (write: Write) => readonly string[] {
   const ownOf = (write: Write) => {
-    const parent = isUntoldTotal(write) ? (latestSeenBy(write, on) ?? write.over) : write.over;
+    const parent = isUnreportedUpdate(write) ? (latestSeenBy(write, keyWrites) ?? write.over) : write.over;
     return parent === null ? [] : [parent];
   };
-  if (!on.some(isBlind)) return ownOf;
-  const named = new Map(on.map((write) => [write.op, write]));
+  if (!keyWrites.some(isBlind)) return ownOf;
+  const named = new Map(keyWrites.map((write) => [write.op, write]));
   return (write) => {
     if (!isBlind(write)) return ownOf(write);
     const found = [...write.tookOver].filter(([op, atMs]) => {
@@ -147,20 +151,24 @@ function replacedIn(on: readonly Write[]): (write: Write) => readonly string[] {
  * True for a read-modify-write whose author has not yet reported its parent. Live traces lag by a second, during
  * which every vote in the total would otherwise appear lost.
  */
-function isUntoldTotal(write: Write): boolean {
+function isUnreportedUpdate(write: Write): boolean {
   const { author, era, f } = write;
   return (
-    author === null && era !== null && !isWhole(f) && !merges(era.rule, write) && !isOfOneField(era.rule, f)
+    author === null &&
+    era !== null &&
+    !replacesWholeValue(f) &&
+    !mergesConcurrent(era.rule, write) &&
+    !isFieldRegisterWrite(era.rule, f)
   );
 }
 
 /** Writes searched in each direction. A class issues fewer while a trace is in transit. */
-const nearby = 200;
+const searchRadius = 200;
 
 /** Guesses a write's parent: the newest write that it had seen. */
-function latestSeenBy(write: Write, on: readonly Write[]): string | undefined {
-  const place = placeAfter(on, write);
-  const near = on.slice(Math.max(0, place - nearby), place + nearby);
+function latestSeenBy(write: Write, keyWrites: readonly Write[]): string | undefined {
+  const place = indexAfter(keyWrites, write);
+  const near = keyWrites.slice(Math.max(0, place - searchRadius), place + searchRadius);
   return near.sort((a, b) => b.wallMs - a.wallMs).find((other) => saw(write, other))?.op;
 }
 
@@ -170,7 +178,7 @@ function isBlind({ f, era }: Write): boolean {
 }
 
 /** True if a blind write knowingly replaced (as in `replacedIn`) a version containing the earlier field write. */
-export function tookAway(blind: Write, field: Write, named: ReadonlyMap<string, Write>): boolean {
+export function overwroteField(blind: Write, field: Write, named: ReadonlyMap<string, Write>): boolean {
   if (!isBlind(blind) || !isBefore(field, blind)) return false;
   return [...blind.tookOver].some(([op, atMs]) => {
     const version = named.get(op);
@@ -190,7 +198,7 @@ function isBefore({ endedMs, errMs }: Write, later: Write): boolean {
 type Run = Pick<RunEvidence, "sites" | "authority" | "events" | "config" | "isProvisional">;
 
 /** The key states against which a run's writes are classified. */
-export function keysAsTheyStand(run: Run, writes: Writes): (key: string) => FinalKey {
+export function keyStatesOf(run: Run, writes: Writes): (key: string) => FinalKey {
   return run.isProvisional ? keysSoFar(writes) : finalKeysOf(run);
 }
 
@@ -198,7 +206,7 @@ export function keysAsTheyStand(run: Run, writes: Writes): (key: string) => Fina
 function finalKeysOf(run: Run): (key: string) => FinalKey {
   const showing = sitesShowing(run);
   // Without a primary, a site may expose less than is on disk, so its state proves no loss.
-  const isLed = run.sites.some(({ state }) => state.role === "primary");
+  const hasPrimary = run.sites.some(({ state }) => state.role === "primary");
   return (key) => {
     const sites = showing(key);
     const end = sites.find(({ site }) => site === run.authority) ?? sites[0];
@@ -206,7 +214,7 @@ function finalKeysOf(run: Run): (key: string) => FinalKey {
       version: end?.versions[key] ?? null,
       value: (end?.state.keys[key] ?? null) as Json,
       beside: end?.beside?.[key] ?? [],
-      sites: isLed ? sites.map(({ site }) => site) : [],
+      sites: hasPrimary ? sites.map(({ site }) => site) : [],
     };
   };
 }
@@ -217,8 +225,8 @@ function finalKeysOf(run: Run): (key: string) => FinalKey {
  */
 function keysSoFar(writes: Writes): (key: string) => FinalKey {
   const byKey = new Map<string, Write[]>();
-  for (const write of writes.values()) add(byKey, write.key, write);
-  return (key) => standingOn(byKey.get(key) ?? []);
+  for (const write of writes.values()) addToGroup(byKey, write.key, write);
+  return (key) => inferKeyState(byKey.get(key) ?? []);
 }
 
 /**

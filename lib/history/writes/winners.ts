@@ -1,5 +1,5 @@
 import { saw, type Write } from "./write";
-import { isWhole } from "./write-kind";
+import { replacesWholeValue } from "./write-kind";
 
 /** Finds the write to which `lost` lost. Undefined if the trace does not show it yet. */
 export type WinnerOver = (lost: Write) => Write | undefined;
@@ -10,16 +10,16 @@ export type WinnerOver = (lost: Write) => Write | undefined;
  */
 export function createWinners(write: (op: string) => Write | undefined): WinnerOver {
   const winners = new Map<Write, Write | undefined>();
-  const goesOn = (lost: Write, next: Write) => !isWhole(next.f) && saw(next, lost);
+  const buildsOn = (lost: Write, next: Write) => !replacesWholeValue(next.f) && saw(next, lost);
 
   /** Prefers the replacement at the write's own site, since other sites may differ. */
-  const after = ({ beatenAt, author }: Write) =>
+  const replacementOf = ({ beatenAt, author }: Write) =>
     write(beatenAt.get(author ?? "") ?? [...beatenAt.values()].at(-1) ?? "");
 
   function winnerOver(lost: Write): Write | undefined {
     const passed = new Set<Write>();
-    let next = after(lost);
-    for (; next !== undefined && goesOn(lost, next) && !passed.has(next); next = winners.get(next))
+    let next = replacementOf(lost);
+    for (; next !== undefined && buildsOn(lost, next) && !passed.has(next); next = winners.get(next))
       passed.add(next);
     // The local replacement may merely follow the write that beat it elsewhere.
     const beaters = [next, ...[...lost.yieldedTo].map(write)];
@@ -28,12 +28,12 @@ export function createWinners(write: (op: string) => Write | undefined): WinnerO
 
   return (lost) => {
     // Iterate from the far end, because a chain of thousands of votes would overflow the stack.
-    const way: Write[] = [];
-    for (let at: Write | undefined = lost; at !== undefined && !winners.has(at); at = after(at)) {
+    const chain: Write[] = [];
+    for (let at: Write | undefined = lost; at !== undefined && !winners.has(at); at = replacementOf(at)) {
       winners.set(at, undefined);
-      way.push(at);
+      chain.push(at);
     }
-    for (const each of way.reverse()) winners.set(each, winnerOver(each));
+    for (const each of chain.reverse()) winners.set(each, winnerOver(each));
     return winners.get(lost);
   };
 }

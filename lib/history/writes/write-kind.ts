@@ -2,12 +2,12 @@ import type { Json } from "../../kernel/json";
 import { canonicalJson } from "../../kernel/json";
 
 /** What a write affects: the whole key, one element or field (slot), or a relative change (addition). */
-type Reach =
+type WriteScope =
   | { readonly type: "key" }
   | { readonly type: "slot"; readonly slot: string }
   | { readonly type: "addition" };
 
-function reachOf(f: string, arg: Json): Reach {
+function scopeOf(f: string, arg: Json): WriteScope {
   switch (f) {
     case "increment":
     case "reserve":
@@ -24,14 +24,14 @@ function reachOf(f: string, arg: Json): Reach {
   }
 }
 
-export function isWhole(f: string): boolean {
-  return reachOf(f, null).type === "key";
+export function replacesWholeValue(f: string): boolean {
+  return scopeOf(f, null).type === "key";
 }
 
 /** The element or field that a write targets, if any. */
 export function slotOf({ f, arg }: Pick<Kind, "f" | "arg">): string | null {
-  const reach = reachOf(f, arg);
-  return reach.type === "slot" ? reach.slot : null;
+  const scope = scopeOf(f, arg);
+  return scope.type === "slot" ? scope.slot : null;
 }
 
 /** True if the operation can leave the key absent. An empty set or text counts as absent. */
@@ -48,9 +48,9 @@ export function fieldOf(arg: Json): string {
 type Kind = { readonly f: string; readonly arg: Json; readonly over: string | null };
 
 /** True when the merge rule keeps concurrent writes of this kind, all of them. */
-export function merges(rule: string, write: Kind): boolean {
+export function mergesConcurrent(rule: string, write: Kind): boolean {
   if (rule !== "crdt" && rule !== "bounded") return false;
-  return reachOf(write.f, null).type !== "key" || (rule === "bounded" && opensCount(write));
+  return scopeOf(write.f, null).type !== "key" || (rule === "bounded" && opensCount(write));
 }
 
 /** A whole number put where there was nothing opens a bounded counter, and two at once add up (M30). */
@@ -59,7 +59,7 @@ function opensCount({ f, arg, over }: Kind): boolean {
 }
 
 /** True for a patch under a per-field rule, where writes to different fields never conflict. */
-export function isOfOneField(rule: string, f: string): boolean {
+export function isFieldRegisterWrite(rule: string, f: string): boolean {
   return rule.endsWith("by field") && f === "patch";
 }
 
@@ -69,12 +69,12 @@ export function keepsUnread(rule: string): boolean {
 }
 
 /** True when `later`, made on top of `earlier`, leaves the effect of `earlier` in the value. */
-export function carries(
+export function preservesEffect(
   later: { readonly f: string; readonly arg: Json },
   earlier: { readonly f: string; readonly arg: Json },
 ): boolean {
-  const top = reachOf(later.f, later.arg);
-  const below = reachOf(earlier.f, earlier.arg);
+  const top = scopeOf(later.f, later.arg);
+  const below = scopeOf(earlier.f, earlier.arg);
   if (top.type === "key" || below.type === "key") return false;
   return top.type === "addition" || below.type === "addition" || top.slot !== below.slot;
 }

@@ -14,7 +14,7 @@ import {
 import { createRecent } from "../recent";
 import { createEras } from "./eras";
 import { type Write, type Writes, writeIn } from "./write";
-import { isWhole, keepsUnread } from "./write-kind";
+import { keepsUnread, replacesWholeValue } from "./write-kind";
 
 /** Collects the writes of a whole trace. */
 export function writesOf(events: readonly TraceEvent[]): Writes {
@@ -38,9 +38,9 @@ type WriteLog = {
 };
 
 /** In a live run, a completion may arrive before any site has reported the write. */
-const endsKept = 2_000;
+const maxCompletions = 2_000;
 /** A full sync may arrive this long after its source lost its disk. */
-const copyUnderWayMs = 5_000;
+const fullSyncGraceMs = 5_000;
 
 /** Each site's events must arrive in order. Different sites may interleave freely. */
 export function createWriteLog(): WriteLog {
@@ -49,13 +49,13 @@ export function createWriteLog(): WriteLog {
    * One entry per epoch that accepted the operation, since it may be retried at several primaries. Active-active
    * writes have a single entry.
    */
-  const lives = new Map<string, Write[]>();
+  const attempts = new Map<string, Write[]>();
   const byKey = new Map<string, Write[]>();
-  const ends = createRecent<string, Completion>(endsKept);
+  const ends = createRecent<string, Completion>(maxCompletions);
   /** When a site's disk was lost. */
-  const burntMs = new Map<string, number>();
+  const diskLostMs = new Map<string, number>();
   /** The log position at which each epoch of this generation started. */
-  const begunAt = new Map<number, Position>();
+  const epochStarts = new Map<number, Position>();
   let changed = new Set<string>();
   let accepted = 0;
   let memberCount = 0;
@@ -66,21 +66,21 @@ export function createWriteLog(): WriteLog {
   let sole: string | undefined;
 
   const get = (op: string) => {
-    const each = lives.get(op);
-    return each === undefined ? undefined : keptOf(each);
+    const each = attempts.get(op);
+    return each === undefined ? undefined : survivingAttemptOf(each);
   };
-  const everyLife = () => [...lives.values()].flat();
-  const latest = (op: string | null) => (op === null ? undefined : lives.get(op)?.at(-1));
-  const lifeOf = (op: string, of: number) =>
-    lives.get(op)?.find((write) => write.era !== null || write.epoch === of);
+  const allAttempts = () => [...attempts.values()].flat();
+  const latest = (op: string | null) => (op === null ? undefined : attempts.get(op)?.at(-1));
+  const attemptOf = (op: string, of: number) =>
+    attempts.get(op)?.find((write) => write.era !== null || write.epoch === of);
 
   function begin(event: Arrival): Write {
     accepted += 1;
     const write = writeIn(event, accepted, eras.of(event.position.epoch).era);
     const end = ends.get(write.op);
-    if (end !== undefined) answer(write, end);
-    const before = lives.get(write.op);
-    if (before === undefined) lives.set(write.op, [write]);
+    if (end !== undefined) recordCompletion(write, end);
+    const before = attempts.get(write.op);
+    if (before === undefined) attempts.set(write.op, [write]);
     else before.push(write);
     const on = byKey.get(write.key);
     if (on === undefined) byKey.set(write.key, [write]);
@@ -91,9 +91,9 @@ export function createWriteLog(): WriteLog {
   function onArrival(event: Arrival): void {
     const { op, kind, site, key, position } = event;
     changed.add(key);
-    const known = lifeOf(op, position.epoch);
+    const known = attemptOf(op, position.epoch);
     const write = known ?? begin(event);
-    if (!isBeforeBurning(event)) write.holders.add(site);
+    if (!isBeforeDiskLoss(event)) write.holders.add(site);
     // A late report from a finished era must not revive a write that the next one dropped.
     if (write.era?.isOver !== true) write.discarded = false;
     if (kind === "append" && eras.onAppend(event)) leaveOut();
@@ -104,11 +104,11 @@ export function createWriteLog(): WriteLog {
       write.author = site;
       write.f = event.f;
       write.arg = event.arg;
-      if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) outstamp(write, site);
+      if (write.era?.mode === "quorum" && !keepsUnread(write.era.rule)) supersedePrevious(write, site);
     }
     if (write.era === null && (known === undefined || kind === "append"))
       write.place = { epoch: position.epoch, lsn: position.lsn, generation: eras.of(position.epoch).number };
-    meet(write, event);
+    recordConflict(write, event);
     replace(write, event);
   }
 
@@ -120,10 +120,10 @@ export function createWriteLog(): WriteLog {
       eras.onBegun(begins, holds);
       leaveOut();
     }
-    if (isBeforeBurning(event)) return;
+    if (isBeforeDiskLoss(event)) return;
     // Numbering restarts after a lost disk, so a vector may cover writes that were lost long ago.
-    const wasJustThere = (former: string) => (burntMs.get(former) ?? 0) > event.atMs - copyUnderWayMs;
-    for (const write of everyLife()) {
+    const wasJustThere = (former: string) => (diskLostMs.get(former) ?? 0) > event.atMs - fullSyncGraceMs;
+    for (const write of allAttempts()) {
       const { holders, formerHolders, absent, discarded, shadow } = write;
       if (holders.has(site) || absent || discarded || !covers(holds, shadow)) continue;
       if (holders.size === 0 && !formerHolders.some(wasJustThere)) continue;
@@ -133,7 +133,7 @@ export function createWriteLog(): WriteLog {
   }
 
   function strand({ site, missing }: { readonly site: string; readonly missing: readonly string[] }): void {
-    for (const write of everyLife()) {
+    for (const write of allAttempts()) {
       const { author, era, holders } = write;
       // The log of a primary that nobody replaced is the database itself.
       const isLeftBehind = era === null ? write.epoch < epoch : holders.size < memberCount;
@@ -146,34 +146,34 @@ export function createWriteLog(): WriteLog {
   }
 
   /** A live site's last events may arrive after its disk loss is reported. Their writes are lost too. */
-  function isBeforeBurning({ site, atMs, errMs }: TraceEvent): boolean {
-    return atMs - errMs < (burntMs.get(site) ?? Number.NEGATIVE_INFINITY);
+  function isBeforeDiskLoss({ site, atMs, errMs }: TraceEvent): boolean {
+    return atMs - errMs < (diskLostMs.get(site) ?? Number.NEGATIVE_INFINITY);
   }
 
   /** Marks writes that a new generation omitted. Quorum sites report only their last discards, and spares none. */
   function leaveOut(): void {
-    for (const write of everyLife()) write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
+    for (const write of allAttempts()) write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
     changed = new Set(byKey.keys());
   }
 
   /** A coordinator's timestamps increase, so its later write wins even if no conflict between the two is traced. */
-  function outstamp(write: Write, site: string): void {
+  function supersedePrevious(write: Write, site: string): void {
     const before = byKey.get(write.key)?.findLast((other) => other !== write && other.author === site);
     if (before?.era !== write.era || before.f === "patch" || write.f === "patch") return;
     if (before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
   }
 
   /** Records which of two versions of a key won at a site. */
-  function meet(write: Write, { op, over, shows, site, kind, atMs }: Arrival): void {
+  function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arrival): void {
     if (kind === "append" && over === null && shows === op) write.onNothing = true;
     if (shows === null) return;
-    const hasMet = over !== null && over !== op;
-    const met = hasMet ? latest(over) : undefined;
+    const hasPrevious = over !== null && over !== op;
+    const previous = hasPrevious ? latest(over) : undefined;
     // The version that is shown is not beaten here: it may only have waited for the write that it builds on.
-    if (hasMet) latest(shows)?.beatenAt.delete(site);
+    if (hasPrevious) latest(shows)?.beatenAt.delete(site);
     // Two deletions have the same effect: neither is lost.
-    const isBeating = hasMet && !(met?.f === "delete" && write.f === "delete");
-    for (const one of [write, met]) {
+    const isBeating = hasPrevious && !(previous?.f === "delete" && write.f === "delete");
+    for (const one of [write, previous]) {
       if (one === undefined || one.op === shows) continue;
       one.yieldedTo.add(shows);
       one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
@@ -183,7 +183,7 @@ export function createWriteLog(): WriteLog {
 
   function replace(write: Write, { op, over, shows, kind, shadow, atMs }: Arrival): void {
     // A partial update builds on the quorum read, even an empty one, whatever wins here. Only its author knows that.
-    if (write.era?.mode === "quorum" && !isWhole(write.f) && write.author !== null) {
+    if (write.era?.mode === "quorum" && !replacesWholeValue(write.f) && write.author !== null) {
       if (kind === "append") write.over = over;
       return;
     }
@@ -194,8 +194,8 @@ export function createWriteLog(): WriteLog {
     // Live replicas may report a write before its author, which alone knows what it replaced.
     if (write.over !== null && (kind !== "append" || write.era === null)) return;
     // At a replica it may displace a version that its author never saw, which is not its parent.
-    const met = latest(over);
-    if (kind === "append" || (met !== undefined && covers(shadow, met.shadow))) write.over = over;
+    const previous = latest(over);
+    if (kind === "append" || (previous !== undefined && covers(shadow, previous.shadow))) write.over = over;
   }
 
   /** Both the serving site and the node that the client asked trace the end; the client's node is the later one. */
@@ -204,15 +204,15 @@ export function createWriteLog(): WriteLog {
     ends.set(end.id, end);
     const write = get(end.id);
     if (write === undefined) return;
-    answer(write, end);
+    recordCompletion(write, end);
     changed.add(write.key);
   }
 
   function onDiscard({ op, site, position }: EventOf<"discard">): void {
-    const write = lifeOf(op, position.epoch);
+    const write = attemptOf(op, position.epoch);
     if (write === undefined) return;
     changed.add(write.key);
-    takeFrom(site, write);
+    removeHolder(site, write);
     write.discarded = !isWithPrimary(write);
   }
 
@@ -221,7 +221,7 @@ export function createWriteLog(): WriteLog {
     return [...primaries].some((site) => holders.has(site));
   }
 
-  function reach(next: number): void {
+  function advanceEpoch(next: number): void {
     if (next > epoch) primaries.clear();
     epoch = Math.max(epoch, next);
   }
@@ -232,7 +232,7 @@ export function createWriteLog(): WriteLog {
     memberCount = event.members.length;
     if (eras.now() !== before) beginWith(event.seed);
     if (event.members.some((member) => member !== sole)) sole = undefined;
-    reach(event.epoch);
+    advanceEpoch(event.epoch);
     changed = new Set(byKey.keys());
   }
 
@@ -240,10 +240,10 @@ export function createWriteLog(): WriteLog {
    * A generation starts with all of its seed's writes, even those that a later epoch or abandoned generation lacked.
    */
   function beginWith(seed: string | undefined): void {
-    begunAt.clear();
+    epochStarts.clear();
     sole = seed;
     const source = eras.source();
-    for (const write of everyLife()) {
+    for (const write of allAttempts()) {
       if (seed === undefined || eras.of(write.epoch) !== source || !write.holders.has(seed)) continue;
       write.absent = false;
       write.discarded = false;
@@ -254,16 +254,17 @@ export function createWriteLog(): WriteLog {
    * What the log of a new primary lacks is lost, even if another site holds it, unless that site
    * becomes primary later.
    */
-  function onReign({ site, epoch: ofReign, end }: EventOf<"role">): void {
+  function onRole({ site, epoch: roleEpoch, end }: EventOf<"role">): void {
     primaries.delete(site);
     if (end === undefined) return;
     // A partitioned coordinator may report no view for this epoch.
-    reach(ofReign);
+    advanceEpoch(roleEpoch);
     // Where two sites claim one epoch, nothing that either of them held counts as lost.
-    if (end.epoch < ofReign && end.lsn >= (begunAt.get(ofReign)?.lsn ?? 0)) begunAt.set(ofReign, end);
-    const isLatest = ofReign >= epoch;
+    if (end.epoch < roleEpoch && end.lsn >= (epochStarts.get(roleEpoch)?.lsn ?? 0))
+      epochStarts.set(roleEpoch, end);
+    const isLatest = roleEpoch >= epoch;
     if (isLatest) primaries.add(site);
-    for (const write of everyLife()) {
+    for (const write of allAttempts()) {
       if (write.place?.generation !== eras.now().number) continue;
       const isBeyond = !isWithin(write.place, end);
       // Its own log ends before this write: a crash took it before it was durable.
@@ -280,7 +281,7 @@ export function createWriteLog(): WriteLog {
   function isWithin(place: Position, end: Position): boolean {
     let last = end;
     while (place.epoch < last.epoch) {
-      const before = begunAt.get(last.epoch);
+      const before = epochStarts.get(last.epoch);
       if (before === undefined) break;
       last = before;
     }
@@ -288,9 +289,9 @@ export function createWriteLog(): WriteLog {
   }
 
   function loseDisk(site: string, atMs: number): void {
-    burntMs.set(site, atMs);
-    for (const write of everyLife()) {
-      const isTouched = takeFrom(site, write) || site === sole;
+    diskLostMs.set(site, atMs);
+    for (const write of allAttempts()) {
+      const isTouched = removeHolder(site, write) || site === sole;
       if (site === sole) write.holders.clear();
       if (isTouched) changed.add(write.key);
     }
@@ -303,14 +304,14 @@ export function createWriteLog(): WriteLog {
       else if (isCompletion(event)) onEnd(event);
       else if (event.kind === "discard") onDiscard(event);
       else if (event.kind === "view") onView(event);
-      else if (event.kind === "role") onReign(event);
+      else if (event.kind === "role") onRole(event);
       else if (event.kind === "note") onNote(event);
       else if (event.kind === "fault" && isDiskLoss(event)) loseDisk(siteOf(event.fields) ?? "", event.atMs);
     },
     get,
-    size: () => lives.size,
+    size: () => attempts.size,
     all() {
-      const kept = [...lives.values()].flatMap((each) => keptOf(each) ?? []);
+      const kept = [...attempts.values()].flatMap((each) => survivingAttemptOf(each) ?? []);
       return new Map(kept.sort((a, b) => a.n - b.n).map((write) => [write.op, write]));
     },
     on,
@@ -321,9 +322,9 @@ export function createWriteLog(): WriteLog {
     },
     forget(keep) {
       const gone: Write[] = [];
-      for (const [op, each] of lives) {
-        if (lives.size <= keep) break;
-        lives.delete(op);
+      for (const [op, each] of attempts) {
+        if (attempts.size <= keep) break;
+        attempts.delete(op);
         gone.push(...each);
       }
       const forgotten = new Set(gone);
@@ -338,20 +339,20 @@ export function createWriteLog(): WriteLog {
   };
 }
 
-function answer(write: Write, { atMs, errMs }: Completion): void {
+function recordCompletion(write: Write, { atMs, errMs }: Completion): void {
   write.endedMs = Math.max(write.endedMs ?? atMs, atMs);
   write.errMs = Math.max(write.errMs, errMs);
 }
 
 /** The latest attempt of a retried write that was not discarded. The others are not in the surviving log. */
-function keptOf(lives: readonly Write[]): Write | undefined {
-  if (lives.length < 2) return lives[0];
-  const latest = [...lives].sort((a, b) => b.epoch - a.epoch);
+function survivingAttemptOf(attempts: readonly Write[]): Write | undefined {
+  if (attempts.length < 2) return attempts[0];
+  const latest = [...attempts].sort((a, b) => b.epoch - a.epoch);
   return latest.find(({ discarded }) => !discarded) ?? latest[0];
 }
 
 /** False where the site did not have it. */
-function takeFrom(site: string, write: Write): boolean {
+function removeHolder(site: string, write: Write): boolean {
   const had = write.holders.delete(site);
   if (had) write.formerHolders = [...write.formerHolders, site];
   return had;

@@ -11,17 +11,17 @@ import { consensus } from "./consensus";
 import { detectors } from "./detectors";
 import { fiveNines } from "./five-nines";
 import { handsOn } from "./hands-on";
-import { oneOrTwo, taster } from "./one-or-two";
+import { activePassiveOrActiveActive, taster } from "./one-or-two";
 import { ownMerge } from "./own-merge";
 import { ownWrites } from "./own-writes";
 import { quorums } from "./quorums";
 import { routing } from "./routing";
 import { splitBrain } from "./split-brain";
 
-const played = [gitlab2017, stripe2019, github2018, cloudflare2017] as const;
+const featuredOutages = [gitlab2017, stripe2019, github2018, cloudflare2017] as const;
 
 /** Plays four of the outages. A teacher can swap in the act of any other. */
-const theyMadeTheNews: BundledLesson = {
+const realOutages: BundledLesson = {
   id: "they-made-the-news",
   group: "In production",
   card: { title: "Real outages", line: "Incidents at GitLab, Stripe, GitHub and Cloudflare" },
@@ -33,9 +33,9 @@ const theyMadeTheNews: BundledLesson = {
       "Trace a real outage back to the mechanism that failed.",
       "Propose a change that would have prevented it.",
     ],
-    acts: played.map(({ act }) => act),
+    acts: featuredOutages.map(({ act }) => act),
   },
-  facts: played.map(({ cameTo: { says, source } }) => {
+  facts: featuredOutages.map(({ cameTo: { says, source } }) => {
     const { title, publisher, date } = source;
     return { says, source: `${publisher}’s report “${title}”, ${date}` };
   }),
@@ -45,8 +45,8 @@ const theyMadeTheNews: BundledLesson = {
 export const bundledLessons: readonly BundledLesson[] = [
   handsOn,
   taster,
-  oneOrTwo,
-  theyMadeTheNews,
+  activePassiveOrActiveActive,
+  realOutages,
   clocks,
   quorums,
   consensus,
@@ -66,9 +66,9 @@ export function lessonNamed(name: string): Lesson | null {
 }
 
 /** The acts that a teacher can copy into another lesson, grouped by lesson. Includes the act of every outage. */
-export function actsToTake(): readonly (Lesson & { readonly id: string })[] {
+export function importableActs(): readonly (Lesson & { readonly id: string })[] {
   return bundledLessons.map(({ id, lesson }) => {
-    const acts = id === theyMadeTheNews.id ? outages.map(({ act }) => act) : lesson.acts;
+    const acts = id === realOutages.id ? outages.map(({ act }) => act) : lesson.acts;
     return { id, ...lessonSchema.parse({ ...lesson, acts }) };
   });
 }

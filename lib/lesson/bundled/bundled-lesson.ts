@@ -26,7 +26,7 @@ export type BundledLesson = {
  * Delays the first fault until students are writing, since an idle student would not notice the outage. The act
  * proceeds anyway after `byMs`.
  */
-export const onceBegun = { afterMs: 6000, when: { saved: 10, fromCities: 3, byMs: 15_000 } } as const;
+export const afterFirstWrites = { afterMs: 6000, when: { saved: 10, fromCities: 3, byMs: 15_000 } } as const;
 
 export type ActInput = LessonInput["acts"][number];
 export type Question = NonNullable<ActInput["predict"]>;

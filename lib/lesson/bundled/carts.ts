@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
 const seats: ActInput = {
   id: "one-seat-two-owners",
@@ -75,7 +75,7 @@ const oneCart: ActInput = {
     whyNot: ["The cart is one value: the later one replaced the other.", ""],
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "merge",
   takeaway: takeawayFor("lost-update"),

@@ -1,7 +1,7 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
-const fast = { do: "clock", site: "$random", skewMs: 5000 } as const;
+const skewClock = { do: "clock", site: "$random", skewMs: 5000 } as const;
 
 const oneFastClock: ActInput = {
   id: "one-fast-clock",
@@ -28,7 +28,7 @@ const oneFastClock: ActInput = {
     // No value of `lostShare` shows that the fast site lost its own votes, so that answer's range is negligible.
     truth: { metric: "lostShare", upTo: [0.12, 0.120001, 1] },
   },
-  break: [{ ...onceBegun, ...fast }],
+  break: [{ ...afterFirstWrites, ...skewClock }],
   seeMs: 15_000,
   result: "merge",
   takeaway: takeawayFor("clock-skew"),
@@ -59,7 +59,7 @@ const oldPrice: ActInput = {
     whyNot: ["The older price has the later timestamp, so it wins.", ""],
   },
   break: [
-    fast,
+    skewClock,
     {
       afterMs: 2000,
       do: "op",
@@ -86,7 +86,7 @@ const oldPrice: ActInput = {
 };
 
 /** Uses prices rather than votes, because concurrent votes overwrite each other under any clock. */
-const clocksThatLearn: ActInput = {
+const hybridClocks: ActInput = {
   ...oldPrice,
   id: "clocks-that-learn",
   title: "Hybrid logical clocks",
@@ -165,6 +165,6 @@ export const clocks: BundledLesson = {
       "Describe how a hybrid logical clock preserves causal order.",
       "Compare two version vectors to tell whether two writes were concurrent.",
     ],
-    acts: [oneFastClock, oldPrice, clocksThatLearn, versionVectors],
+    acts: [oneFastClock, oldPrice, hybridClocks, versionVectors],
   },
 };

@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-lesson";
 
 const common = {
   cluster: { preset: "etcd-raft" },
@@ -8,7 +8,7 @@ const common = {
   traffic: { ratePerSec: 4 },
 } as const;
 
-const leaderWithTheFew: ActInput = {
+const leaderInMinority: ActInput = {
   ...common,
   id: "leader-with-the-few",
   title: "The leader in the minority",
@@ -32,7 +32,7 @@ const leaderWithTheFew: ActInput = {
     ],
     truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
   },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "failover",
   takeaway: takeawayFor("consensus"),
@@ -64,7 +64,7 @@ const twoHalves: ActInput = {
     ],
     truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
   },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 13_000,
   result: "failover",
   takeaway: takeawayFor("majority"),
@@ -93,7 +93,7 @@ const fourLoseTwo: ActInput = {
     truth: { metric: "sidesThatSaved", upTo: [0, 1] },
   },
   break: [
-    { ...onceBegun, do: "crash", site: "$leader" },
+    { ...afterFirstWrites, do: "crash", site: "$leader" },
     { do: "crash", site: "$random" },
   ],
   seeMs: 13_000,
@@ -155,7 +155,7 @@ const leaderFreezes: ActInput = {
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
   break: [
-    { ...onceBegun, do: "pause", site: "$leader" },
+    { ...afterFirstWrites, do: "pause", site: "$leader" },
     { afterMs: 10_000, do: "resume", site: "$leader" },
   ],
   seeMs: 7000,
@@ -189,7 +189,7 @@ export const consensus: BundledLesson = {
       "Calculate how many failures a cluster of a given size tolerates.",
       "Explain why a deposed leader cannot commit a write.",
     ],
-    acts: [leaderWithTheFew, twoHalves, fourLoseTwo, fiveLoseTwo, leaderFreezes],
+    acts: [leaderInMinority, twoHalves, fourLoseTwo, fiveLoseTwo, leaderFreezes],
   },
   facts: [
     {

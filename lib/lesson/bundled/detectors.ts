@@ -1,19 +1,19 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
 /**
  * Length of each of the three heartbeat gaps: well above the short failure timeout and well below the long one, even
  * on a busy network. The time between gaps allows for failback.
  */
-const silentMs = 4500;
-const stutter = { do: "cut", from: "$leader", to: "coordinator" } as const;
-const hiccups: ActInput["break"] = [
-  { ...onceBegun, ...stutter },
-  { afterMs: silentMs, do: "heal" },
-  { afterMs: 8500, ...stutter },
-  { afterMs: silentMs, do: "heal" },
-  { afterMs: 8500, ...stutter },
-  { afterMs: silentMs, do: "heal" },
+const heartbeatGapMs = 4500;
+const dropHeartbeats = { do: "cut", from: "$leader", to: "coordinator" } as const;
+const heartbeatGaps: ActInput["break"] = [
+  { ...afterFirstWrites, ...dropHeartbeats },
+  { afterMs: heartbeatGapMs, do: "heal" },
+  { afterMs: 8500, ...dropHeartbeats },
+  { afterMs: heartbeatGapMs, do: "heal" },
+  { afterMs: 8500, ...dropHeartbeats },
+  { afterMs: heartbeatGapMs, do: "heal" },
 ];
 
 const howOften: Question = {
@@ -22,7 +22,7 @@ const howOften: Question = {
   truth: { metric: "failovers", upTo: [0, 1, 1000] },
 };
 
-const nervous: ActInput = {
+const shortTimeout: ActInput = {
   id: "nervous",
   title: "A two-second timeout",
   minutes: 6,
@@ -51,15 +51,15 @@ const nervous: ActInput = {
       "",
     ],
   },
-  break: hiccups,
+  break: heartbeatGaps,
   seeMs: 5000,
   result: "failover",
   takeaway: takeawayFor("flapping"),
   expect: [{ metric: "failovers", atLeast: 2 }],
 };
 
-const calm: ActInput = {
-  ...nervous,
+const longTimeout: ActInput = {
+  ...shortTimeout,
   id: "calm",
   title: "An eight-second timeout",
   minutes: 5,
@@ -87,7 +87,7 @@ const calm: ActInput = {
   expect: [{ metric: "failovers", equals: 0 }],
 };
 
-const patient: ActInput = {
+const realCrash: ActInput = {
   id: "patient",
   title: "A real crash",
   minutes: 6,
@@ -112,7 +112,7 @@ const patient: ActInput = {
     ],
     truth: { metric: "downMs", upTo: [2000, 6000, 60_000] },
   },
-  break: [{ ...onceBegun, do: "crash", site: "$leader" }],
+  break: [{ ...afterFirstWrites, do: "crash", site: "$leader" }],
   seeMs: 15_000,
   result: "failover",
   takeaway: takeawayFor("failure-detector"),
@@ -131,7 +131,7 @@ export const detectors: BundledLesson = {
       "Explain why a timeout cannot tell a crashed server from an unreachable one.",
       "Choose a failure timeout by weighing false failovers against downtime.",
     ],
-    acts: [nervous, calm, patient],
+    acts: [shortTimeout, longTimeout, realCrash],
   },
   facts: [
     {

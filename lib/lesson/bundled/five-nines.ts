@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
 /** Each bound is the yearly budget of 315 s divided by that answer's number of outages. */
 const howOften: Omit<Question, "ask"> = {
@@ -19,7 +19,7 @@ const common = {
   result: "failover",
 } as const;
 
-const byHand: ActInput = {
+const manualRestart: ActInput = {
   ...common,
   id: "somebody-comes",
   title: "Manual restart",
@@ -37,7 +37,7 @@ const byHand: ActInput = {
     ask: "The server is down for 20 seconds. How often can that happen within five nines?",
   },
   break: [
-    { ...onceBegun, do: "crash", site: "$leader" },
+    { ...afterFirstWrites, do: "crash", site: "$leader" },
     { afterMs: 20_000, do: "restart", site: "$leader" },
   ],
   seeMs: 5000,
@@ -45,7 +45,7 @@ const byHand: ActInput = {
   expect: [{ metric: "downMs", atLeast: 18_000, atMost: 25_000 }],
 };
 
-const copyByHand: ActInput = {
+const manualFailover: ActInput = {
   ...common,
   id: "a-copy-by-hand",
   title: "Manual failover",
@@ -66,7 +66,7 @@ const copyByHand: ActInput = {
     truth: { metric: "downMs", upTo: [3000, 3_600_000] },
   },
   break: [
-    { ...onceBegun, do: "crash", site: "$leader" },
+    { ...afterFirstWrites, do: "crash", site: "$leader" },
     { afterMs: 12_000, do: "promote", site: "$random" },
   ],
   seeMs: 6000,
@@ -92,7 +92,7 @@ const automatic: ActInput = {
     ...howOften,
     ask: "Failover takes about three seconds. How often can the primary crash within five nines?",
   },
-  break: [{ ...onceBegun, do: "crash", site: "$leader" }],
+  break: [{ ...afterFirstWrites, do: "crash", site: "$leader" }],
   seeMs: 10_000,
   takeaway: takeawayFor("high-availability"),
   expect: [
@@ -101,7 +101,7 @@ const automatic: ActInput = {
   ],
 };
 
-const everybodyLeads: ActInput = {
+const activeActive: ActInput = {
   ...common,
   id: "nobody-takes-over",
   title: "No failover needed",
@@ -121,18 +121,18 @@ const everybodyLeads: ActInput = {
     whyNot: ["", "No failover is needed: every city accepts votes.", "The other cities carry on without it."],
     truth: { metric: "downMs", upTo: [1000, 9000, 3_600_000] },
   },
-  break: [{ ...onceBegun, do: "crash", site: "$random" }],
+  break: [{ ...afterFirstWrites, do: "crash", site: "$random" }],
   seeMs: 10_000,
   takeaway: takeawayFor("active-active"),
   expect: [{ metric: "downMs", atMost: 1000 }],
 };
 
-const fire: NonNullable<ActInput["break"]> = [
-  { ...onceBegun, do: "crash", site: "$leader", disk: "lost" },
+const loseDiskAndRestart: NonNullable<ActInput["break"]> = [
+  { ...afterFirstWrites, do: "crash", site: "$leader", disk: "lost" },
   { afterMs: 5000, do: "restart", site: "$leader" },
 ];
 
-const burntDisk: ActInput = {
+const diskLoss: ActInput = {
   ...common,
   id: "a-burnt-disk",
   title: "Disk loss",
@@ -152,7 +152,7 @@ const burntDisk: ActInput = {
     truth: { metric: "lostShare", upTo: [0, 1] },
   },
   // A server with an empty disk must be promoted explicitly.
-  break: [...fire, { afterMs: 2000, do: "promote", site: "$leader" }],
+  break: [...loseDiskAndRestart, { afterMs: 2000, do: "promote", site: "$leader" }],
   seeMs: 8000,
   takeaway: takeawayFor("durability"),
   expect: [
@@ -161,8 +161,8 @@ const burntDisk: ActInput = {
   ],
 };
 
-const burntWithCopy: ActInput = {
-  ...burntDisk,
+const diskLossWithReplicas: ActInput = {
+  ...diskLoss,
   id: "a-burnt-disk-with-copies",
   title: "Disk loss, with replicas",
   minutes: 4,
@@ -176,7 +176,7 @@ const burntWithCopy: ActInput = {
     explain:
       "No saved vote was lost, which meets an RPO of zero. But a mistake would be replicated too, so you still need backups.",
   },
-  break: fire,
+  break: loseDiskAndRestart,
   predict: {
     ask: "Replication is synchronous, and the primary’s disk is destroyed. Does every saved vote survive?",
     answers: ["Yes", "No"],
@@ -214,7 +214,7 @@ export const fiveNines: BundledLesson = {
       "Compare the downtime of manual failover, automatic failover and active-active.",
       "Distinguish availability from durability, and replication from backup.",
     ],
-    acts: [byHand, copyByHand, automatic, everybodyLeads, burntDisk, burntWithCopy],
+    acts: [manualRestart, manualFailover, automatic, activeActive, diskLoss, diskLossWithReplicas],
   },
   facts: [
     {

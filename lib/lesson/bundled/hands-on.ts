@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
 const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
 const byHand = { withinMs: 30_000 };
@@ -42,7 +42,7 @@ const closeTab: ActInput = {
     ],
   },
   break: [
-    { ...onceBegun, do: "crash", site: "$leader", graceful: true, byHand },
+    { ...afterFirstWrites, do: "crash", site: "$leader", graceful: true, byHand },
     { afterMs: 8000, do: "restart", site: "$leader", byHand: comeBack },
   ],
   takeaway: takeawayFor("failover"),
@@ -75,7 +75,7 @@ const primaryOffline: ActInput = {
     ],
   },
   break: [
-    { ...onceBegun, do: "isolate", site: "$leader", byHand },
+    { ...afterFirstWrites, do: "isolate", site: "$leader", byHand },
     { afterMs: 8000, do: "heal", byHand: comeBack },
   ],
   takeaway: takeawayFor("failure-detector"),
@@ -111,7 +111,7 @@ const offlineLww: ActInput = {
     whyNot: ["The newest total replaced all the others.", "", "One side’s total survives."],
   },
   break: [
-    { ...onceBegun, do: "isolate", site: "$few", byHand },
+    { ...afterFirstWrites, do: "isolate", site: "$few", byHand },
     { afterMs: 15_000, do: "heal", byHand: comeBack },
   ],
   seeMs: 3000,

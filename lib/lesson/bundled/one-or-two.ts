@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
 const vote = { do: "vote", ask: "Pizza on Friday?" } as const;
 
@@ -28,7 +28,7 @@ const oneServer: ActInput = {
     truth: { metric: "downMs", upTo: [6000, 120_000, 3_600_000] },
   },
   break: [
-    { ...onceBegun, do: "crash", site: "$leader", byHand: { withinMs: 20_000 } },
+    { ...afterFirstWrites, do: "crash", site: "$leader", byHand: { withinMs: 20_000 } },
     { afterMs: 15_000, do: "restart", site: "$leader", byHand: { withinMs: 30_000 } },
   ],
   seeMs: 5000,
@@ -45,8 +45,8 @@ const oneServer: ActInput = {
  * The primary acknowledges writes while partitioned from its replicas, then crashes. Students at replica sites cannot
  * reach it either, so most of the class should be clients.
  */
-const cutThenCrash: ActInput["break"] = [
-  { ...onceBegun, do: "partition", groups: [["$leader"]] },
+const partitionThenCrash: ActInput["break"] = [
+  { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
   {
     afterMs: 5000,
     do: "crash",
@@ -56,7 +56,7 @@ const cutThenCrash: ActInput["break"] = [
   },
 ];
 
-export const leaderDies: ActInput = {
+export const primaryCrashes: ActInput = {
   id: "leader-dies",
   title: "The primary crashes",
   minutes: 10,
@@ -83,7 +83,7 @@ export const leaderDies: ActInput = {
     ],
     truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
   },
-  break: cutThenCrash,
+  break: partitionThenCrash,
   seeMs: 12_000,
   result: "failover",
   takeaway: takeawayFor("async-replication"),
@@ -94,7 +94,7 @@ export const leaderDies: ActInput = {
   ],
 };
 
-const copyFirst: ActInput = {
+const syncReplication: ActInput = {
   id: "copy-first",
   title: "Synchronous replication",
   minutes: 7,
@@ -121,7 +121,7 @@ const copyFirst: ActInput = {
     truth: { metric: "answeredWithin1sShare", upTo: [0.1, 0.8, 1] },
   },
   break: [
-    { ...onceBegun, do: "partition", groups: [["$leader"]] },
+    { ...afterFirstWrites, do: "partition", groups: [["$leader"]] },
     { afterMs: 5000, do: "crash", site: "$leader" },
   ],
   seeMs: 12_000,
@@ -141,7 +141,7 @@ const whichVotes: Question = {
   truth: { metric: "lostBySide", upTo: [0, 2, 3] },
 };
 
-const roomSplits: ActInput = {
+const lwwPartition: ActInput = {
   id: "room-splits",
   title: "A network partition",
   minutes: 10,
@@ -164,7 +164,7 @@ const roomSplits: ActInput = {
       "The later write wins, so one side’s total survives.",
     ],
   },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "merge",
   takeaway: takeawayFor("lww"),
@@ -177,7 +177,7 @@ const roomSplits: ActInput = {
 };
 
 const withCrdt: ActInput = {
-  ...roomSplits,
+  ...lwwPartition,
   id: "same-with-a-crdt",
   title: "The same, with a CRDT",
   minutes: 8,
@@ -233,7 +233,7 @@ const yourOwn: ActInput = {
     ],
     truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
   },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   // The projector shows the comparison of all systems after the lesson anyway.
   result: "failover",
@@ -245,7 +245,7 @@ const yourOwn: ActInput = {
 };
 
 /** Compares active-passive with active-active, starting from one server and ending with a system the class chooses. */
-export const oneOrTwo: BundledLesson = {
+export const activePassiveOrActiveActive: BundledLesson = {
   id: "active-passive-or-active-active",
   group: "Start here",
   card: { title: "Active-passive or active-active?", line: "Replication, RTO and RPO, partitions, CAP" },
@@ -271,7 +271,7 @@ export const oneOrTwo: BundledLesson = {
       "State the trade-off that the CAP theorem describes.",
       "Choose between active-passive and active-active for an application.",
     ],
-    acts: [oneServer, leaderDies, copyFirst, roomSplits, withCrdt, yourOwn],
+    acts: [oneServer, primaryCrashes, syncReplication, lwwPartition, withCrdt, yourOwn],
   },
   facts: [
     {
@@ -294,8 +294,8 @@ export const taster: BundledLesson = {
       "Explain why last-write-wins loses updates made during a partition.",
     ],
     acts: [
-      { ...leaderDies, minutes: 7 },
-      { ...roomSplits, minutes: 7 },
+      { ...primaryCrashes, minutes: 7 },
+      { ...lwwPartition, minutes: 7 },
     ],
   },
 };

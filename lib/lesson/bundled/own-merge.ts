@@ -1,13 +1,13 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-lesson";
 
-const cartCut: Pick<ActInput, "break" | "seeMs" | "result"> = {
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+const cartPartition: Pick<ActInput, "break" | "seeMs" | "result"> = {
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "merge",
 };
 
-const shopsMerge: ActInput = {
+const lwwCart: ActInput = {
   id: "the-shop-merges",
   title: "A last-write-wins cart",
   minutes: 4,
@@ -25,7 +25,7 @@ const shopsMerge: ActInput = {
     whyNot: ["The shop keeps the later cart and discards the other.", ""],
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
-  ...cartCut,
+  ...cartPartition,
   takeaway: takeawayFor("write-conflict"),
   expect: [
     { metric: "lostBySide", atLeast: 1 },
@@ -48,20 +48,20 @@ const yourMerge: ActInput = {
   takeaway: takeawayFor("three-way-merge"),
 };
 
-const itRuns: ActInput = {
+const runYourMerge: ActInput = {
   id: "your-merge-runs",
   title: "Run your merge",
   minutes: 5,
   cluster: { mode: "active-active", merge: "app", causal: true },
   runs: yourMerge.id,
-  task: shopsMerge.task,
+  task: lwwCart.task,
   say: {
     predict: "Every city now resolves conflicts with one of your functions. We share one cart again.",
     break: "The network is partitioned. Add some items and remove others.",
     see: "Each side has an item that the other lacks. Add it: your function will receive both carts.",
     explain: "Here is the cart that your function produced. Compare it with last-write-wins and a CRDT.",
   },
-  ...cartCut,
+  ...cartPartition,
   takeaway: takeawayFor("merge-function"),
   expect: [{ check: "convergence", verdict: "holds" }],
 };
@@ -103,6 +103,6 @@ export const ownMerge: BundledLesson = {
       "Write a three-way merge that preserves additions and removals.",
       "Explain why no merge function can stop a seat from being sold twice.",
     ],
-    acts: [shopsMerge, yourMerge, itRuns, oneSeat],
+    acts: [lwwCart, yourMerge, runYourMerge, oneSeat],
   },
 };

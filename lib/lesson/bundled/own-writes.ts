@@ -1,7 +1,9 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
-const slowCopies: ActInput["break"] = [{ ...onceBegun, do: "disk", site: "$replicas", delayMs: 1500 }];
+const slowReplicas: ActInput["break"] = [
+  { ...afterFirstWrites, do: "disk", site: "$replicas", delayMs: 1500 },
+];
 
 const isItThere: Question = {
   ask: "Your write is saved, and you read it back immediately. Is it there?",
@@ -9,7 +11,7 @@ const isItThere: Question = {
   truth: { metric: "staleShare", upTo: [0, 1] },
 };
 
-const missing: ActInput = {
+const staleReads: ActInput = {
   id: "missing",
   title: "I saved it. Where is it?",
   minutes: 6,
@@ -28,7 +30,7 @@ const missing: ActInput = {
     ...isItThere,
     whyNot: ["You read from a replica, which may be lagging.", ""],
   },
-  break: slowCopies,
+  break: slowReplicas,
   seeMs: 20_000,
   result: "failover",
   takeaway: takeawayFor("replication-lag"),
@@ -38,8 +40,8 @@ const missing: ActInput = {
   ],
 };
 
-const readTheLeader: ActInput = {
-  ...missing,
+const primaryReads: ActInput = {
+  ...staleReads,
   id: "read-the-leader",
   title: "Read from the primary",
   minutes: 5,
@@ -59,8 +61,8 @@ const readTheLeader: ActInput = {
   ],
 };
 
-const copyEverywhere: ActInput = {
-  ...missing,
+const remoteApply: ActInput = {
+  ...staleReads,
   id: "copy-everywhere",
   title: "Wait for every replica",
   minutes: 6,
@@ -88,8 +90,8 @@ const copyEverywhere: ActInput = {
   expect: [{ metric: "answeredWithin1sShare", atMost: 0.2 }],
 };
 
-const bringAToken: ActInput = {
-  ...missing,
+const sessionTokens: ActInput = {
+  ...staleReads,
   id: "bring-a-token",
   title: "Session tokens",
   minutes: 5,
@@ -127,7 +129,7 @@ export const ownWrites: BundledLesson = {
       "Explain why a client may not see its own write on a replica.",
       "Compare three ways to guarantee read-your-writes, and the cost of each.",
     ],
-    acts: [missing, readTheLeader, copyEverywhere, bringAToken],
+    acts: [staleReads, primaryReads, remoteApply, sessionTokens],
   },
   facts: [
     {

@@ -1,16 +1,16 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-lesson";
 
 const line = { do: "write", ask: "Write a line.", by: "site" } as const;
 const traffic = { ratePerSec: 4 } as const;
 
 /** A 1.2 s round trip, exaggerated so that students can feel the latency of a quorum. */
-const farApart: ActInput["break"] = [
-  { ...onceBegun, do: "link", from: "$leader", to: "$replicas", delayMs: 600 },
+const slowLinks: ActInput["break"] = [
+  { ...afterFirstWrites, do: "link", from: "$leader", to: "$replicas", delayMs: 600 },
   { do: "link", from: "$replicas", to: "$replicas", delayMs: 600 },
 ];
 
-const oneIsEnough: ActInput = {
+const readOneWriteOne: ActInput = {
   id: "one-is-enough",
   title: "Read one, write one",
   minutes: 6,
@@ -32,15 +32,15 @@ const oneIsEnough: ActInput = {
     whyNot: ["For 0.6 seconds, other replicas answer without the new line.", ""],
     truth: { metric: "staleShare", upTo: [0, 1] },
   },
-  break: farApart,
+  break: slowLinks,
   seeMs: 20_000,
   result: "failover",
   takeaway: takeawayFor("stale-read"),
   expect: [{ metric: "staleShare", atLeast: 0.03 }],
 };
 
-const theyMeet: ActInput = {
-  ...oneIsEnough,
+const majorityQuorums: ActInput = {
+  ...readOneWriteOne,
   id: "they-meet",
   title: "Majority quorums",
   minutes: 5,
@@ -92,7 +92,7 @@ const smallerSide: ActInput = {
     ],
     truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
   },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "failover",
   takeaway: takeawayFor("cap-theorem"),
@@ -102,7 +102,7 @@ const smallerSide: ActInput = {
   ],
 };
 
-const standIns: ActInput = {
+const sloppyQuorums: ActInput = {
   id: "stand-ins",
   title: "Sloppy quorums",
   minutes: 6,
@@ -124,7 +124,7 @@ const standIns: ActInput = {
     whyNot: ["The write may be on servers that your read cannot reach.", ""],
     truth: { metric: "staleShare", upTo: [0.01, 1] },
   },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"]] }],
   seeMs: 15_000,
   result: "failover",
   takeaway: takeawayFor("sloppy-quorum"),
@@ -154,7 +154,7 @@ export const quorums: BundledLesson = {
       "Describe what a larger quorum costs in latency and availability.",
       "Explain why a sloppy quorum can return stale data.",
     ],
-    acts: [oneIsEnough, theyMeet, smallerSide, standIns],
+    acts: [readOneWriteOne, majorityQuorums, smallerSide, sloppyQuorums],
   },
   facts: [
     {

@@ -1,9 +1,9 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-lesson";
 
-const leaderDies = { ...onceBegun, do: "crash", site: "$leader" } as const;
+const crashPrimary = { ...afterFirstWrites, do: "crash", site: "$leader" } as const;
 
-const byName: ActInput = {
+const dnsFailover: ActInput = {
   id: "by-name",
   title: "DNS failover",
   minutes: 6,
@@ -30,7 +30,7 @@ const byName: ActInput = {
     truth: { metric: "customersWaitMs", upTo: [5500, 20_000, 3_600_000] },
   },
   // Crash early, while most of the TTL remains. After six seconds, DNS would look no slower than a proxy.
-  break: [{ ...leaderDies, afterMs: 3000 }],
+  break: [{ ...crashPrimary, afterMs: 3000 }],
   seeMs: 20_000,
   result: "failover",
   takeaway: takeawayFor("dns-failover"),
@@ -40,8 +40,8 @@ const byName: ActInput = {
   ],
 };
 
-const byAddress: ActInput = {
-  ...byName,
+const virtualIp: ActInput = {
+  ...dnsFailover,
   id: "by-address",
   title: "A virtual IP",
   minutes: 4,
@@ -60,7 +60,7 @@ const byAddress: ActInput = {
     whyNot: ["", "The address stays the same, so no cache has to expire."],
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
   },
-  break: [leaderDies],
+  break: [crashPrimary],
   seeMs: 12_000,
   takeaway: takeawayFor("virtual-ip"),
   expect: [
@@ -70,7 +70,7 @@ const byAddress: ActInput = {
 };
 
 const byProxy: ActInput = {
-  ...byName,
+  ...dnsFailover,
   id: "by-proxy",
   title: "A proxy with health checks",
   minutes: 4,
@@ -90,13 +90,13 @@ const byProxy: ActInput = {
     truth: { metric: "customersWaitMs", upTo: [9000, 3_600_000] },
   },
   seeMs: 12_000,
-  break: [leaderDies],
+  break: [crashPrimary],
   takeaway: takeawayFor("load-balancer"),
   expect: [{ metric: "customersWaitMs", atLeast: 2000, atMost: 8000 }],
 };
 
 const openConnection: ActInput = {
-  ...byName,
+  ...dnsFailover,
   id: "open-connection",
   title: "A stale connection",
   minutes: 5,
@@ -121,7 +121,7 @@ const openConnection: ActInput = {
   },
   break: [
     // The first TTL has expired by now, so clients resolve the name again while the primary is down and cache that.
-    { ...leaderDies, afterMs: 9000 },
+    { ...crashPrimary, afterMs: 9000 },
     { afterMs: 5000, do: "restart", site: "$leader" },
   ],
   seeMs: 16_000,
@@ -141,6 +141,6 @@ export const routing: BundledLesson = {
       "Explain why clients can stay down after the database has failed over.",
       "Compare DNS, a virtual IP and a proxy as ways to find the primary.",
     ],
-    acts: [byName, byAddress, byProxy, openConnection],
+    acts: [dnsFailover, virtualIp, byProxy, openConnection],
   },
 };

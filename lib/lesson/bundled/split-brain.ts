@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, type BundledLesson, onceBegun, type Question } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
 /** The `a2-*` scenarios for a class: the primary keeps half of the students, but loses the coordinator. */
 const primaryCutOff: Omit<ActInput, "id" | "title" | "say"> = {
@@ -7,7 +7,7 @@ const primaryCutOff: Omit<ActInput, "id" | "title" | "say"> = {
   leader: "few",
   task: { do: "vote", ask: "Pizza on Friday?", by: "site" },
   traffic: { ratePerSec: 6 },
-  break: [{ ...onceBegun, do: "partition", groups: [["$few"], ["$many", "coordinator"]] }],
+  break: [{ ...afterFirstWrites, do: "partition", groups: [["$few"], ["$many", "coordinator"]] }],
   seeMs: 18_000,
   result: "failover",
 };

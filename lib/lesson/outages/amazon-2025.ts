@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type Outage, people, type Source } from "./outage";
+import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Summary of the Amazon DynamoDB Service Disruption in the Northern Virginia (US-EAST-1) Region",
@@ -28,7 +28,7 @@ const incident: Outage["incident"] = {
   sites: ["virginia", "chicago", "dallas"],
   cluster: { preset: "postgres-async" },
   network: { delayMs: 20, jitterMs: 10 },
-  traffic: people(["virginia", "dallas"], { keys: ["orders"], toMs: 15_000 }),
+  traffic: clientsIn(["virginia", "dallas"], { keys: ["orders"], toMs: 15_000 }),
   timeline: plans(put("plan 2")),
   expect: [{ key: "address", everywhere: "no address" }],
 };

@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "How and why the leap second affected Cloudflare DNS",
@@ -16,8 +16,8 @@ const incident: Outage["incident"] = {
   cluster: { preset: "dynamodb-global-tables" },
   network: { delayMs: 20, jitterMs: 10 },
   traffic: [
-    ...people(["singapore"], { keys: ["visits-singapore"], toMs: 11_000 }),
-    ...people(["chicago"], { keys: ["visits-chicago"], toMs: 11_000 }),
+    ...clientsIn(["singapore"], { keys: ["visits-singapore"], toMs: 11_000 }),
+    ...clientsIn(["chicago"], { keys: ["visits-chicago"], toMs: 11_000 }),
   ],
   timeline: [
     { atMs: 4700, do: "op", session: "ana", site: "london", op: { f: "put", key: "address", value: "old" } },
@@ -85,7 +85,7 @@ export const cloudflare2017: Outage = {
       whyNot: ["That city’s timestamps are too early, so older votes win.", ""],
       truth: { metric: "lostShare", upTo: [0, 1] },
     },
-    break: [{ ...onceBegun, do: "clock", site: "$random", jumpMs: -5000 }],
+    break: [{ ...afterFirstWrites, do: "clock", site: "$random", jumpMs: -5000 }],
     seeMs: 12_000,
     result: "merge",
     takeaway: takeawayFor("monotonic-clock"),

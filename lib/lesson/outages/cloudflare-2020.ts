@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { inSeconds, type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, inSeconds, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "A Byzantine failure in the real world",
@@ -17,7 +17,7 @@ const incident: Outage["incident"] = {
   sites: [...sites],
   cluster: { preset: "etcd-raft", raft: { preVote: false, checkQuorum: false } },
   network: { delayMs: 50, jitterMs: 10 },
-  traffic: people(sites, { keys: ["settings"], everyMs: 500, fromMs: 2000, toMs: 23_000 }),
+  traffic: clientsIn(sites, { keys: ["settings"], everyMs: 500, fromMs: 2000, toMs: 23_000 }),
   timeline: [
     { atMs: 5000, do: "cut", from: "virginia", to: "dallas" },
     { atMs: 22_000, do: "heal" },
@@ -98,7 +98,7 @@ export const cloudflare2020: Outage = {
       ],
       truth: { metric: "downMs", upTo: [1000, 14_000, 600_000] },
     },
-    break: [{ ...onceBegun, do: "cut", from: "$leader", to: "$random" }],
+    break: [{ ...afterFirstWrites, do: "cut", from: "$leader", to: "$random" }],
     seeMs: 20_000,
     result: "failover",
     takeaway: takeawayFor("partial-partition"),

@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { gone, inSeconds, type Outage, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { describeLostCount, inSeconds, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Downtime last Saturday",
@@ -57,7 +57,7 @@ export const github2012: Outage = {
     source: report,
   },
   measured: ({ metrics }) =>
-    `${metrics.splitBrainMs === 0 ? "There was one primary at a time" : `Split brain lasted ${inSeconds(metrics.splitBrainMs)}`}. ${gone(metrics.lostWrites, "saved file")}.`,
+    `${metrics.splitBrainMs === 0 ? "There was one primary at a time" : `Split brain lasted ${inSeconds(metrics.splitBrainMs)}`}. ${describeLostCount(metrics.lostWrites, "saved file")}.`,
   simplified:
     "The simulation has one pair where GitHub had several, and its lost files are not GitHub’s figures.",
   incident,
@@ -99,7 +99,7 @@ export const github2012: Outage = {
       ],
       truth: { metric: "sidesThatSaved", upTo: [0, 1, 2] },
     },
-    break: [{ ...onceBegun, do: "cut", from: "$leader", to: "$replicas" }],
+    break: [{ ...afterFirstWrites, do: "cut", from: "$leader", to: "$replicas" }],
     seeMs: 15_000,
     result: "failover",
     takeaway: takeawayFor("split-brain"),

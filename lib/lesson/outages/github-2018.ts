@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { gone, type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "October 21 post-incident analysis",
@@ -15,7 +15,7 @@ const incident: Outage["incident"] = {
   sites: ["virginia", "oregon"],
   cluster: { preset: "mysql-semisync", ack: "async", detector: { kind: "fixed" } },
   network: { delayMs: "geographic", jitterMs: 5 },
-  traffic: people(["virginia", "oregon"], { keys: ["issues", "comments"], everyMs: 250, toMs: 14_000 }),
+  traffic: clientsIn(["virginia", "oregon"], { keys: ["issues", "comments"], everyMs: 250, toMs: 14_000 }),
   timeline: [
     { atMs: 5000, do: "partition", groups: [["virginia"], ["oregon", "coordinator"]] },
     { atMs: 9300, do: "heal" },
@@ -51,7 +51,7 @@ export const github2018: Outage = {
     source: report,
   },
   measured: ({ metrics }) =>
-    `${gone(metrics.lostWrites, "acknowledged write")}${metrics.lostWrites > 0 ? ": the new primary never received them" : ""}.`,
+    `${describeLostCount(metrics.lostWrites, "acknowledged write")}${metrics.lostWrites > 0 ? ": the new primary never received them" : ""}.`,
   simplified:
     "The simulation has one cluster where GitHub had many, and discards the unreplicated writes that GitHub kept.",
   clock: { atMs: 5000, utc: "2018-10-21T22:52:00Z", timesAsFast: 10 },
@@ -95,7 +95,7 @@ export const github2018: Outage = {
       truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
     },
     break: [
-      { ...onceBegun, do: "partition", groups: [["$leader"], ["$replicas", "coordinator"]] },
+      { ...afterFirstWrites, do: "partition", groups: [["$leader"], ["$replicas", "coordinator"]] },
       { afterMs: 4300, do: "heal" },
     ],
     seeMs: 12_000,

@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { gone, type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Postmortem of database outage of January 31",
@@ -15,7 +15,7 @@ const incident: Outage["incident"] = {
   sites: ["virginia", "chicago"],
   cluster: { preset: "postgres-async" },
   network: { delayMs: 20, jitterMs: 10 },
-  traffic: people(["montreal", "dallas", "los-angeles"], { keys: ["projects", "comments"], toMs: 19_000 }),
+  traffic: clientsIn(["montreal", "dallas", "los-angeles"], { keys: ["projects", "comments"], toMs: 19_000 }),
   timeline: [
     { atMs: 4000, do: "cut", from: "virginia", to: "chicago" },
     { atMs: 12_000, do: "crash", site: "virginia", disk: "lost" },
@@ -44,7 +44,7 @@ export const gitlab2017: Outage = {
     says: "GitLab restored a six-hour-old snapshot, losing changes to about 5,000 projects and 700 new accounts.",
     source: report,
   },
-  measured: ({ metrics }) => `${gone(metrics.lostWrites, "acknowledged write")}.`,
+  measured: ({ metrics }) => `${describeLostCount(metrics.lostWrites, "acknowledged write")}.`,
   simplified:
     "GitLab’s replica had been wiped too, so the simulated replica stands for the old snapshot that was restored.",
   clock: { atMs: 4000, utc: "2017-01-31T23:00:00Z", timesAsFast: 225 },
@@ -85,7 +85,7 @@ export const gitlab2017: Outage = {
       truth: { metric: "lostShare", upTo: [0, 0.99, 1] },
     },
     break: [
-      { ...onceBegun, do: "cut", from: "$leader", to: "$replicas" },
+      { ...afterFirstWrites, do: "cut", from: "$leader", to: "$replicas" },
       {
         ...{ afterMs: 5000, when: { saved: 10, fromCities: 3, byMs: 15_000 } },
         ...{ do: "crash", site: "$leader", disk: "lost" },

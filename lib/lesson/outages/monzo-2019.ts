@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "We had issues with Monzo on 29th July. Here's what happened, and what we did to fix it.",
@@ -38,8 +38,8 @@ const incident: Outage["incident"] = {
   },
   network: { delayMs: 20, jitterMs: 10 },
   traffic: [
-    ...people(["dublin"], { keys: [...accounts], everyMs: 250, mix: { get: 1 }, toMs: 19_000 }),
-    ...people(["london", "dublin", "paris"], { keys: ["payments"], toMs: 19_000 }),
+    ...clientsIn(["dublin"], { keys: [...accounts], everyMs: 250, mix: { get: 1 }, toMs: 19_000 }),
+    ...clientsIn(["london", "dublin", "paris"], { keys: ["payments"], toMs: 19_000 }),
   ],
   timeline: [
     ...opening,
@@ -121,7 +121,7 @@ export const monzo2019: Outage = {
       truth: { metric: "staleShare", upTo: [0.01, 0.9, 1] },
     },
     break: [
-      { ...onceBegun, do: "link", from: "$leader", to: "$replicas", oneWay: true, delayMs: 8000 },
+      { ...afterFirstWrites, do: "link", from: "$leader", to: "$replicas", oneWay: true, delayMs: 8000 },
       { do: "crash", site: "$replicas", disk: "lost" },
       { afterMs: 500, do: "restart", site: "$replicas" },
     ],

@@ -53,19 +53,19 @@ export type Outage = {
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
 
 /** One routed client per home city. By default, each writes twice a second. */
-export function people(
+export function clientsIn(
   homes: readonly string[],
-  wishes: Pick<Traffic, "keys"> & Partial<Pick<Traffic, "everyMs" | "fromMs" | "toMs" | "mix">>,
+  options: Pick<Traffic, "keys"> & Partial<Pick<Traffic, "everyMs" | "fromMs" | "toMs" | "mix">>,
 ): Traffic[] {
   return homes.map((home, i) => ({
-    ...{ session: `${home}.1`, site: "route", home, everyMs: 500, mix: { put: 1 }, ...wishes },
-    fromMs: (wishes.fromMs ?? 1000) + 90 * i,
+    ...{ session: `${home}.1`, site: "route", home, everyMs: 500, mix: { put: 1 }, ...options },
+    fromMs: (options.fromMs ?? 1000) + 90 * i,
   }));
 }
 
 /** "16 payments were lost", "1 payment was lost", "No payments were lost". */
-export function gone(count: number, one: string): string {
-  return count === 1 ? `1 ${one} was lost` : `${count === 0 ? "No" : count} ${one}s were lost`;
+export function describeLostCount(count: number, noun: string): string {
+  return count === 1 ? `1 ${noun} was lost` : `${count === 0 ? "No" : count} ${noun}s were lost`;
 }
 
 export const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { inSeconds, type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, inSeconds, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Outage Post-Mortem – April 13, 2013",
@@ -15,7 +15,7 @@ const incident: Outage["incident"] = {
   sites: ["dallas", "los-angeles", "oregon"],
   cluster: { preset: "etcd-raft" },
   network: { delayMs: 20, jitterMs: 10 },
-  traffic: people(["dallas", "virginia", "chicago"], { keys: ["alarms"], fromMs: 2000, toMs: 19_000 }),
+  traffic: clientsIn(["dallas", "virginia", "chicago"], { keys: ["alarms"], fromMs: 2000, toMs: 19_000 }),
   timeline: [
     { atMs: 5000, do: "isolate", site: "oregon" },
     { atMs: 5000, do: "isolate", site: "los-angeles" },
@@ -104,7 +104,7 @@ export const pagerduty2013: Outage = {
       truth: { metric: "downMs", upTo: [6000, 120_000, 3_600_000] },
     },
     break: [
-      { ...onceBegun, do: "isolate", site: "$replicas" },
+      { ...afterFirstWrites, do: "isolate", site: "$replicas" },
       { afterMs: 12_000, do: "heal" },
     ],
     seeMs: 6000,

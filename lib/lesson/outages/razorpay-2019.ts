@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { gone, type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "The Day of the RDS Multi-AZ Failover",
@@ -15,7 +15,7 @@ const incident: Outage["incident"] = {
   sites: ["mumbai", "pune"],
   cluster: { preset: "rds-multi-az", ack: "off" },
   network: { delayMs: 20, jitterMs: 10 },
-  traffic: people(["mumbai", "pune", "delhi"], { keys: ["payments"], everyMs: 150, toMs: 17_000 }),
+  traffic: clientsIn(["mumbai", "pune", "delhi"], { keys: ["payments"], everyMs: 150, toMs: 17_000 }),
   timeline: [{ atMs: 6000, do: "crash", site: "mumbai" }],
   expect: [
     { metric: "failovers", equals: 1 },
@@ -48,7 +48,7 @@ export const razorpay2019: Outage = {
     says: "Replication to five other replicas stopped with duplicate-key errors.",
     source: report,
   },
-  measured: ({ metrics }) => `${gone(metrics.lostWrites, "confirmed payment")}.`,
+  measured: ({ metrics }) => `${describeLostCount(metrics.lostWrites, "confirmed payment")}.`,
   simplified:
     "The simulation omits those replicas, and shows one way to lose data: acknowledging a write before it is on disk.",
   incident,
@@ -91,7 +91,7 @@ export const razorpay2019: Outage = {
     },
     break: [
       // For two seconds, acknowledged writes do not reach the standby.
-      { ...onceBegun, do: "cut", from: "$leader", to: "$replicas" },
+      { ...afterFirstWrites, do: "cut", from: "$leader", to: "$replicas" },
       { afterMs: 2000, do: "crash", site: "$leader" },
     ],
     seeMs: 15_000,

@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { inSeconds, type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, inSeconds, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Root cause analysis: significantly elevated error rates on 2019‑07‑10",
@@ -10,10 +10,10 @@ const report: Source = {
 };
 
 const sites = ["virginia", "oregon", "chicago", "dallas", "dublin"] as const;
-const asleep = ["chicago", "dallas"] as const;
-const woken = (atMs: number) => asleep.map((site) => ({ atMs, do: "resume", site }) as const);
-const before: NonNullable<Outage["incident"]["timeline"]> = [
-  ...asleep.map((site) => ({ atMs: 3000, do: "pause", site }) as const),
+const stalledSites = ["chicago", "dallas"] as const;
+const resumeStalled = (atMs: number) => stalledSites.map((site) => ({ atMs, do: "resume", site }) as const);
+const faults: NonNullable<Outage["incident"]["timeline"]> = [
+  ...stalledSites.map((site) => ({ atMs: 3000, do: "pause", site }) as const),
   { atMs: 8000, do: "crash", site: "virginia" },
 ];
 
@@ -23,8 +23,8 @@ const incident: Outage["incident"] = {
   sites: [...sites],
   cluster: { preset: "mongodb-replica-set" },
   network: { delayMs: 20, jitterMs: 10 },
-  traffic: people(["virginia", "oregon", "dublin"], { keys: ["payments"], toMs: 23_000 }),
-  timeline: [...before, ...woken(13_500)],
+  traffic: clientsIn(["virginia", "oregon", "dublin"], { keys: ["payments"], toMs: 23_000 }),
+  timeline: [...faults, ...resumeStalled(13_500)],
   expect: [
     { metric: "downMs", atLeast: 7000 },
     { metric: "lostWrites", equals: 0 },
@@ -66,7 +66,7 @@ export const stripe2019: Outage = {
     scenario: {
       ...incident,
       name: "Stripe 2019: the stalled replicas are found in time",
-      timeline: [...before, ...woken(7000)],
+      timeline: [...faults, ...resumeStalled(7000)],
       expect: [
         { metric: "downMs", atMost: 7000 },
         { metric: "lostWrites", equals: 0 },
@@ -101,7 +101,7 @@ export const stripe2019: Outage = {
       truth: { metric: "downMs", upTo: [7500, 120_000, 3_600_000] },
     },
     break: [
-      { ...onceBegun, do: "pause", site: "$few" },
+      { ...afterFirstWrites, do: "pause", site: "$few" },
       { afterMs: 4000, do: "crash", site: "$leader" },
       { afterMs: 12_000, do: "resume", site: "$few" },
     ],

@@ -1,6 +1,6 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { onceBegun } from "../bundled/bundled-lesson";
-import { gone, type Outage, people, type Source } from "./outage";
+import { afterFirstWrites } from "../bundled/bundled-lesson";
+import { clientsIn, describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Billing Incident Post-Mortem: Breakdown, Analysis and Root Cause",
@@ -11,7 +11,7 @@ const report: Source = {
 
 const balances = ["ana", "ben", "cho"] as const;
 
-const startedAgain: NonNullable<Outage["incident"]["timeline"]> = [
+const restartEmpty: NonNullable<Outage["incident"]["timeline"]> = [
   { atMs: 6000, do: "crash", site: "oregon", disk: "lost" },
   { atMs: 7000, do: "restart", site: "oregon" },
 ];
@@ -23,10 +23,14 @@ const incident: Outage["incident"] = {
   cluster: { mode: "active-passive", failover: "manual" },
   network: { delayMs: 20, jitterMs: 10 },
   traffic: [
-    ...people(["oregon", "virginia", "dublin"], { keys: [...balances], mix: { increment: 1 }, toMs: 17_000 }),
+    ...clientsIn(["oregon", "virginia", "dublin"], {
+      keys: [...balances],
+      mix: { increment: 1 },
+      toMs: 17_000,
+    }),
   ],
   // The operator makes the restarted server primary again.
-  timeline: [...startedAgain, { atMs: 8000, do: "promote", site: "oregon" }],
+  timeline: [...restartEmpty, { atMs: 8000, do: "promote", site: "oregon" }],
   expect: [{ metric: "lostWrites", atLeast: 15 }, { final: { site: "oregon", role: "primary" } }],
 };
 
@@ -53,7 +57,7 @@ export const twilio2013: Outage = {
     says: "Payments did not update the balances, so cards were charged repeatedly. This affected 1.4% of customers.",
     source: report,
   },
-  measured: ({ metrics }) => `${gone(metrics.lostWrites, "balance update")}.`,
+  measured: ({ metrics }) => `${describeLostCount(metrics.lostWrites, "balance update")}.`,
   simplified:
     "The simulation restarts the primary with an empty disk, and omits the billing system that charged the cards.",
   clock: { atMs: 6000, utc: "2013-07-18T09:42:00Z", timesAsFast: 230 },
@@ -64,7 +68,7 @@ export const twilio2013: Outage = {
       ...incident,
       name: "Twilio 2013: a replica with the data is promoted",
       cluster: { preset: "postgres-async" },
-      timeline: startedAgain,
+      timeline: restartEmpty,
       expect: [{ metric: "lostWrites", atMost: 1 }, { final: { site: "oregon", role: "replica" } }],
     },
   },
@@ -91,7 +95,7 @@ export const twilio2013: Outage = {
       truth: { metric: "lostShare", upTo: [0, 1] },
     },
     break: [
-      { ...onceBegun, do: "crash", site: "$leader", disk: "lost" },
+      { ...afterFirstWrites, do: "crash", site: "$leader", disk: "lost" },
       { afterMs: 1000, do: "restart", site: "$leader" },
       { afterMs: 1000, do: "promote", site: "$leader" },
     ],

@@ -4,7 +4,7 @@ import { type Counters, createCounterRule } from "./counter-rule";
 import { createCrdtRule } from "./crdt-rule";
 import { createLwwRule } from "./lww-rule";
 import { createTreeRule } from "./revision-rule";
-import type { Rule, RuleSite } from "./rule";
+import type { Rule, RuleHost } from "./rule";
 import { createSiblingRule } from "./sibling-rule";
 
 /** A site's merge rules, by name and in the order in which they receive each write. */
@@ -13,7 +13,7 @@ export type Rules = {
   readonly all: readonly Rule[];
 };
 
-export function createRules(site: RuleSite): Rules {
+export function createRules(site: RuleHost): Rules {
   const counters: Counters = createCounterRule(site, () => crdt);
   const crdt: Rule = createCrdtRule(site, counters);
   const by: Rules["by"] = {

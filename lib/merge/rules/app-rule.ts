@@ -8,21 +8,21 @@ import type { ReplicatedOp, TypedValue } from "../../protocol/site/replicated-op
 import type { Vector } from "../../protocol/vector";
 import { showAgreed } from "../agreed";
 import { writeOf } from "../write";
-import { deltasOf, mergeByRules, programFor, rulesAbout, ruleWords } from "./app";
+import { deltasOf, describeAppRules, mergeByRules, programFor, rulesForKey } from "./app";
 import { isTransfer } from "./bounded";
 import { createDeltaSums } from "./delta-sums";
 import { valueUnder } from "./lww-value";
-import type { Plan, Rule, RuleSite, WantedWrite } from "./rule";
+import type { Plan, ProposedWrite, Rule, RuleHost } from "./rule";
 import { isRunaway } from "./runaway";
 import { createSiblingRule } from "./sibling-rule";
-import { type Context, type Fold, presentIn, unfolded } from "./siblings";
+import { type Context, type Fold, liveSiblings, unfolded } from "./siblings";
 import { createVersions } from "./versions";
 
 /**
  * The `app` merge rule: stores values like `siblings` and resolves them on read with the application's rules. Those
  * are part of the cluster settings and may change at run time.
  */
-export function createAppRule(site: RuleSite): Rule {
+export function createAppRule(site: RuleHost): Rule {
   let rules: readonly AppRule[] = [];
   let seenByAll: Vector = {};
   const sums = createDeltaSums();
@@ -43,22 +43,22 @@ export function createAppRule(site: RuleSite): Rule {
       return merged.ok ? merged : { fault: merged.error.why };
     }
     // A single value already reflects everything its writer had read, so there is nothing to merge.
-    const value = presentIn(all).length > 1 ? mergeByRules(all, key, rules, sums.of) : null;
+    const value = liveSiblings(all).length > 1 ? mergeByRules(all, key, rules, sums.of) : null;
     return value === null ? unfolded : { value };
   };
-  const beside = createSiblingRule(site, "app", {
+  const siblings = createSiblingRule(site, "app", {
     fold,
     by: (key, all) =>
-      !stalled.has(key) && "value" in fold(all, key) ? ruleWords(rulesAbout(rules, key)) : null,
+      !stalled.has(key) && "value" in fold(all, key) ? describeAppRules(rulesForKey(rules, key)) : null,
   });
-  const told = (key: string) => versions.within(key, seenByAll);
+  const announced = (key: string) => versions.within(key, seenByAll);
   const shown = (key: string) => {
     const agreed = site.agreed(key);
-    return agreed ? showAgreed(agreed) : beside.show(key);
+    return agreed ? showAgreed(agreed) : siblings.show(key);
   };
 
   /** The write's deltas for `sum` rules. */
-  function deltasUnder({ op }: WantedWrite, { result }: Plan): Partial<ReplicatedOp> {
+  function deltasUnder({ op }: ProposedWrite, { result }: Plan): Partial<ReplicatedOp> {
     if (!result.ok || rules.length === 0) return {};
     const { type, value } = shown(op.key);
     const before = type === null ? null : ({ type, value } as TypedValue);
@@ -67,50 +67,51 @@ export function createAppRule(site: RuleSite): Rule {
   }
 
   /** Records the write and its causal context if a custom function merges the key. */
-  function keepVersion(op: ReplicatedOp): void {
+  function recordVersion(op: ReplicatedOp): void {
     if (programFor(rules, op.op.key) !== null) versions.take(op.op.key, versionOf(op));
   }
 
   return {
-    ...beside,
-    plan(wanted, same) {
-      const { op, context, served } = wanted;
-      if (served === "app" && isBehind(op, context, told(op.key))) {
+    ...siblings,
+    plan(request, agreedResult) {
+      const { op, context, served } = request;
+      if (served === "app" && isStaleContext(op, context, announced(op.key))) {
         const why = `Others have written "${op.key}" since this session read it, and every city may have forgotten what it was: read it again.`;
         return { result: err({ error: "REVISION_CONFLICT", why, value: shown(op.key).value }) };
       }
-      const plan = beside.plan(wanted, same);
-      return { result: plan.result, carries: deltasUnder(wanted, plan) };
+      const plan = siblings.plan(request, agreedResult);
+      return { result: plan.result, carries: deltasUnder(request, plan) };
     },
     take(op, write) {
       if (op.deltas !== undefined) sums.take(op.op.key, write, op.deltas);
-      keepVersion(op);
-      beside.take(op, write);
-      if (stalled.has(op.op.key) && beside.map.get(op.op.key).length < 2) stalled.delete(op.op.key);
+      recordVersion(op);
+      siblings.take(op, write);
+      if (stalled.has(op.op.key) && siblings.map.get(op.op.key).length < 2) stalled.delete(op.op.key);
     },
-    told,
-    standing: (key) => ("fault" in fold(beside.map.get(key), key) ? presentIn(beside.map.get(key)) : []),
+    told: announced,
+    standing: (key) =>
+      "fault" in fold(siblings.map.get(key), key) ? liveSiblings(siblings.map.get(key)) : [],
     stalledWrites(key) {
       if (!stalled.has(key)) return null;
-      const all = beside.map.get(key);
-      return presentIn(all).length > 1 ? all.map(({ write }) => write.opId) : [];
+      const all = siblings.map.get(key);
+      return liveSiblings(all).length > 1 ? all.map(({ write }) => write.opId) : [];
     },
     isPlain: ({ deltas }) => deltas === undefined,
-    mayAgree: (key) => rulesAbout(rules, key).length === 0,
-    holds: (key) => beside.holds(key) || sums.has(key) || versions.has(key),
+    mayAgree: (key) => rulesForKey(rules, key).length === 0,
+    holds: (key) => siblings.holds(key) || sums.has(key) || versions.has(key),
     // Summed keys are never purged, because the sum includes changes from before the delete.
-    grave: (key) => (sums.has(key) || versions.has(key) ? null : beside.map.grave(key)),
+    grave: (key) => (sums.has(key) || versions.has(key) ? null : siblings.map.grave(key)),
     copies: {
-      ...beside.copies,
+      ...siblings.copies,
       make() {
         const kept = versions.copy();
-        return { ...beside.copies.make(), sums: sums.copy(), ...(kept.length > 0 && { versions: kept }) };
+        return { ...siblings.copies.make(), sums: sums.copy(), ...(kept.length > 0 && { versions: kept }) };
       },
       install(copy, knowledge) {
         for (const one of copy.sums) sums.install(one);
         for (const { key, versions: theirs } of copy.versions ?? [])
           for (const version of theirs) versions.take(key, version);
-        beside.copies.install(copy, knowledge);
+        siblings.copies.install(copy, knowledge);
       },
     },
     follow(next) {
@@ -123,24 +124,24 @@ export function createAppRule(site: RuleSite): Rule {
       site.touch("app", key);
       if (programFor(rules, key) === null) return;
       const known = site.logged(key).filter((op) => !isTransfer(op) && !op.refusedBy?.includes("app"));
-      for (const op of known) keepVersion(op);
+      for (const op of known) recordVersion(op);
       if (versions.has(key)) return;
-      const held = beside.map.get(key);
-      const context = held.length === 1 ? beside.map.context(key) : {};
+      const held = siblings.map.get(key);
+      const context = held.length === 1 ? siblings.map.context(key) : {};
       for (const { value, write } of held) versions.take(key, { value, write, context });
     },
     tell(seen) {
       seenByAll = seen;
     },
-    forgetVersions: versions.forget,
+    pruneVersions: versions.forget,
     versionsLackedBy: versions.lackedBy,
   };
 }
 
 /** True for a put or delete based on a read so old that other sites may have pruned that version. */
-function isBehind({ f }: WriteOperation, context: Context, told: Vector): boolean {
-  const isReading = context !== null && context !== "held";
-  return (f === "put" || f === "delete") && isReading && !covers(context, told);
+function isStaleContext({ f }: WriteOperation, context: Context, announced: Vector): boolean {
+  const hasContext = context !== null && context !== "held";
+  return (f === "put" || f === "delete") && hasContext && !covers(context, announced);
 }
 
 /** Converts a write to an entry in the version history. */

@@ -6,7 +6,7 @@ import type { Vector } from "../../protocol/vector";
 import { compareLwwHlc } from "../write";
 import type { Sums } from "./delta-sums";
 import type { Sibling } from "./dotted-map";
-import { type Present, presentIn } from "./siblings";
+import { type LiveSibling, liveSiblings } from "./siblings";
 
 /**
  * Merges siblings by declarative application rules (compare Cosmos DB's custom resolution and Dynamo's shopping
@@ -20,18 +20,18 @@ export function mergeByRules(
   rules: readonly AppRule[],
   sums: Sums,
 ): TypedValue | null {
-  const inTime = [...presentIn(all)].sort((a, b) => compareLwwHlc(a.write, b.write));
-  const latest = inTime.at(-1);
-  if (latest === undefined || inTime.some(({ value }) => value.type !== latest.value.type)) return null;
-  const merged = mergeValues(inTime, (field) => ruleFor(rules, key, field), sums(key));
+  const oldestFirst = [...liveSiblings(all)].sort((a, b) => compareLwwHlc(a.write, b.write));
+  const latest = oldestFirst.at(-1);
+  if (latest === undefined || oldestFirst.some(({ value }) => value.type !== latest.value.type)) return null;
+  const merged = mergeValues(oldestFirst, (field) => ruleFor(rules, key, field), sums(key));
   // Every strategy preserves the data type, so the cast is safe.
   return merged === undefined ? null : ({ type: latest.value.type, value: merged } as TypedValue);
 }
 
 type Choose = (field: string | null) => AppRule["rule"] | null;
 
-function mergeValues(inTime: readonly Present[], choose: Choose, sums: Vector): Json | undefined {
-  const values = inTime.map(({ value }) => value.value as Json);
+function mergeValues(oldestFirst: readonly LiveSibling[], choose: Choose, sums: Vector): Json | undefined {
+  const values = oldestFirst.map(({ value }) => value.value as Json);
   const whole = choose(null);
   if (whole !== null) return mergeOne(values, whole, sums[""]);
   if (!values.every(isRecord)) return areEqual(values) ? values[0] : undefined;
@@ -92,15 +92,15 @@ function numberIn(typed: TypedValue | null, field: string): number {
 }
 
 /** The rules that apply to a key: the first whole-key rule, or else the first rule for each field. */
-export function rulesAbout(rules: readonly AppRule[], key: string): readonly AppRule[] {
-  const about = rules.filter((each) => matches(each.key, key));
-  const first = about.filter((each, i) => about.findIndex(({ field }) => field === each.field) === i);
+export function rulesForKey(rules: readonly AppRule[], key: string): readonly AppRule[] {
+  const matching = rules.filter((each) => matches(each.key, key));
+  const first = matching.filter((each, i) => matching.findIndex(({ field }) => field === each.field) === i);
   const whole = first.find(({ field }) => field === undefined);
   return whole === undefined ? first : [whole];
 }
 
 /** Describes rules for a receipt or the UI: `max for "stock*"`. */
-export function ruleWords(rules: readonly AppRule[]): string {
+export function describeAppRules(rules: readonly AppRule[]): string {
   return rules
     .map(
       ({ key, field, rule }) =>
@@ -111,7 +111,7 @@ export function ruleWords(rules: readonly AppRule[]): string {
 
 /** Source of the key's custom merge function, or null. */
 export function programFor(rules: readonly AppRule[], key: string): string | null {
-  const [whole] = rulesAbout(rules, key);
+  const [whole] = rulesForKey(rules, key);
   return whole?.rule === "code" ? (whole.code ?? null) : null;
 }
 

@@ -42,10 +42,10 @@ export function createAccounts(): Accounts {
     const account = accounts.get(key);
     if (account === undefined) return 0;
     const { made, moved, used } = account;
-    return column(made, stream) + column(moved, stream) - row(moved, stream) - (used[stream] ?? 0);
+    return columnSum(made, stream) + columnSum(moved, stream) - rowSum(moved, stream) - (used[stream] ?? 0);
   }
 
-  function note(account: Account, write: Write): void {
+  function updateLatest(account: Account, write: Write): void {
     const { latest } = account;
     if (latest === null || compareLwwHlc(write, latest) > 0) account.latest = write;
   }
@@ -54,7 +54,7 @@ export function createAccounts(): Accounts {
     has: (key) => accounts.has(key),
     value(key) {
       const { made = {}, used = {} } = accounts.get(key) ?? {};
-      const total = Object.keys(made).reduce((sum, stream) => sum + row(made, stream), 0);
+      const total = Object.keys(made).reduce((sum, stream) => sum + rowSum(made, stream), 0);
       return total - Object.values(used).reduce((sum, n) => sum + n, 0);
     },
     latest: (key) => accounts.get(key)?.latest ?? null,
@@ -72,13 +72,13 @@ export function createAccounts(): Accounts {
       else {
         if (op.rights !== undefined) addTo(account.made, stream, op.rights);
         account.used[stream] = (account.used[stream] ?? 0) + usedBy(op.op);
-        note(account, write);
+        updateLatest(account, write);
       }
     },
     open(key, value, write) {
       const account = accountOf(key);
       addTo(account.made, write.stream, { [write.stream]: value });
-      note(account, write);
+      updateLatest(account, write);
     },
     copy: () =>
       [...accounts].map(([key, { made, moved, used, latest }]) => {
@@ -87,11 +87,11 @@ export function createAccounts(): Accounts {
     install({ key, made, moved, used, latest }) {
       const account = accountOf(key);
       for (const [stream, to] of Object.entries(made))
-        account.made[stream] = greater(account.made[stream], to);
+        account.made[stream] = pointwiseMax(account.made[stream], to);
       for (const [stream, to] of Object.entries(moved))
-        account.moved[stream] = greater(account.moved[stream], to);
-      account.used = greater(account.used, used);
-      if (latest !== null) note(account, latest);
+        account.moved[stream] = pointwiseMax(account.moved[stream], to);
+      account.used = pointwiseMax(account.used, used);
+      if (latest !== null) updateLatest(account, latest);
     },
   };
 }
@@ -122,11 +122,11 @@ export function sharesOf(amount: number, holders: readonly string[]): Record<str
   return Object.fromEntries(shares.filter(([, share]) => share > 0));
 }
 
-function column(grid: Grid, stream: string): number {
+function columnSum(grid: Grid, stream: string): number {
   return Object.values(grid).reduce((sum, to) => sum + (to[stream] ?? 0), 0);
 }
 
-function row(grid: Grid, stream: string): number {
+function rowSum(grid: Grid, stream: string): number {
   return Object.values(grid[stream] ?? {}).reduce((sum, n) => sum + n, 0);
 }
 
@@ -136,7 +136,7 @@ function addTo(grid: Grid, stream: string, more: Vector): void {
   grid[stream] = held;
 }
 
-function greater(ours: Vector = {}, theirs: Vector): Record<string, number> {
+function pointwiseMax(ours: Vector = {}, theirs: Vector): Record<string, number> {
   const merged: Record<string, number> = { ...ours };
   for (const [to, n] of Object.entries(theirs)) merged[to] = Math.max(merged[to] ?? 0, n);
   return merged;

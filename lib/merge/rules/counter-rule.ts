@@ -5,22 +5,22 @@ import type { Write } from "../../protocol/site/merge-copy";
 import type { ReplicatedOp, TypedValue } from "../../protocol/site/replicated-op";
 import { cityOf, listOf } from "../../protocol/words";
 import type { KnownWrite } from "../conflicts";
-import { overwritten, type Receipt } from "../receipts";
+import { overwrittenReceipt, type Receipt } from "../receipts";
 import { applyWrite, type Refusal } from "../typed-value";
 import { type Accounts, addedBy, createAccounts, isTransfer, sharesOf, showBounded, usedBy } from "./bounded";
-import type { Follower } from "./crdt-rule";
-import type { Rule, RuleSite } from "./rule";
+import type { CrdtObserver } from "./crdt-rule";
+import type { Rule, RuleHost } from "./rule";
 
-export type Counters = Rule & Follower;
+export type Counters = Rule & CrdtObserver;
 
 /** The `bounded` merge rule: counters never go below zero, and all other keys are delegated to the `crdt` rule. */
-export function createCounterRule(site: RuleSite, crdt: () => Rule): Counters {
+export function createCounterRule(site: RuleHost, crdt: () => Rule): Counters {
   const { receipts } = site;
   const accounts = createAccounts();
   const touch = (key: string) => site.touch("bounded", key);
 
   return {
-    plan(wanted, same) {
+    plan(wanted, agreedResult) {
       const { op, holders } = wanted;
       const agreed = site.agreed(op.key);
       const counted = planBounded({ accounts, stream: site.stream }, op, holders, () => {
@@ -30,7 +30,7 @@ export function createCounterRule(site: RuleSite, crdt: () => Rule): Counters {
       });
       if (counted === null)
         return {
-          ...crdt().plan(wanted, same),
+          ...crdt().plan(wanted, agreedResult),
           ...(op.f === "reserve" && { carries: { uncounted: true } }),
         };
       if (!counted.ok) return { result: counted };
@@ -64,13 +64,13 @@ export function createCounterRule(site: RuleSite, crdt: () => Rule): Counters {
       },
     },
     changed: touch,
-    met(key, a, b, told) {
+    met(key, a, b, crdtReceipts) {
       // Keys other than bounded counters get the same receipts as under `crdt`.
-      const own = showBounded(accounts, key) === null ? told : boundedReceipts(key, a, b);
+      const own = showBounded(accounts, key) === null ? crdtReceipts : boundedReceipts(key, a, b);
       for (const receipt of own) receipts?.add({ ...receipt, merge: "bounded" });
     },
     rights: accounts.holders,
-    giveRights(key, to, amount) {
+    transferRights(key, to, amount) {
       const given = Math.min(amount, accounts.rights(key, site.stream));
       if (given <= 0 || to === site.stream) return null;
       return { op: { f: "increment", key, by: 0 }, rights: { [to]: given } };
@@ -103,15 +103,15 @@ function planBounded(
   const isOpen = accounts.has(op.key);
   const added = addedBy(op);
   if (!isOpen && added !== null && isAbsent()) {
-    return ok({ count: added, rights: isEmpty(op) ? null : sharesOf(added, holders) });
+    return ok({ count: added, rights: isZeroIncrement(op) ? null : sharesOf(added, holders) });
   }
-  const isUse = op.f === "reserve" || (op.f === "increment" && op.by < 0);
-  if (!isOpen && !(isUse && isAbsent())) return null;
+  const isDecrement = op.f === "reserve" || (op.f === "increment" && op.by < 0);
+  if (!isOpen && !(isDecrement && isAbsent())) return null;
   const count = accounts.value(op.key);
-  if (isUse) {
+  if (isDecrement) {
     const used = usedBy(op);
     if (used <= accounts.rights(op.key, stream)) return ok({ count: count - used, rights: null });
-    return err(exhausted(site, op.key, used));
+    return err(rightsExhausted(site, op.key, used));
   }
   if (op.f === "delete") return err({ error: "UNSUPPORTED", why: whyNoDelete });
   const next = applyWrite({ type: "counter", value: count }, op);
@@ -123,7 +123,7 @@ function planBounded(
 }
 
 /** A zero increment must carry no rights, or it would be read as a transfer. */
-function isEmpty(op: WriteOperation): boolean {
+function isZeroIncrement(op: WriteOperation): boolean {
   return op.f === "increment" && op.by === 0;
 }
 
@@ -135,17 +135,17 @@ function boundedReceipts(key: string, a: KnownWrite, b: KnownWrite): readonly Re
   const [counted, others] = [[a, b].filter(isCount), [a, b].filter((each) => !isCount(each))];
   const [first, second] = counted;
   if (first === undefined) return [];
-  if (second !== undefined) return counted.map(({ write }) => bothCount(key, write));
+  if (second !== undefined) return counted.map(({ write }) => mergedReceipt(key, write));
   const { opId } = first.write;
   const why = `A concurrent write, ${opId}, made the key a bounded counter, and that type wins.`;
-  return others.map(({ write }) => overwritten("bounded", key, write, opId, why));
+  return others.map(({ write }) => overwrittenReceipt("bounded", key, write, opId, why));
 }
 
 function isCount({ op }: KnownWrite): boolean {
   return op !== null && (addedBy(op) !== null || usedBy(op) > 0);
 }
 
-function bothCount(key: string, { opId }: Write): Receipt {
+function mergedReceipt(key: string, { opId }: Write): Receipt {
   const why = "Both concurrent writes take effect.";
   return { op: opId, key, merge: "bounded", outcome: "merged", by: null, unseen: false, why };
 }
@@ -154,7 +154,7 @@ function typedCount({ count }: BoundedPlan): TypedValue {
   return { type: "counter", value: count };
 }
 
-function exhausted({ accounts, stream }: CounterSite, key: string, wanted: number): Refusal {
+function rightsExhausted({ accounts, stream }: CounterSite, key: string, wanted: number): Refusal {
   const own = accounts.rights(key, stream);
   const others = Object.entries(accounts.holders(key)).filter(([holder, n]) => holder !== stream && n > 0);
   const elsewhere =

@@ -1,8 +1,8 @@
 import type * as Y from "yjs";
 import { unreachable } from "../../kernel/assert";
-import { wholeSpan } from "../../kernel/characters";
+import { graphemeSpan } from "../../kernel/characters";
 import { canonicalJson, type Json } from "../../kernel/json";
-import { madeWhole } from "../../kernel/whole-text";
+import { toWellFormedText } from "../../kernel/whole-text";
 import type { OpId } from "../../protocol/ids";
 import type { WriteOperation } from "../../protocol/operation";
 import { type DataType, dataTypeSchema, type TypedValue } from "../../protocol/site/replicated-op";
@@ -96,7 +96,7 @@ export function readAuthor({ registers, record }: Content, key: string, field: s
 }
 
 /** Applies a write inside a transaction of `actor`. Text positions are clamped to the end. */
-export function perform(content: Content, op: WriteOperation, opId: OpId, actor: number): void {
+export function applyToDocument(content: Content, op: WriteOperation, opId: OpId, actor: number): void {
   switch (op.f) {
     case "put":
       content.registers.set(op.key, [opId, op.value]);
@@ -125,7 +125,7 @@ export function perform(content: Content, op: WriteOperation, opId: OpId, actor:
     case "insert": {
       const text = content.text(op.key);
       // Data from an older version may contain lone surrogates.
-      text.insert(spanIn(text, op.at, 0).from, madeWhole(op.text));
+      text.insert(spanIn(text, op.at, 0).from, toWellFormedText(op.text));
       return;
     }
     case "erase": {
@@ -140,10 +140,10 @@ export function perform(content: Content, op: WriteOperation, opId: OpId, actor:
 }
 
 /** Expands a range to grapheme boundaries. Avoids reading the text for edits at its ends, the common case. */
-function spanIn(text: Y.Text, at: number, length: number): ReturnType<typeof wholeSpan> {
+function spanIn(text: Y.Text, at: number, length: number): ReturnType<typeof graphemeSpan> {
   const [from, to] = [Math.min(at, text.length), Math.min(at + length, text.length)];
   const isAtEdges = [from, to].every((place) => place === 0 || place === text.length);
-  return isAtEdges ? { from, to } : wholeSpan(text.toString(), at, length);
+  return isAtEdges ? { from, to } : graphemeSpan(text.toString(), at, length);
 }
 
 /** A decrement on a counter, or a read-modify-write on a register. */

@@ -24,14 +24,14 @@ export function createRows(map: Y.Map<unknown>): (key: string) => Row {
   const names = new Map<string, Set<string>>();
   map.observe(({ keysChanged }) => {
     for (const entry of keysChanged as Set<string>) {
-      const place = placeOf(entry);
-      if (place !== null) note(place.row, place.name, map.has(entry));
+      const place = parseEntryName(entry);
+      if (place !== null) updateIndex(place.row, place.name, map.has(entry));
     }
   });
 
-  function note(row: string, name: string, isThere: boolean): void {
+  function updateIndex(row: string, name: string, exists: boolean): void {
     const known = names.get(row) ?? new Set<string>();
-    if (isThere) names.set(row, known.add(name));
+    if (exists) names.set(row, known.add(name));
     else if (known.delete(name) && known.size === 0) names.delete(row);
   }
 
@@ -55,7 +55,7 @@ export function createRows(map: Y.Map<unknown>): (key: string) => Row {
 }
 
 /** Splits an entry name into row and name. Null if it is malformed. */
-export function placeOf(entry: string): { readonly row: string; readonly name: string } | null {
+export function parseEntryName(entry: string): { readonly row: string; readonly name: string } | null {
   const end = entry.indexOf(separator);
   return end > 0 ? { row: entry.slice(0, end), name: entry.slice(end + 1) } : null;
 }
@@ -67,7 +67,7 @@ export type UpdateRefusal = "UPDATE_UNREADABLE" | "UPDATE_FORGED" | "UPDATE_OUT_
 type UpdateSpan = ReadonlyMap<number, { readonly from: number; readonly to: number }>;
 
 /** Valid values nest at most 32 deep, plus one level for the `[op id, value]` wrapper. */
-const depthMax = 33;
+const maxDepth = 33;
 
 /**
  * Validates an update without applying it. Only plain JSON, text and deletions within the `Content` layout are
@@ -77,7 +77,7 @@ export function inspectUpdate(update: Uint8Array): Result<UpdateSpan, UpdateRefu
   const span = new Map<number, { from: number; to: number }>();
   try {
     for (const struct of decodeUpdate(update).structs) {
-      if (!isOurs(struct)) return err("UPDATE_FOREIGN");
+      if (!isAllowedStruct(struct)) return err("UPDATE_FOREIGN");
       const { client, clock } = struct.id;
       const known = span.get(client);
       if (known !== undefined && known.to !== clock) return err("UPDATE_OUT_OF_TURN");
@@ -91,25 +91,25 @@ export function inspectUpdate(update: Uint8Array): Result<UpdateSpan, UpdateRefu
 
 type Struct = ReturnType<typeof decodeUpdate>["structs"][number];
 
-function isOurs(struct: Struct): boolean {
+function isAllowedStruct(struct: Struct): boolean {
   if (struct instanceof GC) return true;
   if (!(struct instanceof Item)) return false;
-  return isOurContent(struct.content) && isOurPlace(struct.parent, struct.parentSub);
+  return isAllowedContent(struct.content) && isAllowedLocation(struct.parent, struct.parentSub);
 }
 
-function isOurContent(content: Item["content"]): boolean {
-  if (content instanceof ContentAny) return content.arr.every((value) => isJson(value, depthMax));
+function isAllowedContent(content: Item["content"]): boolean {
+  if (content instanceof ContentAny) return content.arr.every((value) => isJson(value, maxDepth));
   return content instanceof ContentString || content instanceof ContentDeleted;
 }
 
 /** An item with a neighbour omits its parent and inherits the neighbour's, which was already validated. */
-function isOurPlace(parent: unknown, name: string | null): boolean {
+function isAllowedLocation(parent: unknown, name: string | null): boolean {
   if (parent === null) return true;
   if (typeof parent !== "string") return false;
   if (parent.startsWith("text:")) return name === null;
   if (name === null) return false;
   if (parent === "register") return true;
-  const place = placeOf(name);
+  const place = parseEntryName(name);
   if (place === null) return false;
   return parent === "set" ? elementOf(place.name) !== undefined : parent === "counter" || parent === "record";
 }
@@ -124,7 +124,7 @@ export function elementOf(name: string): Json | undefined {
   const end = name.indexOf(separator);
   try {
     const value: unknown = JSON.parse(name.slice(0, end));
-    return end > 0 && isJson(value, depthMax) ? (value as Json) : undefined;
+    return end > 0 && isJson(value, maxDepth) ? (value as Json) : undefined;
   } catch {
     return undefined;
   }

@@ -7,33 +7,33 @@ import type { WriteOperation } from "../../protocol/operation";
 import type { Write } from "../../protocol/site/merge-copy";
 import type { DataType } from "../../protocol/site/replicated-op";
 import { createFrontier, type KnownWrite } from "../conflicts";
-import { kept, overwritten, type Receipt } from "../receipts";
+import { keptReceipt, overwrittenReceipt, type Receipt } from "../receipts";
 import type { ShownValue } from "../rule-view";
 import { typeOfWrite } from "../typed-value";
 import { streamOf } from "../write";
 import { type Crdt, createCrdt } from "./crdt";
-import { absentFrom, type Planned, type Rule, type RuleSite, type WantedWrite } from "./rule";
+import { absentFrom, type Planned, type ProposedWrite, type Rule, type RuleHost } from "./rule";
 
 /** Callbacks for a rule that delegates some keys to the Yjs document. */
-export type Follower = {
+export type CrdtObserver = {
   readonly changed: (key: string) => void;
   /** Reports two concurrent writes and their receipts under `crdt`. */
   readonly met: (key: string, a: KnownWrite, b: KnownWrite, receipts: readonly Receipt[]) => void;
 };
 
 /** The `crdt` merge rule, backed by one Yjs document. */
-export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
+export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
   const { receipts } = site;
   const crdt = createCrdt();
   /** Covers only writes applied to the document. */
   const frontier = createFrontier();
 
   /** Caches the current write's plan, which the `bounded` rule also requests. */
-  let latest: { readonly wanted: WantedWrite; readonly result: Planned } | null = null;
+  let latest: { readonly wanted: ProposedWrite; readonly result: Planned } | null = null;
 
   function touch(key: string): void {
     site.touch("crdt", key);
-    follower.changed(key);
+    observer.changed(key);
   }
 
   function touchAll(): void {
@@ -41,14 +41,14 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
   }
 
   /** Records a write applied to the document and issues receipts for its conflicts. */
-  function note(key: string, known: KnownWrite): void {
+  function recordWrite(key: string, known: KnownWrite): void {
     touch(key);
     const others = frontier.add(key, known);
     if (receipts === null) return;
     for (const other of others) {
-      const told = crdtReceipts(crdt, key, known, other);
-      for (const receipt of told) receipts.add(receipt);
-      follower.met(key, known, other, told);
+      const issued = crdtReceipts(crdt, key, known, other);
+      for (const receipt of issued) receipts.add(receipt);
+      observer.met(key, known, other, issued);
     }
   }
 
@@ -56,17 +56,17 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
    * Replans a rejected write, since a Y.Text may grow longer than a whole value. A full document still accepts
    * deletes, which do not grow it.
    */
-  function planned(op: WriteOperation, same: Planned | null): Planned {
+  function planWrite(op: WriteOperation, agreedResult: Planned | null): Planned {
     if (op.f !== "delete" && crdt.isFull()) return err({ error: "DOCUMENT_FULL", why: whyFull });
-    return same?.ok ? same : crdt.plan(op);
+    return agreedResult?.ok ? agreedResult : crdt.plan(op);
   }
 
   /** The visible write for a register, or the latest write for a merged value. */
   const version = (key: string) => crdt.author(key, null) ?? frontier.latest(key)?.opId ?? null;
 
   return {
-    plan(wanted, same) {
-      if (latest?.wanted !== wanted) latest = { wanted, result: planned(wanted.op, same) };
+    plan(wanted, agreedResult) {
+      if (latest?.wanted !== wanted) latest = { wanted, result: planWrite(wanted.op, agreedResult) };
       return { result: latest.result };
     },
     write(made, isRefused) {
@@ -84,15 +84,15 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
       if (wasWaiting) touchAll();
       return refusal;
     },
-    take: (op, write) => note(op.op.key, { write, op: op.op }),
+    take: (op, write) => recordWrite(op.op.key, { write, op: op.op }),
     adopt(key, { write, op }, knowledge) {
       const isGone = knowledge?.here(write) === true && frontier.latest(key) === null;
-      if (!isGone) note(key, { write, op });
+      if (!isGone) recordWrite(key, { write, op });
     },
     show(key) {
       // A split key may have been purged and recreated as an agreed key since it was touched.
-      if (site.agreed(key)) return nothing;
-      const { type, value } = crdt.typed(key) ?? nothing;
+      if (site.agreed(key)) return absent;
+      const { type, value } = crdt.typed(key) ?? absent;
       return { type, value, version: version(key) };
     },
     version,
@@ -124,7 +124,7 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
       install(copy, knowledge) {
         for (const { key, write } of copy.crdt.latest) {
           const isGone = knowledge?.here(write) === true && frontier.latest(key) === null;
-          if (!isGone) note(key, { write, op: null });
+          if (!isGone) recordWrite(key, { write, op: null });
         }
         touchAll();
       },
@@ -138,7 +138,7 @@ export function createCrdtRule(site: RuleSite, follower: Follower): Rule {
   };
 }
 
-const nothing: ShownValue = { value: null, type: null, version: null };
+const absent: ShownValue = { value: null, type: null, version: null };
 
 const whyFull = `The document of the rule crdt remembers all that was overwritten, ${limits.documentItems} pieces by now, and takes no more: another mode, or a reset, begins a new one.`;
 
@@ -156,20 +156,21 @@ function cellOf(op: WriteOperation | null, shows: DataType | null): Cell {
 function crdtReceipts(crdt: Crdt, key: string, a: KnownWrite, b: KnownWrite): readonly Receipt[] {
   const shows = crdt.typed(key)?.type ?? null;
   const hidden = [a, b].find(({ op }) => isHidden(op, shows));
-  if (hidden !== undefined) return hiddenBehind(key, hidden.write, (hidden === a ? b : a).write, shows);
+  if (hidden !== undefined)
+    return typeConflictReceipts(key, hidden.write, (hidden === a ? b : a).write, shows);
   const cellA = cellOf(a.op, shows);
   const cellB = cellOf(b.op, shows);
   const author = cellA === null ? null : crdt.author(key, cellA.field);
   if (cellA?.type !== cellB?.type || cellA?.field !== cellB?.field || author === null) {
-    return [merged(key, a.write), merged(key, b.write)];
+    return [mergedReceipt(key, a.write), mergedReceipt(key, b.write)];
   }
-  return [a, b].map(({ write }) => oneCell(key, write, author));
+  return [a, b].map(({ write }) => registerReceipt(key, write, author));
 }
 
-function oneCell(key: string, write: Write, author: OpId): Receipt {
-  if (write.opId === author) return kept("crdt", key, write, "Its site has the higher Yjs client id.");
+function registerReceipt(key: string, write: Write, author: OpId): Receipt {
+  if (write.opId === author) return keptReceipt("crdt", key, write, "Its site has the higher Yjs client id.");
   const why = `Only one value can be kept. The concurrent write ${author} wins because it has the higher Yjs client id, regardless of time.`;
-  return overwritten("crdt", key, write, author, why);
+  return overwrittenReceipt("crdt", key, write, author, why);
 }
 
 function isHidden(op: WriteOperation | null, shows: DataType | null): boolean {
@@ -178,15 +179,20 @@ function isHidden(op: WriteOperation | null, shows: DataType | null): boolean {
 }
 
 /** Receipts for a key created concurrently with different types. Every site picks the same type. */
-function hiddenBehind(key: string, loser: Write, winner: Write, shows: DataType | null): readonly Receipt[] {
+function typeConflictReceipts(
+  key: string,
+  loser: Write,
+  winner: Write,
+  shows: DataType | null,
+): readonly Receipt[] {
   const why = `A concurrent write, ${winner.opId}, made the key a ${shows}, and that type wins.`;
   return [
-    overwritten("crdt", key, loser, winner.opId, why),
-    kept("crdt", key, winner, `The key is now a ${shows}.`),
+    overwrittenReceipt("crdt", key, loser, winner.opId, why),
+    keptReceipt("crdt", key, winner, `The key is now a ${shows}.`),
   ];
 }
 
-function merged(key: string, write: Write): Receipt {
+function mergedReceipt(key: string, write: Write): Receipt {
   const why = "Both concurrent writes take effect.";
   return { op: write.opId, key, merge: "crdt", outcome: "merged", by: null, unseen: false, why };
 }

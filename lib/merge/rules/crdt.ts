@@ -7,9 +7,9 @@ import type { WriteOperation } from "../../protocol/operation";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import { applyWrite, type Refusal, tooLarge, wrongType } from "../typed-value";
 import {
+  applyToDocument,
   type Content,
   contentIn,
-  perform,
   readAuthor,
   readTyped,
   textShape,
@@ -35,7 +35,7 @@ export type Crdt = {
    * Merges a remote write's update and returns null on success. With `isComplete`, applying it may be deferred until
    * the key is read.
    */
-  readonly merge: (update: string, from: Author) => UpdateRefusal | null;
+  readonly merge: (update: string, from: UpdateOrigin) => UpdateRefusal | null;
   /** True while Yjs has items with missing dependencies. The next update may then change any key. */
   readonly isWaiting: () => boolean;
   /** Writes a value to an absent key when data is carried over from primary-replica mode. */
@@ -46,40 +46,40 @@ export type Crdt = {
 };
 
 /** An update's actor and key, and whether all its causal dependencies have arrived. */
-type Author = { readonly actor: number; readonly key: string; readonly isComplete: boolean };
+type UpdateOrigin = { readonly actor: number; readonly key: string; readonly isComplete: boolean };
 
 /** Updates are batched because one transaction for all is much cheaper than one each. */
-const lyingByAtMost = 100;
+const maxDeferred = 100;
 
 /**
  * The client id between writes. Yjs picks a new random id if a remote update carries its own, so the real id is set
  * only during a local write.
  */
-const nobody = 0;
+const idleClientId = 0;
 
 export function createCrdt(): Crdt {
   // The guid is unused, and Yjs would draw 32 random numbers to generate one.
   const doc = new Y.Doc({ guid: "" });
   const content = contentIn(doc);
-  doc.clientID = nobody;
+  doc.clientID = idleClientId;
   /** The next expected Yjs clock of each actor. Items arrive in order, exactly once. */
   const clocks = new Map<number, number>();
 
   /** Validated but not yet applied. */
-  const lyingBy = { updates: [] as Uint8Array[], keys: new Set<string>() };
+  const deferred = { updates: [] as Uint8Array[], keys: new Set<string>() };
 
   function isWaiting(): boolean {
     return doc.store.pendingStructs !== null || doc.store.pendingDs !== null;
   }
 
   function isFull(): boolean {
-    let items = lyingBy.updates.length;
+    let items = deferred.updates.length;
     for (const structs of doc.store.clients.values()) items += structs.length;
     return items >= limits.documentItems;
   }
 
   /** Returns false if Yjs cannot apply the update. */
-  function take(update: Uint8Array): boolean {
+  function tryApply(update: Uint8Array): boolean {
     try {
       Y.applyUpdate(doc, update);
       return true;
@@ -88,37 +88,37 @@ export function createCrdt(): Crdt {
     }
   }
 
-  function catchUp(): void {
-    if (lyingBy.updates.length === 0) return;
+  function flushDeferred(): void {
+    if (deferred.updates.length === 0) return;
     doc.transact(() => {
-      for (const update of lyingBy.updates) take(update);
+      for (const update of deferred.updates) tryApply(update);
     });
-    lyingBy.updates.length = 0;
-    lyingBy.keys.clear();
+    deferred.updates.length = 0;
+    deferred.keys.clear();
   }
 
   /** The content, after applying deferred updates if any affects `key`. */
   function contentOf(key: string): Content {
-    if (lyingBy.keys.has(key)) catchUp();
+    if (deferred.keys.has(key)) flushDeferred();
     return content;
   }
 
   /** Runs a transaction as `actor` and returns its update. */
   function transact(actor: number, change: () => void): Uint8Array {
-    let made: Uint8Array = new Uint8Array();
-    const keep = (update: Uint8Array) => {
-      made = update;
+    let captured: Uint8Array = new Uint8Array();
+    const capture = (update: Uint8Array) => {
+      captured = update;
     };
     doc.clientID = actor;
-    doc.on("update", keep);
+    doc.on("update", capture);
     doc.transact(change);
-    doc.off("update", keep);
-    doc.clientID = nobody;
-    return made;
+    doc.off("update", capture);
+    doc.clientID = idleClientId;
+    return captured;
   }
 
   /** `from` is null for a snapshot, which may contain items from any actor. */
-  function admit(text: string, from: Author | null): UpdateRefusal | null {
+  function admit(text: string, from: UpdateOrigin | null): UpdateRefusal | null {
     const update = decodeBase64(text);
     if (update === null) return "UPDATE_UNREADABLE";
     const inspected = inspectUpdate(update);
@@ -128,12 +128,12 @@ export function createCrdt(): Crdt {
       if (span.from !== (clocks.get(client) ?? 0)) return "UPDATE_OUT_OF_TURN";
     }
     if (from?.isComplete && !isWaiting()) {
-      lyingBy.updates.push(update);
-      lyingBy.keys.add(from.key);
-      if (lyingBy.updates.length >= lyingByAtMost) catchUp();
+      deferred.updates.push(update);
+      deferred.keys.add(from.key);
+      if (deferred.updates.length >= maxDeferred) flushDeferred();
     } else {
-      catchUp();
-      if (!take(update)) return "UPDATE_UNREADABLE";
+      flushDeferred();
+      if (!tryApply(update)) return "UPDATE_UNREADABLE";
     }
     for (const [client, { to }] of inspected.value) clocks.set(client, Math.max(to, clocks.get(client) ?? 0));
     return null;
@@ -153,18 +153,18 @@ export function createCrdt(): Crdt {
     typed: (key) => readTyped(contentOf(key), key),
     author: (key, field) => readAuthor(contentOf(key), key, field),
     write(op, opId, actor) {
-      const there = contentOf(op.key);
-      return encodeBase64(transact(actor, () => perform(there, op, opId, actor)));
+      const current = contentOf(op.key);
+      return encodeBase64(transact(actor, () => applyToDocument(current, op, opId, actor)));
     },
     merge: (update, from) => (update === "" ? null : admit(update, from)),
     isWaiting,
     seed(key, value, opId, actor) {
       transact(actor, () => {
-        for (const op of writesFor(key, value)) perform(content, op, opId, actor);
+        for (const op of writesFor(key, value)) applyToDocument(content, op, opId, actor);
       });
     },
     copy() {
-      catchUp();
+      flushDeferred();
       return encodeBase64(Y.encodeStateAsUpdate(doc));
     },
     install: (copy) => admit(copy, null),

@@ -1,15 +1,15 @@
 import { mergeVectors } from "../../clock/vector";
-import { withInOrder } from "../../kernel/in-order";
+import { insertSorted } from "../../kernel/in-order";
 import type { DottedKey, Write } from "../../protocol/site/merge-copy";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
-import { comparePlaces, type Knowledge, type Mark } from "../write";
+import { compareDots, type Knowledge, type TombstoneStamp } from "../write";
 
 /** One write's value for a key. A null value is a tombstone. */
 export type Sibling = { readonly value: TypedValue | null; readonly write: Write };
 
 /** The siblings that a write replaced, and those that remain beside it. */
-export type Landing = { readonly replaced: readonly Sibling[]; readonly beside: readonly Sibling[] };
+export type SiblingChange = { readonly replaced: readonly Sibling[]; readonly beside: readonly Sibling[] };
 
 /**
  * A dotted version vector set for each key (Preguiça et al., 2012; Riak's `dvvset`): every value keeps
@@ -22,12 +22,12 @@ export type DottedMap = {
   /** The causal context for a read, covering current and replaced values. */
   readonly context: (key: string) => Vector;
   /** Applies a write. Each stream's writes arrive in order. `context` is what the writer had read. */
-  readonly take: (key: string, sibling: Sibling, context: Vector) => Landing;
+  readonly take: (key: string, sibling: Sibling, context: Vector) => SiblingChange;
   readonly copy: () => DottedKey[];
   /** Merges one key from another site. A value that either side has seen but no longer stores is dropped. */
   readonly install: (theirs: DottedKey, knowledge: Knowledge | null) => void;
   /** The key's tombstones, or null if it is unknown or has a live value. `bury` purges them. */
-  readonly grave: (key: string) => readonly Mark[] | null;
+  readonly grave: (key: string) => readonly TombstoneStamp[] | null;
   readonly bury: (key: string) => void;
   readonly keys: () => Iterable<string>;
 };
@@ -51,25 +51,25 @@ export function createDottedMap(): DottedMap {
       const cell = cellOf(key);
       const { write } = sibling;
       // A write that supersedes this one may have arrived first, on another stream.
-      const isReplaced = reaches(cell.covered, write);
-      const replaced = cell.live.filter((each) => reaches(context, each.write));
+      const isReplaced = coversDot(cell.covered, write);
+      const replaced = cell.live.filter((each) => coversDot(context, each.write));
       const beside =
-        replaced.length === 0 ? cell.live : cell.live.filter((each) => !reaches(context, each.write));
+        replaced.length === 0 ? cell.live : cell.live.filter((each) => !coversDot(context, each.write));
       cell.covered = mergeVectors(mergeVectors(cell.covered, context), { [write.stream]: write.seq });
-      settle(cell, isReplaced ? beside : inserted(beside, sibling));
+      setSiblings(cell, isReplaced ? beside : insertSibling(beside, sibling));
       return { replaced, beside: isReplaced ? [] : beside.every(isNew) ? beside : beside.filter(isNew) };
     },
     copy: () => [...cells].map(([key, { covered, live }]) => ({ key, covered, values: [...live] })),
     install({ key, covered, values }, knowledge) {
       const cell = cellOf(key);
-      const here = (write: Write) => reaches(cell.covered, write) || knowledge?.here(write) === true;
-      const there = (write: Write) => reaches(covered, write) || knowledge?.there(write) === true;
+      const seenLocally = (write: Write) => coversDot(cell.covered, write) || knowledge?.here(write) === true;
+      const seenRemotely = (write: Write) => coversDot(covered, write) || knowledge?.there(write) === true;
       const has = (list: readonly Sibling[], { write }: Sibling) =>
         list.some((each) => each.write.stream === write.stream && each.write.seq === write.seq);
-      const ours = cell.live.filter((each) => has(values, each) || !there(each.write));
-      const theirs = values.filter((each) => !has(ours, each) && !here(each.write));
+      const ours = cell.live.filter((each) => has(values, each) || !seenRemotely(each.write));
+      const theirs = values.filter((each) => !has(ours, each) && !seenLocally(each.write));
       cell.covered = mergeVectors(cell.covered, covered);
-      settle(cell, theirs.reduce(inserted, ours));
+      setSiblings(cell, theirs.reduce(insertSibling, ours));
       if (cell.live.length === 0 && knowledge !== null) cells.delete(key);
     },
     grave(key) {
@@ -82,12 +82,12 @@ export function createDottedMap(): DottedMap {
   };
 }
 
-function reaches(read: Vector, { stream, seq }: Write): boolean {
+function coversDot(read: Vector, { stream, seq }: Write): boolean {
   return (read[stream] ?? -1) >= seq;
 }
 
 /** Any active-active write replaces the key's seeded value. */
-function settle(cell: Cell, live: readonly Sibling[]): void {
+function setSiblings(cell: Cell, live: readonly Sibling[]): void {
   const areReplaced = !live.every(isNew) && Object.values(cell.covered).some((n) => n > 0);
   cell.live = areReplaced ? live.filter(isNew) : live;
 }
@@ -97,6 +97,6 @@ function isNew({ write }: Sibling): boolean {
   return write.seq > 0;
 }
 
-function inserted(live: readonly Sibling[], sibling: Sibling): readonly Sibling[] {
-  return withInOrder(live, sibling, (a, b) => comparePlaces(a.write, b.write));
+function insertSibling(live: readonly Sibling[], sibling: Sibling): readonly Sibling[] {
+  return insertSorted(live, sibling, (a, b) => compareDots(a.write, b.write));
 }

@@ -2,16 +2,21 @@ import type { Cluster } from "../../protocol/cluster";
 import type { DataType } from "../../protocol/site/replicated-op";
 
 /** The outcome of two concurrent writes to one key. */
-export type Settlement = "both count" | "one is kept" | "side by side" | "one is shown" | "one is refused";
+export type ConflictResolution =
+  | "both count"
+  | "one is kept"
+  | "side by side"
+  | "one is shown"
+  | "one is refused";
 
-const whole = (meeting: Settlement): Record<DataType, Settlement> => ({
-  register: meeting,
-  counter: meeting,
-  set: meeting,
-  record: meeting,
-  text: meeting,
+const forAllTypes = (outcome: ConflictResolution): Record<DataType, ConflictResolution> => ({
+  register: outcome,
+  counter: outcome,
+  set: outcome,
+  record: outcome,
+  text: outcome,
 });
-const merged = { ...whole("both count"), register: "one is kept" } as const;
+const merged = { ...forAllTypes("both count"), register: "one is kept" } as const;
 
 /** User-facing description of a merge rule and its conflict outcomes. */
 type RuleFacts = {
@@ -24,7 +29,7 @@ type RuleFacts = {
    * Conflict outcome by data type (SPEC.md, M6, M7, M20, M23, M30, M41, M50 and M70). Only a CRDT stores the four
    * composite types by part. Other rules store them whole, like a register.
    */
-  readonly meetings: Readonly<Record<DataType, Settlement>>;
+  readonly meetings: Readonly<Record<DataType, ConflictResolution>>;
 };
 
 export const ruleFacts: Readonly<Record<Cluster["merge"], RuleFacts>> = {
@@ -32,38 +37,38 @@ export const ruleFacts: Readonly<Record<Cluster["merge"], RuleFacts>> = {
     name: "Last-write-wins",
     how: "The write with the later wall-clock timestamp wins, and the other is lost.",
     plainly: "last-write-wins",
-    meetings: whole("one is kept"),
+    meetings: forAllTypes("one is kept"),
   },
   "lww-hlc": {
     name: "Last-write-wins, hybrid clock",
     how: "A hybrid logical clock orders each write after those it has seen. One of two concurrent writes is still lost.",
     plainly: "hybrid clocks",
-    meetings: whole("one is kept"),
+    meetings: forAllTypes("one is kept"),
   },
   siblings: {
     name: "Siblings",
     how: "Concurrent values are all kept as siblings until a client resolves them.",
     plainly: "siblings",
-    meetings: whole("side by side"),
+    meetings: forAllTypes("side by side"),
   },
   "siblings-vv": {
     name: "Siblings, one version vector",
     how: "A single version vector per key cannot tell siblings apart, so a value that was already read and replaced may reappear.",
     plainly: "version vectors",
-    meetings: whole("side by side"),
+    meetings: forAllTypes("side by side"),
   },
   app: {
     name: "Application rules",
     how: "The application's rules merge concurrent values by key or by field. Any other conflict is resolved manually.",
     plainly: "application rules",
     // Defaults when no application rule matches. Equal fields, and fields on one side only, merge without one.
-    meetings: { ...whole("side by side"), record: "both count" },
+    meetings: { ...forAllTypes("side by side"), record: "both count" },
   },
   "revision-tree": {
     name: "Revision tree",
     how: "The branch with the most edits wins. The others are kept as conflicts until they are resolved.",
     plainly: "revision tree",
-    meetings: whole("one is shown"),
+    meetings: forAllTypes("one is shown"),
   },
   bounded: {
     name: "Bounded counter",
@@ -81,6 +86,6 @@ export const ruleFacts: Readonly<Record<Cluster["merge"], RuleFacts>> = {
     name: "Certification",
     how: "A majority orders all writes before they commit. If two conflict, the first committer wins.",
     plainly: "certification",
-    meetings: { ...whole("one is refused"), counter: "both count", set: "both count" },
+    meetings: { ...forAllTypes("one is refused"), counter: "both count", set: "both count" },
   },
 };

@@ -1,20 +1,20 @@
 import type { LwwOrder } from "../../protocol/cluster";
 import type { SiteId } from "../../protocol/ids";
 import type { WriteOperation } from "../../protocol/operation";
-import type { MergeCopy, StampedKey, Write } from "../../protocol/site/merge-copy";
+import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-copy";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import { cityOf } from "../../protocol/words";
-import { kept, overwritten, type Receipts } from "../receipts";
+import { keptReceipt, overwrittenReceipt, type Receipts } from "../receipts";
 import { applyWrite } from "../typed-value";
 import { compareLwwHlc, hasSeen } from "../write";
 import { compareLww, lwwOrders, whyWins } from "./lww";
 import { buildsOnValue, valueUnder } from "./lww-value";
-import type { Rule, RuleCopies, RuleSite, StampedBy } from "./rule";
+import type { LwwSettings, Rule, RuleHost, RuleSnapshots } from "./rule";
 import {
   type Candidate,
   type Compare,
-  type Contest,
   createStampedMap,
+  type LwwConflict,
   type StampedMap,
   writesOf,
 } from "./stamped-map";
@@ -22,18 +22,18 @@ import {
 type LwwRule = "lww" | "lww-hlc";
 
 /** Last-write-wins. `lww` orders by wall clock and vendor-specific criteria, `lww-hlc` by hybrid logical clock. */
-export function createLwwRule(site: RuleSite, rule: LwwRule): Rule {
+export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
   const { lwwAxis, receipts } = site;
   const { order } = lwwAxis;
   const compare: Compare = rule === "lww" ? compareLww(order) : (a, b) => compareLwwHlc(a.write, b.write);
   const map = createStampedMap(compare);
-  const isCounting = rule === "lww" && lwwOrders[order].includes("edits");
+  const countsUpdates = rule === "lww" && lwwOrders[order].includes("edits");
 
   function offer(key: string, candidate: Candidate): void {
-    const meetings = map.offer(key, candidate);
+    const conflicts = map.offer(key, candidate);
     site.touch(rule, key);
     if (receipts !== null)
-      for (const meeting of meetings) noteMeeting(receipts, { merge: rule, key, order }, meeting);
+      for (const conflict of conflicts) recordConflict(receipts, { merge: rule, key, order }, conflict);
   }
 
   /** The whole value, or one field if timestamps are per field. */
@@ -45,10 +45,10 @@ export function createLwwRule(site: RuleSite, rule: LwwRule): Rule {
   }
 
   return {
-    plan(wanted, same) {
-      const { op } = wanted;
-      const result = same ?? applyWrite(map.get(op.key)?.value ?? null, op);
-      return isCounting ? { result, carries: { edits: editsBehind(site, map, op) } } : { result };
+    plan(request, agreedResult) {
+      const { op } = request;
+      const result = agreedResult ?? applyWrite(map.get(op.key)?.value ?? null, op);
+      return countsUpdates ? { result, carries: { edits: updateCountOf(site, map, op) } } : { result };
     },
     take: (op, write) => offer(op.op.key, candidateOf(op, write)),
     adopt(key, agreed, knowledge, logged) {
@@ -75,23 +75,23 @@ export function createLwwRule(site: RuleSite, rule: LwwRule): Rule {
       site.touch(rule, key);
     },
     forgotten: (write) => map.raiseFloor((write.edits ?? 0) + 1),
-    copies: copiesOf(site, rule, map, offer, isCounting),
+    copies: snapshotHandlers(site, rule, map, offer, countsUpdates),
   };
 }
 
-function copiesOf(
-  site: RuleSite,
+function snapshotHandlers(
+  site: RuleHost,
   rule: LwwRule,
   map: StampedMap,
   offer: (key: string, candidate: Candidate) => void,
-  isCounting: boolean,
-): RuleCopies {
-  const theirs = (copy: MergeCopy) => (rule === "lww" ? copy.lww : copy.lwwHlc);
+  countsUpdates: boolean,
+): RuleSnapshots {
+  const theirs = (copy: MergeFullSync) => (rule === "lww" ? copy.lww : copy.lwwHlc);
   const placeOf = (key: string, field: string | null) => JSON.stringify([key, field]);
   return {
     make() {
       if (rule === "lww-hlc") return { lwwHlc: map.copy() };
-      return { lww: map.copy(), ...(isCounting && { editsFloor: map.floor() }) };
+      return { lww: map.copy(), ...(countsUpdates && { editsFloor: map.floor() }) };
     },
     keysIn: theirs,
     writesIn: theirs,
@@ -118,7 +118,7 @@ function candidateFrom({ value, write, field }: Omit<StampedKey, "key">): Candid
 }
 
 /** The field that a write timestamps, or null for the whole key. */
-function fieldOf({ unit }: StampedBy, op: WriteOperation): string | null {
+function fieldOf({ unit }: LwwSettings, op: WriteOperation): string | null {
   return unit === "field" && op.f === "patch" ? op.field : null;
 }
 
@@ -126,36 +126,40 @@ function fieldOf({ unit }: StampedBy, op: WriteOperation): string | null {
  * A write's update count, for orders that compare it. Under `cosmos` and `pgactive` it counts the item's lifetimes
  * instead: writing a deleted key starts a new one.
  */
-function editsBehind({ agreed, lwwAxis }: RuleSite, map: StampedMap, op: WriteOperation): number {
+function updateCountOf({ agreed, lwwAxis }: RuleHost, map: StampedMap, op: WriteOperation): number {
   const { order } = lwwAxis;
   // A lifetime belongs to the whole item, whichever field started it.
-  const countsLives = order === "cosmos" || order === "pgactive";
-  const field = countsLives ? null : fieldOf(lwwAxis, op);
+  const countsLifetimes = order === "cosmos" || order === "pgactive";
+  const field = countsLifetimes ? null : fieldOf(lwwAxis, op);
   const held = agreed(op.key);
   const before = held?.write.edits ?? map.edits(op.key, field);
-  if (order === "active-directory" && op.f === "delete") return lastOfLife(before + 1);
-  if (!countsLives) return before + 1;
-  const isReborn = op.f !== "delete" && (held ?? map.get(op.key))?.value === null;
-  return isReborn ? before + 1 : before;
+  if (order === "active-directory" && op.f === "delete") return endOfLifetime(before + 1);
+  if (!countsLifetimes) return before + 1;
+  const isRecreated = op.f !== "delete" && (held ?? map.get(op.key))?.value === null;
+  return isRecreated ? before + 1 : before;
 }
 
 /**
  * Exceeds any real update count. A delete takes the highest count of its lifetime, so it beats all concurrent
  * updates.
  */
-const updatesOfLife = 2 ** 24;
-function lastOfLife(edits: number): number {
-  return (Math.floor(edits / updatesOfLife) + 1) * updatesOfLife - 1;
+const updatesPerLifetime = 2 ** 24;
+function endOfLifetime(edits: number): number {
+  return (Math.floor(edits / updatesPerLifetime) + 1) * updatesPerLifetime - 1;
 }
 
-type Under = { readonly merge: LwwRule; readonly key: string; readonly order: LwwOrder };
+type ConflictScope = { readonly merge: LwwRule; readonly key: string; readonly order: LwwOrder };
 
 /**
  * Issues receipts for a last-write-wins conflict, unless the winner had seen the loser (a deliberate overwrite).
  * Writes folded into the losing value are lost with it. Writes marked as lost that are part of the winning value are
  * marked as kept.
  */
-function noteMeeting(receipts: Receipts, { merge, key, order }: Under, { winner, loser }: Contest): void {
+function recordConflict(
+  receipts: Receipts,
+  { merge, key, order }: ConflictScope,
+  { winner, loser }: LwwConflict,
+): void {
   const { write } = winner;
   if (hasSeen(write.shadow, loser.write)) return;
   const ahead = merge === "lww" ? whyWins(order, winner, loser) : "has the later hybrid logical timestamp";
@@ -164,19 +168,19 @@ function noteMeeting(receipts: Receipts, { merge, key, order }: Under, { winner,
     if (hasSeen(write.shadow, lost)) continue;
     const why =
       lost === loser.write
-        ? reason(write, lost, ahead)
+        ? describeLoss(write, lost, ahead)
         : `It was part of the value of ${loser.write.opId}, which lost to ${write.opId}.`;
-    receipts.add(overwritten(merge, key, lost, write.opId, why));
+    receipts.add(overwrittenReceipt(merge, key, lost, write.opId, why));
   }
   for (const part of shown) {
     if (part === write)
-      receipts.add(kept(merge, key, write, `It beat ${loser.write.opId} because it ${ahead}.`));
+      receipts.add(keptReceipt(merge, key, write, `It beat ${loser.write.opId} because it ${ahead}.`));
     else if (receipts.outcomeOf(merge, part.opId) === "overwritten")
-      receipts.add(kept(merge, key, part, `It is part of the value of ${write.opId}.`));
+      receipts.add(keptReceipt(merge, key, part, `It is part of the value of ${write.opId}.`));
   }
 }
 
-function reason(winner: Write, loser: Write, ahead: string): string {
+function describeLoss(winner: Write, loser: Write, ahead: string): string {
   return hasSeen(loser.shadow, winner)
     ? `It was written after ${winner.opId} had been seen at ${cityOf(loser.site as SiteId)}, but that write ${ahead}. It was acknowledged but never visible.`
     : `It lost to ${winner.opId} at ${cityOf(winner.site as SiteId)}, which was concurrent and ${ahead}.`;

@@ -5,15 +5,15 @@ import type { Refusal } from "../typed-value";
 
 /** The rules under which a key holds whole values, each made by one write. */
 type WholeRule = "lww" | "lww-hlc" | (typeof wholeRules)[number];
-type Left = Result<TypedValue | null, Refusal>;
+type WriteResult = Result<TypedValue | null, Refusal>;
 type Packed = Pick<ReplicatedOp, "lww" | "lwwHlc" | "whole">;
 
 /** The resulting values that a replicated write must carry. Empty if the operation alone determines the result. */
-export function packValues(op: ReplicatedOp["op"], under: (rule: WholeRule) => Left): Packed {
-  if (statedBy(op) !== undefined) return {};
-  const [lww, hlc] = [under("lww"), under("lww-hlc")];
+export function packValues(op: ReplicatedOp["op"], resultUnder: (rule: WholeRule) => WriteResult): Packed {
+  if (literalValueOf(op) !== undefined) return {};
+  const [lww, hlc] = [resultUnder("lww"), resultUnder("lww-hlc")];
   const whole = wholeRules.flatMap((rule) => {
-    const plan = under(rule);
+    const plan = resultUnder(rule);
     return plan.ok && differs(plan, lww) ? [[rule, plan.value] as const] : [];
   });
   return {
@@ -24,7 +24,7 @@ export function packValues(op: ReplicatedOp["op"], under: (rule: WholeRule) => L
 }
 
 /** Compares primitives, the common case, without serialising them. */
-function differs(plan: Left, from: Left): boolean {
+function differs(plan: WriteResult, from: WriteResult): boolean {
   if (!plan.ok || !from.ok) return plan.ok;
   const [a, b] = [plan.value, from.value];
   if (a === b) return false;
@@ -34,18 +34,18 @@ function differs(plan: Left, from: Left): boolean {
 
 /** The value a write produces under a rule. Null is a delete. */
 export function valueUnder(rule: WholeRule, op: ReplicatedOp): TypedValue | null {
-  const stated = statedBy(op.op);
-  if (stated !== undefined) return stated;
+  const literal = literalValueOf(op.op);
+  if (literal !== undefined) return literal;
   const own = rule === "lww" ? undefined : rule === "lww-hlc" ? op.lwwHlc : op.whole?.[rule];
   return (own === undefined ? op.lww : own) ?? null;
 }
 
 /** True for a read-modify-write operation, false for one that replaces the value. */
 export function buildsOnValue(op: ReplicatedOp["op"]): boolean {
-  return statedBy(op) === undefined;
+  return literalValueOf(op) === undefined;
 }
 
-function statedBy(op: ReplicatedOp["op"]): TypedValue | null | undefined {
+function literalValueOf(op: ReplicatedOp["op"]): TypedValue | null | undefined {
   if (op.f === "delete") return null;
   if (op.f === "put") return { type: "register", value: op.value };
   return op.f === "cas" ? { type: "register", value: op.to } : undefined;

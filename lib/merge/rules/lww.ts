@@ -2,7 +2,7 @@ import { compareHlc } from "../../clock/hlc";
 import { unreachable } from "../../kernel/assert";
 import { canonicalJson } from "../../kernel/json";
 import type { LwwOrder } from "../../protocol/cluster";
-import { comparePlaces } from "../write";
+import { compareDots } from "../write";
 import type { Compare, Stamped } from "./stamped-map";
 
 type Criterion =
@@ -45,18 +45,19 @@ export function compareLww(order: LwwOrder): Compare {
       const found = compareBy(criterion, a, b);
       if (found !== 0) return found;
     }
-    return comparePlaces(a.write, b.write);
+    return compareDots(a.write, b.write);
   };
 }
 
 /** User-facing description of the deciding criterion. */
 export function whyWins(order: LwwOrder, winner: Side, loser: Side): string {
   const decisive = lwwOrders[order].find((criterion) => compareBy(criterion, winner, loser) !== 0);
-  if (decisive === "edits" && order === "active-directory" && winner.value === null) return words.tombstone;
-  return decisive === undefined ? "comes later in the same site's log" : words[decisive];
+  if (decisive === "edits" && order === "active-directory" && winner.value === null)
+    return criterionText.tombstone;
+  return decisive === undefined ? "comes later in the same site's log" : criterionText[decisive];
 }
 
-const words: Readonly<Record<Criterion, string>> = {
+const criterionText: Readonly<Record<Criterion, string>> = {
   time: "has the later timestamp",
   second: "has the later timestamp (in whole seconds)",
   "hybrid-time": "is the later of the two",
@@ -82,16 +83,16 @@ function compareBy(criterion: Criterion, a: Side, b: Side): number {
     case "tombstone":
       return Number(a.value === null) - Number(b.value === null);
     case "value":
-      return byText(canonicalJson(a.value), canonicalJson(b.value));
+      return compareText(canonicalJson(a.value), canonicalJson(b.value));
     case "greater-site":
-      return byText(a.write.site, b.write.site);
+      return compareText(a.write.site, b.write.site);
     case "smaller-site":
-      return byText(b.write.site, a.write.site);
+      return compareText(b.write.site, a.write.site);
     default:
       return unreachable(criterion);
   }
 }
 
-function byText(a: string, b: string): number {
+function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -5,16 +5,16 @@ import type { DataType, TypedValue } from "../../protocol/site/replicated-op";
 import { setOf } from "../typed-value";
 
 /** Why a merge function failed, worded for its author. */
-export type Fault = { readonly why: string; readonly line: number | null };
+export type MergeFunctionError = { readonly why: string; readonly line: number | null };
 /** The merged value (null for an absent key) or an error. */
-export type Merged = Result<TypedValue | null, Fault>;
+export type Merged = Result<TypedValue | null, MergeFunctionError>;
 
 /** Deterministically calls the `merge` function in a program's source. Implemented by the sandbox. */
 export type CallMerge = (
   program: string,
   args: readonly Json[],
   print?: (line: string) => void,
-) => Result<Json, Fault>;
+) => Result<Json, MergeFunctionError>;
 
 /**
  * Process-wide singleton. The sandbox loads asynchronously and rules cannot wait, so a host must provide it before
@@ -41,7 +41,7 @@ export function mergeTwo(
   program: string,
   [a, b]: readonly [TypedValue | null, TypedValue | null],
   before: TypedValue | null,
-  tell?: (args: MergeArguments, result: Merged, output: readonly string[]) => void,
+  onCall?: (args: MergeArguments, result: Merged, output: readonly string[]) => void,
 ): Merged {
   // With no ancestor and one side absent, take the other side, so that purging a tombstone cannot change the result.
   if (before === null && (a === null || b === null)) return ok(a ?? b);
@@ -54,9 +54,9 @@ export function mergeTwo(
   if (callMerge === null) return err({ why: "the sandbox has not loaded yet", line: null });
   const args = [plain(a), plain(b), plain(before)] as const;
   const output: string[] = [];
-  const made = callMerge(program, args, (line) => output.push(line));
-  const result = made.ok ? typedAs(type, made.value) : made;
-  tell?.(args, result, output);
+  const returned = callMerge(program, args, (line) => output.push(line));
+  const result = returned.ok ? typedAs(type, returned.value) : returned;
+  onCall?.(args, result, output);
   return result;
 }
 

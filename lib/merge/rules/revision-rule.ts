@@ -10,13 +10,13 @@ import { valueUnder } from "./lww-value";
 import {
   compareLeaves,
   createRevisionTree,
-  type Growth,
   type Leaf,
+  type LeafChange,
   placeOf,
   revisionOf,
 } from "./revision-tree";
-import { absentFrom, type Rule, type RuleSite } from "./rule";
-import { besideOf, type Context, presentIn } from "./siblings";
+import { absentFrom, type Rule, type RuleHost } from "./rule";
+import { type Context, liveSiblings, siblingIdsOf } from "./siblings";
 
 /** The winning revision's value, with the other branches as conflicts. */
 function showTree(leaves: readonly Leaf[]): ShownValue {
@@ -26,16 +26,16 @@ function showTree(leaves: readonly Leaf[]): ShownValue {
   const version = write.opId;
   const shown = { value: value?.value ?? null, type: value?.type ?? null, version };
   if (leaves.length === 1) return shown;
-  const conflicts = others(leaves).flatMap((leaf) => (leaf.value === null ? [] : [leaf.value.value]));
+  const conflicts = losingLeaves(leaves).flatMap((leaf) => (leaf.value === null ? [] : [leaf.value.value]));
   return {
     ...shown,
-    ...besideOf(leaves),
+    ...siblingIdsOf(leaves),
     ...(conflicts.length > 0 && { conflicts }),
   };
 }
 
 /** A key with this many branches rejects further edits. */
-const leavesMost = 100;
+const maxLeaves = 100;
 
 /**
  * Plans an edit of the winning revision. A session whose context misses the current winner gets an update conflict
@@ -45,44 +45,44 @@ const leavesMost = 100;
 function planRevision(
   leaves: readonly Leaf[],
   op: WriteOperation,
-  known: Context,
-  alike: Result<TypedValue | null, Refusal> | null,
+  context: Context,
+  agreedResult: Result<TypedValue | null, Refusal> | null,
 ): Result<TypedValue | null, Refusal> {
   const [winner] = leaves;
   const replaces = op.f === "put" || op.f === "delete";
-  if (winner !== undefined && replaces && known !== null && known !== "held") {
+  if (winner !== undefined && replaces && context !== null && context !== "held") {
     // Seeded data (`seq` 0) counts as read by every session.
-    const hasRead = equals(leaves).some(({ write: { stream, seq } }) => seq <= (known[stream] ?? 0));
+    const hasRead = winningLeaves(leaves).some(({ write: { stream, seq } }) => seq <= (context[stream] ?? 0));
     if (!hasRead) {
       const why = `"${op.key}" is at revision ${nameOf(winner)}, which this session has not read: read it and write again.`;
       return err({ error: "REVISION_CONFLICT", why, value: winner.value?.value ?? null });
     }
   }
-  if (leaves.length >= leavesMost) {
+  if (leaves.length >= maxLeaves) {
     const why = `The key "${op.key}" has ${leaves.length} branches: settle them before it is edited.`;
     return err({ error: "TOO_MANY_SIBLINGS", why });
   }
-  return alike ?? applyWrite(winner?.value ?? null, op);
+  return agreedResult ?? applyWrite(winner?.value ?? null, op);
 }
 
 /** A write's new revision. Its parent is the winner, or every leaf for a manual resolution. */
-function revise(leaves: readonly Leaf[], value: TypedValue | null, known: Context): Revision {
-  const upon = known === "held" ? leaves : equals(leaves);
+function revise(leaves: readonly Leaf[], value: TypedValue | null, context: Context): Revision {
+  const upon = context === "held" ? leaves : winningLeaves(leaves);
   const { edits, hash } = revisionOf(leaves[0], value);
   return { edits, hash, upon: upon.map(placeOf) };
 }
 
 /** True for non-idempotent operations, where two identical edits should count twice. */
-export function adds(f: string): boolean {
+export function isAdditive(f: string): boolean {
   return f === "increment" || f === "reserve" || f === "insert";
 }
 
 /** Issues receipts for the branches that a new revision resolves or conflicts with. */
-function noteGrowth(
+function recordRevision(
   receipts: Receipts,
   { key, f }: Pick<WriteOperation, "key" | "f">,
   leaf: Leaf,
-  { replaced, beside }: Growth,
+  { replaced, beside }: LeafChange,
 ): void {
   const { write } = leaf;
   const note = { key, merge: "revision-tree", unseen: false } as const;
@@ -98,19 +98,19 @@ function noteGrowth(
     const [winner, loser] = isAhead ? [leaf, other] : [other, leaf];
     const by = winner.write.opId;
     if (winner.hash === loser.hash) {
-      const same = `It made the same edit to the same revision as ${by}, so the two become one revision`;
-      const lost = { outcome: "overwritten", unseen: true, why: `${same} and count only once.` } as const;
-      const merged = { outcome: "merged", why: `${same}.` } as const;
-      receipts.add({ ...note, op: loser.write.opId, by, ...(adds(f) ? lost : merged) });
+      const shared = `It made the same edit to the same revision as ${by}, so the two become one revision`;
+      const lost = { outcome: "overwritten", unseen: true, why: `${shared} and count only once.` } as const;
+      const merged = { outcome: "merged", why: `${shared}.` } as const;
+      receipts.add({ ...note, op: loser.write.opId, by, ...(isAdditive(f) ? lost : merged) });
       continue;
     }
-    receipts.add({ ...note, op: loser.write.opId, outcome: "sibling", by, why: whyBehind(winner, loser) });
+    receipts.add({ ...note, op: loser.write.opId, outcome: "sibling", by, why: describeLoss(winner, loser) });
     const why = `It is the winning revision, and ${loser.write.opId} is kept as a conflict.`;
     receipts.add({ ...note, op: by, outcome: "kept", by: loser.write.opId, why });
   }
 }
 
-function whyBehind(winner: Leaf, loser: Leaf): string {
+function describeLoss(winner: Leaf, loser: Leaf): string {
   const by = winner.write.opId;
   const tail = "It is kept as a conflict until it is resolved.";
   if (loser.value === null) return `It is a delete, so it loses to ${by} on a live branch. ${tail}`;
@@ -121,11 +121,11 @@ function whyBehind(winner: Leaf, loser: Leaf): string {
 }
 
 /** The winner and any leaves with the same hash. */
-function equals(leaves: readonly Leaf[]): readonly Leaf[] {
+function winningLeaves(leaves: readonly Leaf[]): readonly Leaf[] {
   return leaves.filter(({ hash }) => hash === leaves[0]?.hash);
 }
 
-function others(leaves: readonly Leaf[]): readonly Leaf[] {
+function losingLeaves(leaves: readonly Leaf[]): readonly Leaf[] {
   const first = leaves.filter((leaf, i) => leaves.findIndex(({ hash }) => hash === leaf.hash) === i);
   return first.slice(1);
 }
@@ -137,7 +137,7 @@ function nameOf({ edits, hash }: Leaf): string {
 const rule = "revision-tree";
 
 /** The `revision-tree` merge rule (CouchDB): the longest branch wins and the others are kept as conflicts. */
-export function createTreeRule(site: RuleSite): Rule {
+export function createTreeRule(site: RuleHost): Rule {
   const { receipts } = site;
   const tree = createRevisionTree();
   /** A key's leaves, winner first. */
@@ -147,9 +147,9 @@ export function createTreeRule(site: RuleSite): Rule {
   };
 
   return {
-    plan({ op, context }, same) {
+    plan({ op, context }, shared) {
       const leaves = leavesAt(op.key);
-      const result = planRevision(leaves, op, context, same);
+      const result = planRevision(leaves, op, context, shared);
       return result.ok
         ? { result, carries: { revision: revise(leaves, result.value, context) } }
         : { result };
@@ -160,7 +160,7 @@ export function createTreeRule(site: RuleSite): Rule {
       const leaf = { value: valueUnder(rule, op), write, edits, hash };
       const growth = tree.take(op.op.key, leaf, upon);
       site.touch(rule, op.op.key);
-      if (receipts !== null) noteGrowth(receipts, op.op, leaf, growth);
+      if (receipts !== null) recordRevision(receipts, op.op, leaf, growth);
     },
     adopt(key, agreed, knowledge) {
       tree.install({ key, come: agreed.covered, awaited: [], leaves: [leafOf(agreed)] }, knowledge);
@@ -169,7 +169,7 @@ export function createTreeRule(site: RuleSite): Rule {
     show: (key) => showTree(tree.leaves(key)),
     version: (key) => tree.leaves(key)[0]?.write.opId ?? null,
     read: tree.come,
-    standing: (key) => presentIn(tree.leaves(key)),
+    standing: (key) => liveSiblings(tree.leaves(key)),
     holds: (key) => tree.leaves(key).length > 0,
     grave: tree.grave,
     bury(key) {

@@ -1,16 +1,16 @@
 import { hexOf, lanesOf } from "../../kernel/digest";
-import { withInOrder } from "../../kernel/in-order";
+import { insertSorted } from "../../kernel/in-order";
 import { canonicalJson } from "../../kernel/json";
 import type { TreeKey, Write } from "../../protocol/site/merge-copy";
-import type { Revision, StreamPlace, TypedValue } from "../../protocol/site/replicated-op";
+import type { Revision, StreamPosition, TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
-import { comparePlaces, type Knowledge, type Mark } from "../write";
+import { compareDots, type Knowledge, type TombstoneStamp } from "../write";
 
 /** The tip of a branch. A null value is a tombstone. */
 export type Leaf = TreeKey["leaves"][number];
 
 /** The leaves that a revision replaced, and those it conflicts with. */
-export type Growth = { readonly replaced: readonly Leaf[]; readonly beside: readonly Leaf[] };
+export type LeafChange = { readonly replaced: readonly Leaf[]; readonly beside: readonly Leaf[] };
 
 /**
  * A revision tree per key (CouchDB). Each revision names its parent, so concurrent edits branch. The winner is
@@ -22,17 +22,17 @@ type RevisionTree = {
   readonly leaves: (key: string) => readonly Leaf[];
   /** The highest sequence number received for the key from each stream. */
   readonly come: (key: string) => Vector;
-  readonly take: (key: string, leaf: Leaf, parents: readonly StreamPlace[]) => Growth;
+  readonly take: (key: string, leaf: Leaf, parents: readonly StreamPosition[]) => LeafChange;
   readonly copy: () => TreeKey[];
   /** Merges one key from another site. A leaf that either side has seen but no longer stores is dropped. */
   readonly install: (theirs: TreeKey, knowledge: Knowledge | null) => void;
   /** The key's tombstones and awaited parents, or null unless every branch is deleted. */
-  readonly grave: (key: string) => readonly Mark[] | null;
+  readonly grave: (key: string) => readonly TombstoneStamp[] | null;
   readonly bury: (key: string) => void;
   readonly keys: () => Iterable<string>;
 };
 
-type Cell = { come: Record<string, number>; awaited: StreamPlace[]; leaves: Leaf[] };
+type Cell = { come: Record<string, number>; awaited: StreamPosition[]; leaves: Leaf[] };
 
 export function createRevisionTree(): RevisionTree {
   const cells = new Map<string, Cell>();
@@ -54,9 +54,9 @@ export function createRevisionTree(): RevisionTree {
       const beside =
         replaced.length === 0 ? cell.leaves : cell.leaves.filter((each) => !replaced.includes(each));
       cell.come[leaf.write.stream] = Math.max(leaf.write.seq, cell.come[leaf.write.stream] ?? 0);
-      if (cell.awaited.length > 0 || !parents.every((place) => hasCome(cell.come, place)))
-        cell.awaited = [...cell.awaited, ...parents].filter((place) => !hasCome(cell.come, place));
-      cell.leaves = isParent ? beside : withInOrder(beside, leaf, compareLeaves);
+      if (cell.awaited.length > 0 || !parents.every((place) => hasArrived(cell.come, place)))
+        cell.awaited = [...cell.awaited, ...parents].filter((place) => !hasArrived(cell.come, place));
+      cell.leaves = isParent ? beside : insertSorted(beside, leaf, compareLeaves);
       return { replaced, beside: isParent ? [] : beside };
     },
     copy: () =>
@@ -65,15 +65,16 @@ export function createRevisionTree(): RevisionTree {
       })),
     install(theirs, knowledge) {
       const ours = cellOf(theirs.key);
-      const here = (write: Write) => hasCome(ours.come, write) || knowledge?.here(write) === true;
-      const there = (write: Write) => hasCome(theirs.come, write) || knowledge?.there(write) === true;
-      const kept = ours.leaves.filter((leaf) => isLeafIn(theirs, leaf, there));
+      const seenLocally = (write: Write) => hasArrived(ours.come, write) || knowledge?.here(write) === true;
+      const seenRemotely = (write: Write) =>
+        hasArrived(theirs.come, write) || knowledge?.there(write) === true;
+      const kept = ours.leaves.filter((leaf) => isLeafIn(theirs, leaf, seenRemotely));
       const isNew = (leaf: Leaf) =>
-        !kept.some((each) => isAt(placeOf(each), leaf)) && isLeafIn(ours, leaf, here);
-      ours.leaves = inOrder([...kept, ...theirs.leaves.filter(isNew)]);
+        !kept.some((each) => isAt(placeOf(each), leaf)) && isLeafIn(ours, leaf, seenLocally);
+      ours.leaves = sortLeaves([...kept, ...theirs.leaves.filter(isNew)]);
       for (const [stream, n] of Object.entries(theirs.come))
         ours.come[stream] = Math.max(n, ours.come[stream] ?? 0);
-      ours.awaited = [...ours.awaited, ...theirs.awaited].filter((place) => !hasCome(ours.come, place));
+      ours.awaited = [...ours.awaited, ...theirs.awaited].filter((place) => !hasArrived(ours.come, place));
       if (ours.leaves.length === 0 && knowledge !== null) cells.delete(theirs.key);
     },
     grave(key) {
@@ -100,8 +101,8 @@ function isLeafIn(
 
 /** The revision produced by editing `parent` to `value`. Identical edits produce the same revision. */
 export function revisionOf(parent: Leaf | undefined, value: TypedValue | null): Omit<Revision, "upon"> {
-  const made = value === null ? "" : ` ${value.type} ${canonicalJson(value.value)}`;
-  const lanes = lanesOf(`${parent?.hash ?? ""}${made}`);
+  const content = value === null ? "" : ` ${value.type} ${canonicalJson(value.value)}`;
+  const lanes = lanesOf(`${parent?.hash ?? ""}${content}`);
   return { edits: (parent?.edits ?? 0) + 1, hash: hexOf(lanes.slice(0, 2)) };
 }
 
@@ -110,25 +111,25 @@ export function compareLeaves(a: Leaf, b: Leaf): number {
   if ((a.value === null) !== (b.value === null)) return a.value === null ? 1 : -1;
   if (a.edits !== b.edits) return b.edits - a.edits;
   if (a.hash !== b.hash) return a.hash > b.hash ? -1 : 1;
-  return comparePlaces(a.write, b.write);
+  return compareDots(a.write, b.write);
 }
 
-export function placeOf({ write: { stream, seq } }: Leaf): StreamPlace {
+export function placeOf({ write: { stream, seq } }: Leaf): StreamPosition {
   return { stream, seq };
 }
 
-function inOrder(leaves: readonly Leaf[]): Leaf[] {
+function sortLeaves(leaves: readonly Leaf[]): Leaf[] {
   return [...leaves].sort(compareLeaves);
 }
 
-function isAmong(places: readonly StreamPlace[], leaf: Leaf): boolean {
+function isAmong(places: readonly StreamPosition[], leaf: Leaf): boolean {
   return places.some((place) => isAt(place, leaf));
 }
 
-function isAt({ stream, seq }: StreamPlace, { write }: Leaf): boolean {
+function isAt({ stream, seq }: StreamPosition, { write }: Leaf): boolean {
   return stream === write.stream && seq === write.seq;
 }
 
-function hasCome(come: Readonly<Record<string, number>>, { stream, seq }: StreamPlace): boolean {
+function hasArrived(come: Readonly<Record<string, number>>, { stream, seq }: StreamPosition): boolean {
   return (come[stream] ?? -1) >= seq;
 }

@@ -1,16 +1,16 @@
 import type { Result } from "../../kernel/result";
 import type { AppRule, Cluster, MergeRule } from "../../protocol/cluster";
 import type { WriteOperation } from "../../protocol/operation";
-import type { MergeCopy, StampedKey, Write } from "../../protocol/site/merge-copy";
+import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-copy";
 import type { ReplicatedOp, TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import type { Agreed } from "../agreed";
 import type { Receipts } from "../receipts";
 import type { ShownValue } from "../rule-view";
 import type { Refusal } from "../typed-value";
-import type { Knowledge, Mark } from "../write";
+import type { Knowledge, TombstoneStamp } from "../write";
 import type { UpdateRefusal } from "./crdt-guard";
-import type { Context, Present } from "./siblings";
+import type { Context, LiveSibling } from "./siblings";
 
 /**
  * One merge rule at one site, with its state for split keys (see `Agreed`). The store passes every rule the same
@@ -18,9 +18,9 @@ import type { Context, Present } from "./siblings";
  */
 export type Rule = {
   /** The value a write would produce, or why it is rejected. `agreedResult` is the shared result for an agreed key. */
-  readonly plan: (wanted: WantedWrite, same: Planned | null) => Plan;
+  readonly plan: (request: ProposedWrite, agreedResult: Planned | null) => Plan;
   /** Applies a local write to the rule's own document, before any rule's `take`. */
-  readonly write?: (made: ReplicatedOp, isRefused: boolean) => void;
+  readonly write?: (op: ReplicatedOp, isRefused: boolean) => void;
   /** Validates and merges a remote update to that document. `seen` covers the writes applied here. */
   readonly admit?: (op: ReplicatedOp, seen: Vector) => UpdateRefusal | null;
   /** Applies a write that this rule accepted. Called once per write, in stream order. */
@@ -45,7 +45,7 @@ export type Rule = {
   /** Writes announced to peers, which every writer is assumed to have read whatever its session's context. */
   readonly told?: (key: string) => Vector;
   /** Unresolved siblings. Empty if the rule merges them. */
-  readonly standing?: (key: string) => readonly Present[];
+  readonly standing?: (key: string) => readonly LiveSibling[];
   /** The siblings of a key whose merge function last hit a sandbox limit, without running it again; otherwise null. */
   readonly stalledWrites?: (key: string) => string[] | null;
   /** False if this rule needs more from the write than a whole value, which splits the key. */
@@ -60,7 +60,7 @@ export type Rule = {
   readonly alsoRefuses?: string;
   readonly holds: (key: string) => boolean;
   /** The key's tombstones, or null if it is unknown or has a live value. `bury` purges them. */
-  readonly grave?: (key: string) => readonly Mark[] | null;
+  readonly grave?: (key: string) => readonly TombstoneStamp[] | null;
   readonly bury?: (key: string) => void;
   /** Called when an agreed key's tombstone is purged. */
   readonly forgotten?: (write: Write) => void;
@@ -73,30 +73,30 @@ export type Rule = {
   /** Called when the site announces `seen` to its peers. */
   readonly tell?: (seen: Vector) => void;
   /** Prunes versions that precede one that every future writer will have read. */
-  readonly forgetVersions?: (isReadByAll: (write: Write) => boolean) => void;
+  readonly pruneVersions?: (isReadByAll: (write: Write) => boolean) => void;
   /** Number of retained versions that `seen` does not cover. */
   readonly versionsLackedBy?: (seen: Vector) => number;
   /** Each stream's rights to a bounded counter. */
   readonly rights?: (key: string) => Vector;
   /** Builds a write that transfers up to `amount` of this stream's rights. Null if it has none. */
-  readonly giveRights?: (key: string, to: string, amount: number) => Transfer | null;
-  readonly copies: RuleCopies;
+  readonly transferRights?: (key: string, to: string, amount: number) => Transfer | null;
+  readonly copies: RuleSnapshots;
 };
 
 /** Payload of a rights transfer. */
 type Transfer = { readonly op: WriteOperation; readonly rights: Record<string, number> };
 
 /** Creates and merges a rule's part of a store snapshot. */
-export type RuleCopies = {
-  readonly make: () => Partial<MergeCopy>;
-  readonly keysIn: (copy: MergeCopy) => readonly { readonly key: string }[];
+export type RuleSnapshots = {
+  readonly make: () => Partial<MergeFullSync>;
+  readonly keysIn: (copy: MergeFullSync) => readonly { readonly key: string }[];
   /** The visible writes of each key. Omitted by rules that merge values. */
-  readonly writesIn?: (copy: MergeCopy) => readonly StampedKey[];
+  readonly writesIn?: (copy: MergeFullSync) => readonly StampedKey[];
   /** May reject a snapshot before any other state changes. */
-  readonly admit?: (copy: MergeCopy) => UpdateRefusal | null;
-  readonly install: (copy: MergeCopy, knowledge: Knowledge | null) => void;
+  readonly admit?: (copy: MergeFullSync) => UpdateRefusal | null;
+  readonly install: (copy: MergeFullSync, knowledge: Knowledge | null) => void;
   /** Drops what the sender has seen but no longer stores, except for its `agreed` keys. */
-  readonly drop?: (copy: MergeCopy, agreed: ReadonlySet<string>, knowledge: Knowledge) => void;
+  readonly drop?: (copy: MergeFullSync, agreed: ReadonlySet<string>, knowledge: Knowledge) => void;
 };
 
 export type Planned = Result<TypedValue | null, Refusal>;
@@ -106,7 +106,7 @@ type LoggedWrite = { readonly op: ReplicatedOp; readonly write: Write };
 type PatchOperation = Extract<WriteOperation, { readonly f: "patch" }>;
 
 /** A client's write and its session's causal context. */
-export type WantedWrite = {
+export type ProposedWrite = {
   readonly op: WriteOperation;
   readonly context: Context;
   readonly holders: readonly string[];
@@ -118,13 +118,13 @@ export type WantedWrite = {
 };
 
 /** The `lww` settings that affect stored state. */
-export type StampedBy = Pick<Cluster["lww"], "order" | "unit">;
+export type LwwSettings = Pick<Cluster["lww"], "order" | "unit">;
 
 /** The store's interface to its rules. */
-export type RuleSite = {
+export type RuleHost = {
   readonly actor: number;
   readonly stream: string;
-  readonly lwwAxis: StampedBy;
+  readonly lwwAxis: LwwSettings;
   /** Null if receipts are disabled. */
   readonly receipts: Receipts | null;
   /** A key's agreed state: null if it is split, undefined if it is unknown. */

@@ -1,82 +1,89 @@
 import type { OpId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import type { MergeCopy } from "../../protocol/site/merge-copy";
+import type { MergeFullSync } from "../../protocol/site/merge-copy";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import type { Receipts } from "../receipts";
 import { hasSeen } from "../write";
-import { createDottedMap, type DottedMap, type Landing, type Sibling } from "./dotted-map";
+import { createDottedMap, type DottedMap, type Sibling, type SiblingChange } from "./dotted-map";
 import { valueUnder } from "./lww-value";
-import { absentFrom, type Rule, type RuleSite } from "./rule";
-import { type Fold, planSibling, presentIn, type SiblingRule, showSiblings, versionAmong } from "./siblings";
+import { absentFrom, type Rule, type RuleHost } from "./rule";
+import {
+  type Fold,
+  liveSiblings,
+  planSibling,
+  type SiblingRule,
+  showSiblings,
+  versionAmong,
+} from "./siblings";
 
 /** `fold` merges siblings. `by` describes the application rules that did so, or returns null if none did. */
-type Deciding = {
+type Resolver = {
   readonly fold: Fold;
   readonly by: (key: string, all: readonly Sibling[]) => string | null;
 };
 
-const partOf = {
+const snapshotField = {
   siblings: "siblings",
   "siblings-vv": "siblingsVv",
   app: "app",
-} as const satisfies Readonly<Record<SiblingRule, keyof MergeCopy>>;
+} as const satisfies Readonly<Record<SiblingRule, keyof MergeFullSync>>;
 
 /** Keeps concurrent values as siblings. See `SiblingRule` for the variants. */
 export function createSiblingRule(
-  site: RuleSite,
+  site: RuleHost,
   rule: SiblingRule,
-  deciding?: Deciding,
+  resolver?: Resolver,
 ): Rule & { readonly map: DottedMap } {
   const { receipts } = site;
   const map = createDottedMap();
-  const touched = (key: string) => site.touch(rule, key);
-  const theirs = (copy: MergeCopy) => copy[partOf[rule]];
+  const touch = (key: string) => site.touch(rule, key);
+  const theirs = (copy: MergeFullSync) => copy[snapshotField[rule]];
 
   return {
     map,
-    plan({ op, read, isUnread }, same) {
+    plan({ op, read, isUnread }, agreedResult) {
       // One version vector for the whole key cannot say which of its values were read.
       const context = rule === "siblings-vv" && isUnread ? {} : read;
-      return { result: same ?? planSibling(map.get(op.key), op, context, deciding?.fold) };
+      return { result: agreedResult ?? planSibling(map.get(op.key), op, context, resolver?.fold) };
     },
     take(op, write) {
       const { key } = op.op;
       const context = rule === "siblings-vv" && op.unread ? {} : (op.context ?? {});
-      const landing = map.take(key, { value: valueUnder(rule, op), write }, context);
-      touched(key);
-      if (receipts === null || (landing.replaced.length === 0 && landing.beside.length === 0)) return;
-      const decided = landing.beside.length > 0 ? deciding?.by(key, map.get(key)) : null;
-      noteLanding(receipts, rule, op, landing, decided ?? null);
+      const change = map.take(key, { value: valueUnder(rule, op), write }, context);
+      touch(key);
+      if (receipts === null || (change.replaced.length === 0 && change.beside.length === 0)) return;
+      const decided = change.beside.length > 0 ? resolver?.by(key, map.get(key)) : null;
+      recordSiblings(receipts, rule, op, change, decided ?? null);
     },
     adopt(key, { value, write, covered }, knowledge) {
       map.install({ key, covered, values: [{ value, write }] }, knowledge);
-      touched(key);
+      touch(key);
     },
-    show: (key) => showSiblings(map.get(key), key, deciding?.fold),
+    show: (key) => showSiblings(map.get(key), key, resolver?.fold),
     version: (key) => versionAmong(map.get(key)),
     read: map.context,
-    standing: (key) => presentIn(map.get(key)),
+    standing: (key) => liveSiblings(map.get(key)),
     holds: (key) => map.get(key).length > 0,
     grave: map.grave,
     bury(key) {
       map.bury(key);
-      touched(key);
+      touch(key);
     },
     copies: {
-      make: () => ({ [partOf[rule]]: map.copy() }),
+      make: () => ({ [snapshotField[rule]]: map.copy() }),
       keysIn: theirs,
       writesIn: (copy) =>
         theirs(copy).flatMap(({ key, values }) => values.map((value) => ({ key, ...value }))),
       install(copy, knowledge) {
         for (const one of theirs(copy)) {
           map.install(one, knowledge);
-          touched(one.key);
+          touch(one.key);
         }
       },
       drop(copy, agreed, knowledge) {
         for (const key of absentFrom(theirs(copy), agreed, map.keys())) {
           map.install({ key, covered: {}, values: [] }, knowledge);
-          touched(key);
+          touch(key);
         }
       },
     },
@@ -87,11 +94,11 @@ export function createSiblingRule(
  * Issues receipts for the siblings that a write replaced or joined. `decided` describes the application rules that
  * merged them, and is empty if the values are equal.
  */
-function noteLanding(
+function recordSiblings(
   receipts: Receipts,
   merge: SiblingRule,
   op: ReplicatedOp,
-  { replaced, beside }: Landing,
+  { replaced, beside }: SiblingChange,
   decided: string | null,
 ): void {
   const { opId, context } = op;
@@ -108,7 +115,7 @@ function noteLanding(
   for (const { write: other } of others) {
     const hadRead = context !== undefined && hasSeen(context, other);
     const outcome = decided === null ? "sibling" : "merged";
-    const why = decided === null ? whyBeside(opId, other.opId, hadRead) : decidedWords(decided);
+    const why = decided === null ? describeSibling(opId, other.opId, hadRead) : describeResolution(decided);
     // A write has one receipt, so the new write's names only its last sibling.
     if (other === last) receipts.add({ key, merge, op: opId, outcome, by: other.opId, unseen: false, why });
     receipts.add({ key, merge, op: other.opId, outcome, by: opId, unseen: false, why });
@@ -120,13 +127,13 @@ function whyReplaced(by: OpId, count: number): string {
   return `It was resolved by ${by}, whose client had read ${count === 2 ? "both" : `all ${count}`} values.`;
 }
 
-function whyBeside(one: OpId, other: OpId, hadRead: boolean): string {
+function describeSibling(one: OpId, other: OpId, hadRead: boolean): string {
   return hadRead
     ? `A false sibling: the writer of ${one} had read ${other}, but a single version vector per key cannot record that.`
     : `Both are kept: the writer of ${one} had not read ${other}.`;
 }
 
-function decidedWords(rules: string): string {
+function describeResolution(rules: string): string {
   if (rules === "") return "Both wrote the same value.";
   return `An application rule merged the two values: ${rules}.`;
 }

@@ -34,30 +34,30 @@ export const unfolded: Folded = { fault: null };
 
 /** A key's visible value, or `{siblings: [...]}`, with the latest write as its version. */
 export function showSiblings(all: readonly Sibling[], key: string, fold?: Fold): ShownValue {
-  const shown = presentIn(all);
+  const shown = liveSiblings(all);
   const version = versionAmong(all);
   const folded = fold?.(all, key) ?? unfolded;
   if ("value" in folded) {
     const { value, type } = folded.value ?? { value: null, type: null };
-    return { value, type, version, ...besideOf(all) };
+    return { value, type, version, ...siblingIdsOf(all) };
   }
   const [first] = shown;
   if (first === undefined) return { value: null, type: null, version };
   const { value, type } = first.value;
   const fault = folded.fault === null ? {} : { fault: folded.fault };
   if (shown.length === 1) return { value, type, version, ...fault };
-  return { value: siblingsOf(shown), type, version, ...besideOf(all), ...fault };
+  return { value: siblingsOf(shown), type, version, ...siblingIdsOf(all), ...fault };
 }
 
 /** Ids of all sibling writes, and of the tombstones among them. */
-export function besideOf(all: readonly Sibling[]): Pick<ShownValue, "beside" | "deletions"> {
+export function siblingIdsOf(all: readonly Sibling[]): Pick<ShownValue, "beside" | "deletions"> {
   const deletions = all.flatMap(({ value, write }) => (value === null ? [write.opId] : []));
   return { beside: all.map(({ write }) => write.opId), ...(deletions.length > 0 && { deletions }) };
 }
 
 /** Id of the latest live sibling, or of the latest tombstone if none is live. */
 export function versionAmong(all: readonly Sibling[]): string | null {
-  const shown = presentIn(all);
+  const shown = liveSiblings(all);
   return latestOf(shown.length > 0 ? shown : all)?.write.opId ?? null;
 }
 
@@ -68,18 +68,18 @@ export function planSibling(
   context: Vector,
   fold?: Fold,
 ): Result<TypedValue | null, Refusal> {
-  const present = presentIn(all);
-  const left = present.filter(({ write }) => (context[write.stream] ?? -1) < write.seq && write.seq > 0);
-  const isFull = left.length >= limits.siblingsMost;
+  const present = liveSiblings(all);
+  const unread = present.filter(({ write }) => (context[write.stream] ?? -1) < write.seq && write.seq > 0);
+  const isFull = unread.length >= limits.siblingsMost;
   const replaces = op.f === "put" || op.f === "delete";
-  if (replaces && isFull) return err(tooManyLeft(op.key));
+  if (replaces && isFull) return err(tooManySiblingsError(op.key));
   const folded = fold?.(all, op.key) ?? unfolded;
   if (present.length > 1 && "fault" in folded && !replaces)
-    return err(unsettled(op, present.length, siblingsOf(present)));
-  if (isFull) return err(tooManyLeft(op.key));
+    return err(unresolvedSiblingsError(op, present.length, siblingsOf(present)));
+  if (isFull) return err(tooManySiblingsError(op.key));
   const [first] = present;
-  const odd = present.find(({ value }) => value.type !== "register");
-  return applyWrite("value" in folded ? folded.value : ((odd ?? first)?.value ?? null), op);
+  const nonRegister = present.find(({ value }) => value.type !== "register");
+  return applyWrite("value" in folded ? folded.value : ((nonRegister ?? first)?.value ?? null), op);
 }
 
 /**
@@ -87,18 +87,18 @@ export function planSibling(
  * session's context; without one, a put is blind and a delete uses `held`. Other writes modify the local value, so
  * they use `held`.
  */
-export function contextOf(held: Vector, op: WriteOperation, known: Context): Vector {
-  if (known === "held" || (op.f !== "put" && op.f !== "delete")) return held;
-  return known ?? (op.f === "put" ? {} : held);
+export function contextOf(held: Vector, op: WriteOperation, sessionContext: Context): Vector {
+  if (sessionContext === "held" || (op.f !== "put" && op.f !== "delete")) return held;
+  return sessionContext ?? (op.f === "put" ? {} : held);
 }
 
-export type Present = Sibling & { readonly value: TypedValue };
+export type LiveSibling = Sibling & { readonly value: TypedValue };
 
-export function presentIn(all: readonly Sibling[]): readonly Present[] {
+export function liveSiblings(all: readonly Sibling[]): readonly LiveSibling[] {
   return all.filter(isPresent);
 }
 
-function isPresent(sibling: Sibling): sibling is Present {
+function isPresent(sibling: Sibling): sibling is LiveSibling {
   return sibling.value !== null;
 }
 
@@ -109,18 +109,18 @@ function latestOf(all: readonly Sibling[]): Sibling | null {
   );
 }
 
-function siblingsOf(present: readonly Present[]): Json {
+function siblingsOf(present: readonly LiveSibling[]): Json {
   return { siblings: present.map(({ value }) => value.value) };
 }
 
 /** Error for an operation that needs a single value when the key has siblings. */
-export function unsettled({ f, key }: WriteOperation, count: number, value: Json): Refusal {
+export function unresolvedSiblingsError({ f, key }: WriteOperation, count: number, value: Json): Refusal {
   const why = `The key "${key}" holds ${count} values side by side`;
   if (f === "cas") return { error: "CAS_MISMATCH", why: `${why}.`, value };
   return { error: "SIBLINGS", why: `${why}: settle them by a put before changing a part.` };
 }
 
-export function tooManyLeft(key: string): Refusal {
+export function tooManySiblingsError(key: string): Refusal {
   const why = `The key "${key}" already holds ${limits.siblingsMost} values that this session has not read: read them and write one that settles them.`;
   return { error: "TOO_MANY_SIBLINGS", why };
 }

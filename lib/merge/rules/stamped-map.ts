@@ -1,7 +1,7 @@
 import { limits } from "../../protocol/limits";
 import type { StampedKey, Write } from "../../protocol/site/merge-copy";
 import type { TypedValue } from "../../protocol/site/replicated-op";
-import { hasSeen, type Mark } from "../write";
+import { hasSeen, type TombstoneStamp } from "../write";
 
 /**
  * The writes that contributed to a value, newest first. An increment's result includes all earlier increments, so
@@ -10,17 +10,17 @@ import { hasSeen, type Mark } from "../write";
 export type Chain = { readonly write: Write; readonly base: Chain | null; readonly depth: number };
 
 /** Older contributions are not tracked. */
-const writesAtMost = 64;
+const maxChainWrites = 64;
 
 function extendChain(write: Write, base: Chain | null): Chain {
-  const kept = base !== null && base.depth >= 2 * writesAtMost ? shorten(base) : base;
+  const kept = base !== null && base.depth >= 2 * maxChainWrites ? shorten(base) : base;
   return { write, base: kept, depth: (kept?.depth ?? 0) + 1 };
 }
 
 /** The newest writes of a chain. */
 export function writesOf(chain: Chain): readonly Write[] {
   const writes: Write[] = [];
-  for (let at: Chain | null = chain; at !== null && writes.length < writesAtMost; at = at.base)
+  for (let at: Chain | null = chain; at !== null && writes.length < maxChainWrites; at = at.base)
     writes.push(at.write);
   return writes;
 }
@@ -47,7 +47,7 @@ export type Candidate = {
   readonly field: string | null;
 };
 
-export type Contest = { readonly winner: Stamped; readonly loser: Stamped };
+export type LwwConflict = { readonly winner: Stamped; readonly loser: Stamped };
 
 /** Total order of writes: positive if `a` wins, 0 only for the same write. */
 export type Compare = (a: Pick<Stamped, "value" | "write">, b: Pick<Stamped, "value" | "write">) => number;
@@ -61,14 +61,14 @@ export type StampedMap = {
   /** The write visible in a field, whether it wrote the field or the whole key. */
   readonly fieldTop: (key: string, field: string) => Write | null;
   /** Keeps the greater write and returns the result of each comparison with an existing one. */
-  readonly offer: (key: string, candidate: Candidate) => readonly Contest[];
+  readonly offer: (key: string, candidate: Candidate) => readonly LwwConflict[];
   /**
    * The highest update count among the writes that a write to this field or key replaces. With no whole-key write, it
    * is at least `floor`, so the new write beats any purged tombstone.
    */
   readonly edits: (key: string, field: string | null) => number;
   /** The key's tombstones, or null if it is unknown or has a live value. */
-  readonly grave: (key: string) => readonly Mark[] | null;
+  readonly grave: (key: string) => readonly TombstoneStamp[] | null;
   /** True if a write is stored for the field, or for the whole key if `field` is null. */
   readonly holds: (key: string, field: string | null) => boolean;
   /** Removes the cells that match `isGone` and returns their keys. */
@@ -90,22 +90,22 @@ type Row = { whole: Cell | null; readonly fields: Map<string, Cell> };
  * Recent writes kept per cell to find the base of a late write. The total is capped at the log size, since a site
  * further behind gets a snapshot.
  */
-const recentAtMost = 16;
-const recentInAll = limits.logEntries;
+const maxRecentPerCell = 16;
+const maxRecentTotal = limits.logEntries;
 
 /** An empty map ordered by `compare`. */
 export function createStampedMap(compare: Compare): StampedMap {
   const rows = new Map<string, Row>();
   let floor = 0;
   /** Ring buffer that enforces `maxRecentTotal`. */
-  const remembered: { readonly cell: Cell; readonly stamped: Stamped }[] = [];
+  const ring: { readonly cell: Cell; readonly stamped: Stamped }[] = [];
   let offers = 0;
 
   function remember(cell: Cell, stamped: Stamped): void {
     cell.recent.push(stamped);
-    if (cell.recent.length > recentAtMost) cell.recent.shift();
-    const oldest = remembered[offers % recentInAll];
-    remembered[offers % recentInAll] = { cell, stamped };
+    if (cell.recent.length > maxRecentPerCell) cell.recent.shift();
+    const oldest = ring[offers % maxRecentTotal];
+    ring[offers % maxRecentTotal] = { cell, stamped };
     offers += 1;
     // The evicted write is first in its cell, unless the cell already dropped it.
     if (oldest !== undefined && oldest.cell.recent[0] === oldest.stamped) oldest.cell.recent.shift();
@@ -124,12 +124,12 @@ export function createStampedMap(compare: Compare): StampedMap {
     return seen.reduce<Stamped | null>((a, b) => (a !== null && compare(a, b) > 0 ? a : b), null);
   }
 
-  function meet(held: Stamped, offered: Stamped): Contest {
+  function resolve(held: Stamped, offered: Stamped): LwwConflict {
     return compare(offered, held) > 0 ? { winner: offered, loser: held } : { winner: held, loser: offered };
   }
 
   /** A whole-key write also competes with every field, and a field write with the whole key. */
-  function acrossOf({ whole, fields }: Row, field: string | null): readonly Stamped[] {
+  function overlappingWrites({ whole, fields }: Row, field: string | null): readonly Stamped[] {
     if (field !== null) return whole === null ? [] : [whole.top];
     return fields.size === 0 ? [] : [...fields.values()].map(({ top }) => top);
   }
@@ -152,18 +152,18 @@ export function createStampedMap(compare: Compare): StampedMap {
       const base = cell !== null && builds ? baseOf(cell, write) : null;
       const chain = extendChain(write, base === null || base.value === null ? null : base.chain);
       const offered = { value, write, chain };
-      const meetings = acrossOf(row, field).map((other) => meet(other, offered));
+      const conflicts = overlappingWrites(row, field).map((other) => resolve(other, offered));
       if (cell !== null) {
         remember(cell, offered);
-        const meeting = meet(cell.top, offered);
-        cell.top = meeting.winner;
-        return [meeting, ...meetings];
+        const conflict = resolve(cell.top, offered);
+        cell.top = conflict.winner;
+        return [conflict, ...conflicts];
       }
       const fresh: Cell = { top: offered, recent: [] };
       remember(fresh, offered);
       if (field === null) row.whole = fresh;
       else row.fields.set(field, fresh);
-      return meetings;
+      return conflicts;
     },
     edits(key, field) {
       const { whole = null, fields = null } = rows.get(key) ?? {};

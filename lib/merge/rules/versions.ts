@@ -1,4 +1,4 @@
-import { withInOrder } from "../../kernel/in-order";
+import { insertSorted } from "../../kernel/in-order";
 import { ok } from "../../kernel/result";
 import type { Version, VersionedKey, Write } from "../../protocol/site/merge-copy";
 import type { Vector } from "../../protocol/vector";
@@ -41,9 +41,9 @@ export type MergeCall = {
 /** All calls made to merge `versions`, in order. The last one produces the value. */
 export function callsOf(versions: readonly Version[], program: string): readonly MergeCall[] {
   const calls: MergeCall[] = [];
-  const cell: Cell = { ...newCell(), program, tell: (call) => calls.push(call) };
-  cell.all = versions.map((version) => numbered(cell, version)).sort(byClock);
-  merge(cell, headsOf(cell.all));
+  const history: History = { ...newHistory(), program, tell: (call) => calls.push(call) };
+  history.all = versions.map((version) => indexVersion(history, version)).sort(byClock);
+  merge(history, headsOf(history.all));
   return calls;
 }
 
@@ -51,19 +51,19 @@ export function callsOf(versions: readonly Version[], program: string): readonly
  * A version with stream names interned as indexes. Each merge scans all versions, and with forty sites lookups by
  * name took 70% of a site's CPU time.
  */
-type Numbered = Version & { readonly name: string; readonly stream: number; readonly read: Row };
+type IndexedVersion = Version & { readonly name: string; readonly stream: number; readonly read: Row };
 /** A version vector by stream index. -1 or absent means unread. */
 type Row = readonly number[];
 
-type Cell = {
+type History = {
   readonly streams: Map<string, number>;
   /** Union of all versions' contexts. */
   readonly read: number[];
   /** In hybrid clock order, which respects causality. */
-  all: readonly Numbered[];
+  all: readonly IndexedVersion[];
   names: Set<string>;
   /** Versions without a descendant, computed lazily. */
-  heads: readonly Numbered[] | null;
+  heads: readonly IndexedVersion[] | null;
   /** Cached result of the last `within` call. */
   within: { readonly seen: Vector; readonly come: Vector } | null;
   /** The version whose ancestors have been pruned. */
@@ -74,12 +74,12 @@ type Cell = {
   readonly tell?: (call: MergeCall) => void;
 };
 
-const newCell = (): Cell => ({
+const newHistory = (): History => ({
   ...{ all: [], names: new Set(), heads: null, within: null, base: null, program: "", made: new Map() },
   ...{ streams: new Map(), read: [] },
 });
 
-function numbered({ streams }: Cell, { value, write, context }: Version): Numbered {
+function indexVersion({ streams }: History, { value, write, context }: Version): IndexedVersion {
   for (const name of [write.stream, ...Object.keys(context)])
     if (!streams.has(name)) streams.set(name, streams.size);
   const read = Array.from(streams.keys(), (name) => context[name] ?? -1);
@@ -88,106 +88,106 @@ function numbered({ streams }: Cell, { value, write, context }: Version): Number
 
 const byClock = (one: Version, other: Version) => compareLwwHlc(one.write, other.write);
 
-const madeMost = 1000;
+const maxCachedMerges = 1000;
 
 export function createVersions(): Versions {
-  const cells = new Map<string, Cell>();
+  const histories = new Map<string, History>();
 
   return {
-    has: (key) => cells.has(key),
+    has: (key) => histories.has(key),
     take(key, version) {
-      const cell = cells.get(key) ?? newCell();
-      cells.set(key, cell);
+      const history = histories.get(key) ?? newHistory();
+      histories.set(key, history);
       const name = nameOf(version.write);
-      const isForgotten = cell.base !== null && hasRead(cell.base.context, version.write);
-      if (isForgotten || cell.names.has(name)) return;
-      cell.names.add(name);
-      cell.heads = null;
-      if (isAmong(cell.within?.seen, version.write)) cell.within = null;
-      const kept = numbered(cell, version);
+      const isPruned = history.base !== null && hasRead(history.base.context, version.write);
+      if (isPruned || history.names.has(name)) return;
+      history.names.add(name);
+      history.heads = null;
+      if (isAmong(history.within?.seen, version.write)) history.within = null;
+      const kept = indexVersion(history, version);
       // It arrived after a descendant, so cached merges used an incomplete history.
-      if (isIn(cell.read, kept)) cell.made.clear();
-      raiseRow(cell.read, kept.read);
-      cell.all = withInOrder(cell.all, kept, byClock);
+      if (isIn(history.read, kept)) history.made.clear();
+      raiseRow(history.read, kept.read);
+      history.all = insertSorted(history.all, kept, byClock);
     },
     show(key, program) {
-      const cell = cells.get(key);
-      if (cell === undefined) return ok(null);
-      if (cell.program !== program || cell.made.size > madeMost) cell.made.clear();
-      cell.program = program;
-      cell.heads ??= headsOf(cell.all);
-      return merge(cell, cell.heads);
+      const history = histories.get(key);
+      if (history === undefined) return ok(null);
+      if (history.program !== program || history.made.size > maxCachedMerges) history.made.clear();
+      history.program = program;
+      history.heads ??= headsOf(history.all);
+      return merge(history, history.heads);
     },
     lackedBy(seen) {
-      const kept = [...cells.values()].flatMap(({ all }) => all);
+      const kept = [...histories.values()].flatMap(({ all }) => all);
       return kept.filter(({ write }) => !hasRead(seen, write)).length;
     },
     within(key, seen) {
-      const cell = cells.get(key);
-      if (cell?.within?.seen === seen) return cell.within.come;
+      const history = histories.get(key);
+      if (history?.within?.seen === seen) return history.within.come;
       const come: Record<string, number> = {};
-      for (const { write, context } of cell?.all ?? []) {
+      for (const { write, context } of history?.all ?? []) {
         if (!isAmong(seen, write)) continue;
         raise(come, context);
         come[write.stream] = Math.max(come[write.stream] ?? -1, write.seq);
       }
-      if (cell !== undefined) cell.within = { seen, come };
+      if (history !== undefined) history.within = { seen, come };
       return come;
     },
     forget(isReadByAll) {
-      for (const cell of cells.values()) {
-        const { all } = cell;
-        const at = all.findLastIndex(({ write }, n) => isReadByAll(write) && isNarrow(all, n));
+      for (const history of histories.values()) {
+        const { all } = history;
+        const at = all.findLastIndex(({ write }, n) => isReadByAll(write) && isCutPoint(all, n));
         if (at <= 0) continue;
         // All earlier versions are its ancestors.
-        cell.all = all.slice(at);
-        cell.base = all[at] ?? null;
-        cell.heads = null;
-        cell.names = new Set(cell.all.map(({ name }) => name));
-        cell.within = null;
-        cell.made.clear();
+        history.all = all.slice(at);
+        history.base = all[at] ?? null;
+        history.heads = null;
+        history.names = new Set(history.all.map(({ name }) => name));
+        history.within = null;
+        history.made.clear();
       }
     },
     copy: () =>
-      [...cells].map(([key, { all }]) => ({
+      [...histories].map(([key, { all }]) => ({
         key,
         versions: all.map(({ value, write, context }) => ({ value, write, context })),
       })),
-    bury: (key) => void cells.delete(key),
+    bury: (key) => void histories.delete(key),
   };
 }
 
-function merge(cell: Cell, heads: readonly Numbered[]): Merged {
+function merge(history: History, heads: readonly IndexedVersion[]): Merged {
   const last = heads.at(-1);
   if (last === undefined) return ok(null);
   if (heads.length === 1) return ok(last.value);
   const name = heads.map((head) => head.name).join(" ");
-  const known = cell.made.get(name);
+  const known = history.made.get(name);
   if (known !== undefined) return known;
-  const merged = mergeLast(cell, heads.slice(0, -1), last);
-  cell.made.set(name, merged);
+  const merged = mergeLast(history, heads.slice(0, -1), last);
+  history.made.set(name, merged);
   return merged;
 }
 
-function mergeLast(cell: Cell, others: readonly Numbered[], last: Numbered): Merged {
-  const a = merge(cell, others);
+function mergeLast(history: History, others: readonly IndexedVersion[], last: IndexedVersion): Merged {
+  const a = merge(history, others);
   if (!a.ok) return a;
-  const [behindOthers, behindLast] = [behind(others), behind([last])];
-  const common = cell.all.filter((one) => behindOthers(one) && behindLast(one));
-  const before = merge(cell, headsOf(common));
+  const [inOthersHistory, inLastHistory] = [ancestryOf(others), ancestryOf([last])];
+  const common = history.all.filter((one) => inOthersHistory(one) && inLastHistory(one));
+  const before = merge(history, headsOf(common));
   if (!before.ok) return before;
-  const { tell, all } = cell;
-  if (tell === undefined) return mergeTwo(cell.program, [a.value, last.value], before.value);
-  const onlyA = all.filter((one) => behindOthers(one) && !behindLast(one)).map(({ write }) => write);
-  const onlyB = all.filter((one) => behindLast(one) && !behindOthers(one)).map(({ write }) => write);
-  return mergeTwo(cell.program, [a.value, last.value], before.value, (args, result, output) =>
+  const { tell, all } = history;
+  if (tell === undefined) return mergeTwo(history.program, [a.value, last.value], before.value);
+  const onlyA = all.filter((one) => inOthersHistory(one) && !inLastHistory(one)).map(({ write }) => write);
+  const onlyB = all.filter((one) => inLastHistory(one) && !inOthersHistory(one)).map(({ write }) => write);
+  return mergeTwo(history.program, [a.value, last.value], before.value, (args, result, output) =>
     tell({ args, result, output, onlyA, onlyB }),
   );
 }
 
 /** The versions that have no descendant among `versions`. */
-function headsOf(versions: readonly Numbered[]): readonly Numbered[] {
-  const heads: Numbered[] = [];
+function headsOf(versions: readonly IndexedVersion[]): readonly IndexedVersion[] {
+  const heads: IndexedVersion[] = [];
   const read: number[] = [];
   for (const version of versions.toReversed()) {
     if (heads.length === 0 || !isIn(read, version)) heads.push(version);
@@ -197,14 +197,14 @@ function headsOf(versions: readonly Numbered[]): readonly Numbered[] {
 }
 
 /** Returns a predicate that matches the heads and their ancestors. */
-function behind(heads: readonly Numbered[]): (version: Numbered) => boolean {
+function ancestryOf(heads: readonly IndexedVersion[]): (version: IndexedVersion) => boolean {
   const read: number[] = [];
   for (const head of heads) raiseRow(read, head.read);
   return (version) => isIn(read, version) || heads.includes(version);
 }
 
 /** `hasRead` for indexed versions. */
-function isIn(read: Row, { stream, write: { seq } }: Numbered): boolean {
+function isIn(read: Row, { stream, write: { seq } }: IndexedVersion): boolean {
   return seq === 0 || (stream < read.length && (read[stream] as number) >= seq);
 }
 
@@ -214,7 +214,7 @@ function raiseRow(read: number[], more: Row): void {
 }
 
 /** True if every other version is an ancestor or descendant of this one. */
-function isNarrow(all: readonly Version[], at: number): boolean {
+function isCutPoint(all: readonly Version[], at: number): boolean {
   const one = all[at];
   if (one === undefined) return false;
   return all.every((other, n) =>

@@ -1,6 +1,6 @@
 import * as z from "zod/mini";
 import { labCodeSchema, siteIdSchema } from "../ids";
-import { actPictureSchema, actTaskSchema, classFunctionSchema } from "./lesson";
+import { actSnapshotSchema, actTaskSchema, classFunctionSchema } from "./lesson";
 
 const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));
@@ -8,7 +8,7 @@ const text = z.string().check(z.maxLength(300));
 /** Acknowledged writes, and how many of them were lost. */
 const writes = { saved: count, lost: count };
 /** A city's writes in one act. `own` excludes background traffic, and is absent in older reports. */
-const deedsSchema = z.object({ act: z.string(), ...writes, own: z.optional(z.object(writes)) });
+const actWritesSchema = z.object({ act: z.string(), ...writes, own: z.optional(z.object(writes)) });
 
 /** `GET /api/labs/CODE/lesson-report`: the class's predictions and results, for all participants. */
 export const classReportSchema = z.object({
@@ -23,7 +23,7 @@ export const classReportSchema = z.object({
   bots: count,
   /** The acts played, in lesson order. */
   acts: z.array(
-    z.extend(actPictureSchema, {
+    z.extend(actSnapshotSchema, {
       /** The students' task. */
       does: actTaskSchema.shape.do,
       question: z.nullable(z.object({ ask: text, answers: z.array(text) })),
@@ -46,7 +46,7 @@ export const classReportSchema = z.object({
       lat: z.number(),
       lon: z.number(),
       isBot: z.boolean(),
-      deeds: z.array(deedsSchema),
+      deeds: z.array(actWritesSchema),
     }),
   ),
 });

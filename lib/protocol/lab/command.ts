@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import { type PodId, podIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { verbSchema } from "../verb";
-import { actStepSchema, triedSchema } from "./lesson";
+import { actStepSchema, mergeAttemptSchema } from "./lesson";
 
 /** Relative weights of writes and reads in the background traffic. */
 export const trafficMixSchema = z.strictObject({
@@ -52,7 +52,7 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
     step: z._default(actStepSchema, "predict"),
   }),
   /** Selects the merge function that the class runs. */
-  z.strictObject({ do: z.literal("choose"), code: triedSchema.shape.code }),
+  z.strictObject({ do: z.literal("choose"), code: mergeAttemptSchema.shape.code }),
   /** Pauses the lesson clock, and with it all scripted faults and repairs. */
   z.strictObject({ do: z.literal("stop") }),
   z.strictObject({ do: z.literal("go") }),

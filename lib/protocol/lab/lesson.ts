@@ -26,19 +26,19 @@ export const actTaskSchema = z.object({
 export type ActTask = z.infer<typeof actTaskSchema>;
 
 /** The number of test cases that a merge function is run against. */
-export const accidents = 200;
+export const mergeTestCount = 200;
 
 /** A submitted merge function. `wrong` counts its failed test cases, and `made` is a digest of all its results. */
-export const triedSchema = z.object({
+export const mergeAttemptSchema = z.object({
   code: z.string().check(z.minLength(1), z.maxLength(limits.codeChars)),
-  wrong: count.check(z.lte(accidents)),
+  wrong: count.check(z.lte(mergeTestCount)),
   made: count,
 });
-export type Tried = z.infer<typeof triedSchema>;
+export type MergeAttempt = z.infer<typeof mergeAttemptSchema>;
 
 /** A merge function and how many cities submitted it. `isChosen` marks the one that the class runs. */
 export const classFunctionSchema = z.object({
-  ...{ code: triedSchema.shape.code, wrong: triedSchema.shape.wrong },
+  ...{ code: mergeAttemptSchema.shape.code, wrong: mergeAttemptSchema.shape.wrong },
   ...{ cities: count, isChosen: z.boolean() },
 });
 export type ClassFunction = z.infer<typeof classFunctionSchema>;
@@ -159,7 +159,7 @@ export const actResultSchema = z.object({
 export type ActResult = z.infer<typeof actResultSchema>;
 
 /** Time until a new primary was chosen. The first acknowledged write comes later. */
-export function ledAfterMs({ noticedMs, decidedMs }: NonNullable<ActResult["phases"]>): number {
+export function timeToPromotionMs({ noticedMs, decidedMs }: NonNullable<ActResult["phases"]>): number {
   return noticedMs + decidedMs;
 }
 
@@ -170,7 +170,7 @@ export const takeawaySchema = z.strictObject({
 });
 export type Takeaway = z.infer<typeof takeawaySchema>;
 
-export const actPictureSchema = z.object({
+export const actSnapshotSchema = z.object({
   id: z.string(),
   title: text,
   minutes: z.number(),
@@ -193,15 +193,15 @@ export const actPictureSchema = z.object({
   /** Sent only once the act has reached its result, since it often gives away the answer. */
   takeaway: z.optional(takeawaySchema),
 });
-export type ActPicture = z.infer<typeof actPictureSchema>;
+export type ActSnapshot = z.infer<typeof actSnapshotSchema>;
 
 /** The lesson state that every page may see. */
-export const lessonPictureSchema = z.object({
+export const lessonSnapshotSchema = z.object({
   name: text,
   /** The lesson's language, if it differs from that of the interface. */
   lang: z.optional(z.string()),
   minutes: z.number(),
-  acts: z.array(actPictureSchema),
+  acts: z.array(actSnapshotSchema),
   /** The act under way; null in the lobby and after the last act. */
   act: z.nullable(
     z.object({
@@ -236,10 +236,10 @@ export const lessonPictureSchema = z.object({
   /** Opens the class's report at `/report/CODE#…`; absent before an act has been played. */
   reportToken: z.optional(z.string()),
 });
-export type LessonPicture = z.infer<typeof lessonPictureSchema>;
+export type LessonSnapshot = z.infer<typeof lessonSnapshotSchema>;
 
 /** The lesson state that only the teacher's page receives. */
-export const teacherPictureSchema = z.object({
+export const teacherSnapshotSchema = z.object({
   /** The current line of the teacher's script. */
   say: text,
   /** The label of the Next button. */
@@ -259,10 +259,10 @@ export const teacherPictureSchema = z.object({
   /** The lesson clock is paused. */
   isStopped: z.boolean(),
 });
-export type TeacherPicture = z.infer<typeof teacherPictureSchema>;
+export type TeacherSnapshot = z.infer<typeof teacherSnapshotSchema>;
 
 /** A city on the class map, whether or not it holds data in this act. */
-export const cityPictureSchema = z.object({
+export const citySnapshotSchema = z.object({
   site: siteIdSchema,
   city: z.string(),
   lat: z.number(),
@@ -276,10 +276,10 @@ export const cityPictureSchema = z.object({
   /** Join time since the lab started. The newest city is highlighted. */
   joinedMs: z.number(),
 });
-export type CityPicture = z.infer<typeof cityPictureSchema>;
+export type CitySnapshot = z.infer<typeof citySnapshotSchema>;
 
 /** One side of a partition, named by its location rather than its state. */
-export const sidePictureSchema = z.object({
+export const sideSnapshotSchema = z.object({
   name: z.string(),
   /** Sites and client-only cities on this side. */
   cities: z.array(siteIdSchema),
@@ -292,4 +292,4 @@ export const sidePictureSchema = z.object({
   /** Writes acknowledged on this side since the partition. */
   saved: count,
 });
-export type SidePicture = z.infer<typeof sidePictureSchema>;
+export type SideSnapshot = z.infer<typeof sideSnapshotSchema>;

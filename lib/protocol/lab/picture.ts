@@ -3,10 +3,15 @@ import { faultStateSchema } from "../fault-state";
 import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
 import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
-import { cityPictureSchema, lessonPictureSchema, sidePictureSchema, teacherPictureSchema } from "./lesson";
+import {
+  citySnapshotSchema,
+  lessonSnapshotSchema,
+  sideSnapshotSchema,
+  teacherSnapshotSchema,
+} from "./lesson";
 
 /** One direction of a link, as reported by its sender. */
-export const linkPictureSchema = z.object({
+export const linkSnapshotSchema = z.object({
   from: siteIdSchema,
   to: siteIdSchema,
   status: z.enum(["up", "connecting", "cut", "pulled"]),
@@ -18,10 +23,10 @@ export const linkPictureSchema = z.object({
     .record(z.string().check(z.maxLength(16)), z.number().check(z.gte(0)))
     .check(z.refine((kinds) => Object.keys(kinds).length <= 8, "at most 8 kinds")),
 });
-export type LinkPicture = z.infer<typeof linkPictureSchema>;
+export type LinkSnapshot = z.infer<typeof linkSnapshotSchema>;
 
 /** A site as shown on the console and projector. Status `empty` means that no seat has claimed it. */
-export const sitePictureSchema = z.object({
+export const podSiteSnapshotSchema = z.object({
   id: siteIdSchema,
   city: z.string(),
   lat: z.number(),
@@ -40,7 +45,7 @@ export const sitePictureSchema = z.object({
   /** The lab server cannot reach its tab, and cannot tell whether it has crashed or is partitioned. */
   isUnreachable: z.optional(z.literal(true)),
 });
-export type SitePicture = z.infer<typeof sitePictureSchema>;
+export type PodSiteSnapshot = z.infer<typeof podSiteSnapshotSchema>;
 
 /** A period with no writable site, starting at the last acknowledged write. Times are ms since the pod started. */
 export const outageSchema = z.object({
@@ -53,7 +58,7 @@ export const outageSchema = z.object({
 export type Outage = z.infer<typeof outageSchema>;
 
 /** Live counters derived from the trace. */
-export const podFiguresSchema = z.object({
+export const podMetricsSchema = z.object({
   writesOk: z.int(),
   writesFailed: z.int(),
   writesUnknown: z.int(),
@@ -64,10 +69,10 @@ export const podFiguresSchema = z.object({
   failovers: z.int(),
   availabilityPct: z.nullable(z.number()),
 });
-export type PodFigures = z.infer<typeof podFiguresSchema>;
+export type PodMetrics = z.infer<typeof podMetricsSchema>;
 
 /** A one-sentence description of concurrent writes to a key and their outcome. */
-const conflictPictureSchema = z.object({
+const conflictSnapshotSchema = z.object({
   atMs: z.number(),
   text: z.string(),
   /** The same without technical terms. */
@@ -75,14 +80,14 @@ const conflictPictureSchema = z.object({
   /** True if one of the writes was silently lost. */
   lost: z.boolean(),
 });
-export type ConflictPicture = z.infer<typeof conflictPictureSchema>;
+export type ConflictSnapshot = z.infer<typeof conflictSnapshotSchema>;
 
-export const podPictureSchema = z.object({
+export const podSnapshotSchema = z.object({
   id: podIdSchema,
   preset: z.nullable(z.string()),
   view: viewSchema,
-  sites: z.array(sitePictureSchema),
-  links: z.array(linkPictureSchema),
+  sites: z.array(podSiteSnapshotSchema),
+  links: z.array(linkSnapshotSchema),
   faults: faultStateSchema,
   /** Why nobody is primary, or what a failover waits for; null when all is well. */
   waitingFor: z.nullable(z.string()),
@@ -92,19 +97,19 @@ export const podPictureSchema = z.object({
   trafficPerSec: z.number(),
   /** The outage under way or the last one; null before the first. */
   outage: z.nullable(outageSchema),
-  figures: podFiguresSchema,
+  figures: podMetricsSchema,
   /** The last conflicts between writers, newest first, at most five. */
-  conflicts: z.array(conflictPictureSchema),
+  conflicts: z.array(conflictSnapshotSchema),
   /** The sides of the current partition, or empty. `cutSinceMs` is when it started. */
-  sides: z.array(sidePictureSchema),
+  sides: z.array(sideSnapshotSchema),
   cutSinceMs: z.nullable(z.number()),
   /** Server time of this snapshot, in ms since the pod started. */
   nowMs: z.number(),
 });
-export type PodPicture = z.infer<typeof podPictureSchema>;
+export type PodSnapshot = z.infer<typeof podSnapshotSchema>;
 
 /** The state from which every lab page renders. Contains no secrets. */
-export const labPictureSchema = z.object({
+export const labSnapshotSchema = z.object({
   code: labCodeSchema,
   title: z.string(),
   phase: z.string(),
@@ -114,11 +119,11 @@ export const labPictureSchema = z.object({
   /** The `textId` of each text that the teacher has removed; absent if there are none. */
   removedText: z.optional(z.array(z.string())),
   /** All cities of the class, across pods. */
-  cities: z.array(cityPictureSchema),
+  cities: z.array(citySnapshotSchema),
   /** Null in a lab without a lesson. */
-  lesson: z.nullable(lessonPictureSchema),
+  lesson: z.nullable(lessonSnapshotSchema),
   /** Null on every page but the teacher's. */
-  teacher: z.nullable(teacherPictureSchema),
-  pods: z.array(podPictureSchema),
+  teacher: z.nullable(teacherSnapshotSchema),
+  pods: z.array(podSnapshotSchema),
 });
-export type LabPicture = z.infer<typeof labPictureSchema>;
+export type LabSnapshot = z.infer<typeof labSnapshotSchema>;

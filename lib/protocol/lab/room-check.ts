@@ -6,7 +6,7 @@ export const roomCheckPlane = "/check";
 /** Used in place of a lab code, so that a multi-server deployment routes all room check devices to one server. */
 export const roomCheckLab = "check";
 /** More devices would add no information. */
-export const devicesMax = 8;
+export const maxRoomDevices = 8;
 
 export const deviceIdSchema = z.string().check(z.regex(/^[a-z0-9]{8}$/));
 const ms = z.number().check(z.gte(0), z.lte(600_000));
@@ -18,23 +18,23 @@ const pathSchema = z.object({
   directMs: z.nullable(ms),
   labMs: z.nullable(ms),
 });
-export type PathFound = z.infer<typeof pathSchema>;
+export type PathMeasurement = z.infer<typeof pathSchema>;
 
 /** One device's measurements of the room's network. */
-export const deviceFoundSchema = z.object({
+export const deviceMeasurementsSchema = z.object({
   kind: z.enum(["phone", "laptop"]),
   socket: z.enum(["websocket", "polling"]),
   /** How far its clock is ahead of the server's; null before it is known. */
   clockMs: z.nullable(z.number()),
-  paths: z.array(pathSchema).check(z.maxLength(devicesMax)),
+  paths: z.array(pathSchema).check(z.maxLength(maxRoomDevices)),
 });
-export type DeviceFound = z.infer<typeof deviceFoundSchema>;
+export type DeviceMeasurements = z.infer<typeof deviceMeasurementsSchema>;
 
 export const roomSchema = z.object({
   me: deviceIdSchema,
   devices: z
-    .array(z.object({ id: deviceIdSchema, found: z.nullable(deviceFoundSchema) }))
-    .check(z.maxLength(devicesMax)),
+    .array(z.object({ id: deviceIdSchema, found: z.nullable(deviceMeasurementsSchema) }))
+    .check(z.maxLength(maxRoomDevices)),
   /** Origins at which other devices can open this page, most likely first. */
   origins: z.array(z.string()),
   /** As in a seat's claim: a host of "" stands for the page's own. */
@@ -56,7 +56,7 @@ export type RoomServerEvents = {
   echo: (answer: () => void) => void;
 };
 export type RoomClientEvents = {
-  found: (found: DeviceFound) => void;
+  found: (found: DeviceMeasurements) => void;
   signal: (signal: { readonly to: string; readonly signal: Signal }) => void;
   /** Pings another device through the server. */
   echo: (to: string, answer: () => void) => void;

@@ -1,30 +1,30 @@
 import * as z from "zod/mini";
-import { lessonPictureSchema, sidePictureSchema } from "./lesson";
+import { lessonSnapshotSchema, sideSnapshotSchema } from "./lesson";
 import {
-  type LabPicture,
-  labPictureSchema,
+  type LabSnapshot,
+  labSnapshotSchema,
   outageSchema,
-  type PodPicture,
-  podFiguresSchema,
-  podPictureSchema,
-  sitePictureSchema,
+  type PodSnapshot,
+  podMetricsSchema,
+  podSiteSnapshotSchema,
+  podSnapshotSchema,
 } from "./picture";
 
-const sideSchema = z.omit(sidePictureSchema, { saved: true });
+const sideSchema = z.omit(sideSnapshotSchema, { saved: true });
 export type SeatSide = z.infer<typeof sideSchema>;
 
 const podSchema = z.extend(
-  z.pick(podPictureSchema, { id: true, preset: true, view: true, waitingFor: true }),
+  z.pick(podSnapshotSchema, { id: true, preset: true, view: true, waitingFor: true }),
   {
-    sites: z.array(z.omit(sitePictureSchema, { position: true, lagOps: true })),
+    sites: z.array(z.omit(podSiteSnapshotSchema, { position: true, lagOps: true })),
     outage: z.nullable(z.pick(outageSchema, { firstOkMs: true })),
-    figures: z.pick(podFiguresSchema, { lostWrites: true }),
+    figures: z.pick(podMetricsSchema, { lostWrites: true }),
     sides: z.array(sideSchema),
   },
 );
 export type SeatPod = z.infer<typeof podSchema>;
 
-const actSchema = z.pick(lessonPictureSchema.shape.act.def.innerType, {
+const actSchema = z.pick(lessonSnapshotSchema.shape.act.def.innerType, {
   id: true,
   step: true,
   showsTakeaway: true,
@@ -39,14 +39,14 @@ const actSchema = z.pick(lessonPictureSchema.shape.act.def.innerType, {
  * The subset of the lab snapshot that seats receive. It omits fields that change with time or on every write, since
  * each change costs a message and a render on every phone.
  */
-export const seatPictureSchema = z.extend(z.omit(labPictureSchema, { teacher: true }), {
-  lesson: z.nullable(z.extend(lessonPictureSchema, { act: z.nullable(actSchema) })),
+export const seatSnapshotSchema = z.extend(z.omit(labSnapshotSchema, { teacher: true }), {
+  lesson: z.nullable(z.extend(lessonSnapshotSchema, { act: z.nullable(actSchema) })),
   pods: z.array(podSchema),
 });
-export type SeatPicture = z.infer<typeof seatPictureSchema>;
+export type SeatSnapshot = z.infer<typeof seatSnapshotSchema>;
 
 /** Equivalent to parsing with the schema, but faster: the server runs it twice a second for each class. */
-export function seatPictureOf({ teacher, lesson, pods, ...lab }: LabPicture): SeatPicture {
+export function seatSnapshotOf({ teacher, lesson, pods, ...lab }: LabSnapshot): SeatSnapshot {
   return {
     ...lab,
     lesson: lesson && { ...lesson, act: lesson.act && actOf(lesson.act) },
@@ -68,7 +68,7 @@ function actOf(act: z.infer<typeof actSchema>) {
   };
 }
 
-function podOf({ id, preset, view, waitingFor, sites, outage, figures, sides }: PodPicture): SeatPod {
+function podOf({ id, preset, view, waitingFor, sites, outage, figures, sides }: PodSnapshot): SeatPod {
   return {
     id,
     preset,

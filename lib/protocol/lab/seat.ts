@@ -3,13 +3,13 @@ import { hash32 } from "../../kernel/random";
 import { opIdSchema, type PodId, podIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { operationSchema } from "../operation";
-import { actResultSchema, actTaskSchema, triedSchema } from "./lesson";
+import { actResultSchema, actTaskSchema, mergeAttemptSchema } from "./lesson";
 
 /**
  * A seat's assignment: run a site, act as a client of a pod (`customer`), or wait in the lobby. `openedAtMs` is the
  * server's wall-clock time at which the pod started, and the origin of its trace.
  */
-export const placeSchema = z.discriminatedUnion("part", [
+export const seatAssignmentSchema = z.discriminatedUnion("part", [
   z.object({
     part: z.literal("site"),
     pod: podIdSchema,
@@ -23,7 +23,7 @@ export const placeSchema = z.discriminatedUnion("part", [
   z.object({ part: z.literal("customer"), pod: podIdSchema, openedAtMs: z.number() }),
   z.object({ part: z.literal("waiting") }),
 ]);
-export type Place = z.infer<typeof placeSchema>;
+export type SeatAssignment = z.infer<typeof seatAssignmentSchema>;
 
 /** A pod's random seed. Its sites and its recording all derive the same value. */
 export function seedOf(pod: PodId, openedAtMs: number): number {
@@ -31,13 +31,13 @@ export function seedOf(pod: PodId, openedAtMs: number): number {
 }
 
 /** A seat's new assignment, and the incarnation with which it must connect. */
-export const placedSchema = z.object({
+export const assignmentUpdateSchema = z.object({
   incarnation: z.int().check(z.gte(1)),
-  place: placeSchema,
+  place: seatAssignmentSchema,
   /** The act has just changed, and the server already had this seat's full trace of the previous one. */
   isCaughtUp: z.optional(z.boolean()),
 });
-export type Placed = z.infer<typeof placedSchema>;
+export type AssignmentUpdate = z.infer<typeof assignmentUpdateSchema>;
 
 /** The number of other sites that the write reached. Absent if none. */
 const copies = z.optional(z.int());
@@ -95,19 +95,19 @@ export const cityLossSchema = z.extend(lostWriteSchema, { city: siteIdSchema });
 export type CityLoss = z.infer<typeof cityLossSchema>;
 
 /** A student is sent only this many of their most recent lost writes. */
-export const lossesToldMost = 100;
+export const maxReportedLosses = 100;
 
 /** The state that the server sends to one seat only. */
-export const seatWordSchema = z.object({
+export const privateSeatStateSchema = z.object({
   /** The seat's prediction for the current act, or null. */
   answer: z.nullable(z.int().check(z.gte(0))),
   /** The seat's latest attempt at the current merge exercise. */
-  tried: z.optional(triedSchema),
-  lost: z.array(lostWriteSchema).check(z.maxLength(lossesToldMost)),
+  tried: z.optional(mergeAttemptSchema),
+  lost: z.array(lostWriteSchema).check(z.maxLength(maxReportedLosses)),
   /** How many lost writes are older than those in `lost`. Absent if the list is complete. */
   moreLost: z.optional(z.int()),
 });
-export type SeatWord = z.infer<typeof seatWordSchema>;
+export type PrivateSeatState = z.infer<typeof privateSeatStateSchema>;
 
 /** What became of a student's writes in an act that ended while the student was away. */
 export const missedActSchema = z.object({

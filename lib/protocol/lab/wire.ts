@@ -9,9 +9,9 @@ import { limits } from "../limits";
 import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
-import type { HandStep, Tried } from "./lesson";
-import { type LabPicture, linkPictureSchema } from "./picture";
-import { type MissedAct, type Placed, placeSchema, type SeatWord } from "./seat";
+import type { HandStep, MergeAttempt } from "./lesson";
+import { type LabSnapshot, linkSnapshotSchema } from "./picture";
+import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 
 /** Path of every Socket.IO connection; Next serves everything else on the same port. */
 export const socketPath = "/rt";
@@ -97,7 +97,7 @@ export const claimReplySchema = z.object({
   site: siteIdSchema,
   city: z.string(),
   incarnation: z.int().check(z.gte(1)),
-  place: placeSchema,
+  place: seatAssignmentSchema,
   /** `RTCConfiguration.iceServers`; a host of "" stands for the page's own host name. */
   iceServers: z.array(
     z.object({ urls: z.string(), username: z.optional(z.string()), credential: z.optional(z.string()) }),
@@ -126,7 +126,7 @@ export type SignalFrom = { readonly from: SiteId; readonly fromIncarnation: numb
 
 /** A seat's status for the lab snapshot, sent at most once a second. */
 export const seatReportSchema = z.object({
-  links: z.array(z.omit(linkPictureSchema, { from: true })).check(z.maxLength(limits.linksPerTab)),
+  links: z.array(z.omit(linkSnapshotSchema, { from: true })).check(z.maxLength(limits.linksPerTab)),
   lagOps: z.nullable(z.int()),
   cannotWrite: z.nullable(z.string().check(z.maxLength(300))),
   diverged: z.boolean(),
@@ -134,7 +134,7 @@ export const seatReportSchema = z.object({
 export type SeatReport = z.infer<typeof seatReportSchema>;
 
 /** A command from the console or server to a seat, acknowledged on completion. */
-export const operateSchema = z.discriminatedUnion("do", [
+export const seatCommandSchema = z.discriminatedUnion("do", [
   /** Stops the site and drops its links, silently unless `graceful`. `disk: "lost"` also wipes the journal. */
   z.object({ do: z.literal("crash"), disk: z.enum(["kept", "lost"]), graceful: z.optional(z.boolean()) }),
   z.object({ do: z.literal("restart"), incarnation: z.int().check(z.gte(1)) }),
@@ -146,7 +146,7 @@ export const operateSchema = z.discriminatedUnion("do", [
     token: sessionTokenSchema,
   }),
 ]);
-export type Operate = z.infer<typeof operateSchema>;
+export type SeatCommand = z.infer<typeof seatCommandSchema>;
 
 /**
  * A site's state and the id of the write behind each key, for the report. Null if the site is down or the data
@@ -177,19 +177,19 @@ export type LabServerEvents = {
    * A delta from the page's last snapshot (a `SeatSnapshot` for seats), at most five times a second. Pages from the
    * first release get full snapshots.
    */
-  picture: (changes: Changes | LabPicture) => void;
+  picture: (changes: Changes | LabSnapshot) => void;
   timeline: (update: TimelineUpdate) => void;
   /** Present members of the seat's pod, to build links with; `relayed` says why one has no direct path. */
   peers: (peers: readonly { site: SiteId; incarnation: number; relayed?: string }[]) => void;
   /** The tab confirms once the faults are in force there. */
   faults: (faults: FaultState, confirm: (version: number) => void) => void;
-  operate: (order: Operate, done: (result: Result<Outcome | null, string>) => void) => void;
+  operate: (order: SeatCommand, done: (result: Result<Outcome | null, string>) => void) => void;
   signal: (signal: SignalFrom) => void;
   inspect: (answer: (site: SiteInspection) => void) => void;
   /** The seat's assignment, whether new or repeated. */
-  placed: (placed: Placed) => void;
+  placed: (placed: AssignmentUpdate) => void;
   /** The seat's private state, sent on every change. */
-  word: (word: SeatWord) => void;
+  word: (word: PrivateSeatState) => void;
   /** "Is this tab still running the seat?", asked when another tab claims it. */
   probe: (alive: () => void) => void;
   /** The seat has been revoked. */
@@ -220,18 +220,18 @@ export type LabClientEvents = {
   /** Requests that this site rejoin and discard its divergent writes. `refused` gives the reason for a denial. */
   rejoin: (answer: (decided: { readonly refused: string | null }) => void) => void;
   /** Reports that this site's disk was wiped or corrupted, so its data no longer counts as stored. */
-  "disk-lost": (heard: () => void) => void;
+  "disk-lost": (ack: () => void) => void;
   /** Runs a client operation, routed as the act's task specifies. */
-  run: (request: CustomerRequest, answer: (outcome: Outcome) => void) => void;
+  run: (request: SeatClientRequest, answer: (outcome: Outcome) => void) => void;
   /** Submits a prediction. The reply is false if that act's question is not open. */
   answer: (
     choice: { readonly act: string; readonly index: number },
-    heard: (isTaken: boolean) => void,
+    ack: (isAccepted: boolean) => void,
   ) => void;
   /** Submits a merge function. The reply is false if that act is not the current merge exercise. */
   tried: (
-    message: { readonly act: string; readonly tried: Tried },
-    heard: (isTaken: boolean) => void,
+    message: { readonly act: string; readonly tried: MergeAttempt },
+    ack: (isAccepted: boolean) => void,
   ) => void;
   /** Console only. Body as in `POST /api/labs/CODE/command`. */
   command: (body: unknown, answer: (result: Result<CommandDone, ApiError>) => void) => void;
@@ -257,7 +257,7 @@ export type EdgeRequest = {
   readonly token: SessionToken;
 };
 /** A seat's request as a client. The edge holds its session token. */
-export type CustomerRequest = Omit<EdgeRequest, "token">;
+export type SeatClientRequest = Omit<EdgeRequest, "token">;
 export type EdgeServerEvents = {
   request: (request: EdgeRequest, answer: (outcome: Outcome) => void) => void;
 };

@@ -16,13 +16,13 @@ export const consensusEntrySchema = z.object({
 export type ConsensusEntry = z.infer<typeof consensusEntrySchema>;
 
 /** A snapshot of the committed state up to `position`. */
-export const consensusCopySchema = z.object({
+export const consensusFullSyncSchema = z.object({
   kind: z.literal("consensus"),
   position: positionSchema,
   keys: z.array(storedKeySchema).check(z.maxLength(limits.keysPerSite * 2)),
   shadow: vectorSchema,
 });
-export type ConsensusCopy = z.infer<typeof consensusCopySchema>;
+export type ConsensusFullSync = z.infer<typeof consensusFullSyncSchema>;
 
 const stamp = { epoch: z.int().check(z.gte(0)), generation: z.int().check(z.gte(0)) };
 

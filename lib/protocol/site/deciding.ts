@@ -82,7 +82,7 @@ const probeAnswer = z.object({
   table,
 });
 
-export const decidingMessages = [
+export const peerFailoverMessages = [
   ping,
   pong,
   downQuery,

@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import { opIdSchema } from "../ids";
 import { limits } from "../limits";
 import { hlcSchema, vectorSchema } from "../vector";
-import { placeSchema, revisionSchema, typedValueSchema } from "./replicated-op";
+import { revisionSchema, streamPositionSchema, typedValueSchema } from "./replicated-op";
 
 /**
  * A write's metadata: id, stream position, clocks and causal history. `seq` 0 marks a write from before the switch to
@@ -60,7 +60,7 @@ export type DottedKey = z.infer<typeof dottedKeySchema>;
 const treeKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   come: vectorSchema,
-  awaited: z.array(placeSchema).check(z.maxLength(1000)),
+  awaited: z.array(streamPositionSchema).check(z.maxLength(1000)),
   leaves: z
     .array(
       z.object({
@@ -112,10 +112,10 @@ const sumKeySchema = z.object({
 export type SumKey = z.infer<typeof sumKeySchema>;
 
 /** `keysPerSite` limits only local writes, so partitioned sites can each fill up with different keys. */
-const keysAtMost = limits.keysPerSite * limits.sitesPerPod;
+const maxKeys = limits.keysPerSite * limits.sitesPerPod;
 
 /** The full state of an active-active site under every merge rule. */
-export const mergeCopySchema = z.object({
+export const mergeFullSyncSchema = z.object({
   kind: z.literal("merge"),
   /** The writes that this state includes. */
   seen: vectorSchema,
@@ -127,23 +127,23 @@ export const mergeCopySchema = z.object({
   /** For LWW by update count: exceeds the count of every collected tombstone. */
   editsFloor: z.optional(z.int().check(z.gte(0))),
   /** Keys on which all rules agree. The per-rule lists hold only the other keys. */
-  agreed: z.array(agreedKeySchema).check(z.maxLength(keysAtMost)),
-  lww: z.array(stampedKeySchema).check(z.maxLength(keysAtMost)),
-  lwwHlc: z.array(stampedKeySchema).check(z.maxLength(keysAtMost)),
-  siblings: z.array(dottedKeySchema).check(z.maxLength(keysAtMost)),
-  siblingsVv: z.array(dottedKeySchema).check(z.maxLength(keysAtMost)),
-  app: z.array(dottedKeySchema).check(z.maxLength(keysAtMost)),
-  sums: z.array(sumKeySchema).check(z.maxLength(keysAtMost)),
-  versions: z.optional(z.array(versionedKeySchema).check(z.maxLength(keysAtMost))),
-  tree: z.array(treeKeySchema).check(z.maxLength(keysAtMost)),
-  bounded: z.array(accountKeySchema).check(z.maxLength(keysAtMost)),
+  agreed: z.array(agreedKeySchema).check(z.maxLength(maxKeys)),
+  lww: z.array(stampedKeySchema).check(z.maxLength(maxKeys)),
+  lwwHlc: z.array(stampedKeySchema).check(z.maxLength(maxKeys)),
+  siblings: z.array(dottedKeySchema).check(z.maxLength(maxKeys)),
+  siblingsVv: z.array(dottedKeySchema).check(z.maxLength(maxKeys)),
+  app: z.array(dottedKeySchema).check(z.maxLength(maxKeys)),
+  sums: z.array(sumKeySchema).check(z.maxLength(maxKeys)),
+  versions: z.optional(z.array(versionedKeySchema).check(z.maxLength(maxKeys))),
+  tree: z.array(treeKeySchema).check(z.maxLength(maxKeys)),
+  bounded: z.array(accountKeySchema).check(z.maxLength(maxKeys)),
   crdt: z.object({
     /** Base64 of the whole Yjs document. */
     update: z.string(),
     /** The latest write that each key's merged value contains. */
     latest: z
       .array(z.object({ key: z.string().check(z.maxLength(limits.keyChars)), write: writeSchema }))
-      .check(z.maxLength(keysAtMost)),
+      .check(z.maxLength(maxKeys)),
   }),
 });
-export type MergeCopy = z.infer<typeof mergeCopySchema>;
+export type MergeFullSync = z.infer<typeof mergeFullSyncSchema>;

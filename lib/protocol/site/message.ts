@@ -3,13 +3,13 @@ import { clockRowSchema } from "../clock-row";
 import { opIdSchema, sessionIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { operationSchema, outcomeSchema } from "../operation";
-import { positionSchema, reignSchema } from "../position";
+import { positionSchema, tenureSchema } from "../position";
 import { hlcSchema, vectorSchema } from "../vector";
-import { consensusCopySchema, consensusMessages } from "./consensus";
-import { decidingMessages } from "./deciding";
+import { consensusFullSyncSchema, consensusMessages } from "./consensus";
+import { peerFailoverMessages } from "./deciding";
 import { logEntrySchema, storedKeySchema } from "./log-entry";
-import { mergeCopySchema } from "./merge-copy";
-import { quorumCopySchema, quorumMessages } from "./quorum";
+import { mergeFullSyncSchema } from "./merge-copy";
+import { quorumFullSyncSchema, quorumMessages } from "./quorum";
 import { replicatedOpSchema } from "./replicated-op";
 
 const epoch = z.int().check(z.gte(0));
@@ -21,7 +21,7 @@ const follow = z.object({
   epoch,
   generation,
   position: positionSchema,
-  history: z.array(reignSchema).check(z.maxLength(1000)),
+  history: z.array(tenureSchema).check(z.maxLength(1000)),
 });
 
 /**
@@ -58,7 +58,7 @@ const diverged = z.object({
   epoch,
   generation,
   fork: positionSchema,
-  history: z.array(reignSchema).check(z.maxLength(1000)),
+  history: z.array(tenureSchema).check(z.maxLength(1000)),
 });
 
 /** Tells a sender with an older epoch to fence itself. */
@@ -133,20 +133,20 @@ const rights = z.object({
 const copyRequest = z.object({ type: z.literal("copy-request"), generation });
 
 /** The payload of a full sync. Sent in fragments on the `stream` lane. */
-export const copySchema = z.discriminatedUnion("kind", [
+export const fullSyncSchema = z.discriminatedUnion("kind", [
   z.object({
     kind: z.literal("log"),
     position: positionSchema,
-    history: z.array(reignSchema).check(z.maxLength(1000)),
+    history: z.array(tenureSchema).check(z.maxLength(1000)),
     keys: z.array(storedKeySchema).check(z.maxLength(limits.keysPerSite * 2)),
     shadow: vectorSchema,
   }),
-  mergeCopySchema,
-  consensusCopySchema,
-  quorumCopySchema,
+  mergeFullSyncSchema,
+  consensusFullSyncSchema,
+  quorumFullSyncSchema,
 ]);
-export type Copy = z.infer<typeof copySchema>;
-const copy = z.object({ type: z.literal("copy"), epoch, generation, copy: copySchema });
+export type FullSync = z.infer<typeof fullSyncSchema>;
+const copy = z.object({ type: z.literal("copy"), epoch, generation, copy: fullSyncSchema });
 
 /** All site-to-site engine messages. */
 export const siteMessageSchema = z.discriminatedUnion("type", [
@@ -164,7 +164,7 @@ export const siteMessageSchema = z.discriminatedUnion("type", [
   copyRequest,
   copy,
   ...consensusMessages,
-  ...decidingMessages,
+  ...peerFailoverMessages,
   ...quorumMessages,
 ]);
 export type SiteMessage = z.infer<typeof siteMessageSchema>;

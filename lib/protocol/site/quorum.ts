@@ -35,7 +35,7 @@ const versionSchema = z.object({
 export type Version = z.infer<typeof versionSchema>;
 
 /** A site's full state. */
-export const quorumCopySchema = z.object({
+export const quorumFullSyncSchema = z.object({
   kind: z.literal("quorum"),
   versions: z.array(versionSchema).check(z.maxLength(limits.keysPerSite * limits.sitesPerPod)),
   shadow: vectorSchema,
@@ -58,7 +58,7 @@ export const quorumJournalSchema = z.discriminatedUnion("kind", [
 export type QuorumJournal = z.infer<typeof quorumJournalSchema>;
 
 /** Each coordinating site can add its own quota of siblings. Multi-key messages stay below this. */
-const siblingsAtMost = limits.siblingsMost * limits.sitesPerPod;
+const maxVersionsPerMessage = limits.siblingsMost * limits.sitesPerPod;
 const generation = z.int().check(z.gte(0));
 const request = z.int().check(z.gte(0));
 
@@ -71,7 +71,7 @@ const quorumWrite = z.object({
   generation,
   request: z.nullable(request),
   owed: z.nullable(siteIdSchema),
-  versions: z.array(versionSchema).check(z.minLength(1), z.maxLength(siblingsAtMost)),
+  versions: z.array(versionSchema).check(z.minLength(1), z.maxLength(maxVersionsPerMessage)),
 });
 const quorumWritten = z.object({ type: z.literal("quorum-written"), generation, request });
 
@@ -81,7 +81,7 @@ const quorumValue = z.object({
   type: z.literal("quorum-value"),
   generation,
   request,
-  versions: z.array(versionSchema).check(z.maxLength(siblingsAtMost)),
+  versions: z.array(versionSchema).check(z.maxLength(maxVersionsPerMessage)),
 });
 
 /** A keep-alive for an idle link. */

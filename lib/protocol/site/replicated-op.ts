@@ -53,17 +53,17 @@ export const wholeRules = [
 ] as const satisfies readonly MergeRule[];
 
 /** A write's position in its stream. `seq` 0 predates the switch to active-active. */
-export const placeSchema = z.object({
+export const streamPositionSchema = z.object({
   stream: z.string().check(z.maxLength(48)),
   seq: z.int().check(z.gte(0)),
 });
-export type StreamPlace = z.infer<typeof placeSchema>;
+export type StreamPosition = z.infer<typeof streamPositionSchema>;
 
 /** A node in a key's revision tree: its depth (`edits`), hash and parents (`upon`). */
 export const revisionSchema = z.object({
   edits: z.int().check(z.gte(1)),
   hash: z.string().check(z.maxLength(32)),
-  upon: z.array(placeSchema).check(z.maxLength(1000)),
+  upon: z.array(streamPositionSchema).check(z.maxLength(1000)),
 });
 export type Revision = z.infer<typeof revisionSchema>;
 

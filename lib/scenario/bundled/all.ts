@@ -7,19 +7,21 @@ import { mergingAnomalies } from "./anomalies-merging";
 import { quorumAnomalies } from "./anomalies-quorum";
 import { readAnomalies } from "./anomalies-reads";
 import type { BundledScenario } from "./bundled-scenario";
-import { changes } from "./changes";
+import { reconfigurationScenarios } from "./changes";
 import { mergeRuleExamples } from "./merge-rules";
-import { type Shrunk, smallest } from "./smallest";
+import { bundleMinimalScenario, type MinimalScenarioEntry } from "./smallest";
 import shrunk from "./smallest.json" with { type: "json" };
 
 /** Counterexamples found and shrunk by the simulator, one per property that a cluster type does not guarantee. */
-export const smallestScenarios: readonly BundledScenario[] = (shrunk as readonly Shrunk[]).map(smallest);
+export const smallestScenarios: readonly BundledScenario[] = (shrunk as readonly MinimalScenarioEntry[]).map(
+  bundleMinimalScenario,
+);
 
 /** Scripted scenarios that demonstrate a failure or the configuration that prevents it. */
-export const stories: readonly BundledScenario[] = [
+export const scriptedScenarios: readonly BundledScenario[] = [
   ...activePassive,
   ...activeActive,
-  ...changes,
+  ...reconfigurationScenarios,
   ...failoverAnomalies,
   ...readAnomalies,
   ...clientAnomalies,
@@ -30,9 +32,9 @@ export const stories: readonly BundledScenario[] = [
 ];
 
 /** Every scenario that ships with the lab. */
-export const bundledScenarios: readonly BundledScenario[] = [...stories, ...smallestScenarios];
+export const bundledScenarios: readonly BundledScenario[] = [...scriptedScenarios, ...smallestScenarios];
 
 /** Finds a bundled scenario by id or name. */
-export function scenarioNamed(name: string): BundledScenario | undefined {
+export function findBundledScenario(name: string): BundledScenario | undefined {
   return bundledScenarios.find(({ id, scenario }) => id === name || scenario.name === name);
 }

@@ -3,7 +3,7 @@ import type { BundledScenario } from "./bundled-scenario";
 import { op, writes } from "./steps";
 
 const sites = ["mumbai", "pune", "frankfurt"];
-const five = ["mumbai", "pune", "frankfurt", "lagos", "lima"];
+const fiveSites = ["mumbai", "pune", "frankfurt", "lagos", "lima"];
 type Schedule = Omit<ScenarioInput, "name" | "cluster">;
 
 const lostReply: Schedule = {
@@ -29,7 +29,7 @@ const movedPrimary: Schedule = {
 
 const storeLost: Schedule = {
   durationMs: 40_000,
-  sites: five,
+  sites: fiveSites,
   traffic: [writes("c1", "mumbai", "x", 200, 0, 40_000)],
   timeline: [
     { atMs: 10_000, do: "cut", from: "lagos", to: "coordinator" },

@@ -14,7 +14,7 @@ const deletion = (healMs: number): Omit<ScenarioInput, "name" | "cluster"> => ({
     get(48_000, "bob", "pune", "x"),
   ],
 });
-const graced = { hintMs: 5000, antiEntropyMs: 1000, tombstoneMs: 30_000 } as const;
+const expiringTombstones = { hintMs: 5000, antiEntropyMs: 1000, tombstoneMs: 30_000 } as const;
 
 /** Deleted data reappears after its tombstone expires, in quorum and active-active modes: anomaly A9. */
 export const deletionAnomalies: readonly BundledScenario[] = [
@@ -23,7 +23,7 @@ export const deletionAnomalies: readonly BundledScenario[] = [
     scenario: {
       name: "A9 Deleted, forgotten, and back again: the tombstone was gone before the site returned",
       ...deletion(41_000),
-      cluster: { mode: "quorum", repair: graced },
+      cluster: { mode: "quorum", repair: expiringTombstones },
       expect: [
         { key: "x", everywhere: "undead" },
         { metric: "lostWrites", equals: 1 },
@@ -35,7 +35,7 @@ export const deletionAnomalies: readonly BundledScenario[] = [
     scenario: {
       name: "A9 prevented: the site is back within the grace of the tombstone",
       ...deletion(30_000),
-      cluster: { mode: "quorum", repair: graced },
+      cluster: { mode: "quorum", repair: expiringTombstones },
       expect: [
         { key: "x", everywhere: null },
         { metric: "lostWrites", equals: 0 },
@@ -48,7 +48,7 @@ export const deletionAnomalies: readonly BundledScenario[] = [
     scenario: {
       name: "A9 prevented: a deletion is remembered until every site has seen it",
       ...deletion(41_000),
-      cluster: { mode: "quorum", repair: { ...graced, tombstoneMs: "stable" } },
+      cluster: { mode: "quorum", repair: { ...expiringTombstones, tombstoneMs: "stable" } },
       expect: [
         { key: "x", everywhere: null },
         { metric: "lostWrites", equals: 0 },

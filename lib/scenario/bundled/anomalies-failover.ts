@@ -4,13 +4,13 @@ import { put, type Step, writes } from "./steps";
 
 const sites = ["mumbai", "pune", "frankfurt"];
 const rest = ["pune", "frankfurt", "coordinator", "edge"];
-const alone = (atMs: number): Step => ({ atMs, do: "partition", groups: [["mumbai"], rest] });
+const isolatePrimary = (atMs: number): Step => ({ atMs, do: "partition", groups: [["mumbai"], rest] });
 
-const vanishing = {
+const unreplicatedWrite = {
   durationMs: 25_000,
   sites,
   timeline: [
-    alone(2000),
+    isolatePrimary(2000),
     put(2010, "alice", "mumbai", "x", "A"),
     { atMs: 2100, do: "crash", site: "mumbai" },
     { atMs: 15_000, do: "heal" },
@@ -25,10 +25,10 @@ const split = {
     writes("inside", "mumbai", "x", 500, 1000, 25_000),
     writes("outside", "route", "y", 500, 1000, 25_000),
   ],
-  timeline: [alone(2000), { atMs: 20_000, do: "heal" }],
+  timeline: [isolatePrimary(2000), { atMs: 20_000, do: "heal" }],
 } satisfies Omit<ScenarioInput, "name" | "cluster">;
 
-const orphaned = {
+const doublePromotion = {
   durationMs: 25_000,
   sites,
   traffic: [writes("p", "pune", "x", 500, 1000, 20_000), writes("f", "frankfurt", "x", 500, 1000, 20_000)],
@@ -63,7 +63,7 @@ const diverging = {
   sites,
   timeline: [
     put(1000, "alice", "mumbai", "x", "w0"),
-    alone(2000),
+    isolatePrimary(2000),
     put(2010, "alice", "mumbai", "x", "w1"),
     { atMs: 2100, do: "crash", site: "mumbai" },
     put(15_000, "bob", "pune", "x", "w2"),
@@ -72,7 +72,7 @@ const diverging = {
   ],
 } satisfies Omit<ScenarioInput, "name" | "cluster">;
 
-const asleepStandby = {
+const pausedStandby = {
   durationMs: 30_000,
   sites,
   timeline: [
@@ -100,7 +100,7 @@ export const failoverAnomalies: readonly BundledScenario[] = [
     id: "a1-acknowledged-write-lost",
     scenario: {
       name: "A1 An acknowledged write is lost by an asynchronous failover",
-      ...vanishing,
+      ...unreplicatedWrite,
       cluster: { preset: "postgres-async" },
       expect: [
         { metric: "lostWrites", equals: 1 },
@@ -114,7 +114,7 @@ export const failoverAnomalies: readonly BundledScenario[] = [
     id: "a1-prevented",
     scenario: {
       name: "A1 prevented: a synchronous write is not acknowledged before a replica has it",
-      ...vanishing,
+      ...unreplicatedWrite,
       cluster: { preset: "postgres-sync" },
       expect: [
         { metric: "lostWrites", equals: 0 },
@@ -167,7 +167,7 @@ export const failoverAnomalies: readonly BundledScenario[] = [
     id: "a11-double-promotion",
     scenario: {
       name: "A11 Double promotion: two sites take over because neither hears the other",
-      ...orphaned,
+      ...doublePromotion,
       cluster: { preset: "keepalived-pair" },
       expect: [
         { metric: "lostWrites", atLeast: 10 },
@@ -179,7 +179,7 @@ export const failoverAnomalies: readonly BundledScenario[] = [
     id: "a11-prevented",
     scenario: {
       name: "A11 prevented: one authority appoints one successor",
-      ...orphaned,
+      ...doublePromotion,
       cluster: { preset: "postgres-async", writeAt: "reject" },
       expect: [
         { metric: "splitBrainMs", equals: 0 },
@@ -272,7 +272,7 @@ export const failoverAnomalies: readonly BundledScenario[] = [
     id: "a18-wrong-promotion",
     scenario: {
       name: "A18 The wrong replica is promoted: the one that had the write was asleep",
-      ...asleepStandby,
+      ...pausedStandby,
       cluster: { preset: "mysql-semisync" },
       expect: [
         { metric: "failovers", equals: 1 },
@@ -284,7 +284,7 @@ export const failoverAnomalies: readonly BundledScenario[] = [
     id: "a18-prevented",
     scenario: {
       name: "A18 prevented: only a site of the sync set may succeed, so the cluster waits for it",
-      ...asleepStandby,
+      ...pausedStandby,
       cluster: { preset: "postgres-sync" },
       expect: [
         { metric: "lostWrites", equals: 0 },

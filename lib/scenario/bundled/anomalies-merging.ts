@@ -7,8 +7,8 @@ type Merge = NonNullable<NonNullable<ScenarioInput["cluster"]>["merge"]>;
 
 const active = (merge: Merge) => ({ mode: "active-active", merge }) as const;
 const sites = ["mumbai", "virginia"];
-const apart: Step = { atMs: 2000, do: "partition", groups: [["mumbai"], ["virginia"]] };
-const together: Step = { atMs: 8000, do: "heal" };
+const partition: Step = { atMs: 2000, do: "partition", groups: [["mumbai"], ["virginia"]] };
+const heal: Step = { atMs: 8000, do: "heal" };
 const increment = (atMs: number, session: string, site: string, key: string, by = 1) =>
   op(atMs, session, site, { f: "increment", key, by });
 const reserve = (atMs: number, session: string, site: string, key: string) =>
@@ -18,7 +18,7 @@ const reserve = (atMs: number, session: string, site: string, key: string) =>
 const lostUpdate: Schedule = {
   durationMs: 12_000,
   sites,
-  timeline: [apart, increment(3000, "a", "mumbai", "x"), increment(3005, "b", "virginia", "x"), together],
+  timeline: [partition, increment(3000, "a", "mumbai", "x"), increment(3005, "b", "virginia", "x"), heal],
 };
 
 /** Virginia's clock is two seconds fast; Mumbai reads its write and replaces it. */
@@ -38,10 +38,10 @@ const cart: Schedule = {
   durationMs: 12_000,
   sites,
   timeline: [
-    apart,
+    partition,
     put(3000, "a", "mumbai", "cart", "milk"),
     put(3100, "b", "virginia", "cart", "tea"),
-    together,
+    heal,
     get(9000, "a", "mumbai", "cart"),
     put(9500, "a", "mumbai", "cart", "milk and tea"),
   ],
@@ -65,10 +65,10 @@ const oversell: Schedule = {
   sites,
   timeline: [
     increment(1000, "shop", "mumbai", "stock"),
-    apart,
+    partition,
     reserve(4000, "a", "mumbai", "stock"),
     reserve(4100, "b", "virginia", "stock"),
-    together,
+    heal,
   ],
 };
 

@@ -1,7 +1,7 @@
 import type { BundledScenario } from "./bundled-scenario";
 
 /** Planned changes to a running cluster, none of which may lose a write. */
-export const changes: readonly BundledScenario[] = [
+export const reconfigurationScenarios: readonly BundledScenario[] = [
   {
     id: "drain-to-active-active",
     scenario: {

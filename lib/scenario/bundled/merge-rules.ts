@@ -5,8 +5,8 @@ import { get, op, put, type Step } from "./steps";
 type Schedule = Omit<ScenarioInput, "name" | "cluster">;
 
 const sites = ["mumbai", "virginia"];
-const apart: Step = { atMs: 2000, do: "partition", groups: [["mumbai"], ["virginia"]] };
-const together: Step = { atMs: 8000, do: "heal" };
+const partition: Step = { atMs: 2000, do: "partition", groups: [["mumbai"], ["virginia"]] };
+const heal: Step = { atMs: 8000, do: "heal" };
 const putJson = (atMs: number, session: string, site: string, key: string, value: unknown) =>
   op(atMs, session, site, { f: "put", key, value: value as never });
 
@@ -21,10 +21,10 @@ const carts: Schedule = {
     putJson(500, "shop", "mumbai", "cart:7", { count: 1, items: ["rice"] }),
     get(1500, "a", "mumbai", "cart:7"),
     get(1500, "b", "virginia", "cart:7"),
-    apart,
+    partition,
     putJson(3000, "a", "mumbai", "cart:7", { count: 2, items: ["milk", "rice"] }),
     putJson(3100, "b", "virginia", "cart:7", { count: 3, items: ["rice", "tea"] }),
-    together,
+    heal,
   ],
 };
 
@@ -32,11 +32,11 @@ const carts: Schedule = {
 const branches: readonly Step[] = [
   put(500, "a", "mumbai", "doc", "draft"),
   get(1500, "b", "virginia", "doc"),
-  apart,
+  partition,
   put(3000, "a", "mumbai", "doc", "second draft"),
   put(3500, "a", "mumbai", "doc", "third draft"),
   put(5000, "b", "virginia", "doc", "the latest"),
-  together,
+  heal,
 ];
 
 /** A client writes in one region and reads in another a moment later. */
@@ -148,13 +148,13 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
       name: "Two administrators change two attributes of one object, and a third",
       ...{ durationMs: 12_000, sites },
       timeline: [
-        apart,
+        partition,
         patch(3000, "a", "mumbai", "mail", "a@example.org"),
         patch(3000, "b", "virginia", "phone", "1"),
         patch(4000, "a", "mumbai", "room", "first"),
         patch(4500, "a", "mumbai", "room", "second"),
         patch(6000, "b", "virginia", "room", "later"),
-        together,
+        heal,
       ],
       cluster: { preset: "active-directory" },
       expect: [
@@ -169,10 +169,10 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
       name: "The same with one stamp for the whole object: the other side's attributes are gone",
       ...{ durationMs: 12_000, sites },
       timeline: [
-        apart,
+        partition,
         patch(3000, "a", "mumbai", "mail", "a@example.org"),
         patch(3500, "b", "virginia", "phone", "1"),
-        together,
+        heal,
       ],
       cluster: { mode: "active-active", merge: "lww" },
       expect: [

@@ -2,7 +2,7 @@ import type { ScenarioInput } from "../schema";
 import type { BundledScenario } from "./bundled-scenario";
 
 type Expect = NonNullable<ScenarioInput["expect"]>[number];
-type Shown = { readonly says: string; readonly expect: Expect };
+type ViolationSpec = { readonly says: string; readonly expect: Expect };
 
 const violated = (check: Extract<Expect, { check: string }>["check"]): Expect => ({
   check,
@@ -53,31 +53,31 @@ export const demonstrations = {
     says: "a write is seen without what it answers",
     expect: violated("writes-follow-reads"),
   },
-} as const satisfies Readonly<Record<string, Shown>>;
+} as const satisfies Readonly<Record<string, ViolationSpec>>;
 export type Demonstration = keyof typeof demonstrations;
 
 /** Default network for scenarios that do not depend on delay or loss. */
 export const fastNetwork = { delayMs: 1, jitterMs: 0, lossPct: 0 } as const;
 
 /** A shrunk scenario and the seed that produced it. `expect` overrides the property's default expectation. */
-export type Smallest = Pick<ScenarioInput, "cluster" | "sites" | "durationMs"> &
+export type MinimalScenario = Pick<ScenarioInput, "cluster" | "sites" | "durationMs"> &
   Partial<Pick<ScenarioInput, "network" | "traffic" | "timeline" | "expect">> & { readonly seed: number };
 
 /**
  * An entry of `smallest.json`, as printed by `npm run sim:smallest`: `found` is the minimal scenario in which cluster
  * type `of` violates the property `shows`.
  */
-export type Shrunk = {
+export type MinimalScenarioEntry = {
   readonly id: string;
   readonly of: string;
   readonly shows: Demonstration;
-  readonly found: Smallest;
+  readonly found: MinimalScenario;
 };
 
 /** Builds the bundled scenario for an entry, adding its name, defaults and expectation. */
-export function smallest({ id, of, shows, found }: Shrunk): BundledScenario {
+export function bundleMinimalScenario({ id, of, shows, found }: MinimalScenarioEntry): BundledScenario {
   const { says, expect } = demonstrations[shows];
   const name = `The smallest seed: ${of}, ${says}`;
-  const world = { settleMs: 30_000, timeoutMs: 2000, network: fastNetwork } as const;
-  return { id, scenario: { name, ...world, expect: [expect], ...found } };
+  const defaults = { settleMs: 30_000, timeoutMs: 2000, network: fastNetwork } as const;
+  return { id, scenario: { name, ...defaults, expect: [expect], ...found } };
 }

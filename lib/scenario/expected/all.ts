@@ -1,10 +1,10 @@
-import { writers } from "./every-site";
-import type { Kind } from "./expected";
-import { leaders } from "./one-leader";
+import { multiWriterFamilies } from "./every-site";
+import type { SystemFamily } from "./expected";
+import { singleWriterFamilies } from "./one-leader";
 
 /** Expected behaviour of every preset under each standard fault. Simulation tests check the presets against it. */
-export const kinds: readonly Kind[] = [...leaders, ...writers];
+export const systemFamilies: readonly SystemFamily[] = [...singleWriterFamilies, ...multiWriterFamilies];
 
-export function expectedOf(preset: string): Kind["expects"] | undefined {
-  return kinds.find(({ presets }) => presets.includes(preset))?.expects;
+export function expectedOf(preset: string): SystemFamily["expects"] | undefined {
+  return systemFamilies.find(({ presets }) => presets.includes(preset))?.expects;
 }

@@ -2,12 +2,12 @@ import type { SiteId } from "../../protocol/ids";
 import type { ScenarioFile, ScenarioInput } from "../schema";
 
 /** Faults applied to the first of five cities (the primary, if there is one) for 14 s of a 30 s run. */
-export const accidents = ["calm", "crash", "cut off", "freeze", "split", "lost link"] as const;
-export type Accident = (typeof accidents)[number];
+export const standardFaults = ["calm", "crash", "cut off", "freeze", "split", "lost link"] as const;
+export type StandardFault = (typeof standardFaults)[number];
 
 /** Inclusive bounds. */
 export type Range = readonly [least: number, most: number];
-export type Likely = "no" | "perhaps" | "yes";
+export type Likelihood = "no" | "perhaps" | "yes";
 
 /** A system's expected behaviour under one fault. Times are in seconds, at a tenth of the vendor's values. */
 export type Expectation = {
@@ -18,20 +18,20 @@ export type Expectation = {
   /** Longest write outage for the clients of the worst-affected city. */
   readonly worstS: Range;
   /** Whether acknowledged votes are lost. */
-  readonly lost: Likely;
+  readonly lost: Likelihood;
   /** Whether any read is stale. */
-  readonly stale: Likely;
+  readonly stale: Likelihood;
   readonly why: string;
 };
 
 /** Presets with the same expected behaviour. */
-export type Kind = {
+export type SystemFamily = {
   readonly presets: readonly string[];
   /** Whether concurrent votes overwrite each other even without a fault. */
   readonly conflicts: boolean;
   /** Failover needs an election, so repeated split votes occasionally make it take longer. */
   readonly isElected?: true;
-  readonly expects: Readonly<Record<Accident, Expectation>>;
+  readonly expects: Readonly<Record<StandardFault, Expectation>>;
 };
 
 export const cities = [
@@ -45,10 +45,10 @@ export const fromMs = 8_000;
 export const untilMs = 22_000;
 export const durationMs = 30_000;
 /** Length of the window before the repair in which `served` is measured. */
-export const lookedAtMs = 2_000;
+export const servedWindowMs = 2_000;
 
 const [first = "", second = "", ...others] = cities as readonly string[];
-const begins: Readonly<Record<Accident, readonly object[]>> = {
+const injectVerbs: Readonly<Record<StandardFault, readonly object[]>> = {
   calm: [],
   crash: [{ do: "crash", site: first }],
   "cut off": [{ do: "isolate", site: first }],
@@ -65,7 +65,7 @@ const begins: Readonly<Record<Accident, readonly object[]>> = {
   ],
   "lost link": [{ do: "cut", from: first, to: second }],
 };
-const ends: Readonly<Record<Accident, readonly object[]>> = {
+const repairVerbs: Readonly<Record<StandardFault, readonly object[]>> = {
   calm: [],
   crash: [{ do: "restart", site: first }],
   "cut off": [{ do: "heal" }],
@@ -78,16 +78,16 @@ const ends: Readonly<Record<Accident, readonly object[]>> = {
  * Builds a fault's scenario: five cities with geographic latency, whose clients increment or read one counter about
  * once a second.
  */
-export function accidentOf(
-  accident: Accident,
+export function standardFaultScenario(
+  fault: StandardFault,
   seed: number,
 ): Omit<ScenarioInput, "timeline"> & Pick<ScenarioFile, "timeline"> {
   const timeline = [
-    ...begins[accident].map((verb) => ({ ...verb, atMs: fromMs })),
-    ...ends[accident].map((verb) => ({ ...verb, atMs: untilMs })),
+    ...injectVerbs[fault].map((verb) => ({ ...verb, atMs: fromMs })),
+    ...repairVerbs[fault].map((verb) => ({ ...verb, atMs: untilMs })),
   ];
   return {
-    ...{ name: accident, seed, durationMs, sites: [...cities] },
+    ...{ name: fault, seed, durationMs, sites: [...cities] },
     network: { delayMs: "geographic", jitterMs: 5 },
     traffic: cities.map((home, i) => ({
       ...{ session: `${home}.1`, site: "route", home },

@@ -1,20 +1,20 @@
-import type { Expectation, Kind, Range } from "./expected";
+import type { Expectation, Range, SystemFamily } from "./expected";
 
 const none: Range = [0, 0];
-export const all: Range = [5, 5];
+export const allCities: Range = [5, 5];
 /** The whole fault, to the precision of votes sent about a second apart. */
-export const throughout: Range = [10.5, 18];
+export const wholeFaultS: Range = [10.5, 18];
 /** At most a brief total outage, because the leader's own city keeps writing. */
-export const hardly: Range = [0, 4];
+export const negligibleS: Range = [0, 4];
 
 /** No fault: one site serves every read and write. */
-export const calm: Expectation = {
-  ...{ served: all, downS: none, worstS: none, lost: "no", stale: "no" },
+export const noFault: Expectation = {
+  ...{ served: allCities, downS: none, worstS: none, lost: "no", stale: "no" },
   why: "One site handles every write and every read.",
 };
 /** A failed link to the leader: there is no failover, so the clients behind it are not served. */
 export const linkToLeader: Expectation = {
-  ...{ served: [4, 4], downS: hardly, worstS: throughout, lost: "no", stale: "perhaps" },
+  ...{ served: [4, 4], downS: negligibleS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
   why: "There is no failover. Clients at the far end of the failed link need a direct connection to the first site, and no longer have one.",
 };
 
@@ -24,20 +24,20 @@ const electionS: Range = [2.5, 10];
 const slowElectionS: Range = [4, 14];
 
 /** Expectations shared by consensus systems. */
-function majority(downS: Range, elected: string): Kind["expects"] {
+function consensusExpectations(downS: Range, crashReason: string): SystemFamily["expects"] {
   return {
-    calm,
-    crash: { ...{ served: all, downS, worstS: downS, lost: "no", stale: "perhaps" }, why: elected },
+    calm: noFault,
+    crash: { ...{ served: allCities, downS, worstS: downS, lost: "no", stale: "perhaps" }, why: crashReason },
     freeze: {
-      ...{ served: all, downS, worstS: downS, lost: "no", stale: "perhaps" },
+      ...{ served: allCities, downS, worstS: downS, lost: "no", stale: "perhaps" },
       why: "The other sites cannot distinguish a pause from a crash. On resuming, the old leader becomes a follower.",
     },
     "cut off": {
-      ...{ served: [4, 4], downS, worstS: throughout, lost: "no", stale: "perhaps" },
+      ...{ served: [4, 4], downS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
       why: "The other four elect a leader. The isolated site has no majority, so its clients cannot write.",
     },
     split: {
-      ...{ served: [3, 3], downS, worstS: throughout, lost: "no", stale: "perhaps" },
+      ...{ served: [3, 3], downS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
       why: "Three of the five elect a new leader and continue. The other two wait for the partition to heal.",
     },
     "lost link": linkToLeader,
@@ -45,18 +45,18 @@ function majority(downS: Range, elected: string): Kind["expects"] {
 }
 
 /** Systems in which a majority commits every write. */
-export const majorities: readonly Kind[] = [
+export const consensusFamilies: readonly SystemFamily[] = [
   {
     presets: ["etcd-raft", "cockroachdb"],
     conflicts: false,
     isElected: true,
     expects: {
-      ...majority(
+      ...consensusExpectations(
         electionS,
         "The followers stop receiving heartbeats and elect a leader after one to two election timeouts.",
       ),
       "lost link": {
-        ...{ served: [4, 5], downS: hardly, worstS: [0, 5], lost: "no", stale: "perhaps" },
+        ...{ served: [4, 5], downS: negligibleS, worstS: [0, 5], lost: "no", stale: "perhaps" },
         why: "The leader stays in place. Clients know every member, and try the next one if a request cannot get through.",
       },
     },
@@ -66,16 +66,16 @@ export const majorities: readonly Kind[] = [
     conflicts: false,
     isElected: true,
     expects: {
-      ...majority(
+      ...consensusExpectations(
         electionS,
         "The followers stop receiving heartbeats and elect a leader. They serve no requests until then.",
       ),
       calm: {
-        ...{ ...calm, stale: "perhaps" },
+        ...{ ...noFault, stale: "perhaps" },
         why: "A majority commits every vote. Other servers apply it after a short lag.",
       },
       "lost link": {
-        ...{ served: [4, 5], downS: hardly, worstS: [0, 18], lost: "no", stale: "perhaps" },
+        ...{ served: [4, 5], downS: negligibleS, worstS: [0, 18], lost: "no", stale: "perhaps" },
         why: "The leader stays in place. The server that cannot reach it closes its connections, and its clients try the next server.",
       },
     },
@@ -85,24 +85,24 @@ export const majorities: readonly Kind[] = [
     conflicts: false,
     isElected: true,
     expects: {
-      ...majority(
+      ...consensusExpectations(
         slowElectionS,
         "The followers stop receiving heartbeats and elect a leader. They serve stale reads in the meantime.",
       ),
       calm: {
-        ...{ ...calm, stale: "perhaps" },
+        ...{ ...noFault, stale: "perhaps" },
         why: "A majority commits every vote. Other servers apply it after a short lag.",
       },
       "cut off": {
-        ...{ served: [3, 4], downS: slowElectionS, worstS: throughout, lost: "no", stale: "perhaps" },
+        ...{ served: [3, 4], downS: slowElectionS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
         why: "The other four elect a leader. Clients that try the isolated server first wait an extra second.",
       },
       split: {
-        ...{ served: [2, 3], downS: slowElectionS, worstS: throughout, lost: "no", stale: "perhaps" },
+        ...{ served: [2, 3], downS: slowElectionS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
         why: "Three of the five elect a new leader and continue. Clients that first try a server on the other side wait an extra second.",
       },
       "lost link": {
-        ...{ served: [3, 5], downS: hardly, worstS: [0, 5], lost: "no", stale: "perhaps" },
+        ...{ served: [3, 5], downS: negligibleS, worstS: [0, 5], lost: "no", stale: "perhaps" },
         why: "The leader stays in place. The server that cannot reach it serves stale reads, and its clients send writes to the next server.",
       },
     },
@@ -111,7 +111,7 @@ export const majorities: readonly Kind[] = [
     presets: ["mongodb-replica-set"],
     conflicts: false,
     isElected: true,
-    expects: majority(
+    expects: consensusExpectations(
       electionS,
       "The other members elect a primary after electionTimeoutMillis, and drivers discover it.",
     ),
@@ -120,7 +120,7 @@ export const majorities: readonly Kind[] = [
     presets: ["mysql-group-replication"],
     conflicts: false,
     isElected: true,
-    expects: majority(
+    expects: consensusExpectations(
       slowElectionS,
       "An unresponsive member is suspected, then expelled after a second timeout of the same length. The others then elect a primary.",
     ),

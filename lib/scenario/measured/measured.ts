@@ -4,7 +4,7 @@ import type { ClusterPatch } from "../../protocol/cluster";
 /** A fault applied to the initial primary, except `alone`, which crashes every other site. */
 export type MeasuredFault = "crash" | "wipe" | "isolate" | "freeze" | "alone" | "cut, then crash";
 
-const courseSchema = z.strictObject({
+const outcomeSchema = z.strictObject({
   /** Which site acknowledged the external client's writes at the end of the fault. */
   writer: z.enum(["first", "successor", "nobody"]),
   /** The external client's write outage, in failure timeouts; null if it lasted for the whole fault. */
@@ -21,11 +21,13 @@ const courseSchema = z.strictObject({
   read: z.nullable(z.enum(["found", "missed"])),
 });
 /** The outcome of a run, limited to facts that are stable across repetitions and machine speeds. */
-export type Course = z.infer<typeof courseSchema>;
+export type ConformanceOutcome = z.infer<typeof outcomeSchema>;
 
 /** A known deviation of the lab's model from the real system: the lab's value and the reason. */
 export type Difference<Value> = { readonly inLab: Value; readonly why: string };
-export type Differences = { readonly [Name in keyof Course]?: Difference<Course[Name]> };
+export type Differences = {
+  readonly [Name in keyof ConformanceOutcome]?: Difference<ConformanceOutcome[Name]>;
+};
 
 /** A conformance run, with the known deviations of the lab's model. */
 export type PlannedRun = {
@@ -35,7 +37,7 @@ export type PlannedRun = {
   /** A real parameter set for this run, and the equivalent cluster patch. */
   readonly setting?: { readonly name: string; readonly cluster: ClusterPatch };
   /** The final primary is non-deterministic, so `after` is not compared. */
-  readonly isAfterOpen?: true;
+  readonly finalRoleVaries?: true;
   readonly differs?: Differences;
 };
 
@@ -49,7 +51,7 @@ export type PlannedSystem = {
 };
 
 const resultSchema = z.strictObject({
-  ...courseSchema.shape,
+  ...outcomeSchema.shape,
   /** The real system's error message, if any. */
   error: z.nullable(z.string()),
 });
@@ -67,7 +69,7 @@ export const resultsSchema = z.record(
 );
 export type Results = z.infer<typeof resultsSchema>;
 
-export type MeasuredRun = PlannedRun & { readonly real: Course; readonly error: string | null };
+export type MeasuredRun = PlannedRun & { readonly real: ConformanceOutcome; readonly error: string | null };
 export type MeasuredSystem = Omit<PlannedSystem, "runs"> & {
   readonly versions: string;
   readonly date: string;
@@ -80,7 +82,7 @@ export function titleOf({ fault, timeouts, setting }: PlannedRun): string {
 }
 
 /** The outcome expected of the lab's model: the real outcome with the known deviations applied. */
-export function inLabOf({ real, differs = {} }: MeasuredRun): Course {
+export function expectedLabOutcome({ real, differs = {} }: MeasuredRun): ConformanceOutcome {
   const inLab = Object.entries(differs).map(([name, difference]) => [name, difference.inLab]);
   return { ...real, ...Object.fromEntries(inLab) };
 }

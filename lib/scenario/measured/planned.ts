@@ -14,7 +14,7 @@ const silentSource: Differences = {
 };
 
 /** Fault duration, in failure timeouts, that is long enough for a failover to complete. */
-const long = 4;
+const longFault = 4;
 
 /** The runs of `npm run conformance`, with the known deviations of the lab's models. */
 export const plannedSystems: readonly PlannedSystem[] = [
@@ -63,14 +63,14 @@ export const plannedSystems: readonly PlannedSystem[] = [
     sites: 3,
     timeout: { name: "down-after-milliseconds", value: "3000", ms: 3000 },
     runs: [
-      { fault: "crash", timeouts: long },
+      { fault: "crash", timeouts: longFault },
       { fault: "crash", timeouts: 0.5 },
       { fault: "wipe", timeouts: 0.5 },
-      { fault: "freeze", timeouts: long },
-      { fault: "isolate", timeouts: long },
-      { fault: "isolate", timeouts: long, setting: minReplicas },
-      { fault: "alone", timeouts: long },
-      { fault: "alone", timeouts: long, setting: minReplicas },
+      { fault: "freeze", timeouts: longFault },
+      { fault: "isolate", timeouts: longFault },
+      { fault: "isolate", timeouts: longFault, setting: minReplicas },
+      { fault: "alone", timeouts: longFault },
+      { fault: "alone", timeouts: longFault, setting: minReplicas },
     ],
   },
   {
@@ -78,11 +78,11 @@ export const plannedSystems: readonly PlannedSystem[] = [
     sites: 3,
     timeout: { name: "rpl_semi_sync_master_timeout", value: "3000", ms: 3000 },
     runs: [
-      { fault: "crash", timeouts: long },
-      { fault: "isolate", timeouts: long, differs: silentSource },
+      { fault: "crash", timeouts: longFault },
+      { fault: "isolate", timeouts: longFault, differs: silentSource },
       {
         fault: "freeze",
-        timeouts: long,
+        timeouts: longFault,
         differs: {
           ...silentSource,
           lost: {
@@ -91,8 +91,8 @@ export const plannedSystems: readonly PlannedSystem[] = [
           },
         },
       },
-      { fault: "cut, then crash", timeouts: long, differs: silentSource },
-      { fault: "alone", timeouts: long },
+      { fault: "cut, then crash", timeouts: longFault, differs: silentSource },
+      { fault: "alone", timeouts: longFault },
     ],
   },
   {
@@ -102,7 +102,7 @@ export const plannedSystems: readonly PlannedSystem[] = [
     runs: [
       {
         fault: "crash",
-        timeouts: long,
+        timeouts: longFault,
         differs: {
           lost: {
             inLab: 1,
@@ -110,8 +110,8 @@ export const plannedSystems: readonly PlannedSystem[] = [
           },
         },
       },
-      { fault: "isolate", timeouts: long },
-      { fault: "freeze", timeouts: long },
+      { fault: "isolate", timeouts: longFault },
+      { fault: "freeze", timeouts: longFault },
     ],
   },
   {
@@ -119,10 +119,10 @@ export const plannedSystems: readonly PlannedSystem[] = [
     sites: 3,
     timeout: { name: "election-timeout", value: "3000", ms: 3000 },
     runs: [
-      { fault: "crash", timeouts: long },
-      { fault: "isolate", timeouts: long },
-      { fault: "freeze", timeouts: long },
-      { fault: "alone", timeouts: long, isAfterOpen: true },
+      { fault: "crash", timeouts: longFault },
+      { fault: "isolate", timeouts: longFault },
+      { fault: "freeze", timeouts: longFault },
+      { fault: "alone", timeouts: longFault, finalRoleVaries: true },
     ],
   },
   {
@@ -130,7 +130,7 @@ export const plannedSystems: readonly PlannedSystem[] = [
     sites: 3,
     timeout: { name: "evs.suspect_timeout", value: "PT3S", ms: 3000 },
     runs: (["crash", "isolate", "freeze", "alone"] as const).map(
-      (fault): PlannedRun => ({ fault, timeouts: long, isAfterOpen: true }),
+      (fault): PlannedRun => ({ fault, timeouts: longFault, finalRoleVaries: true }),
     ),
   },
 ];

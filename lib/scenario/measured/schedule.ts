@@ -14,11 +14,11 @@ export const timeoutMs = 3000;
 export const faultMs = 5040;
 export const writes = { fromMs: 1000, everyMs: 100, afterMs: 8000 };
 /** Minimum observation period, in failure timeouts, however short the fault. */
-export const leastTimeouts = 4;
+export const minObservedTimeouts = 4;
 /** Client timeout. Without it, requests to a paused site would pile up. */
-export const patienceMs = 1000;
-export const insider = "inside";
-export const outsider = "world";
+export const clientTimeoutMs = 1000;
+export const localSession = "inside";
+export const externalSession = "world";
 export const reader = "reader";
 /** Delay between sending a write at the first site and reading it at the second. */
 export const readerAfterMs = 15;
@@ -28,7 +28,7 @@ export const firstSite = first;
 
 /** When the clients stop. */
 export function writesUntilMs({ timeouts }: PlannedRun, timeout: number): number {
-  return faultMs + Math.max(timeouts * timeout + writes.afterMs, leastTimeouts * timeout);
+  return faultMs + Math.max(timeouts * timeout + writes.afterMs, minObservedTimeouts * timeout);
 }
 
 /**
@@ -40,15 +40,15 @@ export function scheduleOf({ preset, sites: count }: PlannedSystem, run: Planned
   const durationMs = writesUntilMs(run, timeoutMs);
   const rounds = Math.floor((durationMs - writes.fromMs) / writes.everyMs);
   const ops = Array.from({ length: rounds }, (_, i) => writes.fromMs + i * writes.everyMs).flatMap((atMs) => [
-    put(atMs, insider, first),
-    get(atMs + readerAfterMs, `${insider} ${atMs}`),
-    put(atMs + 30, outsider, "route"),
+    put(atMs, localSession, first),
+    get(atMs + readerAfterMs, `${localSession} ${atMs}`),
+    put(atMs + 30, externalSession, "route"),
   ]);
   return {
     name: `${preset}: ${run.fault}`,
     durationMs,
     settleMs: 60_000,
-    timeoutMs: patienceMs,
+    timeoutMs: clientTimeoutMs,
     sites: sites.slice(0, count),
     cluster: { preset, ...run.setting?.cluster },
     network: { delayMs: 40 },

@@ -1,17 +1,17 @@
 import { consensus } from "./consensus";
-import { sessions } from "./cosmos";
-import { datatypes } from "./datatypes";
+import { sessionTokenPresets } from "./cosmos";
+import { crdtPresets } from "./datatypes";
 import { documents } from "./documents";
-import { certifying } from "./galera";
+import { certificationPresets } from "./galera";
 import { replicatedLogs } from "./kafka";
-import { manyWriters } from "./many-writers";
-import { oneWriter } from "./one-writer";
+import { activeActivePresets } from "./many-writers";
+import { primaryReplicaPresets } from "./one-writer";
 import { postgres } from "./postgres";
 import type { Preset } from "./preset";
 import { quorums } from "./quorum";
 import { rds } from "./rds";
 import { redis } from "./redis";
-import { registries } from "./registries";
+import { coordinationPresets } from "./registries";
 
 export const defaultPreset = "postgres-async";
 
@@ -20,14 +20,14 @@ export const presets: readonly Preset[] = [
   ...postgres,
   ...redis,
   ...rds,
-  ...oneWriter,
+  ...primaryReplicaPresets,
   ...replicatedLogs,
   ...consensus,
-  ...registries,
-  ...manyWriters,
+  ...coordinationPresets,
+  ...activeActivePresets,
   ...documents,
-  ...datatypes,
-  ...sessions,
-  ...certifying,
+  ...crdtPresets,
+  ...sessionTokenPresets,
+  ...certificationPresets,
   ...quorums,
 ];

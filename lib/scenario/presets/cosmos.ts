@@ -1,8 +1,8 @@
-import { eachAlone } from "./documented";
+import { independentSiteRuns } from "./documented";
 import type { Preset } from "./preset";
 
 /** Databases that provide session guarantees through client-held tokens. */
-export const sessions: readonly Preset[] = [
+export const sessionTokenPresets: readonly Preset[] = [
   {
     name: "cosmosdb-session",
     title: "Azure Cosmos DB, session consistency, multi-region writes",
@@ -86,7 +86,7 @@ export const sessions: readonly Preset[] = [
         pages: "Session Guarantees for Weakly Consistent Replicated Data",
       },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "With multi-region writes, each region accepts writes independently.",
         sources: [

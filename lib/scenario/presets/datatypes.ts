@@ -1,8 +1,8 @@
-import { eachAlone, ledAway } from "./documented";
+import { independentSiteRuns, labClientFailover } from "./documented";
 import type { Preset } from "./preset";
 
 /** Databases built on CRDTs. */
-export const datatypes: readonly Preset[] = [
+export const crdtPresets: readonly Preset[] = [
   {
     name: "redis-active-active",
     title: "Redis Active-Active (CRDT databases)",
@@ -67,7 +67,7 @@ export const datatypes: readonly Preset[] = [
         pages: "develop applications with Active-Active databases, application failover",
       },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "Each instance accepts writes, which are merged when the instances reconnect.",
         sources: [{ of: "Redis Software", version: "8.0", pages: "Active-Active databases" }],
@@ -82,7 +82,7 @@ export const datatypes: readonly Preset[] = [
             pages: "disaster recovery strategies for Active-Active databases",
           },
         ],
-        inLab: ledAway,
+        inLab: labClientFailover,
       },
     ),
   },
@@ -129,7 +129,7 @@ export const datatypes: readonly Preset[] = [
       { of: "AntidoteDB", version: "0.2.2", pages: "bcounter_mgr.erl" },
       { of: "antidote_crdt", version: "0.1.3", pages: "antidote_crdt_counter_b.erl" },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "Each data centre stays available, but can decrement a bounded counter only by the rights it holds (no_permissions).",
         sources: [{ of: "AntidoteDB", version: "0.2.2", pages: "README, bcounter_mgr.erl" }],
@@ -138,7 +138,7 @@ export const datatypes: readonly Preset[] = [
         world: "refused",
         text: "A client is connected to one data centre.",
         sources: [{ of: "AntidoteDB", version: "0.2.2", pages: "README" }],
-        inLab: ledAway,
+        inLab: labClientFailover,
       },
     ),
   },

@@ -1,4 +1,4 @@
-import { eachAlone, ledAway } from "./documented";
+import { independentSiteRuns, labClientFailover } from "./documented";
 import type { Preset } from "./preset";
 
 /** Document databases that replicate between sites which all accept writes. */
@@ -69,7 +69,7 @@ export const documents: readonly Preset[] = [
       },
       { of: "Apache CouchDB", version: "3.5.2", pages: "couch_doc.erl, couch_key_tree.erl" },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "Each server accepts writes. Replication retries with exponential backoff and resumes once the peer is back.",
         sources: [
@@ -81,7 +81,7 @@ export const documents: readonly Preset[] = [
         world: "refused",
         text: "Clients of a failed server must be given another server's address.",
         sources: [{ of: "Apache CouchDB", version: "3.5.2", pages: "replication" }],
-        inLab: ledAway,
+        inLab: labClientFailover,
       },
     ),
   },
@@ -131,7 +131,7 @@ export const documents: readonly Preset[] = [
       { of: "Couchbase documentation", readIn: "December 2026", pages: "XDCR reference" },
       { of: "Couchbase Node.js SDK", version: "4.2.1", pages: "ConflictResolutionType" },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "Each cluster serves its own applications, and replication resumes when the clusters reconnect.",
         sources: [
@@ -152,7 +152,7 @@ export const documents: readonly Preset[] = [
             pages: "XDCR overview, high availability",
           },
         ],
-        inLab: ledAway,
+        inLab: labClientFailover,
       },
     ),
   },
@@ -233,7 +233,7 @@ export const documents: readonly Preset[] = [
         pages: "Active Directory replication concepts, site links and intervals",
       },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "Updates are accepted even when other replicas are unreachable.",
         sources: [

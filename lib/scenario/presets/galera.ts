@@ -7,7 +7,7 @@ const mysqlFailures: readonly Source[] = [
 ];
 
 /** Multi-primary databases that totally order and certify writes before committing them. */
-export const certifying: readonly Preset[] = [
+export const certificationPresets: readonly Preset[] = [
   {
     name: "galera",
     title: "Galera Cluster (MariaDB, Percona XtraDB)",

@@ -1,8 +1,8 @@
-import { eachAlone, ledAway } from "./documented";
+import { independentSiteRuns, labClientFailover } from "./documented";
 import type { Preset } from "./preset";
 
 /** Systems in which every site accepts writes. */
-export const manyWriters: readonly Preset[] = [
+export const activeActivePresets: readonly Preset[] = [
   {
     name: "dynamodb-global-tables",
     title: "DynamoDB global tables (multi-Region, eventually consistent)",
@@ -58,7 +58,7 @@ export const manyWriters: readonly Preset[] = [
       { of: "Amazon DynamoDB developer guide", readIn: "December 2026", pages: "global tables" },
       { of: "AWS prescriptive guidance", readIn: "December 2026", pages: "DynamoDB global tables" },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "Each Region writes to its own replica, and pending changes replicate once it reconnects.",
         sources: [
@@ -79,7 +79,7 @@ export const manyWriters: readonly Preset[] = [
             pages: "evacuating a Region with global tables, request routing",
           },
         ],
-        inLab: ledAway,
+        inLab: labClientFailover,
       },
     ),
   },
@@ -136,7 +136,7 @@ export const manyWriters: readonly Preset[] = [
       { of: "pgactive", version: "2.1.8", pages: "reference guide, pgactive_apply.c" },
       { of: "EDB Postgres Distributed", version: "6.2", pages: "conflict resolution" },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "Each server commits independently and replicates when the others are reachable again.",
         sources: [
@@ -210,7 +210,7 @@ export const manyWriters: readonly Preset[] = [
       { of: "Yjs", version: "13.6", pages: "document updates, shared types" },
       { of: "y-protocols", version: "1.0.7", pages: "sync protocol" },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "A document accepts changes while offline and exchanges missing updates on reconnecting.",
         sources: [

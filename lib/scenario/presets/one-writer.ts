@@ -18,7 +18,7 @@ const sqlServerFailover: readonly Source[] = [
 ];
 
 /** Primary-replica systems, each with its own failover mechanism. */
-export const oneWriter: readonly Preset[] = [
+export const primaryReplicaPresets: readonly Preset[] = [
   {
     name: "mysql-semisync",
     title: "MySQL semi-synchronous, with orchestrator",

@@ -1,7 +1,7 @@
 import type { ClientSide, Preset, RealParameter } from "./preset";
 import type { Source } from "./source";
 
-const patroniPace: readonly RealParameter[] = [
+const patroniParameters: readonly RealParameter[] = [
   { name: "ttl", real: "30 s", classroom: "detector.timeoutMs 3000: the leader key expires after 3 s" },
   {
     name: "loop_wait",
@@ -63,7 +63,7 @@ export const postgres: readonly Preset[] = [
     cluster: { mode: "active-passive", ack: "async", detector: { heartbeatMs: 1000, timeoutMs: 3000 } },
     clients: behindHaproxy,
     realParameters: [
-      ...patroniPace,
+      ...patroniParameters,
       { name: "synchronous_mode", real: "off", classroom: "ack: async" },
       { name: "synchronous_commit", real: "on, with no synchronous standby", classroom: "local disk only" },
     ],
@@ -88,7 +88,7 @@ export const postgres: readonly Preset[] = [
     },
     clients: behindHaproxy,
     realParameters: [
-      ...patroniPace,
+      ...patroniParameters,
       { name: "synchronous_mode", real: "off by default; on for this preset", classroom: "ack: sync" },
       {
         name: "synchronous_mode_strict",
@@ -130,7 +130,7 @@ export const postgres: readonly Preset[] = [
     },
     clients: behindHaproxy,
     realParameters: [
-      ...patroniPace,
+      ...patroniParameters,
       {
         name: "synchronous_mode",
         real: "off by default; quorum for this preset (since Patroni 4.0)",

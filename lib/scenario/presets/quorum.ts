@@ -1,4 +1,4 @@
-import { eachAlone } from "./documented";
+import { independentSiteRuns } from "./documented";
 import type { ClientSide, Preset } from "./preset";
 import type { Source } from "./source";
 
@@ -127,7 +127,7 @@ export const quorums: readonly Preset[] = [
     ],
     leavesOut: cassandraLeavesOut,
     sources: cassandraSources,
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "The local replica satisfies ONE, and hints are stored for the others.",
         sources: cassandraSource,
@@ -211,7 +211,7 @@ export const quorums: readonly Preset[] = [
       },
       { of: "DeCandia et al.", version: "2007", pages: "Dynamo: Amazon's Highly Available Key-value Store" },
     ],
-    documented: eachAlone(
+    documented: independentSiteRuns(
       {
         text: "The isolated node acts as the fallback for every other node, and counts once for each towards the quorum.",
         sources: riakSource,

@@ -2,7 +2,7 @@ import type { DocumentedRun } from "./documented";
 import type { ClientSide, Preset } from "./preset";
 import type { Source } from "./source";
 
-const byName: ClientSide = {
+const dnsClients: ClientSide = {
   real: [
     "A DNS name points to the primary. A failover breaks connections, and the application must reconnect.",
     "A JVM should cache the DNS record for at most 60 s; some cache it until they restart.",
@@ -55,7 +55,7 @@ export const rds: readonly Preset[] = [
       route: { dnsTtlMs: 5000 },
       detector: { heartbeatMs: 1000, timeoutMs: 5000 },
     },
-    clients: byName,
+    clients: dnsClients,
     realParameters: [
       {
         name: "typical failover time",
@@ -100,7 +100,7 @@ export const rds: readonly Preset[] = [
       route: { dnsTtlMs: 1000 },
       detector: { heartbeatMs: 1000, timeoutMs: 3000 },
     },
-    clients: byName,
+    clients: dnsClients,
     realParameters: [
       { name: "typical failover time", real: "under 35 s", classroom: "4 to 6 s" },
       {

@@ -14,7 +14,7 @@ const consulModes: readonly Source[] = [
 ];
 
 /** Coordination services: consensus for writes, with local reads that may be stale. */
-export const registries: readonly Preset[] = [
+export const coordinationPresets: readonly Preset[] = [
   {
     name: "zookeeper",
     title: "Apache ZooKeeper",

@@ -1,5 +1,5 @@
 import type { ClusterPatch } from "../../protocol/cluster";
-import type { Accident, Likely } from "../expected/expected";
+import type { Likelihood, StandardFault } from "../expected/expected";
 import type { Source } from "./source";
 
 /** One value of a setting, in the vendor's spelling. */
@@ -11,8 +11,8 @@ export type SettingValue = {
   /**
    * Expected loss of acknowledged writes (`lost`) and stale reads (`stale`) per fault. Simulation tests check both.
    */
-  readonly lost?: Readonly<Partial<Record<Accident, Likely>>>;
-  readonly stale?: Readonly<Partial<Record<Accident, Likely>>>;
+  readonly lost?: Readonly<Partial<Record<StandardFault, Likelihood>>>;
+  readonly stale?: Readonly<Partial<Record<StandardFault, Likelihood>>>;
 };
 
 /** A key durability or consistency setting, under the vendor's name for it. */
@@ -23,7 +23,7 @@ export type Setting = {
   readonly sources: readonly Source[];
 };
 
-const safe = { crash: "no", "cut off": "no" } as const;
+const noLoss = { crash: "no", "cut off": "no" } as const;
 
 export const settings: readonly Setting[] = [
   {
@@ -39,12 +39,12 @@ export const settings: readonly Setting[] = [
         means: "flushed to the primary's disk; the same as “on” when there is no synchronous standby",
       },
       {
-        ...{ value: "remote_write", patch: { ack: "remote-write" }, lost: safe },
+        ...{ value: "remote_write", patch: { ack: "remote-write" }, lost: noLoss },
         means: "received by a standby, but not flushed to its disk",
       },
-      { value: "on", patch: { ack: "sync" }, lost: safe, means: "flushed to a standby's disk (default)" },
+      { value: "on", patch: { ack: "sync" }, lost: noLoss, means: "flushed to a standby's disk (default)" },
       {
-        ...{ value: "remote_apply", patch: { ack: "remote-apply" }, lost: safe },
+        ...{ value: "remote_apply", patch: { ack: "remote-apply" }, lost: noLoss },
         means: "applied on a standby and visible to its readers",
       },
     ],
@@ -59,7 +59,7 @@ export const settings: readonly Setting[] = [
         means: "the leader has the record",
       },
       {
-        ...{ value: "all", patch: { ack: "remote-write" }, lost: safe },
+        ...{ value: "all", patch: { ack: "remote-write" }, lost: noLoss },
         means: "every in-sync replica has the record (default since 3.0)",
       },
     ],
@@ -70,11 +70,11 @@ export const settings: readonly Setting[] = [
     name: "min.insync.replicas",
     values: [
       {
-        ...{ value: "1", patch: { guard: { replicas: 0 } }, lost: safe },
+        ...{ value: "1", patch: { guard: { replicas: 0 } }, lost: noLoss },
         means: "the leader accepts writes with no other in-sync replica (default)",
       },
       {
-        ...{ value: "2", patch: { guard: { replicas: 1 } }, lost: safe },
+        ...{ value: "2", patch: { guard: { replicas: 1 } }, lost: noLoss },
         means: "the leader rejects writes if no other replica is in sync",
       },
     ],
@@ -85,11 +85,11 @@ export const settings: readonly Setting[] = [
     name: "unclean.leader.election.enable",
     values: [
       {
-        ...{ value: "false", patch: { sync: { unclean: false } }, lost: safe },
+        ...{ value: "false", patch: { sync: { unclean: false } }, lost: noLoss },
         means: "no leader is elected until an in-sync replica returns (default)",
       },
       {
-        ...{ value: "true", patch: { sync: { unclean: true } }, lost: safe },
+        ...{ value: "true", patch: { sync: { unclean: true } }, lost: noLoss },
         means:
           "an out-of-sync replica is elected if no in-sync one is left, and the records it missed are lost",
       },
@@ -101,11 +101,11 @@ export const settings: readonly Setting[] = [
     name: "REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT",
     values: [
       {
-        ...{ value: "0", patch: { sync: { strict: false } }, lost: safe },
+        ...{ value: "0", patch: { sync: { strict: false } }, lost: noLoss },
         means: "the primary keeps committing without a secondary (default)",
       },
       {
-        ...{ value: "1", patch: { sync: { strict: true } }, lost: safe },
+        ...{ value: "1", patch: { sync: { strict: true } }, lost: noLoss },
         means: "commits require a synchronised secondary",
       },
     ],
@@ -122,12 +122,16 @@ export const settings: readonly Setting[] = [
         means: "the primary has the write (default)",
       },
       {
-        ...{ value: "WAIT 1", patch: { ack: "remote-write", sync: one() }, lost: { "cut off": "no" } },
+        ...{
+          value: "WAIT 1",
+          patch: { ack: "remote-write", sync: anyOneReplica() },
+          lost: { "cut off": "no" },
+        },
         means:
           "a replica has received the write. On timeout the write is not rolled back, and the client learns only that no replica confirmed it",
       },
       {
-        ...{ value: "WAITAOF 1 1", patch: { ack: "sync", sync: one() }, lost: { "cut off": "no" } },
+        ...{ value: "WAITAOF 1 1", patch: { ack: "sync", sync: anyOneReplica() }, lost: { "cut off": "no" } },
         means: "flushed to disk on the primary and one replica; otherwise like WAIT",
       },
     ],
@@ -182,6 +186,6 @@ export const settings: readonly Setting[] = [
 ];
 
 /** Waits for the first replica to respond, and never falls back to asynchronous replication. */
-function one(): NonNullable<ClusterPatch["sync"]> {
+function anyOneReplica(): NonNullable<ClusterPatch["sync"]> {
   return { rule: "any", count: 1, strict: true };
 }

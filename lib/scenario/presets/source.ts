@@ -9,7 +9,7 @@ export type Source = { readonly of: string; readonly pages: string } & (
 type Month = "August" | "December";
 
 /** Formats a citation, e.g. "PostgreSQL 18: libpq, connection strings". */
-export function sourceWords(source: Source): string {
+export function formatSource(source: Source): string {
   if ("version" in source) return `${source.of} ${source.version}: ${source.pages}`;
   return `${source.of}, accessed ${source.readIn}: ${source.pages}`;
 }

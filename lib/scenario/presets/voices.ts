@@ -1,14 +1,14 @@
 import type { ErrorCode } from "../../protocol/error-code";
 
 /** A real system's error messages, keyed by the lab's equivalent error code. */
-export type Voice = {
+export type VendorErrors = {
   /** The product that emits them, e.g. "PostgreSQL". */
   readonly speaker: string;
   readonly errors: Partial<Readonly<Record<ErrorCode, string>>>;
 };
 
 const readOnly = "cannot execute INSERT in a read-only transaction";
-const postgres: Voice = {
+const postgres: VendorErrors = {
   speaker: "PostgreSQL",
   errors: {
     NOT_PRIMARY: readOnly,
@@ -29,7 +29,7 @@ const superReadOnly = mysqlReadOnly("MySQL", "super-read-only");
 const lostConnection = "Lost connection to MySQL server during query";
 const rolledBack = "Plugin instructed the server to rollback the current transaction. (3101)";
 
-const cassandra = (level: string): Voice => ({
+const cassandra = (level: string): VendorErrors => ({
   speaker: "Cassandra",
   errors: {
     UNAVAILABLE: `Cannot achieve consistency level ${level}`,
@@ -37,7 +37,7 @@ const cassandra = (level: string): Voice => ({
   },
 });
 
-const rds: Voice = {
+const rds: VendorErrors = {
   speaker: "MySQL on RDS",
   errors: {
     NOT_PRIMARY: mysql,
@@ -53,7 +53,7 @@ const resolving =
 const loading = "LOADING Redis is loading the dataset in memory";
 
 /** Keyed by preset name. Yjs has no entry because it never rejects a change. */
-const voices: Readonly<Record<string, Voice>> = {
+const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
   "postgres-async": postgres,
   "postgres-sync": postgres,
   "postgres-quorum-commit": postgres,
@@ -209,6 +209,6 @@ const voices: Readonly<Record<string, Voice>> = {
 };
 
 /** Undefined where the real system has no errors of its own. */
-export function voiceOf(preset: string | null): Voice | undefined {
-  return preset === null || !Object.hasOwn(voices, preset) ? undefined : voices[preset];
+export function vendorErrorsOf(preset: string | null): VendorErrors | undefined {
+  return preset === null || !Object.hasOwn(errorsByPreset, preset) ? undefined : errorsByPreset[preset];
 }

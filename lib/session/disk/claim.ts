@@ -1,6 +1,6 @@
 import * as z from "zod/mini";
 import { err, ok, type Result } from "../../kernel/result";
-import type { Place } from "../../protocol/lab/seat";
+import type { SeatAssignment } from "../../protocol/lab/seat";
 import { type ApiError, apiErrorCodes, type ClaimReply, claimReplySchema } from "../../protocol/lab/wire";
 import { limits } from "../../protocol/limits";
 import type { SeatSecret } from "./vault";
@@ -22,33 +22,33 @@ export type Claim = {
 };
 
 /** A claimed seat together with its assignment to a site. */
-export type SiteClaim = Omit<ClaimReply, "place"> & Extract<Place, { readonly part: "site" }>;
+export type SiteClaim = Omit<ClaimReply, "place"> & Extract<SeatAssignment, { readonly part: "site" }>;
 
 /** Claims a seat over HTTP. Returns the retryable `UNAVAILABLE` if the server cannot be reached. */
 export async function claimSeat({ code, old, held, wish }: Claim): Promise<Result<ClaimReply, ApiError>> {
-  const proofOf = ({ seatId, secret }: SeatSecret) => ({ seatId, secret });
+  const credentialsOf = ({ seatId, secret }: SeatSecret) => ({ seatId, secret });
   const body = {
     ...wish,
-    ...(old && proofOf(old)),
-    ...(held.length > 0 && { held: held.slice(-limits.sitesPerPod).map(proofOf) }),
+    ...(old && credentialsOf(old)),
+    ...(held.length > 0 && { held: held.slice(-limits.sitesPerPod).map(credentialsOf) }),
   };
   try {
-    const answer = await fetch(`/api/labs/${encodeURIComponent(code)}/seats`, {
+    const response = await fetch(`/api/labs/${encodeURIComponent(code)}/seats`, {
       method: "POST",
       headers: { "content-type": "application/json" },
       body: JSON.stringify(body),
     });
-    return readAnswer(await answer.json());
+    return parseResponse(await response.json());
   } catch {
     return err({ code: "UNAVAILABLE", message: "The lab server cannot be reached." });
   }
 }
 
-export function isPassing(error: ApiError): boolean {
+export function isRetryableApiError(error: ApiError): boolean {
   return error.code === "UNAVAILABLE" || error.code === "TOO_MANY_REQUESTS";
 }
 
-function readAnswer(body: unknown): Result<ClaimReply, ApiError> {
+function parseResponse(body: unknown): Result<ClaimReply, ApiError> {
   const seat = claimReplySchema.safeParse(body);
   if (seat.success) return ok(seat.data);
   const refusal = errorBodySchema.safeParse(body);

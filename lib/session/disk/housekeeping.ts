@@ -1,12 +1,12 @@
 import { errorBodySchema } from "./claim";
-import { forgetFunction } from "./function-keep";
+import { clearFunctionDraft } from "./function-keep";
 import { eraseJournal } from "./journal-idb";
-import { forgetPages } from "./page-keep";
+import { clearStoredPages } from "./page-keep";
 import { eraseOutbox } from "./trace-outbox";
 import type { Vault } from "./vault";
 
 /** Per page load. Lab lookups are rate-limited per IP address, which a class may share. */
-const labsAsked = 5;
+const maxLabsChecked = 5;
 
 /** Deletes the journals and secrets of all this lab's seats from the browser. */
 export async function eraseLab(vault: Vault, code: string): Promise<void> {
@@ -17,17 +17,17 @@ export async function eraseLab(vault: Vault, code: string): Promise<void> {
 
 /** Deletes a seat's data. The vault entry goes last, so that an interrupted clean-up can be retried. */
 export async function eraseSeat(vault: Vault, seatId: string): Promise<void> {
-  forgetPages(seatId);
-  forgetFunction(seatId);
+  clearStoredPages(seatId);
+  clearFunctionDraft(seatId);
   await Promise.allSettled([eraseJournal(seatId), eraseOutbox(seatId)]);
   await vault.forget(seatId);
 }
 
 /** Deletes the data of labs that have ended, skipping this page's own lab. */
-export async function eraseEndedLabs(vault: Vault, present: string): Promise<void> {
+export async function eraseEndedLabs(vault: Vault, currentCode: string): Promise<void> {
   const codes = new Set((await vault.all()).map((seat) => seat.code as string));
-  codes.delete(present);
-  for (const code of [...codes].slice(0, labsAsked)) {
+  codes.delete(currentCode);
+  for (const code of [...codes].slice(0, maxLabsChecked)) {
     if (await hasEnded(code)) await eraseLab(vault, code);
   }
 }
@@ -35,8 +35,8 @@ export async function eraseEndedLabs(vault: Vault, present: string): Promise<voi
 /** An unknown lab has not necessarily ended: it may be on another server, or the data folder may be missing. */
 async function hasEnded(code: string): Promise<boolean> {
   try {
-    const answer = await fetch(`/api/labs/${code}`);
-    return errorBodySchema.safeParse(await answer.json()).data?.error.ended === true;
+    const response = await fetch(`/api/labs/${code}`);
+    return errorBodySchema.safeParse(await response.json()).data?.error.ended === true;
   } catch {
     return false;
   }

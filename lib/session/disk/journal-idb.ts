@@ -5,10 +5,10 @@ import { err, ok, type Result } from "../../kernel/result";
 import { opIdSchema, siteIdSchema } from "../../protocol/ids";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import { operationSchema } from "../../protocol/operation";
-import { positionSchema, reignSchema } from "../../protocol/position";
+import { positionSchema, tenureSchema } from "../../protocol/position";
 import { consensusEntrySchema } from "../../protocol/site/consensus";
 import { logEntrySchema } from "../../protocol/site/log-entry";
-import { copySchema } from "../../protocol/site/message";
+import { fullSyncSchema } from "../../protocol/site/message";
 import { quorumJournalSchema } from "../../protocol/site/quorum";
 import { replicatedOpSchema } from "../../protocol/site/replicated-op";
 import { viewSchema } from "../../protocol/view";
@@ -25,7 +25,7 @@ const leadershipSchema = z.object({
 const metaSchema = z.object({
   epochSeen: epochSchema,
   generation: z.int().check(z.gte(0)),
-  history: z.array(reignSchema),
+  history: z.array(tenureSchema),
   view: z.nullable(viewSchema),
   decided: z.exactOptional(
     z.object({
@@ -63,7 +63,7 @@ export const journalRecordSchema: z.ZodMiniType<JournalRecord> = z.discriminated
   z.object({ type: z.literal("forget"), keys: z.array(z.string()) }),
   z.object({ type: z.literal("stamps"), wallMs: z.number() }),
   z.object({ type: z.literal("quorum"), record: quorumJournalSchema }),
-  z.object({ type: z.literal("copy"), copy: copySchema, generation: z.int().check(z.gte(0)) }),
+  z.object({ type: z.literal("copy"), copy: fullSyncSchema, generation: z.int().check(z.gte(0)) }),
 ]);
 
 type JournalDb = DBSchema & {
@@ -108,8 +108,8 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
       blocking: close,
     });
   let db: IDBPDatabase<JournalDb> = await open().catch(open);
-  const begins = await takeOver(db, incarnation);
-  let next = begins + 1;
+  const fenceRow = await takeOver(db, incarnation);
+  let next = fenceRow + 1;
 
   function close(): void {
     closed = true;
@@ -117,14 +117,17 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
   }
 
   /** Safari drops IndexedDB connections while a phone sleeps. The data is intact, so reconnect and retry once. */
-  async function connected<T>(work: (db: IDBPDatabase<JournalDb>) => Promise<T>, again = work): Promise<T> {
+  async function withReconnect<T>(
+    work: (db: IDBPDatabase<JournalDb>) => Promise<T>,
+    retry = work,
+  ): Promise<T> {
     try {
       return await work(db);
     } catch (thrown) {
       if (closed || failureOf(thrown).code !== "BROKEN") throw thrown;
       db.close();
-      db = await within(openMs, open());
-      return again(db);
+      db = await withOpenTimeout(openTimeoutMs, open());
+      return retry(db);
     }
   }
 
@@ -133,10 +136,12 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
     const records = changes.slice(Math.max(0, replaced)).flatMap((change) => change.records);
     // Keep `fenceRow`: it is what makes an older incarnation's commit fail.
     const old =
-      replaced < 0 ? [] : [IDBKeyRange.upperBound(begins, true), IDBKeyRange.bound(begins, next, true, true)];
+      replaced < 0
+        ? []
+        : [IDBKeyRange.upperBound(fenceRow, true), IDBKeyRange.bound(fenceRow, next, true, true)];
     const add = (to: IDBPDatabase<JournalDb>) => commit(unwrap(to), next, records, old);
     try {
-      await connected(add, async (to) => {
+      await withReconnect(add, async (to) => {
         if (!(await isCommitted(to, next, incarnation))) await add(to);
       });
       next += 1;
@@ -147,12 +152,12 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
   }
 
   return {
-    load: () => connected(load),
+    load: () => withReconnect(load),
     write,
     wipe: () =>
-      connected(async (all) => {
-        await all.delete("groups", IDBKeyRange.lowerBound(begins, true));
-        await all.delete("groups", IDBKeyRange.upperBound(begins, true));
+      withReconnect(async (all) => {
+        await all.delete("groups", IDBKeyRange.lowerBound(fenceRow, true));
+        await all.delete("groups", IDBKeyRange.upperBound(fenceRow, true));
       }),
     close,
   };
@@ -241,8 +246,8 @@ export type JournalOpener = {
 
 const unreadable = "This city's stored data cannot be read, so it starts with an empty disk.";
 /** In some private modes, opening a database hangs. A resumed seat is known to have one, so it waits longer. */
-const openMs = 3_000;
-const openKnownMs = 60_000;
+const openTimeoutMs = 3_000;
+const resumedOpenTimeoutMs = 60_000;
 
 /**
  * Without IndexedDB, falls back to memory and calls `notice`. Data then survives a simulated crash, but not the tab.
@@ -255,8 +260,11 @@ export function createJournalOpener(
   return {
     open: async (incarnation) => {
       try {
-        const journal = await within(resumed ? openKnownMs : openMs, openIdbJournal(seatId, incarnation));
-        return degrading(journal, () => eraseJournal(seatId), notice);
+        const journal = await withOpenTimeout(
+          resumed ? resumedOpenTimeoutMs : openTimeoutMs,
+          openIdbJournal(seatId, incarnation),
+        );
+        return withDisklessFallback(journal, () => eraseJournal(seatId), notice);
       } catch {
         notice(
           "Browser storage is unavailable, perhaps because this is a private window. Closing this tab will lose the city's data.",
@@ -271,7 +279,7 @@ export function createJournalOpener(
   };
 }
 
-export function within<T>(ms: number, opening: Promise<T>): Promise<T> {
+export function withOpenTimeout<T>(ms: number, opening: Promise<T>): Promise<T> {
   return new Promise((resolve, reject) => {
     const timer = setTimeout(() => reject(new Error("the database did not open")), ms);
     opening.then(resolve, reject).finally(() => clearTimeout(timer));
@@ -282,7 +290,11 @@ export function within<T>(ms: number, opening: Promise<T>): Promise<T> {
  * Treats a storage failure as a lost disk: erases it, so that a restart cannot recover a partial journal, and
  * continues without persistence. `TAKEN` and writes after `close` are not storage failures.
  */
-function degrading(journal: Journal, erase: () => Promise<void>, notice: (text: string) => void): Journal {
+function withDisklessFallback(
+  journal: Journal,
+  erase: () => Promise<void>,
+  notice: (text: string) => void,
+): Journal {
   let failed = false;
   let closed = false;
   return {

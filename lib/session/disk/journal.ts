@@ -1,6 +1,6 @@
 import type { JournalRecord } from "../../engine/types";
 import { err, ok, type Result } from "../../kernel/result";
-import { changeRecords, type Disk, type JournalChange, type JournalFailure } from "../../runtime/disk";
+import { applyJournalChanges, type Disk, type JournalChange, type JournalFailure } from "../../runtime/disk";
 
 /** The recovered records. `lost` is a user-facing explanation if stored records were lost, otherwise null. */
 export type JournalContents = { readonly records: readonly JournalRecord[]; readonly lost: string | null };
@@ -25,7 +25,7 @@ export function createMemoryJournal(): Journal {
     load: async () => ({ records: [...records], lost: null }),
     write: async (changes) => {
       if (closed) return err({ code: "BROKEN", message: "The journal is closed." });
-      changeRecords(records, changes);
+      applyJournalChanges(records, changes);
       return ok(null);
     },
     wipe: async () => {

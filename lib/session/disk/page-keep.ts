@@ -3,34 +3,34 @@ import type { SiteClaim } from "./claim";
 import { tabMemory } from "./tab-memory";
 
 /** A tab's state of the shared pages, valid only for this data `generation`. */
-const keptSchema = z.object({
+const storedPagesSchema = z.object({
   generation: z.int(),
   /** The Yjs state as a binary string, or null if nobody has opened the CRDT page. */
   merged: z.nullable(z.string()),
   lww: z.unknown(),
 });
-export type KeptPages = z.infer<typeof keptSchema>;
+export type StoredPages = z.infer<typeof storedPagesSchema>;
 
-const slotSchema = z.object({ disk: z.string(), pages: keptSchema });
+const slotSchema = z.object({ disk: z.string(), pages: storedPagesSchema });
 const slotOf = (seatId: string) => `pages:${seatId}`;
 /** Stored pages are tied to the site's disk, so each act starts afresh. */
-type Place = Pick<SiteClaim, "seatId" | "disk">;
+type PageOwner = Pick<SiteClaim, "seatId" | "disk">;
 
 /**
  * Stores the shared pages across a reload. They exist only in the tabs, and a whole class may reload at once. If
  * storage is full, the text is recovered from peers.
  */
-export function keepPages({ seatId, disk }: Place, pages: KeptPages): void {
+export function storePages({ seatId, disk }: PageOwner, pages: StoredPages): void {
   tabMemory.keep(slotOf(seatId), JSON.stringify({ disk, pages }));
 }
 
 /** Returns the stored pages and clears them, since they soon become stale. */
-export function takePages({ seatId, disk }: Place): KeptPages | null {
-  const kept = slotSchema.safeParse(JSON.parse(tabMemory.find(slotOf(seatId)) ?? "null"));
-  forgetPages(seatId);
-  return kept.success && kept.data.disk === disk ? kept.data.pages : null;
+export function takePages({ seatId, disk }: PageOwner): StoredPages | null {
+  const stored = slotSchema.safeParse(JSON.parse(tabMemory.find(slotOf(seatId)) ?? "null"));
+  clearStoredPages(seatId);
+  return stored.success && stored.data.disk === disk ? stored.data.pages : null;
 }
 
-export function forgetPages(seatId: string): void {
+export function clearStoredPages(seatId: string): void {
   tabMemory.forget(slotOf(seatId));
 }

@@ -2,30 +2,30 @@
 export const tabMemory = {
   find(name: string): string | null {
     try {
-      return sessionStorage.getItem(slot(name));
+      return sessionStorage.getItem(storageKey(name));
     } catch {
-      return ofThisPage.get(name) ?? null;
+      return fallback.get(name) ?? null;
     }
   },
   /** Returns false if the value will not survive a reload. */
   keep(name: string, text: string): boolean {
-    ofThisPage.set(name, text);
+    fallback.set(name, text);
     try {
-      sessionStorage.setItem(slot(name), text);
+      sessionStorage.setItem(storageKey(name), text);
       return true;
     } catch {
       return false;
     }
   },
   forget(name: string): void {
-    ofThisPage.delete(name);
+    fallback.delete(name);
     try {
-      sessionStorage.removeItem(slot(name));
+      sessionStorage.removeItem(storageKey(name));
     } catch {
       // Storage is blocked, so the value was only in memory.
     }
   },
 };
 
-const ofThisPage = new Map<string, string>();
-const slot = (name: string) => `faultline:${name}`;
+const fallback = new Map<string, string>();
+const storageKey = (name: string) => `faultline:${name}`;

@@ -1,7 +1,7 @@
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from "idb";
 import type { PodId } from "../../protocol/ids";
 import type { RecordedEvent } from "../../runtime/shipping";
-import { within } from "./journal-idb";
+import { withOpenTimeout } from "./journal-idb";
 
 /**
  * A site's trace events that the server has not stored yet, kept in IndexedDB so that the record of a write survives
@@ -46,7 +46,7 @@ export function openTraceOutbox(seatId: string, pod: PodId): TraceOutbox {
         upgrade: (fresh) => void fresh.createObjectStore("events"),
         blocking: () => void close(),
       });
-      return await within(openMs, opening);
+      return await withOpenTimeout(openMs, opening);
     } catch {
       return null;
     }
@@ -101,7 +101,7 @@ export function openTraceOutbox(seatId: string, pod: PodId): TraceOutbox {
       try {
         const rows = (await (await database)?.getAll("events", upTo(Number.POSITIVE_INFINITY))) ?? [];
         // The server validates every event, so a phone need not load their schemas.
-        const unsent = following(
+        const unsent = renumberAfter(
           received,
           rows.flatMap((row) => JSON.parse(row) as RecordedEvent[]),
         );
@@ -122,7 +122,7 @@ export function openTraceOutbox(seatId: string, pod: PodId): TraceOutbox {
 }
 
 /** The server rejects gaps in event numbers, which arise if it lost its latest events in a power cut. */
-function following(received: number, all: readonly RecordedEvent[]): readonly RecordedEvent[] {
+function renumberAfter(received: number, all: readonly RecordedEvent[]): readonly RecordedEvent[] {
   const unsent = new Map(all.filter(({ event }) => event.e > received).map((each) => [each.event.e, each]));
   return [...unsent.values()].map(({ event, row }, i) => ({ event: { ...event, e: received + 1 + i }, row }));
 }

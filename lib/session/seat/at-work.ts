@@ -1,6 +1,6 @@
 import { operationOf } from "../../lesson/deeds";
 import { every } from "../../net/timing";
-import type { Place } from "../../protocol/lab/seat";
+import type { SeatAssignment } from "../../protocol/lab/seat";
 import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
 import { createReporter, reportEveryMs } from "../../site/report";
@@ -8,15 +8,15 @@ import type { ConnectionEvents, OverReason } from "../server/connection";
 import { createSeatConnection, type SeatConnection } from "../server/seat-connection";
 import { followUpgrade } from "../server/upgrade";
 import type { RunningSeat, Seat } from "../view-model";
-import { createSeatInPlace, type SeatInPlace, type SeatInPlaceOptions } from "./in-place";
+import { type AssignedSeat, type AssignedSeatOptions, createAssignedSeat } from "./in-place";
 import { announceSeat } from "./live-tabs";
 import { createMissedActs, type MissedActs, type UnsettledStore } from "./missed-acts";
-import { createSeatNews, type SeatNews } from "./news";
+import { createSeatFeed, type SeatFeed } from "./news";
 import type { PageHost } from "./page-host";
 import { seatViewOf, stateOf, whyNoWrite } from "./view";
 
 /** A claimed seat, active until it is revoked or the page closes. */
-export type SeatAtWork = Omit<Seat, "store" | "look" | "close"> & {
+export type ActiveSeat = Omit<Seat, "store" | "look" | "close"> & {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
   readonly visibility: (hidden: boolean) => void;
@@ -24,8 +24,8 @@ export type SeatAtWork = Omit<Seat, "store" | "look" | "close"> & {
   readonly leave: () => void;
 };
 
-type SeatAtWorkEvents = {
-  readonly openDisk: SeatInPlaceOptions["openDisk"];
+type ActiveSeatEvents = {
+  readonly openDisk: AssignedSeatOptions["openDisk"];
   readonly unsettled: UnsettledStore;
   readonly onChange: () => void;
   readonly onOver: (why: OverReason) => void;
@@ -33,35 +33,35 @@ type SeatAtWorkEvents = {
 };
 
 /** After a server upgrade, a pod's sites reload one at a time, this far apart. */
-const reloadTurnMs = 2_000;
+const reloadStaggerMs = 2_000;
 const answerRetryMs = 8_000;
 
 /** Connects a claimed seat and follows the server's assignments. */
-export function createSeatAtWork(
+export function createActiveSeat(
   claim: ClaimReply,
   freshSeat: boolean,
-  events: SeatAtWorkEvents,
-): SeatAtWork {
+  events: ActiveSeatEvents,
+): ActiveSeat {
   const { onChange, onOver, onRefused } = events;
-  const news = createSeatNews(onChange);
+  const news = createSeatFeed(onChange);
   let left = false;
   let latestAnswer = 0;
 
-  const hears: ConnectionEvents = {
+  const handlers: ConnectionEvents = {
     ...{ ...news.hears, onOver, onRefused },
     onPlaced({ incarnation, place, isCaughtUp }) {
-      if (isSame(place, here.place) && incarnation === connection.auth().incarnation) return;
+      if (isSameAssignment(place, here.place) && incarnation === connection.auth().incarnation) return;
       here.leave();
       if (isCaughtUp === true && here.place.part !== "waiting") missedActs.forget(here.place.pod);
       missedActs.moved(place, here.site?.flushTrace());
       connection.closeSite();
-      news.forgetStory();
+      news.clearTimeline();
       connection.setIncarnation(incarnation);
-      here = goTo(place);
+      here = enterAssignment(place);
       onChange();
     },
     onVersion(version) {
-      const afterMs = here.place.part === "site" ? here.place.index * reloadTurnMs : 0;
+      const afterMs = here.place.part === "site" ? here.place.index * reloadStaggerMs : 0;
       followUpgrade(version, { afterMs, isConnected: connection.connected });
     },
     onPeers: (peers) => here.hears.onPeers(peers),
@@ -72,29 +72,37 @@ export function createSeatAtWork(
     onEdge: (request, answer) => here.hears.onEdge(request, answer),
     onOperate: (order, done) => here.hears.onOperate(order, done),
   };
-  const connection = createSeatConnection(claim, hears);
+  const connection = createSeatConnection(claim, handlers);
   const missedActs = createMissedActs(connection, events.unsettled, onChange);
   missedActs.moved(claim.place);
-  let here = goTo(claim.place);
-  const face = createSeatFace({ claim, freshSeat, news, connection, missedActs, here: () => here, onChange });
-  const stopReports = every(connection.timing, reportEveryMs, face.report);
+  let here = enterAssignment(claim.place);
+  const presenter = createSeatPresenter({
+    claim,
+    freshSeat,
+    news,
+    connection,
+    missedActs,
+    here: () => here,
+    onChange,
+  });
+  const stopReports = every(connection.timing, reportEveryMs, presenter.report);
   const stopAnnouncing = announceSeat(claim.seatId);
   connection.open();
 
-  function goTo(place: Place): SeatInPlace {
+  function enterAssignment(place: SeatAssignment): AssignedSeat {
     const { openDisk } = events;
-    const onCalm = () => face.report();
-    return createSeatInPlace({ seat: claim, place, connection, news, openDisk, onOver, onCalm, onChange });
+    const onCalm = () => presenter.report();
+    return createAssignedSeat({ seat: claim, place, connection, news, openDisk, onOver, onCalm, onChange });
   }
 
   return {
-    view: face.view,
+    view: presenter.view,
     run: (op, context) => here.operations.run(op, context),
-    async perform(deed) {
-      const task = face.view()?.act?.task;
+    async perform(action) {
+      const task = presenter.view()?.act?.task;
       if (task === undefined)
         return { ...unserved("fail", "BAD_OPERATION", "There is no task right now."), tookMs: 0 };
-      return here.operations.run(operationOf(deed, task.key, claim.site));
+      return here.operations.run(operationOf(action, task.key, claim.site));
     },
     async answer(index) {
       const openQuestion = () => {
@@ -118,7 +126,7 @@ export function createSeatAtWork(
     },
     dismissMissedAct: missedActs.dismiss,
     async tried(tried) {
-      const act = face.view()?.act;
+      const act = presenter.view()?.act;
       return act == null ? false : ((await connection.tried(act.id, tried)) ?? false);
     },
     crash: async (disk) => here.site?.orders.crash(disk),
@@ -128,9 +136,9 @@ export function createSeatAtWork(
       return decided === null ? "The lab server is not responding." : decided.refused;
     },
     dismissDiscarded: () => here.site?.process()?.running()?.runtime.dismissDiscarded(),
-    openPage: () => face.editable()?.open(),
-    pageDocument: () => face.editable()?.document() ?? null,
-    writeLwwPage: (text) => face.editable()?.writeLww(text),
+    openPage: () => presenter.editable()?.open(),
+    pageDocument: () => presenter.editable()?.document() ?? null,
+    writeLwwPage: (text) => presenter.editable()?.writeLww(text),
     visibility: (hidden) => {
       here.site?.process()?.running()?.runtime.visibility(hidden);
       if (!hidden) void connection.syncClock();
@@ -147,12 +155,12 @@ export function createSeatAtWork(
 }
 
 /** The server repeats the assignment on every connection, which must not restart the site. */
-function isSame(a: Place, b: Place): boolean {
+function isSameAssignment(a: SeatAssignment, b: SeatAssignment): boolean {
   return a.part === b.part && (a.part === "waiting" || b.part === "waiting" || a.pod === b.pod);
 }
 
 /** Presents the seat's state to its own page and, through the server, to the console and projector. */
-type SeatFace = {
+type SeatPresenter = {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
   /** Sends the site's status to the server. */
@@ -161,15 +169,15 @@ type SeatFace = {
   readonly editable: () => PageHost | undefined;
 };
 
-function createSeatFace(options: {
+function createSeatPresenter(options: {
   readonly claim: ClaimReply;
   readonly freshSeat: boolean;
-  readonly news: SeatNews;
+  readonly news: SeatFeed;
   readonly connection: SeatConnection;
   readonly missedActs: MissedActs;
-  readonly here: () => SeatInPlace;
+  readonly here: () => AssignedSeat;
   readonly onChange: () => void;
-}): SeatFace {
+}): SeatPresenter {
   const { news, connection } = options;
   const host = () => options.here().site?.process()?.running() ?? null;
   /** Between acts, the previous view is shown until the new site has started. */

@@ -1,25 +1,25 @@
 import type { ModeKind } from "../../engine/mode";
-import { createOneWriter } from "../../engine/one-writer";
+import { createPrimaryReplica } from "../../engine/one-writer";
 import type { DeciderKind, Parts, PartsNeeded } from "../../engine/parts";
 import { hasMergeCalls } from "../../merge/rules/merge-function";
 import { openMergeCalls } from "../../sandbox/for-rules";
 import { untilLoaded } from "../until-loaded";
 
-type Maker<Table, Kind extends keyof Table> = NonNullable<Table[Kind]>;
-type Modes = { [Kind in ModeKind]?: Maker<Parts["modes"], Kind> };
-type Deciders = { [Kind in DeciderKind]?: Maker<Parts["deciders"], Kind> };
+type Factory<Table, Kind extends keyof Table> = NonNullable<Table[Kind]>;
+type Modes = { [Kind in ModeKind]?: Factory<Parts["modes"], Kind> };
+type Deciders = { [Kind in DeciderKind]?: Factory<Parts["deciders"], Kind> };
 
 /** The engine modules loaded so far. Mutated in place, so that running engines see later additions. */
 const loaded: { readonly modes: Modes; readonly deciders: Deciders } = {
-  modes: { log: createOneWriter },
+  modes: { log: createPrimaryReplica },
   deciders: {},
 };
 export const engineParts: Parts = loaded;
 
 const modeLoaders = {
-  log: async () => createOneWriter,
+  log: async () => createPrimaryReplica,
   consensus: async () => (await import("../../engine/consensus")).createConsensus,
-  merge: async () => (await import("../../engine/many-writers")).createManyWriters,
+  merge: async () => (await import("../../engine/many-writers")).createActiveActive,
   quorum: async () => (await import("../../engine/quorum")).createQuorum,
 } as const;
 const deciderLoaders = {

@@ -1,8 +1,8 @@
 import type { SiteId } from "../../protocol/ids";
 import { pendingIn } from "../../protocol/lab/lesson";
 import type { RunningSeat, SeatAct } from "../view-model";
-import type { SeatInPlace } from "./in-place";
-import type { SeatNews } from "./news";
+import type { AssignedSeat } from "./in-place";
+import type { SeatFeed } from "./news";
 
 const prompts = {
   crash: "close-tab",
@@ -12,7 +12,7 @@ const prompts = {
 } as const;
 
 /** The manual step requested of this student. An offline phone gets no messages, so it times the prompt locally. */
-export function promptOf(city: SiteId, news: SeatNews): SeatAct["prompt"] {
+export function promptOf(city: SiteId, news: SeatFeed): SeatAct["prompt"] {
   const { byHand, offlineForMs } = news.picture()?.lesson?.act ?? {};
   const { serverAwaySince } = news.shown();
   if (serverAwaySince !== null)
@@ -26,7 +26,7 @@ export function promptOf(city: SiteId, news: SeatNews): SeatAct["prompt"] {
  * A device is offline if it reaches neither the server nor a peer; with a peer, it is the server that is down. In an
  * act that sends students offline, a site that the lab has isolated for its student counts too.
  */
-export function offlineOf(news: SeatNews, { site, operations }: SeatInPlace): RunningSeat["offline"] {
+export function offlineOf(news: SeatFeed, { site, operations }: AssignedSeat): RunningSeat["offline"] {
   const { serverAwaySince } = news.shown();
   const hasPeer = () => navigator.onLine && site?.process()?.running()?.up().length;
   const isHandsOn = news.picture()?.lesson?.act?.offlineForMs !== undefined;

@@ -2,32 +2,32 @@ import type { MakePeerConnection } from "../../net/rtc-path";
 import type { ClaimReply } from "../../protocol/lab/wire";
 
 /** Returns a factory for peer connections with the lab's ICE servers, or null if the browser has no WebRTC. */
-export function createPeerMaker(given: ClaimReply["iceServers"]): MakePeerConnection | null {
+export function createPeerConnectionFactory(given: ClaimReply["iceServers"]): MakePeerConnection | null {
   if (typeof RTCPeerConnection === "undefined") return null;
   let iceServers = iceServersOf(given);
   return () => {
     try {
       return new RTCPeerConnection({ iceServers });
     } catch (error) {
-      if (!isAboutServers(error)) throw error;
-      iceServers = iceServers.filter(isTaken);
+      if (!isIceConfigError(error)) throw error;
+      iceServers = iceServers.filter(isAccepted);
       return new RTCPeerConnection({ iceServers });
     }
   };
 }
 
 /** Browsers accept different ICE server entries, and a single rejected entry prevents every connection. */
-function isTaken(server: RTCIceServer): boolean {
+function isAccepted(server: RTCIceServer): boolean {
   try {
     new RTCPeerConnection({ iceServers: [server] }).close();
     return true;
   } catch (error) {
-    return !isAboutServers(error);
+    return !isIceConfigError(error);
   }
 }
 
 /** Distinguishes a bad ICE server entry from unrelated errors, such as too many connections. */
-function isAboutServers(error: unknown): boolean {
+function isIceConfigError(error: unknown): boolean {
   const { name } = error as Error;
   return ["SyntaxError", "InvalidAccessError", "NotSupportedError", "TypeError"].includes(name);
 }

@@ -1,39 +1,39 @@
 import { unreachable } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
 import type { SessionId } from "../../protocol/ids";
-import type { Place } from "../../protocol/lab/seat";
-import type { ClaimReply, Operate } from "../../protocol/lab/wire";
+import type { SeatAssignment } from "../../protocol/lab/seat";
+import type { ClaimReply, SeatCommand } from "../../protocol/lab/wire";
 import type { Outcome } from "../../protocol/operation";
 import type { Recorder } from "../../runtime/recorder";
 import type { SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
 import type { ConnectionEvents } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
-import type { SeatNews } from "./news";
+import type { SeatFeed } from "./news";
 import { createSeatOperations, type SeatOperations } from "./operations";
 import { createSeatSite, type SeatSite, type SeatSiteOptions } from "./site";
 import type { TabSite } from "./tab-site";
 
 /** A seat in one assignment: running a site, acting as a client, or waiting in the lobby. */
-export type SeatInPlace = {
-  readonly place: Place;
+export type AssignedSeat = {
+  readonly place: SeatAssignment;
   readonly hears: Pick<
     ConnectionEvents,
     "onPeers" | "onFaults" | "onSignal" | "onInspect" | "onCoordination" | "onEdge" | "onOperate"
   >;
   readonly operations: SeatOperations;
   /** Null where the seat runs no site. */
-  readonly site: (SeatSite & { readonly claim: SiteClaim; readonly orders: SiteOrders }) | null;
+  readonly site: (SeatSite & { readonly claim: SiteClaim; readonly orders: SiteControls }) | null;
   readonly leave: () => void;
 };
 
-export type SeatInPlaceOptions = Omit<SeatSiteOptions, "claim" | "tellDiskLost"> & {
+export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLost"> & {
   readonly seat: ClaimReply;
-  readonly place: Place;
+  readonly place: SeatAssignment;
 };
 
 /** Created afresh for each assignment, so that no state leaks between acts. */
-export function createSeatInPlace(options: SeatInPlaceOptions): SeatInPlace {
+export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
   const { seat, place, news, connection, onChange } = options;
   const operations = createSeatOperations({
     session: `${seat.site}.${connection.auth().incarnation}` as SessionId,
@@ -49,38 +49,38 @@ export function createSeatInPlace(options: SeatInPlaceOptions): SeatInPlace {
   return {
     ...{ place, operations, site },
     hears: {
-      ...(site?.hears ?? nothingToHear),
+      ...(site?.hears ?? noSiteHandlers),
       onEdge: ({ session, opId, op, token }, answer) =>
         void operations.runFor(session, opId, op, token).then(answer),
-      onOperate: (order, done) => void site?.orders.obey(order).then(done),
+      onOperate: (command, done) => void site?.orders.obey(command).then(done),
     },
     leave: () => site?.leave(),
   };
 }
 
 function startSite(
-  options: SeatInPlaceOptions,
+  options: AssignedSeatOptions,
   claim: SiteClaim,
   operations: SeatOperations,
-): NonNullable<SeatInPlace["site"]> {
+): NonNullable<AssignedSeat["site"]> {
   const { connection, news, openDisk, onOver, onCalm, onChange } = options;
   const site = createSeatSite({
     ...{ claim, connection, news, openDisk, onOver, onCalm, onChange },
-    tellDiskLost: () => orders.tellDiskLost(),
+    reportDiskLost: () => orders.reportDiskLost(),
   });
   const { process, recorder } = site;
-  const orders = createSiteOrders({ claim, connection, operations, site: process, recorder });
+  const orders = createSiteControls({ claim, connection, operations, site: process, recorder });
   return { ...site, claim, orders };
 }
 
 /** True if the act sends operations on this key through client routing rather than to the local site. */
-function isRouted(news: SeatNews, key: string): boolean {
+function isRouted(news: SeatFeed, key: string): boolean {
   const task = news.picture()?.lesson?.act?.task;
   return task?.by === "route" && (key === task.key || key.startsWith(`${task.key}-`));
 }
 
 /** With no site to apply faults to, the seat confirms them immediately. */
-const nothingToHear: SeatSite["hears"] = {
+const noSiteHandlers: SeatSite["hears"] = {
   onPeers: () => {},
   onFaults: (_, confirm) => confirm(),
   onSignal: () => {},
@@ -89,16 +89,16 @@ const nothingToHear: SeatSite["hears"] = {
 };
 
 /** Lifecycle controls for the site, used by its student and by the console. */
-type SiteOrders = {
+type SiteControls = {
   readonly crash: (disk: "kept" | "lost") => Promise<void>;
   readonly restart: () => Promise<void>;
   /** Runs a command from the server, and resolves on completion. */
-  readonly obey: (order: Operate) => Promise<Result<Outcome | null, string>>;
+  readonly obey: (command: SeatCommand) => Promise<Result<Outcome | null, string>>;
   /** Resolves once the coordinator no longer relies on the disk's contents. */
-  readonly tellDiskLost: () => Promise<void>;
+  readonly reportDiskLost: () => Promise<void>;
 };
 
-type SiteOrdersOptions = {
+type SiteControlsOptions = {
   readonly claim: SiteClaim;
   readonly connection: SeatConnection;
   readonly operations: Pick<SeatOperations, "runFor">;
@@ -106,17 +106,17 @@ type SiteOrdersOptions = {
   readonly recorder: () => Recorder | null;
 };
 
-function createSiteOrders(options: SiteOrdersOptions): SiteOrders {
+function createSiteControls(options: SiteControlsOptions): SiteControls {
   const { connection, operations } = options;
   const { untilAnswered } = connection;
   /**
    * Resolves once the coordinator knows of a lost disk. Restarting earlier would let the site count as holding writes
    * that it has lost.
    */
-  let lossHeard: Promise<void> = Promise.resolve();
+  let diskLossReported: Promise<void> = Promise.resolve();
 
-  async function tellDiskLost(): Promise<void> {
-    await untilAnswered(connection.tellDiskLost);
+  async function reportDiskLost(): Promise<void> {
+    await untilAnswered(connection.reportDiskLost);
   }
 
   async function startAs(incarnation: number): Promise<void> {
@@ -133,33 +133,33 @@ function createSiteOrders(options: SiteOrdersOptions): SiteOrders {
   async function crash(disk: "kept" | "lost"): Promise<void> {
     record("crash", { disk });
     await options.site()?.crash(disk);
-    if (disk === "lost") lossHeard = tellDiskLost();
+    if (disk === "lost") diskLossReported = reportDiskLost();
   }
 
   async function restart(): Promise<void> {
     if (options.site()?.running() !== null) return;
-    await lossHeard;
+    await diskLossReported;
     const incarnation = await untilAnswered(connection.incarnate);
     record("restart", {});
     await startAs(incarnation);
   }
 
-  async function obey(order: Operate): Promise<Result<Outcome | null, string>> {
-    switch (order.do) {
+  async function obey(command: SeatCommand): Promise<Result<Outcome | null, string>> {
+    switch (command.do) {
       case "crash":
-        if (order.graceful === true) options.site()?.running()?.runtime.leave();
-        await options.site()?.crash(order.disk);
+        if (command.graceful === true) options.site()?.running()?.runtime.leave();
+        await options.site()?.crash(command.disk);
         return ok(null);
       case "restart":
         if (options.site()?.running() !== null) return err("The site is running.");
-        await startAs(order.incarnation);
+        await startAs(command.incarnation);
         return ok(null);
       case "op":
-        return ok(await operations.runFor(order.session, order.opId, order.op, order.token));
+        return ok(await operations.runFor(command.session, command.opId, command.op, command.token));
       default:
-        return unreachable(order);
+        return unreachable(command);
     }
   }
 
-  return { crash, restart, obey, tellDiskLost };
+  return { crash, restart, obey, reportDiskLost };
 }

@@ -1,5 +1,5 @@
 import type { PodId } from "../../protocol/ids";
-import type { MissedAct, Place } from "../../protocol/lab/seat";
+import type { MissedAct, SeatAssignment } from "../../protocol/lab/seat";
 import { firstBatch } from "../../runtime/shipping";
 import { openTraceOutbox } from "../disk/trace-outbox";
 import type { SeatSecret } from "../disk/vault";
@@ -10,7 +10,7 @@ type Unsettled = NonNullable<SeatSecret["unsettled"]>;
 /** Catches up on acts that ended while this seat was away: uploads its trace and fetches the outcome of its writes. */
 export type MissedActs = {
   /** Records a new assignment. `flushed` resolves once the previous one's trace is on disk. */
-  readonly moved: (place: Place, flushed?: Promise<void>) => void;
+  readonly moved: (place: SeatAssignment, flushed?: Promise<void>) => void;
   /** The seat was present when this pod closed, so there is nothing to catch up on. */
   readonly forget: (pod: PodId) => void;
   /** The oldest outcome that the student has not dismissed. */

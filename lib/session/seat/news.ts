@@ -1,21 +1,21 @@
-import type { SeatWord } from "../../protocol/lab/seat";
-import type { SeatPicture } from "../../protocol/lab/seat-picture";
+import type { PrivateSeatState } from "../../protocol/lab/seat";
+import type { SeatSnapshot } from "../../protocol/lab/seat-picture";
 import type { TraceEvent, TraceKind } from "../../protocol/trace";
 import type { ConnectionEvents } from "../server/connection";
 import type { SiteSeat } from "../view-model";
 
 /** Collects the server updates and local notices that a seat's page displays. */
-export type SeatNews = {
+export type SeatFeed = {
   /** Connection event handlers. */
   readonly hears: Pick<ConnectionEvents, "onServer" | "onPicture" | "onTimeline" | "onWord" | "onBad">;
   readonly shown: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
   /** The timeline of the seat's current pod. */
   readonly story: () => SiteSeat["story"];
   /** Called when the seat is reassigned. */
-  readonly forgetStory: () => void;
-  readonly picture: () => SeatPicture | null;
+  readonly clearTimeline: () => void;
+  readonly picture: () => SeatSnapshot | null;
   /** The seat's latest private state from the server. */
-  readonly word: () => SeatWord;
+  readonly word: () => PrivateSeatState;
   readonly isFrozen: () => boolean;
   /** Shows a message to the student. */
   readonly notice: (text: string) => void;
@@ -25,16 +25,16 @@ export type SeatNews = {
   readonly count: (name: string) => void;
 };
 
-const noticesKept = 10;
+const maxNotices = 10;
 
-export function createSeatNews(onChange: () => void): SeatNews {
-  let story = createStory();
+export function createSeatFeed(onChange: () => void): SeatFeed {
+  let timeline = createTimeline();
   const dropped: Record<string, number> = {};
-  let picture: SeatPicture | null = null;
+  let snapshot: SeatSnapshot | null = null;
   let server: SiteSeat["server"] = "connecting";
   let awaySince: number | null = null;
   let notices: readonly string[] = [];
-  let word: SeatWord = { answer: null, lost: [] };
+  let privateState: PrivateSeatState = { answer: null, lost: [] };
 
   function count(name: string): void {
     dropped[name] = (dropped[name] ?? 0) + 1;
@@ -48,16 +48,16 @@ export function createSeatNews(onChange: () => void): SeatNews {
         onChange();
       },
       onPicture(next) {
-        picture = next;
+        snapshot = next;
         onChange();
       },
       // The server sends only the pod's faults. Each site adds its other events itself.
       onTimeline(events) {
-        for (const event of events) story.add(event);
+        for (const event of events) timeline.add(event);
         onChange();
       },
       onWord(next) {
-        word = next;
+        privateState = next;
         onChange();
       },
       onBad: count,
@@ -66,33 +66,33 @@ export function createSeatNews(onChange: () => void): SeatNews {
       ...{ server, serverAwaySince: awaySince, notices },
       dropped: { ...dropped },
     }),
-    story: () => story.events(),
-    forgetStory() {
-      story = createStory();
+    story: () => timeline.events(),
+    clearTimeline() {
+      timeline = createTimeline();
     },
-    picture: () => picture,
-    word: () => word,
-    isFrozen: () => picture?.frozen ?? false,
+    picture: () => snapshot,
+    word: () => privateState,
+    isFrozen: () => snapshot?.frozen ?? false,
     notice(text) {
-      if (!notices.includes(text)) notices = [...notices, text].slice(-noticesKept);
+      if (!notices.includes(text)) notices = [...notices, text].slice(-maxNotices);
       onChange();
     },
-    tell: (event) => story.add(event),
+    tell: (event) => timeline.add(event),
     count,
   };
 }
 
-const eventsKept = 200;
+const maxEvents = 200;
 const timelineKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
 
 /** A site's notable events, newest first, without operations or messages. */
-type Story = {
+type Timeline = {
   readonly events: () => readonly TraceEvent[];
   /** Ignores kinds that are not in `timelineKinds`. */
   readonly add: (event: TraceEvent) => void;
 };
 
-function createStory(): Story {
+function createTimeline(): Timeline {
   let events: readonly TraceEvent[] = [];
   return {
     events: () => events,
@@ -100,7 +100,7 @@ function createStory(): Story {
       if (!timelineKinds.includes(event.kind)) return;
       const later = events.findIndex((known) => known.atMs <= event.atMs);
       const at = later < 0 ? events.length : later;
-      events = [...events.slice(0, at), event, ...events.slice(at)].slice(0, eventsKept);
+      events = [...events.slice(0, at), event, ...events.slice(at)].slice(0, maxEvents);
     },
   };
 }

@@ -1,9 +1,9 @@
 import type { Timing } from "../../net/timing";
 import { opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../protocol/ids";
-import type { CustomerRequest } from "../../protocol/lab/wire";
+import type { SeatClientRequest } from "../../protocol/lab/wire";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
 import { createSessionTokens, sessionTokenSchema } from "../../protocol/session-token";
-import { admitOperation, askWithin } from "../../runtime/asking";
+import { admitOperation, requestWithTimeout } from "../../runtime/asking";
 import type { SiteHost, SiteRequest } from "../../runtime/site-host";
 import type { OpLine, Seat } from "../view-model";
 
@@ -32,27 +32,31 @@ export function createSeatOperations(options: {
   readonly isFrozen: () => boolean;
   readonly flushTrace: () => Promise<void>;
   /** Returns a remote executor for the operation, or null if it runs at this tab's site. */
-  readonly runOutside: (op: Operation) => ((request: CustomerRequest) => Promise<Outcome | null>) | null;
+  readonly runOutside: (op: Operation) => ((request: SeatClientRequest) => Promise<Outcome | null>) | null;
   readonly onChange: () => void;
 }): SeatOperations {
   const { session, onChange } = options;
   const log = createOpLog();
   const tokens = createSessionTokens(() => performance.now());
   let count = 0;
-  let savedAtMs: number[] = [];
+  let ackedWriteTimes: number[] = [];
 
-  async function run(wanted: Operation, context?: "held"): Promise<Outcome & { readonly tookMs: number }> {
+  async function run(requested: Operation, context?: "held"): Promise<Outcome & { readonly tookMs: number }> {
     const startedAt = performance.now();
-    const admitted = admitOperation(wanted);
+    const admitted = admitOperation(requested);
     count += 1;
     const opId = opIdOf(session, count);
-    log.began(opId, admitted.ok ? admitted.value : wanted, startedAt);
+    log.began(opId, admitted.ok ? admitted.value : requested, startedAt);
     onChange();
     const outcome = await outcomeOf();
     const tookMs = performance.now() - startedAt;
     log.ended(opId, outcome, tookMs);
-    if (outcome.status === "ok" && wanted.f !== "get" && savedAtMs.push(startedAt) > 2 * savesKept)
-      savedAtMs = savedAtMs.slice(-savesKept);
+    if (
+      outcome.status === "ok" &&
+      requested.f !== "get" &&
+      ackedWriteTimes.push(startedAt) > 2 * maxAckedTimes
+    )
+      ackedWriteTimes = ackedWriteTimes.slice(-maxAckedTimes);
     onChange();
     return { ...outcome, tookMs };
 
@@ -65,28 +69,28 @@ export function createSeatOperations(options: {
         return answer ?? unserved("unknown", "TIMEOUT", "The lab server did not respond.");
       }
       const token = { ...tokens.of(session, admitted.value.key), ...(context && { context }) };
-      const answer = await ask({ opId, session, op: admitted.value, deadlineMs, token });
+      const answer = await runAtSite({ opId, session, op: admitted.value, deadlineMs, token });
       tokens.learn(session, admitted.value, answer);
       return answer;
     }
   }
 
-  async function runFor(client: string, id: string, op: unknown, brought: unknown): Promise<Outcome> {
+  async function runFor(client: string, id: string, op: unknown, rawToken: unknown): Promise<Outcome> {
     const admitted = admitOperation(op);
     if (!admitted.ok) return admitted.error;
     const opId = opIdSchema.safeParse(id);
     const named = sessionIdSchema.safeParse(client);
-    const token = sessionTokenSchema.safeParse(brought);
+    const token = sessionTokenSchema.safeParse(rawToken);
     if (!opId.success || !named.success || !token.success) return unserved("fail", "BAD_OPERATION");
     const request = { opId: opId.data, session: named.data, token: token.data };
-    return ask({ ...request, op: admitted.value, deadlineMs });
+    return runAtSite({ ...request, op: admitted.value, deadlineMs });
   }
 
-  async function ask(request: SiteRequest): Promise<Outcome> {
+  async function runAtSite(request: SiteRequest): Promise<Outcome> {
     const runtime = options.runtime();
     if (runtime === null) return unserved("fail", "SITE_DOWN");
     const outcome = await new Promise<Outcome>((resolve) =>
-      askWithin(runtime, options.timing.after, request, resolve),
+      requestWithTimeout(runtime, options.timing.after, request, resolve),
     );
     // Acknowledge a write only once its trace is durable, or it could be lost without being counted.
     if (outcome.status === "ok" && request.op.f !== "get") await options.flushTrace();
@@ -97,13 +101,13 @@ export function createSeatOperations(options: {
     run,
     runFor,
     lines: log.lines,
-    hasAllLines: () => count <= linesKept,
-    savedSince: (ms) => savedAtMs.filter((atMs) => atMs >= ms).length,
+    hasAllLines: () => count <= maxLines,
+    savedSince: (ms) => ackedWriteTimes.filter((atMs) => atMs >= ms).length,
   };
 }
 
-const savesKept = 10_000;
-const linesKept = 100;
+const maxAckedTimes = 10_000;
+const maxLines = 100;
 
 /** The student's recent operations, newest first. `lines` returns a new array after each change. */
 type OpLog = {
@@ -114,23 +118,23 @@ type OpLog = {
 
 /** Builds the list lazily, since a script may run thousands of operations a second. */
 function createOpLog(): OpLog {
-  const kept = new Map<string, OpLine>();
-  let shown: readonly OpLine[] | null = null;
+  const linesById = new Map<string, OpLine>();
+  let cached: readonly OpLine[] | null = null;
   return {
     lines: () => {
-      shown ??= [...kept.values()].reverse();
-      return shown;
+      cached ??= [...linesById.values()].reverse();
+      return cached;
     },
     began: (id, op, startedAt) => {
-      kept.set(id, { id, op, outcome: null, startedAt, tookMs: null });
-      const [oldest] = kept.keys();
-      if (kept.size > linesKept && oldest !== undefined) kept.delete(oldest);
-      shown = null;
+      linesById.set(id, { id, op, outcome: null, startedAt, tookMs: null });
+      const [oldest] = linesById.keys();
+      if (linesById.size > maxLines && oldest !== undefined) linesById.delete(oldest);
+      cached = null;
     },
     ended: (id, outcome, tookMs) => {
-      const line = kept.get(id);
-      if (line !== undefined) kept.set(id, { ...line, outcome, tookMs });
-      shown = null;
+      const line = linesById.get(id);
+      if (line !== undefined) linesById.set(id, { ...line, outcome, tookMs });
+      cached = null;
     },
   };
 }

@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import type { PageDocument, SharedPage } from "../../net/page";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import type { KeptPages } from "../disk/page-keep";
+import type { StoredPages } from "../disk/page-keep";
 import { untilLoaded } from "../until-loaded";
 import type { SharedPageView } from "../view-model";
 
@@ -21,8 +21,8 @@ export type PageHost = {
   readonly document: () => PageDocument | null;
   readonly writeLww: (text: string) => void;
   /** Serialises both pages for a reload. */
-  readonly state: () => KeptPages;
-  readonly restore: (pages: KeptPages) => void;
+  readonly state: () => StoredPages;
+  readonly restore: (pages: StoredPages) => void;
   readonly close: () => void;
 };
 
@@ -54,7 +54,7 @@ export function createPageHost(options: PageHostOptions): PageHost {
   let lww = openLww();
   let page: SharedPage | null = null;
   /** Incremented on each load, so that a superseded load is discarded. */
-  let asked = 0;
+  let loadCount = 0;
   /** State from before the reload, held until the page has loaded. */
   let restored: string | null = null;
 
@@ -63,21 +63,21 @@ export function createPageHost(options: PageHostOptions): PageHost {
   }
 
   function open(): void {
-    if (asked === 0) void openPage();
+    if (loadCount === 0) void openPage();
   }
 
   async function openPage(): Promise<void> {
     page?.close();
     page = null;
-    asked += 1;
-    const mine = asked;
+    loadCount += 1;
+    const thisLoad = loadCount;
     const opened = await loadPage();
-    if (closed || mine !== asked) return opened.close();
+    if (closed || thisLoad !== loadCount) return opened.close();
     page = opened;
     if (restored !== null) page.merge(bytesOf(restored));
     restored = null;
     page.subscribe(onChange);
-    for (const peer of options.peers()) greet(peer);
+    for (const peer of options.peers()) syncWith(peer);
     onChange();
   }
 
@@ -100,7 +100,7 @@ export function createPageHost(options: PageHostOptions): PageHost {
     options.send(to, framed);
   }
 
-  function greet(peer: SiteId): void {
+  function syncWith(peer: SiteId): void {
     lww.offerTo(peer);
     if (page === null) return;
     page.onLinkUp(peer);
@@ -108,9 +108,9 @@ export function createPageHost(options: PageHostOptions): PageHost {
   }
 
   function receive(from: SiteId, payload: Uint8Array): void {
-    const [tag, theirs] = payload;
+    const [tag, peerGeneration] = payload;
     const bytes = payload.subarray(2);
-    if (theirs !== (generation & 255)) onBad("PAGE_GENERATION");
+    if (peerGeneration !== (generation & 255)) onBad("PAGE_GENERATION");
     else if (tag === tags.lww) lww.receive(from, bytes);
     else if (tag !== tags.yjs) onBad("PAGE");
     else if (page !== null) page.receive(from, bytes);
@@ -121,13 +121,13 @@ export function createPageHost(options: PageHostOptions): PageHost {
   }
 
   function resync(): void {
-    for (const peer of options.peers()) greet(peer);
+    for (const peer of options.peers()) syncWith(peer);
   }
 
   return {
     ...{ open, receive },
     link: (peer, up, cut) => {
-      if (up) return greet(peer);
+      if (up) return syncWith(peer);
       early.forget(peer);
       page?.onLinkDown(peer, cut);
     },
@@ -137,7 +137,7 @@ export function createPageHost(options: PageHostOptions): PageHost {
       if (emptied) {
         restored = null;
         lww = openLww();
-        if (asked > 0) void openPage();
+        if (loadCount > 0) void openPage();
       }
       resync();
     },
@@ -155,10 +155,10 @@ export function createPageHost(options: PageHostOptions): PageHost {
       merged: page === null ? restored : textOf(page.state()),
       lww: lww.state(),
     }),
-    restore(kept) {
-      if (kept.generation !== generation) return;
-      lww.restore(kept.lww);
-      restored = kept.merged;
+    restore(stored) {
+      if (stored.generation !== generation) return;
+      lww.restore(stored.lww);
+      restored = stored.merged;
       if (restored !== null) open();
     },
     close: () => {
@@ -184,26 +184,26 @@ type PageInbox = {
   readonly forget: (from: SiteId) => void;
 };
 
-const bytesMax = 4 * 1024 * 1024;
-const framesMax = 1_000;
+const maxInboxBytes = 4 * 1024 * 1024;
+const maxInboxFrames = 1_000;
 
 function createPageInbox(): PageInbox {
-  const kept = new Map<SiteId, { frames: Uint8Array[]; bytes: number }>();
+  const stored = new Map<SiteId, { frames: Uint8Array[]; bytes: number }>();
   return {
     keep: (from, bytes) => {
-      const box = kept.get(from) ?? { frames: [], bytes: 0 };
-      if (box.frames.length >= framesMax || box.bytes + bytes.length > bytesMax) return false;
+      const box = stored.get(from) ?? { frames: [], bytes: 0 };
+      if (box.frames.length >= maxInboxFrames || box.bytes + bytes.length > maxInboxBytes) return false;
       box.frames.push(bytes);
       box.bytes += bytes.length;
-      kept.set(from, box);
+      stored.set(from, box);
       return true;
     },
     take: (from) => {
-      const frames = kept.get(from)?.frames ?? [];
-      kept.delete(from);
+      const frames = stored.get(from)?.frames ?? [];
+      stored.delete(from);
       return frames;
     },
-    forget: (from) => void kept.delete(from),
+    forget: (from) => void stored.delete(from),
   };
 }
 
@@ -245,7 +245,7 @@ const blank = 0;
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 /** Beyond any injected skew. A later timestamp is invalid, and would win for ever. */
-const aheadMaxMs = 2 * 86_400_000;
+const maxAheadMs = 2 * 86_400_000;
 
 export function createLwwPage(options: LwwPageOptions): LwwPage {
   const { site, wall, send } = options;
@@ -278,14 +278,14 @@ export function createLwwPage(options: LwwPageOptions): LwwPage {
     },
     receive: (from, payload) => {
       const next = parse(payload);
-      if (next === null || next.wall > wall() + aheadMaxMs) options.onBad("PAGE");
+      if (next === null || next.wall > wall() + maxAheadMs) options.onBad("PAGE");
       else adopt(next, from);
     },
     offerTo,
     state: () => register,
     restore(state) {
-      const kept = registerSchema.safeParse(state);
-      if (kept.success) adopt(kept.data, null);
+      const stored = registerSchema.safeParse(state);
+      if (stored.success) adopt(stored.data, null);
     },
   };
 }

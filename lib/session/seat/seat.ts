@@ -1,24 +1,24 @@
 import { seatIdSchema } from "../../protocol/ids";
 import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
-import { claimSeat, isPassing } from "../disk/claim";
+import { claimSeat, isRetryableApiError } from "../disk/claim";
 import { eraseEndedLabs, eraseLab, eraseSeat } from "../disk/housekeeping";
 import { createVault, type SeatSecret } from "../disk/vault";
 import { createPacedStore } from "../paced-store";
 import type { OverReason } from "../server/connection";
 import type { Seat, SeatOptions, SeatView } from "../view-model";
-import { createSeatAtWork, type SeatAtWork } from "./at-work";
+import { type ActiveSeat, createActiveSeat } from "./at-work";
 import { withoutLiveTab } from "./live-tabs";
-import { isNews } from "./view";
+import { isSignificantChange } from "./view";
 
 /** Delay before retrying a claim after a transient error. */
 const retryMs = 1_000;
 
-type Life =
+type Lifecycle =
   | Extract<SeatView, { readonly phase: "joining" }>
   | { readonly phase: "refused"; readonly error: ApiError }
   | { readonly phase: "over"; readonly why: OverReason }
-  | { readonly phase: "at-work"; readonly work: SeatAtWork };
+  | { readonly phase: "at-work"; readonly work: ActiveSeat };
 
 const joining = { phase: "joining", trouble: null } as const;
 
@@ -29,24 +29,24 @@ const joining = { phase: "joining", trouble: null } as const;
  */
 export function createSeat({ code, wish }: SeatOptions): Seat {
   const vault = createVault();
-  let life: Life = joining;
+  let lifecycle: Lifecycle = joining;
   let closed = false;
-  const store = createPacedStore<SeatView>(viewOf, isNews);
+  const store = createPacedStore<SeatView>(viewOf, isSignificantChange);
 
   function viewOf(): SeatView {
-    if (life.phase !== "at-work") return life;
-    const running = life.work.view();
+    if (lifecycle.phase !== "at-work") return lifecycle;
+    const running = lifecycle.work.view();
     return running === null ? joining : { phase: "running", ...running };
   }
 
-  function become(next: Life): void {
-    if (life.phase === "at-work") life.work.leave();
-    life = next;
+  function transitionTo(next: Lifecycle): void {
+    if (lifecycle.phase === "at-work") lifecycle.work.leave();
+    lifecycle = next;
     store.touch();
   }
 
   async function join(): Promise<void> {
-    become(joining);
+    transitionTo(joining);
     const wanted = readSeatFragment();
     for (;;) {
       const old = wanted === null ? null : await vault.find(wanted);
@@ -64,8 +64,8 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
           [old, ...held].find((seat) => seat?.seatId === seatId),
         );
       }
-      if (!isPassing(claimed.error)) return refused(claimed.error);
-      become({ phase: "joining", trouble: claimed.error });
+      if (!isRetryableApiError(claimed.error)) return handleRefusal(claimed.error);
+      transitionTo({ phase: "joining", trouble: claimed.error });
       await new Promise((resolve) => setTimeout(resolve, retryMs));
     }
   }
@@ -73,82 +73,82 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
   /** `stored` is the seat's existing vault entry, if any. */
   function work(claim: ClaimReply, freshSeat: boolean, stored: SeatSecret | null | undefined): void {
     const { seatId, secret } = claim;
-    let kept: SeatSecret = { ...stored, seatId, secret, code: claim.code };
-    let isKept = vault.keep(kept);
-    function keep(change: Partial<SeatSecret>): Promise<void> {
-      kept = { ...kept, ...change };
-      isKept = isKept.then(() => vault.keep(kept));
-      return isKept;
+    let entry: SeatSecret = { ...stored, seatId, secret, code: claim.code };
+    let pendingSave = vault.keep(entry);
+    function updateEntry(change: Partial<SeatSecret>): Promise<void> {
+      entry = { ...entry, ...change };
+      pendingSave = pendingSave.then(() => vault.keep(entry));
+      return pendingSave;
     }
-    void isKept.then(() => eraseEndedLabs(vault, code));
+    void pendingSave.then(() => eraseEndedLabs(vault, code));
     writeSeatFragment(seatId);
-    const started = createSeatAtWork(claim, freshSeat, {
+    const started = createActiveSeat(claim, freshSeat, {
       onChange: store.touch,
       async openDisk(name, wipe) {
-        await isKept;
+        await pendingSave;
         // A disk with no id comes from a version in which each seat had only one.
-        if (kept.disk !== undefined && name !== kept.disk) await wipe();
-        await keep({ disk: name });
+        if (entry.disk !== undefined && name !== entry.disk) await wipe();
+        await updateEntry({ disk: name });
       },
-      unsettled: { get: () => kept.unsettled ?? [], set: (unsettled) => void keep({ unsettled }) },
+      unsettled: { get: () => entry.unsettled ?? [], set: (unsettled) => void updateEntry({ unsettled }) },
       onRefused: (error) => {
-        if (error.ended === true) over("lab-ended", seatId);
-        else if (error.code === "SEAT_TAKEN") over("superseded", seatId);
-        else refused(error);
+        if (error.ended === true) handleRevocation("lab-ended", seatId);
+        else if (error.code === "SEAT_TAKEN") handleRevocation("superseded", seatId);
+        else handleRefusal(error);
       },
-      onOver: (why) => over(why, seatId),
+      onOver: (why) => handleRevocation(why, seatId),
     });
-    become({ phase: "at-work", work: started });
+    transitionTo({ phase: "at-work", work: started });
   }
 
-  function refused(error: ApiError): void {
-    become({ phase: "refused", error });
+  function handleRefusal(error: ApiError): void {
+    transitionTo({ phase: "refused", error });
     if (error.ended === true) void eraseLab(vault, code);
   }
 
-  function over(why: OverReason, seatId: string): void {
-    become({ phase: "over", why });
+  function handleRevocation(why: OverReason, seatId: string): void {
+    transitionTo({ phase: "over", why });
     if (why === "lab-ended") void eraseLab(vault, code);
     if (why === "kicked") void eraseSeat(vault, seatId);
   }
 
-  function atWork(): SeatAtWork | null {
-    return life.phase === "at-work" ? life.work : null;
+  function activeSeat(): ActiveSeat | null {
+    return lifecycle.phase === "at-work" ? lifecycle.work : null;
   }
 
-  const forgetPage = watchPage({
-    onHide: () => become(joining),
+  const unwatchPage = watchPage({
+    onHide: () => transitionTo(joining),
     onReturn: () => void join(),
-    onVisibility: (hidden) => atWork()?.visibility(hidden),
+    onVisibility: (hidden) => activeSeat()?.visibility(hidden),
   });
   void join();
 
   return {
     store,
     look: store.fresh,
-    run: async (op, context) => atWork()?.run(op, context) ?? notJoined,
-    perform: async (deed) => atWork()?.perform(deed) ?? notJoined,
-    answer: async (index) => (await atWork()?.answer(index)) ?? false,
-    tried: async (tried) => (await atWork()?.tried(tried)) ?? false,
-    assist: () => atWork()?.assist(),
-    dismissMissedAct: () => atWork()?.dismissMissedAct(),
+    run: async (op, context) => activeSeat()?.run(op, context) ?? notJoined,
+    perform: async (action) => activeSeat()?.perform(action) ?? notJoined,
+    answer: async (index) => (await activeSeat()?.answer(index)) ?? false,
+    tried: async (tried) => (await activeSeat()?.tried(tried)) ?? false,
+    assist: () => activeSeat()?.assist(),
+    dismissMissedAct: () => activeSeat()?.dismissMissedAct(),
     crash: async (disk) => {
-      await atWork()?.crash(disk);
+      await activeSeat()?.crash(disk);
       store.fresh();
     },
     restart: async () => {
-      await atWork()?.restart();
+      await activeSeat()?.restart();
       store.fresh();
     },
-    rejoin: async () => (await atWork()?.rejoin()) ?? null,
-    dismissDiscarded: () => atWork()?.dismissDiscarded(),
-    openPage: () => atWork()?.openPage(),
-    pageDocument: () => atWork()?.pageDocument() ?? null,
-    writeLwwPage: (text) => atWork()?.writeLwwPage(text),
+    rejoin: async () => (await activeSeat()?.rejoin()) ?? null,
+    dismissDiscarded: () => activeSeat()?.dismissDiscarded(),
+    openPage: () => activeSeat()?.openPage(),
+    pageDocument: () => activeSeat()?.pageDocument() ?? null,
+    writeLwwPage: (text) => activeSeat()?.writeLwwPage(text),
     close: () => {
       closed = true;
-      forgetPage();
-      become(joining);
+      unwatchPage();
+      transitionTo(joining);
       store.close();
     },
   };

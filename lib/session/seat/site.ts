@@ -1,20 +1,20 @@
 import { partsOfJournal } from "../../engine/parts";
-import { makeAhead } from "../../net/rtc-path";
+import { prewarmConnection } from "../../net/rtc-path";
 import type { Timing } from "../../net/timing";
 import { type FaultState, noFaults } from "../../protocol/faults";
 import { createRecorder, type Recorder } from "../../runtime/recorder";
 import type { RecordedEvent } from "../../runtime/shipping";
 import { reasonOf, type SiteStop } from "../../runtime/site-host";
 import { inspectionOf } from "../../runtime/site-inspection";
-import { createSiteProcess, type Ready, type SiteProcess } from "../../site/site-process";
+import { createSiteProcess, type PreparedSite, type SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
 import { createJournalOpener, type JournalOpener } from "../disk/journal-idb";
 import { openTraceOutbox, type TraceOutbox } from "../disk/trace-outbox";
 import type { ConnectionEvents, OverReason, Peers } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
 import { loadParts } from "./engine-parts";
-import { createPeerMaker } from "./ice-servers";
-import type { SeatNews } from "./news";
+import { createPeerConnectionFactory } from "./ice-servers";
+import type { SeatFeed } from "./news";
 import { createTabSite, type TabSite } from "./tab-site";
 
 /** The site that a seat runs during one assignment, across crashes and restarts. */
@@ -39,9 +39,9 @@ export type SeatSite = {
 export type SeatSiteOptions = {
   readonly claim: SiteClaim;
   readonly connection: SeatConnection;
-  readonly news: SeatNews;
+  readonly news: SeatFeed;
   /** Reports a corrupt journal. Resolves once the coordinator no longer relies on its contents. */
-  readonly tellDiskLost: () => Promise<void>;
+  readonly reportDiskLost: () => Promise<void>;
   /** Switches to the disk with this id, calling `wipe` if the browser holds a different one. */
   readonly openDisk: (disk: string, wipe: () => Promise<void>) => Promise<void>;
   readonly onOver: (why: OverReason) => void;
@@ -67,15 +67,15 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
   let isolatedSince: number | null = null;
   const outbox = openTraceOutbox(claim.seatId, claim.pod);
   let stopWatching = () => {};
-  const makePeer = createPeerMaker(claim.iceServers);
-  const peersAhead = makePeer === null ? null : makeAhead(makePeer);
+  const makePeer = createPeerConnectionFactory(claim.iceServers);
+  const peersAhead = makePeer === null ? null : prewarmConnection(makePeer);
 
   async function begin(): Promise<void> {
     if (begun) return;
     begun = true;
     const opener = createJournalOpener(claim, news.notice);
     const diskReady = options.openDisk(claim.disk, opener.wipe);
-    const received = await untilAnswered(() => connection.askStored(claim.pod));
+    const received = await untilAnswered(() => connection.fetchLastStoredEvent(claim.pod));
     const unsent = await outbox.restore(received);
     await untilAnswered(async () => {
       if (!clock.synced()) await connection.syncClock();
@@ -91,7 +91,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     });
     await process.start(connection.auth().incarnation);
     if (left) return;
-    stopWatching = untilCalm(connection.timing, () => {
+    stopWatching = whenResponsive(connection.timing, () => {
       isCalm = true;
       options.onCalm();
     });
@@ -101,14 +101,14 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     incarnation: number,
     opener: JournalOpener,
     recorder: Recorder,
-  ): Promise<Ready<TabSite>> {
+  ): Promise<PreparedSite<TabSite>> {
     const journal = await opener.open(incarnation);
     const { records, lost } = await journal.load();
     if (lost !== null) {
       news.notice(lost);
       // The coordinator must know before the site starts, or it would count it among the holders of writes that it
       // has lost.
-      await options.tellDiskLost();
+      await options.reportDiskLost();
     }
     await loadParts(partsOfJournal(records));
     const { onChange } = options;
@@ -198,33 +198,33 @@ function startRecorder(
   return recorder;
 }
 
-const beatMs = 50;
+const tickMs = 50;
 /** A tick that is later than this means that the event loop was busy. */
 const lateMs = 40;
 /** This many consecutive punctual ticks make the page responsive. */
-const calmBeats = 6;
+const requiredTicks = 6;
 /** Stop waiting after this long, so that a slow phone does not hold up the act. */
-const patienceMs = 5_000;
+const maxWaitMs = 5_000;
 
 /**
  * Calls back once event loop lag has settled. Starting a site and its links can otherwise delay requests by seconds.
  * Returns a cancel function.
  */
-export function untilCalm(timing: Timing, onCalm: () => void): () => void {
+export function whenResponsive(timing: Timing, onCalm: () => void): () => void {
   const sinceMs = timing.now();
-  let askedMs = sinceMs;
-  let inTime = 0;
-  let cancel = timing.after(beatMs, beat);
+  let scheduledAtMs = sinceMs;
+  let punctualTicks = 0;
+  let cancel = timing.after(tickMs, tick);
 
-  function beat(): void {
+  function tick(): void {
     const now = timing.now();
-    inTime = now - askedMs > beatMs + lateMs ? 0 : inTime + 1;
-    if (inTime >= calmBeats || now - sinceMs >= patienceMs) {
+    punctualTicks = now - scheduledAtMs > tickMs + lateMs ? 0 : punctualTicks + 1;
+    if (punctualTicks >= requiredTicks || now - sinceMs >= maxWaitMs) {
       onCalm();
       return;
     }
-    askedMs = now;
-    cancel = timing.after(beatMs, beat);
+    scheduledAtMs = now;
+    cancel = timing.after(tickMs, tick);
   }
   return () => cancel();
 }

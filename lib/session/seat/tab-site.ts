@@ -12,7 +12,7 @@ import { createLinkTally, kindOf, type LinkRate } from "../../site/link-tally";
 import { createLinkedSite, type LinkedSite } from "../../site/linked-site";
 import type { SiteClaim } from "../disk/claim";
 import { diskOf, type Journal } from "../disk/journal";
-import { keepPages, takePages } from "../disk/page-keep";
+import { storePages, takePages } from "../disk/page-keep";
 import { network } from "../server/plane";
 import type { SeatConnection } from "../server/seat-connection";
 import { engineParts, hasParts, loadParts } from "./engine-parts";
@@ -107,7 +107,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
       if (how === "leave") {
         // Some browsers mark a page hidden before closing it, which would make the site look asleep rather than gone.
         runtime.visibility(false);
-        keepPages(claim, page.state());
+        storePages(claim, page.state());
       }
       page.close();
       linked.stop(how);
@@ -138,7 +138,7 @@ type PartsGate = {
   readonly close: () => void;
 };
 
-function createPartsGate(obey: (message: CoordinatorToSite) => void): PartsGate {
+function createPartsGate(deliver: (message: CoordinatorToSite) => void): PartsGate {
   /** Messages held back while a part of the engine is loaded. The first is the view that needs it. */
   let heldBack: CoordinatorToSite[] | null = null;
   let closed = false;
@@ -148,7 +148,7 @@ function createPartsGate(obey: (message: CoordinatorToSite) => void): PartsGate 
     else if (message.type === "view" && !hasParts(partsOf(message.view.cluster))) {
       heldBack = [message];
       void loadParts(partsOf(message.view.cluster)).then(catchUp);
-    } else obey(message);
+    } else deliver(message);
   }
 
   function catchUp(): void {

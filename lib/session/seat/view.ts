@@ -1,23 +1,23 @@
 import type { EngineSnapshot } from "../../engine/types";
-import { haveSameNames, isInside } from "../../kernel/changes";
+import { haveSameKeys, isContainer } from "../../kernel/changes";
 import { taskAt } from "../../lesson/deeds";
 import { errorCodes } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
 import type { MissedAct } from "../../protocol/lab/seat";
-import type { SeatPicture, SeatPod } from "../../protocol/lab/seat-picture";
+import type { SeatPod, SeatSnapshot } from "../../protocol/lab/seat-picture";
 import type { ClaimReply } from "../../protocol/lab/wire";
-import type { CustomerSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
+import type { ClientSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
 import { offlineOf, promptOf } from "./hands-on";
-import type { SeatInPlace } from "./in-place";
-import type { SeatNews } from "./news";
+import type { AssignedSeat } from "./in-place";
+import type { SeatFeed } from "./news";
 import type { TabSite } from "./tab-site";
 
-type Facts = Omit<CustomerSeat, "part" | "pod" | "servedBy" | "cannotWrite">;
+type CommonFields = Omit<ClientSeat, "part" | "pod" | "servedBy" | "cannotWrite">;
 type SeatViewParts = {
   readonly claim: ClaimReply;
   readonly freshSeat: boolean;
-  readonly news: SeatNews;
-  readonly here: SeatInPlace;
+  readonly news: SeatFeed;
+  readonly here: AssignedSeat;
   readonly missedAct: MissedAct | null;
   readonly clock: SiteSeat["clock"];
 };
@@ -28,32 +28,32 @@ const noPage: SharedPageView = { ready: false, text: "", lwwText: "", editors: [
 export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   const { claim, news, here, clock } = parts;
   const picture = news.picture();
-  const facts = factsOf(parts);
-  const cannotAsk = facts.server === "away" ? "The lab server is unreachable." : null;
+  const common = commonFieldsOf(parts);
+  const cannotAsk = common.server === "away" ? "The lab server is unreachable." : null;
   if (here.place.part === "waiting") {
-    return { ...facts, part: "waiting", pod: null, cannotWrite: "The first act has not started yet." };
+    return { ...common, part: "waiting", pod: null, cannotWrite: "The first act has not started yet." };
   }
   if (here.site === null || here.place.part === "customer") {
     const servedBy = cityIn(picture, claim)?.servedBy ?? null;
-    const cannotWrite = facts.lab.frozen ? errorCodes.FROZEN : cannotAsk;
-    return { ...facts, part: "customer", pod: here.place.pod, servedBy, cannotWrite };
+    const cannotWrite = common.lab.frozen ? errorCodes.FROZEN : cannotAsk;
+    return { ...common, part: "customer", pod: here.place.pod, servedBy, cannotWrite };
   }
   const process = here.site.process();
   const engine = process?.snapshot() ?? null;
   if (process === null || engine === null) return null;
   const host = process.running();
   return {
-    ...facts,
+    ...common,
     ...{ part: "site", pod: here.place.pod, engine, clock, state: stateOf(host) },
     cannotWrite: whyNoWrite(news, host, engine),
-    dropped: { ...facts.dropped, ...host?.dropped() },
+    dropped: { ...common.dropped, ...host?.dropped() },
     links: host?.links() ?? [],
     story: news.story(),
     page: host?.page.view() ?? noPage,
   };
 }
 
-function factsOf({ claim, freshSeat, news, here, missedAct }: SeatViewParts): Facts {
+function commonFieldsOf({ claim, freshSeat, news, here, missedAct }: SeatViewParts): CommonFields {
   const { code, title, site, city, seatId } = claim;
   const picture = news.picture();
   const { frozen = false, locked = false } = picture ?? {};
@@ -73,7 +73,7 @@ function factsOf({ claim, freshSeat, news, here, missedAct }: SeatViewParts): Fa
   };
 }
 
-function cityIn(picture: SeatPicture | null, { site }: ClaimReply) {
+function cityIn(picture: SeatSnapshot | null, { site }: ClaimReply) {
   return picture?.cities.find((city) => city.site === site);
 }
 
@@ -87,7 +87,7 @@ export function stateOf(host: TabSite | null): SiteSeat["state"] {
  * would be. While the server is away the engine may still write until its lease runs out.
  */
 export function whyNoWrite(
-  news: SeatNews,
+  news: SeatFeed,
   host: TabSite | null,
   { cannotWrite: engine }: EngineSnapshot,
 ): string | null {
@@ -100,7 +100,7 @@ export function whyNoWrite(
 }
 
 /** The current act as it applies to this city, or null. */
-function actOf(city: SiteId, pod: SeatPod | null, news: SeatNews): SeatAct | null {
+function actOf(city: SiteId, pod: SeatPod | null, news: SeatFeed): SeatAct | null {
   const { answer, tried } = news.word();
   const act = news.picture()?.lesson?.act ?? null;
   if (act === null) return null;
@@ -114,7 +114,7 @@ function actOf(city: SiteId, pod: SeatPod | null, news: SeatNews): SeatAct | nul
 }
 
 /** Comparison overrides by property name, at any depth. Other properties are compared deeply. */
-const compared: ReadonlyMap<string, "never" | "by identity"> = new Map([
+const comparisonOverrides: ReadonlyMap<string, "never" | "by identity"> = new Map([
   // Gauges, which move with every heartbeat.
   ...["clock", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
   // Computed lazily. They change only when `seen` does.
@@ -124,15 +124,15 @@ const compared: ReadonlyMap<string, "never" | "by identity"> = new Map([
 ]);
 
 /** False if only gauges changed, since even an idle site handles ten or more heartbeats a second. */
-export function isNews(shown: SeatView, built: SeatView): boolean {
+export function isSignificantChange(shown: SeatView, built: SeatView): boolean {
   return differ(shown, built);
 }
 
 function differ(a: unknown, b: unknown): boolean {
   if (Object.is(a, b)) return false;
-  if (!isInside(a) || !isInside(b) || !haveSameNames(a, b)) return true;
+  if (!isContainer(a) || !isContainer(b) || !haveSameKeys(a, b)) return true;
   return Object.keys(b).some((name) => {
-    const how = compared.get(name);
+    const how = comparisonOverrides.get(name);
     if (how === "never") return false;
     return how === "by identity" ? a[name] !== b[name] : differ(a[name], b[name]);
   });

@@ -31,8 +31,8 @@ export const platformReadings: Readings = {
 };
 
 /** The monotonic clock may stop during sleep. If the wall clock gains this much on it, assume that it did. */
-const sleepMs = 250;
-const samplesKept = 12;
+const sleepThresholdMs = 250;
+const maxSamples = 12;
 /** The error claimed before any sample. */
 const unsyncedErrMs = 60_000;
 
@@ -59,7 +59,7 @@ export function createSiteClock(readings: Readings): SiteClock {
     const performanceNow = readings.performanceNow();
     const dateNow = readings.dateNow();
     const missed = dateNow - lastDate - (performanceNow - lastPerformance);
-    if (missed > sleepMs) {
+    if (missed > sleepThresholdMs) {
       slept += missed;
       samples = [];
     }
@@ -73,7 +73,7 @@ export function createSiteClock(readings: Readings): SiteClock {
   }
 
   function sample(next: ClockSample): void {
-    samples = [...samples, next].slice(-samplesKept);
+    samples = [...samples, next].slice(-maxSamples);
     const best = samples.reduce((a, b) => (roundTrip(b) < roundTrip(a) ? b : a));
     const middle = (best.sent + best.received) / 2;
     offset = {

@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { createFollower } from "../../kernel/changes";
+import { createDeltaDecoder } from "../../kernel/changes";
 import type { Result } from "../../kernel/result";
 import { whileConnected } from "../../net/manager";
 import {
@@ -9,32 +9,32 @@ import {
 } from "../../protocol/coordination/message";
 import { type FaultState, faultStateSchema } from "../../protocol/fault-state";
 import { type PodId, podIdSchema, siteIdSchema } from "../../protocol/ids";
-import type { Tried } from "../../protocol/lab/lesson";
+import type { MergeAttempt } from "../../protocol/lab/lesson";
 import {
+  type AssignmentUpdate,
+  assignmentUpdateSchema,
   type MissedAct,
   missedActSchema,
-  type Placed,
-  placedSchema,
-  type SeatWord,
-  seatWordSchema,
+  type PrivateSeatState,
+  privateSeatStateSchema,
 } from "../../protocol/lab/seat";
-import { type SeatPicture, seatPictureSchema } from "../../protocol/lab/seat-picture";
+import { type SeatSnapshot, seatSnapshotSchema } from "../../protocol/lab/seat-picture";
 import {
   type ApiError,
   type CoordinationClientEvents,
   type CoordinationServerEvents,
-  type CustomerRequest,
   type EdgeRequest,
   type EdgeServerEvents,
   type LabClientEvents,
   type LabServerEvents,
-  type Operate,
-  operateSchema,
+  type SeatClientRequest,
+  type SeatCommand,
   type SeatReport,
   type SignalFrom,
   type SignalTo,
   type SiteInspection,
   type SocketAuth,
+  seatCommandSchema,
   signalSchema,
 } from "../../protocol/lab/wire";
 import { limits } from "../../protocol/limits";
@@ -42,8 +42,8 @@ import { type Outcome, outcomeSchema, unserved } from "../../protocol/operation"
 import type { TraceEvent } from "../../protocol/trace";
 import { faultEventSchema } from "../../protocol/trace-stamp";
 import type { RecordedEvent } from "../../runtime/shipping";
-import { isPassing } from "../disk/claim";
-import { checked, openManager, openPlane, refusalOf } from "./plane";
+import { isRetryableApiError } from "../disk/claim";
+import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 
 const peerSchema = z.object({
   site: siteIdSchema,
@@ -68,15 +68,15 @@ export type ConnectionEvents = {
   readonly onVersion: (version: unknown) => void;
   /** The server has permanently rejected this seat. There are no retries. */
   readonly onRefused: (error: ApiError) => void;
-  readonly onPicture: (picture: SeatPicture) => void;
+  readonly onPicture: (picture: SeatSnapshot) => void;
   readonly onTimeline: (events: readonly TraceEvent[]) => void;
   readonly onPeers: (peers: Peers) => void;
   readonly onFaults: (faults: FaultState, confirm: () => void) => void;
-  readonly onOperate: (order: Operate, done: (result: Result<Outcome | null, string>) => void) => void;
+  readonly onOperate: (command: SeatCommand, done: (result: Result<Outcome | null, string>) => void) => void;
   readonly onSignal: (signal: SignalFrom) => void;
   readonly onInspect: () => SiteInspection;
-  readonly onPlaced: (placed: Placed) => void;
-  readonly onWord: (word: SeatWord) => void;
+  readonly onPlaced: (placed: AssignmentUpdate) => void;
+  readonly onWord: (word: PrivateSeatState) => void;
   readonly onOver: (why: OverReason) => void;
   readonly onCoordination: (message: CoordinatorToSite) => void;
   readonly onEdge: (request: z.infer<typeof edgeSchema>, answer: (outcome: Outcome) => void) => void;
@@ -100,7 +100,7 @@ export type Connection = {
   readonly line: () => string | null;
   readonly trace: LabClientEvents["trace"];
   /** The number of this site's last trace event that the server has stored. */
-  readonly askStored: (pod: PodId) => Promise<number | null>;
+  readonly fetchLastStoredEvent: (pod: PodId) => Promise<number | null>;
   /** Uploads events of a finished act; resolves to the last number that the server has. */
   readonly lateTrace: (pod: PodId, batch: readonly RecordedEvent[]) => Promise<number | null>;
   readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
@@ -109,13 +109,13 @@ export type Connection = {
   /** Requests that this site rejoin the cluster. */
   readonly rejoin: () => Promise<{ readonly refused: string | null } | null>;
   /** Resolves to true once the server has acknowledged the report. */
-  readonly tellDiskLost: () => Promise<true | null>;
+  readonly reportDiskLost: () => Promise<true | null>;
   /** Runs a client operation through the server. */
-  readonly run: (request: CustomerRequest) => Promise<Outcome | null>;
+  readonly run: (request: SeatClientRequest) => Promise<Outcome | null>;
   /** Submits a prediction. */
   readonly answer: (act: string, index: number) => Promise<boolean | null>;
-  readonly tried: (act: string, tried: Tried) => Promise<boolean | null>;
-  readonly askClock: () => Promise<number | null>;
+  readonly tried: (act: string, tried: MergeAttempt) => Promise<boolean | null>;
+  readonly fetchServerTime: () => Promise<number | null>;
   readonly connected: () => boolean;
   readonly close: () => void;
 };
@@ -147,50 +147,58 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
   control.on("version", events.onVersion);
   control.on("connect_error", (error) => {
     const refusal = refusalOf(error);
-    if (refusal !== null && !isPassing(refusal)) events.onRefused(refusal);
+    if (refusal !== null && !isRetryableApiError(refusal)) events.onRefused(refusal);
   });
-  const follow = createFollower();
+  const follow = createDeltaDecoder();
   control.on("picture", (changes: unknown) =>
-    checked(seatPictureSchema, follow(changes), bad("PICTURE"), events.onPicture),
+    withValidated(seatSnapshotSchema, follow(changes), bad("PICTURE"), events.onPicture),
   );
   control.on("timeline", (value: unknown) =>
-    checked(timelineSchema, value, bad("TIMELINE"), ({ events: told }) => events.onTimeline(told)),
+    withValidated(timelineSchema, value, bad("TIMELINE"), ({ events: faultEvents }) =>
+      events.onTimeline(faultEvents),
+    ),
   );
-  control.on("peers", (value: unknown) => checked(peersSchema, value, bad("PEERS"), events.onPeers));
+  control.on("peers", (value: unknown) => withValidated(peersSchema, value, bad("PEERS"), events.onPeers));
   control.on("faults", (value: unknown, confirm) =>
-    checked(faultStateSchema, value, bad("FAULTS"), (faults) =>
+    withValidated(faultStateSchema, value, bad("FAULTS"), (faults) =>
       events.onFaults(faults, () => confirm(faults.version)),
     ),
   );
   control.on("operate", (value: unknown, done) =>
-    checked(operateSchema, value, bad("OPERATE"), (order) => events.onOperate(order, done)),
+    withValidated(seatCommandSchema, value, bad("OPERATE"), (command) => events.onOperate(command, done)),
   );
-  control.on("signal", (value: unknown) => checked(signalFromSchema, value, bad("SIGNAL"), events.onSignal));
+  control.on("signal", (value: unknown) =>
+    withValidated(signalFromSchema, value, bad("SIGNAL"), events.onSignal),
+  );
   control.on("inspect", (answer) => answer(events.onInspect()));
   control.on("probe", (alive) => alive());
-  control.on("placed", (value: unknown) => checked(placedSchema, value, bad("PLACED"), events.onPlaced));
-  control.on("word", (value: unknown) => checked(seatWordSchema, value, bad("WORD"), events.onWord));
-  control.on("over", (value: unknown) => checked(overSchema, value, bad("OVER"), events.onOver));
+  control.on("placed", (value: unknown) =>
+    withValidated(assignmentUpdateSchema, value, bad("PLACED"), events.onPlaced),
+  );
+  control.on("word", (value: unknown) =>
+    withValidated(privateSeatStateSchema, value, bad("WORD"), events.onWord),
+  );
+  control.on("over", (value: unknown) => withValidated(overSchema, value, bad("OVER"), events.onOver));
   coordination.on("message", (value: unknown) =>
-    checked(coordinatorToSiteSchema, value, bad("COORDINATION"), events.onCoordination),
+    withValidated(coordinatorToSiteSchema, value, bad("COORDINATION"), events.onCoordination),
   );
   edge.on("request", (value: EdgeRequest, answer) =>
-    checked(edgeSchema, value, bad("EDGE"), (request) =>
+    withValidated(edgeSchema, value, bad("EDGE"), (request) =>
       events.onEdge(request, whileConnected(edge, answer)),
     ),
   );
 
-  async function ask<T>(
+  async function call<T>(
     schema: z.ZodMiniType<T>,
-    question: (answer: (value: unknown) => void) => void,
+    send: (answer: (value: unknown) => void) => void,
     withinMs = ackMs,
   ) {
     if (!control.connected) return null;
     return new Promise<T | null>((resolve) => {
       const timer = setTimeout(() => resolve(null), withinMs);
-      question((value) => {
+      send((value) => {
         clearTimeout(timer);
-        checked(schema, value, () => resolve(null), resolve);
+        withValidated(schema, value, () => resolve(null), resolve);
       });
     });
   }
@@ -210,9 +218,10 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     report: (report) => void (control.connected && control.emit("report", report)),
     line: () => control.id ?? null,
     trace: (...batch) => void (control.connected && control.emit("trace", ...batch)),
-    askStored: (pod) => ask(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], [], answer)),
+    fetchLastStoredEvent: (pod) =>
+      call(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], [], answer)),
     lateTrace: (pod, batch) =>
-      ask(z.int(), (answer) =>
+      call(z.int(), (answer) =>
         control.emit(
           "late-trace",
           pod,
@@ -221,18 +230,18 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
           answer,
         ),
       ),
-    missedAct: (pod) => ask(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
+    missedAct: (pod) => call(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
     assist: (verb) => void (control.connected && control.emit("assist", verb)),
-    incarnate: () => ask(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
-    rejoin: () => ask(rejoinSchema, (answer) => control.emit("rejoin", answer)),
-    tellDiskLost: () => ask(z.literal(true), (answer) => control.emit("disk-lost", () => answer(true))),
+    incarnate: () => call(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
+    rejoin: () => call(rejoinSchema, (answer) => control.emit("rejoin", answer)),
+    reportDiskLost: () => call(z.literal(true), (answer) => control.emit("disk-lost", () => answer(true))),
     run: async (request) =>
       control.connected
-        ? ask(outcomeSchema, (answer) => control.emit("run", request, answer), runMs)
+        ? call(outcomeSchema, (answer) => control.emit("run", request, answer), runMs)
         : unserved("fail", "UNREACHABLE", "This page cannot reach the lab server."),
-    answer: (act, index) => ask(z.boolean(), (answer) => control.emit("answer", { act, index }, answer)),
-    tried: (act, tried) => ask(z.boolean(), (answer) => control.emit("tried", { act, tried }, answer)),
-    askClock: () => ask(z.number(), (answer) => control.emit("clock", answer)),
+    answer: (act, index) => call(z.boolean(), (answer) => control.emit("answer", { act, index }, answer)),
+    tried: (act, tried) => call(z.boolean(), (answer) => control.emit("tried", { act, tried }, answer)),
+    fetchServerTime: () => call(z.number(), (answer) => control.emit("clock", answer)),
     connected: () => control.connected,
     close: () => {
       for (const socket of [control, coordination, edge]) socket.disconnect();

@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
-import { createFollower } from "../../kernel/changes";
+import { createDeltaDecoder } from "../../kernel/changes";
 import { err } from "../../kernel/result";
 import { podIdSchema, siteIdSchema } from "../../protocol/ids";
-import { labPictureSchema } from "../../protocol/lab/picture";
+import { labSnapshotSchema } from "../../protocol/lab/picture";
 import {
   type ApiError,
   type LabClientEvents,
@@ -12,15 +12,15 @@ import {
 } from "../../protocol/lab/wire";
 import { outcomeSchema } from "../../protocol/operation";
 import { type TraceEvent, traceEventSchema } from "../../protocol/trace";
-import { apiErrorSchema, isPassing } from "../disk/claim";
+import { apiErrorSchema, isRetryableApiError } from "../disk/claim";
 import { createPacedStore } from "../paced-store";
 import type { LabClient, LabView } from "../view-model";
-import { checked, openManager, openPlane, refusalOf } from "./plane";
+import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 import { followUpgrade } from "./upgrade";
 
-const timelineKept = 500;
+const maxTimelineEvents = 500;
 /** The server normally replies within 2 s. */
-const commandMs = 5_000;
+const commandTimeoutMs = 5_000;
 const timelineSchema = z.object({
   pod: podIdSchema,
   events: z.array(traceEventSchema).check(z.maxLength(500)),
@@ -37,7 +37,7 @@ const commandDoneSchema = z.discriminatedUnion("ok", [
   }),
   z.object({ ok: z.literal(false), error: apiErrorSchema }),
 ]);
-const away: ApiError = {
+const unreachableError: ApiError = {
   code: "UNAVAILABLE",
   message: "The lab server is unreachable, so the command was not run.",
 };
@@ -47,7 +47,7 @@ export function createLabClient(options: { readonly code: string; readonly key?:
   let view: LabView = { phase: "connecting" };
   let timeline: Readonly<Record<string, readonly TraceEvent[]>> = {};
   const store = createPacedStore<LabView>(() => view);
-  const follow = createFollower();
+  const follow = createDeltaDecoder();
   const auth = authOf(options);
   const control = openPlane<LabServerEvents, LabClientEvents>(
     openManager(options.code),
@@ -55,53 +55,53 @@ export function createLabClient(options: { readonly code: string; readonly key?:
     () => auth,
   );
 
-  function become(next: LabView): void {
+  function setView(next: LabView): void {
     view = next;
     store.touch();
   }
 
   function close(last: LabView): void {
     control.disconnect();
-    become(last);
+    setView(last);
   }
 
-  function told({ pod, events }: z.infer<typeof timelineSchema>): void {
+  function onTimeline({ pod, events }: z.infer<typeof timelineSchema>): void {
     timeline = { ...timeline, [pod]: withEvents(timeline[pod] ?? [], events) };
-    if (view.phase === "open") become({ ...view, timeline });
+    if (view.phase === "open") setView({ ...view, timeline });
   }
 
   control.on("connect", () => {
-    if (view.phase === "open") become({ ...view, server: "connected" });
+    if (view.phase === "open") setView({ ...view, server: "connected" });
   });
   control.on("version", (version: unknown) =>
     followUpgrade(version, { afterMs: 0, isConnected: () => control.connected }),
   );
   control.on("disconnect", () => {
-    if (view.phase === "open") become({ ...view, server: "away" });
+    if (view.phase === "open") setView({ ...view, server: "away" });
   });
   control.on("connect_error", (error) => {
     const refusal = refusalOf(error);
-    if (refusal === null || isPassing(refusal)) return;
+    if (refusal === null || isRetryableApiError(refusal)) return;
     const ended = view.phase === "open" && refusal.code === "LAB_NOT_FOUND";
     close(ended ? { phase: "over", why: "lab-ended" } : { phase: "refused", error: refusal });
   });
   control.on("picture", (changes: unknown) =>
-    checked(labPictureSchema, follow(changes), ignore, (picture) =>
-      become({ phase: "open", server: "connected", picture, timeline }),
+    withValidated(labSnapshotSchema, follow(changes), ignore, (picture) =>
+      setView({ phase: "open", server: "connected", picture, timeline }),
     ),
   );
-  control.on("timeline", (value: unknown) => checked(timelineSchema, value, ignore, told));
+  control.on("timeline", (value: unknown) => withValidated(timelineSchema, value, ignore, onTimeline));
   control.on("over", () => close({ phase: "over", why: "lab-ended" }));
   control.connect();
 
   return {
     store,
     command: async (body) => {
-      if (!control.connected) return err(away);
+      if (!control.connected) return err(unreachableError);
       const answer: unknown = await control
-        .timeout(commandMs)
+        .timeout(commandTimeoutMs)
         .emitWithAck("command", body)
-        .catch(() => err(away));
+        .catch(() => err(unreachableError));
       const done = commandDoneSchema.safeParse(answer);
       if (!done.success)
         return err({ code: "UNAVAILABLE", message: "The lab server sent an unexpected response." });
@@ -120,13 +120,13 @@ export function createLabClient(options: { readonly code: string; readonly key?:
  * Merges new events in time order. Tabs upload in batches, and the server resends recent events on every connection.
  */
 function withEvents(old: readonly TraceEvent[], events: readonly TraceEvent[]): readonly TraceEvent[] {
-  const known = new Set(old.map(eventName));
-  const fresh = events.filter((event) => !known.has(eventName(event)));
+  const known = new Set(old.map(eventKey));
+  const fresh = events.filter((event) => !known.has(eventKey(event)));
   if (fresh.length === 0) return old;
-  return [...old, ...fresh].sort((a, b) => a.atMs - b.atMs).slice(-timelineKept);
+  return [...old, ...fresh].sort((a, b) => a.atMs - b.atMs).slice(-maxTimelineEvents);
 }
 
-function eventName({ site, e, atMs }: TraceEvent): string {
+function eventKey({ site, e, atMs }: TraceEvent): string {
   return `${site}:${e}:${atMs}`;
 }
 
@@ -134,8 +134,8 @@ function eventName({ site, e, atMs }: TraceEvent): string {
 function ignore(): void {}
 
 function authOf({ code, key }: { readonly code: string; readonly key?: string }): SocketAuth {
-  const proof = key === undefined ? { as: "screen", code } : { as: "console", code, key };
-  const known = socketAuthSchema.safeParse(proof);
+  const credentials = key === undefined ? { as: "screen", code } : { as: "console", code, key };
+  const known = socketAuthSchema.safeParse(credentials);
   // Send a malformed code or key anyway, so that the server supplies the error message.
-  return known.success ? known.data : (proof as SocketAuth);
+  return known.success ? known.data : (credentials as SocketAuth);
 }

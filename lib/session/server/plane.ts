@@ -2,7 +2,7 @@ import type { Manager, Socket } from "socket.io-client";
 import type * as z from "zod/mini";
 import { createManager, type Network } from "../../net/manager";
 import { type ApiError, planes, type SocketAuth } from "../../protocol/lab/wire";
-import { apiErrorSchema, isPassing } from "../disk/claim";
+import { apiErrorSchema, isRetryableApiError } from "../disk/claim";
 import { tabMemory } from "../disk/tab-memory";
 
 /** Remembers across reloads whether this network silently drops WebSockets. */
@@ -21,24 +21,24 @@ export function openManager(lab: string): Manager {
 }
 
 /** Delay before reconnecting after a transient rejection. */
-const refusedMs = 1_000;
+const retryMs = 1_000;
 
 /** Opens one plane's socket. `auth` is called on every connection attempt, since the incarnation changes. */
-export function openPlane<Heard extends EventsMap, Said extends EventsMap>(
+export function openPlane<Incoming extends EventsMap, Outgoing extends EventsMap>(
   manager: Manager,
   plane: keyof typeof planes,
   auth: () => SocketAuth,
-): Socket<Heard, Said> {
+): Socket<Incoming, Outgoing> {
   const socket = manager.socket(planes[plane], { auth: (give: (proof: object) => void) => give(auth()) });
-  comeBackWhenRefused(socket);
-  return socket as unknown as Socket<Heard, Said>;
+  retryOnTransientRejection(socket);
+  return socket as unknown as Socket<Incoming, Outgoing>;
 }
 
 /** Socket.IO retries after a lost connection, but not after a rejection. */
-export function comeBackWhenRefused(socket: Socket): void {
+export function retryOnTransientRejection(socket: Socket): void {
   socket.on("connect_error", (error) => {
     const refusal = refusalOf(error);
-    if (refusal !== null && isPassing(refusal)) setTimeout(() => socket.connect(), refusedMs);
+    if (refusal !== null && isRetryableApiError(refusal)) setTimeout(() => socket.connect(), retryMs);
   });
 }
 
@@ -51,7 +51,7 @@ export function refusalOf(error: Error & { readonly data?: unknown }): ApiError 
 }
 
 /** Calls `use` with the parsed value, or `onBad` if it does not match the schema. */
-export function checked<T>(
+export function withValidated<T>(
   schema: z.ZodMiniType<T>,
   value: unknown,
   onBad: () => void,

@@ -3,8 +3,8 @@ import { createPermits, type Permits } from "../../net/permits";
 import { createDirectPath } from "../../net/rtc";
 import { every, type Timing } from "../../net/timing";
 import {
-  type DeviceFound,
-  type PathFound,
+  type DeviceMeasurements,
+  type PathMeasurement,
   type Room,
   type RoomClientEvents,
   type RoomServerEvents,
@@ -15,9 +15,9 @@ import {
 } from "../../protocol/lab/room-check";
 import type { Signal } from "../../protocol/lab/wire";
 import { createPacedStore } from "../paced-store";
-import { createPeerMaker } from "../seat/ice-servers";
+import { createPeerConnectionFactory } from "../seat/ice-servers";
 import type { Store } from "../view-model";
-import { checked, openManager } from "./plane";
+import { openManager, withValidated } from "./plane";
 
 type RoomCheckView =
   | { readonly phase: "connecting" }
@@ -31,73 +31,75 @@ type RoomSocket = Socket<RoomServerEvents, RoomClientEvents>;
 
 const measureEveryMs = 1_000;
 /** Reconnection delay after the server has turned this device away. */
-const askAgainMs = 2_000;
+const rejoinDelayMs = 2_000;
 
 /** Joins the room check, probes the direct and relayed paths to every other device, and publishes the results. */
-export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
+export function createRoomCheck(kind: DeviceMeasurements["kind"]): RoomCheck {
   const manager = openManager(roomCheckLab);
   const socket = manager.socket(roomCheckPlane) as unknown as RoomSocket;
   const timing = pageTiming();
   const permits = createPermits(timing);
-  const trials = new Map<string, Trial>();
-  const clock = createClockGap(socket);
+  const probes = new Map<string, PathProbe>();
+  const clock = createOffsetEstimator(socket);
   // Declared before the store, which reads it immediately.
   let view: RoomCheckView = { phase: "connecting" };
   const store = createPacedStore<RoomCheckView>(() => view);
 
-  function become(next: RoomCheckView): void {
+  function setView(next: RoomCheckView): void {
     view = next;
     store.touch();
   }
 
-  let cancelAsking = (): void => undefined;
-  function left(reason: string): void {
+  let cancelRejoin = (): void => undefined;
+  function onDisconnect(reason: string): void {
     // The device gets a new id when it reconnects, so its probes are obsolete.
-    keepTrials([]);
-    const isPutOut = reason === "io server disconnect";
-    if (isPutOut) cancelAsking = timing.after(askAgainMs, () => socket.connect());
-    become({ phase: isPutOut ? "full" : "connecting" });
+    retainProbes([]);
+    const isRejected = reason === "io server disconnect";
+    if (isRejected) cancelRejoin = timing.after(rejoinDelayMs, () => socket.connect());
+    setView({ phase: isRejected ? "full" : "connecting" });
   }
 
-  function keepTrials(others: readonly string[]): void {
-    for (const [id, trial] of trials) {
+  function retainProbes(others: readonly string[]): void {
+    for (const [id, probe] of probes) {
       if (others.includes(id)) continue;
-      trial.close();
-      trials.delete(id);
+      probe.close();
+      probes.delete(id);
     }
   }
 
-  function meet(room: Room): void {
+  function onRoom(room: Room): void {
     const others = room.devices.filter(({ id }) => id !== room.me).map(({ id }) => id);
-    keepTrials(others);
+    retainProbes(others);
     for (const id of others) {
-      if (trials.has(id)) continue;
-      trials.set(
+      if (probes.has(id)) continue;
+      probes.set(
         id,
-        createTrial({
+        createPathProbe({
           ...{ timing, permits, iceServers: room.iceServers, isInitiator: room.me < id },
           sendSignal: (signal) => socket.emit("signal", { to: id, signal }),
           knock: (answered) => socket.emit("echo", id, answered),
         }),
       );
     }
-    become({ phase: "open", room });
+    setView({ phase: "open", room });
   }
 
   function measure(): void {
     if (!socket.connected) return;
     clock.ask();
-    const paths: PathFound[] = [...trials].map(([to, trial]) => ({ to, ...trial.measure() }));
-    socket.emit("found", { kind, socket: carrierOf(manager), clockMs: clock.aheadMs(), paths });
+    const paths: PathMeasurement[] = [...probes].map(([to, probe]) => ({ to, ...probe.measure() }));
+    socket.emit("found", { kind, socket: transportOf(manager), clockMs: clock.aheadMs(), paths });
   }
 
-  socket.on("room", (room: unknown) => checked(roomSchema, room, ignored, meet));
+  socket.on("room", (room: unknown) => withValidated(roomSchema, room, ignored, onRoom));
   socket.on("signal", (value: unknown) =>
-    checked(roomSignalFromSchema, value, ignored, ({ from, signal }) => trials.get(from)?.signal(signal)),
+    withValidated(roomSignalFromSchema, value, ignored, ({ from, signal }) =>
+      probes.get(from)?.signal(signal),
+    ),
   );
   socket.on("echo", (answer) => answer());
-  socket.on("connect_error", () => become({ phase: "unreached" }));
-  socket.on("disconnect", left);
+  socket.on("connect_error", () => setView({ phase: "unreached" }));
+  socket.on("disconnect", onDisconnect);
   const stop = every(timing, measureEveryMs, measure);
   socket.connect();
 
@@ -106,8 +108,8 @@ export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
     close() {
       stop();
       socket.disconnect();
-      cancelAsking();
-      keepTrials([]);
+      cancelRejoin();
+      retainProbes([]);
       store.close();
     },
   };
@@ -116,7 +118,7 @@ export function createRoomCheck(kind: DeviceFound["kind"]): RoomCheck {
 /** An invalid message comes from another version. The next room update follows soon. */
 const ignored = () => undefined;
 
-function carrierOf(manager: Manager): DeviceFound["socket"] {
+function transportOf(manager: Manager): DeviceMeasurements["socket"] {
   return manager.engine.transport.name === "websocket" ? "websocket" : "polling";
 }
 
@@ -131,7 +133,7 @@ function pageTiming(): Timing {
 }
 
 /** Estimates how far this device's clock is ahead of the server's, from the sample with the shortest round trip. */
-function createClockGap(socket: RoomSocket) {
+function createOffsetEstimator(socket: RoomSocket) {
   let best: { readonly roundMs: number; readonly aheadMs: number } | null = null;
   return {
     aheadMs: () => best?.aheadMs ?? null,
@@ -147,19 +149,19 @@ function createClockGap(socket: RoomSocket) {
 }
 
 /** Measures both paths to one device: direct WebRTC, and through the server. */
-type Trial = {
+type PathProbe = {
   /** Pings both paths and returns the results so far. */
-  readonly measure: () => Omit<PathFound, "to">;
+  readonly measure: () => Omit<PathMeasurement, "to">;
   readonly signal: (signal: Signal) => void;
   readonly close: () => void;
 };
 
 /** A path that has not opened by then counts as blocked. */
-const patienceMs = 10_000;
+const openTimeoutMs = 10_000;
 const ping = 1;
 const pong = 2;
 
-function createTrial(options: {
+function createPathProbe(options: {
   readonly timing: Timing;
   readonly permits: Permits;
   readonly iceServers: Room["iceServers"];
@@ -167,14 +169,14 @@ function createTrial(options: {
   readonly sendSignal: (signal: Signal) => void;
   /** Pings the other device through the server. */
   readonly knock: (answered: () => void) => void;
-}): Trial {
+}): PathProbe {
   const { timing, isInitiator } = options;
   const begunAt = timing.now();
-  const direct = createMiddle();
-  const lab = createMiddle();
+  const direct = createRollingMedian();
+  const lab = createRollingMedian();
   let attempts = 0;
-  let askedAt = 0;
-  const make = createPeerMaker(options.iceServers);
+  let pingSentAt = 0;
+  const make = createPeerConnectionFactory(options.iceServers);
   const path =
     make === null
       ? null
@@ -186,7 +188,7 @@ function createTrial(options: {
             onOpen: ask,
             onFrame(frame) {
               if (frame[0] === ping) path?.send("replication", Uint8Array.of(pong));
-              else if (frame[0] === pong) direct.add(timing.now() - askedAt);
+              else if (frame[0] === pong) direct.add(timing.now() - pingSentAt);
             },
             onClosed: () => undefined,
             onDrain: () => undefined,
@@ -196,14 +198,14 @@ function createTrial(options: {
   path?.start();
 
   function ask(): void {
-    askedAt = timing.now();
+    pingSentAt = timing.now();
     path?.send("replication", Uint8Array.of(ping));
   }
 
-  function state(): PathFound["direct"] {
+  function state(): PathMeasurement["direct"] {
     if (path === null) return "blocked";
     if (path.isOpen()) return "open";
-    return timing.now() - begunAt > patienceMs ? "blocked" : "trying";
+    return timing.now() - begunAt > openTimeoutMs ? "blocked" : "trying";
   }
 
   return {
@@ -219,7 +221,7 @@ function createTrial(options: {
 }
 
 /** Median of the last seven samples, to ignore outliers. */
-function createMiddle() {
+function createRollingMedian() {
   let last: readonly number[] = [];
   return {
     add(ms: number): void {

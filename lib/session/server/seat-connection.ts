@@ -36,7 +36,7 @@ export function createSeatConnection(claim: ClaimReply, events: ConnectionEvents
       events.onServer(connected, sinceMs);
     },
   });
-  const sync = createClockSync(clock, connection.askClock, timing);
+  const sync = createClockSync(clock, connection.fetchServerTime, timing);
 
   return {
     ...connection,
@@ -112,7 +112,7 @@ type Timer = { readonly at: number; readonly n: number; run: (() => void) | null
 export function createWorkerTiming(now: () => number): WorkerTiming {
   const timers = createHeap<Timer>((a, b) => a.at < b.at || (a.at === b.at && a.n < b.n));
   let worker = startWorker();
-  let made = 0;
+  let timerCount = 0;
   let wakeAt = Number.POSITIVE_INFINITY;
   let closed = false;
 
@@ -146,7 +146,7 @@ export function createWorkerTiming(now: () => number): WorkerTiming {
     if (closed) return;
     wakeAt = Number.POSITIVE_INFINITY;
     const dueAt = now();
-    const last = made;
+    const last = timerCount;
     try {
       for (let due = first(); due !== undefined && due.at <= dueAt && due.n <= last; due = first()) {
         timers.pop();
@@ -160,8 +160,8 @@ export function createWorkerTiming(now: () => number): WorkerTiming {
   return {
     now,
     after: (ms, run) => {
-      made += 1;
-      const timer: Timer = { at: now() + ms, n: made, run };
+      timerCount += 1;
+      const timer: Timer = { at: now() + ms, n: timerCount, run };
       timers.push(timer);
       arm();
       return () => {

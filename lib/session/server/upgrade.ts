@@ -5,64 +5,64 @@ import { tabMemory } from "../disk/tab-memory";
  * A page is at least this old before it reloads. In a rolling upgrade another server may still send the old page,
  * which would otherwise reload without end.
  */
-const youngMs = 10_000;
+const minPageAgeMs = 10_000;
 
 /**
  * Reloads the page if the server runs a different version, since the protocol may differ and the old lazy chunks are
  * gone. The seat, disk and unsent input survive. `afterMs` staggers a pod's tabs for a rolling upgrade.
  */
 export function followUpgrade(
-  served: unknown,
+  serverVersion: unknown,
   { afterMs, isConnected }: { readonly afterMs: number; readonly isConnected: () => boolean },
 ): void {
   const { version } = document.documentElement.dataset;
-  if (version === undefined || version === served) {
-    giveDraftsBack();
+  if (version === undefined || version === serverVersion) {
+    restoreDrafts();
     return;
   }
   const reload = () => {
     // A reload would fail while the server is down. It resends its version on reconnection.
     if (!isConnected()) return;
-    keepDrafts();
+    saveDrafts();
     window.location.reload();
   };
-  setTimeout(reload, Math.max(afterMs, youngMs - performance.now()));
+  setTimeout(reload, Math.max(afterMs, minPageAgeMs - performance.now()));
 }
 
 /** Unsent input, as [field name, text] pairs. */
 const draftsSchema = z.array(z.tuple([z.string(), z.string()]));
 
 const slot = "drafts";
-const fields = 'input:not([type]), input[type="text"]';
+const fieldSelector = 'input:not([type]), input[type="text"]';
 /** Fields appear gradually as the page's components load. */
-const lookEveryMs = 250;
-const looks = 80;
+const pollMs = 250;
+const maxPolls = 80;
 
 /** Stores the text fields' contents across the reload. */
-function keepDrafts(): void {
-  const drafts = present().flatMap((field) => (field.value === "" ? [] : [[nameOf(field), field.value]]));
+function saveDrafts(): void {
+  const drafts = textFields().flatMap((field) => (field.value === "" ? [] : [[nameOf(field), field.value]]));
   tabMemory.keep(slot, JSON.stringify(drafts));
 }
 
 /** Restores each draft once its field appears, unless that field has the focus. */
-function giveDraftsBack(): void {
-  let drafts = taken();
-  let left = looks;
-  const look = () => {
-    for (const field of present()) {
+function restoreDrafts(): void {
+  let drafts = takeDrafts();
+  let left = maxPolls;
+  const poll = () => {
+    for (const field of textFields()) {
       const draft = drafts.find(([name]) => name === nameOf(field));
       if (draft === undefined) continue;
       drafts = drafts.filter((other) => other !== draft);
-      if (field.value !== draft[1] && field !== document.activeElement) type(field, draft[1]);
+      if (field.value !== draft[1] && field !== document.activeElement) setFieldValue(field, draft[1]);
     }
     left -= 1;
-    if (drafts.length > 0 && left > 0) setTimeout(look, lookEveryMs);
+    if (drafts.length > 0 && left > 0) setTimeout(poll, pollMs);
   };
-  if (drafts.length > 0) look();
+  if (drafts.length > 0) poll();
 }
 
-function present(): readonly HTMLInputElement[] {
-  return [...document.querySelectorAll<HTMLInputElement>(fields)];
+function textFields(): readonly HTMLInputElement[] {
+  return [...document.querySelectorAll<HTMLInputElement>(fieldSelector)];
 }
 
 function nameOf(field: HTMLInputElement): string {
@@ -70,13 +70,13 @@ function nameOf(field: HTMLInputElement): string {
 }
 
 /** React notices the change only if the value is set through the native setter. */
-function type(field: HTMLInputElement, text: string): void {
+function setFieldValue(field: HTMLInputElement, text: string): void {
   Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value")?.set?.call(field, text);
   field.dispatchEvent(new Event("input", { bubbles: true }));
 }
 
-function taken(): z.infer<typeof draftsSchema> {
-  const kept: unknown = JSON.parse(tabMemory.find(slot) ?? "[]");
+function takeDrafts(): z.infer<typeof draftsSchema> {
+  const stored: unknown = JSON.parse(tabMemory.find(slot) ?? "[]");
   tabMemory.forget(slot);
-  return draftsSchema.safeParse(kept).data ?? [];
+  return draftsSchema.safeParse(stored).data ?? [];
 }

@@ -1,9 +1,9 @@
 import { err, ok, type Result } from "../../kernel/result";
 import type { VerdictName } from "../../protocol/report";
 import { oneLine, readText } from "../command-line";
-import { complain, print } from "../print";
+import { print, reportInputError } from "../print";
 import { readHistories } from "./read-histories";
-import type { Subject } from "./subject";
+import type { CheckableHistory } from "./subject";
 
 const usage = `faultline check FILE…
 From a source checkout: npm -s run check -- FILE…
@@ -20,10 +20,10 @@ Exit status:
   3  no violations, but a check was inconclusive (its search did not finish, or there was no evidence)
 `;
 
-const violated = 1;
-const unsettled = 3;
+const exitViolated = 1;
+const exitInconclusive = 3;
 
-type Opened = { readonly file: string; readonly subjects: readonly Subject[] };
+type LoadedFile = { readonly file: string; readonly subjects: readonly CheckableHistory[] };
 
 function main(argv: readonly string[]): number {
   if (argv.includes("--help")) {
@@ -31,37 +31,39 @@ function main(argv: readonly string[]): number {
     return 0;
   }
   const option = argv.find((name) => name.startsWith("--"));
-  if (option !== undefined || argv.length === 0) return complain("command line: expected FILE… or --help");
+  if (option !== undefined || argv.length === 0)
+    return reportInputError("command line: expected FILE… or --help");
   // Parse every file before checking any, so that invalid input leaves stdout empty.
-  const opened: Opened[] = [];
+  const loaded: LoadedFile[] = [];
   for (const file of argv) {
     const subjects = open(file);
-    if (!subjects.ok) return complain(`${file}: ${subjects.error}`);
-    opened.push({ file, subjects: subjects.value });
+    if (!subjects.ok) return reportInputError(`${file}: ${subjects.error}`);
+    loaded.push({ file, subjects: subjects.value });
   }
-  const found = opened.map(judge);
-  if (found.some((verdicts) => verdicts.has("violated"))) return violated;
-  const isSettled = (verdicts: (typeof found)[number]) => verdicts.has("holds") && !verdicts.has("unknown");
-  return found.every(isSettled) ? 0 : unsettled;
+  const found = loaded.map(checkFile);
+  if (found.some((verdicts) => verdicts.has("violated"))) return exitViolated;
+  const isConclusive = (verdicts: (typeof found)[number]) =>
+    verdicts.has("holds") && !verdicts.has("unknown");
+  return found.every(isConclusive) ? 0 : exitInconclusive;
 }
 
-function open(file: string): Result<readonly Subject[], string> {
+function open(file: string): Result<readonly CheckableHistory[], string> {
   const text = readText(file);
   if (!text.ok) return err(`$: ${text.error}`);
   const found = readHistories(text.value);
   if (!found.ok) return err(oneLine(found.error));
   const { subjects, cutLine } = found.value;
   if (cutLine !== null)
-    complain(`${file}: line ${cutLine} is truncated: only the lines before it are checked`);
+    reportInputError(`${file}: line ${cutLine} is truncated: only the lines before it are checked`);
   return ok(subjects);
 }
 
-function judge({ file, subjects }: Opened): ReadonlySet<VerdictName> {
+function checkFile({ file, subjects }: LoadedFile): ReadonlySet<VerdictName> {
   const verdicts = new Set<VerdictName>();
   for (const { history, questions } of subjects) {
-    for (const ask of questions) {
+    for (const runCheck of questions) {
       const before = performance.now();
-      const { model, check, verdict, witness, text, steps } = ask();
+      const { model, check, verdict, witness, text, steps } = runCheck();
       const ms = Math.round((performance.now() - before) * 1000) / 1000;
       const named = history === null ? { file } : { file, history };
       print(`${JSON.stringify({ ...named, model, check, verdict, witness, text, steps, ms })}\n`);

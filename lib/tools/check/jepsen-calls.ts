@@ -1,7 +1,7 @@
 import type { ForeignOp } from "../../history/checks/model";
 import type { Json } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
-import type { Placed } from "../reading/edn";
+import type { LocatedValue } from "../reading/edn";
 
 /** An operation in a Jepsen history: an invocation paired with its completion. */
 export type JepsenCall = ForeignOp & {
@@ -22,31 +22,34 @@ type Event = {
   readonly line: number;
 };
 
-const shape = "expected maps with :process, :type, :f and :value, as in Jepsen's history.edn";
+const shapeError = "expected maps with :process, :type, :f and :value, as in Jepsen's history.edn";
 const types = new Set(["invoke", "ok", "fail", "info"]);
 /** Maelstrom's broadcast workload is checked as a set. */
-const otherNames: Readonly<Record<string, string>> = { broadcast: "add" };
+const operationAliases: Readonly<Record<string, string>> = { broadcast: "add" };
 
 /**
  * Extracts client operations, using file order as time. Skips the nemesis and any process that neither invokes nor
  * completes operations. A history without `:process` has a single client.
  */
-export function jepsenCalls(placed: readonly Placed[]): Result<readonly JepsenCall[], string> {
+export function jepsenCalls(placed: readonly LocatedValue[]): Result<readonly JepsenCall[], string> {
   const events: Event[] = [];
   for (const [entry, { value, line }] of placed.entries()) {
     const event = eventOf(value, line, entry);
     if (event === null)
-      return err(isResults(value) ? resultsFile : `${line > 0 ? `line ${line}` : `$[${entry}]`}: ${shape}`);
+      return err(
+        isResults(value) ? resultsFileError : `${line > 0 ? `line ${line}` : `$[${entry}]`}: ${shapeError}`,
+      );
     events.push(event);
   }
   const others = events.filter(({ process }) => process !== "nemesis");
   const clients = new Set(others.filter(({ type }) => type === "invoke").map(({ process }) => process));
-  const answersOnly = clients.size === 0;
-  const own = others.filter(
-    ({ process, type }) => answersOnly || clients.has(process) || type === "ok" || type === "fail",
+  const completionsOnly = clients.size === 0;
+  const clientEvents = others.filter(
+    ({ process, type }) => completionsOnly || clients.has(process) || type === "ok" || type === "fail",
   );
-  if (own.length === 0 || (answersOnly && !own.some(({ type }) => type === "ok"))) return err(shape);
-  return paired(own, !answersOnly, namesOf(own));
+  if (clientEvents.length === 0 || (completionsOnly && !clientEvents.some(({ type }) => type === "ok")))
+    return err(shapeError);
+  return pairEvents(clientEvents, !completionsOnly, namesOf(clientEvents));
 }
 
 type Name = { readonly id: string; readonly place: string };
@@ -60,7 +63,7 @@ function namesOf(events: readonly Event[]): (event: Event) => Name {
   return ({ entry }) => ({ id: String(entry), place: `$[${entry}]` });
 }
 
-const resultsFile = "this is a Jepsen results file: use history.edn from the same folder";
+const resultsFileError = "this is a Jepsen results file: use history.edn from the same folder";
 
 function isResults(value: Json): boolean {
   return field(value, "valid?") !== undefined;
@@ -74,14 +77,14 @@ function field(value: Json, name: string): Json | undefined {
 }
 
 function eventOf(value: Json, line: number, entry: number): Event | null {
-  const [type, f] = [plain(field(value, "type")), field(value, "f")];
+  const [type, f] = [keywordName(field(value, "type")), field(value, "f")];
   const given = field(value, "value");
   // Elle's examples omit :f because every operation is a transaction.
   if (!types.has(type) || (f === undefined && !Array.isArray(given))) return null;
   return {
-    process: plain(field(value, "process")),
+    process: keywordName(field(value, "process")),
     type,
-    f: f === undefined ? "txn" : (otherNames[plain(f)] ?? plain(f)),
+    f: f === undefined ? "txn" : (operationAliases[keywordName(f)] ?? keywordName(f)),
     value: given,
     index: field(value, "index"),
     isFinal: field(value, "final?") === true,
@@ -91,7 +94,7 @@ function eventOf(value: Json, line: number, entry: number): Event | null {
   };
 }
 
-function plain(name: Json | undefined): string {
+function keywordName(name: Json | undefined): string {
   return String(name ?? "").replace(/^:/, "");
 }
 
@@ -99,14 +102,14 @@ function plain(name: Json | undefined): string {
  * Pairs invocations with completions. In a history of completions only, each invocation is placed just after the
  * client's previous completion.
  */
-function paired(
+function pairEvents(
   events: readonly Event[],
   hasCalls: boolean,
   nameOf: (event: Event) => Name,
 ): Result<readonly JepsenCall[], string> {
   const isKeyed = areKeyed(events);
   const open = new Map<string, { readonly event: Event; readonly at: number }>();
-  const heard = new Map<string, number>();
+  const lastCompletion = new Map<string, number>();
   const calls: JepsenCall[] = [];
   for (const [at, event] of events.entries()) {
     const { process, type } = event;
@@ -121,11 +124,11 @@ function paired(
     }
     if (call === undefined && hasCalls)
       return err(`${nameOf(event).place}: expected an earlier invocation by ${clientOf(event)}`);
-    const calledAt = call?.at ?? (heard.get(process) ?? -1) + 0.5;
-    const asked = call?.event ?? event;
-    calls.push(callOf(asked, event, { name: nameOf(asked), call: calledAt, ret: at, isKeyed }));
+    const calledAt = call?.at ?? (lastCompletion.get(process) ?? -1) + 0.5;
+    const invocation = call?.event ?? event;
+    calls.push(callOf(invocation, event, { name: nameOf(invocation), call: calledAt, ret: at, isKeyed }));
     open.delete(process);
-    heard.set(process, at);
+    lastCompletion.set(process, at);
   }
   for (const { event, at } of open.values())
     calls.push(
@@ -137,16 +140,16 @@ function paired(
 const clientOf = ({ process }: Event) =>
   process === "" ? "a client without :process" : `process ${process}`;
 
-type Known = {
+type CallContext = {
   readonly name: Name;
   readonly call: number;
   readonly ret: number;
   readonly isKeyed: boolean;
 };
 
-function callOf(call: Event, end: Event, { name, call: calledAt, ret, isKeyed }: Known): JepsenCall {
-  const given = parts(call, isKeyed);
-  const answer = parts(end, isKeyed);
+function callOf(call: Event, end: Event, { name, call: calledAt, ret, isKeyed }: CallContext): JepsenCall {
+  const given = splitKey(call, isKeyed);
+  const answer = splitKey(end, isKeyed);
   // A dequeue that fails on an empty queue is a valid observation.
   const isEmpty = call.f === "dequeue" && /empty|exhausted/.test(JSON.stringify(end.error ?? ""));
   const status = isEmpty ? "ok" : (end.type as ForeignOp["status"]);
@@ -169,10 +172,10 @@ function callOf(call: Event, end: Event, { name, call: calledAt, ret, isKeyed }:
  * Every value must have that shape, except read invocations with no value.
  */
 function areKeyed(events: readonly Event[]): boolean {
-  const told = events.filter(
+  const withValues = events.filter(
     ({ type, f, value }) => type === "ok" || (type === "invoke" && !(f === "read" && value === undefined)),
   );
-  return told.length > 0 && told.every(({ f, value }) => isKeyed(f, value));
+  return withValues.length > 0 && withValues.every(({ f, value }) => isKeyed(f, value));
 }
 
 function isKeyed(f: string, value: Json | undefined): boolean {
@@ -180,11 +183,11 @@ function isKeyed(f: string, value: Json | undefined): boolean {
   return f === "cas" ? value.length === 3 || Array.isArray(value[1]) : value.length === 2;
 }
 
-function parts({ value = null }: Event, hasKey: boolean): { readonly key: string; readonly value: Json } {
+function splitKey({ value = null }: Event, hasKey: boolean): { readonly key: string; readonly value: Json } {
   if (!hasKey || !Array.isArray(value)) return { key: "", value };
   const [key, ...rest] = value as readonly Json[];
   return {
-    key: typeof key === "string" ? plain(key) : JSON.stringify(key ?? null),
+    key: typeof key === "string" ? keywordName(key) : JSON.stringify(key ?? null),
     value: rest.length === 1 ? (rest[0] ?? null) : rest,
   };
 }

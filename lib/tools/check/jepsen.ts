@@ -6,10 +6,16 @@ import { checkSerializable } from "../../history/checks/serializable/serializabl
 import { stepsOf } from "../../history/checks/serializable/transaction";
 import type { Json } from "../../kernel/json";
 import { err, ok, type Result } from "../../kernel/result";
-import { valuesIn } from "../../protocol/siblings";
-import type { Placed } from "../reading/edn";
+import { siblingValuesOf } from "../../protocol/siblings";
+import type { LocatedValue } from "../reading/edn";
 import { type JepsenCall, jepsenCalls } from "./jepsen-calls";
-import { type CheckedFor, findingLine, type Subject, searchBudget, seenOp } from "./subject";
+import {
+  type CheckableHistory,
+  findingLine,
+  type HistoryCheckName,
+  searchBudget,
+  toObservedOp,
+} from "./subject";
 
 type Calls = readonly JepsenCall[];
 
@@ -19,19 +25,19 @@ type Workload = {
   /** Whether the values match this workload. Called only after the operation names have matched. */
   readonly fits: (calls: Calls) => boolean;
   readonly names: readonly string[];
-  readonly checks: Readonly<Partial<Record<CheckedFor, (calls: Calls) => Finding>>>;
+  readonly checks: Readonly<Partial<Record<HistoryCheckName, (calls: Calls) => Finding>>>;
 };
 
 const isFinal = ({ isFinal: isMarked }: JepsenCall) => isMarked;
-const answers = (calls: Calls, f: string) =>
+const resultsOf = (calls: Calls, f: string) =>
   calls.filter((call) => call.f === f && call.status === "ok" && call.out !== null).map(({ out }) => out);
 
 const isCollection = (value: Json) => typeof value === "object" && value !== null;
 const isMap = (value: Json) => isCollection(value) && !Array.isArray(value);
-const readsScalars = (calls: Calls) => !answers(calls, "read").some(isCollection);
+const readsScalars = (calls: Calls) => !resultsOf(calls, "read").some(isCollection);
 
 const linearizable = (model: "mutex" | "versioned-register" | "key-value", initial: Json = null) => ({
-  linearizable: (ops: Calls) => checkForeign({ ...asInKnossos, model, initial, ops }, searchBudget),
+  linearizable: (ops: Calls) => checkForeign({ ...knossosSemantics, model, initial, ops }, searchBudget),
 });
 
 const workloads: readonly Workload[] = [
@@ -56,7 +62,7 @@ const workloads: readonly Workload[] = [
     // The exception is Faultline's siblings.
     fits: (calls) =>
       calls.every(({ f, in: given }) => f !== "cas" || Array.isArray(given)) &&
-      (answers(calls, "read").every((value) => !isCollection(value) || valuesIn(value) !== null) ||
+      (resultsOf(calls, "read").every((value) => !isCollection(value) || siblingValuesOf(value) !== null) ||
         calls.some(({ f, in: given }) => f === "write" && isCollection(given))),
     checks: { linearizable: checkRegister },
   },
@@ -70,7 +76,7 @@ const workloads: readonly Workload[] = [
     model: "set",
     names: ["add", "remove", "read"],
     fits: (calls) =>
-      answers(calls, "read").some(Array.isArray) ||
+      resultsOf(calls, "read").some(Array.isArray) ||
       calls.some(({ f, in: given }) => f === "remove" || (f === "add" && typeof given !== "number")),
     checks: { "set-full": checkSet },
   },
@@ -115,7 +121,7 @@ const transactions = (model: string): Workload => ({
 });
 
 /** Unsupported Jepsen and Maelstrom workloads, keyed by an operation that identifies each. */
-const unjudgedNames: Readonly<Record<string, string>> = {
+const unsupportedWorkloads: Readonly<Record<string, string>> = {
   transfer: "bank",
   generate: "unique-ids",
   echo: "echo",
@@ -127,7 +133,7 @@ const unjudgedNames: Readonly<Record<string, string>> = {
 };
 
 /** A read of nil is a wildcard and a failed operation did not happen, as in Knossos. */
-const asInKnossos = { nilRead: "wildcard", casFail: "did-not-happen" } as const;
+const knossosSemantics = { nilRead: "wildcard", casFail: "did-not-happen" } as const;
 
 /**
  * The initial value of a register is not in the file: Knossos starts with nil, many tests with 0. The history holds
@@ -141,20 +147,20 @@ function checkRegister(ops: Calls): Finding {
   );
   const starts = [null, ...[0, absent].filter((start) => found.has(start))];
   const findings = starts.map((initial) =>
-    checkForeign({ ...asInKnossos, model: "cas-register", initial, ops }, searchBudget),
+    checkForeign({ ...knossosSemantics, model: "cas-register", initial, ops }, searchBudget),
   );
   const best = findings.find(({ verdict }) => verdict !== "violated" && verdict !== "unknown");
   return best ?? findings.find(({ verdict }) => verdict === "unknown") ?? (findings.at(-1) as Finding);
 }
 
 /** Detects the workload of each key in a Jepsen history and selects its checks. Errors are user-facing. */
-export function jepsenSubject(placed: readonly Placed[]): Result<Subject, string> {
+export function jepsenSubject(placed: readonly LocatedValue[]): Result<CheckableHistory, string> {
   const calls = jepsenCalls(placed);
   if (!calls.ok) return calls;
   const found = new Map<Workload, JepsenCall[]>();
   for (const own of foreignByKey(calls.value).values()) {
     const workload = workloadOf(own);
-    if (workload === null) return err(unjudged(own));
+    if (workload === null) return err(unsupportedError(own));
     const others = found.get(workload);
     if (others === undefined) found.set(workload, [...own]);
     else for (const call of own) others.push(call);
@@ -163,10 +169,10 @@ export function jepsenSubject(placed: readonly Placed[]): Result<Subject, string
     Object.entries(checks).map(
       ([check, find]) =>
         () =>
-          findingLine(model, check as CheckedFor, find(own)),
+          findingLine(model, check as HistoryCheckName, find(own)),
     ),
   );
-  return ok({ history: null, ops: calls.value.map(seenOp), questions });
+  return ok({ history: null, ops: calls.value.map(toObservedOp), questions });
 }
 
 function workloadOf(calls: Calls): Workload | null {
@@ -183,18 +189,19 @@ function workloadOf(calls: Calls): Workload | null {
 const listAppend = transactions("list-append");
 const rwRegister = transactions("rw-register");
 
-const judged =
+const supportedText =
   "the supported workloads are registers, locks, sets, counters, queues and transactions (list-append, rw-register)";
 
-function unjudged(calls: Calls): string {
+function unsupportedError(calls: Calls): string {
   const functions = new Set(calls.map(({ f }) => f));
-  const name = answers(calls, "read").some(isMap)
+  const name = resultsOf(calls, "read").some(isMap)
     ? "bank"
-    : [...functions].map((f) => unjudgedNames[f]).find((each) => each !== undefined);
-  if (name !== undefined) return `this is the ${name} workload: ${judged}`;
+    : [...functions].map((f) => unsupportedWorkloads[f]).find((each) => each !== undefined);
+  if (name !== undefined) return `this is the ${name} workload: ${supportedText}`;
   const known = new Set(workloads.flatMap(({ names }) => names));
-  const stranger = calls.find(({ f }) => !known.has(f));
-  if (stranger !== undefined) return `no known workload has :${stranger.f} (${stranger.place}): ${judged}`;
+  const unknownCall = calls.find(({ f }) => !known.has(f));
+  if (unknownCall !== undefined)
+    return `no known workload has :${unknownCall.f} (${unknownCall.place}): ${supportedText}`;
   const together = [...functions].map((f) => `:${f}`).join(" ");
-  return `no known workload has ${together} with these values: ${judged}`;
+  return `no known workload has ${together} with these values: ${supportedText}`;
 }

@@ -7,7 +7,7 @@ import { checkSequential } from "../../history/checks/sequential";
 import { checkGuarantee, type Guarantee } from "../../history/checks/sessions";
 import { noOrder } from "../../history/checks/version-order";
 import type { CheckName } from "../../protocol/report";
-import { findingLine, type Subject, searchBudget, seenWords } from "./subject";
+import { type CheckableHistory, findingLine, historyOpLabel, searchBudget } from "./subject";
 
 /** The format of `litmus.json`. Without timestamps, only the order within each session is known. */
 export const litmusSchema = z.object({
@@ -53,7 +53,7 @@ const guarantees: readonly Guarantee[] = [
   "writes-follow-reads",
 ];
 
-type Register = {
+type RegisterOp = {
   readonly session: number;
   readonly f: "r" | "w";
   readonly key: string;
@@ -63,7 +63,7 @@ type Register = {
   readonly id: string;
 };
 
-export function litmusSubjects({ cases }: z.infer<typeof litmusSchema>): readonly Subject[] {
+export function litmusSubjects({ cases }: z.infer<typeof litmusSchema>): readonly CheckableHistory[] {
   return cases.map(({ name, realtime, ops }) =>
     registerSubject(
       name,
@@ -79,7 +79,7 @@ export function litmusSubjects({ cases }: z.infer<typeof litmusSchema>): readonl
   );
 }
 
-export function oracleSubject({ n, ops }: z.infer<typeof oracleSchema>): Subject {
+export function oracleSubject({ n, ops }: z.infer<typeof oracleSchema>): CheckableHistory {
   const registers = ops.map(([session, f, key, wid, call, ret], i) => ({
     session,
     f,
@@ -93,8 +93,12 @@ export function oracleSubject({ n, ops }: z.infer<typeof oracleSchema>): Subject
 }
 
 /** Builds every client-observable consistency check for a register history with unique version ids. */
-function registerSubject(name: string, hasTimes: boolean, registers: readonly Register[]): Subject {
-  const ops = registers.map(checkOp).sort((a, b) => a.call - b.call);
+function registerSubject(
+  name: string,
+  hasTimes: boolean,
+  registers: readonly RegisterOp[],
+): CheckableHistory {
+  const ops = registers.map(toCheckOp).sort((a, b) => a.call - b.call);
   const history: History = { ops, failed: new Set() };
   const linearizable = () => checkLinearizable(history, searchBudget);
   /**
@@ -107,7 +111,7 @@ function registerSubject(name: string, hasTimes: boolean, registers: readonly Re
       hasTimes || found.verdict === "no-evidence" ? found : ({ ...found, verdict: "unknown" } as const);
     return checkSequential(history, noOrder, usable, searchBudget);
   };
-  const idOf = new Map(registers.map((register) => [checkOp(register).id, register.id]));
+  const idOf = new Map(registers.map((register) => [toCheckOp(register).id, register.id]));
   const line = (check: CheckName, find: () => Finding) => () => {
     const finding = find();
     return findingLine("register", check, { ...finding, ops: finding.ops.map((op) => idOf.get(op) ?? op) });
@@ -116,7 +120,7 @@ function registerSubject(name: string, hasTimes: boolean, registers: readonly Re
     history: name,
     ops: registers.map(({ id, session, f, key, wid, call, ret }) => ({
       ...{ id, session: String(session), key, call, ret: ret ?? Number.POSITIVE_INFINITY },
-      words: seenWords(f, key, wid, wid),
+      words: historyOpLabel(f, key, wid, wid),
       isRefused: false,
     })),
     questions: [
@@ -130,7 +134,7 @@ function registerSubject(name: string, hasTimes: boolean, registers: readonly Re
 }
 
 /** A write is identified by its version id, which reads refer to. */
-function checkOp({ session, f, key, wid, call, ret, id }: Register): CheckOp {
+function toCheckOp({ session, f, key, wid, call, ret, id }: RegisterOp): CheckOp {
   const isRead = f === "r";
   return {
     id: isRead || wid === null ? `op ${id}` : wid,

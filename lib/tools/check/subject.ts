@@ -2,17 +2,17 @@ import * as z from "zod/mini";
 import type { Finding } from "../../history/checks/finding";
 import { checkForeign, foreignModels } from "../../history/checks/foreign";
 import type { ForeignOp } from "../../history/checks/model";
-import { transactionWords } from "../../history/checks/serializable/transaction";
+import { describeTransaction } from "../../history/checks/serializable/transaction";
 import { canonicalJson, type Json } from "../../kernel/json";
 import type { CheckName, VerdictName } from "../../protocol/report";
 
 /** The lab's own checks, plus those modelled on Jepsen's and Elle's checkers. */
-export type CheckedFor = CheckName | "serializable" | "set-full" | "counter" | "queue" | "total-queue";
+export type HistoryCheckName = CheckName | "serializable" | "set-full" | "counter" | "queue" | "total-queue";
 
 /** The result of one check. The command line adds the file name and duration. */
-export type Line = {
+export type CheckLine = {
   readonly model: string;
-  readonly check: CheckedFor;
+  readonly check: HistoryCheckName;
   readonly verdict: VerdictName;
   readonly witness: { readonly ops: readonly string[]; readonly cycle?: Finding["cycle"] } | null;
   readonly text: string;
@@ -20,7 +20,7 @@ export type Line = {
 };
 
 /** An operation as its client saw it. */
-type SeenOp = {
+type ObservedOp = {
   readonly id: string;
   /** Null if the history does not record sessions. */
   readonly session: string | null;
@@ -35,11 +35,11 @@ type SeenOp = {
 };
 
 /** A history to be checked. Each of `questions` runs one check when called. */
-export type Subject = {
+export type CheckableHistory = {
   /** The history's name if the file has several, otherwise null. */
   readonly history: string | null;
-  readonly ops: readonly SeenOp[];
-  readonly questions: readonly (() => Line)[];
+  readonly ops: readonly ObservedOp[];
+  readonly questions: readonly (() => CheckLine)[];
 };
 
 /** Maximum steps per search, which amounts to a few seconds. */
@@ -49,7 +49,7 @@ const reads: ReadonlySet<string> = new Set(["get", "read", "r"]);
 const writes: ReadonlySet<string> = new Set(["put", "write", "w"]);
 
 /** A short label for an operation, normalising the formats' different names for reads and writes. */
-export function seenWords(f: string, key: string, given: Json, answer: Json): string {
+export function historyOpLabel(f: string, key: string, given: Json, answer: Json): string {
   const verb = reads.has(f) ? "reads" : writes.has(f) ? "writes" : f;
   const value = reads.has(f) ? answer : given;
   const absent = reads.has(f) ? "nothing" : "";
@@ -91,35 +91,35 @@ export const foreignSchema = z.object({
 });
 
 /** Wraps an external history, which is checked only for linearizability. */
-export function foreignSubject(history: z.infer<typeof foreignSchema>): Subject {
+export function foreignSubject(history: z.infer<typeof foreignSchema>): CheckableHistory {
   return {
     history: null,
-    ops: history.ops.map(seenOp),
+    ops: history.ops.map(toObservedOp),
     questions: [() => findingLine(history.model, "linearizable", checkForeign(history, searchBudget))],
   };
 }
 
 /** External histories rarely record sessions, so `session` is null. */
-export function seenOp({ id, key, f, in: given, out, call, ret, status }: ForeignOp): SeenOp {
+export function toObservedOp({ id, key, f, in: given, out, call, ret, status }: ForeignOp): ObservedOp {
   return {
     id,
     session: null,
     key,
     call,
     ret,
-    words: transactionWords(status === "ok" ? out : given) ?? seenWords(f, key, given, out),
+    words: describeTransaction(status === "ok" ? out : given) ?? historyOpLabel(f, key, given, out),
     isRefused: status === "fail",
   };
 }
 
-export function findingLine(model: string, check: CheckedFor, finding: Finding): Line {
+export function findingLine(model: string, check: HistoryCheckName, finding: Finding): CheckLine {
   const { verdict, ops, text, steps, cycle } = finding;
   const witness = verdict !== "violated" ? null : cycle === undefined ? { ops } : { ops, cycle };
   return { model, check, verdict, witness, text, steps };
 }
 
 /** An operation in the witness diagram, where columns represent time. */
-type Bar = Pick<SeenOp, "id" | "words"> & {
+type Bar = Pick<ObservedOp, "id" | "words"> & {
   /** True for witness operations, false for those shown as context. */
   readonly isProof: boolean;
   /** Column range: `from` is inclusive and `to` exclusive. */
@@ -128,23 +128,23 @@ type Bar = Pick<SeenOp, "id" | "words"> & {
 };
 
 /** Diagram of a violation. Each row holds non-overlapping operations of one client. */
-export type Proof = {
+export type WitnessLayout = {
   readonly columns: number;
   readonly rows: readonly { readonly session: string | null; readonly bars: readonly Bar[] }[];
 };
 
 /** Limits context operations to keep the diagram readable. */
-const barsMost = 14;
+const maxBars = 14;
 
 /**
  * Lays out the witness of a violation with other operations on the same keys. Only order matters, so each invocation
  * or completion time starts a column.
  */
-export function proofOf(ops: readonly SeenOp[], witness: readonly string[]): Proof | null {
+export function layOutWitness(ops: readonly ObservedOp[], witness: readonly string[]): WitnessLayout | null {
   const named = new Set(witness);
   const proof = ops.filter(({ id }) => named.has(id));
   if (proof.length === 0) return null;
-  const shown = [...proof, ...besides(ops, proof).slice(-Math.max(1, barsMost - proof.length))];
+  const shown = [...proof, ...contextOps(ops, proof).slice(-Math.max(1, maxBars - proof.length))];
   const times = [...new Set(shown.flatMap(({ call, ret }) => [call, ret]))].sort((a, b) => a - b);
   const column = new Map(times.map((time, i) => [time, i]));
   const rows: { readonly session: string | null; readonly bars: Bar[]; end: number }[] = [];
@@ -167,11 +167,11 @@ export function proofOf(ops: readonly SeenOp[], witness: readonly string[]): Pro
 }
 
 /** Other operations on the witness's keys: all of them if they fit, otherwise those in its time span. */
-function besides(ops: readonly SeenOp[], proof: readonly SeenOp[]): readonly SeenOp[] {
+function contextOps(ops: readonly ObservedOp[], proof: readonly ObservedOp[]): readonly ObservedOp[] {
   const own = new Set(proof.map(({ id }) => id));
   const keys = new Set(proof.map(({ key }) => key));
   const others = ops.filter(({ id, key, isRefused }) => !isRefused && !own.has(id) && keys.has(key));
-  if (others.length + proof.length <= barsMost) return others;
+  if (others.length + proof.length <= maxBars) return others;
   const from = Math.min(...proof.map(({ call }) => call));
   const to = Math.max(...proof.map(({ call }) => call));
   return others.filter(({ call, ret }) => ret >= from && call <= to);

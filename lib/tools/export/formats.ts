@@ -16,7 +16,7 @@ export function jsonLinesOf({ header, events }: Recording): string {
 }
 
 /** The serialiser for each export format. */
-export const writers: Readonly<Record<FormatName, (recording: Recording) => string>> = {
+export const exporters: Readonly<Record<FormatName, (recording: Recording) => string>> = {
   trace: jsonLinesOf,
   csv: operationsCsv,
   shiviz: shivizOf,
@@ -25,7 +25,7 @@ export const writers: Readonly<Record<FormatName, (recording: Recording) => stri
 };
 
 /** Jepsen's names for the lab's operations; others keep their own. */
-const names: Readonly<Record<string, string>> = {
+const jepsenNames: Readonly<Record<string, string>> = {
   get: "read",
   put: "write",
   delete: "write",
@@ -39,7 +39,7 @@ type Line = { readonly atMs: number; readonly isEnd: boolean; readonly fields: s
  * vector, so no key is found and every history passes. With this tag Clojure's reader builds a map entry, and a
  * reader that does not know the tag fails.
  */
-const entry = "#clojure.lang.MapEntry";
+const mapEntryTag = "#clojure.lang.MapEntry";
 
 const howToRead = `; In Clojure, for Jepsen's checkers: (jepsen.history/history (read-string (str "[" (slurp "FILE") "]")))
 ; With clojure.edn instead: {:readers {'clojure.lang.MapEntry (fn [[k v]] (clojure.lang.MapEntry. k v))}}
@@ -86,9 +86,9 @@ function createProcesses(): (op: ReportOp) => number {
 }
 
 function linesOf(op: ReportOp, process: number, empty: Json): readonly Line[] {
-  const f = names[op.f] ?? op.f;
+  const f = jepsenNames[op.f] ?? op.f;
   const line = (type: string, value: string, more = "") =>
-    `:process ${process}, :type :${type}, :f :${f}, :value ${entry}[${ednOf(op.key)} ${value}]${more}`;
+    `:process ${process}, :type :${type}, :f :${f}, :value ${mapEntryTag}[${ednOf(op.key)} ${value}]${more}`;
   const call = {
     atMs: op.callMs,
     isEnd: false,
@@ -148,7 +148,14 @@ function text(value: Json): string | number | null {
 
 /** Thread ids, which Perfetto shows as tracks under each site. */
 const threads = { role: 1, events: 2 } as const;
-const marked: ReadonlySet<string> = new Set(["fault", "detect", "discard", "drop", "view", "note"]);
+const instantEventKinds: ReadonlySet<string> = new Set([
+  "fault",
+  "detect",
+  "discard",
+  "drop",
+  "view",
+  "note",
+]);
 
 /**
  * A trace for Perfetto, in the Trace Event Format: a process for each node, with its roles, its clients'
@@ -159,7 +166,7 @@ export function perfettoOf({ events }: Recording): string {
   const endMs = events.reduce((latest, { atMs }) => Math.max(latest, atMs), 0);
   const pidOf = (node: string) => nodes.indexOf(node as TraceEvent["site"]) + 1;
   const traceEvents = [
-    ...nodes.flatMap((node) => namesOf(node, pidOf(node))),
+    ...nodes.flatMap((node) => metadataEvents(node, pidOf(node))),
     ...rolesOf(events, endMs).map((slice) => ({ ...slice, pid: pidOf(slice.site) })),
     ...operationsOf(events).flatMap((op) => {
       const node = op.site === "route" ? "edge" : op.site;
@@ -176,9 +183,9 @@ export function perfettoOf({ events }: Recording): string {
       return [begin, { ...common, ph: "e", ts: micro(op.retMs ?? Math.max(endMs, op.callMs)), args }];
     }),
     ...events.flatMap((event) =>
-      marked.has(event.kind)
+      instantEventKinds.has(event.kind)
         ? {
-            ...{ name: eventWords(event), cat: event.kind, ph: "i", s: event.kind === "fault" ? "g" : "t" },
+            ...{ name: eventLabel(event), cat: event.kind, ph: "i", s: event.kind === "fault" ? "g" : "t" },
             ...{ ts: micro(event.atMs), pid: pidOf(event.site), tid: threads.events },
           }
         : [],
@@ -187,7 +194,7 @@ export function perfettoOf({ events }: Recording): string {
   return JSON.stringify({ displayTimeUnit: "ms", traceEvents });
 }
 
-function namesOf(node: string, pid: number) {
+function metadataEvents(node: string, pid: number) {
   const meta = { ph: "M", ts: 0, pid };
   return [
     { ...meta, name: "process_name", tid: 0, args: { name: node } },
@@ -225,35 +232,35 @@ export function shivizOf({ events }: Recording): string {
     else own.push(e);
   }
   for (const own of numbers.values()) own.sort((a, b) => a - b);
-  const place = (site: string, e: number) => upTo(numbers.get(site) ?? [], e);
-  const log = events.map((event) => `${event.site} ${clockOf(event, place)}\n${eventWords(event)}\n`);
+  const rankOf = (site: string, e: number) => countAtMost(numbers.get(site) ?? [], e);
+  const log = events.map((event) => `${event.site} ${clockOf(event, rankOf)}\n${eventLabel(event)}\n`);
   return `${pattern}\n\n${log.join("")}`;
 }
 
-function clockOf({ site, e, vc }: TraceEvent, place: (site: string, e: number) => number): string {
+function clockOf({ site, e, vc }: TraceEvent, rankOf: (site: string, e: number) => number): string {
   const seen = Object.entries({ ...vc, [site]: e }).map(
-    ([each, count]) => [each, place(each, count)] as const,
+    ([each, count]) => [each, rankOf(each, count)] as const,
   );
   return JSON.stringify(Object.fromEntries(seen.filter(([, count]) => count > 0)));
 }
 
 /** Counts the values <= `max` in a sorted array, by binary search. */
-function upTo(numbers: readonly number[], most: number): number {
+function countAtMost(numbers: readonly number[], max: number): number {
   let [low, high] = [0, numbers.length];
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((numbers[middle] ?? 0) <= most) low = middle + 1;
+    if ((numbers[middle] ?? 0) <= max) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
 /** A one-line label for an event. */
-function eventWords(event: TraceEvent): string {
-  return wordsOf(event).replace(/\s+/g, " ").trim();
+function eventLabel(event: TraceEvent): string {
+  return describeEvent(event).replace(/\s+/g, " ").trim();
 }
 
-function wordsOf(event: TraceEvent): string {
+function describeEvent(event: TraceEvent): string {
   switch (event.kind) {
     case "invoke":
       return `${event.f} ${event.key} (${event.id})`;

@@ -1,6 +1,6 @@
 import { stringify, visit } from "yaml";
 import { err, type Result } from "../../kernel/result";
-import { type Mended, mendedLesson } from "../../lesson/mended";
+import { type RepairedLesson, repairLesson } from "../../lesson/mended";
 import { lessonVersion, plainLesson } from "../../lesson/read";
 import type { Lesson } from "../../lesson/schema";
 import { limits } from "../../protocol/limits";
@@ -10,28 +10,28 @@ import { parseLessonYaml } from "./lesson-yaml";
 import { isSameData, patchNode } from "./yaml-patch";
 
 /** Serialises a lesson as a YAML file. */
-export function fileOf(lesson: Lesson): string {
+export function lessonToYaml(lesson: Lesson): string {
   return stringify({ version: lessonVersion, ...plainLesson(lesson) }, { lineWidth: 100 });
 }
 
-export const tooLong = `This file is too large: a lesson can be at most ${limits.lessonBytes / 1024} KB.`;
+export const lessonTooLargeText = `This file is too large: a lesson can be at most ${limits.lessonBytes / 1024} KB.`;
 
 /** Parses a JSON or YAML lesson and repairs invalid fields. Errors are user-facing messages. */
-export function lessonIn(bytes: Uint8Array): Result<Mended, string> {
-  if (bytes.length > limits.lessonBytes) return err(tooLong);
+export function parseLessonFile(bytes: Uint8Array): Result<RepairedLesson, string> {
+  if (bytes.length > limits.lessonBytes) return err(lessonTooLargeText);
   const text = textOf(bytes);
   const parsed = text.ok ? parseLessonYaml(text.value) : text;
-  return parsed.ok ? mendedLesson(parsed.value.value) : parsed;
+  return parsed.ok ? repairLesson(parsed.value.value) : parsed;
 }
 
-export const readSource = (source: string) => lessonIn(new TextEncoder().encode(source));
+export const readSource = (source: string) => parseLessonFile(new TextEncoder().encode(source));
 
 export const hasSyntaxError = (source: string) => !parseLessonYaml(source).ok;
 
 /** Writes an edit made outside the file view into the author's YAML, keeping its comments. */
 export function updateSource(source: string, before: Lesson, after: Lesson): string {
   const parsed = parseLessonYaml(source);
-  if (!parsed.ok) return fileOf(after);
+  if (!parsed.ok) return lessonToYaml(after);
   const { document } = parsed.value;
   const unlimited = { maxAliasCount: -1 };
   // Aliases are expanded so that editing or removing one act cannot change another.

@@ -1,15 +1,15 @@
 import { repairsOf } from "../../faults/reducer";
-import { partsOf } from "../../faults/sides";
-import type { ActFigures } from "../../history/act/act-figures";
+import { connectedComponents } from "../../faults/sides";
+import type { ActMetrics } from "../../history/act/act-figures";
 import { mergedOf } from "../../history/act/merged";
 import { createPodWatch, type PodWatch } from "../../history/pod-watch";
 import { must } from "../../kernel/assert";
 import { randomStream } from "../../kernel/random";
 import { err, ok, type Result } from "../../kernel/result";
-import { truthOf } from "../../lesson/answers";
+import { correctAnswerOf } from "../../lesson/answers";
 import { offlineForMs } from "../../lesson/by-hand";
 import { conduct } from "../../lesson/conductor";
-import { botOperation, findOf, hasDeeds, orderOf } from "../../lesson/deeds";
+import { backgroundOperation, botOperation, exclusiveItemOf, hasActions } from "../../lesson/deeds";
 import type { Formation } from "../../lesson/formation";
 import type { Act, Lesson, MeasureExpectation } from "../../lesson/schema";
 import {
@@ -23,55 +23,59 @@ import { taskOf } from "../../lesson/written";
 import type { SessionId, SiteId } from "../../protocol/ids";
 import type { ActTask } from "../../protocol/lab/lesson";
 import { type MeasureName, type Measures, measureNames } from "../../protocol/lab/measures";
-import type { PodPicture } from "../../protocol/lab/picture";
+import type { PodSnapshot } from "../../protocol/lab/picture";
 import type { Report } from "../../protocol/report";
 import { inspectionOf } from "../../runtime/site-inspection";
 import { type City, cities } from "../../scenario/cities";
-import { judge } from "../../scenario/expect";
+import { evaluateExpectations } from "../../scenario/expect";
 import { type Plan, planOf } from "../../scenario/plan";
 import { reportOfRun } from "../../sim/run";
 import { settle } from "../../sim/settle";
 import { createWorld, type World } from "../../sim/world";
 import type { Recording } from "../export/formats";
-import { pictureNow } from "../solo/picture";
+import { simulatedPodSnapshot } from "../solo/picture";
 
 /** The pod's report for a simulated act, plus the result that the class would see. */
 export type ActReport = Report & {
   readonly act: string;
   readonly title: string;
-  readonly measures: ActFigures["measures"];
-  readonly result: ActFigures["result"] & { readonly truth: number | null };
+  readonly measures: ActMetrics["measures"];
+  readonly result: ActMetrics["result"] & { readonly truth: number | null };
 };
 
 const tickMs = 100;
 /** Simulated time spent in the predict and explain steps. */
-const askedMs = 2000;
-const explainedMs = 3000;
+const predictMs = 2000;
+const explainMs = 3000;
 /** The longest interval at which a live server refreshes its metrics. */
-const figuresMs = 1000;
-const longestMs = 600_000;
+const metricsIntervalMs = 1000;
+const maxDurationMs = 600_000;
 
-type Played = Recording & { readonly report: ActReport };
+type PlayedAct = Recording & { readonly report: ActReport };
 
-type Class = {
+type ClassOptions = {
   readonly seed: number;
   readonly students: number;
   readonly isBrief?: boolean;
   /** The students' cities. Defaults to the first built-in ones. */
   readonly from?: readonly City[];
   /** Observes the act on every tick, from the prediction to the result. */
-  readonly look?: (state: LessonState, picture: () => PodPicture) => void;
+  readonly look?: (state: LessonState, picture: () => PodSnapshot) => void;
 };
 
 /** Deterministically simulates one act with a class of bots. `isBrief` runs only the checks that the act expects. */
-export function playAct(lesson: Lesson, index: number, asked: Class): Result<Played, string> {
+export function playAct(
+  lesson: Lesson,
+  index: number,
+  classOptions: ClassOptions,
+): Result<PlayedAct, string> {
   const act = must(lesson.acts[index], "an act of this lesson");
-  const through = goThrough(lesson, index, asked);
-  if (!through.ok) return through;
-  const { world, plan, figures } = through.value;
+  const simulation = simulateAct(lesson, index, classOptions);
+  if (!simulation.ok) return simulation;
+  const { world, plan, figures } = simulation.value;
   const { result, measures } = figures;
-  const truth = act.predict && truthOf(act.predict, measures);
-  const checks = asked.isBrief === true ? checksIn(act) : undefined;
+  const truth = act.predict && correctAnswerOf(act.predict, measures);
+  const checks = classOptions.isBrief === true ? checksIn(act) : undefined;
   const report = reportOfRun(plan, world, checks);
   const merged =
     act.runs === undefined
@@ -81,28 +85,32 @@ export function playAct(lesson: Lesson, index: number, asked: Class): Result<Pla
           taskOf(act).key,
           figures.takenOut,
         );
-  const told = {
+  const actFields = {
     ...{ act: act.id, title: act.title, measures },
     result: { ...result, ...(merged && { merged: merged.value }), truth },
   };
   return ok({
-    report: { ...report, ...told, expect: judgeAct(act, () => report, measures) },
+    report: { ...report, ...actFields, expect: judgeAct(act, () => report, measures) },
     ...{ header: world.header, events: world.trace.events() },
   });
 }
 
 /** A trial run's metrics, and the expectations that it failed. */
-export type Tried = {
+export type ActTrial = {
   readonly measures: Measures;
   readonly broken: readonly Act["expect"][number][];
 };
 
 /** A minimal `playAct`, fast enough for the lesson editor to run a hundred times interactively. */
-export function tryAct(lesson: Lesson, index: number, asked: Omit<Class, "isBrief">): Result<Tried, string> {
+export function tryAct(
+  lesson: Lesson,
+  index: number,
+  classOptions: Omit<ClassOptions, "isBrief">,
+): Result<ActTrial, string> {
   const act = must(lesson.acts[index], "an act of this lesson");
-  const through = goThrough(lesson, index, { ...asked, isBrief: true });
-  if (!through.ok) return through;
-  const { world, plan, figures } = through.value;
+  const simulation = simulateAct(lesson, index, { ...classOptions, isBrief: true });
+  if (!simulation.ok) return simulation;
+  const { world, plan, figures } = simulation.value;
   const verdicts = judgeAct(act, () => reportOfRun(plan, world, checksIn(act)), figures.measures);
   const broken = act.expect.filter((_, i) => verdicts[i]?.ok === false);
   return ok({ measures: figures.measures, broken });
@@ -111,11 +119,11 @@ export function tryAct(lesson: Lesson, index: number, asked: Omit<Class, "isBrie
 const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each ? [each.check] : []));
 
 /** Runs an act from its prediction step until the pod has settled. */
-function goThrough(
+function simulateAct(
   lesson: Lesson,
   index: number,
-  { seed, students, isBrief = false, from = cities, look }: Class,
-): Result<{ readonly world: World; readonly plan: Plan; readonly figures: ActFigures }, string> {
+  { seed, students, isBrief = false, from = cities, look }: ClassOptions,
+): Result<{ readonly world: World; readonly plan: Plan; readonly figures: ActMetrics }, string> {
   const act = must(lesson.acts[index], "an act of this lesson");
   const here = from.slice(0, students).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: true }));
   const first = conduct(lesson, lobby, { type: "act", atMs: 0, here, id: act.id, step: "predict" });
@@ -128,11 +136,11 @@ function goThrough(
   const watch = createWatch(world, plan.value);
   let state: LessonState = first.value.state;
 
-  function happen(event: LessonEvent): void {
+  function dispatch(event: LessonEvent): void {
     const turn = conduct(lesson, state, event);
     if (!turn.ok) return;
     state = turn.value.state;
-    for (const command of turn.value.commands) carryOut(world, room, command);
+    for (const command of turn.value.commands) runCommand(world, room, command);
   }
 
   const atMs = () => world.schedule.nowMs();
@@ -141,17 +149,17 @@ function goThrough(
     isRouted: act.task.by === "route",
     isHandsOn: offlineForMs(act) !== null,
   };
-  const picture = () => pictureNow(world, plan.value.sites, watch.read(), use);
-  world.schedule.runUntil(askedMs);
+  const picture = () => simulatedPodSnapshot(world, plan.value.sites, watch.read(), use);
+  world.schedule.runUntil(predictMs);
   look?.(state, picture);
   room.begin(taskOf(act));
-  happen({ type: "next", atMs: atMs(), here });
-  while (state.run?.step !== "explain" && atMs() < longestMs) {
-    happen({ type: "tick", atMs: atMs(), progress: watch.progress() });
+  dispatch({ type: "next", atMs: atMs(), here });
+  while (state.run?.step !== "explain" && atMs() < maxDurationMs) {
+    dispatch({ type: "tick", atMs: atMs(), progress: watch.progress() });
     world.schedule.runUntil(atMs() + tickMs);
     look?.(state, picture);
   }
-  world.schedule.runUntil(atMs() + explainedMs);
+  world.schedule.runUntil(atMs() + explainMs);
   room.stop();
   settle(plan.value, world);
   world.clients.giveUp();
@@ -159,15 +167,15 @@ function goThrough(
 }
 
 /** The limit on scenario names, which the lesson and act titles together can exceed. */
-const nameChars = 200;
+const maxNameChars = 200;
 
 /** Uses classroom LAN latency rather than geographic distance. */
 function planFor(name: string, { cluster, sites }: Formation, seed: number): Result<Plan, string> {
   const network = { delayMs: 2, jitterMs: 1 };
   const plan = planOf({
-    name: name.slice(0, nameChars),
+    name: name.slice(0, maxNameChars),
     seed,
-    durationMs: longestMs,
+    durationMs: maxDurationMs,
     settleMs: 30_000,
     sites,
     cluster,
@@ -176,7 +184,7 @@ function planFor(name: string, { cluster, sites }: Formation, seed: number): Res
   return plan.ok ? plan : err(`${plan.error.path}: ${plan.error.expected}`);
 }
 
-function carryOut(world: World, room: SimClass, command: LessonCommand): void {
+function runCommand(world: World, room: SimClass, command: LessonCommand): void {
   if (command.do === "perform") world.perform(command.verb);
   else if (command.do === "traffic") room.order(command.ratePerSec, command.keys);
   else if (command.do === "heal") {
@@ -189,7 +197,7 @@ function carryOut(world: World, room: SimClass, command: LessonCommand): void {
 function createWatch(world: World, plan: Plan): { progress: () => Progress; read: () => PodWatch } {
   const watch = createPodWatch(plan.sites);
   let seen = 0;
-  let lookMs = 0;
+  let nextMetricsAtMs = 0;
   function read(): PodWatch {
     const events = world.trace.events();
     for (; seen < events.length; seen += 1) watch.add(must(events[seen], "an event"));
@@ -201,9 +209,9 @@ function createWatch(world: World, plan: Plan): { progress: () => Progress; read
       const { primary, phase } = world.coordinator.view();
       // Refresh the metrics periodically, as a server does: whether a read counts as stale depends on the losses
       // known at the time.
-      if (world.schedule.nowMs() >= lookMs) {
+      if (world.schedule.nowMs() >= nextMetricsAtMs) {
         read().figures();
-        lookMs += figuresMs;
+        nextMetricsAtMs += metricsIntervalMs;
       }
       return { leader: primary, isReady: phase === "serving", savedBy: read().savedBy() };
     },
@@ -236,8 +244,9 @@ function createSimClass(world: World, { sites, customers }: Formation, seed: num
     const random = randomStream(seed, `student ${site}`);
     // A client-only city has no replica, so its operations are always routed.
     const at = isSite && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
-    if (!hasDeeds(task)) return;
-    const find = () => (task.do === "cart" ? findOf(partsOf(world.faults(), sites), site) : null);
+    if (!hasActions(task)) return;
+    const find = () =>
+      task.do === "cart" ? exclusiveItemOf(connectedComponents(world.faults(), sites), site) : null;
     const next = (n: number) =>
       must(botOperation(task, site, { n, draw: random.unit, find: find() }), "a task");
     repeat(
@@ -262,7 +271,7 @@ function createSimClass(world: World, { sites, customers }: Formation, seed: num
           turn += 1;
           const options = { client, clients: sites.length, draw: random.unit };
           const session = `edge-${client}`;
-          const make = (n: number) => orderOf(traffic, { ...options, value: `${session}-${n}` });
+          const make = (n: number) => backgroundOperation(traffic, { ...options, value: `${session}-${n}` });
           clients.invoke(session as SessionId, { site: "route", home: sites[client - 1] }, make);
         },
       );
@@ -282,7 +291,7 @@ type Verdict = Report["expect"][number];
 function judgeAct({ expect }: Act, report: () => Report, measures: Measures): Verdict[] {
   return expect.map((expectation) => {
     if (isMeasure(expectation)) return { expectation, ...judgeMeasure(expectation, measures) };
-    const [verdict] = judge([expectation], report());
+    const [verdict] = evaluateExpectations([expectation], report());
     return verdict ?? { expectation, ok: false, actual: null };
   }) as Verdict[];
 }

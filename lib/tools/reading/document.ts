@@ -1,7 +1,7 @@
 import { isScalar, type Pair, parseDocument, visit, type Document as YamlDocument } from "yaml";
 import { err, ok, type Result } from "../../kernel/result";
 import { type EdnFile, readEdn } from "./edn";
-import { isCutOff, lineAt, linesOfMembers, parseJson } from "./json";
+import { isTruncatedJson, lineAt, linesOfMembers, parseJson } from "./json";
 
 /** A parsed file, tagged by its structure. */
 export type Document =
@@ -42,7 +42,7 @@ export function readDocument(text: string): Result<Document, string> {
 }
 
 /** The line at which the file is truncated, or null. */
-export function cutLineOf(document: Document): number | null {
+export function truncatedLineOf(document: Document): number | null {
   return document.is === "value" ? null : document.cutLine;
 }
 
@@ -76,7 +76,7 @@ function readLines(text: string): Result<Document, string> | null {
       continue;
     }
     if (i === 0) return null;
-    if (i === lines.length - 1 && isCutOff(line))
+    if (i === lines.length - 1 && isTruncatedJson(line))
       return ok({ is: "lines", values, numbers, cutLine: number });
     return err(value.error.replace("line 1", `line ${number}`));
   }
@@ -84,13 +84,13 @@ function readLines(text: string): Result<Document, string> | null {
 }
 
 /** Maximum YAML length, which takes about two seconds to parse. Larger files are generated and can use JSON. */
-const largestYaml = 2_000_000;
+const maxYamlChars = 2_000_000;
 /** Limits after alias expansion, guarding against a "billion laughs" document. */
-const partsAtMost = 1_000_000;
-const deepest = 64;
+const maxValues = 1_000_000;
+const maxDepth = 64;
 
 /** Matches a key with non-breaking spaces around it, as in text copied from a web page. */
-const besideNames = /^[ \u00a0]*(?:-[ \u00a0]+)?[\w-]+:\u00a0/gm;
+const keyWithNbsp = /^[ \u00a0]*(?:-[ \u00a0]+)?[\w-]+:\u00a0/gm;
 const plainSpaces = (text: string) => text.replaceAll("\u00a0", " ");
 
 /** Parses YAML, a superset of JSON. Errors include the line number. */
@@ -103,31 +103,31 @@ export function readYaml(text: string): Result<unknown, string> {
 export function parseYaml(
   given: string,
 ): Result<{ readonly document: YamlDocument; readonly value: unknown }, string> {
-  const text = given.replace(besideNames, plainSpaces);
-  if (text.length > largestYaml) return err(`expected at most ${largestYaml / 1e6} MB of YAML, or JSON`);
+  const text = given.replace(keyWithNbsp, plainSpaces);
+  if (text.length > maxYamlChars) return err(`expected at most ${maxYamlChars / 1e6} MB of YAML, or JSON`);
   // The library's duplicate-key check is quadratic, so `findDuplicateKey` replaces it.
   const document = parseDocument(text, { prettyErrors: false, uniqueKeys: false });
-  const [fault] = document.errors;
-  if (fault !== undefined) {
+  const [syntaxError] = document.errors;
+  if (syntaxError !== undefined) {
     if (text.includes("\u00a0")) return parseYaml(plainSpaces(text));
     const asJson = looksLikeJson.test(text) ? parseJson(text) : null;
     if (asJson?.ok === false) return asJson;
-    return err(`line ${lineAt(text, fault.pos[0])}: expected YAML or JSON: ${fault.message}`);
+    return err(`line ${lineAt(text, syntaxError.pos[0])}: expected YAML or JSON: ${syntaxError.message}`);
   }
-  const twice = nameTwice(document);
-  if (twice !== null)
-    return err(`line ${lineAt(text, twice.at)}: expected unique keys, found ${twice.name} twice`);
+  const duplicate = findDuplicateKey(document);
+  if (duplicate !== null)
+    return err(`line ${lineAt(text, duplicate.at)}: expected unique keys, found ${duplicate.name} twice`);
   try {
     const value: unknown = document.toJS({ maxAliasCount: -1 });
-    return isWithin(value) ? ok({ document, value }) : err(tooMuch);
+    return isWithinLimits(value) ? ok({ document, value }) : err(tooLargeError);
   } catch (thrown) {
     return err(`expected YAML or JSON: ${thrown instanceof Error ? thrown.message : String(thrown)}`);
   }
 }
 
-const tooMuch = `expected at most ${partsAtMost / 1e6} million values, nested at most ${deepest} deep, after expanding aliases`;
+const tooLargeError = `expected at most ${maxValues / 1e6} million values, nested at most ${maxDepth} deep, after expanding aliases`;
 
-function nameTwice(
+function findDuplicateKey(
   document: Parameters<typeof visit>[0],
 ): { readonly name: string; readonly at: number } | null {
   let found: { readonly name: string; readonly at: number } | null = null;
@@ -149,11 +149,11 @@ function nameTwice(
 }
 
 /** The depth limit also stops the recursion on cyclic aliases. */
-function isWithin(value: unknown): boolean {
+function isWithinLimits(value: unknown): boolean {
   let parts = 0;
   function isSmall(part: unknown, depth: number): boolean {
     parts += 1;
-    if (parts > partsAtMost || depth > deepest) return false;
+    if (parts > maxValues || depth > maxDepth) return false;
     return (
       typeof part !== "object" ||
       part === null ||

@@ -3,16 +3,16 @@ import { err, ok, type Result } from "../../kernel/result";
 import { lineAt } from "./json";
 
 /** A value and the line on which it begins. */
-export type Placed = { readonly value: Json; readonly line: number };
+export type LocatedValue = { readonly value: Json; readonly line: number };
 
 /** The top-level values of an EDN file, whether bare or wrapped in one vector or list. */
 export type EdnFile = {
-  readonly values: readonly Placed[];
+  readonly values: readonly LocatedValue[];
   /** The line of a truncated last value, which is skipped. */
   readonly cutLine: number | null;
 };
 
-const deepest = 64;
+const maxDepth = 64;
 const closing: Readonly<Record<string, string>> = { "(": ")", "[": "]", "{": "}", "#{": "}" };
 /** Matches a keyword, symbol, number, character or tag, or the start of a map, set or discard (`#_`). */
 const atom = /#?\{|#_|\\(?:[a-zA-Z0-9]+|.)|[^\s,;()[\]{}"]+/sy;
@@ -22,10 +22,10 @@ const atom = /#?\{|#_|\\(?:[a-zA-Z0-9]+|.)|[^\s,;()[\]{}"]+/sy;
  * tags and discarded forms are dropped. Integers outside the safe range stay strings.
  */
 export function readEdn(text: string): Result<EdnFile, string> {
-  const values: Placed[] = [];
+  const values: LocatedValue[] = [];
   let [at, line, counted] = [0, 1, 0];
   for (;;) {
-    at = afterBlank(text, at);
+    at = skipWhitespace(text, at);
     // Skip the brackets of an optional outer vector or list.
     if ("[]()".includes(text[at] ?? " ")) {
       at += 1;
@@ -36,15 +36,16 @@ export function readEdn(text: string): Result<EdnFile, string> {
     counted = at;
     const read = readValue(text, at, 0);
     if (!read.ok) {
-      const isCut = read.error === unfinished && values.length > 0 && !/\n\s*\{\s*:/.test(text.slice(at));
-      return isCut ? ok({ values, cutLine: line }) : err(`${read.error} (line ${line})`);
+      const isTruncated =
+        read.error === unterminatedError && values.length > 0 && !/\n\s*\{\s*:/.test(text.slice(at));
+      return isTruncated ? ok({ values, cutLine: line }) : err(`${read.error} (line ${line})`);
     }
     if (read.value.value !== undefined) values.push({ value: read.value.value, line });
     at = read.value.end;
   }
 }
 
-const unfinished = "expected complete EDN, found an unclosed bracket or quote";
+const unterminatedError = "expected complete EDN, found an unclosed bracket or quote";
 
 /** `value` is undefined for a discarded form, `#_ x`. */
 type Read = { readonly value: Json | undefined; readonly end: number };
@@ -52,7 +53,7 @@ type Read = { readonly value: Json | undefined; readonly end: number };
 const [semicolon, comma, noBreakSpace] = [0x3b, 0x2c, 0xa0];
 
 /** Skips whitespace, commas and comments. */
-function afterBlank(text: string, start: number): number {
+function skipWhitespace(text: string, start: number): number {
   let at = start;
   for (; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
@@ -65,11 +66,11 @@ function afterBlank(text: string, start: number): number {
 }
 
 function readValue(text: string, start: number, depth: number): Result<Read, string> {
-  const at = afterBlank(text, start);
-  if (depth > deepest) return err(`expected EDN nested at most ${deepest} deep`);
-  if (at >= text.length) return err(unfinished);
+  const at = skipWhitespace(text, start);
+  if (depth > maxDepth) return err(`expected EDN nested at most ${maxDepth} deep`);
+  if (at >= text.length) return err(unterminatedError);
   const character = text[at] as string;
-  if (character === '"') return readText(text, at);
+  if (character === '"') return readString(text, at);
   if (character === "(" || character === "[") return readMembers(text, at + 1, character, depth);
   if (")]}".includes(character)) return err(`expected a value, found ${character}`);
   atom.lastIndex = at;
@@ -86,12 +87,12 @@ function readValue(text: string, start: number, depth: number): Result<Read, str
 
 function readMembers(text: string, start: number, open: string, depth: number): Result<Read, string> {
   const members: Json[] = [];
-  let at = afterBlank(text, start);
+  let at = skipWhitespace(text, start);
   while (text[at] !== closing[open]) {
     const member = readValue(text, at, depth + 1);
     if (!member.ok) return member;
     if (member.value.value !== undefined) members.push(member.value.value);
-    at = afterBlank(text, member.value.end);
+    at = skipWhitespace(text, member.value.end);
   }
   const end = at + 1;
   if (open !== "{") return ok({ value: members, end });
@@ -106,10 +107,10 @@ function nameOf(key: Json): string {
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", t: "\t", r: "\r", b: "\b", f: "\f" };
 
-function readText(text: string, start: number): Result<Read, string> {
+function readString(text: string, start: number): Result<Read, string> {
   let end = start + 1;
   while (end < text.length && text[end] !== '"') end += text[end] === "\\" ? 2 : 1;
-  if (end >= text.length) return err(unfinished);
+  if (end >= text.length) return err(unterminatedError);
   const inside = text.slice(start + 1, end);
   const value = inside.includes("\\")
     ? inside.replace(/\\(?:u([0-9a-fA-F]{4})|(.))/gs, (_, code?: string, sign = "") =>

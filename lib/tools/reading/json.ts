@@ -5,9 +5,11 @@ export function parseJson(text: string): Result<unknown, string> {
   try {
     return ok(JSON.parse(text));
   } catch {
-    const { at, expected } = faultOf(text);
+    const { at, expected } = findSyntaxError(text);
     const found =
-      at < text.length ? shown(String.fromCodePoint(text.codePointAt(at) ?? 0)) : "the end of the input";
+      at < text.length
+        ? formatCharacter(String.fromCodePoint(text.codePointAt(at) ?? 0))
+        : "the end of the input";
     return err(`expected JSON: line ${lineAt(text, at)}: expected ${expected}, found ${found}`);
   }
 }
@@ -16,8 +18,8 @@ export function parseJson(text: string): Result<unknown, string> {
 const unfinished = /^(?:"(?:[^"\\]|\\.)*\\?|[\w.+-]*)$/s;
 
 /** Whether invalid JSON looks like the prefix of a valid value. */
-export function isCutOff(text: string): boolean {
-  return unfinished.test(text.slice(faultOf(text).at));
+export function isTruncatedJson(text: string): boolean {
+  return unfinished.test(text.slice(findSyntaxError(text).at));
 }
 
 /** The 1-based line number of an offset. */
@@ -47,7 +49,7 @@ export function linesOfMembers(text: string): readonly number[] {
 }
 
 /** Formats a character for an error message, showing control and invisible characters as code points. */
-function shown(character: string): string {
+function formatCharacter(character: string): string {
   return /[\p{C}\p{Z}]/u.test(character) && character !== " "
     ? `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`
     : character;
@@ -68,7 +70,7 @@ const expectations = {
 type State = keyof typeof expectations;
 
 /** Scans invalid JSON for the offset of its first syntax error. */
-function faultOf(text: string): { readonly at: number; readonly expected: string } {
+function findSyntaxError(text: string): { readonly at: number; readonly expected: string } {
   const open: string[] = [];
   let state: State = "value";
   for (let at = 0; ; ) {
@@ -76,8 +78,8 @@ function faultOf(text: string): { readonly at: number; readonly expected: string
     at += blank.exec(text)?.[0].length ?? 0;
     const next = stepAt(text, at, state, open);
     if (next === null) {
-      const isBrokenText = text[at] === '"' && state !== "colon" && state !== "more" && state !== "end";
-      return { at, expected: expectations[isBrokenText ? "text" : state] };
+      const isInvalidString = text[at] === '"' && state !== "colon" && state !== "more" && state !== "end";
+      return { at, expected: expectations[isInvalidString ? "text" : state] };
     }
     at = next.at;
     state = next.state;

@@ -1,7 +1,7 @@
 import { err, ok, type Result } from "../../kernel/result";
 
 /** Maximum decompressed size, near the limit of what a tab or a JavaScript string can hold. */
-export const largestText = 400_000_000;
+export const maxDecompressedBytes = 400_000_000;
 
 const startsWith = (bytes: Uint8Array, ...start: readonly number[]) =>
   start.every((byte, i) => bytes[i] === byte);

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import * as z from "zod/mini";
 import { timeoutMs } from "../../scenario/measured/schedule";
-import { type RealSystem, saved, stay } from "./system";
+import { acknowledged, firstHealthySite, type RealSystem } from "./system";
 
 const port = 2379;
 const name = (index: number) => `site${index}`;
@@ -30,26 +30,31 @@ export const etcd: RealSystem = {
       "heartbeat-interval": "300",
       "election-timeout": `${timeoutMs}`,
     };
-    return [etcdLine(flags)];
+    return [etcdCommand(flags)];
   },
-  async put(address, key, patienceMs) {
+  async put(address, key, requestTimeoutMs) {
     try {
-      await ask(address, "kv/put", { key: encode(key), value: encode("1") }, patienceMs);
-      return saved;
+      await request(address, "kv/put", { key: encode(key), value: encode("1") }, requestTimeoutMs);
+      return acknowledged;
     } catch (error) {
-      const isLate = error instanceof Error && error.name === "TimeoutError";
-      return { status: isLate ? "unknown" : "fail", words: error instanceof Refusal ? error.message : null };
+      const timedOut = error instanceof Error && error.name === "TimeoutError";
+      return {
+        status: timedOut ? "unknown" : "fail",
+        words: error instanceof EtcdError ? error.message : null,
+      };
     }
   },
-  async has(address, key, patienceMs) {
-    const { kvs } = rangeSchema.parse(await ask(address, "kv/range", { key: encode(key) }, patienceMs));
+  async has(address, key, requestTimeoutMs) {
+    const { kvs } = rangeSchema.parse(
+      await request(address, "kv/range", { key: encode(key) }, requestTimeoutMs),
+    );
     return kvs.length > 0;
   },
-  find: stay,
+  find: firstHealthySite,
   async look(address) {
-    const { leader, header } = statusSchema.parse(await ask(address, "maintenance/status", {}, 5000));
+    const { leader, header } = statusSchema.parse(await request(address, "maintenance/status", {}, 5000));
     const all = { key: encode("\0"), range_end: encode("\0"), keys_only: true };
-    const { kvs } = rangeSchema.parse(await ask(address, "kv/range", all, 5000));
+    const { kvs } = rangeSchema.parse(await request(address, "kv/range", all, 5000));
     return {
       isPrimary: leader === header.member_id,
       keys: kvs.map(({ key }) => Buffer.from(key, "base64").toString()),
@@ -57,19 +62,24 @@ export const etcd: RealSystem = {
   },
 };
 
-export function etcdLine(flags: Readonly<Record<string, string>>): string {
+export function etcdCommand(flags: Readonly<Record<string, string>>): string {
   return ["etcd", ...Object.entries(flags).map(([flag, value]) => `--${flag}=${value}`)].join(" ");
 }
 
 /** An error returned by etcd, as opposed to a network error. */
-class Refusal extends Error {}
+class EtcdError extends Error {}
 
-async function ask(address: string, path: string, body: object, patienceMs: number): Promise<unknown> {
+async function request(
+  address: string,
+  path: string,
+  body: object,
+  requestTimeoutMs: number,
+): Promise<unknown> {
   const response = await fetch(`http://${address}:${port}/v3/${path}`, {
     method: "POST",
     body: JSON.stringify(body),
-    signal: AbortSignal.timeout(patienceMs),
+    signal: AbortSignal.timeout(requestTimeoutMs),
   });
-  if (!response.ok) throw new Refusal(errorSchema.parse(await response.json()).error);
+  if (!response.ok) throw new EtcdError(errorSchema.parse(await response.json()).error);
   return response.json();
 }

@@ -2,14 +2,14 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createPool, type Pool, type RowDataPacket } from "mysql2/promise";
-import { folderApart } from "./apart";
-import { type Answer, runAs, type Site, saved } from "./system";
+import { scratchFolder } from "./apart";
+import { acknowledged, runAs, type Site, type WriteResult } from "./system";
 
 const logSize = "--innodb-log-file-size=10M";
 
 /** Creates a server's configuration and empty database, and returns its start command. */
 export function prepareMariadb({ disk }: Site, settings: Readonly<Record<string, string | number>>): string {
-  const template = join(folderApart(), "mariadb");
+  const template = join(scratchFolder(), "mariadb");
   if (!existsSync(template)) install(template);
   const data = join(disk, "data");
   cpSync(template, data, { recursive: true });
@@ -28,7 +28,7 @@ export function prepareMariadb({ disk }: Site, settings: Readonly<Record<string,
 }
 
 /** A user with all privileges can write to a read-only server, so clients have a user of their own. */
-const beginnings = `flush privileges;
+const bootstrapSql = `flush privileges;
 create user operator@'%';
 grant all on *.* to operator@'%';
 create user client@'%';
@@ -41,7 +41,7 @@ create table lab.kept (\`key\` varchar(64) primary key) engine=InnoDB;
 function install(folder: string): void {
   const common = ["--no-defaults", "--user=root", `--datadir=${folder}`, logSize];
   mustRun("mariadb-install-db", [...common, "--skip-test-db"]);
-  mustRun("mariadbd", [...common, "--bootstrap"], beginnings);
+  mustRun("mariadbd", [...common, "--bootstrap"], bootstrapSql);
 }
 
 function mustRun(program: string, args: readonly string[], input = ""): void {
@@ -49,10 +49,10 @@ function mustRun(program: string, args: readonly string[], input = ""): void {
   if (status !== 0) throw new Error(`${program}: ${stderr}`);
 }
 
-export async function putInMariadb(address: string, key: string, patienceMs: number): Promise<Answer> {
+export async function putInMariadb(address: string, key: string, timeoutMs: number): Promise<WriteResult> {
   try {
-    await ask("client", address, patienceMs, "insert into lab.kept values (?)", [key]);
-    return saved;
+    await queryMariadb("client", address, timeoutMs, "insert into lab.kept values (?)", [key]);
+    return acknowledged;
   } catch (error) {
     const { sqlState, message, code } = error as { sqlState?: string; message: string; code?: string };
     if (sqlState !== undefined) return { status: "fail", words: message };
@@ -60,13 +60,15 @@ export async function putInMariadb(address: string, key: string, patienceMs: num
   }
 }
 
-export async function hasMariadb(address: string, key: string, patienceMs: number): Promise<boolean> {
-  const rows = await ask("client", address, patienceMs, "select 1 from lab.kept where `key` = ?", [key]);
+export async function hasMariadb(address: string, key: string, timeoutMs: number): Promise<boolean> {
+  const rows = await queryMariadb("client", address, timeoutMs, "select 1 from lab.kept where `key` = ?", [
+    key,
+  ]);
   return rows.length > 0;
 }
 
 export async function keysOfMariadb(address: string): Promise<readonly string[]> {
-  const rows = await ask("client", address, 5000, "select `key` from lab.kept");
+  const rows = await queryMariadb("client", address, 5000, "select `key` from lab.kept");
   return rows.map(({ key }) => String(key));
 }
 
@@ -76,10 +78,10 @@ const pools = new Map<string, Pool>();
  * Runs statements in order on a pooled connection and returns the first one's rows. The connection is destroyed on
  * error or timeout.
  */
-export async function ask(
+export async function queryMariadb(
   user: "client" | "operator",
   host: string,
-  patienceMs: number,
+  timeoutMs: number,
   sql: string | readonly string[],
   values: readonly string[] = [],
 ): Promise<readonly RowDataPacket[]> {
@@ -87,18 +89,18 @@ export async function ask(
   const pool = pools.get(name) ?? createPool({ host, user, connectionLimit: 100, connectTimeout: 1000 });
   pools.set(name, pool);
   const connecting = pool.getConnection();
-  const answers = async () => {
+  const runStatements = async () => {
     const db = await connecting;
     const all: (readonly RowDataPacket[])[] = [];
     for (const each of [sql].flat()) all.push((await db.query<RowDataPacket[]>(each, [...values]))[0]);
     db.release();
     return all[0] ?? [];
   };
-  const late = new Promise<never>((_, reject) => {
-    setTimeout(() => reject(new Error("no answer")), patienceMs);
+  const timeout = new Promise<never>((_, reject) => {
+    setTimeout(() => reject(new Error("no answer")), timeoutMs);
   });
   try {
-    return await Promise.race([answers(), late]);
+    return await Promise.race([runStatements(), timeout]);
   } catch (error) {
     void connecting.then((db) => db.destroy()).catch(() => {});
     throw error;

@@ -7,34 +7,42 @@ import {
   resultsSchema,
   titleOf,
 } from "../../scenario/measured/measured";
-import { type DebianPackage, installing, type RealSystem, versionOf } from "./system";
+import { type DebianPackage, installCommand, type RealSystem, versionOf } from "./system";
 
 const file = "lib/scenario/measured/results.json";
 /** `util-linux` and `iproute2` create each site's network namespace; `socat` connects it to the switch. */
 const tools: readonly DebianPackage[] = ["util-linux", "iproute2", "socat"];
 
-export type Here = {
+export type HostCapabilities = {
   readonly hasNetworks: boolean;
   readonly versionOf: (name: DebianPackage) => string | null;
 };
 
 /** Detects whether this host allows network namespaces, and which packages it has. */
-export function lookAround(): Here {
+export function probeHost(): HostCapabilities {
   const { status } = spawnSync("unshare", ["--net", "--pid", "--fork", "true"]);
   return { hasNetworks: status === 0 && existsSync("/dev/net/tun"), versionOf };
 }
 
 /** Explains why the system cannot run on this host and how to fix that; null if it can run. */
-export function hindrance({ packages }: Pick<RealSystem, "packages">, here: Here): string | null {
-  if (!here.hasNetworks) {
+export function missingPrerequisite(
+  { packages }: Pick<RealSystem, "packages">,
+  host: HostCapabilities,
+): string | null {
+  if (!host.hasNetworks) {
     return "Creating a network namespace for each site requires root: sudo npm run conformance. A container must be privileged.";
   }
-  const missing = [...tools, ...packages].filter((name) => here.versionOf(name) === null);
-  return missing.length === 0 ? null : `Required packages are missing: ${installing(missing)}`;
+  const missing = [...tools, ...packages].filter((name) => host.versionOf(name) === null);
+  return missing.length === 0 ? null : `Required packages are missing: ${installCommand(missing)}`;
 }
 
 /** Saves a run's result, discarding this system's results from other versions. */
-export function record({ preset }: PlannedSystem, system: RealSystem, run: PlannedRun, result: Result): void {
+export function saveResult(
+  { preset }: PlannedSystem,
+  system: RealSystem,
+  run: PlannedRun,
+  result: Result,
+): void {
   const results = resultsSchema.parse(JSON.parse(readFileSync(file, "utf8")));
   const versions = system.versions(versionOf);
   const date = new Date().toISOString().slice(0, "2026-12-22".length);

@@ -6,7 +6,7 @@ import { once } from "node:events";
  * A site's network namespace, with one link to the shared switch and one to its local client. All of it lives within
  * this process's namespaces and disappears when the process exits.
  */
-export type Place = {
+export type SiteNetwork = {
   /** Address used by other sites and external clients. */
   readonly address: string;
   /** Address used by the local client, unaffected by partitions. */
@@ -17,49 +17,49 @@ export type Place = {
 };
 
 /** Address of external clients and of services that belong to no site. */
-export const worldAddress = "10.99.0.254";
+export const externalAddress = "10.99.0.254";
 /** The virtual IP that moves between sites. */
-export const sharedAddress = "10.99.0.100";
+export const virtualIp = "10.99.0.100";
 const port = 4000;
 
 /**
  * Creates the sites' networks. `delayMs` is the one-way latency between sites; this process (`world`) is half that
  * from each.
  */
-export async function layCables(
+export async function createTestNetwork(
   count: number,
   delayMs: number,
-): Promise<{ readonly world: Place; readonly places: readonly Place[] }> {
+): Promise<{ readonly world: SiteNetwork; readonly places: readonly SiteNetwork[] }> {
   ip("link set lo up");
   const hub = new Switch();
   const host = "127.0.0.1";
   const { setPlugged } = await hub.plug({ host, port }, { host, port: port + 1 }, 0);
-  stretch([], worldAddress, `${host}:${port}`, `${host}:${port + 1}`);
+  createTapDevice([], externalAddress, `${host}:${port}`, `${host}:${port + 1}`);
   const run = ([program = "", ...args]: readonly string[]) => spawn(program, args, { stdio: "ignore" });
-  const places: Place[] = [];
-  for (let index = 0; index < count; index++) places.push(await layCable(index, hub, delayMs / 2));
-  return { world: { address: worldAddress, inside: host, run, setPlugged }, places };
+  const places: SiteNetwork[] = [];
+  for (let index = 0; index < count; index++) places.push(await createSiteNetwork(index, hub, delayMs / 2));
+  return { world: { address: externalAddress, inside: host, run, setPlugged }, places };
 }
 
-async function layCable(index: number, hub: Switch, delayMs: number): Promise<Place> {
+async function createSiteNetwork(index: number, hub: Switch, delayMs: number): Promise<SiteNetwork> {
   const holder = spawn("unshare", ["--net", "sleep", "infinity"], { stdio: "ignore" });
-  const there = ["nsenter", "--target", `${holder.pid}`, "--net"] as const;
+  const nsenter = ["nsenter", "--target", `${holder.pid}`, "--net"] as const;
   const address = `10.99.0.${index + 1}`;
   const [inside, client] = [`10.98.${index}.1`, `10.98.${index}.2`];
   // The namespace exists once `unshare` has exec'd `sleep`.
-  must(["sh", "-c", `until grep -q sleep /proc/${holder.pid}/comm; do sleep 0.01; done`]);
+  runOrThrow(["sh", "-c", `until grep -q sleep /proc/${holder.pid}/comm; do sleep 0.01; done`]);
   ip(`link add inside${index} type veth peer name inside netns ${holder.pid}`);
   ip(`addr add ${client}/24 dev inside${index}`);
   ip(`link set inside${index} up`);
   for (const line of ["link set lo up", `addr add ${inside}/24 dev inside`, "link set inside up"])
-    must([...there, "ip", ...line.split(" ")]);
+    runOrThrow([...nsenter, "ip", ...line.split(" ")]);
   const cable = await hub.plug({ host: client, port }, { host: inside, port }, delayMs);
-  stretch(there, address, `${client}:${port}`, `${inside}:${port}`);
+  createTapDevice(nsenter, address, `${client}:${port}`, `${inside}:${port}`);
   return {
     address,
     inside,
     run: ([program = "", ...args]) =>
-      spawn(there[0], [...there.slice(1), program, ...args], { stdio: "ignore" }),
+      spawn(nsenter[0], [...nsenter.slice(1), program, ...args], { stdio: "ignore" }),
     setPlugged: cable.setPlugged,
   };
 }
@@ -68,26 +68,26 @@ async function layCable(index: number, hub: Switch, delayMs: number): Promise<Pl
  * Creates a TAP device named `world`, tunnelled to the switch over UDP. `nsenter` is the command prefix that selects
  * the namespace.
  */
-function stretch(there: readonly string[], address: string, near: string, far: string): void {
+function createTapDevice(nsenter: readonly string[], address: string, near: string, far: string): void {
   const device = `TUN:${address}/24,tun-type=tap,tun-name=world,iff-no-pi,iff-up`;
-  const [program = "", ...args] = [...there, "socat", device, `UDP4:${near},bind=${far}`];
+  const [program = "", ...args] = [...nsenter, "socat", device, `UDP4:${near},bind=${far}`];
   spawn(program, args, { stdio: "ignore" });
-  must([...there, "sh", "-c", "until ip link show world up | grep -q world; do sleep 0.01; done"]);
+  runOrThrow([...nsenter, "sh", "-c", "until ip link show world up | grep -q world; do sleep 0.01; done"]);
   // Leave room for the UDP encapsulation.
-  must([...there, "ip", "link", "set", "world", "mtu", "1400"]);
+  runOrThrow([...nsenter, "ip", "link", "set", "world", "mtu", "1400"]);
 }
 
 function ip(line: string): void {
-  must(["ip", ...line.split(" ")]);
+  runOrThrow(["ip", ...line.split(" ")]);
 }
 
-function must([program = "", ...args]: readonly string[]): void {
+function runOrThrow([program = "", ...args]: readonly string[]): void {
   const { status, stderr } = spawnSync(program, args, { encoding: "utf8" });
   if (status !== 0) throw new Error(`${program} ${args.join(" ")}: ${stderr}`);
 }
 
 /** An Ethernet frame starts with the destination and source MAC addresses. */
-const addressLength = 6;
+const macBytes = 6;
 
 type Cable = {
   readonly socket: Socket;
@@ -123,14 +123,14 @@ class Switch {
 
   #forward(frame: Buffer, from: Cable): void {
     if (!from.isPlugged) return;
-    const [to, sender] = [0, addressLength].map((at) => frame.toString("hex", at, at + addressLength));
+    const [to, sender] = [0, macBytes].map((at) => frame.toString("hex", at, at + macBytes));
     if (sender !== undefined) this.#macTable.set(sender, from);
-    const home = this.#macTable.get(to ?? "");
-    const cables = home === undefined ? this.#cables.filter((cable) => cable !== from) : [home];
-    for (const cable of cables) setTimeout(() => give(frame, cable), from.delayMs + cable.delayMs);
+    const destination = this.#macTable.get(to ?? "");
+    const cables = destination === undefined ? this.#cables.filter((cable) => cable !== from) : [destination];
+    for (const cable of cables) setTimeout(() => deliver(frame, cable), from.delayMs + cable.delayMs);
   }
 }
 
-function give(frame: Buffer, { socket, far, isPlugged }: Cable): void {
+function deliver(frame: Buffer, { socket, far, isPlugged }: Cable): void {
   if (isPlugged) socket.send(frame, far.port, far.host);
 }

@@ -1,9 +1,9 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import postgres from "postgres";
-import { etcdLine } from "./etcd";
-import { worldAddress } from "./network";
-import { type RealSystem, runAs, saved, versionOf } from "./system";
+import { etcdCommand } from "./etcd";
+import { externalAddress } from "./network";
+import { acknowledged, type RealSystem, runAs, versionOf } from "./system";
 
 const user = "postgres";
 const etcdPort = 2379;
@@ -16,26 +16,26 @@ function patroni(synchronous: Readonly<Record<string, boolean>>): RealSystem {
     // A returning site waits for its old key to expire, then rewinds and restarts.
     restMs: 60_000,
     beside(disk) {
-      const url = `http://${worldAddress}:${etcdPort}`;
+      const url = `http://${externalAddress}:${etcdPort}`;
       const urls = { "listen-client-urls": url, "advertise-client-urls": url };
-      return [etcdLine({ "data-dir": join(disk, "etcd"), "enable-v2": "true", ...urls })];
+      return [etcdCommand({ "data-dir": join(disk, "etcd"), "enable-v2": "true", ...urls })];
     },
     prepare(_, { index, disk, place }) {
       const file = join(disk, "patroni.json");
       writeFileSync(file, JSON.stringify(configOf(index, place.address, disk, synchronous)));
       return [runAs(user, disk, `patroni ${file}`)];
     },
-    async put(address, key, patienceMs) {
+    async put(address, key, timeoutMs) {
       try {
-        await ask(address, patienceMs, (sql) => sql`insert into kept values (${key})`);
-        return saved;
+        await runQuery(address, timeoutMs, (sql) => sql`insert into kept values (${key})`);
+        return acknowledged;
       } catch (error) {
         if (error instanceof postgres.PostgresError) return { status: "fail", words: error.message };
         return { status: String(error).includes("ECONNREFUSED") ? "fail" : "unknown", words: null };
       }
     },
-    async has(address, key, patienceMs) {
-      const rows = await ask(address, patienceMs, (sql) => sql`select 1 from kept where key = ${key}`);
+    async has(address, key, timeoutMs) {
+      const rows = await runQuery(address, timeoutMs, (sql) => sql`select 1 from kept where key = ${key}`);
       return rows.length > 0;
     },
     /** The driver is given every host and connects to the first writable one. */
@@ -48,8 +48,8 @@ function patroni(synchronous: Readonly<Record<string, boolean>>): RealSystem {
       return sites.find(({ place }) => place.address === row?.at);
     },
     async look(address) {
-      const [row] = await ask(address, 5000, (sql) => sql`select pg_is_in_recovery() as follows`);
-      const kept = await ask(address, 5000, (sql) => sql`select key from kept`);
+      const [row] = await runQuery(address, 5000, (sql) => sql`select pg_is_in_recovery() as follows`);
+      const kept = await runQuery(address, 5000, (sql) => sql`select key from kept`);
       return { isPrimary: row?.follows === false, keys: kept.map(({ key }) => String(key)) };
     },
   };
@@ -72,7 +72,7 @@ function configOf(
     restapi: { listen: "0.0.0.0:8008", connect_address: `${address}:8008` },
     // Use the v2 API. With `etcd3`, this Patroni version renews its key without compare-and-set, so a paused primary
     // can reclaim it and all its successor's writes are lost (183 in one of two runs).
-    etcd: { host: `${worldAddress}:${etcdPort}` },
+    etcd: { host: `${externalAddress}:${etcdPort}` },
     bootstrap: {
       dcs: { ttl: 9, loop_wait: 3, retry_timeout: 3, ...synchronous, postgresql: { use_pg_rewind: true } },
       initdb: [{ auth: "trust" }, { encoding: "UTF8" }, { locale: "C" }],
@@ -101,15 +101,15 @@ const options = {
 } as const;
 
 /** Runs a query on a fresh connection: a stale one would hide that a paused site has resumed. */
-async function ask(
+async function runQuery(
   host: string,
-  patienceMs: number,
-  question: (sql: postgres.Sql) => Promise<readonly postgres.Row[]>,
+  timeoutMs: number,
+  query: (sql: postgres.Sql) => Promise<readonly postgres.Row[]>,
 ): Promise<readonly postgres.Row[]> {
-  const seconds = Math.ceil(patienceMs / 1000);
+  const seconds = Math.ceil(timeoutMs / 1000);
   const sql = postgres({ ...options, host, connect_timeout: seconds, query_timeout: seconds });
-  const late = new Promise<never>((_, reject) => {
-    setTimeout(() => reject(new Error("no answer")), patienceMs);
+  const timeout = new Promise<never>((_, reject) => {
+    setTimeout(() => reject(new Error("no answer")), timeoutMs);
   });
-  return Promise.race([question(sql), late]).finally(() => void sql.end().catch(() => {}));
+  return Promise.race([query(sql), timeout]).finally(() => void sql.end().catch(() => {}));
 }

@@ -2,105 +2,107 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { courseOf, type Observed } from "../../scenario/measured/course";
+import { conformanceOutcomeOf, type ObservedRun } from "../../scenario/measured/course";
 import type { MeasuredFault, PlannedRun, PlannedSystem, Result } from "../../scenario/measured/measured";
 import {
+  clientTimeoutMs,
   cutBeforeCrashMs,
+  externalSession,
   faultMs,
-  insider,
+  localSession,
   sites as names,
-  outsider,
-  patienceMs,
   reader,
   readerAfterMs,
   writes,
   writesUntilMs,
 } from "../../scenario/measured/schedule";
-import { folderApart } from "./apart";
-import { type layCables, sharedAddress } from "./network";
-import type { Answer, RealSystem, Site } from "./system";
+import { scratchFolder } from "./apart";
+import { type createTestNetwork, virtualIp } from "./network";
+import type { RealSystem, Site, WriteResult } from "./system";
 
 /** Start-up timeout, and the extra time allowed for members to discover each other. */
-const [readyMs, acquaintedMs] = [120_000, 8000];
+const [startupTimeoutMs, discoveryMs] = [120_000, 8000];
 /**
  * Time between the starts of two machines, in ms. Redis seeds its random numbers with the second and its process id:
  * with equal seeds two Sentinels stand for election at the same moment, and each votes for itself.
  */
-const apartMs = 1100;
+const startStaggerMs = 1100;
 /** Minimum wait before reading the final state, because roles can still change after the data converges. */
 const settledMs = 5000;
 /** Delay from the fault to the long-timeout write, short enough that the system has not yet reacted. */
-const patientAfterMs = 500;
+const errorProbeDelayMs = 500;
 
 /** Starts a real system, runs the fault schedule against it in real time and summarises the outcome. */
-export async function playReal(
+export async function runRealSystem(
   system: RealSystem,
   { timeout, sites: count }: PlannedSystem,
   run: PlannedRun,
-  { world, places }: Awaited<ReturnType<typeof layCables>>,
+  { world, places }: Awaited<ReturnType<typeof createTestNetwork>>,
 ): Promise<Result> {
-  const folder = join(folderApart(), "run");
+  const folder = join(scratchFolder(), "run");
   mkdirSync(folder);
   const sites = places
     .slice(0, count)
     .map((place, index): Site => ({ index, place, disk: join(folder, `${index}`) }));
   const machines = sites.map((site) => createMachine(site, () => system.prepare(sites, site, run)));
-  const besides = { index: sites.length, place: world, disk: join(folder, "beside") };
-  const beside = createMachine(besides, () => system.beside?.(besides.disk) ?? []);
+  const externalSite = { index: sites.length, place: world, disk: join(folder, "beside") };
+  const externalMachine = createMachine(externalSite, () => system.beside?.(externalSite.disk) ?? []);
   const operator = new AbortController();
   try {
-    for (const machine of [beside, ...machines]) {
+    for (const machine of [externalMachine, ...machines]) {
       machine.start();
-      await sleep(apartMs);
+      await sleep(startStaggerMs);
     }
     void operate(system, sites, operator.signal);
     await untilReady(system, sites);
     const ordered = await leaderFirst(system, machines);
     const ops = await play(system, run, timeout.ms, ordered);
-    const seen = await atRest(
+    const seen = await awaitConvergence(
       system,
       ordered.map(({ site }) => site),
     );
-    const course = courseOf(observed(seen, ops), run, timeout.ms);
-    const wait = course.wait === null ? null : Math.round(course.wait * 10) / 10;
-    return { ...course, wait, error: mostSaid(ops) };
+    const outcome = conformanceOutcomeOf(toObservedRun(seen, ops), run, timeout.ms);
+    const wait = outcome.wait === null ? null : Math.round(outcome.wait * 10) / 10;
+    return { ...outcome, wait, error: mostCommonError(ops) };
   } finally {
     operator.abort();
-    for (const machine of [beside, ...machines]) machine.kill();
+    for (const machine of [externalMachine, ...machines]) machine.kill();
     rmSync(folder, { recursive: true, force: true, maxRetries: 10 });
   }
 }
 
 async function operate(system: RealSystem, sites: readonly Site[], signal: AbortSignal): Promise<void> {
-  const tend = system.createOperator?.();
-  while (tend !== undefined && !signal.aborted) {
+  const reconcile = system.createOperator?.();
+  while (reconcile !== undefined && !signal.aborted) {
     // A step that fails is tried again in the next round.
-    await tend(sites).catch(() => {});
+    await reconcile(sites).catch(() => {});
     await sleep(250);
   }
 }
 
 /** The system is ready once a new write is on every site. */
 async function untilReady(system: RealSystem, sites: readonly Site[]): Promise<void> {
-  const untilMs = performance.now() + readyMs;
+  const untilMs = performance.now() + startupTimeoutMs;
   for (let i = 0; performance.now() < untilMs; i++) {
     const key = `ready ${i}`;
     const site = await system.find({ sites, failed: new Set() }).catch(() => undefined);
-    if (site !== undefined) await system.put(site.place.address, key, patienceMs);
+    if (site !== undefined) await system.put(site.place.address, key, clientTimeoutMs);
     await sleep(1000);
-    const seen = await lookAt(system, sites);
-    if (seen.every((one) => one?.keys.includes(key))) return sleep(acquaintedMs);
+    const seen = await inspectSites(system, sites);
+    if (seen.every((one) => one?.keys.includes(key))) return sleep(discoveryMs);
   }
   const logs = sites.map(({ disk }) => readFileSync(join(disk, "log"), "utf8").slice(-2000));
-  throw new Error(`the system was not ready within ${readyMs / 1000} s; last log lines:\n${logs.join("\n")}`);
+  throw new Error(
+    `the system was not ready within ${startupTimeoutMs / 1000} s; last log lines:\n${logs.join("\n")}`,
+  );
 }
 
 /** Rotates the leader to the front, since faults target the first machine and any member may have been elected. */
 async function leaderFirst(system: RealSystem, machines: readonly Machine[]): Promise<readonly Machine[]> {
-  const looks = await Promise.all(machines.map(({ site }) => system.look(site.place.inside)));
+  const states = await Promise.all(machines.map(({ site }) => system.look(site.place.inside)));
   const at = Math.max(
     0,
-    looks.findIndex(({ isPrimary }) => isPrimary),
+    states.findIndex(({ isPrimary }) => isPrimary),
   );
   return [...machines.slice(at), ...machines.slice(0, at)];
 }
@@ -120,8 +122,8 @@ async function play(
     nowMs,
   );
   const untilMs = faultMs + run.timeouts * timeoutMs;
-  const faults = strike(machines, run.fault, until, untilMs);
-  void until(faultMs + patientAfterMs).then(clients.sendPatient);
+  const faults = injectFault(machines, run.fault, until, untilMs);
+  void until(faultMs + errorProbeDelayMs).then(clients.sendErrorProbe);
   for (let atMs = writes.fromMs; atMs < writesUntilMs(run, timeoutMs); atMs += writes.everyMs) {
     await until(atMs);
     clients.send(atMs);
@@ -131,15 +133,15 @@ async function play(
 }
 
 /** Injects the same faults at the same times as `scheduleOf` does in the simulator. */
-async function strike(
+async function injectFault(
   [first, ...others]: readonly Machine[],
   fault: MeasuredFault,
   until: (atMs: number) => Promise<void>,
   untilMs: number,
 ): Promise<void> {
-  const struck = fault === "alone" ? others : first === undefined ? [] : [first];
+  const targets = fault === "alone" ? others : first === undefined ? [] : [first];
   await until(faultMs);
-  for (const { site, kill, freeze, wipe } of struck) {
+  for (const { site, kill, freeze, wipe } of targets) {
     if (fault === "isolate" || fault === "cut, then crash") site.place.setPlugged(false);
     else if (fault === "freeze") freeze();
     else kill();
@@ -150,46 +152,52 @@ async function strike(
     first?.kill();
   }
   await until(untilMs);
-  for (const { site, start, thaw } of struck) {
+  for (const { site, start, thaw } of targets) {
     site.place.setPlugged(true);
     if (fault === "freeze") thaw();
     else if (fault !== "isolate") start();
   }
 }
 
-type Look = Awaited<ReturnType<RealSystem["look"]>>;
+type SiteState = Awaited<ReturnType<RealSystem["look"]>>;
 
 /** Null for a site that does not answer. */
-async function lookAt(system: RealSystem, sites: readonly Site[]): Promise<readonly (Look | null)[]> {
+async function inspectSites(
+  system: RealSystem,
+  sites: readonly Site[],
+): Promise<readonly (SiteState | null)[]> {
   return Promise.all(sites.map(({ place }) => system.look(place.inside).catch(() => null)));
 }
 
 /** Polls until all sites have the same keys or `restMs` elapses, and returns their state. */
-async function atRest(system: RealSystem, sites: readonly Site[]): Promise<readonly (Look | null)[]> {
+async function awaitConvergence(
+  system: RealSystem,
+  sites: readonly Site[],
+): Promise<readonly (SiteState | null)[]> {
   const untilMs = performance.now() + system.restMs;
   await sleep(settledMs);
   for (;;) {
-    const seen = await lookAt(system, sites);
-    const kept = new Set(seen.map((look) => look?.keys.toSorted().join()));
+    const seen = await inspectSites(system, sites);
+    const kept = new Set(seen.map((state) => state?.keys.toSorted().join()));
     if ((kept.size === 1 && !kept.has(undefined)) || performance.now() > untilMs) return seen;
     await sleep(1000);
   }
 }
 
-function observed(seen: readonly (Look | null)[], ops: readonly Op[]): Observed {
-  const final = seen.map((look, index) => {
-    const role = look?.isPrimary === true ? "primary" : "replica";
-    const keys = Object.fromEntries((look?.keys ?? []).map((key) => [key, true]));
+function toObservedRun(seen: readonly (SiteState | null)[], ops: readonly Op[]): ObservedRun {
+  const final = seen.map((state, index) => {
+    const role = state?.isPrimary === true ? "primary" : "replica";
+    const keys = Object.fromEntries((state?.keys ?? []).map((key) => [key, true]));
     return [names[index] ?? "", { role, keys }] as const;
   });
   // The primary's data is what survives. If two sites claim the role, the first is the deposed one.
-  const survivors = seen.filter((look) => look?.isPrimary).slice(-1);
-  const held = new Set((survivors.length > 0 ? survivors : seen).flatMap((look) => look?.keys ?? []));
+  const survivors = seen.filter((state) => state?.isPrimary).slice(-1);
+  const held = new Set((survivors.length > 0 ? survivors : seen).flatMap((state) => state?.keys ?? []));
   const lostWrites = ops.filter(({ f, status, key }) => f === "put" && status === "ok" && !held.has(key));
   return { ops, final: Object.fromEntries(final), metrics: { lostWrites: lostWrites.length } };
 }
 
-function mostSaid(ops: readonly Op[]): string | null {
+function mostCommonError(ops: readonly Op[]): string | null {
   const counts = new Map<string, number>();
   for (const { words } of ops) if (words !== null) counts.set(words, (counts.get(words) ?? 0) + 1);
   const [most] = [...counts].sort(([, a], [, b]) => b - a);
@@ -208,12 +216,12 @@ type Machine = {
 
 /** `prepare` runs when the disk is empty and returns the commands for this and every later start. */
 function createMachine(site: Site, prepare: () => readonly string[]): Machine {
-  let lines: readonly string[] = [];
-  let power: ChildProcess | null = null;
+  let commands: readonly string[] = [];
+  let initProcess: ChildProcess | null = null;
   /** Signals every process in the namespace except its init shell. */
   const signal = (name: "STOP" | "CONT") => {
-    if (power === null) return;
-    const inside = `--pid=/proc/${power.pid}/ns/pid_for_children`;
+    if (initProcess === null) return;
+    const inside = `--pid=/proc/${initProcess.pid}/ns/pid_for_children`;
     spawn("nsenter", [inside, "sh", "-c", `kill -${name} -1`], { stdio: "ignore" });
   };
   return {
@@ -221,19 +229,19 @@ function createMachine(site: Site, prepare: () => readonly string[]): Machine {
     start() {
       if (!existsSync(site.disk)) {
         mkdirSync(site.disk);
-        lines = prepare();
+        commands = prepare();
       }
       // Private tmpfs mounts, so that runtime files and shared memory vanish in a crash.
       const scratch = ["/run", "/dev/shm"].map((folder) => `mount -t tmpfs none ${folder}`);
       const before = [...scratch, `exec >>${site.disk}/log 2>&1`];
-      const script = [...before, ...lines.map((line) => `${line} &`), "wait"].join("\n");
-      const apart = ["unshare", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"];
-      power = site.place.run([...apart, "sh", "-c", script]);
+      const script = [...before, ...commands.map((line) => `${line} &`), "wait"].join("\n");
+      const unshare = ["unshare", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"];
+      initProcess = site.place.run([...unshare, "sh", "-c", script]);
     },
     kill() {
-      power?.kill("SIGKILL");
-      power = null;
-      site.place.run(["ip", "address", "flush", "dev", "world", "to", `${sharedAddress}/32`]);
+      initProcess?.kill("SIGKILL");
+      initProcess = null;
+      site.place.run(["ip", "address", "flush", "dev", "world", "to", `${virtualIp}/32`]);
     },
     freeze: () => signal("STOP"),
     thaw: () => signal("CONT"),
@@ -241,38 +249,38 @@ function createMachine(site: Site, prepare: () => readonly string[]): Machine {
   };
 }
 
-const patient = "patient";
-const patientMs = 15_000;
+const errorProbeSession = "patient";
+const errorProbeTimeoutMs = 15_000;
 
-type Op = Observed["ops"][number] & { readonly f: "put" | "get"; readonly words: string | null };
+type Op = ObservedRun["ops"][number] & { readonly f: "put" | "get"; readonly words: string | null };
 
 /** The clients of a run and their results. The first site is the initial primary. */
 type Clients = {
   /** Starts the operations scheduled for this time without awaiting them. */
   readonly send: (atMs: number) => void;
   /** Sends one write to the first site with a long timeout, to capture the system's own error message. */
-  readonly sendPatient: () => void;
+  readonly sendErrorProbe: () => void;
   readonly answers: () => Promise<readonly Op[]>;
 };
 
 /** Routing for the external client, which stays with a site until a request to it fails. */
 function createRoute(system: RealSystem, sites: readonly Site[]) {
   const failed = new Set<Site>();
-  let taken: Site | null = null;
+  let current: Site | null = null;
   let finding: Promise<void> | null = null;
   async function find(): Promise<void> {
-    taken = (await system.find({ sites, failed }).catch(() => undefined)) ?? null;
+    current = (await system.find({ sites, failed }).catch(() => undefined)) ?? null;
     finding = null;
   }
   return {
     /** Null if no site is found before the timeout. */
     async take(): Promise<Site | null> {
-      finding ??= taken === null ? find() : null;
-      if (finding !== null) await Promise.race([finding, sleep(patienceMs)]);
-      return taken;
+      finding ??= current === null ? find() : null;
+      if (finding !== null) await Promise.race([finding, sleep(clientTimeoutMs)]);
+      return current;
     },
-    letDown(by: Site): void {
-      if (taken === by) taken = null;
+    markFailed(by: Site): void {
+      if (current === by) current = null;
       if (failed.size + 1 >= sites.length) failed.clear();
       failed.add(by);
     },
@@ -283,15 +291,15 @@ function createClients(system: RealSystem, sites: readonly Site[], nowMs: () => 
   const ops: Promise<Op>[] = [];
   const route = createRoute(system, sites);
 
-  async function put(session: string, key: string, waitMs = patienceMs): Promise<Op> {
+  async function put(session: string, key: string, waitMs = clientTimeoutMs): Promise<Op> {
     const callMs = nowMs();
-    const isInside = session !== outsider;
+    const isInside = session !== externalSession;
     const site = (isInside ? sites[0] : await route.take()) ?? null;
-    const answer: Answer =
+    const answer: WriteResult =
       site === null
         ? { status: "fail", words: null }
         : await system.put(isInside ? site.place.inside : site.place.address, key, waitMs);
-    if (!isInside && site !== null && answer.status !== "ok") route.letDown(site);
+    if (!isInside && site !== null && answer.status !== "ok") route.markFailed(site);
     const servedBy = site === null ? null : (names[sites.indexOf(site)] ?? null);
     return { f: "put", key, value: null, session, callMs, retMs: nowMs(), servedBy, ...answer };
   }
@@ -301,7 +309,9 @@ function createClients(system: RealSystem, sites: readonly Site[], nowMs: () => 
     const callMs = nowMs();
     const [, second] = sites;
     const has =
-      second === undefined ? null : await system.has(second.place.inside, key, patienceMs).catch(() => null);
+      second === undefined
+        ? null
+        : await system.has(second.place.inside, key, clientTimeoutMs).catch(() => null);
     const status = has === null ? "unknown" : "ok";
     const value = has === true ? 1 : null;
     return {
@@ -319,10 +329,10 @@ function createClients(system: RealSystem, sites: readonly Site[], nowMs: () => 
 
   return {
     send(atMs) {
-      const key = `${insider} ${atMs}`;
-      ops.push(put(insider, key), put(outsider, `${outsider} ${atMs}`), read(key));
+      const key = `${localSession} ${atMs}`;
+      ops.push(put(localSession, key), put(externalSession, `${externalSession} ${atMs}`), read(key));
     },
-    sendPatient: () => void ops.push(put(patient, patient, patientMs)),
+    sendErrorProbe: () => void ops.push(put(errorProbeSession, errorProbeSession, errorProbeTimeoutMs)),
     answers: () => Promise.all(ops),
   };
 }

@@ -2,7 +2,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Redis } from "ioredis";
 import { timeoutMs } from "../../scenario/measured/schedule";
-import { type Answer, type RealSystem, saved } from "./system";
+import { acknowledged, type RealSystem, type WriteResult } from "./system";
 
 const [port, sentinelPort] = [6379, 26_379];
 
@@ -22,7 +22,7 @@ export const redis: RealSystem = {
       ...(index === 0 ? [] : [`replicaof ${primary} ${port}`]),
       ...(setting === undefined ? [] : [setting.name, "min-replicas-max-lag 3"]),
     ];
-    const watch = [
+    const sentinelOptions = [
       ...[
         `port ${sentinelPort}`,
         `dir ${disk}`,
@@ -32,7 +32,7 @@ export const redis: RealSystem = {
       ...[`sentinel monitor lab ${primary} ${port} 2`, `sentinel down-after-milliseconds lab ${timeoutMs}`],
     ];
     writeFileSync(config, `${options.join("\n")}\n`);
-    writeFileSync(sentinel, `${watch.join("\n")}\n`);
+    writeFileSync(sentinel, `${sentinelOptions.join("\n")}\n`);
     return [`redis-server ${config}`, `redis-server ${sentinel} --sentinel`];
   },
   put: putInRedis,
@@ -40,7 +40,7 @@ export const redis: RealSystem = {
   /** Trusts the first Sentinel that responds. */
   async find({ sites }) {
     for (const { place } of sites) {
-      const named = await ask(
+      const named = await sendCommand(
         place.address,
         sentinelPort,
         300,
@@ -53,7 +53,7 @@ export const redis: RealSystem = {
     }
     return undefined;
   },
-  look: lookAtRedis,
+  look: inspectRedis,
 };
 
 /** Every write is on the disk before it is acknowledged. */
@@ -64,50 +64,54 @@ export function redisOptions(disk: string): readonly string[] {
   ];
 }
 
-export async function putInRedis(address: string, key: string, patienceMs: number): Promise<Answer> {
+export async function putInRedis(
+  address: string,
+  key: string,
+  requestTimeoutMs: number,
+): Promise<WriteResult> {
   try {
-    await ask(address, port, patienceMs, "SET", key, "1");
-    return saved;
+    await sendCommand(address, port, requestTimeoutMs, "SET", key, "1");
+    return acknowledged;
   } catch (error) {
     if (error instanceof Error && error.name === "ReplyError")
       return { status: "fail", words: error.message };
-    const isOpen = /timed out|ETIMEDOUT|closed/i.test(String(error));
-    return { status: isOpen ? "unknown" : "fail", words: null };
+    const isIndeterminate = /timed out|ETIMEDOUT|closed/i.test(String(error));
+    return { status: isIndeterminate ? "unknown" : "fail", words: null };
   }
 }
 
-export async function hasRedis(address: string, key: string, patienceMs: number): Promise<boolean> {
-  return (await ask(address, port, patienceMs, "EXISTS", key)) === 1;
+export async function hasRedis(address: string, key: string, requestTimeoutMs: number): Promise<boolean> {
+  return (await sendCommand(address, port, requestTimeoutMs, "EXISTS", key)) === 1;
 }
 
-export async function lookAtRedis(address: string) {
-  const keys = (await ask(address, port, 5000, "KEYS", "*")) as readonly string[];
-  const info = await ask(address, port, 5000, "INFO", "replication");
+export async function inspectRedis(address: string) {
+  const keys = (await sendCommand(address, port, 5000, "KEYS", "*")) as readonly string[];
+  const info = await sendCommand(address, port, 5000, "INFO", "replication");
   return { isPrimary: String(info).includes("role:master"), keys };
 }
 
 /** The server's data directory, which identifies the site behind a virtual IP. */
-export async function placeOfRedis(address: string, patienceMs: number): Promise<unknown> {
-  const answer = await ask(address, port, patienceMs, "CONFIG", "GET", "dir");
+export async function redisDataDir(address: string, requestTimeoutMs: number): Promise<unknown> {
+  const answer = await sendCommand(address, port, requestTimeoutMs, "CONFIG", "GET", "dir");
   return Array.isArray(answer) ? answer[1] : null;
 }
 
 /** Sends one command on a fresh connection, without retries. */
-async function ask(
+async function sendCommand(
   host: string,
   at: number,
-  patienceMs: number,
+  requestTimeoutMs: number,
   command: string,
   ...args: readonly string[]
 ): Promise<unknown> {
-  const patience = { connectTimeout: patienceMs, commandTimeout: patienceMs };
-  const once = {
+  const timeouts = { connectTimeout: requestTimeoutMs, commandTimeout: requestTimeoutMs };
+  const noRetries = {
     lazyConnect: true,
     enableReadyCheck: false,
     retryStrategy: () => null,
     maxRetriesPerRequest: 0,
   };
-  const client = new Redis({ host, port: at, ...patience, ...once });
+  const client = new Redis({ host, port: at, ...timeouts, ...noRetries });
   // The pending command fails with "connection closed" only; this event has the reason.
   let why: Error | null = null;
   client.on("error", (error) => {

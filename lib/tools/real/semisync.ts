@@ -1,8 +1,8 @@
-import { ask, hasMariadb, keysOfMariadb, prepareMariadb, putInMariadb } from "./mariadb";
-import { firstThat, type RealSystem, type Site } from "./system";
+import { hasMariadb, keysOfMariadb, prepareMariadb, putInMariadb, queryMariadb } from "./mariadb";
+import { firstWritableSite, type RealSystem, type Site } from "./system";
 
 /** The script replaces a primary that has been unreachable for this long. */
-const silentMs = 3000;
+const failureTimeoutMs = 3000;
 
 /** MariaDB with semi-synchronous replication and a minimal failover script. */
 export const semisync: RealSystem = {
@@ -22,38 +22,40 @@ export const semisync: RealSystem = {
   ],
   createOperator() {
     let primary: Site | null = null;
-    let heardMs = performance.now();
+    let lastContactMs = performance.now();
     return async (sites) => {
-      const standings = await Promise.all(sites.map(standingOf));
-      const alive = standings.filter((each) => each !== null);
-      if (alive.some(({ site }) => site === primary)) heardMs = performance.now();
-      if (performance.now() - heardMs >= silentMs) {
-        const [furthest] = (await withoutSource(alive)).toSorted((a, b) => b.received - a.received);
+      const statuses = await Promise.all(sites.map(replicaStatusOf));
+      const alive = statuses.filter((each) => each !== null);
+      if (alive.some(({ site }) => site === primary)) lastContactMs = performance.now();
+      if (performance.now() - lastContactMs >= failureTimeoutMs) {
+        const [furthest] = (await stopReplication(alive)).toSorted((a, b) => b.received - a.received);
         if (furthest === undefined) return;
         await promote(furthest);
         primary = furthest.site;
-        heardMs = performance.now();
+        lastContactMs = performance.now();
       }
       const leader = primary;
       if (leader === null) return;
-      const astray = alive.filter(({ site, follows }) => site !== leader && follows !== leader.place.address);
-      await Promise.all(astray.map(({ site }) => follow(site, leader)));
+      const toRepoint = alive.filter(
+        ({ site, follows }) => site !== leader && follows !== leader.place.address,
+      );
+      await Promise.all(toRepoint.map(({ site }) => follow(site, leader)));
     };
   },
   put: putInMariadb,
   has: hasMariadb,
-  find: firstThat(takesWrites),
+  find: firstWritableSite(isWritable),
   async look(address) {
-    return { isPrimary: await takesWrites(address), keys: await keysOfMariadb(address) };
+    return { isPrimary: await isWritable(address), keys: await keysOfMariadb(address) };
   },
 };
 
-async function takesWrites(address: string): Promise<boolean> {
-  const [row] = await ask("client", address, 500, "select @@read_only as isReadOnly");
+async function isWritable(address: string): Promise<boolean> {
+  const [row] = await queryMariadb("client", address, 500, "select @@read_only as isReadOnly");
   return row?.isReadOnly === 0;
 }
 
-type Standing = {
+type ReplicaStatus = {
   readonly site: Site;
   /** Address of its replication source, or null. */
   readonly follows: string | null;
@@ -63,9 +65,9 @@ type Standing = {
 };
 
 /** Null for a server that does not answer. */
-async function standingOf(site: Site): Promise<Standing | null> {
+async function replicaStatusOf(site: Site): Promise<ReplicaStatus | null> {
   try {
-    const [row] = await ask("operator", site.place.address, 500, "show slave status");
+    const [row] = await queryMariadb("operator", site.place.address, 500, "show slave status");
     const position = String(row?.Gtid_IO_Pos ?? "");
     const received = Number(position.split("-").at(-1));
     return { site, follows: row === undefined ? null : String(row.Master_Host), position, received };
@@ -75,14 +77,14 @@ async function standingOf(site: Site): Promise<Standing | null> {
 }
 
 /** Stops the replicas' I/O threads before reading positions, since an unresponsive primary could still send. */
-async function withoutSource(alive: readonly Standing[]): Promise<readonly Standing[]> {
+async function stopReplication(alive: readonly ReplicaStatus[]): Promise<readonly ReplicaStatus[]> {
   const followers = alive.filter(({ follows }) => follows !== null);
   await Promise.all(followers.map(({ site }) => command(site, ["stop slave io_thread"])));
-  const standings = await Promise.all(alive.map(({ site }) => standingOf(site)));
-  return standings.filter((each) => each !== null);
+  const statuses = await Promise.all(alive.map(({ site }) => replicaStatusOf(site)));
+  return statuses.filter((each) => each !== null);
 }
 
-async function promote({ site, follows, position }: Standing): Promise<void> {
+async function promote({ site, follows, position }: ReplicaStatus): Promise<void> {
   const leave = [
     "stop slave io_thread",
     `select master_gtid_wait('${position}', 5)`,
@@ -94,7 +96,7 @@ async function promote({ site, follows, position }: Standing): Promise<void> {
 }
 
 async function follow(site: Site, primary: Site): Promise<void> {
-  const whom = [
+  const sourceOptions = [
     `master_host = '${primary.place.address}'`,
     "master_user = 'operator'",
     "master_use_gtid = slave_pos",
@@ -103,11 +105,11 @@ async function follow(site: Site, primary: Site): Promise<void> {
     "set global read_only = on",
     "set global rpl_semi_sync_master_enabled = off",
     "stop slave",
-    `change master to ${whom.join(", ")}, master_demote_to_slave = 1`,
+    `change master to ${sourceOptions.join(", ")}, master_demote_to_slave = 1`,
     "start slave",
   ]);
 }
 
 async function command({ place }: Site, sql: readonly string[]): Promise<void> {
-  await ask("operator", place.address, 6000, sql);
+  await queryMariadb("operator", place.address, 6000, sql);
 }

@@ -1,21 +1,21 @@
 import { spawnSync } from "node:child_process";
 import type { PlannedRun } from "../../scenario/measured/measured";
-import type { Place } from "./network";
+import type { SiteNetwork } from "./network";
 
 /** A real system's site: its network and data directory. */
-export type Site = { readonly index: number; readonly place: Place; readonly disk: string };
+export type Site = { readonly index: number; readonly place: SiteNetwork; readonly disk: string };
 
 /** Outcome of a write: `fail` is definite, whereas `unknown` may have taken effect. */
-export type Answer = {
+export type WriteResult = {
   readonly status: "ok" | "fail" | "unknown";
   /** The server's error message, if the server rejected the write. */
   readonly words: string | null;
 };
 
-export const saved: Answer = { status: "ok", words: null };
+export const acknowledged: WriteResult = { status: "ok", words: null };
 
 /** An external client's host list, in order, and the hosts on which its requests have failed. */
-type Choice = { readonly sites: readonly Site[]; readonly failed: ReadonlySet<Site> };
+type HostList = { readonly sites: readonly Site[]; readonly failed: ReadonlySet<Site> };
 
 /** Adapter through which the conformance harness starts, queries and inspects a real system. */
 export type RealSystem = {
@@ -31,28 +31,28 @@ export type RealSystem = {
   /** Creates a failover script, which is called repeatedly during the run. */
   readonly createOperator?: () => (sites: readonly Site[]) => Promise<void>;
   /** Writes a unique key. */
-  readonly put: (address: string, key: string, patienceMs: number) => Promise<Answer>;
+  readonly put: (address: string, key: string, timeoutMs: number) => Promise<WriteResult>;
   /** Whether a reader at this address finds the key. */
-  readonly has: (address: string, key: string, patienceMs: number) => Promise<boolean>;
+  readonly has: (address: string, key: string, timeoutMs: number) => Promise<boolean>;
   /**
    * Locates the site to write to, as the system's own clients would. Returns undefined or rejects if there is none.
    */
-  readonly find: (choice: Choice) => Promise<Site | undefined>;
+  readonly find: (choice: HostList) => Promise<Site | undefined>;
   readonly look: (
     address: string,
   ) => Promise<{ readonly isPrimary: boolean; readonly keys: readonly string[] }>;
 };
 
 /** Routing when every site accepts writes: stay with one until it fails. */
-export async function stay({ sites, failed }: Choice): Promise<Site | undefined> {
+export async function firstHealthySite({ sites, failed }: HostList): Promise<Site | undefined> {
   return sites.find((site) => !failed.has(site)) ?? sites[0];
 }
 
 /** Multi-host driver routing: picks the first writable site, trying failed ones last. */
-export function firstThat(takesWrites: (address: string) => Promise<boolean>) {
-  return async ({ sites, failed }: Choice): Promise<Site | undefined> => {
-    const asked = [...sites.filter((site) => !failed.has(site)), ...failed];
-    for (const site of asked) if (await takesWrites(site.place.address).catch(() => false)) return site;
+export function firstWritableSite(isWritable: (address: string) => Promise<boolean>) {
+  return async ({ sites, failed }: HostList): Promise<Site | undefined> => {
+    const candidates = [...sites.filter((site) => !failed.has(site)), ...failed];
+    for (const site of candidates) if (await isWritable(site.place.address).catch(() => false)) return site;
     return undefined;
   };
 }
@@ -83,7 +83,7 @@ export function versionOf(name: DebianPackage): string | null {
 }
 
 /** A command that installs the packages and disables their auto-started services. */
-export function installing(missing: readonly DebianPackage[]): string {
+export function installCommand(missing: readonly DebianPackage[]): string {
   const started = missing.flatMap((name) => services[name] ?? []);
   const stop = started.length === 0 ? "" : ` && systemctl disable --now ${started.join(" ")}`;
   return `apt-get install --no-install-recommends ${missing.join(" ")}${stop}`;

@@ -2,11 +2,11 @@ import { chmodSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { etcd } from "./etcd";
 import { hasMariadb, keysOfMariadb, prepareMariadb, putInMariadb } from "./mariadb";
-import { sharedAddress } from "./network";
+import { virtualIp } from "./network";
 import { patroniAsync, patroniSync } from "./patroni";
-import { hasRedis, lookAtRedis, placeOfRedis, putInRedis, redis, redisOptions } from "./redis";
+import { hasRedis, inspectRedis, putInRedis, redis, redisDataDir, redisOptions } from "./redis";
 import { semisync } from "./semisync";
-import { type RealSystem, stay } from "./system";
+import { firstHealthySite, type RealSystem } from "./system";
 
 /** MariaDB with Galera: every site takes writes. */
 const galera: RealSystem = {
@@ -32,7 +32,7 @@ const galera: RealSystem = {
   },
   put: putInMariadb,
   has: hasMariadb,
-  find: stay,
+  find: firstHealthySite,
   async look(address) {
     return { isPrimary: false, keys: await keysOfMariadb(address) };
   },
@@ -63,7 +63,7 @@ vrrp_instance lab {
   priority ${index === 0 ? 150 : 100}
   advert_int 1
   virtual_ipaddress {
-    ${sharedAddress}/32
+    ${virtualIp}/32
   }
   notify_master ${lead}
   notify_backup ${follow}
@@ -71,18 +71,18 @@ vrrp_instance lab {
 `,
     );
     // Wait for Redis, because keepalived runs its notify script as soon as it starts.
-    const first = "until redis-cli ping | grep -q PONG; do sleep 0.1; done";
+    const waitForRedis = "until redis-cli ping | grep -q PONG; do sleep 0.1; done";
     const vrrp = `keepalived --dont-fork --log-console --vrrp --use-file=${config}`;
-    return [`redis-server ${redis}`, `(${first}; exec ${vrrp})`];
+    return [`redis-server ${redis}`, `(${waitForRedis}; exec ${vrrp})`];
   },
   put: putInRedis,
   /** Reads also go through the virtual IP. */
-  has: (_, key, patienceMs) => hasRedis(sharedAddress, key, patienceMs),
+  has: (_, key, timeoutMs) => hasRedis(virtualIp, key, timeoutMs),
   async find({ sites }) {
-    const disk = await placeOfRedis(sharedAddress, 500).catch(() => null);
+    const disk = await redisDataDir(virtualIp, 500).catch(() => null);
     return sites.find((site) => site.disk === disk);
   },
-  look: lookAtRedis,
+  look: inspectRedis,
 };
 
 /** The adapter for each preset in `plannedSystems`. */

@@ -17,7 +17,7 @@ export const passes: readonly Pass[] = [
   (scenario, fails) => thinTimeline(scenario, fails, (verb) => verb.do !== "op"),
   dropTraffic,
   dropSites,
-  writeOut,
+  inlineTraffic,
   (scenario, fails) => thinTimeline(scenario, fails, (verb) => verb.do === "op"),
   simplifyNetwork,
   simplifyVerbs,
@@ -29,7 +29,7 @@ function timelineOf({ timeline = [] }: ScenarioInput): readonly TimedVerb[] {
   return timeline as readonly TimedVerb[];
 }
 
-function tryOut(
+function tryChange(
   scenario: ScenarioInput,
   change: Partial<ScenarioInput>,
   fails: (c: ScenarioInput) => boolean,
@@ -40,14 +40,14 @@ function tryOut(
 
 /** Shortens the run, since nothing after the failure is needed. */
 function shorten(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
-  let kept = scenario;
+  let smallest = scenario;
   for (const share of [0.125, 0.25, 0.5, 0.75, 0.9]) {
-    kept = tryOut(kept, cutAt(kept, Math.ceil(kept.durationMs * share)), fails);
+    smallest = tryChange(smallest, truncateAt(smallest, Math.ceil(smallest.durationMs * share)), fails);
   }
-  return kept;
+  return smallest;
 }
 
-function cutAt(scenario: ScenarioInput, durationMs: number): Partial<ScenarioInput> {
+function truncateAt(scenario: ScenarioInput, durationMs: number): Partial<ScenarioInput> {
   const { traffic = [] } = scenario;
   return {
     durationMs,
@@ -59,69 +59,71 @@ function cutAt(scenario: ScenarioInput, durationMs: number): Partial<ScenarioInp
 function thinTimeline(
   scenario: ScenarioInput,
   fails: (candidate: ScenarioInput) => boolean,
-  isMeant: (verb: TimedVerb) => boolean,
+  isRemovable: (verb: TimedVerb) => boolean,
 ): ScenarioInput {
   const timeline = timelineOf(scenario);
   const withOnly = (part: readonly TimedVerb[]): ScenarioInput => {
-    const kept = new Set(part);
-    return { ...scenario, timeline: timeline.filter((verb) => !isMeant(verb) || kept.has(verb)) };
+    const smallest = new Set(part);
+    return { ...scenario, timeline: timeline.filter((verb) => !isRemovable(verb) || smallest.has(verb)) };
   };
-  return withOnly(ddmin(timeline.filter(isMeant), (part) => fails(withOnly(part))));
+  return withOnly(ddmin(timeline.filter(isRemovable), (part) => fails(withOnly(part))));
 }
 
 /** Removes sessions, then keys from the remaining sessions. */
 function dropTraffic(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
   const rows = ddmin(scenario.traffic ?? [], (traffic) => fails({ ...scenario, traffic: [...traffic] }));
-  let kept: ScenarioInput = { ...scenario, traffic: [...rows] };
+  let smallest: ScenarioInput = { ...scenario, traffic: [...rows] };
   for (const i of rows.keys()) {
     for (const key of rows[i]?.keys ?? []) {
-      const traffic = (kept.traffic ?? []).map((row, j) =>
+      const traffic = (smallest.traffic ?? []).map((row, j) =>
         i === j && row.keys.length > 1 ? { ...row, keys: row.keys.filter((other) => other !== key) } : row,
       );
-      kept = tryOut(kept, { traffic }, fails);
+      smallest = tryChange(smallest, { traffic }, fails);
     }
   }
-  return kept;
+  return smallest;
 }
 
 /** Removes sites one at a time, with everything that refers to them. */
 function dropSites(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
-  let kept = scenario;
+  let smallest = scenario;
   for (const site of [...scenario.sites].reverse()) {
-    if (kept.sites.length > 1) kept = tryOut(kept, without(kept, idOf(site)), fails);
+    if (smallest.sites.length > 1) smallest = tryChange(smallest, withoutSite(smallest, idOf(site)), fails);
   }
-  return kept;
+  return smallest;
 }
 
 function idOf(site: Site): string {
   return typeof site === "string" ? site : site.id;
 }
 
-function without(scenario: ScenarioInput, id: string): Partial<ScenarioInput> {
+function withoutSite(scenario: ScenarioInput, id: string): Partial<ScenarioInput> {
   const { sites, traffic = [], healOnly } = scenario;
   const core = healOnly?.filter((site) => site !== id);
-  const timeline = timelineOf(scenario).filter((verb) => !isAbout(verb, id));
+  const timeline = timelineOf(scenario).filter((verb) => !refersTo(verb, id));
   return {
     sites: sites.filter((site) => idOf(site) !== id),
     traffic: traffic.filter((row) => row.site !== id),
-    timeline: timeline.map((verb) => regrouped(verb, id)),
+    timeline: timeline.map((verb) => removeFromGroups(verb, id)),
     ...(core === undefined ? {} : { healOnly: core }),
   };
 }
 
-function isAbout(verb: TimedVerb, id: string): boolean {
+function refersTo(verb: TimedVerb, id: string): boolean {
   if ("from" in verb) return verb.from === id || verb.to === id;
   return "site" in verb && verb.site === id;
 }
 
-function regrouped(verb: TimedVerb, id: string): TimedVerb {
+function removeFromGroups(verb: TimedVerb, id: string): TimedVerb {
   if (verb.do !== "partition") return verb;
   const groups = verb.groups.map((group) => group.filter((node) => node !== id));
   return { ...verb, groups: groups.filter((group) => group.length > 0) };
 }
 
-function writeOut(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
-  return (scenario.traffic ?? []).length === 0 ? scenario : tryOut(scenario, writtenOut(scenario), fails);
+function inlineTraffic(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
+  return (scenario.traffic ?? []).length === 0
+    ? scenario
+    : tryChange(scenario, expandTraffic(scenario), fails);
 }
 
 /** Removes loss and jitter, and tries a uniform delay. */
@@ -129,25 +131,25 @@ function simplifyNetwork(
   scenario: ScenarioInput,
   fails: (candidate: ScenarioInput) => boolean,
 ): ScenarioInput {
-  let kept = scenario;
+  let smallest = scenario;
   for (const plain of [{ lossPct: 0 }, { jitterMs: 0 }, { delayMs: 1 }, { delayMs: 10 }, { delayMs: 50 }]) {
-    if ("delayMs" in plain && [1, 10].includes(Number(kept.network?.delayMs))) continue;
-    kept = tryOut(kept, { network: { ...kept.network, ...plain } }, fails);
+    if ("delayMs" in plain && [1, 10].includes(Number(smallest.network?.delayMs))) continue;
+    smallest = tryChange(smallest, { network: { ...smallest.network, ...plain } }, fails);
   }
-  return kept;
+  return smallest;
 }
 
 /** Removes optional fields from verbs. */
 function simplifyVerbs(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
-  let kept = scenario;
+  let smallest = scenario;
   const fields = ["jitterMs", "lossPct", "duplicatePct", "reorderPct", "bandwidthOps", "delayMs", "oneWay"];
   for (const [i, verb] of timelineOf(scenario).entries()) {
     for (const field of fields.filter((name) => name in verb && verb.do !== "disk")) {
-      const timeline = timelineOf(kept).map((each, j) => (i === j ? withoutField(each, field) : each));
-      kept = tryOut(kept, { timeline }, fails);
+      const timeline = timelineOf(smallest).map((each, j) => (i === j ? withoutField(each, field) : each));
+      smallest = tryChange(smallest, { timeline }, fails);
     }
   }
-  return kept;
+  return smallest;
 }
 
 function withoutField(verb: TimedVerb, field: string): TimedVerb {
@@ -156,24 +158,24 @@ function withoutField(verb: TimedVerb, field: string): TimedVerb {
 
 /** Rounds times for readability. */
 function roundTimes(scenario: ScenarioInput, fails: (candidate: ScenarioInput) => boolean): ScenarioInput {
-  let kept = scenario;
+  let smallest = scenario;
   for (const step of [1000, 500, 100, 10]) {
-    const round = (atMs: number) => Math.min(kept.durationMs, Math.round(atMs / step) * step);
-    const all = timelineOf(kept).map((verb) => ({ ...verb, atMs: round(verb.atMs) }));
-    const next = tryOut(kept, { timeline: all }, fails);
-    if (next !== kept) return next;
-    for (const i of timelineOf(kept).keys()) {
-      const timeline = timelineOf(kept).map((verb, j) =>
+    const round = (atMs: number) => Math.min(smallest.durationMs, Math.round(atMs / step) * step);
+    const all = timelineOf(smallest).map((verb) => ({ ...verb, atMs: round(verb.atMs) }));
+    const next = tryChange(smallest, { timeline: all }, fails);
+    if (next !== smallest) return next;
+    for (const i of timelineOf(smallest).keys()) {
+      const timeline = timelineOf(smallest).map((verb, j) =>
         i === j ? { ...verb, atMs: round(verb.atMs) } : verb,
       );
-      kept = tryOut(kept, { timeline }, fails);
+      smallest = tryChange(smallest, { timeline }, fails);
     }
   }
-  return kept;
+  return smallest;
 }
 
 /** Expands traffic streams into timeline operations so that each can be removed individually. */
-function writtenOut(scenario: ScenarioInput): ScenarioInput {
+function expandTraffic(scenario: ScenarioInput): ScenarioInput {
   const plan = planOf(scenario);
   if (!plan.ok) return scenario;
   const operations = operationsOf(plan.value);

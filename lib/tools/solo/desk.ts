@@ -1,10 +1,10 @@
 import { unreachable } from "../../kernel/assert";
-import { presetWords } from "../../lesson/system-words";
+import { presetLabel } from "../../lesson/system-words";
 import type { ActResult } from "../../protocol/lab/lesson";
-import type { PodPicture } from "../../protocol/lab/picture";
+import type { PodSnapshot } from "../../protocol/lab/picture";
 import type { Verb } from "../../protocol/verb";
-import type { Script, TimedDeed } from "./scripts";
-import { createSoloRun, longestRunMs, type Mishap, pictureEveryMs, type SoloRun } from "./solo";
+import type { Script, TimedAction } from "./scripts";
+import { createSoloRun, type LossMarker, longestRunMs, type SoloRun, snapshotEveryMs } from "./solo";
 
 /** The commands that control a solo run and its playback. */
 export type SoloCommand =
@@ -25,7 +25,7 @@ export type SoloCommand =
 type SystemName = string | null;
 
 /** An earlier run and its result. */
-export type KeptRun = {
+export type ArchivedRun = {
   readonly scenario: Script;
   readonly system: SystemName;
   /** How far it was simulated. */
@@ -45,38 +45,38 @@ export type SoloState = {
   readonly isPlaying: boolean;
   readonly speed: number;
   /** Referentially stable while the same moment is shown. */
-  readonly picture: PodPicture;
+  readonly picture: PodSnapshot;
   readonly isWhole: boolean;
   /** Write availability from the start to `headMs`. */
   readonly served: readonly number[];
-  readonly deeds: readonly TimedDeed[];
-  readonly mishaps: readonly Mishap[];
+  readonly deeds: readonly TimedAction[];
+  readonly mishaps: readonly LossMarker[];
   readonly result: SoloResult;
-  readonly kept: readonly KeptRun[];
+  readonly kept: readonly ArchivedRun[];
 };
 
-const runsKept = 5;
+const maxArchivedRuns = 5;
 
 /** Playback control for a solo run: play, seek, undo and fork. It has no clock; `tick` supplies elapsed time. */
-export type SoloDesk = {
+export type SoloController = {
   readonly tick: (realMs: number) => void;
   readonly perform: (command: SoloCommand) => void;
   readonly state: () => SoloState;
   readonly run: () => SoloRun;
 };
 
-export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
+export function createSoloController(scenario: Script, startMs = 0): SoloController {
   let run = createSoloRun(scenario, startMs);
   let atMs = run.nowMs();
   let isPlaying = true;
   let speed = 1;
-  let restMs = longestRunMs;
-  let kept: readonly KeptRun[] = [];
+  let pauseAtMs = longestRunMs;
+  let kept: readonly ArchivedRun[] = [];
 
   function begin(next: Script, toMs: number): void {
     run = createSoloRun(next, toMs);
     atMs = run.nowMs();
-    restMs = longestRunMs;
+    pauseAtMs = longestRunMs;
   }
 
   /**
@@ -90,44 +90,45 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
     atMs = run.nowMs();
   }
 
-  function keep(): void {
+  function archiveRun(): void {
     const scenario = run.scenario();
     const system = nameOf(scenario.cluster?.preset ?? null);
     const left = { scenario, system, headMs: run.nowMs(), result: run.result(), served: run.served() };
-    kept = [left, ...kept].slice(0, runsKept);
+    kept = [left, ...kept].slice(0, maxArchivedRuns);
   }
 
   /** An action in the past forks the run and archives the original. */
-  function does(verbs: readonly Verb[]): void {
-    const next = atMs < run.nowMs() ? pastOf(run, atMs) : run;
+  function performVerbs(verbs: readonly Verb[]): void {
+    const next = atMs < run.nowMs() ? forkAt(run, atMs) : run;
     for (const verb of verbs) next.perform(verb);
-    if (next !== run) keep();
+    if (next !== run) archiveRun();
     run = next;
     atMs = run.nowMs();
   }
 
   function undo(): void {
     const past = run.scenario();
-    const deeds = deedsOf(past);
-    const last = deeds.reduce<TimedDeed | null>(
-      (latest, deed) => (deed.atMs <= run.nowMs() && deed.atMs >= (latest?.atMs ?? 0) ? deed : latest),
+    const actions = actionsOf(past);
+    const last = actions.reduce<TimedAction | null>(
+      (latest, action) =>
+        action.atMs <= run.nowMs() && action.atMs >= (latest?.atMs ?? 0) ? action : latest,
       null,
     );
-    const left = deeds.filter((deed) => deed !== last);
+    const left = actions.filter((action) => action !== last);
     if (last !== null) begin({ ...past, timeline: left, expect: [] }, run.nowMs());
   }
 
   return {
     tick(realMs) {
       if (!isPlaying) return;
-      const untilMs = atMs < restMs ? restMs : longestRunMs;
+      const untilMs = atMs < pauseAtMs ? pauseAtMs : longestRunMs;
       goTo(Math.min(untilMs, atMs + realMs * speed));
       if (atMs >= untilMs) isPlaying = false;
     },
     perform(command) {
       switch (command.do) {
         case "open":
-          if (run.nowMs() > 0) keep();
+          if (run.nowMs() > 0) archiveRun();
           begin(command.scenario, command.atMs);
           isPlaying = true;
           break;
@@ -139,7 +140,7 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
           isPlaying = false;
           break;
         case "rest":
-          restMs = command.atMs;
+          pauseAtMs = command.atMs;
           break;
         case "step":
           isPlaying = false;
@@ -147,7 +148,7 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
           atMs = atMs >= run.nowMs() ? atMs : nextAfter(run, atMs);
           break;
         case "perform":
-          does(command.verbs);
+          performVerbs(command.verbs);
           break;
         case "undo":
           undo();
@@ -158,7 +159,7 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
         case "return": {
           const other = kept[command.run];
           if (other === undefined) break;
-          keep();
+          archiveRun();
           kept = kept.filter((each) => each !== other);
           begin(other.scenario, other.headMs);
           break;
@@ -172,13 +173,13 @@ export function createSoloDesk(scenario: Script, startMs = 0): SoloDesk {
   };
 }
 
-const nameOf = (preset: string | null): SystemName => (preset === null ? null : presetWords(preset));
-const deedsOf = ({ timeline = [] }: Script): readonly TimedDeed[] => timeline;
+const nameOf = (preset: string | null): SystemName => (preset === null ? null : presetLabel(preset));
+const actionsOf = ({ timeline = [] }: Script): readonly TimedAction[] => timeline;
 
 /** A copy of the run up to `atMs`, without later actions. */
-function pastOf(run: SoloRun, atMs: number): SoloRun {
+function forkAt(run: SoloRun, atMs: number): SoloRun {
   const whole = run.scenario();
-  const timeline = deedsOf(whole).filter((deed) => deed.atMs <= atMs);
+  const timeline = actionsOf(whole).filter((action) => action.atMs <= atMs);
   return createSoloRun({ ...whole, timeline, durationMs: Math.max(1, atMs), expect: [] }, atMs);
 }
 
@@ -187,20 +188,24 @@ function nextAfter(run: SoloRun, atMs: number): number {
   return run.events().find((event) => event.atMs > atMs)?.atMs ?? run.nowMs();
 }
 
-function stateOf(run: SoloRun, hand: Pick<SoloState, "atMs" | "isPlaying" | "speed" | "kept">): SoloState {
+function stateOf(
+  run: SoloRun,
+  playback: Pick<SoloState, "atMs" | "isPlaying" | "speed" | "kept">,
+): SoloState {
   const moments = run.moments();
-  const shown = moments[Math.min(moments.length - 1, Math.floor(hand.atMs / pictureEveryMs))] ?? moments[0];
+  const shown =
+    moments[Math.min(moments.length - 1, Math.floor(playback.atMs / snapshotEveryMs))] ?? moments[0];
   if (shown === undefined) throw new Error("a run begins with a picture");
   const scenario = run.scenario();
   return {
-    ...hand,
+    ...playback,
     name: scenario.name,
     system: nameOf(shown.picture.preset),
     headMs: run.nowMs(),
     picture: shown.picture,
     isWhole: shown.isWhole,
     served: run.served(),
-    deeds: deedsOf(scenario),
+    deeds: actionsOf(scenario),
     mishaps: run.mishaps(),
     result: run.result(),
   };

@@ -1,8 +1,8 @@
 import type { PodWatch } from "../../history/pod-watch";
-import { type PodNow, pictureOf } from "../../picture/pod-picture";
+import { type PodObservation, podSnapshotOf } from "../../picture/pod-picture";
 import type { LinkCondition } from "../../protocol/faults";
 import type { PodId, SiteId } from "../../protocol/ids";
-import type { PodPicture } from "../../protocol/lab/picture";
+import type { PodSnapshot } from "../../protocol/lab/picture";
 import type { SeatReport } from "../../protocol/lab/wire";
 import type { City } from "../../scenario/cities";
 import type { SimSite } from "../../sim/site";
@@ -11,19 +11,19 @@ import type { World } from "../../sim/world";
 const pod = "pod-1" as PodId;
 
 /** The pod's client-only cities and how they are routed. */
-type PodUse = Pick<PodNow, "customers" | "isRouted" | "isHandsOn">;
-const nobody: PodUse = { customers: new Map(), isRouted: false };
+type ClientRouting = Pick<PodObservation, "customers" | "isRouted" | "isHandsOn">;
+const noClients: ClientRouting = { customers: new Map(), isRouted: false };
 
 /** Builds the same snapshot for a simulated pod as for a live one. */
-export function pictureNow(
+export function simulatedPodSnapshot(
   world: World,
   cities: readonly City[],
   watch: PodWatch,
-  use: PodUse = nobody,
-): PodPicture {
-  const now = { ...podNow(world, cities, watch), ...use };
+  routing: ClientRouting = noClients,
+): PodSnapshot {
+  const now = { ...observePod(world, cities, watch), ...routing };
   const conflicts = watch.conflicts(conflictsShown);
-  const believed = pictureOf({
+  const believed = podSnapshotOf({
     ...now,
     figures: watch.figures(),
     meetings: conflicts,
@@ -39,7 +39,11 @@ export function pictureNow(
 const conflictsShown = 5;
 
 /** Queries the simulated hosts for what live seats would report. */
-function podNow(world: World, cities: readonly City[], watch: PodWatch): Omit<PodNow, keyof PodUse> {
+function observePod(
+  world: World,
+  cities: readonly City[],
+  watch: PodWatch,
+): Omit<PodObservation, keyof ClientRouting> {
   const up = world.hosts.filter((host) => host.isUp());
   return {
     ...{ id: pod, cities, faults: world.faults(), trafficPerSec: 0 },

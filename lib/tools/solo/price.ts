@@ -1,7 +1,7 @@
 import type { Cluster } from "../../protocol/cluster";
 import type { ReportOp } from "../../protocol/report";
 import type { City } from "../../scenario/cities";
-import { unfitFor } from "../../scenario/combinations";
+import { membershipProblem } from "../../scenario/combinations";
 import { planOf } from "../../scenario/plan";
 import { runPlan } from "../../sim/run";
 
@@ -18,7 +18,7 @@ export type Price = {
 };
 
 /** More cities take seconds longer and give the same result. */
-const citiesUsually = 5;
+const defaultCityCount = 5;
 const cutAtMs = 2_000;
 const crashAtMs = 4_000;
 
@@ -27,9 +27,9 @@ const crashAtMs = 4_000;
  * routed clients, each with its own counter, continue through it. Null if the configuration cannot run.
  */
 export function priceOf(cluster: Cluster, cities: readonly City[]): Price | null {
-  const few = cities.slice(0, citiesUsually);
+  const few = cities.slice(0, defaultCityCount);
   const fits = (some: readonly City[]) =>
-    unfitFor(
+    membershipProblem(
       cluster,
       some.map(({ id }) => id),
     ) === null;
@@ -58,17 +58,17 @@ export function priceOf(cluster: Cluster, cities: readonly City[]): Price | null
   });
   if (!plan.ok) return null;
   const { ops, metrics } = runPlan(plan.value, { checks: [] }).report;
-  const saved = ops.filter(({ status }) => status === "ok");
+  const acked = ops.filter(({ status }) => status === "ok");
   // If replicas do not forward writes, measure the routed clients, as such a system's drivers route too.
-  const asked = cluster.writeAt === "forward" ? "person" : "customer";
+  const sessionPrefix = cluster.writeAt === "forward" ? "person" : "customer";
   const votesMs = ops
-    .filter(({ session, callMs }) => session.startsWith(asked) && callMs < cutAtMs - 500)
+    .filter(({ session, callMs }) => session.startsWith(sessionPrefix) && callMs < cutAtMs - 500)
     .map((op) => (op.status === "ok" ? tookMs(op) : Number.POSITIVE_INFINITY));
   const voteMs = median(votesMs);
-  const isOver = saved.some(({ retMs }) => retMs !== null && retMs > crashAtMs && retMs < backAtMs);
+  const hasRecovered = acked.some(({ retMs }) => retMs !== null && retMs > crashAtMs && retMs < backAtMs);
   return {
     voteMs: voteMs === Number.POSITIVE_INFINITY ? null : voteMs,
-    downMs: isOver ? metrics.downMs : null,
+    downMs: hasRecovered ? metrics.downMs : null,
     watchedMs,
     lost: metrics.lostWrites,
   };

@@ -5,16 +5,16 @@ import { withAbsencesResolved } from "../../history/outages/absences";
 import { type Stops, stopsOf } from "../../history/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../../history/space-time/space-time";
 import { must } from "../../kernel/assert";
-import { createRecorded } from "../../picture/recorded";
+import { createPodPlayback } from "../../picture/recorded";
 import type { PodId, SessionId, SiteId } from "../../protocol/ids";
-import type { PodPicture } from "../../protocol/lab/picture";
+import type { PodSnapshot } from "../../protocol/lab/picture";
 import { checkNames, type Report } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import { verbSchema } from "../../protocol/verb";
 import { type City, cities } from "../../scenario/cities";
 import type { RecordedPod } from "../check/read-histories";
-import type { Script, TimedDeed } from "./scripts";
-import type { Mishap } from "./solo";
+import type { Script, TimedAction } from "./scripts";
+import type { LossMarker } from "./solo";
 import { servedSteps, stripMs } from "./time";
 import type { WhatIfRow } from "./what-if";
 
@@ -23,9 +23,9 @@ export type Replay = {
   readonly name: string;
   readonly endMs: number;
   readonly everyMs: number;
-  readonly pictures: readonly PodPicture[];
-  readonly deeds: readonly TimedDeed[];
-  readonly mishaps: readonly Mishap[];
+  readonly pictures: readonly PodSnapshot[];
+  readonly deeds: readonly TimedAction[];
+  readonly mishaps: readonly LossMarker[];
   readonly result: Omit<WhatIfRow, "preset">;
 };
 
@@ -44,26 +44,26 @@ export type RecordedRun = {
 };
 
 /** Bounds memory regardless of the recording's length. */
-const picturesMost = 1200;
+const maxSnapshots = 1200;
 
 /** Plays a recording once and stores its snapshots. */
 export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const { header } = recording;
-  const events = withAbsencesResolved(untilTheyLeft(inCausalOrder(recording.events)));
+  const events = withAbsencesResolved(trimFinalDisconnects(inCausalOrder(recording.events)));
   const places = header.sites.map(cityNamed);
   const endMs = Math.max(1, lastMsOf(events));
-  const everyMs = Math.ceil(endMs / picturesMost / stripMs) * stripMs;
-  const pod = createRecorded(header.pod as PodId, places, header.config);
-  const pictures: PodPicture[] = [];
-  const mishaps: Mishap[] = [];
+  const everyMs = Math.ceil(endMs / maxSnapshots / stripMs) * stripMs;
+  const pod = createPodPlayback(header.pod as PodId, places, header.config);
+  const snapshots: PodSnapshot[] = [];
+  const mishaps: LossMarker[] = [];
   let read = 0;
   for (let atMs = 0; atMs < endMs + everyMs; atMs += everyMs) {
     for (; (events[read]?.atMs ?? Number.POSITIVE_INFINITY) <= atMs; read += 1)
       pod.add(must(events[read], "an event of the trace"));
-    const picture = pod.picture(atMs);
-    const lost = picture.figures.lostWrites - (pictures.at(-1)?.figures.lostWrites ?? 0);
+    const snapshot = pod.picture(atMs);
+    const lost = snapshot.figures.lostWrites - (snapshots.at(-1)?.figures.lostWrites ?? 0);
     if (lost > 0) mishaps.push({ atMs, lost });
-    pictures.push(picture);
+    snapshots.push(snapshot);
   }
   const { downMs, worstMs = downMs, worstCity = null, ...measured } = pod.watch.act(endMs).result;
   const { lostWrites, staleReads, conflicts, writeP50Ms } = measured;
@@ -81,9 +81,9 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     writeP50Ms,
   };
   const spaceTime = once(() => {
-    const lines = createSpaceTime(places);
-    for (const event of events) lines.add(event);
-    return lines;
+    const diagram = createSpaceTime(places);
+    for (const event of events) diagram.add(event);
+    return diagram;
   });
   return {
     recording,
@@ -91,9 +91,9 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       name: header.lab ?? "A recorded run",
       endMs,
       everyMs,
-      pictures,
+      pictures: snapshots,
       mishaps,
-      deeds: deedsOf(events),
+      deeds: actionsOf(events),
       result: { ...result, sites: places.length },
     },
     spaceTime,
@@ -101,16 +101,16 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
     checked: once(() => {
       const run = { events, sites: [], config: header.config, authority: null, isProvisional: true };
       const ops = [...operationsOf(events)];
-      return { config: header.config, ops, checks: checksOf(run, ops, told) };
+      return { config: header.config, ops, checks: checksOf(run, ops, traceOnlyChecks) };
     }),
-    again: () => againOf(header, events),
+    again: () => scenarioFromTrace(header, events),
   };
 }
 
 /** Disconnects this close to the end are the class moving to the next act, not crashes. */
 const leavingMs = 1500;
 
-function untilTheyLeft(events: readonly TraceEvent[]): readonly TraceEvent[] {
+function trimFinalDisconnects(events: readonly TraceEvent[]): readonly TraceEvent[] {
   const sinceMs = lastMsOf(events) - leavingMs;
   const first = events.findIndex(
     (event) =>
@@ -124,7 +124,7 @@ function lastMsOf(events: readonly TraceEvent[]): number {
 }
 
 /** Excludes the checks that need the sites' final state, which a trace lacks. */
-const told = checkNames.filter((name) => name !== "convergence" && name !== "lost-update");
+const traceOnlyChecks = checkNames.filter((name) => name !== "convergence" && name !== "lost-update");
 
 /** Unknown sites are spread along the equator. */
 function cityNamed(id: string, i: number): City {
@@ -140,15 +140,15 @@ function once<Value>(make: () => Value): () => Value {
 }
 
 /** Bounds simulation time. The last operations are retained, since they cover the faults. */
-const operationsMost = 4000;
+const maxOperations = 4000;
 /** Idle time before the first operation. */
-const beforeMs = 1000;
+const leadInMs = 1000;
 /** Typical message delay within a classroom. */
-const roomMs = 5;
+const lanDelayMs = 5;
 
 /** The injected and accidental faults of a recording, excluding the system's own reactions. */
-function deedsOf(events: readonly TraceEvent[]): readonly TimedDeed[] {
-  return events.flatMap((event): readonly TimedDeed[] => {
+function actionsOf(events: readonly TraceEvent[]): readonly TimedAction[] {
+  return events.flatMap((event): readonly TimedAction[] => {
     if (event.kind !== "fault" || event.cause === "reaction") return [];
     const { reason: _, ...fields } = event.fields as { readonly reason?: unknown };
     const verb = verbSchema.safeParse({ do: event.verb, ...fields });
@@ -157,12 +157,12 @@ function deedsOf(events: readonly TraceEvent[]): readonly TimedDeed[] {
 }
 
 /** Converts the recorded operations and faults into a scenario that any preset can run. */
-function againOf(header: RecordedPod["header"], events: readonly TraceEvent[]): Script {
-  const asked = new Set<string>();
-  const operations = events.flatMap((event): readonly TimedDeed[] => {
-    if (event.kind !== "invoke" || asked.has(event.id)) return [];
+function scenarioFromTrace(header: RecordedPod["header"], events: readonly TraceEvent[]): Script {
+  const seen = new Set<string>();
+  const operations = events.flatMap((event): readonly TimedAction[] => {
+    if (event.kind !== "invoke" || seen.has(event.id)) return [];
     // Both the client and the serving site trace the invocation. The first is the client's.
-    asked.add(event.id);
+    seen.add(event.id);
     const op = recordedOperation(event);
     if (op === null) return [];
     const at = { atMs: event.atMs, do: "op", session: event.session as SessionId, op } as const;
@@ -170,11 +170,11 @@ function againOf(header: RecordedPod["header"], events: readonly TraceEvent[]): 
     // Older recordings have no `home`.
     return [{ ...at, site: "route", ...(event.home !== undefined && { home: event.home }) }];
   });
-  const played = operations.slice(-operationsMost);
-  const startMs = Math.max(0, (played[0]?.atMs ?? 0) - beforeMs);
+  const played = operations.slice(-maxOperations);
+  const startMs = Math.max(0, (played[0]?.atMs ?? 0) - leadInMs);
   const endMs = lastMsOf(events);
-  const timeline = [...deedsOf(events), ...played]
-    .map((deed) => ({ ...deed, atMs: Math.max(0, deed.atMs - startMs) }))
+  const timeline = [...actionsOf(events), ...played]
+    .map((action) => ({ ...action, atMs: Math.max(0, action.atMs - startMs) }))
     .sort((a, b) => a.atMs - b.atMs);
   return {
     ...{
@@ -182,6 +182,6 @@ function againOf(header: RecordedPod["header"], events: readonly TraceEvent[]): 
       seed: header.seed ?? 1,
       durationMs: Math.max(1, endMs - startMs),
     },
-    ...{ sites: [...header.sites] as SiteId[], cluster: {}, network: { delayMs: roomMs }, timeline },
+    ...{ sites: [...header.sites] as SiteId[], cluster: {}, network: { delayMs: lanDelayMs }, timeline },
   };
 }

@@ -1,38 +1,38 @@
 import * as z from "zod/mini";
 import { err, ok, type Result } from "../../kernel/result";
-import { scenarioNamed } from "../../scenario/bundled/all";
+import { findBundledScenario } from "../../scenario/bundled/all";
 import { historiesIn, readRecording, traceIn } from "../check/read-histories";
-import { type Line, type Proof, proofOf } from "../check/subject";
-import { cutLineOf, readDocument } from "../reading/document";
+import { type CheckLine, layOutWitness, type WitnessLayout } from "../check/subject";
+import { readDocument, truncatedLineOf } from "../reading/document";
 import { createRecordedRun, type RecordedRun } from "./recorded-run";
 import { readScript, type Script } from "./scripts";
 import { soloReport } from "./solo";
 
 /** The parsed contents of a file, by detected type. */
-export type Opened =
-  | { readonly is: "recording"; readonly run: RecordedRun; readonly cutLine: CutLine }
+export type OpenedFile =
+  | { readonly is: "recording"; readonly run: RecordedRun; readonly cutLine: TruncatedLine }
   | { readonly is: "scenario"; readonly scenario: Script }
   /** A client history without sites, which supports only consistency checks. */
-  | { readonly is: "history"; readonly lines: readonly Judged[]; readonly cutLine: CutLine };
+  | { readonly is: "history"; readonly lines: readonly HistoryVerdict[]; readonly cutLine: TruncatedLine };
 /** The number of a truncated last line that was ignored. */
-type CutLine = number | null;
+type TruncatedLine = number | null;
 /** A verdict, with a counterexample if it is a violation. */
-export type Judged = Line & {
+export type HistoryVerdict = CheckLine & {
   readonly history: string | null;
-  readonly proof: Proof | null;
+  readonly proof: WitnessLayout | null;
   /** The dependency cycle, with the reason for each edge. */
   readonly circle: readonly { readonly words: string; readonly why: string }[];
 };
 
-const historiesMost = 50;
+const maxHistories = 50;
 const runNamedSchema = z.object({ scenario: z.string(), seed: z.int(), digest: z.string() });
 
 /** Parses a trace, scenario, report or Jepsen history. Errors are user-facing messages. */
-export function openFile(text: string): Result<Opened, string> {
+export function openFile(text: string): Result<OpenedFile, string> {
   const document = readDocument(text);
   if (!document.ok) return err(`This file cannot be read: ${document.error.slice(0, 300)}.`);
   const trace = traceIn(document.value);
-  if (trace !== null) return openTrace(trace, cutLineOf(document.value));
+  if (trace !== null) return openTrace(trace, truncatedLineOf(document.value));
   if (document.value.is === "value") {
     const { value } = document.value;
     if (typeof value === "object" && value !== null && "sites" in value && "durationMs" in value) {
@@ -47,12 +47,12 @@ export function openFile(text: string): Result<Opened, string> {
   if (!histories.ok)
     return err(`This is not a trace, report, scenario or Jepsen history: ${histories.error.slice(0, 300)}.`);
   const { subjects, cutLine } = histories.value;
-  const lines = subjects.slice(0, historiesMost).flatMap(({ history, ops, questions }) =>
-    questions.map((ask) => {
-      const line = ask();
-      const wordsOf = (id: string) => ops.find((op) => op.id === id)?.words ?? id;
-      const circle = (line.witness?.cycle ?? []).map(({ from, why }) => ({ words: wordsOf(from), why }));
-      const proof = line.witness === null || circle.length > 0 ? null : proofOf(ops, line.witness.ops);
+  const lines = subjects.slice(0, maxHistories).flatMap(({ history, ops, questions }) =>
+    questions.map((runCheck) => {
+      const line = runCheck();
+      const labelOf = (id: string) => ops.find((op) => op.id === id)?.words ?? id;
+      const circle = (line.witness?.cycle ?? []).map(({ from, why }) => ({ words: labelOf(from), why }));
+      const proof = line.witness === null || circle.length > 0 ? null : layOutWitness(ops, line.witness.ops);
       return { ...line, history, proof, circle };
     }),
   );
@@ -64,13 +64,13 @@ function runOf(report: unknown): Script | null {
   const named = runNamedSchema.safeParse(report);
   if (!named.success) return null;
   const { scenario: name, seed, digest } = named.data;
-  const found = scenarioNamed(name)?.scenario;
+  const found = findBundledScenario(name)?.scenario;
   if (found === undefined) return null;
   const scenario = { ...found, seed } as Script;
   return soloReport(scenario).digest === digest ? scenario : null;
 }
 
-function openTrace(lines: readonly unknown[], cutLine: CutLine): Result<Opened, string> {
+function openTrace(lines: readonly unknown[], cutLine: TruncatedLine): Result<OpenedFile, string> {
   const recording = readRecording(lines);
   if (!recording.ok) return err(`This trace cannot be read. ${recording.error}.`);
   return ok({ is: "recording", run: createRecordedRun(recording.value), cutLine });

@@ -9,9 +9,9 @@ import type { Problem } from "../../scenario/problem";
 import type { ScenarioFile, ScenarioInput } from "../../scenario/schema";
 
 /** One entry of a scenario's timeline. */
-export type TimedDeed = ScenarioFile["timeline"][number];
+export type TimedAction = ScenarioFile["timeline"][number];
 /** A scenario in the form that an interactive run edits. */
-export type Script = Omit<ScenarioInput, "timeline"> & { readonly timeline?: readonly TimedDeed[] };
+export type Script = Omit<ScenarioInput, "timeline"> & { readonly timeline?: readonly TimedAction[] };
 
 const endingSchema = z.looseObject({
   durationMs: z.number(),
@@ -38,15 +38,15 @@ export function underPreset(scenario: Script, preset: string): Script {
   const more = cities.map(({ id }) => id).filter((id) => !named.includes(id));
   const { traffic = [], timeline = [] } = scenario;
   const cluster = resolveCluster({ preset });
-  const passesOn = !cluster.ok || cluster.value.writeAt === "forward";
+  const forwardsWrites = !cluster.ok || cluster.value.writeAt === "forward";
   return {
     ...scenario,
     sites: [...scenario.sites, ...more.slice(0, Math.max(0, wanted - named.length))],
     cluster: { preset },
-    traffic: passesOn ? traffic : traffic.map((each) => (isWriter(each) ? ledFrom(each) : each)),
-    timeline: timeline.flatMap((deed) => {
-      if (deed.do === "configure") return [];
-      return passesOn || deed.do !== "op" || deed.op.f === "get" ? [deed] : [ledFrom(deed)];
+    traffic: forwardsWrites ? traffic : traffic.map((each) => (isWriter(each) ? asRouted(each) : each)),
+    timeline: timeline.flatMap((action) => {
+      if (action.do === "configure") return [];
+      return forwardsWrites || action.do !== "op" || action.op.f === "get" ? [action] : [asRouted(action)];
     }),
     expect: [],
   };
@@ -59,24 +59,24 @@ const isWriter = ({ mix = {} }: NonNullable<Script["traffic"]>[number]) =>
  * Where replicas do not forward writes, a client at one of them is routed instead, as by the
  * drivers of such a system.
  */
-function ledFrom<Client extends { readonly site: string }>(client: Client): Client {
+function asRouted<Client extends { readonly site: string }>(client: Client): Client {
   return client.site === "route" ? client : { ...client, site: "route", home: client.site };
 }
 
-const luckMs = 100;
+const maxShiftMs = 100;
 
 /** The same scenario with another seed and slightly shifted client and message timing. */
-export function anotherTime(scenario: Script, luck: number): Script {
+export function withTimingJitter(scenario: Script, seed: number): Script {
   const { network, traffic = [], timeline = [] } = scenario;
-  const random = randomStream(luck, "another time");
+  const random = randomStream(seed, "another time");
   return {
-    ...{ ...scenario, seed: luck },
+    ...{ ...scenario, seed },
     network: { ...network, jitterMs: Math.max(5, network?.jitterMs ?? 0) },
     traffic: traffic.map((each) => ({ ...each, fromMs: (each.fromMs ?? 0) + random.unit() * each.everyMs })),
-    timeline: timeline.map((deed) =>
-      deed.do === "op"
-        ? { ...deed, atMs: Math.min(scenario.durationMs, deed.atMs + random.unit() * luckMs) }
-        : deed,
+    timeline: timeline.map((action) =>
+      action.do === "op"
+        ? { ...action, atMs: Math.min(scenario.durationMs, action.atMs + random.unit() * maxShiftMs) }
+        : action,
     ),
   };
 }

@@ -3,7 +3,7 @@ import { type Stops, stopsOf } from "../../history/space-time/losses";
 import { createSpaceTime, type SpaceTime } from "../../history/space-time/space-time";
 import { must } from "../../kernel/assert";
 import type { ActResult } from "../../protocol/lab/lesson";
-import type { PodPicture } from "../../protocol/lab/picture";
+import type { PodSnapshot } from "../../protocol/lab/picture";
 import type { Report } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Verb } from "../../protocol/verb";
@@ -12,24 +12,24 @@ import { runPlan } from "../../sim/run";
 import { startTraffic } from "../../sim/workload";
 import { createWorld, startTimeline, type World } from "../../sim/world";
 import type { Recording } from "../export/formats";
-import { pictureNow } from "./picture";
-import type { Script, TimedDeed } from "./scripts";
+import { simulatedPodSnapshot } from "./picture";
+import type { Script, TimedAction } from "./scripts";
 import { servedSteps } from "./time";
 
 /** The snapshot interval, and so the resolution of seeking. */
-export const pictureEveryMs = 250;
+export const snapshotEveryMs = 250;
 /** The maximum length of a solo run. */
 export const longestRunMs = 600_000;
 
 type Moment = {
   readonly atMs: number;
-  readonly picture: PodPicture;
+  readonly picture: PodSnapshot;
   /** No network fault is in force. */
   readonly isWhole: boolean;
 };
 
 /** A number of lost writes, and when the loss was first detected. */
-export type Mishap = { readonly atMs: number; readonly lost: number };
+export type LossMarker = { readonly atMs: number; readonly lost: number };
 
 /** An interactive simulation that records the user's actions as a scenario. */
 export type SoloRun = {
@@ -43,7 +43,7 @@ export type SoloRun = {
   readonly moments: () => readonly Moment[];
   /** Write availability from the start until now. */
   readonly served: () => readonly number[];
-  readonly mishaps: () => readonly Mishap[];
+  readonly mishaps: () => readonly LossMarker[];
   readonly events: () => readonly TraceEvent[];
   /** The space-time diagram of the run so far. */
   readonly spaceTime: () => SpaceTime;
@@ -58,29 +58,29 @@ export type SoloRun = {
 };
 
 /** The offsets 1 to 999 µs, ordered so that neighbours are far apart. */
-const asides = Array.from({ length: 999 }, (_, i) => ((i + 1) * 137) % 1000);
+const microsecondOffsets = Array.from({ length: 999 }, (_, i) => ((i + 1) * 137) % 1000);
 
 /**
  * The next instant with no other event. A replay performs an action before other events of the same microsecond and
  * an interactive run after them, so ties must be avoided. Effects such as disk commits often follow by whole
  * milliseconds, so each action gets a unique sub-millisecond offset.
  */
-function nextAside(nowMs: number, timeline: readonly TimedDeed[]): number {
+function nextFreeInstant(nowMs: number, timeline: readonly TimedAction[]): number {
   const taken = new Set(timeline.map(({ atMs }) => Math.round(atMs * 1000) % 1000));
-  const aside = asides.find((us) => !taken.has(us)) ?? 0;
-  return (Math.floor(nowMs + 1) * 1000 + aside) / 1000;
+  const offset = microsecondOffsets.find((us) => !taken.has(us)) ?? 0;
+  return (Math.floor(nowMs + 1) * 1000 + offset) / 1000;
 }
 
 /** Maintains a run's scenario, both past and future, as actions are added. */
-function createScore(scenario: Script) {
+function createScriptEditor(scenario: Script) {
   const endless = { ...scenario, durationMs: Math.max(longestRunMs, scenario.durationMs), expect: [] };
   let timeline = scenario.timeline ?? [];
   let isAsWritten = true;
   return {
     plan: planFor(endless),
     /** Appends an action and returns it as parsed, so that the run matches a replay from file. */
-    write(verb: Verb, nowMs: number): TimedDeed {
-      const atMs = nextAside(nowMs, timeline);
+    write(verb: Verb, nowMs: number): TimedAction {
+      const atMs = nextFreeInstant(nowMs, timeline);
       if (atMs > longestRunMs)
         throw new Error("This run has reached its time limit. Rewind to try something else.");
       const written = [...timeline, { ...verb, atMs }];
@@ -88,7 +88,7 @@ function createScore(scenario: Script) {
       timeline = written;
       isAsWritten = false;
       return must(
-        read.findLast((deed) => deed.atMs === atMs),
+        read.findLast((action) => action.atMs === atMs),
         "what was just written",
       );
     },
@@ -106,13 +106,13 @@ function createScore(scenario: Script) {
 
 /** Starts a scenario and simulates it up to `atMs`. */
 export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
-  const score = createScore(scenario);
-  const { plan } = score;
+  const editor = createScriptEditor(scenario);
+  const { plan } = editor;
   const world = createWorld(plan);
   const watch = createPodWatch(plan.sites);
   const moments: Moment[] = [];
-  const mishaps: Mishap[] = [];
-  const lines = createSpaceTime(plan.sites);
+  const mishaps: LossMarker[] = [];
+  const diagram = createSpaceTime(plan.sites);
   let read = 0;
   let drawn = 0;
 
@@ -124,7 +124,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
     for (; read < events.length; read += 1) watch.add(must(events[read], "an event of the trace"));
   }
 
-  function look(): void {
+  function captureMoment(): void {
     catchUp();
     const moment = momentOf(plan, world, watch);
     const lost = moment.picture.figures.lostWrites;
@@ -136,9 +136,9 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   function advance(toMs: number): void {
     // Round as the scheduler does, so that a snapshot due at exactly this time is taken.
     const untilMs = Math.min(Math.round(toMs * 1000) / 1000, longestRunMs);
-    for (let nextMs = moments.length * pictureEveryMs; nextMs <= untilMs; nextMs += pictureEveryMs) {
+    for (let nextMs = moments.length * snapshotEveryMs; nextMs <= untilMs; nextMs += snapshotEveryMs) {
       world.schedule.runUntil(Math.max(nextMs, world.schedule.nowMs()));
-      look();
+      captureMoment();
     }
     world.schedule.runUntil(Math.max(untilMs, world.schedule.nowMs()));
   }
@@ -146,8 +146,8 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   /** Built lazily. */
   function spaceTime(): SpaceTime {
     const events = world.trace.events();
-    for (; drawn < events.length; drawn += 1) lines.add(must(events[drawn], "an event of the trace"));
-    return lines;
+    for (; drawn < events.length; drawn += 1) diagram.add(must(events[drawn], "an event of the trace"));
+    return diagram;
   }
 
   advance(atMs);
@@ -159,9 +159,9 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
       for (let ms = 1; ms <= 1000 && world.trace.events().length === before; ms += 1) advance(fromMs + ms);
     },
     perform(verb) {
-      const { atMs: doneMs, ...deed } = score.write(verb, world.schedule.nowMs());
+      const { atMs: doneMs, ...action } = editor.write(verb, world.schedule.nowMs());
       advance(doneMs);
-      world.perform(deed as Verb);
+      world.perform(action as Verb);
     },
     moments: () => moments,
     served() {
@@ -178,14 +178,14 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
       return host === undefined || !host.isUp() ? null : host.snapshot();
     },
     result: () => watch.act(world.schedule.nowMs()).result,
-    scenario: () => score.whole(world.schedule.nowMs()),
-    report: () => soloReport(score.soFar(world.schedule.nowMs())),
+    scenario: () => editor.whole(world.schedule.nowMs()),
+    report: () => soloReport(editor.soFar(world.schedule.nowMs())),
   };
 }
 
 function momentOf(plan: Plan, world: World, watch: PodWatch): Moment {
-  const picture = pictureNow(world, plan.sites, watch);
-  return { atMs: world.schedule.nowMs(), picture, isWhole: world.isNetworkWhole() };
+  const snapshot = simulatedPodSnapshot(world, plan.sites, watch);
+  return { atMs: world.schedule.nowMs(), picture: snapshot, isWhole: world.isNetworkWhole() };
 }
 
 /** The report that `npm run sim` prints for a scenario. */

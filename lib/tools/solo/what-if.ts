@@ -30,7 +30,7 @@ export type WhatIfRow = {
 };
 
 /** The longest time that a system has to settle after the repair, in ms of virtual time. */
-const longestRestMs = 20_000;
+const maxSettleMs = 20_000;
 
 /** Runs a scenario to its end and until everything is healed; an error says why it cannot be run. */
 export function whatIf(scenario: Script, preset: string): Result<WhatIfRow, string> {
@@ -55,7 +55,7 @@ export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow
   catchUp();
   const { downMs, worstMs = downMs, worstCity = null } = watch.act(plan.durationMs).result;
   const served = watch.served(servedSteps, plan.durationMs);
-  settle({ ...plan, settleMs: Math.min(plan.settleMs, longestRestMs) }, world);
+  settle({ ...plan, settleMs: Math.min(plan.settleMs, maxSettleMs) }, world);
   world.clients.giveUp();
   catchUp();
   const { result } = watch.act(world.schedule.nowMs());

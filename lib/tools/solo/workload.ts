@@ -1,6 +1,6 @@
 import { isFault } from "../../faults/all";
 import type { ClusterPatch } from "../../protocol/cluster";
-import type { Script, TimedDeed } from "./scripts";
+import type { Script, TimedAction } from "./scripts";
 
 const recoveryVerbs: ReadonlySet<string> = new Set(["promote", "failback", "rejoin"]);
 
@@ -64,7 +64,7 @@ export function withKeyPerClient(scenario: Script): Script | null {
     );
     return { ...cluster, app: { ...cluster.app, rules } };
   }
-  function rekey(step: TimedDeed): TimedDeed {
+  function rekey(step: TimedAction): TimedAction {
     if (step.do === "op") return { ...step, op: { ...step.op, key: keyFor(step.op.key, step.session) } };
     if (step.do === "resolve") return { ...step, key: keyFor(step.key) };
     return step.do === "configure" ? { ...step, cluster: widenRules(step.cluster) } : step;

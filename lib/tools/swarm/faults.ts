@@ -1,8 +1,8 @@
 import { unreachable } from "../../kernel/assert";
 import { type NodeId, outsiders, type SiteId } from "../../protocol/ids";
 import type { Verb } from "../../protocol/verb";
-import { type ShapeName, type Silence, shapeNames, silences } from "./shapes";
-import { type Chance, faultMs, heavyTailMs, shuffled } from "./tables";
+import { type BlockedDirection, blockedDirections, type ShapeName, shapeNames } from "./shapes";
+import { type EntityRandom, faultMs, heavyTailMs, shuffled } from "./tables";
 
 /** The fault types that swarm tests can inject. */
 export const faultKinds = [
@@ -34,7 +34,7 @@ type Episode = {
   readonly site: SiteId;
   readonly peer: NodeId;
   readonly sites: readonly SiteId[];
-  readonly chance: Chance;
+  readonly chance: EntityRandom;
 };
 
 const draws = { at: 0, lasts: 1, site: 2, peer: 3, detail: 5, order: 80 } as const;
@@ -44,46 +44,49 @@ export function episode(
   kind: FaultKind,
   sites: readonly SiteId[],
   untilMs: number,
-  chance: Chance,
+  random: EntityRandom,
 ): readonly TimedVerb[] {
-  const atMs = 200 + chance.below(Math.max(1, untilMs - 1000), draws.at);
-  const endMs = Math.min(untilMs, atMs + chance.pick(faultMs, draws.lasts));
-  const site = chance.pick(sites, draws.site);
+  const atMs = 200 + random.below(Math.max(1, untilMs - 1000), draws.at);
+  const endMs = Math.min(untilMs, atMs + random.pick(faultMs, draws.lasts));
+  const site = random.pick(sites, draws.site);
   const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
-  const peer = chance.pick(others, draws.peer);
-  const here: Episode = { atMs, endMs, site, peer, sites, chance };
-  return isShape(kind) ? partition(kind, here) : trouble(kind, here);
+  const peer = random.pick(others, draws.peer);
+  const context: Episode = { atMs, endMs, site, peer, sites, chance: random };
+  return isShape(kind) ? partition(kind, context) : faultVerbs(kind, context);
 }
 
 function isShape(kind: FaultKind): kind is ShapeName {
   return (shapeNames as readonly FaultKind[]).includes(kind);
 }
 
-function partition(shape: ShapeName, { atMs, endMs, sites, chance }: Episode): TimedVerb[] {
-  const cuts = silences(shape, sites, chance);
+function partition(shape: ShapeName, { atMs, endMs, sites, chance: random }: Episode): TimedVerb[] {
+  const cuts = blockedDirections(shape, sites, random);
   return [...cuts.map((each) => cut(atMs, each)), ...cuts.map((each) => mend(endMs, each))];
 }
 
-function cut(atMs: number, silence: Silence): TimedVerb {
-  return { atMs, do: "cut", ...silence, oneWay: true };
+function cut(atMs: number, direction: BlockedDirection): TimedVerb {
+  return { atMs, do: "cut", ...direction, oneWay: true };
 }
 
-function mend(atMs: number, silence: Silence): TimedVerb {
-  return { atMs, do: "mend", ...silence, oneWay: true };
+function mend(atMs: number, direction: BlockedDirection): TimedVerb {
+  return { atMs, do: "mend", ...direction, oneWay: true };
 }
 
-function trouble(kind: OtherKind, here: Episode): TimedVerb[] {
-  const { atMs, endMs, site, peer, chance } = here;
-  const link = { do: "link", from: site, to: peer, oneWay: chance.isLikely(50, draws.detail) } as const;
+function faultVerbs(kind: OtherKind, context: Episode): TimedVerb[] {
+  const { atMs, endMs, site, peer, chance: random } = context;
+  const link = { do: "link", from: site, to: peer, oneWay: random.isLikely(50, draws.detail) } as const;
   switch (kind) {
     case "flaky":
-      return flaky(here);
+      return flaky(context);
     case "swizzle":
-      return swizzle(here);
+      return swizzle(context);
     case "weather":
-      return [{ ...link, atMs, ...weather(chance) }, clear(endMs, here)];
+      return [{ ...link, atMs, ...degradedLink(random) }, restoreLink(endMs, context)];
     case "clog":
-      return [{ ...link, atMs, delayMs: 500 + chance.below(4500, draws.detail + 1) }, clear(endMs, here)];
+      return [
+        { ...link, atMs, delayMs: 500 + random.below(4500, draws.detail + 1) },
+        restoreLink(endMs, context),
+      ];
     case "pull":
       return [
         { atMs, do: "pull", from: site, to: peer },
@@ -98,19 +101,19 @@ function trouble(kind: OtherKind, here: Episode): TimedVerb[] {
     case "pause":
       return [{ atMs, do: "pause", site, forMs: endMs - atMs + 1 }];
     case "skew":
-      return [{ atMs, do: "clock", site, skewMs: spread(4000, chance) }];
+      return [{ atMs, do: "clock", site, skewMs: randomSigned(4000, random) }];
     case "jump":
-      return [{ atMs, do: "clock", site, jumpMs: spread(4000, chance) }];
+      return [{ atMs, do: "clock", site, jumpMs: randomSigned(4000, random) }];
     case "drift":
-      return [{ atMs, do: "clock", site, driftPpm: spread(50_000, chance) }];
+      return [{ atMs, do: "clock", site, driftPpm: randomSigned(50_000, random) }];
     case "slow-disk":
       return [
-        { atMs, do: "disk", site, delayMs: chance.pick(heavyTailMs, draws.detail) },
+        { atMs, do: "disk", site, delayMs: random.pick(heavyTailMs, draws.detail) },
         { atMs: endMs, do: "disk", site, delayMs: 0 },
       ];
     case "slow-apply":
       return [
-        { atMs, do: "apply", site, opsPerSec: 1 + chance.below(20, draws.detail) },
+        { atMs, do: "apply", site, opsPerSec: 1 + random.below(20, draws.detail) },
         { atMs: endMs, do: "apply", site, opsPerSec: null },
       ];
     case "promote":
@@ -121,26 +124,26 @@ function trouble(kind: OtherKind, here: Episode): TimedVerb[] {
 }
 
 /** A random integer in [-max, max]. */
-function spread(most: number, chance: Chance): number {
-  return chance.below(2 * most + 1, draws.detail) - most;
+function randomSigned(max: number, random: EntityRandom): number {
+  return random.below(2 * max + 1, draws.detail) - max;
 }
 
 /** TigerBeetle's ranges: loss up to 30 %, replay up to 50 %. */
-function weather(chance: Chance) {
+function degradedLink(random: EntityRandom) {
   return {
-    delayMs: chance.pick(heavyTailMs, draws.detail + 1),
-    jitterMs: chance.pick(heavyTailMs, draws.detail + 2),
-    lossPct: chance.below(31, draws.detail + 3),
-    duplicatePct: chance.below(51, draws.detail + 4),
-    reorderPct: chance.below(51, draws.detail + 5),
-    ...(chance.isLikely(20, draws.detail + 6)
-      ? { bandwidthOps: 5 + chance.below(200, draws.detail + 7) }
+    delayMs: random.pick(heavyTailMs, draws.detail + 1),
+    jitterMs: random.pick(heavyTailMs, draws.detail + 2),
+    lossPct: random.below(31, draws.detail + 3),
+    duplicatePct: random.below(51, draws.detail + 4),
+    reorderPct: random.below(51, draws.detail + 5),
+    ...(random.isLikely(20, draws.detail + 6)
+      ? { bandwidthOps: 5 + random.below(200, draws.detail + 7) }
       : {}),
   };
 }
 
-function clear(atMs: number, { site, peer }: Episode): TimedVerb {
-  const fair = {
+function restoreLink(atMs: number, { site, peer }: Episode): TimedVerb {
+  const healthy = {
     delayMs: 20,
     jitterMs: 0,
     lossPct: 0,
@@ -148,28 +151,28 @@ function clear(atMs: number, { site, peer }: Episode): TimedVerb {
     reorderPct: 0,
     bandwidthOps: 100_000,
   };
-  return { atMs, do: "link", from: site, to: peer, oneWay: false, ...fair };
+  return { atMs, do: "link", from: site, to: peer, oneWay: false, ...healthy };
 }
 
 /** A flapping link with heavy-tailed up and down times. */
-function flaky({ atMs, endMs, site, peer, chance }: Episode): TimedVerb[] {
+function flaky({ atMs, endMs, site, peer, chance: random }: Episode): TimedVerb[] {
   const verbs: TimedVerb[] = [];
   let at = atMs;
   for (let i = 0; i < 10 && at < endMs; i += 1) {
     const link = { from: site, to: peer };
     verbs.push(i % 2 === 0 ? cut(at, link) : mend(at, link));
-    at += 20 + chance.pick(heavyTailMs, draws.order + i);
+    at += 20 + random.pick(heavyTailMs, draws.order + i);
   }
   return [...verbs, mend(endMs, { from: site, to: peer })];
 }
 
 /** FoundationDB's swizzle: a site's links stop one by one, and come back one by one in another order. */
-function swizzle({ atMs, endMs, site, sites, chance }: Episode): TimedVerb[] {
+function swizzle({ atMs, endMs, site, sites, chance: random }: Episode): TimedVerb[] {
   const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   const step = Math.max(1, Math.floor((endMs - atMs) / (2 * others.length)));
   const both = (peer: NodeId) => ({ from: site, to: peer, oneWay: false }) as const;
-  const down = shuffled(others, chance, draws.order);
-  const up = shuffled(others, chance, draws.order + 20);
+  const down = shuffled(others, random, draws.order);
+  const up = shuffled(others, random, draws.order + 20);
   return [
     ...down.map((peer, i) => ({ atMs: atMs + i * step, do: "cut", ...both(peer) }) as const),
     ...up.map(

@@ -1,8 +1,8 @@
 import { type NodeId, outsiders } from "../../protocol/ids";
-import { type Chance, shuffled } from "./tables";
+import { type EntityRandom, shuffled } from "./tables";
 
 /** One blocked direction of a link. */
-export type Silence = { readonly from: NodeId; readonly to: NodeId };
+export type BlockedDirection = { readonly from: NodeId; readonly to: NodeId };
 
 /** The shapes of a partition (Jepsen's nemeses, TigerBeetle's modes). */
 export const shapeNames = [
@@ -22,38 +22,42 @@ const draws = { outsiders: 20, shuffle: 30, side: 60 } as const;
  * The link directions that a partition of this shape blocks. The coordinator and the edge each either stay connected
  * to both sides or join one.
  */
-export function silences(shape: ShapeName, sites: readonly NodeId[], chance: Chance): readonly Silence[] {
-  const grouped = outsiders.filter((_, i) => chance.isLikely(50, draws.outsiders + i));
-  const mixed = shuffled(sites, chance, draws.shuffle);
+export function blockedDirections(
+  shape: ShapeName,
+  sites: readonly NodeId[],
+  random: EntityRandom,
+): readonly BlockedDirection[] {
+  const grouped = outsiders.filter((_, i) => random.isLikely(50, draws.outsiders + i));
+  const mixed = shuffled(sites, random, draws.shuffle);
   const half = Math.max(1, mixed.length >> 1);
   switch (shape) {
     case "halves":
-      return across(withOutsiders([mixed.slice(0, half), mixed.slice(half)], grouped, chance), true);
+      return blockBetween(withOutsiders([mixed.slice(0, half), mixed.slice(half)], grouped, random), true);
     case "random-halves":
-      return across(withOutsiders(sides(sites, chance), grouped, chance), true);
+      return blockBetween(withOutsiders(sides(sites, random), grouped, random), true);
     case "isolate":
-      return across([mixed.slice(0, 1), [...mixed.slice(1), ...outsiders]], true);
+      return blockBetween([mixed.slice(0, 1), [...mixed.slice(1), ...outsiders]], true);
     case "one-way":
-      return across(withOutsiders(sides(sites, chance), grouped, chance), false);
+      return blockBetween(withOutsiders(sides(sites, random), grouped, random), false);
     case "bridge":
       // The first of the shuffled sites sees both halves.
-      return across([mixed.slice(1, 1 + half), mixed.slice(1 + half)], true);
+      return blockBetween([mixed.slice(1, 1 + half), mixed.slice(1 + half)], true);
     case "majorities-ring":
       return ring(mixed);
   }
 }
 
-function sides(sites: readonly NodeId[], chance: Chance): [NodeId[], NodeId[]] {
-  const isLeft = sites.map((_, i) => chance.isLikely(50, draws.side + i));
+function sides(sites: readonly NodeId[], random: EntityRandom): [NodeId[], NodeId[]] {
+  const isLeft = sites.map((_, i) => random.isLikely(50, draws.side + i));
   return [sites.filter((_, i) => isLeft[i]), sites.filter((_, i) => !isLeft[i])];
 }
 
 function withOutsiders(
   [left, right]: readonly [readonly NodeId[], readonly NodeId[]],
   grouped: readonly NodeId[],
-  chance: Chance,
+  random: EntityRandom,
 ): [NodeId[], NodeId[]] {
-  const isLeft = (_: NodeId, i: number) => chance.isLikely(50, draws.outsiders + 4 + i);
+  const isLeft = (_: NodeId, i: number) => random.isLikely(50, draws.outsiders + 4 + i);
   const isRight = (node: NodeId, i: number) => !isLeft(node, i);
   return [
     [...left, ...grouped.filter(isLeft)],
@@ -61,14 +65,17 @@ function withOutsiders(
   ];
 }
 
-function across([left, right]: readonly [readonly NodeId[], readonly NodeId[]], both: boolean): Silence[] {
+function blockBetween(
+  [left, right]: readonly [readonly NodeId[], readonly NodeId[]],
+  both: boolean,
+): BlockedDirection[] {
   return left.flatMap((a) =>
     right.flatMap((b) => [{ from: a, to: b }, ...(both ? [{ from: b, to: a }] : [])]),
   );
 }
 
 /** Every site sees a majority, and no two see the same one: neighbours on a ring, as far as a majority reaches. */
-function ring(sites: readonly NodeId[]): Silence[] {
+function ring(sites: readonly NodeId[]): BlockedDirection[] {
   const reach = Math.max(1, sites.length >> 2);
   return sites.flatMap((from, i) =>
     sites.flatMap((to, j) => {

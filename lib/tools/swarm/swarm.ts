@@ -1,9 +1,9 @@
-import { keyed } from "../../kernel/random";
+import { keyedRandom } from "../../kernel/random";
 import type { ClusterPatch } from "../../protocol/cluster";
 import type { SiteId } from "../../protocol/ids";
 import type { ScenarioInput } from "../../scenario/schema";
 import { episode, type FaultKind } from "./faults";
-import { type Chance, chanceOf, everyMs, heavyTailMs, shuffled, weights } from "./tables";
+import { type EntityRandom, entityRandom, everyMs, heavyTailMs, shuffled, weights } from "./tables";
 
 /** A swarm-testing configuration, from which each seed generates one random scenario. */
 export type Swarm = {
@@ -13,7 +13,7 @@ export type Swarm = {
   readonly durationMs: number;
   /** Allowed faults. Each seed uses a random subset with random weights. */
   readonly faults: readonly FaultKind[];
-  readonly work: Work;
+  readonly work: Workload;
   /**
    * If set, only a random core of sites is healed and must converge, as in the liveness phase of TigerBeetle's VOPR.
    * Returns the minimum core size. Null heals every site.
@@ -29,13 +29,13 @@ const draws = { sites: 0, delay: 1, jitter: 2, loss: 3, count: 4, core: 5, coreS
  * independent of one another.
  */
 export function swarmScenario(swarm: Swarm, seed: number): ScenarioInput {
-  const chance = chanceOf(keyed(seed, "swarm"), 0);
-  const [least, most] = swarm.sites;
-  const sites = cities.slice(0, least + chance.below(most - least + 1, draws.sites));
+  const chance = entityRandom(keyedRandom(seed, "swarm"), 0);
+  const [min, max] = swarm.sites;
+  const sites = cities.slice(0, min + chance.below(max - min + 1, draws.sites));
   const untilMs = swarm.durationMs;
   const work = { work: swarm.work, untilMs };
-  const doors: (SiteId | "route")[] = [...sites.slice(0, 4), "route"];
-  const sessions = keyed(seed, "session");
+  const entryPoints: (SiteId | "route")[] = [...sites.slice(0, 4), "route"];
+  const sessions = keyedRandom(seed, "session");
   return {
     name: `swarm ${seed}`,
     seed,
@@ -49,31 +49,31 @@ export function swarmScenario(swarm: Swarm, seed: number): ScenarioInput {
       lossPct: chance.isLikely(50, draws.loss) ? 0 : chance.below(6, draws.loss + 30),
     },
     timeoutMs: 2000,
-    traffic: doors.flatMap((site, i) =>
-      sessionAt(i, site, sites, { ...work, chance: chanceOf(sessions, i) }).slice(),
+    traffic: entryPoints.flatMap((site, i) =>
+      sessionAt(i, site, sites, { ...work, chance: entityRandom(sessions, i) }).slice(),
     ),
     timeline: faultsOf(swarm, seed, sites, chance),
     ...(swarm.core === null ? {} : { healOnly: coreOf(swarm.core(sites.length), sites, chance) }),
   };
 }
 
-function faultsOf(swarm: Swarm, seed: number, sites: readonly SiteId[], chance: Chance) {
-  const kinds = keyed(seed, "kind");
+function faultsOf(swarm: Swarm, seed: number, sites: readonly SiteId[], chance: EntityRandom) {
+  const kinds = keyedRandom(seed, "kind");
   // Each fault type is disabled in half of the seeds and randomly weighted in the rest.
-  const bag = swarm.faults.flatMap((kind, i) => {
-    const own = chanceOf(kinds, i);
+  const weightedKinds = swarm.faults.flatMap((kind, i) => {
+    const own = entityRandom(kinds, i);
     return own.isLikely(50, 0) ? Array.from({ length: own.pick(weights, 1) }, () => kind) : [];
   });
-  if (bag.length === 0) return [];
-  const episodes = keyed(seed, "episode");
+  if (weightedKinds.length === 0) return [];
+  const episodes = keyedRandom(seed, "episode");
   return Array.from({ length: 1 + chance.below(5, draws.count) }, (_, i) => {
-    const own = chanceOf(episodes, i);
-    return episode(own.pick(bag, 4), sites, swarm.durationMs, own);
+    const own = entityRandom(episodes, i);
+    return episode(own.pick(weightedKinds, 4), sites, swarm.durationMs, own);
   }).flat();
 }
 
-function coreOf(least: number, sites: readonly SiteId[], chance: Chance): SiteId[] {
-  const size = least + chance.below(sites.length - least + 1, draws.core);
+function coreOf(min: number, sites: readonly SiteId[], chance: EntityRandom): SiteId[] {
+  const size = min + chance.below(sites.length - min + 1, draws.core);
   const chosen = new Set(shuffled(sites, chance, draws.coreSites).slice(0, size));
   return sites.filter((site) => chosen.has(site));
 }
@@ -81,7 +81,7 @@ function coreOf(least: number, sites: readonly SiteId[], chance: Chance): SiteId
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];
 
 /** The workload: registers only, one data type per session, or delete-heavy. */
-type Work = "registers" | "types" | "deletions";
+type Workload = "registers" | "types" | "deletions";
 
 const sessionDraws = { every: 0, kind: 1, from: 2, lasts: 3, keys: 4, roams: 5 } as const;
 
@@ -104,14 +104,14 @@ const deletions = [
   { mix: { put: 1, delete: 1 }, keys: ["a", "b", "c"] },
 ] as const;
 type Row = (typeof types)[number] | (typeof deletions)[number];
-const rows: Readonly<Record<Work, readonly Row[]>> = { registers, types, deletions };
+const rows: Readonly<Record<Workload, readonly Row[]>> = { registers, types, deletions };
 
 /** Generates one session's traffic: steady or a single burst, at one site or (`roams`) alternating between two. */
 function sessionAt(
   index: number,
   site: SiteId | "route",
   sites: readonly SiteId[],
-  options: { readonly work: Work; readonly untilMs: number; readonly chance: Chance },
+  options: { readonly work: Workload; readonly untilMs: number; readonly chance: EntityRandom },
 ): readonly Traffic[] {
   const { chance, untilMs } = options;
   const { mix, keys } = chance.pick(rows[options.work], sessionDraws.kind);

@@ -1,4 +1,4 @@
-import type { Keyed } from "../../kernel/random";
+import type { KeyedRandom } from "../../kernel/random";
 
 /**
  * A heavy-tailed latency distribution of sixteen equally likely values. It is an integer table because logarithms
@@ -16,14 +16,14 @@ export const everyMs = [60, 90, 120, 150, 200, 250, 300, 400, 600, 900] as const
 export const weights = [1, 1, 2, 3, 5, 8, 20] as const;
 
 /** Deterministic random source for one entity in one seed. `draw` identifies each decision. */
-export type Chance = {
+export type EntityRandom = {
   readonly below: (below: number, draw: number) => number;
   readonly pick: <T>(from: readonly [T, ...T[]] | readonly T[], draw: number) => T;
   readonly isLikely: (pct: number, draw: number) => boolean;
 };
 
 /** Binds a keyed generator to one entity, whose draws are independent of all others. */
-export function chanceOf(keyed: Keyed, entity: number): Chance {
+export function entityRandom(keyed: KeyedRandom, entity: number): EntityRandom {
   const below = (limit: number, draw: number) => keyed.below(limit, entity, draw);
   return {
     below,
@@ -33,10 +33,10 @@ export function chanceOf(keyed: Keyed, entity: number): Chance {
 }
 
 /** Fisher-Yates shuffle, using one draw per item starting at index `draw`. */
-export function shuffled<T>(items: readonly T[], chance: Chance, draw: number): T[] {
+export function shuffled<T>(items: readonly T[], random: EntityRandom, draw: number): T[] {
   const mixed = [...items];
   for (let i = mixed.length - 1; i > 0; i -= 1) {
-    const j = chance.below(i + 1, draw + i);
+    const j = random.below(i + 1, draw + i);
     const moved = mixed[i] as T;
     mixed[i] = mixed[j] as T;
     mixed[j] = moved;

@@ -3,7 +3,7 @@ import { conduct } from "../../../lib/lesson/conductor";
 import type { Formation } from "../../../lib/lesson/formation";
 import type { LessonCommand, LessonEvent, LessonEventOf, Progress } from "../../../lib/lesson/state";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
-import type { Tried } from "../../../lib/protocol/lab/lesson";
+import type { MergeAttempt } from "../../../lib/protocol/lab/lesson";
 import { cityOf } from "../../catalogue";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
@@ -13,7 +13,7 @@ import { type ClassState, type LabLog, type LabState, podOf, type SeatState } fr
 import { createResults } from "./results";
 
 /** A teacher's lesson command. */
-type Lead =
+type TeacherCommand =
   | { readonly type: "next" | "back" | "skip" | "stop" | "go" }
   | { readonly type: "act"; readonly id: string; readonly step: LessonEventOf<"act">["step"] }
   | LessonEventOf<"takeaway">
@@ -22,11 +22,11 @@ type Lead =
 /** Leads a class through its lesson in real time, with real pods. */
 export type Conductor = {
   /** Resolves once the command's effects are complete: to null, or to the reason it was refused. */
-  readonly lead: (lead: Lead) => Promise<string | null>;
+  readonly lead: (lead: TeacherCommand) => Promise<string | null>;
   /** Returns whether the answer was accepted. */
   readonly answer: (seat: SeatId, act: string, index: number) => boolean;
   /** Records a seat's merge function attempt. Returns whether it was accepted. */
-  readonly tried: (seat: SeatId, act: string, tried: Tried) => boolean;
+  readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => boolean;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
   readonly assist: (site: SiteId, verb: string) => void;
   readonly close: () => void;
@@ -59,12 +59,12 @@ export function createConductor(options: ConductorOptions): Conductor {
   const { log, clock, seating } = options;
   let isClosed = false;
   /** Serialises command execution. */
-  let doing: Promise<void> = Promise.resolve();
+  let commandQueue: Promise<void> = Promise.resolve();
   let cancel = clock.after(tickMs, tick);
   const results = createResults({
     ...options,
     running,
-    onMeasured: (event) => void (isClosed || happen(event)),
+    onMeasured: (event) => void (isClosed || dispatch(event)),
   });
 
   function running(): ClassState {
@@ -73,26 +73,26 @@ export function createConductor(options: ConductorOptions): Conductor {
     return running;
   }
 
-  function happen(event: LessonEvent): string | null {
+  function dispatch(event: LessonEvent): string | null {
     const { lesson, way } = running();
     const turn = conduct(lesson, way, event);
     if (!turn.ok) return turn.error;
     const { state, commands } = turn.value;
     if (state === way && commands.length === 0) return null;
     const durable = log.commit({ type: "lesson", event });
-    doing = doing
+    commandQueue = commandQueue
       .then(() => durable)
-      .then(() => carryOut(commands))
+      .then(() => executeAll(commands))
       .catch(options.onError);
     options.onChange();
     return null;
   }
 
-  async function carryOut(commands: readonly LessonCommand[]): Promise<void> {
-    for (const command of commands) if (!isClosed) await obey(command);
+  async function executeAll(commands: readonly LessonCommand[]): Promise<void> {
+    for (const command of commands) if (!isClosed) await execute(command);
   }
 
-  async function obey(command: LessonCommand): Promise<void> {
+  async function execute(command: LessonCommand): Promise<void> {
     const [pod] = options.pods();
     switch (command.do) {
       case "form":
@@ -143,7 +143,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     // After a restart of the server the act waits until its whole trace has been read again: its next step may depend
     // on it.
     if (way.run === null || pod === undefined || !pod.isComplete()) return;
-    happen({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
+    dispatch({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
     results.refresh();
   }
 
@@ -162,7 +162,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     });
   }
 
-  function eventOf(lead: Lead): LessonEvent {
+  function eventOf(lead: TeacherCommand): LessonEvent {
     const atMs = clock.wall();
     switch (lead.type) {
       case "takeaway":
@@ -179,13 +179,13 @@ export function createConductor(options: ConductorOptions): Conductor {
   }
 
   /** Waits for students who have claimed a seat but not yet connected, so that they do not miss the act. */
-  async function arrivals(): Promise<void> {
+  async function waitForArrivals(): Promise<void> {
     const untilMs = clock.now() + arriveByMs;
-    while (!isClosed && clock.now() < untilMs && isSomebodyComing())
+    while (!isClosed && clock.now() < untilMs && hasPendingArrivals())
       await new Promise<void>((resolve) => void clock.after(tickMs, resolve));
   }
 
-  function isSomebodyComing(): boolean {
+  function hasPendingArrivals(): boolean {
     const sinceMs = clock.wall() - arriveByMs;
     return log.state().seats.some(({ seatId, joinedAtMs }) => {
       return joinedAtMs >= sinceMs && !seating.isHere(seatId);
@@ -193,7 +193,7 @@ export function createConductor(options: ConductorOptions): Conductor {
   }
 
   /** Whether the command forms a new pod from the students present. */
-  function isForming({ type }: Lead): boolean {
+  function isForming({ type }: TeacherCommand): boolean {
     const { way } = running();
     const isBetween = way.run === null || way.run.step === "explain";
     return type === "act" || type === "skip" || (type === "next" && isBetween);
@@ -201,30 +201,30 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   return {
     async lead(lead) {
-      if (isForming(lead)) await arrivals();
+      if (isForming(lead)) await waitForArrivals();
       await options.pods()[0]?.recall();
       // Record the act's result before leaving it.
       if (isForming(lead) || lead.type === "back" || lead.type === "choose") results.measure();
       const round = running().way.run?.round;
-      const refused = happen(eventOf(lead));
+      const refused = dispatch(eventOf(lead));
       if (running().way.run?.round === round) results.refresh();
       if (refused === null) options.show();
-      await doing;
+      await commandQueue;
       return refused;
     },
     answer(seat, act, index) {
       const { lesson, way } = running();
       if (lesson.acts[way.run?.index ?? -1]?.id !== act) return false;
-      happen({ type: "answer", seat, index });
+      dispatch({ type: "answer", seat, index });
       return running().way.answers[act]?.[seat] === index;
     },
     tried(seat, act, tried) {
       const { lesson, way } = running();
       if (lesson.acts[way.run?.index ?? -1]?.id !== act) return false;
-      happen({ type: "tried", seat, act, tried });
+      dispatch({ type: "tried", seat, act, tried });
       return running().way.written[act]?.[seat] !== undefined;
     },
-    assist: (site, verb) => void happen({ type: "assist", site, do: verb }),
+    assist: (site, verb) => void dispatch({ type: "assist", site, do: verb }),
     close() {
       isClosed = true;
       cancel();

@@ -1,13 +1,13 @@
-import { lessonPicture } from "../../../lib/lesson/picture";
+import { lessonSnapshot } from "../../../lib/lesson/picture";
 import type { SeatId } from "../../../lib/protocol/ids";
 import type { ActTask } from "../../../lib/protocol/lab/lesson";
 import type { Bots } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
-import type { Claimed, Seating } from "../seating";
+import type { ClaimedSeat, Seating } from "../seating";
 import type { LabLog, LabState, SeatState } from "../state";
 
 /** The bots of one lab. They have cities of their own, and never run an absent student's site. */
-export type Crowd = {
+export type LabBots = {
   /** Resolves to null if all joined, or to the reason why not. */
   readonly add: (count: number) => Promise<string | null>;
   /** Sends the bots the act's task if it has changed. */
@@ -16,30 +16,30 @@ export type Crowd = {
 };
 
 /** How often to check for missing bots. After a server restart, all of them must be restarted. */
-const lookEveryMs = 1_000;
+const checkEveryMs = 1_000;
 /** Allows for the bot thread's start-up time. */
 const botAwayMs = 10_000;
 
-export function createCrowd(options: {
+export function createLabBots(options: {
   readonly log: LabLog;
   readonly seating: Seating;
   readonly bots: Bots;
   readonly clock: ServerClock;
   readonly onError: (error: unknown) => void;
-}): Crowd {
+}): LabBots {
   const { log, seating, bots, clock } = options;
   const { code } = log.state();
   const awaySince = new Map<SeatId, number>();
-  let told = "null";
+  let lastSentTask = "null";
   let known: LabState | null = null;
-  let cancel = clock.after(0, look);
+  let cancel = clock.after(0, restartMissing);
 
-  function look(): void {
-    cancel = clock.after(lookEveryMs, look);
+  function restartMissing(): void {
+    cancel = clock.after(checkEveryMs, restartMissing);
     for (const seat of log.state().seats) {
       const { seatId } = seat;
       if (!seat.isBot || seating.isHere(seatId)) awaySince.delete(seatId);
-      else if (isAwayTooLong(seat)) void fill(seat).catch(options.onError);
+      else if (isAwayTooLong(seat)) void restartBot(seat).catch(options.onError);
     }
   }
 
@@ -51,13 +51,13 @@ export function createCrowd(options: {
   }
 
   /** Also sends the task, since this join may have started the thread. */
-  function join(claim: Claimed): void {
+  function join(claim: ClaimedSeat): void {
     bots.tell({ do: "join", claim });
     bots.tell({ do: "task", lab: code, task: taskOf(log.state()) });
   }
 
   /** A new bot has an empty disk, so the coordinator must forget what the site held. */
-  async function fill(seat: SeatState): Promise<void> {
+  async function restartBot(seat: SeatState): Promise<void> {
     const claim = await seating.reclaimForBot(seat.seatId, bots.secret);
     if (claim === null) return;
     await seating.podOf(seat.seatId)?.coordinator.forget(seat.site);
@@ -81,8 +81,8 @@ export function createCrowd(options: {
       known = log.state();
       const task = taskOf(known);
       const text = JSON.stringify(task);
-      if (text === told) return;
-      told = text;
+      if (text === lastSentTask) return;
+      lastSentTask = text;
       bots.tell({ do: "task", lab: code, task });
     },
     close() {
@@ -98,8 +98,8 @@ export function createCrowd(options: {
  */
 function taskOf({ class: running, frozen }: LabState): ActTask | null {
   if (running === null || frozen) return null;
-  const { act } = lessonPicture(running.lesson, running.way, { podBeganMs: 0, progress: null });
-  const isAsked = act?.step === "predict" && act.question !== null;
+  const { act } = lessonSnapshot(running.lesson, running.way, { podBeganMs: 0, progress: null });
+  const isPredicting = act?.step === "predict" && act.question !== null;
   const isTooEarly = act?.isForming === true && act.task.do === "book";
-  return act === null || isAsked || isTooEarly || act.step === "explain" ? null : act.task;
+  return act === null || isPredicting || isTooEarly || act.step === "explain" ? null : act.task;
 }

@@ -1,13 +1,13 @@
-import type { ActFigures } from "../../../lib/history/act/act-figures";
+import type { ActMetrics } from "../../../lib/history/act/act-figures";
 import { lossesFor } from "../../../lib/history/act/losses";
-import { truthOf } from "../../../lib/lesson/answers";
+import { correctAnswerOf } from "../../../lib/lesson/answers";
 import type { Act } from "../../../lib/lesson/schema";
 import type { PodId, SiteId } from "../../../lib/protocol/ids";
 import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import type { MissedAct } from "../../../lib/protocol/lab/seat";
 import { cityOf } from "../../catalogue";
 import { createPodEvidence, type PodEvidence } from "../../pod/evidence";
-import { decidedReign, type PodOptions } from "../../pod/pod";
+import { assignedTenure, type PodOptions } from "../../pod/pod";
 import type { PodTrace } from "../../pod/pod-trace";
 import type { LabEvent } from "../events";
 import type { LabPod } from "../state";
@@ -59,7 +59,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       sites,
       openedAtMs,
       summary,
-      reign: () => decidedReign(pod),
+      reign: () => assignedTenure(pod),
       onPrimary: () => {},
       onDrift: () => {},
     });
@@ -92,7 +92,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
     ];
     // Every round has a pod of its own. If the act was played again since, its result is not about this pod.
     if (measured !== undefined && pods[measured.round - 1]?.id === pod.id) {
-      const result = corrected(act, measured.result, site, evidence.act());
+      const result = correctResult(act, measured.result, site, evidence.act());
       events.push({
         type: "lesson",
         event: { type: "measured", act: act.id, round: measured.round, result },
@@ -134,11 +134,11 @@ export function createPastActs(options: PastActsOptions): PastActs {
 }
 
 /** A late record changes what was saved and lost. Times stay as measured, since the act's clock has stopped. */
-function corrected(
+function correctResult(
   act: Act,
   before: ActResult,
   returned: SiteId,
-  { result, measures }: ActFigures,
+  { result, measures }: ActMetrics,
 ): ActResult {
   const { missing = [], unknownWrites: _, ...unchanged } = before;
   const { saved, lostWrites, unknownWrites, lostBy, cause, conflicts, merges } = result;
@@ -155,6 +155,6 @@ function corrected(
     merges,
     ...(unknownWrites !== undefined && { unknownWrites }),
     ...(stillMissing.length > 0 && { missing: stillMissing }),
-    ...(asksAboutLoss && before.isTooShort !== true && { truth: truthOf(predict, measures) }),
+    ...(asksAboutLoss && before.isTooShort !== true && { truth: correctAnswerOf(predict, measures) }),
   };
 }

@@ -1,13 +1,13 @@
 import type { CityCounts } from "../../../lib/history/act/by-city";
 import { lossesFor } from "../../../lib/history/act/losses";
-import { lessonPicture, teacherPicture } from "../../../lib/lesson/picture";
+import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/picture";
 import type { Act } from "../../../lib/lesson/schema";
-import { sitesAtLeast } from "../../../lib/lesson/sizes";
+import { minSitesFor } from "../../../lib/lesson/sizes";
 import { type LessonState, lobby, type Progress } from "../../../lib/lesson/state";
 import type { SeatId, SiteId } from "../../../lib/protocol/ids";
-import type { CityPicture, TeacherPicture } from "../../../lib/protocol/lab/lesson";
-import type { LabPicture } from "../../../lib/protocol/lab/picture";
-import { type LostWrite, lossesToldMost, type SeatWord } from "../../../lib/protocol/lab/seat";
+import type { CitySnapshot, TeacherSnapshot } from "../../../lib/protocol/lab/lesson";
+import type { LabSnapshot } from "../../../lib/protocol/lab/picture";
+import { type LostWrite, maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
 import { cityOf } from "../../catalogue";
 import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
@@ -16,23 +16,23 @@ import { actPod, type LabState, placeOf, type SeatState, seatsOf, servedBy } fro
 import { reportTokenOf } from "./report";
 
 /** The class-level part of the lab snapshot. `teacher` is for consoles only. */
-export function classPicture(
+export function classSnapshot(
   lab: LabState,
   seating: Pick<Seating, "isHere">,
   progress: Progress | null,
   pod: Pod | undefined,
-): Pick<LabPicture, "cities" | "lesson" | "teacher"> {
+): Pick<LabSnapshot, "cities" | "lesson" | "teacher"> {
   const { class: running } = lab;
   const podBeganMs = actPod(lab)?.openedAtMs ?? 0;
   return {
-    cities: lab.seats.map((seat) => cityPicture(lab, seat, seating.isHere(seat.seatId))),
+    cities: lab.seats.map((seat) => citySnapshot(lab, seat, seating.isHere(seat.seatId))),
     lesson: running && {
-      ...lessonPicture(running.lesson, running.way, { podBeganMs, progress, isHere: seating.isHere }),
+      ...lessonSnapshot(running.lesson, running.way, { podBeganMs, progress, isHere: seating.isHere }),
       ...(hasReport(running.way) && { reportToken: reportTokenOf(lab) }),
     },
     teacher: running && {
-      ...teacherPicture(running.lesson, running.way),
-      quiet: quietIn(lab, seating, pod?.savedByStudents() ?? {}),
+      ...teacherSnapshot(running.lesson, running.way),
+      quiet: inactiveStudents(lab, seating, pod?.savedByStudents() ?? {}),
       ...(pod && stallOf(lab, seating, pod)),
     },
   };
@@ -46,7 +46,7 @@ function stallOf(
   { class: running, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
   pod: Pod,
-): Pick<TeacherPicture, "stalled"> {
+): Pick<TeacherSnapshot, "stalled"> {
   const run = running?.way.run;
   const act = running?.lesson.acts[run?.index ?? -1];
   if (run == null || act === undefined || pod.downForMs() < stalledAfterMs) return {};
@@ -54,29 +54,29 @@ function stallOf(
   const missing = unreachable.filter((site) => !run.sentAway.includes(site));
   if (missing.length === 0) return {};
   const present = seats.filter(({ seatId, site }) => isHere(seatId) && !unreachable.includes(site));
-  return { stalled: { missing, botsNeeded: Math.max(0, (sitesAtLeast(act.cluster) ?? 0) - present.length) } };
+  return { stalled: { missing, botsNeeded: Math.max(0, (minSitesFor(act.cluster) ?? 0) - present.length) } };
 }
 
 /** Connected students who have not yet answered or have no acknowledged write. */
-function quietIn(
+function inactiveStudents(
   { class: running, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
   savedByStudents: CityCounts,
 ): SiteId[] {
   const run = running?.way.run ?? null;
   const act = running?.lesson.acts[run?.index ?? -1];
-  const isAsked = run?.step === "predict" && act?.predict !== null;
+  const isPredicting = run?.step === "predict" && act?.predict !== null;
   const answers = (act && running?.way.answers[act.id]) ?? {};
   const tried = act?.task.do === "merge" ? (running?.way.written[act.id] ?? {}) : null;
   const isDone = ({ seatId, site }: SeatState) => {
     if (tried !== null) return tried[seatId] !== undefined;
-    return isAsked ? answers[seatId] !== undefined : (savedByStudents[site] ?? 0) > 0;
+    return isPredicting ? answers[seatId] !== undefined : (savedByStudents[site] ?? 0) > 0;
   };
   return seats.filter((seat) => !seat.isBot && isHere(seat.seatId) && !isDone(seat)).map(({ site }) => site);
 }
 
 /** A disconnected site keeps its role until the act ends. A disconnected client shows as waiting. */
-function cityPicture(lab: LabState, seat: SeatState, isHere: boolean): CityPicture {
+function citySnapshot(lab: LabState, seat: SeatState, isHere: boolean): CitySnapshot {
   const { site, isBot } = seat;
   const { city, lat, lon } = cityOf(site);
   const { part } = placeOf(lab, seat);
@@ -99,30 +99,30 @@ function hasReport({ results, written }: LessonState): boolean {
 }
 
 /** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
-type Words = {
-  readonly of: (seat: SeatState) => SeatWord;
+type FeedbackTracker = {
+  readonly of: (seat: SeatState) => PrivateSeatState;
   readonly close: () => void;
 };
 
-const lookEveryMs = 1_000;
+const pollEveryMs = 1_000;
 
 /** Polls for lost writes and calls `tell` for each seat whose feedback has changed. */
-export function createWords(options: {
+export function createFeedbackTracker(options: {
   readonly state: () => LabState;
   readonly pods: () => readonly Pod[];
   readonly clock: ServerClock;
   readonly tell: (seat: SeatId) => void;
-}): Words {
+}): FeedbackTracker {
   const { state, clock } = options;
   let lost: ReadonlyMap<SeatId, readonly LostWrite[]> = new Map();
-  let cancel = clock.after(lookEveryMs, look);
+  let cancel = clock.after(pollEveryMs, poll);
 
-  function look(): void {
-    cancel = clock.after(lookEveryMs, look);
+  function poll(): void {
+    cancel = clock.after(pollEveryMs, poll);
     const before = lost;
     lost = new Map(options.pods().flatMap((pod) => lossesIn(pod)));
     for (const { seatId } of state().seats) {
-      if (toldOf(before.get(seatId)) !== toldOf(lost.get(seatId))) options.tell(seatId);
+      if (lossesKey(before.get(seatId)) !== lossesKey(lost.get(seatId))) options.tell(seatId);
     }
   }
 
@@ -130,14 +130,14 @@ export function createWords(options: {
     if (pod.connections.all().length === 0) return [];
     const losses = pod.losses();
     if (losses.length === 0) return [];
-    const onlyWatches = actNow()?.task.do === "none";
+    const onlyWatches = currentAct()?.task.do === "none";
     return seatsOf(state(), pod.id).map(({ seatId, site }) => {
-      const told = lossesFor(site, losses, onlyWatches);
-      return [seatId, told.toReversed()];
+      const seatLosses = lossesFor(site, losses, onlyWatches);
+      return [seatId, seatLosses.toReversed()];
     });
   }
 
-  function actNow(): Act | undefined {
+  function currentAct(): Act | undefined {
     const running = state().class;
     return running?.lesson.acts[running.way.run?.index ?? -1];
   }
@@ -145,14 +145,14 @@ export function createWords(options: {
   return {
     of({ seatId }) {
       const { answers, written } = state().class?.way ?? lobby;
-      const act = actNow()?.id ?? "";
+      const act = currentAct()?.id ?? "";
       const tried = written[act]?.[seatId];
       const losses = lost.get(seatId) ?? [];
       return {
         answer: answers[act]?.[seatId] ?? null,
         ...(tried && { tried }),
-        lost: losses.slice(0, lossesToldMost),
-        ...(losses.length > lossesToldMost && { moreLost: losses.length - lossesToldMost }),
+        lost: losses.slice(0, maxReportedLosses),
+        ...(losses.length > maxReportedLosses && { moreLost: losses.length - maxReportedLosses }),
       };
     },
     close: () => cancel(),
@@ -160,6 +160,6 @@ export function createWords(options: {
 }
 
 /** A key for change detection. It includes the winning write, which may be known only after the loss is. */
-function toldOf(losses: readonly LostWrite[] = []): string {
+function lossesKey(losses: readonly LostWrite[] = []): string {
   return losses.map(({ op, why }) => `${op} ${why.kind} ${"by" in why ? why.by : ""}`).join(",");
 }

@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
-import { countsOf, lessonPicture } from "../../../lib/lesson/picture";
-import { writtenIn } from "../../../lib/lesson/written";
+import { countsOf, lessonSnapshot } from "../../../lib/lesson/picture";
+import { submissionsIn } from "../../../lib/lesson/written";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
@@ -18,7 +18,7 @@ export function reportTokenOf({ keyHash, code }: Pick<LabState, "keyHash" | "cod
 export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport | null {
   const { class: running, code, title } = lab;
   if (running === null) return null;
-  const { acts, name, lang } = lessonPicture(running.lesson, running.way, { podBeganMs: 0, progress: null });
+  const { acts, name, lang } = lessonSnapshot(running.lesson, running.way, { podBeganMs: 0, progress: null });
   const played = acts.filter(({ result }) => result !== null);
   const saved = new Map(played.map(({ id }) => [id, savedIn(id, lab, pods)]));
   return {
@@ -32,7 +32,7 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
       const question = predict && { ask: predict.ask, answers: [...predict.answers] };
       return { ...act, expected: predictionsIn(running, act.id), does: task?.do ?? "none", question };
     }),
-    written: writtenIn(running.lesson, running.way),
+    written: submissionsIn(running.lesson, running.way),
     cities: lab.seats.map(({ site, isBot }) => {
       const { city, lat, lon } = cityOf(site);
       const deeds = played.map(({ id, result }) => {
@@ -67,7 +67,7 @@ function savedIn(act: string, lab: LabState, pods: readonly Pod[]) {
 export function actRowsOf({ class: running }: LabState) {
   if (running === null) return null;
   const { lesson, way } = running;
-  const { acts } = lessonPicture(lesson, way, { podBeganMs: 0, progress: null });
+  const { acts } = lessonSnapshot(lesson, way, { podBeganMs: 0, progress: null });
   return acts.flatMap(({ id, title, result }) => {
     if (result === null) return [];
     const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts, truth } = result;

@@ -90,13 +90,13 @@ export function createResults(options: ResultsOptions): Results {
     if (act.runs === undefined) measure();
     // The custom merge's output is the result, so wait for the sites to report it.
     else
-      void askMerged(act, pod, run.round)
+      void queryMergedValue(act, pod, run.round)
         .then(() => running().way.run?.round === run.round && measure())
         .catch(options.onError);
   }
 
   /** Queries the sites for the merged value. Once they all agree it is final, regardless of later writes. */
-  async function askMerged(act: Act, pod: Pod, round: number): Promise<void> {
+  async function queryMergedValue(act: Act, pod: Pod, round: number): Promise<void> {
     const stands = () => merged?.round === round && merged.stands;
     if (stands()) return;
     const found = await inspectSites(pod, podOf(log.state(), pod.id).sites);
@@ -112,16 +112,16 @@ export function createResults(options: ResultsOptions): Results {
  * The act's result so far, including the correct prediction. `initialCluster` is what the act began with; the teacher
  * may have switched systems since.
  */
-function actResultOf(act: Act, run: ActRun, pod: Pod, formed: Cluster): ActResult {
+function actResultOf(act: Act, run: ActRun, pod: Pod, initialCluster: Cluster): ActResult {
   const { result, measures } = pod.act();
   const { cluster } = pod.coordinator.snapshot().view;
   const missing = [...pod.missing()];
-  const isOwn = canonicalJson(cluster) !== canonicalJson(formed);
+  const isCustomSystem = canonicalJson(cluster) !== canonicalJson(initialCluster);
   return {
     ...result,
     ...(missing.length > 0 && { missing }),
     // An act's expectations apply only to its original system.
-    ...verdictOf(isOwn ? { ...act, expect: [] } : act, run, measures),
-    ...(isOwn && { system: chosenSystem(cluster) }),
+    ...verdictOf(isCustomSystem ? { ...act, expect: [] } : act, run, measures),
+    ...(isCustomSystem && { system: chosenSystem(cluster) }),
   };
 }

@@ -9,7 +9,7 @@ const channel = connection.createDataChannel("echo", {
   maxRetransmits: 0,
 });
 
-function gathered(): Promise<string> {
+function waitForIceGathering(): Promise<string> {
   return new Promise((resolve) => {
     const check = () =>
       connection.iceGatheringState === "complete" && resolve(connection.localDescription?.sdp ?? "");
@@ -18,13 +18,13 @@ function gathered(): Promise<string> {
   });
 }
 
-function answered(): Promise<unknown> {
+function nextMessage(): Promise<unknown> {
   return new Promise((resolve) => channel.addEventListener("message", resolve, { once: true }));
 }
 
 async function roundTrip(payload: string): Promise<number> {
   const startedAt = performance.now();
-  const answer = answered();
+  const answer = nextMessage();
   channel.send(payload);
   await answer;
   return performance.now() - startedAt;
@@ -33,7 +33,7 @@ async function roundTrip(payload: string): Promise<number> {
 /** A round trip with a commit at each end: concurrently here, and before the reply there. */
 async function durableRoundTrip(store: IDBDatabase, payload: string): Promise<number> {
   const startedAt = performance.now();
-  const answer = answered();
+  const answer = nextMessage();
   const committed = commit(store, payload);
   channel.send(payload);
   await Promise.all([answer, committed]);
@@ -63,12 +63,12 @@ function commit(store: IDBDatabase, record: string): Promise<number> {
 const echo = {
   async offer(): Promise<string> {
     await connection.setLocalDescription(await connection.createOffer());
-    return gathered();
+    return waitForIceGathering();
   },
   async answer(sdp: string): Promise<string> {
     await connection.setRemoteDescription({ type: "offer", sdp });
     await connection.setLocalDescription(await connection.createAnswer());
-    return gathered();
+    return waitForIceGathering();
   },
   async accept(sdp: string): Promise<void> {
     await connection.setRemoteDescription({ type: "answer", sdp });

@@ -1,6 +1,6 @@
 import { io } from "socket.io-client";
 import { createMesh, type SiteMesh } from "@/lib/net/mesh";
-import { makeAhead } from "@/lib/net/rtc-path";
+import { prewarmConnection } from "@/lib/net/rtc-path";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Signal } from "@/lib/protocol/lab/wire";
 
@@ -21,7 +21,7 @@ const bench = {
   /** Joins as site `n` of `size`; resolves with the wall time at which every link was direct. */
   join(n: number, size: number): Promise<number> {
     // As a seat does while it waits for the server.
-    const { make } = makeAhead(() => new RTCPeerConnection(config));
+    const { make } = prewarmConnection(() => new RTCPeerConnection(config));
     const self = { site: siteName(n), incarnation: 1 };
     const socket = io(signalling, { path: "/rt", transports: ["websocket"], auth: { site: self.site } });
     mesh = createMesh({

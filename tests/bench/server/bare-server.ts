@@ -7,7 +7,7 @@ import { planes, type RelayedFrame, socketPath } from "../../../lib/protocol/lab
 
 // Baseline Socket.IO server without application logic. It answers the same messages as the lab server, relays frames
 // and broadcasts updates at the given rate and size. It runs in its own process to isolate its CPU time.
-const [newsPerSec = 0, newsBytes = 0] = process.argv.slice(2).map(Number);
+const [updatesPerSec = 0, newsBytes = 0] = process.argv.slice(2).map(Number);
 const delay = monitorEventLoopDelay({ resolution: 10 });
 delay.enable();
 const http = createServer((_, response) => {
@@ -22,8 +22,8 @@ const io = new Server(http, {
 });
 const coordination = io.of(planes.coordination);
 /** Each lab's primary, whose replication makes up most of the traffic. */
-const leaders = new Map<string, string>();
-const viewOf = (code: string) => ({ type: "view", view: { primary: leaders.get(code) ?? null } });
+const primaries = new Map<string, string>();
+const viewOf = (code: string) => ({ type: "view", view: { primary: primaries.get(code) ?? null } });
 coordination.on("connection", (socket) => {
   const { code } = socket.handshake.auth;
   void socket.join(code);
@@ -45,8 +45,8 @@ io.of(planes.edge);
 io.of(planes.relay).on("connection", (socket) => {
   const { code, site } = socket.handshake.auth;
   void socket.join(`${code} ${site}`);
-  if (!leaders.has(code)) {
-    leaders.set(code, site);
+  if (!primaries.has(code)) {
+    primaries.set(code, site);
     coordination.to(code).emit("message", viewOf(code));
   }
   socket.on("frames", (frames: readonly RelayedFrame[]) => {
@@ -54,10 +54,10 @@ io.of(planes.relay).on("connection", (socket) => {
       io.of(planes.relay).to(`${code} ${to}`).emit("frames", [{ site, incarnation, bytes }]);
   });
 });
-if (newsPerSec > 0) {
+if (updatesPerSec > 0) {
   const picture = "x".repeat(newsBytes);
   setInterval(() => {
     for (const lab of labs) control.to(lab).emit("picture", picture);
-  }, 1000 / newsPerSec);
+  }, 1000 / updatesPerSec);
 }
 http.listen(0, "127.0.0.1", () => process.stdout.write(`${(http.address() as AddressInfo).port}\n`));

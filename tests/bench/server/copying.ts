@@ -10,7 +10,7 @@ import { createServerClock } from "../../../server/clock";
 export const writeEveryMs = 500;
 
 /** Generates the trace events of log replication without running an engine. */
-export type Copying = Pick<Recorder, "stored" | "close"> & {
+export type FakeReplication = Pick<Recorder, "stored" | "close"> & {
   /** Records the writes that are due. */
   readonly goOn: (view: View) => void;
 };
@@ -18,11 +18,11 @@ export type Copying = Pick<Recorder, "stored" | "close"> & {
 const timing = createServerClock();
 
 /** Uses the production recorder, so the trace has a realistic size. */
-export function createCopying(
+export function createFakeReplication(
   site: SiteId,
   pod: readonly SiteId[],
   { firstE, ship }: { readonly firstE: number } & Pick<ShippingOptions, "ship">,
-): Copying {
+): FakeReplication {
   const openedAt = performance.now();
   const time = () => ({ atMs: performance.now() - openedAt, errMs: 1, wallMs: Date.now() + Math.random() });
   const recorder = createRecorder({
@@ -32,7 +32,7 @@ export function createCopying(
   const others = pod.filter((other) => other !== site);
   let lsn = dueLsn();
 
-  function lead(epoch: number): void {
+  function recordAsPrimary(epoch: number): void {
     const write = writeOf(site, epoch, lsn);
     const call = { id: write.op, session: `${site}.a`, f: write.f, key: write.key, arg: write.arg };
     recorder.record({ kind: "invoke", ...call });
@@ -44,7 +44,7 @@ export function createCopying(
   }
 
   /** Without a primary, these messages stand in for anti-entropy. */
-  function follow({ primary, epoch }: View): void {
+  function recordAsReplica({ primary, epoch }: View): void {
     const from = primary ?? others[0] ?? site;
     recorder.received(from, appendOf(from), stampOf(pod, lsn));
     if (primary !== null) {
@@ -61,15 +61,15 @@ export function createCopying(
     goOn(view) {
       while (lsn < dueLsn()) {
         lsn += 1;
-        if (view.primary === site) lead(view.epoch);
-        else follow(view);
+        if (view.primary === site) recordAsPrimary(view.epoch);
+        else recordAsReplica(view);
       }
     },
   };
 }
 
 /** Encoded sizes of a write's append and ack messages. */
-export function letterBytes(leader: SiteId, pod: readonly SiteId[]): { append: number; ack: number } {
+export function messageSizes(leader: SiteId, pod: readonly SiteId[]): { append: number; ack: number } {
   const sizeOf = (m: SiteMessage) => {
     const frame = byteCodec.encode({ m, t: stampOf(pod, 1000) });
     return frame.ok ? frame.value.length : 0;
@@ -97,14 +97,14 @@ function stampOf(sites: readonly SiteId[], lsn: number) {
   return { vc: {}, row: sites.map(() => 4 * (lsn % 10_000)), hlc: { l: Date.now(), c: 0 } };
 }
 
-const reign = { epoch: 1, generation: 0 };
+const term = { epoch: 1, generation: 0 };
 const position = { epoch: 1, lsn: 1000 };
 
 function appendOf(leader: SiteId): SiteMessage {
-  return { type: "append", ...reign, prev: position, prevBy: leader, entries: [], end: position };
+  return { type: "append", ...term, prev: position, prevBy: leader, entries: [], end: position };
 }
 
 function ackOf(leader: SiteId): SiteMessage {
   const held = { received: position, receivedBy: leader, flushed: position, flushedBy: leader };
-  return { type: "ack", ...reign, ...held, appliedLsn: position.lsn };
+  return { type: "ack", ...term, ...held, appliedLsn: position.lsn };
 }

@@ -8,12 +8,12 @@ export type CrowdOrder = {
 // Load generator process. It hosts most tabs, so that they neither count towards the server's CPU time nor delay the
 // tabs whose heartbeats are measured. An order opens tabs; "count" returns and resets the counters.
 const tally = emptyTally();
-const atOnce = 20;
+const batchSize = 20;
 
-async function sit({ tickets, heartbeatMs }: CrowdOrder): Promise<void> {
-  for (let n = 0; n < tickets.length; n += atOnce)
+async function openTabs({ tickets, heartbeatMs }: CrowdOrder): Promise<void> {
+  for (let n = 0; n < tickets.length; n += batchSize)
     await Promise.all(
-      tickets.slice(n, n + atOnce).map((ticket) => openTab(ticket.origin, ticket, { tally, heartbeatMs })),
+      tickets.slice(n, n + batchSize).map((ticket) => openTab(ticket.origin, ticket, { tally, heartbeatMs })),
     );
 }
 
@@ -25,5 +25,5 @@ function count(): Tally {
 
 process.on("message", (order: CrowdOrder | "count") => {
   if (order === "count") process.send?.(count());
-  else void sit(order).then(() => process.send?.("there"));
+  else void openTabs(order).then(() => process.send?.("there"));
 });

@@ -20,18 +20,18 @@ export type Load = Tally & {
 
 const heartbeatMs = 1_000;
 const settleMs = 5_000;
-const lookEveryMs = 2;
+const sampleEveryMs = 2;
 const crowdScript = fileURLToPath(new URL("./crowd.ts", import.meta.url));
 
 /**
  * Connects tabs round-robin, lets them settle, then measures. One tab per lab runs in this mostly idle process and
  * supplies the heartbeat latencies. `beforeDisconnect` runs while the tabs are still connected.
  */
-export async function load(
+export async function runLoadTest(
   origins: readonly string[],
   seats: readonly Ticket[],
   measureMs: number,
-  whileThere: () => Promise<void> = async () => undefined,
+  beforeDisconnect: () => Promise<void> = async () => undefined,
 ): Promise<Load> {
   const crowd = fork(crowdScript, { execArgv: ["--import", "tsx"] });
   const ask = async (order: CrowdOrder | "count"): Promise<unknown> => {
@@ -53,7 +53,7 @@ export async function load(
 
   await ask("count");
   Object.assign(tally, emptyTally());
-  const ownDelay = monitorEventLoopDelay({ resolution: lookEveryMs });
+  const ownDelay = monitorEventLoopDelay({ resolution: sampleEveryMs });
   ownDelay.enable();
   const [fromMs, before] = [performance.now(), await metricsOf(origins)];
   await pause(measureMs);
@@ -62,12 +62,12 @@ export async function load(
   const cpuSeconds = after.cpuSeconds - before.cpuSeconds;
   const seconds = (performance.now() - fromMs) / 1000;
   const others = (await ask("count")) as Tally;
-  await whileThere();
+  await beforeDisconnect();
   for (const tab of tabs) tab.close();
   crowd.kill();
   return {
     ...{ seconds, cpuSeconds, joinMs, repliesMs: tally.repliesMs, longestMs: after.longestMs },
-    ownDelayMs: Math.max(0, ownDelay.percentile(95) / 1e6 - lookEveryMs),
+    ownDelayMs: Math.max(0, ownDelay.percentile(95) / 1e6 - sampleEveryMs),
     messages: tally.messages + others.messages,
     news: tally.news + others.news,
     newsBytes: tally.newsBytes + others.newsBytes,

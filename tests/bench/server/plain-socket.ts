@@ -20,7 +20,7 @@ const retryMs = 500;
 export async function openPlainSocket(
   origin: string,
   lab: string,
-  hear: (packet: Buffer, isText: boolean) => void,
+  onPacket: (packet: Buffer, isText: boolean) => void,
 ): Promise<PlainSocket> {
   const joining = new Map<string, (answer: string) => void>();
   const socket = await connect(
@@ -30,10 +30,14 @@ export async function openPlainSocket(
   socket.on("message", (data: Buffer, isBinary: boolean) => {
     // "2" is a ping, "40/plane" is CONNECT and "44/plane" is CONNECT_ERROR.
     if (data.length === 1) socket.send("3");
-    else if (!isBinary && data[0] === fourth && (data[1] === taken || data[1] === refused)) {
+    else if (
+      !isBinary &&
+      data[0] === messageCode &&
+      (data[1] === connectCode || data[1] === connectErrorCode)
+    ) {
       const answer = data.toString();
       joining.get(/^4[04](\/\w+)/.exec(answer)?.[1] ?? "")?.(answer);
-    } else hear(data, !isBinary);
+    } else onPacket(data, !isBinary);
   });
   socket.on("close", (code, reason) => {
     if (!isClosed) throw new Error(`the server put out a tab that did nothing wrong: ${code} ${reason}`);
@@ -53,7 +57,7 @@ export async function openPlainSocket(
   };
 }
 
-const [fourth, taken, refused] = [..."404"].map((digit) => digit.charCodeAt(0));
+const [messageCode, connectCode, connectErrorCode] = [..."404"].map((digit) => digit.charCodeAt(0));
 
 /** Retries until a busy server responds, as a page does. */
 async function connect(url: string): Promise<WebSocket> {

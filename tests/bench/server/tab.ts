@@ -10,7 +10,7 @@ import { origin as beginning } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
 import { createReporter, reportEveryMs } from "../../../lib/site/report";
 import { whyRelayed } from "../../../server/pod/pod";
-import { type Copying, createCopying, letterBytes, writeEveryMs } from "./copying";
+import { createFakeReplication, type FakeReplication, messageSizes, writeEveryMs } from "./copying";
 import { openPlainSocket } from "./plain-socket";
 
 /** A claimed seat: its credentials, its site and its pod's members. */
@@ -50,8 +50,8 @@ export async function openTab(
 ): Promise<{ readonly close: () => void }> {
   let view: View | null = null;
   let beats = 0;
-  let copying: Copying | null = null;
-  const sizes = letterBytes(site as SiteId, pod as readonly SiteId[]);
+  let replication: FakeReplication | null = null;
+  const sizes = messageSizes(site as SiteId, pod as readonly SiteId[]);
   const [entry, receipt] = [new Uint8Array(sizes.append), new Uint8Array(sizes.ack)];
 
   function send(packet: string): void {
@@ -69,7 +69,7 @@ export async function openTab(
       viewNumber: view?.number ?? 0,
       epoch: view?.epoch ?? 0,
       generation: view?.generation ?? 0,
-      role: isLeader() ? "primary" : "replica",
+      role: isPrimary() ? "primary" : "replica",
       position: beginning,
       seenDigest: "",
       syncSet: [],
@@ -81,7 +81,7 @@ export async function openTab(
     send(`42${planes.coordination},${JSON.stringify(["message", heartbeat])}`);
   }
 
-  const isLeader = () => view?.primary === site;
+  const isPrimary = () => view?.primary === site;
 
   function onPacket(packet: Buffer): void {
     tally.messages += 1;
@@ -94,8 +94,9 @@ export async function openTab(
       onCoordinator(message);
     } else if (head.startsWith(stored)) onStored(Number.parseInt(head.slice(stored.length), 10));
     else {
-      const asked = /^42(\/\w+),(\d+)\["(faults|request)",/.exec(head);
-      if (asked !== null) send(`43${asked[1]},${asked[2]}${JSON.stringify([answerTo(packet.toString())])}`);
+      const request = /^42(\/\w+),(\d+)\["(faults|request)",/.exec(head);
+      if (request !== null)
+        send(`43${request[1]},${request[2]}${JSON.stringify([answerTo(packet.toString())])}`);
     }
   }
 
@@ -113,8 +114,11 @@ export async function openTab(
 
   /** The first acknowledgement gives the event number at which the trace resumes. */
   function onStored(upTo: number): void {
-    copying ??= createCopying(site as SiteId, pod as readonly SiteId[], { firstE: upTo + 1, ship });
-    copying.stored(upTo);
+    replication ??= createFakeReplication(site as SiteId, pod as readonly SiteId[], {
+      firstE: upTo + 1,
+      ship,
+    });
+    replication.stored(upTo);
   }
 
   /** Acknowledges fault updates by version and accepts every operation. */
@@ -128,7 +132,7 @@ export async function openTab(
   const { control, coordination, edge, relay } = planes;
   await Promise.all([control, coordination, edge].map((plane) => main.join(plane, auth)));
   // Start heartbeats before connecting to the relay, which may be slow.
-  const stopBeating = inOwnTime(beat, heartbeatMs);
+  const stopBeating = staggeredInterval(beat, heartbeatMs);
   const bundler = createBundler((bundle) => {
     const [packet] = encoder.encode({ type: PacketType.EVENT, nsp: relay, data: ["frames", bundle] });
     bulk.send(packet as Uint8Array);
@@ -137,45 +141,45 @@ export async function openTab(
   const bulk = await openPlainSocket(origin, auth.code, (packet, isText) => isText || decoder.add(packet));
   await bulk.join(relay, { ...auth, site });
 
-  const far = relayed(site, pod);
+  const relayedPeers = relayedPeersOf(site, pod);
   let frames = 0;
   /** Fractional keep-alives due. The random start staggers the tabs. */
   let owed = Math.random();
 
-  function speakTo(to: string, bytes: Uint8Array): void {
+  function sendViaRelay(to: string, bytes: Uint8Array): void {
     tally.messages += 1;
     bundler.add({ site: to as SiteId, incarnation: auth.incarnation, bytes });
   }
 
   /** Sends each relayed peer a ping and a reply every `relayedBeats` seconds. */
-  function keepCompany(): void {
-    owed += (2 * far.length) / relayedBeats;
+  function sendKeepAlives(): void {
+    owed += (2 * relayedPeers.length) / relayedBeats;
     for (; owed >= 1; owed -= 1) {
       frames += 1;
-      speakTo(far[frames % far.length] ?? "", probe);
+      sendViaRelay(relayedPeers[frames % relayedPeers.length] ?? "", probe);
     }
   }
 
   /** The primary sends its log to every replica, which acknowledges in `onFrame`. */
   function replicate(): void {
-    if (view !== null) copying?.goOn(view);
-    if (isLeader()) for (const to of far) speakTo(to, entry);
+    if (view !== null) replication?.goOn(view);
+    if (isPrimary()) for (const to of relayedPeers) sendViaRelay(to, entry);
   }
 
   function onFrame({ bytes }: RelayedFrame): void {
     tally.messages += 1;
     if (bytes.length < entry.length || view === null || view.primary === null) return;
-    speakTo(view.primary, receipt);
+    sendViaRelay(view.primary, receipt);
   }
 
-  const report = createReporter((told) => send(`42${control},${JSON.stringify(["report", told])}`));
-  const allWell = reportFrom(site, pod);
+  const report = createReporter((status) => send(`42${control},${JSON.stringify(["report", status])}`));
+  const healthyReport = reportFrom(site, pod);
   const stops = [
-    inOwnTime(keepCompany, 1_000),
-    inOwnTime(replicate, writeEveryMs),
+    staggeredInterval(sendKeepAlives, 1_000),
+    staggeredInterval(replicate, writeEveryMs),
     stopBeating,
-    inOwnTime(() => report(origin, allWell), reportEveryMs),
-    () => copying?.close(),
+    staggeredInterval(() => report(origin, healthyReport), reportEveryMs),
+    () => replication?.close(),
   ];
   setTimeout(() => ship([], []), Math.random() * reportEveryMs);
   return {
@@ -187,7 +191,7 @@ export async function openTab(
 }
 
 /** An interval with a random phase. These tabs open together, so all primaries would otherwise write at once. */
-function inOwnTime(run: () => void, everyMs: number): () => void {
+function staggeredInterval(run: () => void, everyMs: number): () => void {
   let timer = setTimeout(() => {
     run();
     timer = setInterval(run, everyMs);
@@ -199,11 +203,11 @@ const news = new RegExp(`^42${planes.control},\\["(picture|timeline)"`);
 const stored = `43${planes.control},1[`;
 
 /** The pod members that this tab reaches only through the relay. */
-function relayed(site: string, pod: readonly string[]): readonly string[] {
-  return pod.filter((other) => other !== site && whyFar(site, other, pod) !== null);
+function relayedPeersOf(site: string, pod: readonly string[]): readonly string[] {
+  return pod.filter((other) => other !== site && relayReasonOf(site, other, pod) !== null);
 }
 
-function whyFar(site: string, other: string, pod: readonly string[]): string | null {
+function relayReasonOf(site: string, other: string, pod: readonly string[]): string | null {
   return whyRelayed(site as SiteId, other as SiteId, { members: pod as readonly SiteId[], bots: new Set() });
 }
 
@@ -212,7 +216,7 @@ function reportFrom(site: string, pod: readonly string[]) {
   const links = pod
     .filter((other) => other !== site)
     .map((to): LinkInfo => {
-      const relayReason = whyFar(site, to, pod);
+      const relayReason = relayReasonOf(site, to, pod);
       return {
         to: to as SiteId,
         status: "up",

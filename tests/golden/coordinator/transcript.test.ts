@@ -4,10 +4,10 @@ import { expect, test } from "vitest";
 import { replay } from "./transcript";
 
 const folder = join(process.cwd(), "tests/golden/coordinator");
-const stories = readdirSync(folder).filter((name) => name.endsWith(".txt"));
+const transcripts = readdirSync(folder).filter((name) => name.endsWith(".txt"));
 
 /** `vitest -u` rewrites the golden files. Review the diff before committing it. */
-test.each(stories)("replaying %s reproduces the golden transcript", async (name) => {
+test.each(transcripts)("replaying %s reproduces the golden transcript", async (name) => {
   const path = join(folder, name);
   await expect(replay(readFileSync(path, "utf8"))).toMatchFileSnapshot(path);
 });

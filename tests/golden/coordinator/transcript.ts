@@ -2,7 +2,7 @@ import { assert, must, unreachable } from "../../../lib/kernel/assert";
 import { clusterPatchSchema } from "../../../lib/protocol/cluster";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { resolveCluster } from "../../../lib/scenario/cluster";
-import { createPod, type Happening, type TestPod } from "../../unit/coordinator/pod";
+import { createPod, type PodEvent, type TestPod } from "../../unit/coordinator/pod";
 
 /**
  * Runs a golden file's commands against a coordinator and returns the file with the actual output. Each block has
@@ -15,8 +15,8 @@ export function replay(text: string): string {
     const [commands = ""] = block.split(/^----$/m);
     const lines = commands.trimEnd().split("\n");
     if (lines.every((line) => line.startsWith("#"))) return lines.join("\n");
-    const said = lines.filter((line) => !line.startsWith("#")).flatMap((line) => player(line));
-    return [...lines, "----", ...said].join("\n");
+    const output = lines.filter((line) => !line.startsWith("#")).flatMap((line) => player(line));
+    return [...lines, "----", ...output].join("\n");
   });
   return `${played.join("\n\n")}\n`;
 }
@@ -31,11 +31,11 @@ function createPlayer(): Player {
     const words = line.replace(json, "").trim().split(" ");
     const [command = "", ...args] = words;
     if (command === "pod") pod = createPod({ sites: args, cluster: clusterOf(json, null) });
-    const here = must(pod, "the first command is pod");
-    const answers = command === "pod" ? [] : perform(here, command, args, json);
-    const news = here.happenings().slice(shown).flatMap(describe);
-    shown = here.happenings().length;
-    return [...news, ...answers];
+    const currentPod = must(pod, "the first command is pod");
+    const answers = command === "pod" ? [] : perform(currentPod, command, args, json);
+    const newLines = currentPod.happenings().slice(shown).flatMap(describe);
+    shown = currentPod.happenings().length;
+    return [...newLines, ...answers];
   };
 }
 
@@ -128,7 +128,7 @@ function answer(pod: TestPod): string[] {
   return refused === null ? ["accepted"] : [`refused: ${refused}`];
 }
 
-function describe(happening: Happening): string[] {
+function describe(happening: PodEvent): string[] {
   if (happening.what !== "record") return [];
   const { event, atMs } = happening;
   const at = `${(atMs / 1000).toFixed(3)}`.padStart(7);
@@ -150,11 +150,11 @@ function describe(happening: Happening): string[] {
 
 function status(pod: TestPod): string[] {
   const { sites, syncSet, view, waitingFor } = pod.snapshot();
-  const rows = sites.map(({ site, status: judged, position, silentMs }) => {
+  const rows = sites.map(({ site, status: siteStatus, position, silentMs }) => {
     const life = pod.lives().findLast((one) => one.site === site);
     const leaseMs = life === undefined || life.gone ? 0 : Math.max(0, life.leaseUntil - pod.now());
     const lease = leaseMs > 0 ? `, lease ${leaseMs} ms` : "";
-    return `${site}: ${judged}, ${position.epoch}/${position.lsn}, silent ${silentMs ?? "-"} ms${lease}`;
+    return `${site}: ${siteStatus}, ${position.epoch}/${position.lsn}, silent ${silentMs ?? "-"} ms${lease}`;
   });
   const set = view.cluster.ack === "sync" ? [`sync set: ${syncSet.join(" ") || "-"}`] : [];
   return [...rows, ...set, `members: ${view.members.join(" ")}; waiting for: ${waitingFor ?? "nothing"}`];

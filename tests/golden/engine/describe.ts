@@ -5,15 +5,15 @@ import type { Position } from "@/lib/protocol/position";
 import type { SiteMessage } from "@/lib/protocol/site/message";
 import type { Sent } from "../../unit/engine/world";
 
-export function place({ epoch, lsn }: Position): string {
+export function formatPosition({ epoch, lsn }: Position): string {
   return `${epoch}/${lsn}`;
 }
 
 /** Transcript line for a message. Appends of a single bulk (`many`) write are omitted. */
 export function describeSent({ from, to, message }: Sent): readonly string[] {
-  const isOneOfMany =
+  const isBulkWrite =
     message.type === "append" && message.entries.length === 1 && message.entries[0]?.opId.startsWith("many:");
-  return isOneOfMany ? [] : [`${from} > ${to} ${describeMessage(message)}`];
+  return isBulkWrite ? [] : [`${from} > ${to} ${describeMessage(message)}`];
 }
 
 /** Transcript lines for an engine output, other than sends and disk writes. */
@@ -24,7 +24,8 @@ export function describeOutput(at: SiteId, output: EngineOutput): readonly strin
   }
   if (output.type === "coordinate") {
     const { message } = output;
-    if (message.type === "release") return [`${at} gives its lease back at ${place(message.position)}`];
+    if (message.type === "release")
+      return [`${at} gives its lease back at ${formatPosition(message.position)}`];
     return message.syncSet.length === 0 ? [] : [`${at} proposes the sync set ${message.syncSet.join(" ")}`];
   }
   if (output.type !== "record") return [];
@@ -33,11 +34,15 @@ export function describeOutput(at: SiteId, output: EngineOutput): readonly strin
     case "role":
       return [`${at} is ${event.role} of epoch ${event.epoch}: ${event.reason}`];
     case "append":
-      return event.op.startsWith("many:") ? [] : [`${at} appends ${event.op} at ${place(event.position)}`];
+      return event.op.startsWith("many:")
+        ? []
+        : [`${at} appends ${event.op} at ${formatPosition(event.position)}`];
     case "apply":
-      return event.op.startsWith("many:") ? [] : [`${at} applies ${event.op} at ${place(event.position)}`];
+      return event.op.startsWith("many:")
+        ? []
+        : [`${at} applies ${event.op} at ${formatPosition(event.position)}`];
     case "discard":
-      return [`${at} discards ${event.op} at ${place(event.position)}: ${event.why}`];
+      return [`${at} discards ${event.op} at ${formatPosition(event.position)}: ${event.why}`];
     default:
       return [];
   }
@@ -54,16 +59,16 @@ function describeOutcome(outcome: Outcome): string {
 function describeMessage(message: SiteMessage): string {
   switch (message.type) {
     case "follow":
-      return `follow from ${place(message.position)}`;
+      return `follow from ${formatPosition(message.position)}`;
     case "append": {
       const ids = message.entries.map(({ opId }) => opId);
       const what = ids.length > 4 ? `${ids.length} entries` : ids.join(" ") || "nothing";
-      return `append after ${place(message.prev)}: ${what}; end ${place(message.end)}`;
+      return `append after ${formatPosition(message.prev)}: ${what}; end ${formatPosition(message.end)}`;
     }
     case "ack":
-      return `ack ${place(message.flushed)}`;
+      return `ack ${formatPosition(message.flushed)}`;
     case "diverged":
-      return `diverged after ${place(message.fork)}`;
+      return `diverged after ${formatPosition(message.fork)}`;
     case "stale":
       return `stale: epoch ${message.epoch} has begun`;
     case "forward":
@@ -71,20 +76,20 @@ function describeMessage(message: SiteMessage): string {
     case "forward-reply":
       return `reply to ${message.opId}: ${describeOutcome(message.outcome)}`;
     case "vote-request":
-      return `${message.trial ? "would you vote" : "vote"} for me in epoch ${message.epoch}? My log ends at ${place(message.end)}`;
+      return `${message.trial ? "would you vote" : "vote"} for me in epoch ${message.epoch}? My log ends at ${formatPosition(message.end)}`;
     case "vote":
       return `${message.granted ? (message.trial ? "I would" : "yes") : "no"}, epoch ${message.epoch}`;
     case "entries": {
       const what = message.entries.map(({ write }) => write?.opId ?? "begin").join(" ") || "nothing";
-      return `entries after ${place(message.prev)}: ${what}; committed ${message.committed}, round ${message.round}`;
+      return `entries after ${formatPosition(message.prev)}: ${what}; committed ${message.committed}, round ${message.round}`;
     }
     case "entries-reply": {
       const verdict = message.agrees ? "agrees and has flushed" : "differs; perhaps equal at";
-      return `${verdict} ${place(message.position)}, round ${message.round}, epoch ${message.epoch}`;
+      return `${verdict} ${formatPosition(message.position)}, round ${message.round}, epoch ${message.epoch}`;
     }
     case "copy":
       return message.copy.kind === "log"
-        ? `copy of ${message.copy.keys.length} keys at ${place(message.copy.position)}`
+        ? `copy of ${message.copy.keys.length} keys at ${formatPosition(message.copy.position)}`
         : "copy of merged data";
     default:
       return message.type;

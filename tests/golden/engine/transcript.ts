@@ -2,7 +2,7 @@ import { assert, must } from "@/lib/kernel/assert";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
 import { createWorld, site, type World } from "../../unit/engine/world";
-import { describeOutput, describeSent, place } from "./describe";
+import { describeOutput, describeSent, formatPosition } from "./describe";
 
 /**
  * Runs a golden file's commands against in-memory engines with a scripted coordinator, and returns the file with the
@@ -15,38 +15,40 @@ export function replay(text: string): string {
   const played = blocks.map((block) => {
     const [commands = ""] = block.split(/^----$/m);
     const lines = commands.trimEnd().split("\n");
-    const doing = lines.filter((line) => !line.startsWith("#"));
-    return doing.length === 0 ? lines.join("\n") : [...lines, "----", ...doing.flatMap(play)].join("\n");
+    const commandLines = lines.filter((line) => !line.startsWith("#"));
+    return commandLines.length === 0
+      ? lines.join("\n")
+      : [...lines, "----", ...commandLines.flatMap(play)].join("\n");
   });
   return `${played.join("\n\n")}\n`;
 }
 
 function createPlayer(): (line: string) => readonly string[] {
   let world: World | null = null;
-  let news: string[] = [];
+  let eventLines: string[] = [];
   let proposed = "";
-  const tell = (lines: readonly string[]) => {
+  const emit = (lines: readonly string[]) => {
     for (const line of lines) {
       // Every heartbeat repeats the proposal, so print only changes.
       if (line.includes(" proposes ") && line === proposed) continue;
       if (line.includes(" proposes ")) proposed = line;
-      news.push(`${((world?.mono() ?? 0) / 1000).toFixed(3).padStart(7)} ${line}`);
+      eventLines.push(`${((world?.mono() ?? 0) / 1000).toFixed(3).padStart(7)} ${line}`);
     }
   };
   return (line) => {
-    news = [];
+    eventLines = [];
     const json = line.includes("{") ? line.slice(line.indexOf("{")) : "{}";
     const [command = "", ...args] = line.replace(json, "").trim().split(" ");
     if (command === "sites") {
       world = createWorld(args, JSON.parse(json) as Partial<Cluster>, {
-        onOutput: (at, output) => tell(describeOutput(at, output)),
-        onDeliver: (sent) => tell(describeSent(sent)),
-        onLost: (sent) => tell(describeSent(sent).map((line) => `${line} (lost)`)),
+        onOutput: (at, output) => emit(describeOutput(at, output)),
+        onDeliver: (sent) => emit(describeSent(sent)),
+        onLost: (sent) => emit(describeSent(sent).map((line) => `${line} (lost)`)),
       });
-      return news;
+      return eventLines;
     }
     const answer = perform(must(world, "the first command is sites"), command, args);
-    return [...news, ...answer];
+    return [...eventLines, ...answer];
   };
 }
 
@@ -92,7 +94,7 @@ function perform(world: World, command: string, args: readonly string[]): readon
       world.tell(first);
       return [];
     case "many":
-      return many(world, first, Number(second));
+      return bulkWrite(world, first, Number(second));
     case "status":
       return world
         .hosts()
@@ -122,7 +124,7 @@ function operation(f: string, [key = "", ...values]: readonly string[]): Operati
 }
 
 /** Issues `count` writes and summarises them in one line. */
-function many(world: World, at: string, count: number): readonly string[] {
+function bulkWrite(world: World, at: string, count: number): readonly string[] {
   for (let n = 0; n < count; n += 1) {
     world.client(at, { f: "put", key: `k${n % 100}`, value: `${n}` }, `many:${n}`);
     world.flush(at);
@@ -134,7 +136,7 @@ function status(world: World, name: string): string {
   const { role, epoch, position, keys, lagOps, discarded, cannotWrite } = world.snapshot(name);
   const shown = Object.entries(keys).map(([key, { value }]) => `${key}=${JSON.stringify(value)}`);
   const parts = [
-    `${name}: ${role}, epoch ${epoch}, at ${place(position)}`,
+    `${name}: ${role}, epoch ${epoch}, at ${formatPosition(position)}`,
     shown.length > 8 ? `${shown.length} keys` : shown.join(" ") || "no keys",
     ...(lagOps === null || lagOps === 0 ? [] : [`lag ${lagOps}`]),
     ...(discarded.length === 0 ? [] : [`discarded ${discarded.map(({ opId }) => opId).join(" ")}`]),

@@ -1,5 +1,12 @@
 import type { SiteId } from "../../../lib/protocol/ids";
-import { disobeying, type Mutant, mishearing, misreading, misspeaking, sites } from "./plant";
+import {
+  type Mutant,
+  mutateConfig,
+  mutateEngines,
+  mutateInputs,
+  mutateMessages,
+  mutateOutputs,
+} from "./plant";
 
 /** In the row with learners, the swarm's first three sites are the voters. */
 const voters = ["mumbai", "pune", "frankfurt"] as SiteId[];
@@ -17,7 +24,7 @@ export const consensusMutants: readonly Mutant[] = [
       "no-acked-loss",
       "loss-is-told",
     ],
-    machines: misspeaking((output) =>
+    machines: mutateOutputs((output) =>
       output.type === "send" && output.message.type === "vote" && !output.message.trial
         ? { ...output, message: { ...output.message, granted: true } }
         : output,
@@ -26,7 +33,7 @@ export const consensusMutants: readonly Mutant[] = [
   {
     bug: "a voter ignores the length of the candidate's log",
     ...{ rule: "E111", row: "consensus", breaks: "no-acked-loss", drags: ["linearizable"] },
-    machines: misreading("vote-request", (message) => ({
+    machines: mutateMessages("vote-request", (message) => ({
       ...message,
       end: { epoch: message.epoch, lsn: Number.MAX_SAFE_INTEGER },
     })),
@@ -36,7 +43,7 @@ export const consensusMutants: readonly Mutant[] = [
     ...{ rule: "E123", row: "consensus", breaks: "no-acked-loss" },
     drags: ["linearizable", "log-matching", "settles", "convergence", "loss-is-told"],
     faults: ["crash", "slow-disk"],
-    machines: mishearing((input) =>
+    machines: mutateInputs((input) =>
       input.type === "start"
         ? { ...input, journal: input.journal.filter(({ type }) => type !== "consensus-entry") }
         : input,
@@ -45,7 +52,7 @@ export const consensusMutants: readonly Mutant[] = [
   {
     bug: "a leader serves reads without confirming its leadership",
     ...{ rule: "E116", row: "consensus", breaks: "linearizable" },
-    machines: disobeying((cluster) => ({
+    machines: mutateConfig((cluster) => ({
       ...cluster,
       raft: { ...cluster.raft, reads: "lease", checkQuorum: false },
     })),
@@ -53,7 +60,7 @@ export const consensusMutants: readonly Mutant[] = [
   {
     bug: "a learner's acknowledgement counts for the majority, as if a voter had sent it",
     ...{ rule: "E126", row: "consensus with learners", breaks: "no-acked-loss", drags: ["linearizable"] },
-    machines: sites((engine) => (input) => {
+    machines: mutateEngines((engine) => (input) => {
       const outputs = engine.step(input);
       if (input.type !== "message" || input.message.type !== "entries-reply") return outputs;
       const other = voters.find((site) => site !== engine.snapshot().site);

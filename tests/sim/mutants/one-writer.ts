@@ -3,16 +3,16 @@ import type { EngineOutput } from "../../../lib/engine/types";
 import { must } from "../../../lib/kernel/assert";
 import type { View } from "../../../lib/protocol/view";
 import {
-  coordinator,
-  disobeying,
-  hasty,
   type Mutant,
-  mishearing,
-  misreading,
-  misspeaking,
-  sites,
+  mutateConfig,
+  mutateCoordinator,
+  mutateEngines,
+  mutateInputs,
+  mutateMessages,
+  mutateOutputs,
+  skipDiskWait,
 } from "./plant";
-import { remembering } from "./reads";
+import { withCachedReads } from "./reads";
 
 const stale = [
   "linearizable",
@@ -25,17 +25,17 @@ const stale = [
 /** Sends every view with epoch 1, and maps the sites' reports back to the real epoch. */
 function inOneEpoch(machine: Coordinator): Coordinator {
   const flat = (view: View): View => ({ ...view, epoch: Math.min(1, view.epoch) });
-  const heard = (input: CoordinatorInput): CoordinatorInput => {
+  const mapInput = (input: CoordinatorInput): CoordinatorInput => {
     if (input.type !== "message" || input.message.epoch !== 1) return input;
     const { epoch } = machine.snapshot(input.mono).view;
     return { ...input, message: { ...input.message, epoch } };
   };
-  const said = (output: CoordinatorOutput): CoordinatorOutput =>
+  const mapOutput = (output: CoordinatorOutput): CoordinatorOutput =>
     output.type === "send" && output.message.type === "view"
       ? { ...output, message: { ...output.message, view: flat(output.message.view) } }
       : output;
   return {
-    step: (input) => machine.step(heard(input)).map(said),
+    step: (input) => machine.step(mapInput(input)).map(mapOutput),
     snapshot(mono) {
       const shot = machine.snapshot(mono);
       return { ...shot, view: flat(shot.view) };
@@ -47,17 +47,17 @@ function isDiscard(output: EngineOutput): boolean {
   return output.type === "record" && output.event.kind === "discard";
 }
 
-export const oneWriterMutants: readonly Mutant[] = [
+export const primaryReplicaMutants: readonly Mutant[] = [
   {
     bug: "a write is acknowledged before it is on the disk",
-    ...{ rule: "E2", row: "single", breaks: "no-acked-loss", machines: hasty },
+    ...{ rule: "E2", row: "single", breaks: "no-acked-loss", machines: skipDiskWait },
     drags: [...stale, "loss-is-told"],
     faults: ["crash", "slow-disk"],
   },
   {
     bug: "a write that was refused is acknowledged",
     ...{ rule: "E31", row: "single", breaks: "accounted", drags: stale },
-    machines: misspeaking((output, engine) => {
+    machines: mutateOutputs((output, engine) => {
       if (output.type !== "reply" || output.outcome.status !== "fail") return output;
       if (output.outcome.error !== "CAS_MISMATCH") return output;
       const { epoch } = output.outcome;
@@ -68,22 +68,22 @@ export const oneWriterMutants: readonly Mutant[] = [
   {
     bug: "reads come from a cache that is never invalidated",
     ...{ rule: "E32", row: "single", breaks: "read-your-writes", drags: stale },
-    machines: remembering((past) => must(past[0], "this read at least")),
+    machines: withCachedReads((past) => must(past[0], "this read at least")),
   },
   {
     bug: "every third read is answered as the one before it was",
     ...{ rule: "E32", row: "single", breaks: "monotonic-reads", drags: stale },
-    machines: remembering((past) => must(past.at(past.length % 3 === 0 ? -3 : -1), "this read at least")),
+    machines: withCachedReads((past) => must(past.at(past.length % 3 === 0 ? -3 : -1), "this read at least")),
   },
   {
     bug: "reads of one key are always stale",
     ...{ rule: "E34", row: "single", breaks: "monotonic-writes", drags: stale },
-    machines: remembering((past, { op }) => must(past.at(op.key === "x" ? 0 : -1), "this read at least")),
+    machines: withCachedReads((past, { op }) => must(past.at(op.key === "x" ? 0 : -1), "this read at least")),
   },
   {
     bug: "one session's reads of one key are always stale",
     ...{ rule: "E34", row: "single", breaks: "writes-follow-reads", drags: stale },
-    machines: remembering((past, { op, session }) => {
+    machines: withCachedReads((past, { op, session }) => {
       const isOld = op.key === "x" && session === "s0";
       return must(past.at(isOld ? 0 : -1), "this read at least");
     }),
@@ -91,23 +91,23 @@ export const oneWriterMutants: readonly Mutant[] = [
   {
     bug: "a replica ignores notice that its log has diverged",
     ...{ rule: "E50", row: "async", breaks: "settles", drags: ["convergence", "loss-is-told"] },
-    machines: misreading("diverged", () => null),
+    machines: mutateMessages("diverged", () => null),
   },
   {
     bug: "a site rewinds without reporting the discarded writes",
     ...{ rule: "E50", row: "async", breaks: "loss-is-told" },
-    machines: sites((engine) => (input) => engine.step(input).filter((output) => !isDiscard(output))),
+    machines: mutateEngines((engine) => (input) => engine.step(input).filter((output) => !isDiscard(output))),
   },
   {
     bug: "every primary gets the same epoch",
     ...{ rule: "C47", row: "async", breaks: "one-acknowledging-primary" },
     drags: ["election-safety", "log-matching", "settles", "convergence", "accounted"],
-    machines: coordinator(inOneEpoch),
+    machines: mutateCoordinator(inOneEpoch),
   },
   {
     bug: "a replica appends two entries in the wrong order",
     ...{ rule: "E43", row: "async", breaks: "log-matching", drags: ["settles", "convergence"] },
-    machines: misreading("append", (message) => {
+    machines: mutateMessages("append", (message) => {
       const [first, second, ...rest] = message.entries;
       if (first === undefined || second === undefined) return message;
       const swapped = [
@@ -120,7 +120,7 @@ export const oneWriterMutants: readonly Mutant[] = [
   {
     bug: "a replica loses the deletions it is sent",
     ...{ rule: "E43", row: "async", breaks: "convergence", drags: ["settles"] },
-    machines: misreading("append", (message) => ({
+    machines: mutateMessages("append", (message) => ({
       ...message,
       entries: message.entries.map((entry) =>
         entry.op.f === "delete" ? { ...entry, op: { f: "delete" as const, key: "nothing" } } : entry,
@@ -130,12 +130,12 @@ export const oneWriterMutants: readonly Mutant[] = [
   {
     bug: "a primary ignores leases and epochs",
     ...{ rule: "E22", row: "async", breaks: "split-brain" },
-    machines: disobeying((cluster) => ({ ...cluster, fencing: [] })),
+    machines: mutateConfig((cluster) => ({ ...cluster, fencing: [] })),
   },
   {
     bug: "a lease is believed to last ten times as long as it was granted for",
     ...{ rule: "E21", row: "async", breaks: "split-brain" },
-    machines: mishearing((input) =>
+    machines: mutateInputs((input) =>
       input.type === "coordination" && input.message.type === "beat-reply"
         ? { ...input, message: { ...input.message, leaseMs: 10 * input.message.leaseMs } }
         : input,
@@ -144,7 +144,7 @@ export const oneWriterMutants: readonly Mutant[] = [
   {
     bug: "a primary treats any standby acknowledgement as covering its whole log",
     ...{ rule: "E61", row: "sync", breaks: "no-acked-loss", drags: stale, faults: ["isolate", "crash"] },
-    machines: misreading("ack", (message, engine) => ({
+    machines: mutateMessages("ack", (message, engine) => ({
       ...message,
       flushed: engine.snapshot().position,
       flushedBy: engine.identity.site,
@@ -159,7 +159,7 @@ export const oneWriterMutants: readonly Mutant[] = [
       drags: [...stale, "log-matching", "loss-is-told"],
     },
     faults: ["crash", "slow-disk"],
-    machines: mishearing((input) =>
+    machines: mutateInputs((input) =>
       input.type === "start"
         ? { ...input, journal: input.journal.filter(({ type }) => type !== "entry") }
         : input,
@@ -168,7 +168,7 @@ export const oneWriterMutants: readonly Mutant[] = [
   {
     bug: "the coordinator promotes whoever is ahead, in the sync set or not",
     ...{ rule: "C51", row: "sync", breaks: "no-acked-loss", drags: stale },
-    machines: coordinator((machine) => ({
+    machines: mutateCoordinator((machine) => ({
       ...machine,
       step(input) {
         if (input.type !== "start" && input.type !== "configure") return machine.step(input);
@@ -179,6 +179,6 @@ export const oneWriterMutants: readonly Mutant[] = [
   {
     bug: "a replica serves reads meant for the primary",
     ...{ rule: "E70", row: "sync", breaks: "linearizable", drags: stale },
-    machines: disobeying((cluster) => ({ ...cluster, readFrom: "local" })),
+    machines: mutateConfig((cluster) => ({ ...cluster, readFrom: "local" })),
   },
 ];

@@ -27,7 +27,7 @@ export type Mutant = {
 type Step = Engine["step"];
 
 /** Replaces each engine's `step`. The coordinator is unchanged. */
-export function sites(plant: (life: Engine) => Step): Machines {
+export function mutateEngines(plant: (engine: Engine) => Step): Machines {
   return {
     createCoordinator,
     createEngine(identity) {
@@ -38,24 +38,24 @@ export function sites(plant: (life: Engine) => Step): Machines {
 }
 
 /** Wraps the coordinator. The engines are unchanged. */
-export function coordinator(plant: (machine: Coordinator) => Coordinator): Machines {
+export function mutateCoordinator(plant: (machine: Coordinator) => Coordinator): Machines {
   return { createEngine, createCoordinator: () => plant(createCoordinator()) };
 }
 
 /** Rewrites each engine input. Null drops it. */
-export function mishearing(change: (input: EngineInput, engine: Engine) => EngineInput | null): Machines {
-  return sites((engine) => (input) => {
-    const heard = change(input, engine);
-    return heard === null ? [] : engine.step(heard);
+export function mutateInputs(change: (input: EngineInput, engine: Engine) => EngineInput | null): Machines {
+  return mutateEngines((engine) => (input) => {
+    const mutated = change(input, engine);
+    return mutated === null ? [] : engine.step(mutated);
   });
 }
 
 /** Rewrites incoming peer messages of one type. Null drops the message. */
-export function misreading<Type extends SiteMessage["type"]>(
+export function mutateMessages<Type extends SiteMessage["type"]>(
   type: Type,
   change: (message: SiteMessageOf<Type>, engine: Engine) => SiteMessage | null,
 ): Machines {
-  return mishearing((input, engine) => {
+  return mutateInputs((input, engine) => {
     if (input.type !== "message" || input.message.type !== type) return input;
     const message = change(input.message as SiteMessageOf<Type>, engine);
     return message === null ? null : { ...input, message };
@@ -63,13 +63,13 @@ export function misreading<Type extends SiteMessage["type"]>(
 }
 
 /** Rewrites each engine output. */
-export function misspeaking(change: (output: EngineOutput, engine: Engine) => EngineOutput): Machines {
-  return sites((engine) => (input) => engine.step(input).map((output) => change(output, engine)));
+export function mutateOutputs(change: (output: EngineOutput, engine: Engine) => EngineOutput): Machines {
+  return mutateEngines((engine) => (input) => engine.step(input).map((output) => change(output, engine)));
 }
 
 /** Makes the engines follow a different configuration from the coordinator's. */
-export function disobeying(change: (cluster: Cluster) => Cluster): Machines {
-  return mishearing((input) => {
+export function mutateConfig(change: (cluster: Cluster) => Cluster): Machines {
+  return mutateInputs((input) => {
     if (input.type !== "coordination" || input.message.type !== "view") return input;
     const { view } = input.message;
     const obeyed = { ...view, cluster: change(view.cluster) };
@@ -78,7 +78,7 @@ export function disobeying(change: (cluster: Cluster) => Cluster): Machines {
 }
 
 /** Engines that treat every disk write as immediately durable. */
-export const hasty: Machines = sites((engine) => (input) => {
+export const skipDiskWait: Machines = mutateEngines((engine) => (input) => {
   const due = [...engine.step(input)];
   const done: EngineOutput[] = [];
   for (let output = due.shift(); output !== undefined; output = due.shift()) {

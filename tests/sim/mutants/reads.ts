@@ -1,7 +1,7 @@
 import type { EngineInput } from "../../../lib/engine/types";
 import type { Outcome } from "../../../lib/protocol/operation";
 import type { Machines } from "../../../lib/sim/pod";
-import { sites } from "./plant";
+import { mutateEngines } from "./plant";
 
 type Client = Extract<EngineInput, { type: "client" }>;
 type Success = Extract<Outcome, { status: "ok" }>;
@@ -10,8 +10,8 @@ type Success = Extract<Outcome, { status: "ok" }>;
  * Engines that serve stale reads. `stale` picks each response from the key's successful reads so far, oldest first
  * and including the current one.
  */
-export function remembering(stale: (past: readonly Success[], request: Client) => Success): Machines {
-  return sites((engine) => {
+export function withCachedReads(stale: (past: readonly Success[], request: Client) => Success): Machines {
+  return mutateEngines((engine) => {
     const reads = new Map<string, Client>();
     const past = new Map<string, Success[]>();
     return (input) => {

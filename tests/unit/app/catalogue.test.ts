@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { catalogueGroups } from "@/app/_catalogue/entries";
-import { matches } from "@/app/_catalogue/search";
+import { matchesQuery } from "@/app/_catalogue/search";
 import { bundledLessons } from "@/lib/lesson/bundled/all";
 
 const entries = catalogueGroups.flatMap((group) => group.entries);
 const search = (query: string) =>
-  entries.filter(({ keywords }) => matches(keywords, query)).map(({ id }) => id);
+  entries.filter(({ keywords }) => matchesQuery(keywords, query)).map(({ id }) => id);
 
 test("an empty search lists every lesson once", () => {
   expect(search(" ").toSorted()).toEqual(bundledLessons.map(({ id }) => id).toSorted());

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { layoutOf, pathOf } from "@/app/_diagram/layout";
-import { lossWords } from "@/app/_diagram/stops";
+import { describeLostWrite } from "@/app/_diagram/stops";
 import type { Loss } from "@/lib/history/space-time/losses";
 import type { WeighedStroke } from "@/lib/history/space-time/space-time";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -55,9 +55,9 @@ test("a lost write's description names its origin and the new primary", () => {
     why: { kind: "not-copied", leader: mumbai, by: tokyo },
   };
   const nameOf = (id: string) => `${id[0]?.toUpperCase()}${id.slice(1)}`;
-  expect(lossWords(loss, true, nameOf)).toEqual([
+  expect(describeLostWrite(loss, true, nameOf)).toEqual([
     "Lagos’s vote never crossed the partition.",
     "Then Tokyo took over without it.",
   ]);
-  expect(lossWords(loss, false, nameOf)[0]).toBe("Only Mumbai had Lagos’s vote.");
+  expect(describeLostWrite(loss, false, nameOf)[0]).toBe("Only Mumbai had Lagos’s vote.");
 });

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { draftKey } from "@/app/_drafts/storage";
 import { newDraftRef } from "@/app/_drafts/store";
-import { changedDraft, type LessonChange } from "@/app/_lesson/draft";
-import { forgetLesson, keepLesson, keptLessons } from "@/app/_lesson/kept";
+import { type LessonChange, lessonDraftReducer } from "@/app/_lesson/draft";
+import { deleteStoredLesson, listStoredLessons, saveLessonDraft } from "@/app/_lesson/kept";
 import { legacyKey } from "@/app/_lesson/kept-place";
 import { must } from "@/lib/kernel/assert";
 import { newAct } from "@/lib/lesson/mended";
@@ -21,39 +21,39 @@ afterEach(() => void vi.unstubAllGlobals());
 
 const named = (name: string) => ({ lesson: { name, minutes: 8, acts: [newAct] } });
 const names = () =>
-  keptLessons()
+  listStoredLessons()
     .map(({ lesson }) => lesson.name)
     .sort();
 
 test("no lesson is evicted", () => {
-  for (let n = 0; n < 30; n += 1) keepLesson(newDraftRef(), named(`Week ${n}`));
+  for (let n = 0; n < 30; n += 1) saveLessonDraft(newDraftRef(), named(`Week ${n}`));
   expect(names()).toHaveLength(30);
 });
 
 test("a legacy lesson can be edited in two tabs and deleted without affecting the others", () => {
   localStorage.setItem(legacyKey, JSON.stringify(["a", "b"].map((id) => ({ id, ...named(id) }))));
-  const opened = must(keptLessons()[0], "a legacy lesson");
-  keepLesson(opened, named("tab 1"));
-  keepLesson(opened, named("tab 2"));
+  const opened = must(listStoredLessons()[0], "a legacy lesson");
+  saveLessonDraft(opened, named("tab 1"));
+  saveLessonDraft(opened, named("tab 2"));
   expect(names()).toEqual(["b", "tab 1", "tab 2"]);
-  forgetLesson("a");
+  deleteStoredLesson("a");
   expect(names()).toEqual(["b", "tab 2"]);
 });
 
 test("an unreadable draft hides no other and is not deleted", () => {
   localStorage.setItem(draftKey("lesson", "x"), "{");
-  keepLesson(newDraftRef(), named("a"));
+  saveLessonDraft(newDraftRef(), named("a"));
   expect(names()).toEqual(["a"]);
   expect(localStorage.getItem(draftKey("lesson", "x"))).toBe("{");
 });
 
 /** Applies changes to a typed file, and checks that the text still matches the lesson. */
 function edit(text: string, ...changes: LessonChange[]) {
-  const typed = changedDraft(
+  const typed = lessonDraftReducer(
     { ...named("x"), at: 0, problems: [], before: [], typing: null },
     { do: "file", text },
   );
-  const draft = changes.reduce(changedDraft, typed);
+  const draft = changes.reduce(lessonDraftReducer, typed);
   expect(readSource(draft.source ?? "")).toEqual({
     ok: true,
     value: { lesson: draft.lesson, problems: draft.problems },

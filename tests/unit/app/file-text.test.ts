@@ -1,11 +1,11 @@
 import { gzipSync } from "node:zlib";
 import { expect, test } from "vitest";
-import { textIn } from "@/app/_kit/file-text";
+import { readFileText } from "@/app/_kit/file-text";
 
 const lesson = "name: São Paulo\nacts: []\n";
 const utf16 = Buffer.from(`\ufeff${lesson.replaceAll("\n", "\r\n")}`, "utf16le");
 const read = (bytes: Uint8Array, longest = 1000) =>
-  textIn(new Blob([new Uint8Array(bytes)]), longest, "too long");
+  readFileText(new Blob([new Uint8Array(bytes)]), longest, "too long");
 
 test("reads plain, gzipped and UTF-16 files, and rejects oversized and zip files", async () => {
   for (const bytes of [Buffer.from(lesson), gzipSync(lesson), utf16, gzipSync(utf16)])

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { cutTimesOf, epochsOf, stretchesOf } from "@/app/_timeline/lanes";
+import { cutPeriodsOf, epochsOf, stateIntervalsOf } from "@/app/_timeline/lanes";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { SitePicture } from "@/lib/protocol/lab/picture";
+import type { PodSiteSnapshot } from "@/lib/protocol/lab/picture";
 import type { TraceBody, TraceEvent } from "@/lib/protocol/trace";
 
 const mumbai = "mumbai" as SiteId;
@@ -11,7 +11,7 @@ function at(atMs: number, site: TraceEvent["site"], body: TraceBody): TraceEvent
   return { site, e: 1, vc: {}, atMs, errMs: 0, wallMs: 0, hlc: [0, 0], ...body };
 }
 
-const site: SitePicture = {
+const site: PodSiteSnapshot = {
   ...{ id: mumbai, city: "Mumbai", lat: 19, lon: 73, role: "primary", status: "dead", epoch: 1 },
   ...{
     position: { epoch: 1, lsn: 3 },
@@ -23,7 +23,7 @@ const site: SitePicture = {
   },
 };
 
-const story: TraceEvent[] = [
+const trace: TraceEvent[] = [
   at(100, mumbai, { kind: "role", role: "primary", epoch: 1, reason: "first" }),
   at(200, pune, { kind: "role", role: "replica", epoch: 1, reason: "joined" }),
   at(5_000, "coordinator", { kind: "fault", verb: "crash", fields: { site: "mumbai" }, cause: "planned" }),
@@ -31,14 +31,14 @@ const story: TraceEvent[] = [
 ];
 
 test("a site's history is a list of contiguous intervals", () => {
-  expect(stretchesOf(story, site, 9_000)).toEqual([
+  expect(stateIntervalsOf(trace, site, 9_000)).toEqual([
     { state: "primary", fromMs: 100, toMs: 5_000 },
     { state: "dead", fromMs: 5_000, toMs: 9_000 },
   ]);
 });
 
 test("other sites' events are ignored", () => {
-  expect(stretchesOf(story.slice(1, 2), { ...site, status: "alive" }, 9_000)).toEqual([
+  expect(stateIntervalsOf(trace.slice(1, 2), { ...site, status: "alive" }, 9_000)).toEqual([
     { state: "primary", fromMs: 0, toMs: 9_000 },
   ]);
 });
@@ -47,7 +47,7 @@ test("a site whose early events were trimmed is assumed to have been up until fi
   const detect = (atMs: number, state: "suspect" | "alive") =>
     at(atMs, "coordinator", { kind: "detect", target: mumbai, state, evidence: "" });
   const replica = { ...site, role: "replica", status: "alive" } as const;
-  expect(stretchesOf([detect(5_000, "suspect"), detect(6_000, "alive")], replica, 9_000)).toEqual([
+  expect(stateIntervalsOf([detect(5_000, "suspect"), detect(6_000, "alive")], replica, 9_000)).toEqual([
     { state: "replica", fromMs: 0, toMs: 5_000 },
     { state: "suspect", fromMs: 5_000, toMs: 6_000 },
     { state: "replica", fromMs: 6_000, toMs: 9_000 },
@@ -83,7 +83,7 @@ test("a partition lasts from the first cut until the last link is restored or al
     fault(3, "mend", back),
     fault(5, "plug", further),
   ];
-  expect(cutTimesOf(mended, sites, 9)).toEqual([{ fromMs: 1, toMs: 5 }]);
+  expect(cutPeriodsOf(mended, sites, 9)).toEqual([{ fromMs: 1, toMs: 5 }]);
   const healed = [
     ...mended,
     fault(6, "partition", { groups: [["mumbai"]] }),
@@ -91,7 +91,7 @@ test("a partition lasts from the first cut until the last link is restored or al
     fault(8, "heal"),
     fault(10, "isolate", { site: "delhi" }),
   ];
-  expect(cutTimesOf(healed, sites, 12)).toEqual([
+  expect(cutPeriodsOf(healed, sites, 12)).toEqual([
     { fromMs: 1, toMs: 5 },
     { fromMs: 6, toMs: 8 },
     { fromMs: 10, toMs: 12 },
@@ -101,5 +101,5 @@ test("a partition lasts from the first cut until the last link is restored or al
     fault(11, "mend", further),
     fault(12, "mend", { from: "delhi", to: "pune" }),
   ];
-  expect(cutTimesOf(linkByLink, sites, 20).at(-1)).toEqual({ fromMs: 10, toMs: 12 });
+  expect(cutPeriodsOf(linkByLink, sites, 20).at(-1)).toEqual({ fromMs: 10, toMs: 12 });
 });

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { codeProblem, isLoopback, originOf, tidyCode } from "@/app/_join/join-url";
+import { codeProblem, isLoopback, normaliseLabCode, originOf } from "@/app/_join/join-url";
 
 test("a code may be typed in lower case, or with spaces", () => {
-  expect(tidyCode(" k7q 4mx ")).toBe("K7Q4MX");
-  expect(tidyCode("k7q-4mx")).toBe("K7Q4MX");
+  expect(normaliseLabCode(" k7q 4mx ")).toBe("K7Q4MX");
+  expect(normaliseLabCode("k7q-4mx")).toBe("K7Q4MX");
 });
 
 test("extracts the code from the URL of any lab page, and from no other URL", () => {
@@ -14,10 +14,10 @@ test("extracts the code from the URL of any lab page, and from no other URL", ()
     "console/K7Q4MX#key=abc",
     "report/K7Q4MX#t",
   ])
-    expect(tidyCode(`${at}/${page}`)).toBe("K7Q4MX");
-  expect(tidyCode("lab.school.example/screen/K7Q4MX")).toBe("K7Q4MX");
+    expect(normaliseLabCode(`${at}/${page}`)).toBe("K7Q4MX");
+  expect(normaliseLabCode("lab.school.example/screen/K7Q4MX")).toBe("K7Q4MX");
   for (const other of [at, `${at}/check`, "192.168.1.20:3000"])
-    expect(codeProblem(tidyCode(other))).toMatch(/six characters/);
+    expect(codeProblem(normaliseLabCode(other))).toMatch(/six characters/);
 });
 
 test("explains why a code is malformed", () => {

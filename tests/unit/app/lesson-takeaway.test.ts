@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { changedDraft, type LessonChange } from "@/app/_lesson/draft";
+import { type LessonChange, lessonDraftReducer } from "@/app/_lesson/draft";
 import { termById } from "@/lib/glossary/glossary";
 import { newAct } from "@/lib/lesson/mended";
-import { fileOf, readSource } from "@/lib/tools/lesson/lesson-file";
+import { lessonToYaml, readSource } from "@/lib/tools/lesson/lesson-file";
 import { lessonYaml } from "../../lesson-yaml";
 
 function open(text: string) {
@@ -18,7 +18,7 @@ test("a takeaway, topics and objectives are written to YAML and survive the repa
     { do: "list", field: "topics", items: ["Raft", "true"] },
     { do: "list", field: "objectives", items: ["Explain: elections"] },
   ];
-  const { lesson, source = "" } = changes.reduce(changedDraft, {
+  const { lesson, source = "" } = changes.reduce(lessonDraftReducer, {
     ...open(lessonYaml),
     source: lessonYaml,
     at: 0,
@@ -26,7 +26,7 @@ test("a takeaway, topics and objectives are written to YAML and survive the repa
     typing: null,
   });
   expect(source).toContain("# Warm-up");
-  for (const text of [source, fileOf(lesson), source.replace("postgres-async", "oracle")])
+  for (const text of [source, lessonToYaml(lesson), source.replace("postgres-async", "oracle")])
     expect(open(text).lesson).toMatchObject({
       topics: ["Raft", "true"],
       objectives: ["Explain: elections"],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { changedDraft, type Draft, type LessonChange } from "../../../app/_lesson/draft";
-import { placeWords } from "../../../app/_lesson/file";
-import { type Control, changed } from "../../../app/_lesson/phrase";
+import { type Draft, type LessonChange, lessonDraftReducer } from "../../../app/_lesson/draft";
+import { describeProblemPath } from "../../../app/_lesson/file";
+import { type Control, customiseAct } from "../../../app/_lesson/phrase";
 import { botsFor, sentencesOf } from "../../../app/_lesson/sentences";
 import { adviceFor } from "../../../app/_lesson/trial-panel";
 import { bundledLessons, lessonNamed } from "../../../lib/lesson/bundled/all";
@@ -49,7 +49,7 @@ test.each(bundledLessons.map(({ id }) => id))("%s: the lesson stays valid after 
       : []),
   ]);
   for (const change of changes) {
-    const next = change.reduce(changedDraft, draftOf(lesson)).lesson;
+    const next = change.reduce(lessonDraftReducer, draftOf(lesson)).lesson;
     const read = lessonOf(next);
     expect(read.ok ? null : [change.at(-1), read.error]).toBeNull();
   }
@@ -57,15 +57,15 @@ test.each(bundledLessons.map(({ id }) => id))("%s: the lesson stays valid after 
 
 test("removing an act shortens the lesson, and undo restores it", () => {
   const lesson = named("taster");
-  const without = changedDraft(draftOf(lesson), { do: "remove", at: 0 });
+  const without = lessonDraftReducer(draftOf(lesson), { do: "remove", at: 0 });
   expect(without.lesson.acts.map(({ id }) => id)).toEqual(["room-splits"]);
   expect(without.lesson.minutes).toBe(lesson.minutes - (lesson.acts[0]?.minutes ?? 0));
-  expect(changedDraft(without, { do: "undo" }).lesson).toEqual(lesson);
+  expect(lessonDraftReducer(without, { do: "undo" }).lesson).toEqual(lesson);
 });
 
 test("error paths are described in readable form", () => {
-  expect(placeWords({ path: "$.acts[2].predict.answers" })).toBe("Act 3, prediction, answers");
-  expect(placeWords({ path: "$.minutes" })).toBe("duration");
+  expect(describeProblemPath({ path: "$.acts[2].predict.answers" })).toBe("Act 3, prediction, answers");
+  expect(describeProblemPath({ path: "$.minutes" })).toBe("duration");
 });
 
 test("consecutive keystrokes form one undo step", () => {
@@ -77,9 +77,9 @@ test("consecutive keystrokes form one undo step", () => {
     act: { ...act, title },
     typing: "Name of the act",
   });
-  const typed = ["T", "Te", "Tea"].map(type).reduce(changedDraft, draftOf(lesson));
+  const typed = ["T", "Te", "Tea"].map(type).reduce(lessonDraftReducer, draftOf(lesson));
   expect(typed.lesson.acts[0]?.title).toBe("Tea");
-  expect(changedDraft(typed, { do: "undo" }).lesson).toEqual(lesson);
+  expect(lessonDraftReducer(typed, { do: "undo" }).lesson).toEqual(lesson);
 });
 
 test("a wrong answer's explanation can be edited, and is dropped when the system changes", () => {
@@ -93,9 +93,9 @@ test("a wrong answer's explanation can be edited, and is dropped when the system
   if (why?.kind !== "text") throw new Error("nowhere to type it");
   const typed = why.change("Not copied.");
   expect(typed.predict?.whyNot?.[0]).toBe("Not copied.");
-  expect(changed(typed, { seeMs: 5000 }).predict).toEqual(typed.predict);
+  expect(customiseAct(typed, { seeMs: 5000 }).predict).toEqual(typed.predict);
   const { whyNot: _, ...question } = typed.predict ?? {};
-  expect(changed(typed, { cluster: { preset: "etcd-raft" } }).predict).toEqual(question);
+  expect(customiseAct(typed, { cluster: { preset: "etcd-raft" } }).predict).toEqual(question);
 });
 
 /** Simulates an act with bots, as the editor does. */
@@ -106,20 +106,20 @@ function runsOf(act: Act) {
     return tried.value;
   });
 }
-const losing = (runs: ReturnType<typeof runsOf>) =>
+const countLossyRuns = (runs: ReturnType<typeof runsOf>) =>
   runs.filter(({ measures }) => (measures.lostShare ?? 0) > 0).length;
 
 test("a plain primary crash rarely loses writes; with the editor's suggested partition every run does", () => {
-  const dies = changed(newAct, { break: newAct.break.filter(({ do: verb }) => verb === "crash") });
-  const runs = runsOf(dies);
-  expect(losing(runs)).toBeLessThan(runs.length / 2);
-  const advice = adviceFor(dies, losing(runs));
+  const crashOnly = customiseAct(newAct, { break: newAct.break.filter(({ do: verb }) => verb === "crash") });
+  const runs = runsOf(crashOnly);
+  expect(countLossyRuns(runs)).toBeLessThan(runs.length / 2);
+  const advice = adviceFor(crashOnly, countLossyRuns(runs));
   if (advice === null) throw new Error("no advice");
-  const cured = runsOf(advice.act);
-  expect(losing(cured)).toBe(cured.length);
-  expect(adviceFor(advice.act, cured.length)).toBeNull();
+  const advisedRuns = runsOf(advice.act);
+  expect(countLossyRuns(advisedRuns)).toBe(advisedRuns.length);
+  expect(adviceFor(advice.act, advisedRuns.length)).toBeNull();
 
-  const notes = sentencesOf(advice.act, cured)
+  const notes = sentencesOf(advice.act, advisedRuns)
     .flat()
     .flatMap((part) => (typeof part === "string" ? [] : part.controls))
     .flatMap((control) => (control.kind === "text" && control.note !== undefined ? [control.note] : []));

@@ -3,7 +3,13 @@ import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
 import { LessonLanguage } from "../../../app/_kit/own-words";
 import { ReportSheet } from "../../../app/_report/report-sheet";
-import { csvOf, happened, isPlayed, mostExpected, type Played } from "../../../app/_report/words";
+import {
+  csvOf,
+  describeActOutcome,
+  isPlayed,
+  type PlayedAct,
+  topPredictionOf,
+} from "../../../app/_report/words";
 import { measuredClaims } from "../../../lib/lesson/claims";
 import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import { aResult } from "../../pictures/a-lab";
@@ -15,34 +21,36 @@ const north = { name: "North", sites: [], canSave: true };
 const south = { name: "South", sites: [], canSave: false };
 
 test("each act is summarised by its lost writes, or otherwise by its cost", () => {
-  expect(acts.map((act) => happened(act, String))).toEqual([
+  expect(acts.map((act) => describeActOutcome(act, String))).toEqual([
     "Down for 21 s, until it was repaired.",
     "3 saved votes were lost.",
     "Nothing was lost. Down for 4.6 s.",
     "South’s 9 overwrote North’s 14.",
     "14 and 9 merged into 23 votes.",
   ]);
-  const [, , copyFirst, splits] = acts;
-  if (copyFirst === undefined || splits === undefined) throw new Error("no such acts");
-  const came = (act: Played, result: Partial<ActResult>) =>
-    happened({ ...act, result: { ...act.result, ...result } }, () => "Mumbai");
-  expect(came(copyFirst, { customersWaitMs: 12_000 })).toBe("Back after 4.6 s. Most clients waited 12 s.");
-  expect(came(copyFirst, { lostWrites: 52, gone: [site("mumbai")] })).toBe(
+  const [, , synchronous, splits] = acts;
+  if (synchronous === undefined || splits === undefined) throw new Error("no such acts");
+  const summaryOf = (act: PlayedAct, result: Partial<ActResult>) =>
+    describeActOutcome({ ...act, result: { ...act.result, ...result } }, () => "Mumbai");
+  expect(summaryOf(synchronous, { customersWaitMs: 12_000 })).toBe(
+    "Back after 4.6 s. Most clients waited 12 s.",
+  );
+  expect(summaryOf(synchronous, { lostWrites: 52, gone: [site("mumbai")] })).toBe(
     "52 saved votes were lost when Mumbai failed.",
   );
-  expect(came(copyFirst, { downMs: 0, worstMs: 0 })).toBe("Nobody had to wait.");
-  expect(came({ ...copyFirst, asks: "sidesThatSaved" }, { sides: [north, south] })).toBe(
+  expect(summaryOf(synchronous, { downMs: 0, worstMs: 0 })).toBe("Nobody had to wait.");
+  expect(summaryOf({ ...synchronous, asks: "sidesThatSaved" }, { sides: [north, south] })).toBe(
     "Only North could write.",
   );
   const bySide = [
     { name: "North", cast: 48, kept: 12 },
     { name: "South", cast: 49, kept: 10 },
   ];
-  expect(came(splits, { merges: { cast: 97, lww: 22, crdt: 97, siblings: [48, 49], bySide } })).toBe(
+  expect(summaryOf(splits, { merges: { cast: 97, lww: 22, crdt: 97, siblings: [48, 49], bySide } })).toBe(
     "Of 97 votes cast during the partition, 22 counted.",
   );
-  expect(mostExpected([0, 0], ["a", "b"])).toBeNull();
-  expect(mostExpected([2, 5], ["a", "b"])).toBe("b");
+  expect(topPredictionOf([0, 0], ["a", "b"])).toBeNull();
+  expect(topPredictionOf([2, 5], ["a", "b"])).toBe("b");
 });
 
 test("textbook claims are paired with the class's measurements, and omitted without any", () => {
@@ -80,7 +88,7 @@ test("the CSV export quotes fields and neutralises formulas", () => {
 
 test("act titles inside English sentences are tagged with the lesson’s language", () => {
   const sheet = createElement(ReportSheet, {
-    ...{ report: aReport, mine: site("tokyo"), onMine: () => undefined, actions: null },
+    ...{ report: aReport, mine: site("tokyo"), onSelectCity: () => undefined, actions: null },
   });
   const page = renderToStaticMarkup(LessonLanguage({ lang: "hi", children: sheet }));
   const died = page.slice(page.indexOf("later lost"));
@@ -89,15 +97,15 @@ test("act titles inside English sentences are tagged with the lesson’s languag
 
 test("a student's votes are reported separately from background traffic, unless the class only watched", () => {
   const deeds = [{ act: "leader-dies", saved: 10, lost: 3, own: { saved: 4, lost: 1 } }];
-  const told = (does: Played["does"]) => {
+  const reportText = (does: PlayedAct["does"]) => {
     const cities = aReport.cities.map((city) => ({ ...city, deeds }));
     const report = { ...aReport, cities, acts: acts.map((act) => ({ ...act, does })) };
-    const sheet = { report, mine: site("tokyo"), onMine: () => undefined, actions: null };
+    const sheet = { report, mine: site("tokyo"), onSelectCity: () => undefined, actions: null };
     return renderToStaticMarkup(createElement(ReportSheet, sheet)).replace(/<[^>]+>/g, "");
   };
-  expect(told("vote")).toMatch(
+  expect(reportText("vote")).toMatch(
     / 4 of your votes were saved\.1 was later lost.*Background traffic in your city lost 2\./,
   );
-  expect(told("none")).toContain(" 10 of your writes were saved.3 were later lost");
-  expect(told("none")).not.toContain("Background traffic in your city");
+  expect(reportText("none")).toContain(" 10 of your writes were saved.3 were later lost");
+  expect(reportText("none")).not.toContain("Background traffic in your city");
 });

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
-import { readPlace } from "@/app/_solo/opened-link";
-import { tellingOf } from "@/app/_solo/telling";
-import { scenarioNamed } from "@/lib/scenario/bundled/all";
+import { parseSharedMoment } from "@/app/_solo/opened-link";
+import { narrateRun } from "@/app/_solo/telling";
+import { findBundledScenario } from "@/lib/scenario/bundled/all";
 import { cities } from "@/lib/scenario/cities";
 import { createSoloRun } from "@/lib/tools/solo/solo";
 
 /** A bundled scenario's narration, as shown in `/solo`. */
-function told(id: string): readonly string[] {
-  const place = readPlace(scenarioNamed(id)?.scenario, 0);
+function narrate(id: string): readonly string[] {
+  const place = parseSharedMoment(findBundledScenario(id)?.scenario, 0);
   if (!place.ok) throw new Error(`${id}: ${place.error}`);
   const { scenario } = place.value;
   const run = createSoloRun(scenario, scenario.durationMs);
   const cityOf = (site: string) => cities.find((city) => city.id === site)?.city ?? site;
-  return tellingOf(scenario, run.stops(), run.report(), cityOf).map(({ text }) => text);
+  return narrateRun(scenario, run.stops(), run.report(), cityOf).map(({ text }) => text);
 }
 
 test("narrates faults, client operations and outcomes in time order", () => {
-  expect(told("a1-acknowledged-write-lost")).toEqual([
+  expect(narrate("a1-acknowledged-write-lost")).toEqual([
     "Mumbai isolated.",
     "Alice writes x = A in Mumbai: acknowledged.",
     "Mumbai crashed.",
@@ -29,13 +29,13 @@ test("narrates faults, client operations and outcomes in time order", () => {
 });
 
 test("names the violated guarantee that the scenario is about, and reports the final state", () => {
-  expect(told("a5-back-in-time").at(-1)).toBe(
+  expect(narrate("a5-back-in-time").at(-1)).toBe(
     "Guarantee violated: Monotonic reads (reads never go back in time).",
   );
-  expect(told("a9-resurrected")).toContain(
+  expect(narrate("a9-resurrected")).toContain(
     "1 acknowledged write lost. The tombstone had been discarded. A replica that missed the delete brought the old value back.",
   );
-  expect(told("cart-by-rules").at(-1)).toBe(
+  expect(narrate("cart-by-rules").at(-1)).toBe(
     "Every site ends with cart:7 = count 4, items milk and rice and tea.",
   );
 });

@@ -7,9 +7,9 @@ const text = fc.string({ unit: fc.constantFrom("a", "b", "\n", "é", ...emoji), 
 
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" });
 /** True if every offset is on a grapheme boundary. */
-function areBetween(value: string, ...places: readonly number[]): boolean {
-  const between = new Set([...segmenter.segment(value)].map(({ index }) => index)).add(value.length);
-  return places.every((place) => between.has(place));
+function areGraphemeBoundaries(value: string, ...offsets: readonly number[]): boolean {
+  const boundaries = new Set([...segmenter.segment(value)].map(({ index }) => index)).add(value.length);
+  return offsets.every((offset) => boundaries.has(offset));
 }
 
 test("the edit between two texts turns the one into the other", () => {
@@ -27,8 +27,8 @@ test("an edit never splits an emoji in the removed or inserted text", () => {
     fc.property(text, text, (before, after) => {
       const edit = editBetween(before, after);
       if (edit === null) return;
-      expect(areBetween(before, edit.at, edit.at + edit.remove)).toBe(true);
-      expect(areBetween(after, edit.at, edit.at + edit.insert.length)).toBe(true);
+      expect(areGraphemeBoundaries(before, edit.at, edit.at + edit.remove)).toBe(true);
+      expect(areGraphemeBoundaries(after, edit.at, edit.at + edit.insert.length)).toBe(true);
     }),
   );
 });

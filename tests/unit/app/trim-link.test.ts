@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { tidyCode } from "@/app/_join/join-url";
+import { normaliseLabCode } from "@/app/_join/join-url";
 import { fromFragment, toFragment } from "@/app/_kit/fragment";
 import { trimLink } from "@/app/_kit/trim-link";
 
@@ -8,6 +8,6 @@ test.each(["", ".", ").", ",", "!", "%22", "%3E", "%E3%80%82"])(
   async (suffix) => {
     expect(await fromFragment((await toFragment({ a: 1 })) + suffix, 100)).toEqual({ a: 1 });
     expect(trimLink(`#key=a-_${suffix}`)).toBe("#key=a-_");
-    expect(tidyCode(`K7Q4MX${suffix}`)).toBe("K7Q4MX");
+    expect(normaliseLabCode(`K7Q4MX${suffix}`)).toBe("K7Q4MX");
   },
 );

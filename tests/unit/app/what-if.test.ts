@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { changesOf, everySystem } from "@/app/_solo/variants";
-import { byLoss, grouped, likeMine } from "@/app/_solo/what-if-groups";
+import { allSystemsLabel, comparisonAxesOf } from "@/app/_solo/variants";
+import { fewestLostLabel, filterAndGroupRows, similarFirstLabel } from "@/app/_solo/what-if-groups";
 import { headlineOf } from "@/app/_solo/what-if-words";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -13,8 +13,8 @@ const row = (preset: string, lostWrites: number, downMs: number): WhatIfRow => (
   ...{ preset, lostWrites, downMs, staleReads: 0, conflicts: 0, unknownOps: 0 },
   ...{ writeP50Ms: 1, worstMs: downMs, worstCity: downMs === 0 ? null : mumbai, served: [], sites: 5 },
 });
-const changes = changesOf(firstRun, "postgres-async");
-const told = (ask: string, rows: readonly WhatIfRow[]) => {
+const changes = comparisonAxesOf(firstRun, "postgres-async");
+const withVariants = (ask: string, rows: readonly WhatIfRow[]) => {
   const variants = changes.find((change) => change.ask === ask)?.variants ?? [];
   return rows.flatMap((each) => {
     const variant = variants.find(({ id }) => id === each.preset);
@@ -33,16 +33,16 @@ test("variants change the system or one setting, and the original is first or ma
 });
 
 test("rows can be searched and grouped; similar systems come first, and the original is never hidden", () => {
-  const rows = told(
-    everySystem,
+  const rows = withVariants(
+    allSystemsLabel,
     ["yjs", "etcd-raft", "redis-cluster", "postgres-async", "kafka"].map((name) => row(name, 0, 0)),
   );
   const shown = (typed: string, ask: string) =>
-    grouped(rows, { typed, ask }, "postgres-async").map((group) => [
+    filterAndGroupRows(rows, { typed, ask }, "postgres-async").map((group) => [
       group.label,
       ...group.rows.map(({ variant }) => variant.id),
     ]);
-  expect(shown("", likeMine)).toEqual([
+  expect(shown("", similarFirstLabel)).toEqual([
     [null, "postgres-async"],
     ["Similar to yours", "redis-cluster"],
     ["Other systems", "yjs", "etcd-raft", "kafka"],
@@ -53,8 +53,8 @@ test("rows can be searched and grouped; similar systems come first, and the orig
     ["Active-active: every city", "yjs"],
   ]);
   // Valkey is named in the title alone.
-  expect(shown("VALK", byLoss)).toEqual([[null, "redis-cluster", "postgres-async"]]);
-  expect(shown("no such system", byLoss)).toEqual([[null, "postgres-async"]]);
+  expect(shown("VALK", fewestLostLabel)).toEqual([[null, "redis-cluster", "postgres-async"]]);
+  expect(shown("no such system", fewestLostLabel)).toEqual([[null, "postgres-async"]]);
 });
 
 test("a run with a custom merge function gets its own row", () => {
@@ -64,7 +64,7 @@ test("a run with a custom merge function gets its own row", () => {
   const fromTheStart: Script = { ...firstRun, cluster };
   const later: Script = { ...firstRun, timeline: [{ atMs: 1000, do: "configure", cluster }] };
   for (const scenario of [fromTheStart, later]) {
-    const [systems] = changesOf(scenario, null);
+    const [systems] = comparisonAxesOf(scenario, null);
     const [own, ...others] = systems?.variants ?? [];
     expect(own).toMatchObject({ name: "Your merge", isMine: true, script: scenario });
     expect(others.length).toBeGreaterThan(20);
@@ -75,7 +75,7 @@ test("a run with a custom merge function gets its own row", () => {
 test("the headline gives the run's cost, and names another system only if it loses less", () => {
   const nameOf = (site: string) => site.toUpperCase();
   const headline = (rows: readonly WhatIfRow[], whose: "mine" | "class") =>
-    headlineOf(told(everySystem, rows), true, whose, nameOf);
+    headlineOf(withVariants(allSystemsLabel, rows), true, whose, nameOf);
   const rows = [row("postgres-async", 26, 2600), row("yjs", 0, 0), row("etcd-raft", 0, 4600)];
   expect(headline(rows, "mine")).toEqual([
     "Your system lost 26 writes and left MUMBAI waiting for 2.6 s.",
@@ -90,7 +90,7 @@ test("the headline gives the run's cost, and names another system only if it los
 });
 
 test("the headline says how many writes are lost even with no fault", () => {
-  const rows = told(everySystem, [row("postgres-async", 119, 0)]).map((each) => ({
+  const rows = withVariants(allSystemsLabel, [row("postgres-async", 119, 0)]).map((each) => ({
     ...each,
     lostWithoutFaults: 103,
   }));

@@ -1,20 +1,28 @@
 import { expect, test } from "vitest";
-import { promisesOf } from "@/app/_workbench/cost-panel";
-import { after, isChosen, type Phrase, type Sentence, wordsOf } from "@/app/_workbench/phrase";
-import { readAloud } from "@/app/_workbench/sentences";
+import { guaranteeLinesOf } from "@/app/_workbench/cost-panel";
+import {
+  isChosen,
+  type Phrase,
+  type Sentence,
+  selectedTextsOf,
+  tryClusterPatch,
+} from "@/app/_workbench/phrase";
+import { clusterSentencesOf } from "@/app/_workbench/sentences";
 import { systemName } from "@/app/_workbench/systems";
 import { type Cluster, type ClusterPatch, clusterSchema } from "@/lib/protocol/cluster";
 import { cities } from "@/lib/scenario/cities";
-import { plainOf, resolveCluster } from "@/lib/scenario/cluster";
+import { modeDefaults, resolveCluster } from "@/lib/scenario/cluster";
 import { presets } from "@/lib/scenario/presets/all";
 
 const sites = cities.slice(0, 5);
 const phrasesOf = (cluster: Cluster): readonly Phrase[] => {
-  const { main, finePrint } = readAloud({ cluster, sites });
+  const { main, finePrint } = clusterSentencesOf({ cluster, sites });
   return [...main, ...finePrint].flat().filter((part): part is Phrase => typeof part !== "string");
 };
-const aloud = (cluster: Cluster, sentence: Sentence) =>
-  sentence.map((part) => (typeof part === "string" ? part : wordsOf(cluster, part).join(" and "))).join("");
+const render = (cluster: Cluster, sentence: Sentence) =>
+  sentence
+    .map((part) => (typeof part === "string" ? part : selectedTextsOf(cluster, part).join(" and ")))
+    .join("");
 
 /** The paths that a patch sets: `sync.count`, `mode`. */
 function pathsOf(patch: ClusterPatch): readonly string[] {
@@ -44,13 +52,13 @@ test("every cluster setting is editable in some sentence", () => {
       const cluster = resolveCluster({ preset: name });
       return cluster.ok ? [cluster.value] : [];
     }),
-    ...(["votes", "lease"] as const).map((failover) => ({ ...plainOf["active-passive"], failover })),
-    { ...plainOf["active-passive"], ack: "sync" as const, guard: { replicas: 1, maxLagMs: 3000 } },
-    { ...plainOf["active-active"], merge: "lww-hlc" as const },
-    { ...plainOf["active-active"], merge: "app" as const },
+    ...(["votes", "lease"] as const).map((failover) => ({ ...modeDefaults["active-passive"], failover })),
+    { ...modeDefaults["active-passive"], ack: "sync" as const, guard: { replicas: 1, maxLagMs: 3000 } },
+    { ...modeDefaults["active-active"], merge: "lww-hlc" as const },
+    { ...modeDefaults["active-active"], merge: "app" as const },
   ];
   const reached = new Set(clusters.flatMap((each) => phrasesOf(each).flatMap(patchesOf).flatMap(pathsOf)));
-  const axes = Object.entries(plainOf.single).flatMap(([axis, value]) =>
+  const axes = Object.entries(modeDefaults.single).flatMap(([axis, value]) =>
     typeof value === "object" && !Array.isArray(value) && axis !== "upstream"
       ? Object.keys(value).map((field) => `${axis}.${field}`)
       : [axis],
@@ -64,13 +72,13 @@ test("every preset renders as full sentences, and each option gives a valid clus
     const cluster = resolveCluster({ preset: name });
     if (!cluster.ok) throw new Error(name);
     expect(systemName(cluster.value)).toBe(title);
-    const { main, finePrint } = readAloud({ cluster: cluster.value, sites });
+    const { main, finePrint } = clusterSentencesOf({ cluster: cluster.value, sites });
     for (const sentence of [...main, ...finePrint]) {
-      expect(aloud(cluster.value, sentence), name).toMatch(/^[A-Z0-9].*\.$/);
-      expect(aloud(cluster.value, sentence), name).not.toContain("a custom setting");
+      expect(render(cluster.value, sentence), name).toMatch(/^[A-Z0-9].*\.$/);
+      expect(render(cluster.value, sentence), name).not.toContain("a custom setting");
     }
     for (const patch of phrasesOf(cluster.value).flatMap(patchesOf)) {
-      const result = after({ cluster: cluster.value, sites }, patch);
+      const result = tryClusterPatch({ cluster: cluster.value, sites }, patch);
       if (result.ok) expect(clusterSchema.safeParse(result.value).success, JSON.stringify(patch)).toBe(true);
       else expect(result.error).toMatch(/\w+ \w+/);
     }
@@ -78,21 +86,21 @@ test("every preset renders as full sentences, and each option gives a valid clus
 });
 
 test("the selected option appears in the sentence", () => {
-  const start = plainOf["active-passive"];
+  const start = modeDefaults["active-passive"];
   const ack = phrasesOf(start)[0];
   if (ack?.kind !== "one") throw new Error("the first sentence is about writes");
   for (const answer of ack.answers) {
-    const result = after({ cluster: start, sites }, answer.patch);
+    const result = tryClusterPatch({ cluster: start, sites }, answer.patch);
     if (!result.ok) throw new Error(result.error);
     expect(isChosen(result.value, answer)).toBe(true);
-    expect(wordsOf(result.value, phrasesOf(result.value)[0] ?? ack)).toEqual([answer.text]);
+    expect(selectedTextsOf(result.value, phrasesOf(result.value)[0] ?? ack)).toEqual([answer.text]);
   }
 });
 
 test("the durability guarantee matches the system, including conflict losses under last-write-wins", () => {
   const first = (preset: string) => {
     const cluster = resolveCluster({ preset });
-    return cluster.ok ? promisesOf(cluster.value)[0] : null;
+    return cluster.ok ? guaranteeLinesOf(cluster.value)[0] : null;
   };
   expect(first("dynamodb-global-tables")).toEqual({
     text: "Conflicting writes are lost",
@@ -106,12 +114,12 @@ test("the durability guarantee matches the system, including conflict losses und
 
 test("a merge function forces causal delivery", () => {
   const rules = [{ key: "*", rule: "code", code: "function merge(a) { return a; }" }] as const;
-  const said = (merge: Cluster["merge"]) => {
-    const cluster = { ...plainOf["active-active"], merge, app: { rules: [...rules] } };
-    return readAloud({ cluster, sites })
-      .finePrint.map((sentence) => aloud(cluster, sentence))
+  const advancedText = (merge: Cluster["merge"]) => {
+    const cluster = { ...modeDefaults["active-active"], merge, app: { rules: [...rules] } };
+    return clusterSentencesOf({ cluster, sites })
+      .finePrint.map((sentence) => render(cluster, sentence))
       .join(" ");
   };
-  expect(said("app")).toContain("applied in causal order");
-  expect(said("lww")).toContain("applied on arrival");
+  expect(advancedText("app")).toContain("applied in causal order");
+  expect(advancedText("lww")).toContain("applied on arrival");
 });

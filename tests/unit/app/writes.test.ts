@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { inWords } from "../../../app/_site/in-words";
+import { humaniseIds } from "../../../app/_site/in-words";
 
 const cities: Readonly<Record<string, string>> = {
   mumbai: "Mumbai",
@@ -10,19 +10,19 @@ const cities: Readonly<Record<string, string>> = {
 const nameOf = (id: string) => cities[id] ?? id;
 
 test("write and site ids in engine messages are replaced with display names", () => {
-  expect(inWords("virginia.1:7 at Virginia was written without knowing of it.", nameOf)).toBe(
+  expect(humaniseIds("virginia.1:7 at Virginia was written without knowing of it.", nameOf)).toBe(
     "Virginia's write 7 was written without knowing of it.",
   );
-  expect(inWords("It was written after mumbai.2:15 had been seen at Virginia.", nameOf)).toBe(
+  expect(humaniseIds("It was written after mumbai.2:15 had been seen at Virginia.", nameOf)).toBe(
     "It was written after Mumbai's write 15 had been seen at Virginia.",
   );
-  expect(inWords("sao-paulo.1:27 at Sao Paulo was written without knowing of it.", nameOf)).toBe(
+  expect(humaniseIds("sao-paulo.1:27 at Sao Paulo was written without knowing of it.", nameOf)).toBe(
     "São Paulo's write 27 was written without knowing of it.",
   );
   expect(
-    inWords("It was written after mumbai.2:15 had been seen at Sao Paulo, yet that one won.", nameOf),
+    humaniseIds("It was written after mumbai.2:15 had been seen at Sao Paulo, yet that one won.", nameOf),
   ).toBe("It was written after Mumbai's write 15 had been seen at São Paulo, yet that one won.");
-  expect(inWords("edge-3:12", nameOf)).toBe("Client 3's write 12");
+  expect(humaniseIds("edge-3:12", nameOf)).toBe("Client 3's write 12");
 });
 
 test("keys, positions and unknown sessions that resemble write ids are unchanged", () => {
@@ -33,5 +33,5 @@ test("keys, positions and unknown sessions that resemble write ids are unchanged
     "lima.1:4 is kept",
     "at once",
   ])
-    expect(inWords(text, nameOf)).toBe(text);
+    expect(humaniseIds(text, nameOf)).toBe(text);
 });

@@ -25,9 +25,9 @@ test("a seat explains the student's wrong answer only once the result is shown",
 });
 
 test("the projector explains the most popular wrong answer, and the report explains each", async () => {
-  const wall = await textOf("screen-failover-result");
-  expect(wall).toContain(`“Yes, all of them”? ${why}`);
-  expect(wall).not.toContain("What was copied before");
+  const projector = await textOf("screen-failover-result");
+  expect(projector).toContain(`“Yes, all of them”? ${why}`);
+  expect(projector).not.toContain("What was copied before");
   expect(await textOf("report")).toContain(`“all votes survive”? ${why}`);
   expect(await textOf("report")).toContain("“something else”? The other cities go on without it.");
 });
@@ -39,7 +39,7 @@ test("when one total overwrites another, the receipt and report explain how to k
 });
 
 test("with no predictions, the projector shows the answer without a count", async () => {
-  const wall = await textOf("screen-failover-unanswered");
-  expect(wall).toContain("The answerNo, a few are lost");
-  expect(wall).not.toContain("were right");
+  const projector = await textOf("screen-failover-unanswered");
+  expect(projector).toContain("The answerNo, a few are lost");
+  expect(projector).not.toContain("were right");
 });

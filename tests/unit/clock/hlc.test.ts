@@ -29,8 +29,8 @@ test("[M4] the physical part never exceeds the highest clock observed", () => {
       for (const { wall, remote } of steps) {
         clock = remote === null ? sendHlc(clock, wall) : receiveHlc(clock, remote, wall);
       }
-      const heard = steps.flatMap(({ wall, remote }) => (remote === null ? [wall] : [wall, remote.l]));
-      expect(clock.l).toBeLessThanOrEqual(Math.max(zeroHlc.l, ...heard));
+      const observed = steps.flatMap(({ wall, remote }) => (remote === null ? [wall] : [wall, remote.l]));
+      expect(clock.l).toBeLessThanOrEqual(Math.max(zeroHlc.l, ...observed));
     }),
   );
 });

@@ -20,13 +20,13 @@ test("[C102] changing ack starts a new epoch with the same primary and data and 
   expect(pod.memory().syncSet).toEqual(["pune"]);
   logs(pod, { mumbai: [1, 5], pune: [1, 5], delhi: [1, 2] });
   pod.life("mumbai").syncSet = [];
-  const asked = pod.now();
+  const requestedAt = pod.now();
   change(pod, { preset: "rds-multi-az-cluster" });
   expect(pod.view()).toMatchObject({ phase: "draining", epoch: 1, primary: "mumbai" });
   pod.run(50);
   expect(pod.view()).toMatchObject({ phase: "serving", epoch: 2, primary: "mumbai", generation: 0 });
   expect(pod.memory()).toMatchObject({ syncSet: [], reign: { primary: "mumbai", incarnation: 1 } });
-  expect(promotedAt(pod) - asked).toBeLessThan(50);
+  expect(promotedAt(pod) - requestedAt).toBeLessThan(50);
   pod.run(1100);
   expect(pod.life("mumbai").leaseUntil).toBeGreaterThan(pod.now());
 });
@@ -42,11 +42,11 @@ test("[C102] the drain waits at most two heartbeats for in-flight writes", () =>
   pod.run(200);
   expect(pod.view()).toMatchObject({ phase: "serving", epoch: 2 });
   pod.life("mumbai").appliedLsn = 0;
-  const asked = pod.now();
+  const requestedAt = pod.now();
   change(pod, { ack: "async" });
   pod.run(2100);
   expect(pod.view()).toMatchObject({ phase: "serving", epoch: 3 });
-  expect(promotedAt(pod) - asked).toBe(2000);
+  expect(promotedAt(pod) - requestedAt).toBe(2000);
 });
 
 test("[C60] [C102] a route change is tuning, but a preset switch starts a new epoch", () => {
@@ -132,8 +132,8 @@ test("[C81] [C105] the view mirrors each new epoch and describes the change in t
     pod.run(1000);
   }
   expect(pod.view()).toMatchObject({ epoch: 3, primary: "mumbai" });
-  const told = reasons(pod).filter((reason) => reason.includes("Mumbai leads epoch"));
-  expect(told.slice(1).map((reason) => reason.split(" by its")[0])).toEqual([
+  const claims = reasons(pod).filter((reason) => reason.includes("Mumbai leads epoch"));
+  expect(claims.slice(1).map((reason) => reason.split(" by its")[0])).toEqual([
     "Changed failback. Mumbai leads epoch 2",
     "Mumbai leads epoch 3",
   ]);

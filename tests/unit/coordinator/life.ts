@@ -6,7 +6,7 @@ import type { Position } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
 
 /** One incarnation of a fake site. It speaks the coordination protocol but replicates nothing. */
-export type Life = {
+export type FakeSite = {
   readonly site: SiteId;
   readonly incarnation: number;
   /** Cut from the coordinator: everything in both directions is lost. */
@@ -50,7 +50,7 @@ export type Life = {
 };
 
 /** Creates the next incarnation, with the previous one's disk. */
-export function createLife(site: SiteId, former: Life | undefined): Life {
+export function createFakeSite(site: SiteId, former: FakeSite | undefined): FakeSite {
   return {
     site,
     incarnation: (former?.incarnation ?? 0) + 1,
@@ -83,7 +83,7 @@ export function createLife(site: SiteId, former: Life | undefined): Life {
 }
 
 /** Applies a view. Returns false if it is not newer. */
-export function obey(life: Life, view: View, now: number): boolean {
+export function applyView(life: FakeSite, view: View, now: number): boolean {
   if (life.view !== null && view.number <= life.view.number) return false;
   if (life.view?.epoch !== view.epoch || life.view.primary !== view.primary) dropLease(life, now);
   const wasDecided = life.view !== null && isDecidedBySites(life.view.cluster);
@@ -94,14 +94,14 @@ export function obey(life: Life, view: View, now: number): boolean {
 }
 
 /** Where sites elect the primary, the view does not assign roles. */
-function roleAfter({ site, role }: Life, view: View, wasDecided: boolean): Heartbeat["role"] {
+function roleAfter({ site, role }: FakeSite, view: View, wasDecided: boolean): Heartbeat["role"] {
   if (role === "rebuilding" || (isDecidedBySites(view.cluster) && wasDecided)) return role;
   return view.primary === site && !isDecidedBySites(view.cluster) ? "primary" : "replica";
 }
 
 /** Handles a heartbeat reply. A lease counts from the send time, within the same epoch only. */
-export function takeReply(
-  life: Life,
+export function handleBeatReply(
+  life: FakeSite,
   reply: Extract<CoordinatorToSite, { type: "beat-reply" }>,
   now: number,
 ): void {
@@ -115,12 +115,12 @@ export function takeReply(
   life.leases.push({ from: now, until: life.leaseUntil });
 }
 
-export function dropLease(life: Life, now: number): void {
+export function dropLease(life: FakeSite, now: number): void {
   life.leaseUntil = -1;
   for (const lease of life.leases) lease.until = Math.min(lease.until, now);
 }
 
-export function heartbeatOf(life: Life, view: View, now: number): Heartbeat {
+export function heartbeatOf(life: FakeSite, view: View, now: number): Heartbeat {
   return {
     type: "heartbeat",
     incarnation: life.incarnation,

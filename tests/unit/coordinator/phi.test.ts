@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { add, firstRhythm, phiExponential, phiNormal } from "../../../lib/coordinator/detector";
+import { add, createArrivalWindow, phiExponential, phiNormal } from "../../../lib/coordinator/detector";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { records, runningPod, statusOf } from "./stories";
 
-const steady = firstRhythm(1000);
+const steady = createArrivalWindow(1000);
 for (let beat = 0; beat < 120; beat += 1) add(steady, 1000);
 
 /** Reference formula using the built-in logarithm. */

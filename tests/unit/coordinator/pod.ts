@@ -12,7 +12,7 @@ import type { TraceBody } from "../../../lib/protocol/trace";
 import type { View } from "../../../lib/protocol/view";
 import { type CoordinatorHost, createCoordinatorHost } from "../../../lib/runtime/coordinator-host";
 import { presetOf } from "../../../lib/scenario/preset-of";
-import { createLife, dropLease, heartbeatOf, type Life, obey, takeReply } from "./life";
+import { applyView, createFakeSite, dropLease, type FakeSite, handleBeatReply, heartbeatOf } from "./life";
 
 /** Decides how long a message travels, in ms; null loses it. */
 export type Network = () => number | null;
@@ -27,7 +27,7 @@ export type Promotion = {
 };
 
 /** An event for assertions and transcripts. */
-export type Happening =
+export type PodEvent =
   | { readonly what: "view"; readonly atMs: number; readonly view: View }
   | { readonly what: "record"; readonly atMs: number; readonly event: TraceBody }
   | {
@@ -49,10 +49,10 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
   const queue: Item[] = [];
   /** The coordinator's timers. They run after other events due at the same time. */
   const timers: Item[] = [];
-  const lives = new Map<SiteId, Life>();
+  const lives = new Map<SiteId, FakeSite>();
   /** All incarnations. One replaced while frozen may still believe it holds a lease. */
-  const everyLife: Life[] = [];
-  const happenings: Happening[] = [];
+  const everyLife: FakeSite[] = [];
+  const happenings: PodEvent[] = [];
   const inputs: CoordinatorInput[] = [];
   const promotions: Promotion[] = [];
   /** Fencing requests from the coordinator. */
@@ -134,18 +134,18 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     later(delay, () => receive(life, message));
   }
 
-  function receive(life: Life, message: CoordinatorToSite): void {
+  function receive(life: FakeSite, message: CoordinatorToSite): void {
     if (life.gone || life.cut) return;
     if (life.frozen) life.inbox.push(message);
-    else if (message.type === "beat-reply") takeReply(life, message, now);
+    else if (message.type === "beat-reply") handleBeatReply(life, message, now);
     else if (message.type === "rejoin") life.rejoins += 1;
-    else if (obey(life, message.view, now)) {
+    else if (applyView(life, message.view, now)) {
       pod.onView?.(life, message.view);
       beat(life);
     }
   }
 
-  function beat(life: Life): void {
+  function beat(life: FakeSite): void {
     const { view } = life;
     if (life.gone || life.frozen || view === null) return;
     life.beat += 1;
@@ -154,7 +154,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     toCoordinator(life, heartbeatOf(life, view, now));
   }
 
-  function toCoordinator(life: Life, message: SiteToCoordinator): void {
+  function toCoordinator(life: FakeSite, message: SiteToCoordinator): void {
     const delay = network();
     if (life.cut || delay === null) return;
     const addressee = starts;
@@ -188,12 +188,12 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
     now = until;
   }
 
-  function end(life: Life): void {
+  function end(life: FakeSite): void {
     dropLease(life, now);
     life.gone = true;
   }
 
-  function connect(life: Life): void {
+  function connect(life: FakeSite): void {
     if (life.gone || life.cut) return;
     life.told = true;
     const { site, incarnation } = life;
@@ -230,28 +230,28 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
   const about = (type: "disconnected" | "forget" | "promote" | "failback" | "rejoin", site: string) =>
     input((mono) => ({ type, mono, site: site as SiteId }));
 
-  const lifeOf = (site: string): Life => must(lives.get(site as SiteId), `${site} never joined`);
+  const lifeOf = (site: string): FakeSite => must(lives.get(site as SiteId), `${site} never joined`);
 
   const pod = {
     /** Called when a site applies a view, before it reports it. */
-    onView: null as ((life: Life, view: View) => void) | null,
+    onView: null as ((life: FakeSite, view: View) => void) | null,
     life: lifeOf,
-    lives: (): readonly Life[] => everyLife,
+    lives: (): readonly FakeSite[] => everyLife,
     now: () => now,
     view: () => host.snapshot().view,
     snapshot: () => host.snapshot(),
     memory: () => must(memory, "nothing was persisted"),
     promotions: (): readonly Promotion[] => promotions,
     inputs: (): readonly CoordinatorInput[] => inputs,
-    happenings: (): readonly Happening[] => happenings,
+    happenings: (): readonly PodEvent[] => happenings,
     /** Why the last `promote`, `configure` or `reset` was refused; null when it was not. */
     refused: () => refused,
     run,
     /** Starts a new incarnation. The previous one is gone or frozen. */
-    join(site: string): Life {
+    join(site: string): FakeSite {
       const former = lives.get(site as SiteId);
       if (former !== undefined && !former.frozen) end(former);
-      const life = createLife(site as SiteId, former);
+      const life = createFakeSite(site as SiteId, former);
       lives.set(life.site, life);
       everyLife.push(life);
       connect(life);

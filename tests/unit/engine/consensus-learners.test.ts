@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { Cluster } from "@/lib/protocol/cluster";
-import { plainOf } from "@/lib/scenario/cluster";
+import { modeDefaults } from "@/lib/scenario/cluster";
 import { consensus, get, primaries, put, reasons } from "./consensus-pod";
 
 const voting = ["mumbai", "pune", "delhi"];
 const learning = ["lagos", "lima"];
 const everybody = [...voting, ...learning];
-const withLearners: Partial<Cluster> = { raft: { ...plainOf.consensus.raft, voters: 3 } };
+const withLearners: Partial<Cluster> = { raft: { ...modeDefaults.consensus.raft, voters: 3 } };
 
 test("[E126] a commit needs two of three voters, however fast the learners are", () => {
   const world = consensus(everybody, withLearners);

@@ -1,5 +1,5 @@
 import type { Cluster } from "@/lib/protocol/cluster";
-import { plainOf } from "@/lib/scenario/cluster";
+import { modeDefaults } from "@/lib/scenario/cluster";
 import { createWorld, type Watch, type World } from "./world";
 
 export const three = ["mumbai", "pune", "delhi"];
@@ -8,11 +8,13 @@ export const get = (key: string) => ({ f: "get", key }) as const;
 
 /** A running Raft cluster led by Mumbai. */
 export function consensus(names: readonly string[], axes: Partial<Cluster> = {}, watch: Watch = {}): World {
-  const world = createWorld(names, { ...plainOf.consensus, ...axes }, watch);
+  const world = createWorld(names, { ...modeDefaults.consensus, ...axes }, watch);
   world.settle();
   return world;
 }
-export const raft = (axes: Partial<Cluster["raft"]>) => ({ raft: { ...plainOf.consensus.raft, ...axes } });
+export const raft = (axes: Partial<Cluster["raft"]>) => ({
+  raft: { ...modeDefaults.consensus.raft, ...axes },
+});
 
 export function isolate(world: World, name: string): void {
   for (const { name: other } of world.hosts()) if (other !== name) world.cut(name, other);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { limits } from "@/lib/protocol/limits";
-import { plainOf } from "@/lib/scenario/cluster";
+import { modeDefaults } from "@/lib/scenario/cluster";
 import { consensus, get, isolate, primaries, put, raft, three } from "./consensus-pod";
 import { createWorld, type Sent } from "./world";
 
@@ -268,7 +268,7 @@ test("[E122] one site is its own majority", () => {
 });
 
 test("[E124] entering and leaving consensus keeps the data, in new generations with rising epochs", () => {
-  const world = createWorld(three, plainOf["active-passive"]);
+  const world = createWorld(three, modeDefaults["active-passive"]);
   world.advance(1500);
   world.client("mumbai", put("x", "A"));
   world.settle();
@@ -276,7 +276,13 @@ test("[E124] entering and leaving consensus keeps the data, in new generations w
   world.change({ primary: world.host("pune").name });
   world.advance(2000);
   const generation = world.view().generation;
-  world.change({ cluster: plainOf.consensus, generation: generation + 1, seed, epoch: 6, primary: null });
+  world.change({
+    cluster: modeDefaults.consensus,
+    generation: generation + 1,
+    seed,
+    epoch: 6,
+    primary: null,
+  });
   world.settle();
   world.advance(2000);
   expect(primaries(world).map(({ name }) => name)).toEqual(["mumbai"]);
@@ -284,7 +290,7 @@ test("[E124] entering and leaving consensus keeps the data, in new generations w
   for (const name of three) expect(world.snapshot(name).keys.x?.value).toBe("A");
   world.client("pune", put("x", "B"));
   world.settle();
-  const back = { cluster: plainOf["active-passive"], generation: generation + 2, seed, epoch: 8 };
+  const back = { cluster: modeDefaults["active-passive"], generation: generation + 2, seed, epoch: 8 };
   world.change({ ...back, primary: seed });
   world.advance(3000);
   for (const name of three) expect(world.snapshot(name).keys.x?.value).toBe("B");

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { mergeRules } from "@/lib/protocol/cluster";
 import type { Operation } from "@/lib/protocol/operation";
-import { openForRules } from "@/lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "@/lib/sandbox/for-rules";
 import { manyWritersPod } from "./many-writers-pod";
 
 const three = ["delhi", "mumbai", "pune"] as const;
@@ -224,7 +224,7 @@ describe("purging tombstones by age", () => {
 test("[M45] an absent site blocks purging of merge ancestors, and each site names it", async () => {
   const code = "function merge(a, b, before) { return a + b - before; }";
   const app = { rules: [{ key: "likes", rule: "code" as const, code }] };
-  await openForRules(app.rules);
+  await loadSandboxIfNeeded(app.rules);
   const pod = podWith("stable", { merge: "app", causal: true, app });
   const press = (id: string) => pod.op(id, { f: "increment", key: "likes", by: 1 });
   press("delhi");

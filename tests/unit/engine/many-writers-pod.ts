@@ -8,18 +8,18 @@ import type { SessionToken } from "../../../lib/protocol/session-token";
 import { type SiteMessage, siteMessageSchema } from "../../../lib/protocol/site/message";
 import type { TraceBody } from "../../../lib/protocol/trace";
 import type { View } from "../../../lib/protocol/view";
-import { carryOut, type EffectHandlers } from "../../../lib/runtime/carry-out";
-import { changeRecords } from "../../../lib/runtime/disk";
-import { plainOf } from "../../../lib/scenario/cluster";
+import { dispatchOutputs, type EffectHandlers } from "../../../lib/runtime/carry-out";
+import { applyJournalChanges } from "../../../lib/runtime/disk";
+import { modeDefaults } from "../../../lib/scenario/cluster";
 
 const cluster: Cluster = {
-  ...plainOf["active-active"],
+  ...modeDefaults["active-active"],
   failover: "none",
   fencing: [],
   repair: { hintMs: 10_000, readRepair: "none", antiEntropyMs: 2000, tombstoneMs: "stable" },
 };
 
-type Letter = { from: SiteId; to: SiteId; lane: "replication" | "stream"; message: SiteMessage };
+type Envelope = { from: SiteId; to: SiteId; lane: "replication" | "stream"; message: SiteMessage };
 type Host = {
   engine: Engine;
   incarnation: number;
@@ -32,20 +32,24 @@ type Host = {
 };
 
 /** Datagram faults. Only partitions affect the `stream` lane. */
-export type Weather = { readonly lossPct: number; readonly duplicatePct: number; readonly reorder: boolean };
-const fair: Weather = { lossPct: 0, duplicatePct: 0, reorder: false };
+export type NetworkFaults = {
+  readonly lossPct: number;
+  readonly duplicatePct: number;
+  readonly reorder: boolean;
+};
+const fair: NetworkFaults = { lossPct: 0, duplicatePct: 0, reorder: false };
 
 /** An active-active pod with a simulated network, disks and time. */
 export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> = {}, seed = 1) {
   const ids = names as readonly SiteId[];
   const random = randomStream(seed, "weather");
   const hosts = new Map<SiteId, Host>();
-  const letters: Letter[] = [];
+  const letters: Envelope[] = [];
   const cuts = new Set<string>();
   const outcomes = new Map<string, Outcome>();
   const traced: { site: SiteId; event: TraceBody }[] = [];
   /** Every message that was handed to the network, lost ones included. */
-  const sent: Letter[] = [];
+  const sent: Envelope[] = [];
   let weather = fair;
   let mono = 0;
   let ops = 0;
@@ -83,7 +87,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     const at = host(id);
     if (!at.up) return;
     const now = { mono, wall: 1_000_000 + mono + at.skewMs };
-    carryOut(at.engine.step({ ...input, now } as EngineInput), handlersOf(id as SiteId, at));
+    dispatchOutputs(at.engine.step({ ...input, now } as EngineInput), handlersOf(id as SiteId, at));
     if (!diskIsSlow) settleDisk(id);
   }
 
@@ -99,7 +103,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     };
   }
 
-  function post({ from, to, lane, message }: Letter): void {
+  function post({ from, to, lane, message }: Envelope): void {
     const letter = { from, to, lane, message: siteMessageSchema.parse(JSON.parse(JSON.stringify(message))) };
     sent.push(letter);
     if (lane === "replication" && random.below(100) < weather.lossPct) return;
@@ -112,7 +116,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     const at = host(id);
     while (at.pending.length > 0) {
       const batch = at.pending.splice(0);
-      changeRecords(at.disk, structuredClone(batch));
+      applyJournalChanges(at.disk, structuredClone(batch));
       feed(id, { type: "persisted", seq: batch.at(-1)?.seq ?? 0 });
     }
   }
@@ -165,7 +169,7 @@ export function manyWritersPod(names: readonly string[], axes: Partial<Cluster> 
     slowDisk(slow: boolean) {
       diskIsSlow = slow;
     },
-    weather(next: Partial<Weather>) {
+    weather(next: Partial<NetworkFaults>) {
       weather = { ...weather, ...next };
     },
     skew(id: string, ms: number) {

@@ -3,7 +3,7 @@ import type { Cluster } from "../../../lib/protocol/cluster";
 import type { SiteId } from "../../../lib/protocol/ids";
 import type { Operation } from "../../../lib/protocol/operation";
 import { placementOf } from "../../../lib/protocol/ring";
-import { plainOf } from "../../../lib/scenario/cluster";
+import { modeDefaults } from "../../../lib/scenario/cluster";
 import { answer, get, put, quorumPod, shows } from "./quorum-pod";
 
 const three = ["mumbai", "pune", "delhi"] as const;
@@ -13,7 +13,7 @@ const del = (key: string): Operation => ({ f: "delete", key });
 /** The owners of a key among five sites with n = 3, and the others in the order in which they stand in. */
 function circleOf(key: string) {
   const members = [...five] as string[] as SiteId[];
-  const view = { members, phase: "serving" as const, cluster: plainOf.quorum };
+  const view = { members, phase: "serving" as const, cluster: modeDefaults.quorum };
   const owners: readonly string[] = placementOf(view)(key);
   return { owners, others: five.filter((site) => !owners.includes(site)) };
 }

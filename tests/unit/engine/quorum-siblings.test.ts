@@ -21,7 +21,7 @@ function read(pod: Pod, site: string, key = "x"): { readonly value: unknown; rea
 }
 
 /** Writes on both sides of a partition, then heals it. */
-function met(): Pod {
+function podWithSiblings(): Pod {
   const pod = siblingsPod(three, { r: 2, w: 1 }, { antiEntropyMs: 1000 });
   pod.partition(["mumbai"], ["pune", "delhi"]);
   expect(answer(pod, "mumbai", put("x", "A"))?.status).toBe("ok");
@@ -33,14 +33,14 @@ function met(): Pod {
 const both = { siblings: ["A", "B"] };
 
 test("[E186] concurrent writes become siblings regardless of timestamps", () => {
-  const pod = met();
+  const pod = podWithSiblings();
   expect(shows(pod, three, "x")).toEqual([both, both, both]);
   expect(read(pod, "delhi").value).toEqual(both);
   expect(pod.snapshot("pune").keys.x?.beside).toHaveLength(2);
 });
 
 test("[E186] a put that has read all siblings resolves them everywhere", () => {
-  const pod = met();
+  const pod = podWithSiblings();
   const { context } = read(pod, "delhi");
   expect(answer(pod, "pune", put("x", "C"), context)?.status).toBe("ok");
   expect(shows(pod, three, "x")).toEqual(["C", "C", "C"]);
@@ -61,7 +61,7 @@ test("[E186] a put with no context, or an old one, replaces only what it names",
 });
 
 test("[E186] a partial update of unresolvable siblings is refused, and a delete removes those a quorum read", () => {
-  const pod = met();
+  const pod = podWithSiblings();
   const change = answer(pod, "pune", { f: "increment", key: "x", by: 1 });
   expect(change).toMatchObject({ status: "fail", error: "SIBLINGS" });
   const compare = answer(pod, "pune", { f: "cas", key: "x", from: "A", to: "C" });
@@ -138,7 +138,7 @@ test("[E188] the number of siblings is bounded", () => {
 });
 
 test("[E176] [E186] siblings and what they had replaced survive a restart", () => {
-  const pod = met();
+  const pod = podWithSiblings();
   for (const site of three) {
     pod.crash(site);
     pod.restart(site);

@@ -5,7 +5,7 @@ import type { OpId, SiteId } from "../../../lib/protocol/ids";
 import type { Operation } from "../../../lib/protocol/operation";
 import { createRing, placementOf } from "../../../lib/protocol/ring";
 import type { Version } from "../../../lib/protocol/site/quorum";
-import { plainOf } from "../../../lib/scenario/cluster";
+import { modeDefaults } from "../../../lib/scenario/cluster";
 import { manyWritersPod } from "./many-writers-pod";
 import { answer, get, put, quorumPod, shows } from "./quorum-pod";
 
@@ -26,7 +26,7 @@ test("[E160] every site coordinates requests as a primary, without a lease", () 
 });
 
 describe("[E161] the owners of a key", () => {
-  const cluster = { ...plainOf.quorum };
+  const cluster = { ...modeDefaults.quorum };
   const ids = [...six] as string[] as SiteId[];
   const view = (n: number, scope: Cluster["quorum"]["scope"] = "any") => ({
     members: ids,

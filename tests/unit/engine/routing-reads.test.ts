@@ -12,7 +12,7 @@ const having = (position: Position | null, sinceWriteMs: number | null = null): 
 });
 
 /** Starts a read with this token, without delivering messages. */
-function ask(world: World, at: string, token: SessionToken, deadlineMs = 5000): string {
+function startRead(world: World, at: string, token: SessionToken, deadlineMs = 5000): string {
   return world.client(at, get("x"), undefined, deadlineMs, token);
 }
 
@@ -41,8 +41,8 @@ test("[E75] a replica delays a read until the session's position is applied", ()
   const world = started("token");
   world.host("pune").diskSlow = true;
   const seen = write(world, "A");
-  const read = ask(world, "pune", having(seen));
-  const stranger = ask(world, "pune", having(null));
+  const read = startRead(world, "pune", having(seen));
+  const stranger = startRead(world, "pune", having(null));
   expect(world.outcome(stranger), "a session that has seen nothing waits for nothing").toMatchObject({
     status: "ok",
     value: null,
@@ -59,7 +59,7 @@ test("[E75] after one heartbeat of waiting the primary is asked instead", () => 
   const world = started("token");
   world.host("pune").diskSlow = true;
   const seen = write(world, "A");
-  const read = ask(world, "pune", having(seen));
+  const read = startRead(world, "pune", having(seen));
   world.advance(900);
   expect(world.outcome(read)).toBeNull();
   world.advance(400);
@@ -72,10 +72,10 @@ test("[E75] a primary delays a read of a position it has not acknowledged", () =
   world.client("mumbai", put("x", "A"));
   world.settle();
   // Pune shows what is on its disk, so a session can be ahead of the primary's own readers.
-  const ahead = ask(world, "pune", having(null));
+  const ahead = startRead(world, "pune", having(null));
   const seen = positionOf(world.outcome(ahead));
   expect(seen).toEqual({ epoch: 1, lsn: 1 });
-  const read = ask(world, "mumbai", having(seen));
+  const read = startRead(world, "mumbai", having(seen));
   world.settle();
   expect(world.outcome(read)).toBeNull();
   world.host("mumbai").diskSlow = false;
@@ -88,7 +88,7 @@ test("[E75] a lagging replica reports staleness if the primary is unreachable", 
   world.cut("mumbai", "pune");
   const seen = write(world, "A");
   world.input("pune", { type: "link", peer: site("mumbai"), up: false });
-  const read = ask(world, "pune", having(seen));
+  const read = startRead(world, "pune", having(seen));
   world.advance(1300);
   expect(world.outcome(read)).toMatchObject({
     status: "fail",
@@ -104,14 +104,14 @@ test("[E76] a session whose write was lost is notified and starts again", () => 
   const lost = write(world, "A");
   world.change({ primary: site("pune") });
   world.settle();
-  const read = ask(world, "pune", having(lost));
+  const read = startRead(world, "pune", having(lost));
   world.settle();
   expect(world.outcome(read)).toMatchObject({
     status: "fail",
     error: "SESSION_LOST",
     why: "This session has seen epoch 1, write 1, which did not survive: Pune reigns in epoch 2 over an empty log.",
   });
-  const roaming = ask(world, "delhi", having(lost));
+  const roaming = startRead(world, "delhi", having(lost));
   world.advance(1300);
   expect(world.outcome(roaming), "a replica cannot know that, so it asks").toMatchObject({
     error: "SESSION_LOST",
@@ -127,7 +127,7 @@ test("[E76] a token from an earlier epoch stays valid if its write survived", ()
   world.client("pune", put("x", "B"));
   world.settle();
   for (const at of ["mumbai", "pune", "delhi"]) {
-    const read = ask(world, at, having(seen));
+    const read = startRead(world, at, having(seen));
     expect(world.outcome(read)).toMatchObject({ status: "ok", value: "B", servedBy: at });
   }
 });
@@ -136,14 +136,14 @@ test("[E77] a replica serves reads while its known lag is small enough, and asks
   const world = started({ maxLagOps: 1 });
   world.host("pune").diskSlow = true;
   write(world, "A");
-  const near = ask(world, "pune", having(null));
+  const near = startRead(world, "pune", having(null));
   expect(world.outcome(near), "one write behind is allowed").toMatchObject({ value: null, servedBy: "pune" });
   write(world, "B");
-  const far = ask(world, "pune", having(null));
+  const far = startRead(world, "pune", having(null));
   world.settle();
   expect(world.outcome(far)).toMatchObject({ value: "B", servedBy: "mumbai" });
   world.input("pune", { type: "link", peer: site("mumbai"), up: false });
-  expect(world.outcome(ask(world, "pune", having(null)))).toMatchObject({
+  expect(world.outcome(startRead(world, "pune", having(null)))).toMatchObject({
     status: "fail",
     error: "STALE",
     why: "Pune is 2 writes behind, and at most 1 are allowed for a read here.",
@@ -156,7 +156,10 @@ test("[E77] a partitioned replica keeps using its last known lag", () => {
   world.cut("mumbai", "pune");
   for (const value of ["B", "C", "D"]) write(world, value);
   expect(world.snapshot("pune").lagOps).toBe(0);
-  expect(world.outcome(ask(world, "pune", having(null)))).toMatchObject({ value: "A", servedBy: "pune" });
+  expect(world.outcome(startRead(world, "pune", having(null)))).toMatchObject({
+    value: "A",
+    servedBy: "pune",
+  });
 });
 
 test("[E77] a replica does not forward to a primary that has been silent for a timeout", () => {
@@ -165,21 +168,24 @@ test("[E77] a replica does not forward to a primary that has been silent for a t
   write(world, "A");
   world.cut("mumbai", "pune");
   world.advance(2900);
-  const patient = ask(world, "pune", having(null));
+  const patient = startRead(world, "pune", having(null));
   world.advance(1100);
   expect(world.outcome(patient)).toBeNull();
-  expect(world.outcome(ask(world, "pune", having(null)))).toMatchObject({ status: "fail", error: "STALE" });
+  expect(world.outcome(startRead(world, "pune", having(null)))).toMatchObject({
+    status: "fail",
+    error: "STALE",
+  });
 });
 
 test("[E78] reads are pinned to the primary after a write, then local again", () => {
   const world = started({ pinMs: 2000 });
   world.host("pune").diskSlow = true;
   const seen = write(world, "A");
-  const pinned = ask(world, "pune", having(seen, 1999));
+  const pinned = startRead(world, "pune", having(seen, 1999));
   world.settle();
   expect(world.outcome(pinned)).toMatchObject({ value: "A", servedBy: "mumbai" });
   for (const sinceWriteMs of [2000, null]) {
-    const free = ask(world, "pune", having(seen, sinceWriteMs));
+    const free = startRead(world, "pune", having(seen, sinceWriteMs));
     expect(world.outcome(free)).toMatchObject({ value: null, servedBy: "pune" });
   }
 });
@@ -188,8 +194,8 @@ test("[E78] a primary without a lease refuses pinned reads", () => {
   const world = started({ pinMs: 2000 });
   world.silence(true);
   world.advance(3000);
-  expect(world.outcome(ask(world, "mumbai", having(null, 10)))).toMatchObject({ error: "NO_LEASE" });
-  expect(world.outcome(ask(world, "mumbai", having(null, 5000)))).toMatchObject({ status: "ok" });
+  expect(world.outcome(startRead(world, "mumbai", having(null, 10)))).toMatchObject({ error: "NO_LEASE" });
+  expect(world.outcome(startRead(world, "mumbai", having(null, 5000)))).toMatchObject({ status: "ok" });
 });
 
 test("[E79] redirect gives the client a target; reject names the primary only in the message", () => {
@@ -212,11 +218,11 @@ test("[E70] a standby that is not hot serves no reads, and says which kind it is
   for (const standby of ["warm", "cold"] as const) {
     const world = createWorld(["mumbai", "pune"], { standby });
     world.settle();
-    expect(world.outcome(ask(world, "pune", having(null)))).toMatchObject({
+    expect(world.outcome(startRead(world, "pune", having(null)))).toMatchObject({
       status: "fail",
       error: "NOT_PRIMARY",
       why: expect.stringContaining(`Pune is a ${standby} standby`),
     });
-    expect(world.outcome(ask(world, "mumbai", having(null)))).toMatchObject({ status: "ok" });
+    expect(world.outcome(startRead(world, "mumbai", having(null)))).toMatchObject({ status: "ok" });
   }
 });

@@ -9,12 +9,12 @@ import type { SessionToken } from "@/lib/protocol/session-token";
 import type { SiteMessage } from "@/lib/protocol/site/message";
 import type { TraceBody } from "@/lib/protocol/trace";
 import type { View } from "@/lib/protocol/view";
-import { carryOut, type EffectHandlers } from "../../../lib/runtime/carry-out";
-import { changeRecords } from "../../../lib/runtime/disk";
-import { plainOf } from "../../../lib/scenario/cluster";
+import { dispatchOutputs, type EffectHandlers } from "../../../lib/runtime/carry-out";
+import { applyJournalChanges } from "../../../lib/runtime/disk";
+import { modeDefaults } from "../../../lib/scenario/cluster";
 
 /** A plain active-passive cluster; tests change single axes. */
-export const plainCluster: Cluster = plainOf["active-passive"];
+export const plainCluster: Cluster = modeDefaults["active-passive"];
 
 export const site = (name: string) => name as SiteId;
 export type Sent = { readonly from: SiteId; readonly to: SiteId; readonly message: SiteMessage };
@@ -86,7 +86,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
     const outputs = at.engine.step({ ...untimed, now: { mono, wall: mono } } as EngineInput);
     for (const output of outputs) {
       watch.onOutput?.(at.name, output);
-      carryOut([output], handlersOf(at));
+      dispatchOutputs([output], handlersOf(at));
     }
   }
 
@@ -133,7 +133,7 @@ export function createWorld(names: readonly string[], cluster: Partial<Cluster> 
     if (at.diskSlow || at.writing.length === 0) return false;
     const writing = at.writing;
     at.writing = [];
-    changeRecords(at.disk, writing);
+    applyJournalChanges(at.disk, writing);
     input(at, { type: "persisted", seq: writing.at(-1)?.seq ?? 0 });
     return true;
   }

@@ -1,36 +1,36 @@
 import { expect, test } from "vitest";
-import { spansOf } from "@/app/_solo/spans";
+import { labelledFaultSpansOf } from "@/app/_solo/spans";
 import type { Script } from "@/lib/tools/solo/scripts";
-import { lastingFaults } from "../../../lib/faults/holding";
+import { faultIntervalsOf } from "../../../lib/faults/holding";
 import type { SiteId } from "../../../lib/protocol/ids";
 
 const sites = ["mumbai", "pune", "delhi"] as SiteId[];
-const did = (atMs: number, verb: string, fields: object = {}) => ({ atMs, verb, fields });
-const mend = (atMs: number, from: string, to: string) => did(atMs, "mend", { from, to });
-const timesOf = (...deeds: ReturnType<typeof did>[]) =>
-  lastingFaults(deeds, sites).map(({ deed, fromMs, toMs }) => [deed.verb, fromMs, toMs]);
+const action = (atMs: number, verb: string, fields: object = {}) => ({ atMs, verb, fields });
+const mend = (atMs: number, from: string, to: string) => action(atMs, "mend", { from, to });
+const timesOf = (...actions: ReturnType<typeof action>[]) =>
+  faultIntervalsOf(actions, sites).map(({ deed, fromMs, toMs }) => [deed.verb, fromMs, toMs]);
 
 test("a partition lasts until any verb restores its last link, and a later fault gets its own interval", () => {
-  const split = did(1, "partition", { groups: [["mumbai"]] });
-  const next = did(9, "crash", { site: "pune" });
+  const split = action(1, "partition", { groups: [["mumbai"]] });
+  const next = action(9, "crash", { site: "pune" });
   expect(timesOf(split, mend(3, "mumbai", "pune"), mend(5, "delhi", "mumbai"), next)).toEqual([
     ["partition", 1, 5],
     ["crash", 9, null],
   ]);
-  expect(timesOf(split, did(4, "heal"))).toEqual([["partition", 1, 4]]);
-  expect(timesOf(split, did(4, "reset"))).toEqual([["partition", 1, 4]]);
+  expect(timesOf(split, action(4, "heal"))).toEqual([["partition", 1, 4]]);
+  expect(timesOf(split, action(4, "reset"))).toEqual([["partition", 1, 4]]);
 });
 
 test("isolation ends when the other sites are reachable, and an edge cut when the edge is", () => {
   const back = [mend(2, "mumbai", "pune"), mend(3, "mumbai", "delhi")];
-  expect(timesOf(did(1, "isolate", { site: "mumbai" }), ...back)).toEqual([["isolate", 1, 3]]);
+  expect(timesOf(action(1, "isolate", { site: "mumbai" }), ...back)).toEqual([["isolate", 1, 3]]);
   const edge = { from: "edge", to: "mumbai" };
-  expect(timesOf(did(1, "cut", edge), ...back, did(5, "mend", edge))).toEqual([["cut", 1, 5]]);
+  expect(timesOf(action(1, "cut", edge), ...back, action(5, "mend", edge))).toEqual([["cut", 1, 5]]);
 });
 
 test("a link cut twice is attributed to the first cut", () => {
   const link = { from: "mumbai", to: "pune" };
-  expect(timesOf(did(1, "cut", link), did(2, "cut", link), mend(3, "pune", "mumbai"))).toEqual([
+  expect(timesOf(action(1, "cut", link), action(2, "cut", link), mend(3, "pune", "mumbai"))).toEqual([
     ["cut", 1, 3],
   ]);
 });
@@ -38,7 +38,11 @@ test("a link cut twice is attributed to the first cut", () => {
 test("a pause ends at its timeout or on a crash", () => {
   const site = "pune";
   expect(
-    timesOf(did(1, "pause", { site, forMs: 5 }), did(8, "pause", { site }), did(9, "crash", { site })),
+    timesOf(
+      action(1, "pause", { site, forMs: 5 }),
+      action(8, "pause", { site }),
+      action(9, "crash", { site }),
+    ),
   ).toEqual([
     ["pause", 1, 6],
     ["pause", 8, 9],
@@ -48,8 +52,8 @@ test("a pause ends at its timeout or on a crash", () => {
 
 test("a degraded link is a fault until restored, but not a cut", () => {
   const link = { from: "mumbai", to: "pune" };
-  const [slow] = lastingFaults(
-    [did(1, "link", { ...link, delayMs: 500 }), did(4, "link", { ...link, delayMs: 0 })],
+  const [slow] = faultIntervalsOf(
+    [action(1, "link", { ...link, delayMs: 500 }), action(4, "link", { ...link, delayMs: 0 })],
     sites,
   );
   expect(slow).toMatchObject({ fromMs: 1, toMs: 4, isCut: false });
@@ -65,7 +69,7 @@ test("a run's fault spans end even when links are restored one at a time", () =>
       { atMs: 9000, do: "crash", site: sites[1] as SiteId, disk: "kept" },
     ],
   };
-  expect(spansOf(script, (site) => site)).toEqual([
+  expect(labelledFaultSpansOf(script, (site) => site)).toEqual([
     { words: "mumbai isolated", fromMs: 1000, toMs: 5000 },
     { words: "pune crashed", fromMs: 9000, toMs: 20_000 },
   ]);

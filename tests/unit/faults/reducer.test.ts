@@ -21,7 +21,7 @@ const [mumbai, pune, delhi, osaka] = ["mumbai", "pune", "delhi", "osaka"] as Sit
 ];
 const sites = [mumbai, pune, delhi, osaka];
 
-function after(...verbs: unknown[]): FaultState {
+function applyVerbs(...verbs: unknown[]): FaultState {
   return verbs.reduce<FaultState>((faults, raw) => {
     const verb = verbSchema.parse(raw);
     if (!isFaultVerb(verb)) throw new Error("not a fault");
@@ -30,14 +30,14 @@ function after(...verbs: unknown[]): FaultState {
 }
 
 test("a partition cuts every link between groups and none within them", () => {
-  const faults = after({ do: "partition", groups: [["mumbai"], ["pune", "delhi"]] });
+  const faults = applyVerbs({ do: "partition", groups: [["mumbai"], ["pune", "delhi"]] });
   expect(isSevered(faults, mumbai, pune)).toBe(true);
   expect(isSevered(faults, pune, mumbai)).toBe(true);
   expect(isSevered(faults, pune, delhi)).toBe(false);
 });
 
 test("unlisted sites form one more group, and the coordinator and edge keep their links", () => {
-  const faults = after({ do: "partition", groups: [["mumbai", "pune"]] });
+  const faults = applyVerbs({ do: "partition", groups: [["mumbai", "pune"]] });
   expect(isSevered(faults, delhi, osaka)).toBe(false);
   expect(isSevered(faults, mumbai, osaka)).toBe(true);
   for (const site of sites)
@@ -46,14 +46,14 @@ test("unlisted sites form one more group, and the coordinator and edge keep thei
 });
 
 test("a listed coordinator is partitioned with its group", () => {
-  const faults = after({ do: "partition", groups: [["mumbai", "coordinator"], ["pune"]] });
+  const faults = applyVerbs({ do: "partition", groups: [["mumbai", "coordinator"], ["pune"]] });
   expect(isSevered(faults, mumbai, "coordinator")).toBe(false);
   expect(isSevered(faults, "coordinator", pune)).toBe(true);
   expect(isSevered(faults, osaka, "coordinator")).toBe(true);
 });
 
 test("cut can be one-way, pull is two-way, and mend does not undo pull", () => {
-  const faults = after(
+  const faults = applyVerbs(
     { do: "cut", from: "mumbai", to: "pune", oneWay: true },
     { do: "pull", from: "delhi", to: "osaka" },
     { do: "mend", from: "delhi", to: "osaka" },
@@ -64,7 +64,7 @@ test("cut can be one-way, pull is two-way, and mend does not undo pull", () => {
 });
 
 test("heal restores every link, and leaves clocks and pauses alone", () => {
-  const faults = after(
+  const faults = applyVerbs(
     { do: "isolate", site: "mumbai" },
     { do: "link", from: "pune", to: "delhi", delayMs: 80, lossPct: 5 },
     { do: "clock", site: "pune", skewMs: -4000 },
@@ -79,14 +79,17 @@ test("heal restores every link, and leaves clocks and pauses alone", () => {
 });
 
 test("link conditions change independently, and a healthy link is unlisted", () => {
-  const slow = after({ do: "link", from: "mumbai", to: "pune", delayMs: 80 });
+  const slow = applyVerbs({ do: "link", from: "mumbai", to: "pune", delayMs: 80 });
   const both = reduceFaults(
     slow,
     verbSchema.parse({ do: "cut", from: "mumbai", to: "pune" }) as never,
     sites,
   );
   expect(linkCondition(both, mumbai, pune)).toEqual({ ...healthyLink, delayMs: 80, cut: true });
-  const mended = after({ do: "cut", from: "mumbai", to: "pune" }, { do: "mend", from: "mumbai", to: "pune" });
+  const mended = applyVerbs(
+    { do: "cut", from: "mumbai", to: "pune" },
+    { do: "mend", from: "mumbai", to: "pune" },
+  );
   expect(mended.links).toEqual([]);
 });
 
@@ -115,7 +118,7 @@ test("any sequence of verbs keeps the state valid, and heal restores all links",
   );
   fc.assert(
     fc.property(fc.array(verb, { maxLength: 30 }), (verbs) => {
-      const faults = after(...verbs);
+      const faults = applyVerbs(...verbs);
       expect(faultStateSchema.safeParse(faults).success).toBe(true);
       expect(faults.links.every((link) => link.from !== link.to)).toBe(true);
       expect(reduceFaults(faults, { do: "heal" }, sites).links).toEqual([]);
@@ -124,15 +127,15 @@ test("any sequence of verbs keeps the state valid, and heal restores all links",
 });
 
 test("slow disk and slow replica faults survive heal and are cleared by their own verbs", () => {
-  const slow = after(
+  const slow = applyVerbs(
     { do: "disk", site: "pune", delayMs: 300 },
     { do: "apply", site: "pune", opsPerSec: 5 },
     { do: "heal" },
   );
   expect(siteCondition(slow, pune)).toMatchObject({ diskDelayMs: 300, applyPerSec: 5, paused: false });
-  const well = [
+  const repaired = [
     { do: "disk", site: "pune", delayMs: 0 },
     { do: "apply", site: "pune", opsPerSec: null },
   ].reduce((faults, verb) => reduceFaults(faults, verbSchema.parse(verb) as never, sites), slow);
-  expect(well.sites).toEqual([]);
+  expect(repaired.sites).toEqual([]);
 });

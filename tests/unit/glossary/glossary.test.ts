@@ -3,13 +3,13 @@ import { glossary } from "../../../lib/glossary/glossary";
 import { findTerm, splitAtTerms } from "../../../lib/glossary/lookup";
 import { lessonNamed } from "../../../lib/lesson/bundled/all";
 import { outageNamed } from "../../../lib/lesson/outages/all";
-import { scenarioNamed } from "../../../lib/scenario/bundled/all";
+import { findBundledScenario } from "../../../lib/scenario/bundled/all";
 
 test("every term links to a bundled run", () => {
   const broken = glossary.filter(({ example }) => {
     if ("outage" in example) return outageNamed(example.outage) === undefined;
     return "scenario" in example
-      ? scenarioNamed(example.scenario) === undefined
+      ? findBundledScenario(example.scenario) === undefined
       : !lessonNamed(example.lesson)?.acts.some(({ id }) => id === example.act);
   });
   expect(broken).toEqual([]);

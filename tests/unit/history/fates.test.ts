@@ -1,19 +1,19 @@
 import { expect, test } from "vitest";
 import { operationsOf } from "../../../lib/history/operations";
-import { fatesOf } from "../../../lib/history/writes/fates";
+import { writeOutcomesOf } from "../../../lib/history/writes/fates";
 import { createJudge } from "../../../lib/history/writes/judge";
-import { balance } from "../../../lib/history/writes/ledger";
+import { balanceLedger } from "../../../lib/history/writes/ledger";
 import type { FinalKey } from "../../../lib/history/writes/standing";
 import { writesOf } from "../../../lib/history/writes/write-log";
 import type { TraceEvent } from "../../../lib/protocol/trace";
 import { arrival, discard, done, fault, invoke, traceOf, view } from "./events";
 
-const manyWriters = [0, "coordinator", view(null, 1, "active-active")] as const;
+const activeActiveView = [0, "coordinator", view(null, 1, "active-active")] as const;
 
 function ledgerOf(events: readonly TraceEvent[], final: FinalKey) {
   const writes = writesOf(events);
-  const fates = fatesOf(writes, () => final);
-  const { ledger } = balance(operationsOf(events), writes, fates, () => final);
+  const fates = writeOutcomesOf(writes, () => final);
+  const { ledger } = balanceLedger(operationsOf(events), writes, fates, () => final);
   return { fates: Object.fromEntries(fates), ledger };
 }
 const shown = (version: string | null, value: FinalKey["value"] = version): FinalKey => ({
@@ -92,7 +92,7 @@ test("A1: rewound writes are erased, including those overwritten only in the rew
 
 test("A6: the loser of two concurrent writes is silently lost", () => {
   const events = traceOf(
-    manyWriters,
+    activeActiveView,
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
     ...writtenAt("b", 1, "t:1", { b: 1 }, null),
     [5, "a", arrival("apply", "t:1", { b: 1 }, "s:1")],
@@ -103,7 +103,7 @@ test("A6: the loser of two concurrent writes is silently lost", () => {
 
 test("a silently dropped write stays lost even in a later write's causal past", () => {
   const events = traceOf(
-    manyWriters,
+    activeActiveView,
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
     ...writtenAt("b", 1, "t:1", { b: 1 }, null),
     [5, "a", arrival("apply", "t:1", { b: 1 }, "s:1")],
@@ -118,7 +118,7 @@ test("a silently dropped write stays lost even in a later write's causal past", 
 
 test("A7: a write that a fast clock beats at its own site replaced nothing", () => {
   const events = traceOf(
-    manyWriters,
+    activeActiveView,
     ...writtenAt("a", 1, "s:1", { a: 1 }, null),
     [2, "b", arrival("apply", "s:1", { a: 1 }, null)],
     [3, "b", invoke("t:1")],
@@ -159,7 +159,7 @@ test("concurrent increments merge under a CRDT and are lost with their total und
 });
 
 test("a lost disk erases unreplicated writes", () => {
-  const events = traceOf(manyWriters, ...writtenAt("a", 1, "s:1", { a: 1 }, null), [
+  const events = traceOf(activeActiveView, ...writtenAt("a", 1, "s:1", { a: 1 }, null), [
     3,
     "a",
     fault("crash", { site: "a", disk: "lost" }),

@@ -3,12 +3,12 @@ import { lossesFor } from "../../../lib/history/act/losses";
 import { createVotesUnderLww } from "../../../lib/history/act/votes";
 import { createPodWatch } from "../../../lib/history/pod-watch";
 import { createRecent } from "../../../lib/history/recent";
-import { writesKept } from "../../../lib/history/writes/judge";
+import { maxTrackedWrites } from "../../../lib/history/writes/judge";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
 import { arrival, done, fault, invoke, type Line, notDone, role, traceOf, view } from "./events";
 
-function figures(...lines: readonly Line[]) {
+function metricsOf(...lines: readonly Line[]) {
   const live = createPodWatch([]);
   for (const event of traceOf(...lines)) live.add(event);
   return live.figures();
@@ -16,8 +16,8 @@ function figures(...lines: readonly Line[]) {
 
 test("an acknowledged write counts as unknown until a site reports it", () => {
   const watch = createPodWatch([]);
-  const told = [3, "a", arrival("append", "s:1", { a: 1 }, null)] as const;
-  const [called, saved, late] = traceOf([1, "edge", invoke("s:1")], [2, "edge", done("s:1", "a")], told);
+  const reported = [3, "a", arrival("append", "s:1", { a: 1 }, null)] as const;
+  const [called, saved, late] = traceOf([1, "edge", invoke("s:1")], [2, "edge", done("s:1", "a")], reported);
   if (called === undefined || saved === undefined || late === undefined) throw new Error("three events");
   watch.add(called);
   watch.add(saved);
@@ -29,12 +29,12 @@ test("an acknowledged write counts as unknown until a site reports it", () => {
 });
 
 test("an empty trace has zero counts and no availability", () => {
-  expect(figures()).toMatchObject({ writesOk: 0, lostWrites: 0, availabilityPct: null });
+  expect(metricsOf()).toMatchObject({ writesOk: 0, lostWrites: 0, availabilityPct: null });
 });
 
 test("operations are counted once, by outcome", () => {
   expect(
-    figures(
+    metricsOf(
       [1, "edge", invoke("s:1")],
       [2, "a", done("s:1", "a")],
       [3, "edge", done("s:1", "a")],
@@ -57,11 +57,11 @@ test("a write whose reply never reached its client is neither acknowledged nor l
     [2, "b", arrival("append", "t:1", { b: 1 }, null)],
     [3, "b", arrival("apply", "s:1", { a: 1 }, "t:1", "t:1")],
   ] as const;
-  expect(figures(...overwritten, [4, "edge", done("s:1", "a")])).toMatchObject({
+  expect(metricsOf(...overwritten, [4, "edge", done("s:1", "a")])).toMatchObject({
     writesOk: 1,
     lostWrites: 1,
   });
-  expect(figures(...overwritten, [4, "edge", notDone("unknown", "s:1", "TIMEOUT")])).toMatchObject({
+  expect(metricsOf(...overwritten, [4, "edge", notDone("unknown", "s:1", "TIMEOUT")])).toMatchObject({
     writesOk: 0,
     writesUnknown: 1,
     lostWrites: 0,
@@ -69,29 +69,29 @@ test("a write whose reply never reached its client is neither acknowledged nor l
 });
 
 test("a conflict counts once one site has both writes, unless the loser was knowingly overwritten", () => {
-  const met = [
+  const conflicting = [
     [0, "coordinator", view(null, 1, "active-active")],
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
     [1, "a", done("s:1", "a")],
     [1, "b", arrival("append", "t:1", { b: 1 }, null)],
     [3, "b", arrival("apply", "s:1", { a: 1 }, "t:1", "t:1")],
   ] as const;
-  expect(figures(...met)).toMatchObject({ lostWrites: 1, silentConflicts: 1 });
+  expect(metricsOf(...conflicting)).toMatchObject({ lostWrites: 1, silentConflicts: 1 });
   const known = [2, "a", arrival("append", "s:2", { a: 2 }, "s:1")] as const;
-  expect(figures(...met, known)).toMatchObject({ lostWrites: 0, silentConflicts: 0 });
+  expect(metricsOf(...conflicting, known)).toMatchObject({ lostWrites: 0, silentConflicts: 0 });
 });
 
 test("both concurrent writes survive as siblings", () => {
-  const met = (merge: string) =>
-    figures(
+  const conflicting = (merge: string) =>
+    metricsOf(
       [0, "coordinator", { ...view(null, 1, "active-active"), merge }],
       [1, "a", arrival("append", "s:1", { a: 1 }, null)],
       [1, "a", done("s:1", "a")],
       [1, "b", arrival("append", "t:1", { b: 1 }, null)],
       [3, "b", arrival("apply", "s:1", { a: 1 }, "t:1", "t:1")],
     );
-  expect(met("siblings")).toMatchObject({ lostWrites: 0, silentConflicts: 0 });
-  expect(met("lww")).toMatchObject({ lostWrites: 1, silentConflicts: 1 });
+  expect(conflicting("siblings")).toMatchObject({ lostWrites: 0, silentConflicts: 0 });
+  expect(conflicting("lww")).toMatchObject({ lostWrites: 1, silentConflicts: 1 });
 });
 
 test("writes beyond a new primary's log are lost, but recovered if their holder is promoted again", () => {
@@ -103,39 +103,39 @@ test("writes beyond a new primary's log are lost, but recovered if their holder 
     [3, "a", done("s:1", "a")],
     [3, "a", done("s:2", "a")],
   ] as const;
-  const reign = (site: string, epoch: number, end: object) =>
+  const promotion = (site: string, epoch: number, end: object) =>
     [
       [4 + epoch, "coordinator", view(site, epoch)],
       [4 + epoch, site, { kind: "role", role: "primary", epoch, reason: "", end }],
     ] as const;
-  const taken = [...written, ...reign("b", 2, { epoch: 1, lsn: 1 })];
-  expect(figures(...taken)).toMatchObject({ lostWrites: 1, silentConflicts: 0 });
-  expect(figures(...taken, ...reign("c", 3, { epoch: 2, lsn: 3 }))).toMatchObject({ lostWrites: 1 });
-  expect(figures(...taken, ...reign("a", 3, { epoch: 1, lsn: 2 }))).toMatchObject({ lostWrites: 0 });
+  const taken = [...written, ...promotion("b", 2, { epoch: 1, lsn: 1 })];
+  expect(metricsOf(...taken)).toMatchObject({ lostWrites: 1, silentConflicts: 0 });
+  expect(metricsOf(...taken, ...promotion("c", 3, { epoch: 2, lsn: 3 }))).toMatchObject({ lostWrites: 1 });
+  expect(metricsOf(...taken, ...promotion("a", 3, { epoch: 1, lsn: 2 }))).toMatchObject({ lostWrites: 0 });
 });
 
 test("a write lost from the primary's unflushed log stays lost in later epochs", () => {
   const at = (epoch: number, lsn: number) => ({ position: { epoch, lsn } });
-  const reign = (epoch: number, end: object) =>
+  const promotion = (epoch: number, end: object) =>
     [
       [10 * epoch, "coordinator", view("a", epoch)],
       [10 * epoch, "a", { ...role("primary", epoch), end }],
     ] as const;
   const crashed = [
-    ...reign(1, { epoch: 0, lsn: 0 }),
+    ...promotion(1, { epoch: 0, lsn: 0 }),
     [11, "a", { ...arrival("append", "s:1", { a: 1 }, null), ...at(1, 1) }],
     [12, "a", { ...arrival("append", "s:2", { a: 2 }, "s:1"), ...at(1, 2) }],
     [12, "a", done("s:2", "a")],
     [13, "a", fault("crash", { site: "a", disk: "kept" })],
-    ...reign(2, { epoch: 1, lsn: 1 }),
+    ...promotion(2, { epoch: 1, lsn: 1 }),
     [21, "a", { ...arrival("append", "s:3", { a: 3 }, "s:1", "s:3", "put", 2), ...at(2, 2) }],
   ] as const;
-  expect(figures(...crashed)).toMatchObject({ lostWrites: 1 });
-  expect(figures(...crashed, ...reign(3, { epoch: 2, lsn: 2 }))).toMatchObject({ lostWrites: 1 });
+  expect(metricsOf(...crashed)).toMatchObject({ lostWrites: 1 });
+  expect(metricsOf(...crashed, ...promotion(3, { epoch: 2, lsn: 2 }))).toMatchObject({ lostWrites: 1 });
 });
 
 test("changing the merge rule reclassifies existing conflicts", () => {
-  const met = [
+  const conflicting = [
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
     [1, "a", done("s:1", "a")],
     [1, "b", arrival("append", "t:1", { b: 1 }, null)],
@@ -143,14 +143,14 @@ test("changing the merge rule reclassifies existing conflicts", () => {
   ] as const;
   const under = (merge: string) => ({ ...view(null, 1, "active-active"), merge });
   const change = (from: string, to: string) =>
-    figures([0, "coordinator", under(from)], ...met, [4, "coordinator", under(to)]);
+    metricsOf([0, "coordinator", under(from)], ...conflicting, [4, "coordinator", under(to)]);
   expect(change("siblings", "lww")).toMatchObject({ lostWrites: 1, silentConflicts: 1 });
   expect(change("lww", "siblings")).toMatchObject({ lostWrites: 0, silentConflicts: 0 });
 });
 
 test("a failover is counted, a switchover is not", () => {
   expect(
-    figures(
+    metricsOf(
       [0, "coordinator", view("a", 1)],
       [1, "coordinator", view("b", 2)],
       [2, "coordinator", fault("promote", { site: "a" })],
@@ -171,15 +171,15 @@ test("the bounded map evicts its oldest entry and reports it", () => {
 
 test("the vote replay is bounded by the number of tracked writes", () => {
   const votes = createVotesUnderLww();
-  const cast = Array.from({ length: writesKept + 500 }, (_, i): Line => {
+  const cast = Array.from({ length: maxTrackedWrites + 500 }, (_, i): Line => {
     const vote = arrival("append", `s:${i}`, { a: i + 1 }, null, `s:${i}`, "increment");
     return [i, "a", { ...vote, wallMs: i }];
   });
   for (const event of traceOf(...cast)) votes.add(event);
   const kept = votes.kept();
   // The oldest retained vote still references its predecessor.
-  expect(kept.size).toBe(writesKept + 1);
-  expect(kept.has(`s:${writesKept + 499}`)).toBe(true);
+  expect(kept.size).toBe(maxTrackedWrites + 1);
+  expect(kept.has(`s:${maxTrackedWrites + 499}`)).toBe(true);
 });
 
 test("a vote reported only by replicas builds on the latest total that its author saw", () => {
@@ -188,13 +188,13 @@ test("a vote reported only by replicas builds on the latest total that its autho
     const kind = op.startsWith(site) ? "append" : "apply";
     return [wallMs, site, { ...arrival(kind, op, shadow, null, op, "increment"), wallMs }];
   };
-  const told = traceOf(
+  const reported = traceOf(
     vote("a", "a:1", 1, { a: 1 }),
     vote("a", "a:2", 2, { a: 2 }),
     vote("a", "a:3", 3, { a: 3 }),
     vote("a", "b:1", 4, { a: 2, b: 1 }),
   );
-  for (const event of told) votes.add(event);
+  for (const event of reported) votes.add(event);
   expect([...votes.kept()]).toEqual(["b:1", "a:2", "a:1"]);
 });
 
@@ -296,17 +296,17 @@ test("failures on one side of a partition are not an outage if the other can wri
 
 test("a reset clears metrics, conflicts and outages but retains the merge rule", () => {
   const watch = createPodWatch([]);
-  const met = [
+  const conflicting = [
     [1, "a", arrival("append", "s:1", { a: 1 }, null)],
     [1, "a", done("s:1", "a")],
     [1, "b", arrival("append", "t:1", { b: 1 }, null)],
     [3, "b", arrival("apply", "s:1", { a: 1 }, "t:1", "t:1")],
   ] as const;
   const reset = [5, "coordinator", fault("reset")] as const;
-  for (const event of traceOf([0, "coordinator", view(null, 1, "active-active")], ...met, reset))
+  for (const event of traceOf([0, "coordinator", view(null, 1, "active-active")], ...conflicting, reset))
     watch.add(event);
   expect([watch.figures().lostWrites, watch.conflicts(5), watch.outage(9000)]).toEqual([0, [], null]);
-  for (const event of traceOf(...met)) watch.add(event);
+  for (const event of traceOf(...conflicting)) watch.add(event);
   expect(watch.figures()).toMatchObject({ writesOk: 1, lostWrites: 1, silentConflicts: 1 });
 });
 
@@ -326,14 +326,14 @@ test("students see their own lost writes, and their city's background traffic if
     ...write("settled-by-hand:1", "mumbai"),
     ...write("alice:1", "edge"),
   ];
-  const burnt = fault("crash", { site: "mumbai", disk: "lost" });
-  for (const event of traceOf([0, "coordinator", view("mumbai", 1)], ...written, [3, "mumbai", burnt]))
+  const diskLoss = fault("crash", { site: "mumbai", disk: "lost" });
+  for (const event of traceOf([0, "coordinator", view("mumbai", 1)], ...written, [3, "mumbai", diskLoss]))
     watch.add(event);
   expect(watch.figures().lostWrites).toBe(5);
-  const told = (city: SiteId, onlyWatches: boolean) =>
+  const reported = (city: SiteId, onlyWatches: boolean) =>
     lossesFor(city, watch.losses(4), onlyWatches).map(({ op }) => op);
-  expect([told(mumbai, false), told(pune, false)]).toEqual([["mumbai.1:1"], ["pune.1:1"]]);
-  expect(told(pune, true)).toEqual(["pune.1:1", "edge-2:1"]);
+  expect([reported(mumbai, false), reported(pune, false)]).toEqual([["mumbai.1:1"], ["pune.1:1"]]);
+  expect(reported(pune, true)).toEqual(["pune.1:1", "edge-2:1"]);
   expect(watch.savedBy()).toEqual({ mumbai: 2, pune: 2 });
 });
 
@@ -375,10 +375,12 @@ test("writes on a lost disk are lost even if their events arrive after the fault
     [2, "a", arrival("append", "s:2", { a: 2 }, "s:1")],
     [2, "a", done("s:2", "a")],
   ] as const;
-  const fire = [3, "coordinator", fault("crash", { site: "a", disk: "lost" })] as const;
+  const diskLoss = [3, "coordinator", fault("crash", { site: "a", disk: "lost" })] as const;
   const before = [0, "coordinator", view("a", 1)] as const;
-  expect(figures(before, ...written, fire)).toMatchObject({ writesOk: 2, lostWrites: 2 });
-  expect(figures(before, ...written.slice(0, 2), fire, ...written.slice(2))).toMatchObject({ lostWrites: 2 });
+  expect(metricsOf(before, ...written, diskLoss)).toMatchObject({ writesOk: 2, lostWrites: 2 });
+  expect(metricsOf(before, ...written.slice(0, 2), diskLoss, ...written.slice(2))).toMatchObject({
+    lostWrites: 2,
+  });
 });
 
 test("a client served only after the heal counts as waiting until the heal", () => {

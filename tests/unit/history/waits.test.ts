@@ -8,11 +8,11 @@ import { invoke, notDone, traceOf } from "./events";
 const sites = ["mumbai", "pune"] as SiteId[];
 
 /** Tracks each city's writes, given as [call time, latency]. A negative latency means failure. */
-function waits(asked: Readonly<Record<string, readonly (readonly [atMs: number, ms: number])[]>>) {
+function waits(callsByCity: Readonly<Record<string, readonly (readonly [atMs: number, ms: number])[]>>) {
   const ops = createClientOps();
   const found = createWaits(sites, ops.open, () => 10);
   const stamp = { site: "edge", e: 1, vc: {}, errMs: 0, wallMs: 0, hlc: [0, 0] };
-  const events = Object.entries(asked).flatMap(([home, calls]) =>
+  const events = Object.entries(callsByCity).flatMap(([home, calls]) =>
     calls.flatMap(([atMs, ms], n) => {
       const op = { ...stamp, id: `${home}:${n + 1}`, session: home, f: "increment", key: "x", arg: 1 };
       const end = { value: null, servedBy: null, epoch: 1, error: "NO_PRIMARY", why: "", version: null };

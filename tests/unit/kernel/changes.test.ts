@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { changesBetween, createFollower, withChanges } from "../../../lib/kernel/changes";
+import { changesBetween, createDeltaDecoder, withChanges } from "../../../lib/kernel/changes";
 
 /** Round-tripped through JSON, which turns -0 into 0. */
 const data = fc.jsonValue({ maxDepth: 4 }).map((value) => JSON.parse(JSON.stringify(value)));
@@ -8,7 +8,7 @@ const data = fc.jsonValue({ maxDepth: 4 }).map((value) => JSON.parse(JSON.string
 test("applying successive deltas reproduces each value", () => {
   fc.assert(
     fc.property(fc.array(data, { maxLength: 6 }), (values) => {
-      const follow = createFollower();
+      const follow = createDeltaDecoder();
       let before: unknown = null;
       for (const value of values) {
         const changes = changesBetween(before, value);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { isBetweenCharacters, spliced, wholeSpan } from "@/lib/kernel/characters";
+import { graphemeSpan, isGraphemeBoundary, spliceGraphemes } from "@/lib/kernel/characters";
 
 /** Covers skin tones, ZWJ sequences, country and region flags, a keycap and a variation selector. */
 const emoji = ["🚧", "👍🏽", "👨‍👩‍👧‍👦", "🏃🏾‍♀️‍➡️", "❤️‍🔥", "🇮🇳", "🇫🇷", "🏴󠁧󠁢󠁥󠁮󠁧󠁿", "1️⃣", "⚙️"] as const;
@@ -11,13 +11,13 @@ const text = fc.string({
 
 /** The reference implementation. */
 const segmenter = new Intl.Segmenter("en", { granularity: "grapheme" });
-const placesIn = (whole: string) => [...segmenter.segment(whole)].map(({ index }) => index);
+const boundariesOf = (whole: string) => [...segmenter.segment(whole)].map(({ index }) => index);
 
 test("grapheme boundaries match Intl.Segmenter", () => {
   fc.assert(
     fc.property(text, (whole) => {
       const places = Array.from({ length: whole.length }, (_, at) => at);
-      expect(places.filter((at) => isBetweenCharacters(whole, at))).toEqual(placesIn(whole));
+      expect(places.filter((at) => isGraphemeBoundary(whole, at))).toEqual(boundariesOf(whole));
     }),
   );
 });
@@ -25,12 +25,12 @@ test("grapheme boundaries match Intl.Segmenter", () => {
 test("splicing never splits a grapheme", () => {
   fc.assert(
     fc.property(text, fc.nat(40), fc.nat(12), (whole, at, length) => {
-      const { from, to } = wholeSpan(whole, at, length);
-      const places = [...placesIn(whole), whole.length];
+      const { from, to } = graphemeSpan(whole, at, length);
+      const places = [...boundariesOf(whole), whole.length];
       expect(places).toContain(from);
       expect(places).toContain(to);
       expect([...whole.slice(from, to)].length === 0).toBe(length === 0 || at >= whole.length);
-      expect(spliced(whole, at, length, "x")).toBe(`${whole.slice(0, from)}x${whole.slice(to)}`);
+      expect(spliceGraphemes(whole, at, length, "x")).toBe(`${whole.slice(0, from)}x${whole.slice(to)}`);
     }),
   );
 });

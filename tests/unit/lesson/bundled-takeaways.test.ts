@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { findTerm } from "../../../lib/glossary/lookup";
-import { actsToTake, bundledLessons } from "../../../lib/lesson/bundled/all";
+import { bundledLessons, importableActs } from "../../../lib/lesson/bundled/all";
 
 test("every bundled act, including every outage, has a takeaway from the glossary", () => {
-  for (const { id, takeaway } of actsToTake().flatMap(({ acts }) => acts)) {
+  for (const { id, takeaway } of importableActs().flatMap(({ acts }) => acts)) {
     expect(takeaway, id).toBeDefined();
     expect(findTerm(takeaway?.term ?? "")?.definition, id).toBe(takeaway?.text);
   }

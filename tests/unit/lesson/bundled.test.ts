@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { actsToTake, bundledLessons, lessonNamed } from "../../../lib/lesson/bundled/all";
+import { bundledLessons, importableActs, lessonNamed } from "../../../lib/lesson/bundled/all";
 import { claims } from "../../../lib/lesson/claims";
 import { botOperation } from "../../../lib/lesson/deeds";
 import { lessonOf } from "../../../lib/lesson/read";
 import type { Act, MeasureExpectation } from "../../../lib/lesson/schema";
-import { systemWords } from "../../../lib/lesson/system-words";
+import { actSystemLabel } from "../../../lib/lesson/system-words";
 import type { SiteId } from "../../../lib/protocol/ids";
 
 test.each(bundledLessons.map(({ id, lesson }) => [id, lesson] as const))(
@@ -20,7 +20,7 @@ test.each(bundledLessons.map(({ id, lesson }) => [id, lesson] as const))(
 
 test("lesson names match their cards, and classroom text is within the length limits", () => {
   for (const { card, lesson } of bundledLessons) expect(lesson.name).toBe(card.title);
-  for (const { acts } of actsToTake()) {
+  for (const { acts } of importableActs()) {
     for (const { say, predict, title } of acts) {
       for (const line of Object.values(say)) expect(line.length, line).toBeLessThanOrEqual(130);
       expect(title.length, title).toBeLessThanOrEqual(28);
@@ -31,9 +31,9 @@ test("lesson names match their cards, and classroom text is within the length li
 });
 
 /** The answers that are consistent with the act's expectations. */
-function rightIn({ predict, expect: promised }: Act): readonly number[] {
+function correctAnswersIn({ predict, expect: expectations }: Act): readonly number[] {
   const metric = predict?.truth.metric;
-  const bounds = promised.find(
+  const bounds = expectations.find(
     (each): each is MeasureExpectation => "metric" in each && each.metric === metric,
   );
   const { equals, atLeast = equals ?? 0, atMost = equals ?? Number.POSITIVE_INFINITY } = bounds ?? {};
@@ -42,11 +42,11 @@ function rightIn({ predict, expect: promised }: Act): readonly number[] {
 }
 
 test("every question has one right answer, and a short sentence says why each other one is wrong", () => {
-  for (const { acts } of actsToTake()) {
+  for (const { acts } of importableActs()) {
     for (const act of acts) {
       if (act.predict === null) continue;
       const { answers, whyNot = [] } = act.predict;
-      const right = rightIn(act);
+      const right = correctAnswersIn(act);
       expect(right, act.id).toHaveLength(1);
       for (const [i, answer] of answers.entries()) {
         const why = whyNot[i] ?? "";
@@ -74,16 +74,16 @@ test("textbook claims refer to existing acts", () => {
 });
 
 test("an ack override replaces the preset's qualifier in the system label", () => {
-  expect(systemWords({ preset: "mysql-semisync", ack: "async" })).toBe("MySQL, asynchronous");
+  expect(actSystemLabel({ preset: "mysql-semisync", ack: "async" })).toBe("MySQL, asynchronous");
 });
 
 test("bots mostly write when voting and mostly read when booking", () => {
-  const looksOf = (task: "vote" | "book") => {
-    const asked = { do: task, ask: "", key: "x", by: "site" } as const;
-    const deeds = [1, 2, 3, 4, 5, 6, 7, 8].map((n) =>
-      botOperation(asked, "mumbai" as SiteId, { n, draw: () => 0.5, find: null }),
+  const readCount = (task: "vote" | "book") => {
+    const actTask = { do: task, ask: "", key: "x", by: "site" } as const;
+    const operations = [1, 2, 3, 4, 5, 6, 7, 8].map((n) =>
+      botOperation(actTask, "mumbai" as SiteId, { n, draw: () => 0.5, find: null }),
     );
-    return deeds.filter((deed) => deed?.f === "get").length;
+    return operations.filter((operation) => operation?.f === "get").length;
   };
-  expect([looksOf("vote"), looksOf("book")]).toEqual([2, 6]);
+  expect([readCount("vote"), readCount("book")]).toEqual([2, 6]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { must } from "../../../lib/kernel/assert";
 import { conduct, foldLesson } from "../../../lib/lesson/conductor";
-import { lessonPicture, teacherPicture } from "../../../lib/lesson/picture";
+import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/picture";
 import { lessonOf } from "../../../lib/lesson/read";
 import type { Lesson } from "../../../lib/lesson/schema";
 import {
@@ -13,7 +13,11 @@ import {
   type Progress,
 } from "../../../lib/lesson/state";
 import type { SeatId, SiteId } from "../../../lib/protocol/ids";
-import { type ActResult, lessonPictureSchema, teacherPictureSchema } from "../../../lib/protocol/lab/lesson";
+import {
+  type ActResult,
+  lessonSnapshotSchema,
+  teacherSnapshotSchema,
+} from "../../../lib/protocol/lab/lesson";
 import { cities } from "../../../lib/scenario/cities";
 
 const say = { predict: "Ask.", break: "Break.", see: "See.", explain: "Explain." };
@@ -90,7 +94,7 @@ function createClass(of: Lesson = lesson) {
   };
 }
 
-const mumbai = (verb: object) => ({ do: "perform", verb });
+const performCommand = (verb: object) => ({ do: "perform", verb });
 
 test("Next starts an act, and ticks advance it to the result", () => {
   const room = createClass();
@@ -101,10 +105,10 @@ test("Next starts an act, and ticks advance it to the result", () => {
   expect(room.send({ type: "next", atMs: 60_000, here })).toEqual([
     { do: "traffic", ratePerSec: 5, keys: ["order-$client"] },
   ]);
-  expect(room.tick(60_100)).toEqual([mumbai({ do: "partition", groups: [["mumbai"]] })]);
+  expect(room.tick(60_100)).toEqual([performCommand({ do: "partition", groups: [["mumbai"]] })]);
   expect(room.tick(63_200, { mumbai: 4, lagos: 9 })).toEqual([]);
   expect(room.tick(64_000, { mumbai: 4, lagos: 9, tokyo: 1 })).toEqual([
-    mumbai({ do: "crash", site: "mumbai", disk: "kept" }),
+    performCommand({ do: "crash", site: "mumbai", disk: "kept" }),
   ]);
   expect(room.step()).toBe("see");
   expect(room.tick(83_000)).toEqual([]);
@@ -116,7 +120,7 @@ test("the snapshot has the next transition time, except while waiting for writes
   const room = createClass();
   const goesOnMs = (savedBy: Progress["savedBy"] = {}) => {
     const progress = { leader: "mumbai" as SiteId, isReady: true, savedBy };
-    return lessonPicture(lesson, room.state(), { podBeganMs: 1000, progress }).act?.goesOnMs;
+    return lessonSnapshot(lesson, room.state(), { podBeganMs: 1000, progress }).act?.goesOnMs;
   };
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
   room.tick(10_000);
@@ -142,15 +146,17 @@ test("faults wait until the pod is ready, and start-up time does not count", () 
   const [first, ...others] = lesson.acts.map((act) => ({ ...act, break: act.break.slice(1) }));
   const gated = read({ ...lesson, acts: [first, ...others] });
   const room = createClass(gated);
-  const look = (atMs: number, isReady: boolean) =>
+  const tickWithReadiness = (atMs: number, isReady: boolean) =>
     room.send({ type: "tick", atMs, progress: { leader: "mumbai" as SiteId, isReady, savedBy: {} } });
   room.send({ type: "next", atMs: 0, here });
   room.send({ type: "next", atMs: 10_000, here });
-  expect(look(10_100, false)).toEqual([]);
-  expect(look(28_000, false)).toEqual([]);
-  expect(look(29_000, true)).toEqual([]);
-  expect(look(43_900, true)).toEqual([]);
-  expect(look(44_000, true)).toEqual([mumbai({ do: "crash", site: "mumbai", disk: "kept" })]);
+  expect(tickWithReadiness(10_100, false)).toEqual([]);
+  expect(tickWithReadiness(28_000, false)).toEqual([]);
+  expect(tickWithReadiness(29_000, true)).toEqual([]);
+  expect(tickWithReadiness(43_900, true)).toEqual([]);
+  expect(tickWithReadiness(44_000, true)).toEqual([
+    performCommand({ do: "crash", site: "mumbai", disk: "kept" }),
+  ]);
 });
 
 test("each Next advances one step and triggers the pending fault", () => {
@@ -169,11 +175,11 @@ test("each Next advances one step and triggers the pending fault", () => {
 test("skipping ahead triggers one fault early but keeps the delay before the next", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
-  expect(room.tick(100)).toEqual([mumbai({ do: "partition", groups: [["mumbai"]] })]);
+  expect(room.tick(100)).toEqual([performCommand({ do: "partition", groups: [["mumbai"]] })]);
   expect(room.tick(3000, { lima: 50, lagos: 1, tokyo: 1 })).toEqual([]);
-  expect(teacherPicture(lesson, room.state()).say).toBe("Break.");
+  expect(teacherSnapshot(lesson, room.state()).say).toBe("Break.");
   expect(room.tick(3100, { lima: 50, lagos: 1, tokyo: 1 })).toMatchObject([{ verb: { do: "crash" } }]);
-  expect(teacherPicture(lesson, room.state()).say).toBe("See.");
+  expect(teacherSnapshot(lesson, room.state()).say).toBe("See.");
 });
 
 test("Next is ignored just after an automatic transition", () => {
@@ -222,32 +228,32 @@ test("pausing suspends automatic steps and preserves the remaining time", () => 
 test("prediction counts are visible only to the teacher until the result", () => {
   const room = createClass();
   const answer = (seat: string, index: number) => room.send({ type: "answer", seat: seat as SeatId, index });
-  const told = () => lessonPicture(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0];
+  const published = () => lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0];
   room.send({ type: "next", atMs: 0, here });
   for (const [seat, index] of Object.entries({ aaaaaaaa: 0, bbbbbbbb: 0, cccccccc: 1, dddddddd: 2 }))
     answer(seat, index);
   answer("aaaaaaaa", 1);
   answer("aaaaaaaa", 7);
   room.send({ type: "left", seat: "dddddddd" as SeatId });
-  expect(teacherPicture(lesson, room.state())).toEqual({
+  expect(teacherSnapshot(lesson, room.state())).toEqual({
     say: "Ask.",
     next: "Close predictions and start",
     counts: [1, 2, 0],
     isStopped: false,
   });
-  expect(told()?.expected).toBeNull();
+  expect(published()?.expected).toBeNull();
   room.send({ type: "next", atMs: 5000, here });
   answer("bbbbbbbb", 2);
   room.tick(5100);
   room.send({ type: "measured", act: "leader-dies", round: 1, result });
-  expect(told()?.expected).toBeNull();
-  expect(told()?.whyNot).toBeUndefined();
+  expect(published()?.expected).toBeNull();
+  expect(published()?.whyNot).toBeUndefined();
   room.send({ type: "next", atMs: 6000, here });
   room.tick(6100);
   room.send({ type: "next", atMs: 9000, here });
-  expect(told()).toMatchObject({ expected: [1, 2, 0], result: { lostWrites: 80 } });
+  expect(published()).toMatchObject({ expected: [1, 2, 0], result: { lostWrites: 80 } });
   // The correct answer's whyNot text is blanked.
-  expect(told()?.whyNot).toEqual(["Not copied.", "", "Copied before."]);
+  expect(published()?.whyNot).toEqual(["Not copied.", "", "Copied before."]);
 });
 
 test("wrong-answer explanations are omitted after an unexpected outcome", () => {
@@ -258,48 +264,49 @@ test("wrong-answer explanations are omitted after an unexpected outcome", () => 
     acts: [{ ...must(act, "an act"), predict: { ...must(act?.predict, "its question"), whyNot } }],
   };
   const room = createClass(own);
-  const told = (truth: number) => {
+  const published = (truth: number) => {
     room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
     room.tick(100);
     const round = room.state().run?.round ?? 0;
     room.send({ type: "measured", act: "leader-dies", round, result: { ...result, truth } });
     room.send({ type: "next", atMs: 30_000, here });
-    return lessonPicture(own, room.state(), { podBeganMs: 0, progress: null }).acts[0];
+    return lessonSnapshot(own, room.state(), { podBeganMs: 0, progress: null }).acts[0];
   };
-  expect(told(1)).toMatchObject({ result: { truth: 1 }, whyNot });
-  expect(told(0)).toMatchObject({ result: { truth: 0 }, expected: [0, 0, 0] });
-  expect(told(0)?.whyNot).toBeUndefined();
+  expect(published(1)).toMatchObject({ result: { truth: 1 }, whyNot });
+  expect(published(0)).toMatchObject({ result: { truth: 0 }, expected: [0, 0, 0] });
+  expect(published(0)?.whyNot).toBeUndefined();
 });
 
 test("the teacher's break script appears only after the first fault", () => {
   const room = createClass();
-  const says = () => teacherPicture(lesson, room.state());
+  const teacherView = () => teacherSnapshot(lesson, room.state());
   room.send({ type: "next", atMs: 0, here });
   room.tick(100);
   room.send({ type: "next", atMs: 5000, here });
-  expect(says()).toMatchObject({
+  expect(teacherView()).toMatchObject({
     say: "Vote, and keep voting. In a moment we isolate the primary.",
     next: "Isolate the primary",
   });
   room.tick(5100);
-  expect(says()).toMatchObject({ say: "Break.", next: "Crash the primary" });
+  expect(teacherView()).toMatchObject({ say: "Break.", next: "Crash the primary" });
 });
 
 test("the previous result is hidden while an act is replayed", () => {
   const room = createClass();
-  const told = () => lessonPicture(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0]?.result;
+  const published = () =>
+    lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0]?.result;
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
   room.tick(100);
   room.send({ type: "measured", act: "leader-dies", round: 1, result });
-  expect(told()).toEqual(result);
+  expect(published()).toEqual(result);
   room.send({ type: "back", atMs: 5000, here });
-  expect(told()).toBeNull();
+  expect(published()).toBeNull();
   room.send({ type: "measured", act: "leader-dies", round: 2, result: { ...result, lostWrites: 0 } });
-  expect(told()).toBeNull();
+  expect(published()).toBeNull();
   // Going back from the next act reviews the result rather than replaying the act.
   room.send({ type: "act", atMs: 6000, here, id: "one-server", step: "predict" });
   room.send({ type: "back", atMs: 7000, here });
-  expect(told()).toEqual(result);
+  expect(published()).toEqual(result);
 });
 
 test("an act with too few cities is rejected and leaves the state unchanged", () => {
@@ -326,18 +333,18 @@ test("lesson and teacher snapshots match their schemas at every step", () => {
   const room = createClass();
   const progress: Progress = { leader: "mumbai" as SiteId, isReady: true, savedBy: { mumbai: 8 } };
   for (let i = 0; i < 12; i += 1) {
-    const picture = lessonPicture(lesson, room.state(), { podBeganMs: 0, progress });
-    if (i === 1) expect(picture.act?.question?.soon).toBe("In a moment we crash the primary.");
-    expect(lessonPictureSchema.parse(picture)).toEqual(picture);
-    expect(teacherPictureSchema.parse({ ...teacherPicture(lesson, room.state()), quiet: [] })).toBeTruthy();
+    const snapshot = lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress });
+    if (i === 1) expect(snapshot.act?.question?.soon).toBe("In a moment we crash the primary.");
+    expect(lessonSnapshotSchema.parse(snapshot)).toEqual(snapshot);
+    expect(teacherSnapshotSchema.parse({ ...teacherSnapshot(lesson, room.state()), quiet: [] })).toBeTruthy();
     room.send({ type: "next", atMs: i * 5000, here });
     if (i === 1) {
       room.tick(5100);
-      const waiting = lessonPicture(lesson, room.state(), { podBeganMs: 0, progress }).act;
+      const waiting = lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress }).act;
       expect(waiting).toMatchObject({ step: "break", waitingFor: "Waiting for 2 more writes." });
     }
   }
-  expect(lessonPicture(lesson, room.state(), { podBeganMs: 0, progress })).toMatchObject({
+  expect(lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress })).toMatchObject({
     isOver: true,
     act: null,
   });
@@ -348,6 +355,6 @@ test("a class too small for a write gate sees its timeout instead", () => {
   for (const atMs of [0, 5000]) room.send({ type: "next", atMs, here: here.slice(0, 2) });
   room.tick(5100);
   const progress: Progress = { leader: null, isReady: true, savedBy: { mumbai: 8, frankfurt: 8 } };
-  const { act } = lessonPicture(lesson, room.state(), { podBeganMs: 0, progress });
+  const { act } = lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress });
   expect(act).toMatchObject({ waitingFor: null, goesOnMs: 20_100 });
 });

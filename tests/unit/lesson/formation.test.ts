@@ -1,21 +1,21 @@
 import { expect, test } from "vitest";
 import { must } from "../../../lib/kernel/assert";
-import { type CityHere, type Formation, formationOf } from "../../../lib/lesson/formation";
+import { type Formation, formationOf, type PresentCity } from "../../../lib/lesson/formation";
 import type { ActCluster } from "../../../lib/lesson/schema";
 import { clusterSchema } from "../../../lib/protocol/cluster";
 import { votersOf } from "../../../lib/protocol/deciders";
 import { cities } from "../../../lib/scenario/cities";
-import { impossibleCombination, unfitFor } from "../../../lib/scenario/combinations";
+import { impossibleCombination, membershipProblem } from "../../../lib/scenario/combinations";
 import { presets } from "../../../lib/scenario/presets/all";
 
 /** A class in which nobody has held data or been primary yet. */
-function classOf(students: number): readonly CityHere[] {
+function classOf(students: number): readonly PresentCity[] {
   return cities
     .slice(0, students)
     .map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false, held: 0, led: 0 }));
 }
 
-function formed(cluster: ActCluster, here: readonly CityHere[], wanted?: number): Formation {
+function form(cluster: ActCluster, here: readonly PresentCity[], wanted?: number): Formation {
   const formation = formationOf({ cluster, cities: wanted }, here);
   if (!formation.ok) throw new Error(formation.error);
   return formation.value;
@@ -38,7 +38,7 @@ test.each(presets.map(({ name }) => name))(
       const { cluster, sites, customers } = formation.value;
       expect(clusterSchema.safeParse(cluster).success).toBe(true);
       expect(impossibleCombination(cluster, {})).toBeNull();
-      expect(unfitFor(cluster, sites)).toBeNull();
+      expect(membershipProblem(cluster, sites)).toBeNull();
       expect(new Set([...sites, ...customers.map(({ site }) => site)]).size).toBe(students);
       expect(customers.every(({ servedBy }) => sites.includes(servedBy))).toBe(true);
     }
@@ -47,7 +47,7 @@ test.each(presets.map(({ name }) => name))(
 );
 
 test("the preset caps the cluster at one site, a pair or the whole class", () => {
-  const sitesOf = (cluster: ActCluster) => formed(cluster, classOf(12)).sites.length;
+  const sitesOf = (cluster: ActCluster) => form(cluster, classOf(12)).sites.length;
   expect(sitesOf({ preset: "single" })).toBe(1);
   expect(sitesOf({ preset: "keepalived-pair" })).toBe(2);
   expect(sitesOf({ preset: "rds-multi-az" })).toBe(2);
@@ -55,8 +55,8 @@ test("the preset caps the cluster at one site, a pair or the whole class", () =>
 });
 
 test("Cassandra keeps N = 3 for a whole class, and splits its data centres by latitude", () => {
-  expect(formed({ preset: "cassandra-one" }, classOf(12))).toMatchObject({ cluster: { quorum: { n: 3 } } });
-  const { sites } = formed({ preset: "cassandra-local-quorum" }, classOf(10));
+  expect(form({ preset: "cassandra-one" }, classOf(12))).toMatchObject({ cluster: { quorum: { n: 3 } } });
+  const { sites } = form({ preset: "cassandra-local-quorum" }, classOf(10));
   const latitude = (site: string) =>
     must(
       cities.find(({ id }) => id === site),
@@ -71,27 +71,27 @@ test("monitors are spread across the map regardless of join order", () => {
   const neighbours = ["mumbai", "pune", "delhi", "london", "lima", "sydney"];
   const here = classOf(cities.length).filter(({ site }) => neighbours.includes(site));
   const inOrder = neighbours.flatMap((site) => here.filter((city) => city.site === site));
-  const { sites, cluster } = formed({ preset: "redis-sentinel" }, inOrder);
-  const watching = sites.slice(0, cluster.monitors.count);
-  expect(watching).toHaveLength(3);
-  expect(watching.filter((site) => ["mumbai", "pune", "delhi"].includes(site))).toHaveLength(1);
+  const { sites, cluster } = form({ preset: "redis-sentinel" }, inOrder);
+  const monitors = sites.slice(0, cluster.monitors.count);
+  expect(monitors).toHaveLength(3);
+  expect(monitors.filter((site) => ["mumbai", "pune", "delhi"].includes(site))).toHaveLength(1);
 });
 
 test("majority and all resolve against the number of sites", () => {
   const quorum = { n: "all", r: "majority", w: "majority" } as const;
-  expect(formed({ mode: "quorum", quorum }, classOf(7)).cluster.quorum).toMatchObject({ n: 7, r: 4, w: 4 });
-  expect(formed({ mode: "quorum", quorum }, classOf(9), 5).cluster.quorum).toMatchObject({
+  expect(form({ mode: "quorum", quorum }, classOf(7)).cluster.quorum).toMatchObject({ n: 7, r: 4, w: 4 });
+  expect(form({ mode: "quorum", quorum }, classOf(9), 5).cluster.quorum).toMatchObject({
     n: 5,
     r: 3,
     w: 3,
   });
   const everybody = { preset: "postgres-sync", sync: { count: "all" } } as const;
-  expect(formed(everybody, classOf(6)).cluster.sync.count).toBe(5);
+  expect(form(everybody, classOf(6)).cluster.sync.count).toBe(5);
 });
 
 test("etcd has five voters plus learners unless the act sets the size", () => {
   const votersIn = (students: number, wanted?: number) => {
-    const { cluster, sites, customers } = formed({ preset: "etcd-raft" }, classOf(students), wanted);
+    const { cluster, sites, customers } = form({ preset: "etcd-raft" }, classOf(students), wanted);
     expect(customers).toEqual([]);
     expect(sites).toHaveLength(students);
     return votersOf({ members: [...sites], cluster });
@@ -104,13 +104,13 @@ test("etcd has five voters plus learners unless the act sets the size", () => {
 
 test("learners become voters in the next act", () => {
   const here = classOf(8).map((city, i) => ({ ...city, held: i < 5 ? 1 : 0 }));
-  const { sites, cluster } = formed({ preset: "etcd-raft" }, here);
+  const { sites, cluster } = form({ preset: "etcd-raft" }, here);
   const voters = votersOf({ members: [...sites], cluster });
   expect(voters).toEqual(expect.arrayContaining(here.slice(5).map(({ site }) => site)));
 });
 
 test("cities beyond the act's size are clients of the nearest site", () => {
-  const { sites, customers } = formed({ preset: "postgres-async" }, classOf(11), 4);
+  const { sites, customers } = form({ preset: "postgres-async" }, classOf(11), 4);
   expect(sites).toEqual(["mumbai", "frankfurt", "virginia", "tokyo"]);
   expect(customers).toContainEqual({ site: "osaka", servedBy: "tokyo" });
   expect(customers).toContainEqual({ site: "london", servedBy: "frankfurt" });
@@ -124,8 +124,8 @@ test("prefers students who have not held data, and chooses bots last", () => {
     { ...must(frankfurt, "three cities"), isBot: true },
     must(virginia, "three cities"),
   ];
-  expect(formed({ preset: "single" }, here).sites).toEqual(["virginia"]);
-  expect(formed({ preset: "postgres-async" }, here).sites).toEqual(["virginia", "mumbai", "frankfurt"]);
+  expect(form({ preset: "single" }, here).sites).toEqual(["virginia"]);
+  expect(form({ preset: "postgres-async" }, here).sites).toEqual(["virginia", "mumbai", "frankfurt"]);
 });
 
 test("reports how many cities an act needs when too few are present", () => {

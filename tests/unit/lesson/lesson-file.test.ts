@@ -4,13 +4,13 @@ import { must } from "@/lib/kernel/assert";
 import { bundledLessons, lessonNamed } from "@/lib/lesson/bundled/all";
 import { lessonOf } from "@/lib/lesson/read";
 import { unknownCities } from "@/lib/lesson/unknown-cities";
-import { lessonIn } from "@/lib/tools/lesson/lesson-file";
+import { parseLessonFile } from "@/lib/tools/lesson/lesson-file";
 import { parseLessonYaml } from "@/lib/tools/lesson/lesson-yaml";
 import { lessonYaml } from "../../lesson-yaml";
 import { openCommandLine } from "../../sim/command-line";
 
 function open(text: string) {
-  const read = lessonIn(new TextEncoder().encode(text));
+  const read = parseLessonFile(new TextEncoder().encode(text));
   if (!read.ok) throw new Error(read.error);
   return read.value;
 }

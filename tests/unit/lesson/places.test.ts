@@ -1,15 +1,18 @@
 import { expect, test } from "vitest";
-import { type Places, performed, placesOf } from "../../../lib/lesson/places";
+import { expandStep, type ResolvedPlaceholders, resolvePlaceholders } from "../../../lib/lesson/places";
 import type { BreakVerb } from "../../../lib/lesson/schema";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
-import { plainOf, resolveCluster } from "../../../lib/scenario/cluster";
+import { modeDefaults, resolveCluster } from "../../../lib/scenario/cluster";
 
 const sitesOf = (count: number) => cities.slice(0, count).map(({ id, lat, lon }) => ({ site: id, lat, lon }));
 
-function placesIn(count: number, options: Partial<Parameters<typeof placesOf>[1]> = {}): Places {
-  const defaults = { leader: null, cluster: plainOf["active-active"], chance: "act 1" };
-  return placesOf(sitesOf(count), { ...defaults, ...options });
+function placesIn(
+  count: number,
+  options: Partial<Parameters<typeof resolvePlaceholders>[1]> = {},
+): ResolvedPlaceholders {
+  const defaults = { leader: null, cluster: modeDefaults["active-active"], chance: "act 1" };
+  return resolvePlaceholders(sitesOf(count), { ...defaults, ...options });
 }
 
 test("splits a class along a line on the map, in half if its size is even", () => {
@@ -64,7 +67,12 @@ test("the minority side has at most half of all sites, wherever the voters are",
     for (const [first, { site: leader }] of all.entries()) {
       const sites = [...all.slice(first), ...all.slice(0, first)];
       for (const leaderIn of ["few", "many"] as const) {
-        const { $few } = placesOf(sites, { leader, leaderIn, cluster: etcd.value, chance: "act 1" });
+        const { $few } = resolvePlaceholders(sites, {
+          leader,
+          leaderIn,
+          cluster: etcd.value,
+          chance: "act 1",
+        });
         expect($few.length).toBeLessThanOrEqual(size / 2);
         expect(sites.slice(0, 5).filter(({ site }) => $few.includes(site))).toHaveLength(2);
         expect($few.includes(leader)).toBe(leaderIn === "few");
@@ -74,43 +82,53 @@ test("the minority side has at most half of all sites, wherever the voters are",
 });
 
 test("puts students on both sides of a class of mostly bots", () => {
-  const played = "virginia tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo".split(" ");
+  const botCities = "virginia tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo".split(" ");
   for (const students of [2, 3, 4, 5]) {
     const taken = sitesOf(students).map(({ site }) => site);
-    const bots = sitesOf(cities.length).filter(({ site }) => played.includes(site) && !taken.includes(site));
+    const bots = sitesOf(cities.length).filter(
+      ({ site }) => botCities.includes(site) && !taken.includes(site),
+    );
     const sites = [...sitesOf(students), ...bots.map((site) => ({ ...site, isBot: true }))];
-    const { $few } = placesOf(sites, { leader: null, cluster: plainOf["active-active"], chance: "act 1" });
+    const { $few } = resolvePlaceholders(sites, {
+      leader: null,
+      cluster: modeDefaults["active-active"],
+      chance: "act 1",
+    });
     const apart = sitesOf(students).map(({ site }) => $few.includes(site));
     expect(new Set(apart), `${students} students`).toEqual(new Set([true, false]));
   }
 });
 
 test("shifts a horizontal line to separate three students among bots", () => {
-  const played = "tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo nairobi".split(" ");
-  const bots = sitesOf(cities.length).filter(({ site }) => played.includes(site));
+  const botCities = "tokyo lagos sydney lima cape-town jakarta honolulu oregon sao-paulo nairobi".split(" ");
+  const bots = sitesOf(cities.length).filter(({ site }) => botCities.includes(site));
   const sites = [...sitesOf(3), ...bots.map((site) => ({ ...site, isBot: true }))];
-  const { $few } = placesOf(sites, { leader: null, cluster: plainOf["active-active"], chance: "act 1" });
+  const { $few } = resolvePlaceholders(sites, {
+    leader: null,
+    cluster: modeDefaults["active-active"],
+    chance: "act 1",
+  });
   expect($few).toEqual(["frankfurt", "oregon", "virginia", "tokyo", "honolulu"]);
 });
 
 test("expands a step into one verb per site or link", () => {
   const places = placesIn(3, { leader: "mumbai" as SiteId });
-  const said = (verb: object) => performed({ afterMs: 0, ...verb } as BreakVerb, places);
-  expect(said({ do: "partition", groups: [["$leader"]] })).toEqual([
+  const expand = (verb: object) => expandStep({ afterMs: 0, ...verb } as BreakVerb, places);
+  expect(expand({ do: "partition", groups: [["$leader"]] })).toEqual([
     { do: "partition", groups: [["mumbai"]] },
   ]);
-  expect(said({ do: "disk", site: "$replicas", delayMs: 1500 })).toEqual([
+  expect(expand({ do: "disk", site: "$replicas", delayMs: 1500 })).toEqual([
     { do: "disk", site: "frankfurt", delayMs: 1500 },
     { do: "disk", site: "virginia", delayMs: 1500 },
   ]);
-  expect(said({ do: "link", from: "$replicas", to: "$replicas", oneWay: false, delayMs: 9 })).toEqual([
+  expect(expand({ do: "link", from: "$replicas", to: "$replicas", oneWay: false, delayMs: 9 })).toEqual([
     { do: "link", from: "frankfurt", to: "virginia", oneWay: false, delayMs: 9 },
   ]);
-  expect(said({ do: "heal" })).toEqual([{ do: "heal" }]);
+  expect(expand({ do: "heal" })).toEqual([{ do: "heal" }]);
 });
 
 test("an empty placeholder expands to no verbs", () => {
   const places = placesIn(1);
   const split = { afterMs: 0, do: "partition", groups: [["$few"]] } as unknown as BreakVerb;
-  expect(performed(split, places)).toEqual([]);
+  expect(expandStep(split, places)).toEqual([]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { conduct, foldLesson } from "../../../lib/lesson/conductor";
-import { lessonPicture, teacherPicture } from "../../../lib/lesson/picture";
+import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/picture";
 import { lessonSchema } from "../../../lib/lesson/schema";
 import type { LessonEvent } from "../../../lib/lesson/state";
 import type { SiteId } from "../../../lib/protocol/ids";
@@ -28,8 +28,8 @@ const show = { type: "takeaway", show: true } as const;
 function after(...events: LessonEvent[]) {
   const state = foldLesson(lesson, events);
   return {
-    ...lessonPicture(lesson, state, { podBeganMs: 0, progress: null }),
-    teacher: teacherPicture(lesson, state),
+    ...lessonSnapshot(lesson, state, { podBeganMs: 0, progress: null }),
+    teacher: teacherSnapshot(lesson, state),
   };
 }
 

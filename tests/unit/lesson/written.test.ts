@@ -3,10 +3,10 @@ import { exercises } from "../../../lib/exercise/exercises";
 import { must } from "../../../lib/kernel/assert";
 import { lessonNamed } from "../../../lib/lesson/bundled/all";
 import { conduct, foldLesson } from "../../../lib/lesson/conductor";
-import { teacherPicture } from "../../../lib/lesson/picture";
+import { teacherSnapshot } from "../../../lib/lesson/picture";
 import { lessonOf } from "../../../lib/lesson/read";
 import { type LessonEvent, lessonEventSchema, lobby } from "../../../lib/lesson/state";
-import { writtenIn } from "../../../lib/lesson/written";
+import { submissionsIn } from "../../../lib/lesson/written";
 import type { SeatId } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
 
@@ -26,35 +26,35 @@ function after(...events: readonly LessonEvent[]) {
     events.map((event) => lessonEventSchema.parse(JSON.parse(JSON.stringify(event)))),
   );
   const rules = state.run?.formation.cluster.app.rules ?? [];
-  return { state, runs: rules[0]?.code, functions: teacherPicture(lesson, state).functions };
+  return { state, runs: rules[0]?.code, functions: teacherSnapshot(lesson, state).functions };
 }
 
-const class4 = [
+const attempts = [
   tried("anna12345678", "return b;", 198, 1),
   tried("bert12345678", "return   all;", 0, 2),
   tried("cleo12345678", "return all;", 0, 2),
 ];
 
 test("groups equivalent functions and runs the most common unless the teacher chooses another", () => {
-  const { functions } = after(begin(writing), ...class4);
+  const { functions } = after(begin(writing), ...attempts);
   expect(functions).toEqual([
     { code: "return all;", wrong: 0, cities: 2, isChosen: true },
     { code: "return b;", wrong: 198, cities: 1, isChosen: false },
   ]);
   const live = begin("your-merge-runs");
-  expect(after(begin(writing), ...class4, live).runs).toBe("return all;");
+  expect(after(begin(writing), ...attempts, live).runs).toBe("return all;");
   const choose: LessonEvent = { type: "choose", atMs: 9000, here, code: "return b;" };
-  const chosen = after(begin(writing), ...class4, choose, live);
+  const chosen = after(begin(writing), ...attempts, choose, live);
   expect(chosen.runs).toBe("return b;");
   // Choosing during the act restarts it with the new function.
-  const again = after(begin(writing), ...class4, live, choose);
+  const again = after(begin(writing), ...attempts, live, choose);
   expect(again.runs).toBe("return b;");
   expect(again.state.rounds).toBe(3);
 });
 
 test("a student's function runs only in its designated act, with the model answer as fallback", () => {
   for (const act of ["the-shop-merges", "one-seat"])
-    expect(after(begin(writing), ...class4, begin(act)).runs).toBeUndefined();
+    expect(after(begin(writing), ...attempts, begin(act)).runs).toBeUndefined();
   const right = exercises.find(({ id }) => id === "cart")?.answers[0]?.code;
   expect(after(begin("your-merge-runs")).runs).toBe(right);
   expect(conduct(lesson, lobby, { type: "choose", atMs: 0, here, code: "x" }).ok).toBe(false);
@@ -64,12 +64,12 @@ test("a failing attempt never replaces a passing one, and only the current act a
   const worse = tried("bert12345678", "return a;", 150, 3);
   const { state } = after(
     begin(writing),
-    ...class4,
+    ...attempts,
     worse,
     begin("one-seat"),
     tried("dora12345678", "x", 0, 4),
   );
-  expect(writtenIn(lesson, state)).toMatchObject([
+  expect(submissionsIn(lesson, state)).toMatchObject([
     { ask: "Why are the eggs back?", tried: 3, solved: 2, functions: [{ cities: 2, isChosen: false }, {}] },
   ]);
 });

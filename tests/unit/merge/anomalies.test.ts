@@ -103,14 +103,15 @@ test("[M7] a Y.Map keeps the concurrent put of the higher client id, even if it 
 });
 
 /** Excludes sibling receipts, which a blind put causes without losing anything. */
-const choices = ({ store }: TestSite) => store.receipts().filter(({ outcome }) => outcome !== "sibling");
+const nonSiblingReceipts = ({ store }: TestSite) =>
+  store.receipts().filter(({ outcome }) => outcome !== "sibling");
 
 test("[M9] overwriting a seen write produces no receipt", () => {
   const [virginia, oregon] = pair();
   oregon.hear(virginia.write({ f: "put", key: "x", value: "old" }, 100));
   virginia.hear(oregon.write({ f: "put", key: "x", value: "new" }, 200));
-  expect(choices(virginia)).toEqual([]);
-  expect(choices(oregon)).toEqual([]);
+  expect(nonSiblingReceipts(virginia)).toEqual([]);
+  expect(nonSiblingReceipts(oregon)).toEqual([]);
 });
 
 test("[M9] a superseded write that arrives late is not reported as lost", () => {
@@ -124,8 +125,8 @@ test("[M9] a superseded write that arrives late is not reported as lost", () => 
   const late = testSite("lima", 3);
   late.hear(c, b, a);
   osaka.hear(a);
-  expect(choices(osaka)).toEqual([]);
-  expect(choices(late)).toEqual([]);
+  expect(nonSiblingReceipts(osaka)).toEqual([]);
+  expect(nonSiblingReceipts(late)).toEqual([]);
   expect(late.store.values("crdt")).toEqual({ x: "c" });
 });
 

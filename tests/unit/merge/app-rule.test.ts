@@ -4,7 +4,7 @@ import type { AppRule } from "../../../lib/protocol/cluster";
 import { exchange, testSite } from "./pod";
 
 /** Writes two values concurrently under `rules` and returns the converged value. */
-function meet(rules: readonly AppRule[], before: Json, first: Json, second: Json): unknown {
+function mergeConcurrent(rules: readonly AppRule[], before: Json, first: Json, second: Json): unknown {
   const [lima, pune] = [testSite("lima", 0), testSite("pune", 1)];
   for (const { store } of [lima, pune]) store.setAppRules(rules);
   pune.hear(lima.write({ f: "put", key: "cart:1", value: before }, 1));
@@ -18,12 +18,16 @@ function meet(rules: readonly AppRule[], before: Json, first: Json, second: Json
 
 test("[M40] each strategy merges two concurrent values", () => {
   const by = (rule: AppRule["rule"]) => [{ key: "cart:*", rule }];
-  expect(meet(by("latest"), 5, 7, 6)).toBe(6);
-  expect(meet(by("first"), 5, 7, 6)).toBe(7);
-  expect(meet(by("max"), 5, 7, 6)).toBe(7);
-  expect(meet(by("min"), 5, 7, 6)).toBe(6);
-  expect(meet(by("sum"), 5, 7, 6)).toBe(8);
-  expect(meet(by("union"), ["milk"], ["milk", "tea"], ["rice", "milk"])).toEqual(["milk", "rice", "tea"]);
+  expect(mergeConcurrent(by("latest"), 5, 7, 6)).toBe(6);
+  expect(mergeConcurrent(by("first"), 5, 7, 6)).toBe(7);
+  expect(mergeConcurrent(by("max"), 5, 7, 6)).toBe(7);
+  expect(mergeConcurrent(by("min"), 5, 7, 6)).toBe(6);
+  expect(mergeConcurrent(by("sum"), 5, 7, 6)).toBe(8);
+  expect(mergeConcurrent(by("union"), ["milk"], ["milk", "tea"], ["rice", "milk"])).toEqual([
+    "milk",
+    "rice",
+    "tea",
+  ]);
 });
 
 test("[M41] records merge by field, and conflicts without a rule remain as siblings", () => {
@@ -33,12 +37,12 @@ test("[M41] records merge by field, and conflicts without a rule remain as sibli
   ];
   const was = { count: 1, items: ["milk"], note: "-" };
   const mine = { count: 2, items: ["milk", "tea"], note: "-" };
-  expect(meet(rules, was, mine, { count: 4, items: ["milk", "rice"], note: "-" })).toEqual({
+  expect(mergeConcurrent(rules, was, mine, { count: 4, items: ["milk", "rice"], note: "-" })).toEqual({
     ...{ count: 5, items: ["milk", "rice", "tea"], note: "-" },
   });
   const other = { ...mine, note: "quick" };
-  expect(meet(rules, was, { ...mine, note: "slow" }, other)).toMatchObject({ siblings: [{}, {}] });
-  expect(meet([{ key: "other", rule: "max" }], 1, 2, 3)).toEqual({ siblings: [2, 3] });
+  expect(mergeConcurrent(rules, was, { ...mine, note: "slow" }, other)).toMatchObject({ siblings: [{}, {}] });
+  expect(mergeConcurrent([{ key: "other", rule: "max" }], 1, 2, 3)).toEqual({ siblings: [2, 3] });
 });
 
 test("[M42] changing the rules immediately changes the merged value", () => {

@@ -7,7 +7,7 @@ const pair = () => [testSite("virginia", 0), testSite("oregon", 1)] as const;
 const shown = ({ store }: TestSite, key = "x") => store.values("crdt")[key] ?? null;
 
 /** Applies `common` at both sites, then concurrent writes at each, and returns the converged `crdt` value. */
-function apart(common: WriteOperation[], here: WriteOperation[], there: WriteOperation[]): Json {
+function mergeConcurrent(common: WriteOperation[], here: WriteOperation[], there: WriteOperation[]): Json {
   const [virginia, oregon] = pair();
   for (const op of common) oregon.hear(virginia.write(op, 10, "crdt"));
   for (const op of here) virginia.write(op, 20, "crdt");
@@ -23,22 +23,22 @@ const remove = (value: Json): WriteOperation => ({ f: "remove", key: "x", value 
 const patch = (field: string, value: Json): WriteOperation => ({ f: "patch", key: "x", field, value });
 const insert = (at: number, text: string): WriteOperation => ({ f: "insert", key: "x", at, text });
 const put = (value: Json): WriteOperation => ({ f: "put", key: "x", value });
-const gone: WriteOperation = { f: "delete", key: "x" };
+const deleteOp: WriteOperation = { f: "delete", key: "x" };
 
 test("[M7] counter: every increment counts, negative ones too, and a delete resets only what it had seen", () => {
-  expect(apart([increment(5)], [increment(2), increment(-4)], [increment(10)])).toBe(13);
-  expect(apart([increment(5)], [gone], [increment(1)])).toBe(1);
-  expect(apart([increment(5)], [gone], [gone])).toBeNull();
-  expect(apart([increment(5)], [gone, increment(2)], [gone, increment(-1)])).toBe(1);
-  expect(apart([increment(0)], [], [])).toBe(0);
+  expect(mergeConcurrent([increment(5)], [increment(2), increment(-4)], [increment(10)])).toBe(13);
+  expect(mergeConcurrent([increment(5)], [deleteOp], [increment(1)])).toBe(1);
+  expect(mergeConcurrent([increment(5)], [deleteOp], [deleteOp])).toBeNull();
+  expect(mergeConcurrent([increment(5)], [deleteOp, increment(2)], [deleteOp, increment(-1)])).toBe(1);
+  expect(mergeConcurrent([increment(0)], [], [])).toBe(0);
 });
 
 test("[M7] set: a remove deletes only the adds it observed", () => {
-  expect(apart([add("a"), add("b")], [remove("a")], [add("c")])).toEqual(["b", "c"]);
-  expect(apart([add("a")], [remove("a")], [add("a")])).toEqual(["a"]);
-  expect(apart([add("a")], [gone], [add("b")])).toEqual(["b"]);
-  expect(apart([add({ b: 1, a: 2 })], [remove({ a: 2, b: 1 })], [])).toBeNull();
-  expect(apart([add(null)], [add(["a", "b"])], [add([])])).toEqual([["a", "b"], [], null]);
+  expect(mergeConcurrent([add("a"), add("b")], [remove("a")], [add("c")])).toEqual(["b", "c"]);
+  expect(mergeConcurrent([add("a")], [remove("a")], [add("a")])).toEqual(["a"]);
+  expect(mergeConcurrent([add("a")], [deleteOp], [add("b")])).toEqual(["b"]);
+  expect(mergeConcurrent([add({ b: 1, a: 2 })], [remove({ a: 2, b: 1 })], [])).toBeNull();
+  expect(mergeConcurrent([add(null)], [add(["a", "b"])], [add([])])).toEqual([["a", "b"], [], null]);
 });
 
 test("[M7] keys containing separators or quotes do not collide", () => {
@@ -90,24 +90,24 @@ test("[M7] set: an add survives the removal of a concurrent add of the same elem
 });
 
 test("[M7] record: fields merge independently as registers, and a delete spares unseen fields", () => {
-  expect(apart([patch("a", 1)], [patch("b", 2)], [patch("c", 3)])).toEqual({ a: 1, b: 2, c: 3 });
-  expect(apart([], [patch("a", "late")], [patch("a", "of the higher client id")])).toEqual({
+  expect(mergeConcurrent([patch("a", 1)], [patch("b", 2)], [patch("c", 3)])).toEqual({ a: 1, b: 2, c: 3 });
+  expect(mergeConcurrent([], [patch("a", "late")], [patch("a", "of the higher client id")])).toEqual({
     a: "of the higher client id",
   });
-  expect(apart([patch("a", 1)], [gone], [patch("b", 2)])).toEqual({ b: 2 });
+  expect(mergeConcurrent([patch("a", 1)], [deleteOp], [patch("b", 2)])).toEqual({ b: 2 });
 });
 
 test("[M7] text: concurrent inserts both survive, and an erase removes only what it observed", () => {
-  expect(apart([insert(0, "cat")], [insert(3, "s")], [insert(0, "two ")])).toBe("two cats");
-  expect(apart([insert(0, "cat")], [{ f: "erase", key: "x", at: 0, length: 99 }], [insert(3, "!")])).toBe(
-    "!",
-  );
-  expect(apart([insert(0, "cat")], [gone], [insert(99, "s")])).toBe("s");
+  expect(mergeConcurrent([insert(0, "cat")], [insert(3, "s")], [insert(0, "two ")])).toBe("two cats");
+  expect(
+    mergeConcurrent([insert(0, "cat")], [{ f: "erase", key: "x", at: 0, length: 99 }], [insert(3, "!")]),
+  ).toBe("!");
+  expect(mergeConcurrent([insert(0, "cat")], [deleteOp], [insert(99, "s")])).toBe("s");
 });
 
 test("[M7] register: a put survives a delete that had not seen it", () => {
-  expect(apart([put(1)], [gone], [put(2)])).toBe(2);
-  expect(apart([put(1)], [put(2)], [gone])).toBe(2);
+  expect(mergeConcurrent([put(1)], [deleteOp], [put(2)])).toBe(2);
+  expect(mergeConcurrent([put(1)], [put(2)], [deleteOp])).toBe(2);
 });
 
 test("[M7] a key created concurrently with two types converges on one and reports the other as lost", () => {

@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from "vitest";
 import type { WriteOperation } from "../../../lib/protocol/operation";
-import { openForRules } from "../../../lib/sandbox/for-rules";
+import { loadSandboxIfNeeded } from "../../../lib/sandbox/for-rules";
 import { exchange, type TestSite, testSite } from "./pod";
 
 const cart = `function merge(a, b, before) {
@@ -8,7 +8,7 @@ const cart = `function merge(a, b, before) {
   return all.filter((item) => !before.includes(item) || (a.includes(item) && b.includes(item)));
 }`;
 const ruleOf = (code: string) => [{ key: "it", rule: "code" as const, code }];
-beforeAll(() => openForRules(ruleOf(cart)));
+beforeAll(() => loadSandboxIfNeeded(ruleOf(cart)));
 
 function podWith(code: string): [TestSite, TestSite, TestSite] {
   const pod: [TestSite, TestSite, TestSite] = [testSite("pune", 0), testSite("lima", 1), testSite("oslo", 2)];
@@ -82,7 +82,7 @@ test("[M45] history that all sites have read is pruned, and a stale context is r
   const before = pod.map(shownBy);
   for (const { store } of pod) {
     store.tell();
-    store.forgetVersions(({ opId }) => opId !== "pune-1:9");
+    store.pruneVersions(({ opId }) => opId !== "pune-1:9");
   }
   expect(pod.map(kept)).toEqual([2, 1, 1]);
   exchange(...pod);

@@ -1,29 +1,30 @@
 import { expect, test } from "vitest";
 import { type MergeRule, mergeRules } from "@/lib/protocol/cluster";
-import { mergeCopySchema } from "@/lib/protocol/site/merge-copy";
+import { mergeFullSyncSchema } from "@/lib/protocol/site/merge-copy";
 import { exchange, type TestSite, testSite } from "./pod";
 
 const put = { f: "put", key: "x", value: "old" } as const;
 const remove = { f: "delete", key: "x" } as const;
-const copyOf = ({ store }: TestSite) => mergeCopySchema.parse(JSON.parse(JSON.stringify(store.copy())));
+const snapshotOf = ({ store }: TestSite) =>
+  mergeFullSyncSchema.parse(JSON.parse(JSON.stringify(store.copy())));
 const shows = ({ store }: TestSite, rule: MergeRule) => store.read(rule, "x").value;
 /** Yjs keeps its own delete set, so these rules never resurrect a value. */
-const merged: readonly MergeRule[] = ["crdt", "bounded"];
+const yjsRules: readonly MergeRule[] = ["crdt", "bounded"];
 
 /** Pune writes x, Lima deletes it, and both sync. `before` is a snapshot from before the delete. */
-function deleted() {
+function setUpDeletedKey() {
   const pune = testSite("pune", 0);
   const lima = testSite("lima", 1);
   pune.write(put, 1000);
   exchange(pune, lima);
-  const before = copyOf(pune);
+  const before = snapshotOf(pune);
   lima.write(remove, 2000);
   exchange(pune, lima);
   return { pune, lima, before };
 }
 
 test("[M84] an old snapshot does not resurrect a key whose tombstone was purged", () => {
-  const { pune, before } = deleted();
+  const { pune, before } = setUpDeletedKey();
   pune.store.bury("x", false);
   expect(pune.store.install(before, 3000)).toBeNull();
   for (const rule of mergeRules) expect([rule, shows(pune, rule)]).toEqual([rule, null]);
@@ -31,12 +32,12 @@ test("[M84] an old snapshot does not resurrect a key whose tombstone was purged"
 });
 
 test("[M84] a snapshot taken after a purge removes the value from a site that missed the delete", () => {
-  const { pune, before } = deleted();
+  const { pune, before } = setUpDeletedKey();
   const oslo = testSite("oslo", 2);
   oslo.store.install(before, 3000);
   expect(shows(oslo, "lww")).toBe("old");
   pune.store.bury("x", false);
-  oslo.store.install(copyOf(pune), 3000);
+  oslo.store.install(snapshotOf(pune), 3000);
   for (const rule of mergeRules) {
     expect([rule, shows(oslo, rule)]).toEqual([rule, null]);
     expect(oslo.store.digest(rule)).toBe(pune.store.digest(rule));
@@ -44,26 +45,26 @@ test("[M84] a snapshot taken after a purge removes the value from a site that mi
 });
 
 test("[M84] a write that the snapshot's sender has not seen survives", () => {
-  const { pune, lima } = deleted();
+  const { pune, lima } = setUpDeletedKey();
   pune.store.bury("x", false);
   lima.write({ f: "put", key: "x", value: "new" }, 3000);
-  lima.store.install(copyOf(pune), 4000);
+  lima.store.install(snapshotOf(pune), 4000);
   for (const rule of mergeRules) expect([rule, shows(lima, rule)]).toEqual([rule, "new"]);
 });
 
 test("[M85] expiring tombstones allow resurrection, except under Yjs", () => {
-  const { pune, before } = deleted();
+  const { pune, before } = setUpDeletedKey();
   pune.store.bury("x", true);
   expect(pune.store.returning(before).map(({ key, write }) => [key, write.opId])).toEqual([
     ["x", "pune-1:1"],
   ]);
   pune.store.install(before, 3000, true);
   for (const rule of mergeRules)
-    expect([rule, shows(pune, rule)]).toEqual([rule, merged.includes(rule) ? null : "old"]);
+    expect([rule, shows(pune, rule)]).toEqual([rule, yjsRules.includes(rule) ? null : "old"]);
 });
 
 test("[M85] an expired delete leaves the log, so a peer that lacks it needs a snapshot", () => {
-  const { pune } = deleted();
+  const { pune } = setUpDeletedKey();
   expect(pune.store.missingFor({ pune: 1 })).toHaveLength(1);
   pune.store.bury("x", true);
   expect(pune.store.missingFor({ pune: 1 })).toBe("copy");
@@ -71,10 +72,10 @@ test("[M85] an expired delete leaves the log, so a peer that lacks it needs a sn
 });
 
 test("[M86] a purged key leaves no state outside Yjs", () => {
-  const { pune } = deleted();
+  const { pune } = setUpDeletedKey();
   expect(pune.store.graves()).toEqual([expect.objectContaining({ key: "x" })]);
   pune.store.bury("x", false);
-  const { crdt, seen: _, past: __, hlc: ___, kind: ____, ...lists } = copyOf(pune);
+  const { crdt, seen: _, past: __, hlc: ___, kind: ____, ...lists } = snapshotOf(pune);
   for (const [name, list] of Object.entries(lists)) expect([name, list]).toEqual([name, []]);
   expect(crdt.latest).toEqual([]);
   expect(pune.store.graves()).toEqual([]);

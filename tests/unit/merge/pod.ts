@@ -1,4 +1,4 @@
-import type { StampedBy } from "../../../lib/merge/rules/rule";
+import type { LwwSettings } from "../../../lib/merge/rules/rule";
 import type { Context } from "../../../lib/merge/rules/siblings";
 import { type Applied, createMergeStore, type MergeStore } from "../../../lib/merge/store";
 import { actorOf } from "../../../lib/merge/write";
@@ -22,7 +22,7 @@ export function testSite(
   name: string,
   index: number,
   incarnation = 1,
-  lww: StampedBy = { order: "time", unit: "key" },
+  lww: LwwSettings = { order: "time", unit: "key" },
 ): TestSite {
   const id = name as SiteId;
   const store = createMergeStore(id, actorOf(index, incarnation), lww);
@@ -38,9 +38,9 @@ export function testSite(
       const result = store.accept({ opId, session, op, wall, context, holders }, served);
       if (!result.ok) throw new Error(`${result.error.error}: ${result.error.why}`);
       // Round-trip through JSON, as on the wire or on disk.
-      const op_ = JSON.parse(JSON.stringify(result.value.op)) as ReplicatedOp;
-      made.push(op_);
-      return op_;
+      const replicated = JSON.parse(JSON.stringify(result.value.op)) as ReplicatedOp;
+      made.push(replicated);
+      return replicated;
     },
     hear: (...ops) => ops.map((op) => store.apply(op, 0)),
   };

@@ -16,8 +16,8 @@ function updateBy(client: number, change: (doc: Y.Doc) => void): string {
 }
 
 /** A valid put from Oregon with some fields overridden. */
-function put(spoiled: Partial<ReplicatedOp>): ReplicatedOp {
-  return { ...testSite("oregon", 1).write({ f: "put", key: "x", value: 1 }), ...spoiled };
+function put(overrides: Partial<ReplicatedOp>): ReplicatedOp {
+  return { ...testSite("oregon", 1).write({ f: "put", key: "x", value: 1 }), ...overrides };
 }
 
 test("[M10] each kind of invalid Yjs update gets its error code, and other rules still apply the write", () => {
@@ -53,8 +53,8 @@ test("[M10] random update bytes never make the store throw", () => {
       return (seed >> 16) & (n % 3 === 0 ? 3 : 255);
     });
     const op = { f: "put", key: `x${n % 100}`, value: n } as const;
-    const told = { seq: n, opId: `oregon:${n}` as never, op, shadow: { oregon: n } };
-    hear(put({ ...told, update: encodeBase64(bytes) }));
+    const fields = { seq: n, opId: `oregon:${n}` as never, op, shadow: { oregon: n } };
+    hear(put({ ...fields, update: encodeBase64(bytes) }));
     store.values("crdt");
   }
   expect(store.seen()).toEqual({ oregon: 500 });
@@ -195,8 +195,8 @@ test("[M9] receipts are bounded, the newest first", () => {
 });
 
 test("[M90] a full Yjs document accepts only deletes, and other rules are unaffected", () => {
-  const most = limits.documentItems;
-  onTestFinished(() => void Object.assign(limits, { documentItems: most }));
+  const originalLimit = limits.documentItems;
+  onTestFinished(() => void Object.assign(limits, { documentItems: originalLimit }));
   // The real bound takes seconds to reach.
   Object.assign(limits, { documentItems: 20 });
   const pune = testSite("pune", 0);

@@ -11,7 +11,7 @@ function openPair(apartMs = 0) {
   const network = { blocksUdp: false, hasRelay: true, relayed: 0, tripMs: 5 };
   const arrived: string[] = [];
   const ends: { carrier: Carrier; direct: DirectEvents }[] = [];
-  const later = (run: () => void) => void timing.after(network.tripMs, run);
+  const afterDelay = (run: () => void) => void timing.after(network.tripMs, run);
 
   function open(self: number): void {
     const other = () => ends[1 - self];
@@ -20,7 +20,7 @@ function openPair(apartMs = 0) {
       send(_to, _lane, frame) {
         if (!network.hasRelay) return false;
         network.relayed += 1;
-        later(() => other()?.carrier.relayFrame(frame.slice()));
+        afterDelay(() => other()?.carrier.relayFrame(frame.slice()));
         return true;
       },
       isIdle: () => true,
@@ -37,7 +37,7 @@ function openPair(apartMs = 0) {
           ...{ rebuild: () => undefined, isOpen: () => true, via: () => "direct" as const },
           ...{ reason: () => "", bufferedBytes: () => 0 },
           send(_lane, frame) {
-            if (!network.blocksUdp) later(() => other()?.direct.onFrame(frame.slice()));
+            if (!network.blocksUdp) afterDelay(() => other()?.direct.onFrame(frame.slice()));
             return true;
           },
         };
@@ -67,7 +67,7 @@ function openPair(apartMs = 0) {
   return { timing, network, arrived, a: a.carrier };
 }
 
-const say = (text: string) => new TextEncoder().encode(text);
+const encode = (text: string) => new TextEncoder().encode(text);
 
 test.each([0, 250, 500, 750])(
   "a blocked direct path fails over to the relay within 1.1 s without loss, and fails back (heartbeats %i ms apart)",
@@ -76,8 +76,8 @@ test.each([0, 250, 500, 750])(
     timing.advance(3_010 + apartMs);
     expect([a.path().via, network.relayed]).toEqual(["direct", 0]);
     network.blocksUdp = true;
-    a.send("stream", "engine", say("a copy"));
-    a.send("replication", "engine", say("a write"));
+    a.send("stream", "engine", encode("a copy"));
+    a.send("replication", "engine", encode("a write"));
     timing.advance(1_100);
     expect(arrived.toSorted()).toEqual(["a copy", "a write"]);
     expect(a.path()).toMatchObject({ via: "relay", relayReason: "the direct connection is not responding" });
@@ -104,7 +104,7 @@ test("a longer stall uses the relay until the peer responds, and stream messages
   const { timing, network, arrived, a } = openPair();
   timing.advance(3_010);
   network.tripMs = 1_500;
-  a.send("stream", "engine", say("a copy"));
+  a.send("stream", "engine", encode("a copy"));
   timing.advance(1_400);
   expect(a.path().via).toBe("relay");
   network.tripMs = 5;
@@ -119,9 +119,9 @@ test("a stalled direct path stays in use while the relay is unreachable", () => 
   network.hasRelay = false;
   network.tripMs = 1_500;
   timing.advance(1_400);
-  a.send("stream", "engine", say("a copy"));
+  a.send("stream", "engine", encode("a copy"));
   network.tripMs = 5;
-  a.send("replication", "engine", say("a write"));
+  a.send("replication", "engine", encode("a write"));
   timing.advance(1_500);
   expect(arrived.toSorted()).toEqual(["a copy", "a write"]);
   expect([a.path().via, network.relayed]).toEqual(["direct", 0]);

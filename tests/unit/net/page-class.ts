@@ -42,7 +42,7 @@ export async function openPageClass(cities: readonly string[]): Promise<PageClas
       { site, incarnation: 1 },
       {
         onMessage: (from, _port, _lane, payload) => page.receive(from, payload),
-        onChange: (info) => changed(info),
+        onChange: (info) => onLinkChange(info),
       },
     );
     const page = await createSharedPage({
@@ -55,7 +55,7 @@ export async function openPageClass(cities: readonly string[]): Promise<PageClas
       },
       count: (error) => errors.push(error),
     });
-    function changed({ to, status }: LinkInfo): void {
+    function onLinkChange({ to, status }: LinkInfo): void {
       if (up.has(to) === (status === "up")) return;
       if (status === "up") {
         up.add(to);
@@ -71,7 +71,7 @@ export async function openPageClass(cities: readonly string[]): Promise<PageClas
     return pupil;
   }
 
-  function introduce(): void {
+  function updatePeers(): void {
     const peers = present.map((site) => ({ site, incarnation: 1 }));
     for (const { mesh, site } of pupils) if (present.includes(site)) mesh.setPeers(peers);
   }
@@ -91,7 +91,7 @@ export async function openPageClass(cities: readonly string[]): Promise<PageClas
   }
 
   for (const city of cities) await add(city);
-  introduce();
+  updatePeers();
   return {
     pupils,
     cutOnly: (pairs) => setCuts(pairs.flatMap(([a, b]) => [[a, b] as const, [b, a] as const])),
@@ -101,12 +101,12 @@ export async function openPageClass(cities: readonly string[]): Promise<PageClas
       gone.mesh.close();
       gone.page.close();
       present = present.filter((site) => site !== gone.site);
-      introduce();
+      updatePeers();
       for (const { page, site } of pupils) if (present.includes(site)) page.onLinkDown(gone.site, false);
     },
     async join(city) {
       const pupil = await add(city);
-      introduce();
+      updatePeers();
       return pupil;
     },
     close() {

@@ -72,10 +72,10 @@ test("edits are not forwarded around a cut link, and sync when it is restored", 
   append(pupil(pupils, 1), "?");
   await until("the third site has both", () => (texts(pupils)[2] ?? "").includes("?"));
   expect(texts(pupils)[1]).toBe(".?");
-  const passedOn = pupil(pupils, 2).sent.filter(
-    ({ to, bytes }) => to === pupil(pupils, 1).site && holds(bytes, "secret"),
+  const forwarded = pupil(pupils, 2).sent.filter(
+    ({ to, bytes }) => to === pupil(pupils, 1).site && containsText(bytes, "secret"),
   );
-  expect(passedOn).toEqual([]);
+  expect(forwarded).toEqual([]);
   open?.cutOnly([]);
   await until("all agree", () => areEqual(pupils) && (texts(pupils)[1] ?? "").includes("secret"));
 });
@@ -211,14 +211,14 @@ test("malformed bytes and forged presence are dropped and counted without breaki
   expect(errors.at(-1)).toBe("page-forged");
   page.receive("osaka" as SiteId, Uint8Array.from([1, 0, 0, 1, 0]));
   expect(errors.at(-1)).toBe("page-closed");
-  const complaint = vi.spyOn(console, "error").mockReturnValue(undefined);
+  const consoleError = vi.spyOn(console, "error").mockReturnValue(undefined);
   const rubbish = Y.encodeStateAsUpdate(new Y.Doc()).map((byte) => byte ^ 0x55);
   data(0, 2, rubbish.length, ...rubbish);
   append(pupil(pupils, 0), "!");
   await until("it still flows", () => texts(pupils)[1] === "ok!");
-  complaint.mockRestore();
+  consoleError.mockRestore();
 });
 
-function holds(bytes: Uint8Array, word: string): boolean {
+function containsText(bytes: Uint8Array, word: string): boolean {
   return new TextDecoder("latin1").decode(bytes).includes(word);
 }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
 import { createPermits } from "@/lib/net/permits";
 import { createDirectPath } from "@/lib/net/rtc";
-import { makeAhead } from "@/lib/net/rtc-path";
+import { prewarmConnection } from "@/lib/net/rtc-path";
 import type { Signal } from "@/lib/protocol/lab/wire";
 import { createFakeConnection, type FakeConnection } from "./fake-connection";
 import { createVirtualTiming } from "./virtual-timing";
@@ -121,16 +121,16 @@ test("stale, duplicate and wrong-role signals are ignored", async () => {
 test("timeouts double from 4 s to 16 s, and backoff doubles from 250 ms to 8 s and then becomes 30 s", async () => {
   const { path, timing, made } = openPath(true);
   path.start();
-  const lives: { readonly bornAt: number; diedAt: number | null }[] = [];
+  const attempts: { readonly bornAt: number; diedAt: number | null }[] = [];
   for (let ms = 0; ms < 300_000; ms += 50) {
-    if (made.length > lives.length) lives.push({ bornAt: timing.now(), diedAt: null });
+    if (made.length > attempts.length) attempts.push({ bornAt: timing.now(), diedAt: null });
     timing.advance(50);
-    const last = must(lives.at(-1), "an attempt");
+    const last = must(attempts.at(-1), "an attempt");
     if (made.at(-1)?.isClosed()) last.diedAt ??= timing.now();
   }
-  const ended = lives.flatMap(({ bornAt, diedAt }) => (diedAt === null ? [] : [{ bornAt, diedAt }]));
-  const patience = ended.map(({ bornAt, diedAt }) => diedAt - bornAt);
-  expect(patience.slice(0, 5)).toEqual([4_000, 8_000, 16_000, 16_000, 16_000]);
+  const ended = attempts.flatMap(({ bornAt, diedAt }) => (diedAt === null ? [] : [{ bornAt, diedAt }]));
+  const timeouts = ended.map(({ bornAt, diedAt }) => diedAt - bornAt);
+  expect(timeouts.slice(0, 5)).toEqual([4_000, 8_000, 16_000, 16_000, 16_000]);
   const pauses = ended.slice(1).map(({ bornAt }, i) => bornAt - must(ended[i], "the one before").diedAt);
   expect(pauses.slice(0, 10)).toEqual([250, 500, 1_000, 2_000, 4_000, 8_000, 8_000, 8_000, 30_000, 30_000]);
   expect(path.reason()).toBe("could not connect directly within 16 s");
@@ -172,14 +172,14 @@ test("the first connection is prewarmed, and closed if unused", () => {
     made.push(createFakeConnection());
     return must(made.at(-1), "a connection").pc;
   };
-  const used = makeAhead(make);
+  const used = prewarmConnection(make);
   expect(made).toHaveLength(1);
   expect([used.make(), used.make()]).toEqual(made.map(({ pc }) => pc));
   used.close();
   expect(made.map((each) => each.isClosed())).toEqual([false, false]);
-  makeAhead(make).close();
+  prewarmConnection(make).close();
   expect(made[2]?.isClosed()).toBe(true);
-  const refused = makeAhead(() => {
+  const refused = prewarmConnection(() => {
     throw new Error("Cannot create so many PeerConnections");
   });
   expect(refused.make).toThrow("so many");

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { type SideSources, sidePictures } from "../../../lib/picture/pod-picture";
+import { type SideSources, sideSnapshots } from "../../../lib/picture/pod-picture";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { viewOf } from "../../pictures/seat-fixtures";
 
@@ -14,7 +14,7 @@ const all: SideSources = {
 };
 
 test("a client-only city can use a writable primary across the partition", () => {
-  const able = (sources: SideSources) => sidePictures([alone, rest], sources).map((side) => side.canWrite);
+  const able = (sources: SideSources) => sideSnapshots([alone, rest], sources).map((side) => side.canWrite);
   expect(able(all)).toEqual([true, false]);
   const reached = new Set([mumbai, london, lagos]);
   // Clients in London and Lagos depend on the cut links.
@@ -31,12 +31,12 @@ test("a client-only city can use a writable primary across the partition", () =>
 
 test("shows no partition if only one side has a running site", () => {
   const refusals = new Map([london, lagos].map((site) => [site, null]));
-  expect(sidePictures([alone, rest], { ...all, refusals })).toEqual([]);
+  expect(sideSnapshots([alone, rest], { ...all, refusals })).toEqual([]);
 });
 
 test("a primary waiting for deliberately slowed disks counts as writable", () => {
   const refusals = new Map([...all.refusals, [mumbai, "Writes wait until readers at London see them."]]);
   const canWrite = (slowedMs: number, nowMs: number) =>
-    sidePictures([alone, rest], { ...all, refusals, slowedMs, nowMs })[0]?.canWrite;
+    sideSnapshots([alone, rest], { ...all, refusals, slowedMs, nowMs })[0]?.canWrite;
   expect([canWrite(0, 11_600), canWrite(1500, 11_600), canWrite(1500, 15_000)]).toEqual([false, true, false]);
 });

@@ -4,7 +4,7 @@ import type { OpId, SessionId, SiteId } from "../../../lib/protocol/ids";
 import type { Outcome } from "../../../lib/protocol/operation";
 import { newSession } from "../../../lib/protocol/session-token";
 import type { TraceBody } from "../../../lib/protocol/trace";
-import { askWithin } from "../../../lib/runtime/asking";
+import { requestWithTimeout } from "../../../lib/runtime/asking";
 import { byteCodec } from "../../../lib/runtime/codec";
 import type { Disk, JournalChange, JournalFailure } from "../../../lib/runtime/disk";
 import { createSiteHost, type SiteStop } from "../../../lib/runtime/site-host";
@@ -75,7 +75,7 @@ export function createRig(
     const answers: Outcome[] = [];
     const op = { f: "put", key: "x", value: "A" } as const;
     const request = { opId, session: "alice" as SessionId, op, deadlineMs: 5000, token: newSession };
-    askWithin(host, timing.after, request, (outcome) => answers.push(outcome));
+    requestWithTimeout(host, timing.after, request, (outcome) => answers.push(outcome));
     return answers;
   }
   const types = () => inputs.map((input) => input.type);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../../lib/protocol/ids";
-import { createPassedOver } from "../../../lib/runtime/customers";
+import { createSiteHealthTracker } from "../../../lib/runtime/customers";
 import { resolveCluster } from "../../../lib/scenario/cluster";
 import { driverOf } from "../../../lib/scenario/drivers";
 
@@ -9,14 +9,14 @@ test("once every site has failed, clients cycle through them again", () => {
   if (!cluster.ok) throw new Error("galera does not resolve");
   const driver = driverOf(cluster.value);
   const sites = ["lima", "pune", "tokyo"] as readonly string[] as readonly SiteId[];
-  const passedOver = createPassedOver({
+  const health = createSiteHealthTracker({
     ...{ around: { ask: () => null }, now: () => 0 },
     ...{ driver: () => driver, members: () => sites },
   });
-  const next = () => sites.find(passedOver.isWell);
+  const next = () => sites.find(health.isWell);
   const tried = Array.from({ length: 5 }, () => {
     const site = next();
-    if (site !== undefined) for (let n = 0; n < driver.fall; n += 1) passedOver.tried(site, "UNAVAILABLE");
+    if (site !== undefined) for (let n = 0; n < driver.fall; n += 1) health.tried(site, "UNAVAILABLE");
     return site;
   });
   expect(tried).toEqual(["lima", "pune", "tokyo", "lima", "pune"]);

@@ -73,21 +73,21 @@ test("a batch is resent until it is acknowledged", () => {
 
 test("a student's own vote is pipelined past an unacknowledged batch, but only on the same connection", () => {
   const { recorder, timing, shipped, connection } = createRig();
-  const saved = (id: string) =>
+  const acknowledged = (id: string) =>
     ({ kind: "ok", id: id as OpId, session: "s", f: "increment", key: "votes", arg: 1, value: 1 }) as const;
-  const told = { version: null, servedBy: mumbai, epoch: 1 } as const;
+  const replyFields = { version: null, servedBy: mumbai, epoch: 1 } as const;
   recorder.record(note("before"));
   timing.advance(shipEveryMs);
-  recorder.record({ ...saved("mumbai.1:1"), ...told });
+  recorder.record({ ...acknowledged("mumbai.1:1"), ...replyFields });
   timing.advance(30);
   expect(shipped.map((batch) => batch.map(({ e }) => e))).toEqual([[1], [2]]);
   // Another site's operation is not urgent.
-  recorder.record({ ...saved("pune.1:1"), ...told });
+  recorder.record({ ...acknowledged("pune.1:1"), ...replyFields });
   timing.advance(30);
   expect(shipped).toHaveLength(2);
   // The old connection's batches may be lost, so the server must not receive a later number first.
   connection.line = "second";
-  recorder.record({ ...saved("mumbai.1:2"), ...told });
+  recorder.record({ ...acknowledged("mumbai.1:2"), ...replyFields });
   timing.advance(1_000);
   expect(shipped).toHaveLength(2);
   timing.advance(1_000);
@@ -96,9 +96,15 @@ test("a student's own vote is pipelined past an unacknowledged batch, but only o
 
 test("rapid scripted writes do not each trigger an urgent batch", () => {
   const { recorder, timing, shipped } = createRig();
-  const saved = { kind: "ok", session: "s", f: "increment", key: "votes", arg: 1, value: 1 } as const;
+  const acknowledged = { kind: "ok", session: "s", f: "increment", key: "votes", arg: 1, value: 1 } as const;
   for (let n = 1; n <= 200; n += 1) {
-    recorder.record({ ...saved, id: `mumbai.1:${n}` as OpId, version: null, servedBy: mumbai, epoch: 1 });
+    recorder.record({
+      ...acknowledged,
+      id: `mumbai.1:${n}` as OpId,
+      version: null,
+      servedBy: mumbai,
+      epoch: 1,
+    });
     timing.advance(5);
   }
   timing.advance(2 * shipEveryMs);

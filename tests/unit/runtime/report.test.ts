@@ -7,7 +7,7 @@ import { createReporter } from "../../../lib/site/report";
 /** A site with `others` peers, whose round-trip times rise each second. */
 function createRig(others: number) {
   const sent: SeatReport[] = [];
-  const report = createReporter((told) => sent.push(told));
+  const report = createReporter((status) => sent.push(status));
   let rttMs = 0;
   function second(to = "first", cannotWrite: string | null = null): void {
     rttMs += 1;

@@ -3,7 +3,7 @@ import type { EngineSnapshot } from "../../../lib/engine/types";
 import { siteInspectionSchema } from "../../../lib/protocol/lab/wire";
 import { inspectionOf } from "../../../lib/runtime/site-inspection";
 
-function holding(keys: Record<string, string>): EngineSnapshot {
+function snapshotWith(keys: Record<string, string>): EngineSnapshot {
   const entries = Object.entries(keys).map(([key, value]) => [
     key,
     { value, type: "register", version: `a:${key}` },
@@ -19,12 +19,12 @@ function holding(keys: Record<string, string>): EngineSnapshot {
 }
 
 test("an inspection lists values and versions and matches the server's schema", () => {
-  const told = siteInspectionSchema.parse(inspectionOf(holding({ "1": "A", "2": "B" })));
-  expect(told?.state).toMatchObject({ role: "replica", epoch: 2, keys: { "1": "A", "2": "B" } });
-  expect(told?.versions).toEqual({ "1": "a:1", "2": "a:2" });
+  const inspection = siteInspectionSchema.parse(inspectionOf(snapshotWith({ "1": "A", "2": "B" })));
+  expect(inspection?.state).toMatchObject({ role: "replica", epoch: 2, keys: { "1": "A", "2": "B" } });
+  expect(inspection?.versions).toEqual({ "1": "a:1", "2": "a:2" });
 });
 
 test("the inspection is null if the site is down or its data exceeds a frame", () => {
   expect(inspectionOf(null)).toBeNull();
-  expect(inspectionOf(holding({ "1": "é".repeat(16_000), "2": "é".repeat(16_000) }))).toBeNull();
+  expect(inspectionOf(snapshotWith({ "1": "é".repeat(16_000), "2": "é".repeat(16_000) }))).toBeNull();
 });

@@ -9,24 +9,24 @@ import {
 import { siteIdSchema } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
 import { resolveCluster } from "../../../lib/scenario/cluster";
-import { unfitFor } from "../../../lib/scenario/combinations";
+import { membershipProblem } from "../../../lib/scenario/combinations";
 import { presets } from "../../../lib/scenario/presets/all";
 
-function resolved(patch: ClusterPatch, base?: Cluster): Cluster {
+function resolveOrThrow(patch: ClusterPatch, base?: Cluster): Cluster {
   const result = resolveCluster(patch, base);
   if (!result.ok) throw new Error(`${result.error.path}: ${result.error.expected}`);
   return result.value;
 }
 
-function refused(patch: unknown, base?: Cluster): { path: string; expected: string } {
+function problemWith(patch: unknown, base?: Cluster): { path: string; expected: string } {
   const result = resolveCluster(clusterPatchSchema.parse(patch), base);
   if (result.ok) throw new Error("it was accepted");
   return result.error;
 }
 
 test("an empty patch resolves to postgres-async with classroom timing", () => {
-  expect(resolved({})).toEqual(resolved({ preset: "postgres-async" }));
-  expect(resolved({})).toMatchObject({
+  expect(resolveOrThrow({})).toEqual(resolveOrThrow({ preset: "postgres-async" }));
+  expect(resolveOrThrow({})).toMatchObject({
     mode: "active-passive",
     ack: "async",
     detector: { kind: "fixed", heartbeatMs: 1000, timeoutMs: 3000 },
@@ -36,17 +36,21 @@ test("an empty patch resolves to postgres-async with classroom timing", () => {
 });
 
 test("a mode without a preset uses that mode's defaults", () => {
-  expect(resolved({ mode: "active-active" })).toMatchObject({ merge: "lww", ack: "async", route: "local" });
-  expect(resolved({ mode: "active-passive" })).toMatchObject({
+  expect(resolveOrThrow({ mode: "active-active" })).toMatchObject({
+    merge: "lww",
+    ack: "async",
+    route: "local",
+  });
+  expect(resolveOrThrow({ mode: "active-passive" })).toMatchObject({
     route: "primary",
     readFrom: "local",
     writeAt: "forward",
   });
-  expect(resolved({ mode: "single" })).toMatchObject({ mode: "single", ack: "async" });
+  expect(resolveOrThrow({ mode: "single" })).toMatchObject({ mode: "single", ack: "async" });
 });
 
 test("a patch overrides individual preset axes, including nested fields", () => {
-  const cluster = resolved({
+  const cluster = resolveOrThrow({
     preset: "postgres-sync",
     sync: { strict: false },
     detector: { timeoutMs: 5000 },
@@ -56,14 +60,18 @@ test("a patch overrides individual preset axes, including nested fields", () => 
 });
 
 test("patching a running cluster changes only the given axes", () => {
-  const base = resolved({ preset: "postgres-async", readFrom: "primary", detector: { timeoutMs: 6000 } });
-  expect(resolved({ ack: "sync" }, base)).toEqual({ ...base, ack: "sync" });
-  expect(resolved({ preset: "yjs" }, base)).toEqual(resolved({ preset: "yjs" }));
+  const base = resolveOrThrow({
+    preset: "postgres-async",
+    readFrom: "primary",
+    detector: { timeoutMs: 6000 },
+  });
+  expect(resolveOrThrow({ ack: "sync" }, base)).toEqual({ ...base, ack: "sync" });
+  expect(resolveOrThrow({ preset: "yjs" }, base)).toEqual(resolveOrThrow({ preset: "yjs" }));
 });
 
 test("a mode change keeps detector timing and resets unsupported axes", () => {
-  const base = resolved({ preset: "postgres-sync", detector: { heartbeatMs: 500, timeoutMs: 2000 } });
-  expect(resolved({ mode: "active-active", merge: "crdt" }, base)).toMatchObject({
+  const base = resolveOrThrow({ preset: "postgres-sync", detector: { heartbeatMs: 500, timeoutMs: 2000 } });
+  expect(resolveOrThrow({ mode: "active-active", merge: "crdt" }, base)).toMatchObject({
     mode: "active-active",
     merge: "crdt",
     ack: "async",
@@ -72,21 +80,21 @@ test("a mode change keeps detector timing and resets unsupported axes", () => {
 });
 
 test("invalid combinations are rejected with a reason", () => {
-  expect(refused({ preset: "postgres" })).toEqual({
+  expect(problemWith({ preset: "postgres" })).toEqual({
     path: "$.preset",
     expected: expect.stringContaining(presets.map(({ name }) => name).join(", ")),
   });
-  expect(refused({ mode: "single", ack: "sync" })).toEqual({
+  expect(problemWith({ mode: "single", ack: "sync" })).toEqual({
     path: "$.ack",
     expected: "expected ack async in mode single: a single site has no replica to wait for",
   });
-  expect(refused({ preset: "yjs", ack: "sync" }).path).toBe("$.ack");
-  expect(refused({ detector: { heartbeatMs: 3000 } })).toEqual({
+  expect(problemWith({ preset: "yjs", ack: "sync" }).path).toBe("$.ack");
+  expect(problemWith({ detector: { heartbeatMs: 3000 } })).toEqual({
     path: "$.detector.heartbeatMs",
     expected:
       "expected a timeout longer than the heartbeat interval: a 3000 ms timeout with heartbeats every 3000 ms would declare healthy sites dead",
   });
-  expect(refused({ detector: { timeoutMs: 800, heartbeatMs: 400 } })).toEqual({
+  expect(problemWith({ detector: { timeoutMs: 800, heartbeatMs: 400 } })).toEqual({
     path: "$.detector.timeoutMs",
     expected:
       "expected a lease that lasts from one heartbeat to the next: the failure timeout must be at least 900 ms",
@@ -96,21 +104,23 @@ test("invalid combinations are rejected with a reason", () => {
 });
 
 test("fencing can be disabled, and axes unused by the mode are retained", () => {
-  expect(resolved({ fencing: [] })).toMatchObject({ failover: "lease", fencing: [] });
-  expect(resolved({ mode: "active-passive", merge: "crdt" }).merge).toBe("crdt");
+  expect(resolveOrThrow({ fencing: [] })).toMatchObject({ failover: "lease", fencing: [] });
+  expect(resolveOrThrow({ mode: "active-passive", merge: "crdt" }).merge).toBe("crdt");
 });
 
 test("every preset resolves to a valid cluster and has documentation and sources", () => {
   expect(presets.map(({ name }) => name)).toEqual([...new Set(presets.map(({ name }) => name))]);
   for (const preset of presets) {
-    const cluster = resolved({ preset: preset.name });
+    const cluster = resolveOrThrow({ preset: preset.name });
     expect(clusterSchema.parse(cluster)).toEqual(cluster);
     expect(cluster).toMatchObject(preset.cluster);
     const sites = cities.slice(0, preset.sites).map(({ id }) => id);
-    expect([preset.name, unfitFor(cluster, sites)]).toEqual([preset.name, null]);
+    expect([preset.name, membershipProblem(cluster, sites)]).toEqual([preset.name, null]);
     expect(preset.sources.length).toBeGreaterThan(0);
-    const told = [preset, preset.clients, ...(preset.documented ?? [])].flatMap(({ sources }) => sources);
-    for (const source of told) if ("version" in source) expect(source.version).toMatch(/\d/);
+    const citations = [preset, preset.clients, ...(preset.documented ?? [])].flatMap(
+      ({ sources }) => sources,
+    );
+    for (const source of citations) if ("version" in source) expect(source.version).toMatch(/\d/);
     expect(preset.paragraph.split(". ").length).toBeGreaterThan(1);
     expect(preset.realParameters.length * preset.leavesOut.length).toBeGreaterThan(0);
   }

@@ -3,7 +3,7 @@ import type { ClusterPatch } from "../../../lib/protocol/cluster";
 import { clusterPatchSchema } from "../../../lib/protocol/cluster";
 import { siteIdSchema } from "../../../lib/protocol/ids";
 import { resolveCluster } from "../../../lib/scenario/cluster";
-import { unfitFor } from "../../../lib/scenario/combinations";
+import { membershipProblem } from "../../../lib/scenario/combinations";
 import { planOf } from "../../../lib/scenario/plan";
 
 function refusal(patch: unknown): readonly [path: string, expected: string] | null {
@@ -11,7 +11,7 @@ function refusal(patch: unknown): readonly [path: string, expected: string] | nu
   return result.ok ? null : [result.error.path, result.error.expected];
 }
 
-const refused: readonly (readonly [ClusterPatch, path: string, why: RegExp])[] = [
+const invalidPatches: readonly (readonly [ClusterPatch, path: string, why: RegExp])[] = [
   [{ mode: "single", ack: "sync" }, "$.ack", /no replica to wait for/],
   [{ mode: "active-active", ack: "semi" }, "$.ack", /acknowledges writes locally/],
   [{ mode: "consensus", ack: "remote-apply" }, "$.ack", /a majority acknowledges/],
@@ -52,19 +52,19 @@ const refused: readonly (readonly [ClusterPatch, path: string, why: RegExp])[] =
 ];
 
 test("an invalid combination is rejected with its axis and reason", () => {
-  for (const [patch, path, why] of refused) {
-    const told = refusal(patch);
-    expect([patch, told?.[0]]).toEqual([patch, path]);
-    expect(told?.[1]).toMatch(why);
+  for (const [patch, path, why] of invalidPatches) {
+    const problem = refusal(patch);
+    expect([patch, problem?.[0]]).toEqual([patch, path]);
+    expect(problem?.[1]).toMatch(why);
   }
 });
 
 test("[M86] timed tombstone expiry is accepted only for merge rules that support it", () => {
   for (const merge of ["crdt", "bounded", "revision-tree"] as const) {
     const cluster = { mode: "active-active", merge } as const;
-    const told = refusal({ ...cluster, repair: { tombstoneMs: 30_000 } });
-    expect(told?.[0]).toBe("$.repair.tombstoneMs");
-    expect(told?.[1]).toMatch(/^expected repair.tombstoneMs stable or keep with merge/);
+    const problem = refusal({ ...cluster, repair: { tombstoneMs: 30_000 } });
+    expect(problem?.[0]).toBe("$.repair.tombstoneMs");
+    expect(problem?.[1]).toMatch(/^expected repair.tombstoneMs stable or keep with merge/);
     for (const tombstoneMs of ["stable", "keep"] as const)
       expect(refusal({ ...cluster, repair: { tombstoneMs } })).toBeNull();
   }
@@ -85,16 +85,18 @@ test("a failover method without leases keeps only the default fencing it support
 test("a pod must have the sites its cluster requires, initially and after each reconfiguration", () => {
   const [mumbai, pune, lima] = ["mumbai", "pune", "lima"].map((name) => siteIdSchema.parse(name));
   if (mumbai === undefined || pune === undefined || lima === undefined) throw new Error("three sites");
-  const ask = (patch: ClusterPatch, sites = [mumbai, pune]) => {
+  const problemPath = (patch: ClusterPatch, sites = [mumbai, pune]) => {
     const cluster = resolveCluster(patch);
     if (!cluster.ok) throw new Error(cluster.error.expected);
-    return unfitFor(cluster.value, sites)?.path ?? null;
+    return membershipProblem(cluster.value, sites)?.path ?? null;
   };
-  expect(ask({ preset: "postgres-sync", sync: { count: 2 } })).toBe("$.sync.count");
-  expect(ask({ preset: "postgres-sync", sync: { count: 2 } }, [mumbai, pune, lima])).toBeNull();
-  expect(ask({ guard: { replicas: 2 } })).toBe("$.guard.replicas");
-  expect(ask({ mode: "active-passive", failover: "votes", monitors: { count: 3 } })).toBe("$.monitors.count");
-  expect(ask({ store: { members: [lima] } })).toBe("$.store.members");
+  expect(problemPath({ preset: "postgres-sync", sync: { count: 2 } })).toBe("$.sync.count");
+  expect(problemPath({ preset: "postgres-sync", sync: { count: 2 } }, [mumbai, pune, lima])).toBeNull();
+  expect(problemPath({ guard: { replicas: 2 } })).toBe("$.guard.replicas");
+  expect(problemPath({ mode: "active-passive", failover: "votes", monitors: { count: 3 } })).toBe(
+    "$.monitors.count",
+  );
+  expect(problemPath({ store: { members: [lima] } })).toBe("$.store.members");
   const changed = planOf({
     name: "too many",
     durationMs: 1000,

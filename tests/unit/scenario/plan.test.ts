@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { FinalState } from "../../../lib/protocol/final-state";
 import type { CheckResult, Metrics } from "../../../lib/protocol/report";
-import { judge } from "../../../lib/scenario/expect";
+import { evaluateExpectations } from "../../../lib/scenario/expect";
 import { planOf } from "../../../lib/scenario/plan";
 import { jsonPath } from "../../../lib/scenario/problem";
 
@@ -97,7 +97,7 @@ test("expectations use deep equality, and a null metric fails every bound", () =
     { check: "causal", verdict: "holds", ...common },
     { check: "linearizable", verdict: "unknown", ...common },
   ];
-  const outcomes = judge(
+  const outcomes = evaluateExpectations(
     [
       { metric: "lostWrites", atMost: 2, atLeast: 1 },
       { metric: "lostWrites", equals: 1 },

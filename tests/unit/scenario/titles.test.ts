@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { bundledScenarios, scenarioNamed } from "@/lib/scenario/bundled/all";
+import { bundledScenarios, findBundledScenario } from "@/lib/scenario/bundled/all";
 import { scenarioTitle } from "@/lib/scenario/bundled/titles";
 
 test("every bundled scenario has a display title", () => {
@@ -9,7 +9,7 @@ test("every bundled scenario has a display title", () => {
 
 test("a retitled scenario is still found by its released name", () => {
   expect(scenarioTitle("A quiet day")).toBe("Healthy asynchronous replication");
-  expect(scenarioNamed("A quiet day")?.id).toBe("healthy-async");
+  expect(findBundledScenario("A quiet day")?.id).toBe("healthy-async");
 });
 
 test("a minimal scenario's title names the violation and the cluster", () => {

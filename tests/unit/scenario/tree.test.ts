@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "@/lib/protocol/ids";
-import { whyNoTree } from "@/lib/scenario/combinations";
+import { upstreamTreeError } from "@/lib/scenario/combinations";
 import { planOf } from "@/lib/scenario/plan";
 
 const site = (name: string) => name as SiteId;
@@ -9,18 +9,18 @@ const tree = (...edges: readonly (readonly [string, string | null])[]) =>
 const sites = ["mumbai", "pune", "delhi", "lagos"].map(site);
 
 test("a replication tree may be deep and may list the primary as its root", () => {
-  expect(whyNoTree(tree(["mumbai", null], ["delhi", "pune"], ["lagos", "delhi"]), sites)).toBeNull();
-  expect(whyNoTree({}, sites)).toBeNull();
+  expect(upstreamTreeError(tree(["mumbai", null], ["delhi", "pune"], ["lagos", "delhi"]), sites)).toBeNull();
+  expect(upstreamTreeError({}, sites)).toBeNull();
 });
 
 test("cycles, self-references and unknown upstreams are rejected with a reason", () => {
-  expect(whyNoTree(tree(["delhi", "delhi"]), sites)).toBe(
+  expect(upstreamTreeError(tree(["delhi", "delhi"]), sites)).toBe(
     "expected every chain of upstreams to end at the primary: delhi follows delhi, which forms a cycle",
   );
-  expect(whyNoTree(tree(["lagos", "pune"], ["pune", "delhi"], ["delhi", "pune"]), sites)).toBe(
+  expect(upstreamTreeError(tree(["lagos", "pune"], ["pune", "delhi"], ["delhi", "pune"]), sites)).toBe(
     "expected every chain of upstreams to end at the primary: pune follows delhi follows pune, which forms a cycle",
   );
-  expect(whyNoTree(tree(["delhi", "osaka"]), sites)).toContain("osaka is not in the cluster");
+  expect(upstreamTreeError(tree(["delhi", "osaka"]), sites)).toContain("osaka is not in the cluster");
 });
 
 test("an invalid replication tree in a scenario is reported with its JSON path", () => {
@@ -31,8 +31,8 @@ test("an invalid replication tree in a scenario is reported with its JSON path",
     cluster,
     timeline: later === undefined ? [] : [{ atMs: 500, do: "configure", cluster: later }],
   });
-  const circle = { upstream: { pune: "delhi", delhi: "pune" } };
-  expect(planOf(scenario({ mode: "active-passive", ...circle }))).toMatchObject({
+  const cycle = { upstream: { pune: "delhi", delhi: "pune" } };
+  expect(planOf(scenario({ mode: "active-passive", ...cycle }))).toMatchObject({
     ok: false,
     error: { path: "$.cluster.upstream", expected: expect.stringContaining("pune follows delhi") },
   });

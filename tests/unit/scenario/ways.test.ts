@@ -3,20 +3,20 @@ import { isFaultVerb, reduceFaults } from "../../../lib/faults/reducer";
 import { noFaults } from "../../../lib/protocol/faults";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { verbSchema } from "../../../lib/protocol/verb";
-import { type Home, wayOf } from "../../../lib/scenario/ways";
+import { clientPathOf, type Home } from "../../../lib/scenario/ways";
 
 const [mumbai, pune, lima] = ["mumbai", "pune", "lima"] as SiteId[] as [SiteId, SiteId, SiteId];
-const people = (id: SiteId, isSite = true): Home => ({ id, isSite, distanceMs: () => 90 });
+const clientsIn = (id: SiteId, isSite = true): Home => ({ id, isSite, distanceMs: () => 90 });
 
 /** Request and response delays between a client and a site after these faults; null for a blocked direction. */
-function way(home: Home, site: SiteId, ...verbs: object[]) {
+function pathDelays(home: Home, site: SiteId, ...verbs: object[]) {
   const faults = verbs.reduce<typeof noFaults>((before, raw) => {
     const verb = verbSchema.parse(raw);
     if (!isFaultVerb(verb)) throw new Error("not a fault");
     return reduceFaults(before, verb, [mumbai, pune]);
   }, noFaults);
   return (["there", "back"] as const).map((heading) => {
-    const { cut, pulled, delayMs } = wayOf(faults, home, site, heading);
+    const { cut, pulled, delayMs } = clientPathOf(faults, home, site, heading);
     return cut || pulled ? null : delayMs;
   });
 }
@@ -24,28 +24,29 @@ function way(home: Home, site: SiteId, ...verbs: object[]) {
 const slow = { do: "link", from: "mumbai", to: "pune", delayMs: 40 };
 
 test("a local path takes 1 ms, and a remote path follows the inter-site link in each direction", () => {
-  expect(way(people(mumbai), mumbai, slow)).toEqual([1, 1]);
-  expect(way(people(mumbai), pune, { ...slow, oneWay: true })).toEqual([40, 0]);
-  expect(way(people(mumbai), pune, { do: "cut", from: "pune", to: "mumbai", oneWay: true })).toEqual([
-    0,
-    null,
-  ]);
+  expect(pathDelays(clientsIn(mumbai), mumbai, slow)).toEqual([1, 1]);
+  expect(pathDelays(clientsIn(mumbai), pune, { ...slow, oneWay: true })).toEqual([40, 0]);
+  expect(
+    pathDelays(clientsIn(mumbai), pune, { do: "cut", from: "pune", to: "mumbai", oneWay: true }),
+  ).toEqual([0, null]);
 });
 
 test("clients in a city without a site have geographic latency and are affected only by edge faults", () => {
-  expect(way(people(lima, false), pune, slow)).toEqual([90, 90]);
-  expect(way(people(lima, false), pune, { do: "link", from: "edge", to: "pune", delayMs: 5 })).toEqual([
-    95, 95,
-  ]);
+  expect(pathDelays(clientsIn(lima, false), pune, slow)).toEqual([90, 90]);
+  expect(
+    pathDelays(clientsIn(lima, false), pune, { do: "link", from: "edge", to: "pune", delayMs: 5 }),
+  ).toEqual([95, 95]);
 });
 
 test("an isolated site is reachable only by its local clients", () => {
   const isolate = { do: "isolate", site: "mumbai" };
-  expect(way(people(mumbai), mumbai, isolate)).toEqual([1, 1]);
-  expect(way(people(mumbai), pune, isolate)).toEqual([null, null]);
-  expect(way(people(pune), mumbai, isolate)).toEqual([null, null]);
-  expect(way(people(lima, false), mumbai, isolate)).toEqual([null, null]);
-  expect(way(people(pune), mumbai, isolate, { do: "mend", from: "pune", to: "mumbai" })).toEqual([0, 0]);
+  expect(pathDelays(clientsIn(mumbai), mumbai, isolate)).toEqual([1, 1]);
+  expect(pathDelays(clientsIn(mumbai), pune, isolate)).toEqual([null, null]);
+  expect(pathDelays(clientsIn(pune), mumbai, isolate)).toEqual([null, null]);
+  expect(pathDelays(clientsIn(lima, false), mumbai, isolate)).toEqual([null, null]);
+  expect(pathDelays(clientsIn(pune), mumbai, isolate, { do: "mend", from: "pune", to: "mumbai" })).toEqual([
+    0, 0,
+  ]);
 });
 
 test("cutting a site from the edge also blocks its local clients, with or without isolation", () => {
@@ -53,8 +54,8 @@ test("cutting a site from the edge also blocks its local clients, with or withou
     { do: "isolate", site: "mumbai" },
     { do: "cut", from: "edge", to: "mumbai" },
   ];
-  expect(way(people(mumbai), mumbai, cut)).toEqual([null, null]);
-  expect(way(people(mumbai), mumbai, isolate, cut)).toEqual([null, null]);
-  expect(way(people(mumbai), mumbai, cut, isolate)).toEqual([null, null]);
-  expect(way(people(mumbai), mumbai, cut, isolate, { do: "heal" })).toEqual([1, 1]);
+  expect(pathDelays(clientsIn(mumbai), mumbai, cut)).toEqual([null, null]);
+  expect(pathDelays(clientsIn(mumbai), mumbai, isolate, cut)).toEqual([null, null]);
+  expect(pathDelays(clientsIn(mumbai), mumbai, cut, isolate)).toEqual([null, null]);
+  expect(pathDelays(clientsIn(mumbai), mumbai, cut, isolate, { do: "heal" })).toEqual([1, 1]);
 });

@@ -9,8 +9,8 @@ beforeAll(async () => {
 });
 afterAll(() => rig.close());
 
-const look = (page: Page) => page.evaluate(() => window.seat.store.get() as RunningSeat);
-const partOf = async (page: Page) => (await look(page)).part;
+const seatView = (page: Page) => page.evaluate(() => window.seat.store.get() as RunningSeat);
+const partOf = async (page: Page) => (await seatView(page)).part;
 
 /** Votes once through the scripting API. */
 function vote(page: Page): Promise<string> {
@@ -32,20 +32,20 @@ test("tabs in the lobby form the act's cluster, and a latecomer is a client unti
   await rig.command(lab, { do: "next" });
   for (const page of [first, second]) await expect.poll(() => partOf(page)).toBe("site");
   await expect.poll(async () => (await stateOf(second)).primary).not.toBeNull();
-  const asked = { id: "leader-dies", step: "predict", task: { by: "route" } };
-  await expect.poll(async () => (await stateOf(first)).act).toMatchObject(asked);
+  const expectedAct = { id: "leader-dies", step: "predict", task: { by: "route" } };
+  await expect.poll(async () => (await stateOf(first)).act).toMatchObject(expectedAct);
   expect(await first.evaluate(() => window.seat.answer(1))).toBe(true);
-  await expect.poll(async () => (await look(first)).act?.answer).toBe(1);
+  await expect.poll(async () => (await seatView(first)).act?.answer).toBe(1);
   await expect.poll(() => vote(first)).toBe("ok");
 
   const late = await rig.openSeat(lab.code);
   const guest = { part: "customer", act: { id: "leader-dies", answer: null } };
-  await expect.poll(() => look(late)).toMatchObject(guest);
+  await expect.poll(() => seatView(late)).toMatchObject(guest);
   await expect.poll(() => vote(late)).toBe("ok");
-  await expect.poll(async () => (await look(late)).ops[0]?.outcome?.status).toBe("ok");
+  await expect.poll(async () => (await seatView(late)).ops[0]?.outcome?.status).toBe("ok");
 
   await rig.restartServer(async () => {});
-  await expect.poll(async () => (await look(first)).act?.step).toBe("predict");
+  await expect.poll(async () => (await seatView(first)).act?.step).toBe("predict");
   await expect.poll(() => vote(late)).toBe("ok");
 
   await rig.command(lab, { do: "act", id: "room-splits" });
@@ -61,21 +61,23 @@ test("a closed tab's site stays down until the student returns", async () => {
   const pages = [await rig.openSeat(lab.code), await rig.openSeat(lab.code), await rig.openSeat(lab.code)];
   const [first, second, third] = pages as [Page, Page, Page];
   // Only seats that are connected when an act starts become sites.
-  for (const page of pages) await expect.poll(async () => (await look(page)).server).toBe("connected");
+  for (const page of pages) await expect.poll(async () => (await seatView(page)).server).toBe("connected");
   await rig.command(lab, { do: "act", id: "room-splits" });
   for (const page of pages) await expect.poll(() => partOf(page)).toBe("site");
   await expect.poll(() => vote(third)).toBe("ok");
-  const { site } = await look(third);
+  const { site } = await seatView(third);
   const address = third.url();
-  const cityOf = async (page: Page) => (await look(page)).picture?.cities.find((city) => city.site === site);
-  const statusOf = async () => (await look(first)).podPicture?.sites.find(({ id }) => id === site)?.status;
+  const cityOf = async (page: Page) =>
+    (await seatView(page)).picture?.cities.find((city) => city.site === site);
+  const statusOf = async () =>
+    (await seatView(first)).podPicture?.sites.find(({ id }) => id === site)?.status;
 
   const late = await rig.openSeat(lab.code);
   await expect.poll(() => vote(late)).toBe("ok");
-  const customer = await look(late);
-  const served = customer.part === "customer" ? customer.servedBy : null;
+  const client = await seatView(late);
+  const served = client.part === "customer" ? client.servedBy : null;
   expect(served).not.toBeNull();
-  await expect.poll(async () => (await look(late)).ops[0]?.outcome?.servedBy).toBe(served);
+  await expect.poll(async () => (await seatView(late)).ops[0]?.outcome?.servedBy).toBe(served);
 
   await third.close();
   await expect.poll(statusOf).toBe("dead");
@@ -83,7 +85,7 @@ test("a closed tab's site stays down until the student returns", async () => {
   await expect.poll(() => vote(second)).toBe("ok");
 
   const back = await rig.openSeat(address);
-  expect(await look(back)).toMatchObject({ site, part: "site", freshSeat: false });
+  expect(await seatView(back)).toMatchObject({ site, part: "site", freshSeat: false });
   await expect.poll(statusOf).toBe("alive");
   await expect.poll(async () => (await stateOf(back)).keys.votes).toBeGreaterThanOrEqual(2);
   await expect.poll(() => vote(back)).toBe("ok");
@@ -98,7 +100,7 @@ test("a seat stays connected when an act ends while its site is serving requests
       if (String(payload).startsWith("40/lab,")) reconnects += 1;
     }),
   );
-  await expect.poll(async () => (await look(page)).server).toBe("connected");
+  await expect.poll(async () => (await seatView(page)).server).toBe("connected");
   reconnects = 0;
   for (let round = 1; round <= 8; round += 1) {
     await rig.command(lab, { do: "act", id: "one-server" });

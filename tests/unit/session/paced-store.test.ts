@@ -5,7 +5,7 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** A store in which only changes to `news` are significant, with a log of what it publishes. */
-function watched() {
+function createObservedStore() {
   const source = { news: 0, gauge: 0 };
   const store = createPacedStore(
     () => ({ ...source }),
@@ -22,7 +22,7 @@ function watched() {
 }
 
 test("coalesces changes within a frame and returns the same object until then", () => {
-  const { store, published, move } = watched();
+  const { store, published, move } = createObservedStore();
   const first = store.get();
   for (let n = 0; n < 100; n += 1) move("news");
   expect(store.get()).toBe(first);
@@ -31,7 +31,7 @@ test("coalesces changes within a frame and returns the same object until then", 
 });
 
 test("throttles significant changes to one every 50 ms", () => {
-  const { published, move } = watched();
+  const { published, move } = createObservedStore();
   for (let ms = 0; ms < 200; ms += 1) {
     move("news");
     vi.advanceTimersByTime(1);
@@ -40,7 +40,7 @@ test("throttles significant changes to one every 50 ms", () => {
 });
 
 test("publishes insignificant changes once a second, including the last", () => {
-  const { published, move } = watched();
+  const { published, move } = createObservedStore();
   for (let beat = 0; beat < 15; beat += 1) {
     move("gauge");
     vi.advanceTimersByTime(100);
@@ -53,7 +53,7 @@ test("publishes insignificant changes once a second, including the last", () => 
 });
 
 test("never publishes a value older than the last change", () => {
-  const { published, move } = watched();
+  const { published, move } = createObservedStore();
   move("gauge");
   vi.advanceTimersByTime(995);
   move("news");
@@ -62,7 +62,7 @@ test("never publishes a value older than the last change", () => {
 });
 
 test("fresh() includes insignificant changes", () => {
-  const { store, published, move } = watched();
+  const { store, published, move } = createObservedStore();
   move("gauge");
   expect(store.fresh()).toEqual({ news: 0, gauge: 1 });
   expect(published).toEqual([]);
@@ -73,7 +73,7 @@ test("fresh() includes insignificant changes", () => {
 });
 
 test("a closed store publishes nothing", () => {
-  const { store, published, move } = watched();
+  const { store, published, move } = createObservedStore();
   move("gauge");
   store.fresh();
   move("news");

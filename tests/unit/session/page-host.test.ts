@@ -15,19 +15,19 @@ test("both shared pages survive a reload unless the generation has changed", asy
   await expect.poll(() => before.view().ready).toBe(true);
   before.document()?.text.insert(0, "typed together");
   before.writeLww("typed alone");
-  const kept = JSON.parse(JSON.stringify(before.state()));
+  const stored = JSON.parse(JSON.stringify(before.state()));
   before.close();
 
   const after = openHost(2);
-  after.restore(kept);
+  after.restore(stored);
   await expect.poll(() => after.view().text).toBe("typed together");
   expect(after.view().lwwText).toBe("typed alone");
   expect(after.document()?.undoManager.canUndo()).toBe(false);
   after.close();
 
-  const anew = openHost(3);
-  anew.enter(1, true);
-  anew.restore(kept);
-  expect(anew.view()).toMatchObject({ ready: false, lwwText: "" });
-  anew.close();
+  const afterReset = openHost(3);
+  afterReset.enter(1, true);
+  afterReset.restore(stored);
+  expect(afterReset.view()).toMatchObject({ ready: false, lwwText: "" });
+  afterReset.close();
 });

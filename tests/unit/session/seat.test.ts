@@ -65,7 +65,7 @@ test("a refresh resumes the same site with its data", async () => {
 
 test("seats, acknowledged writes and shared text survive all tabs reloading at once", async () => {
   const { pages, first, second } = await openThree("postgres-sync");
-  const places = await Promise.all(pages.map(async (page) => (await viewOf(page)).site));
+  const sitesBefore = await Promise.all(pages.map(async (page) => (await viewOf(page)).site));
   await put(first, "x", "A");
   await first.evaluate(() => window.seat.openPage());
   for (const page of pages) await expect.poll(async () => (await viewOf(page)).page.ready).toBe(true);
@@ -80,7 +80,7 @@ test("seats, acknowledged writes and shared text survive all tabs reloading at o
   for (const page of pages) await expect.poll(() => texts(page)).toEqual(["typed together", "typed alone"]);
 
   await Promise.all(pages.map((page) => page.reload().then(() => ready(page))));
-  expect(await Promise.all(pages.map(async (page) => (await viewOf(page)).site))).toEqual(places);
+  expect(await Promise.all(pages.map(async (page) => (await viewOf(page)).site))).toEqual(sitesBefore);
   for (const page of pages) {
     await expect.poll(async () => (await stateOf(page)).keys.x).toBe("A");
     await expect.poll(() => texts(page)).toEqual(["typed together", "typed alone"]);
@@ -175,10 +175,10 @@ test("a paused primary is replaced, acknowledges nothing, and resumes as a repli
   const { site } = await viewOf(first);
   await rig.command(lab, { do: "pause", site });
   await expect.poll(async () => (await viewOf(first)).state).toBe("paused");
-  const asked = put(first, "x", "zombie");
+  const pendingWrite = put(first, "x", "zombie");
   await expect.poll(async () => (await put(second, "x", "B")).status).toBe("ok");
   await rig.command(lab, { do: "resume", site });
-  expect((await asked).status).not.toBe("ok");
+  expect((await pendingWrite).status).not.toBe("ok");
   await expect.poll(async () => (await stateOf(first)).role).toBe("replica");
   await expect.poll(async () => (await stateOf(first)).keys.x).toBe("B");
 });
@@ -242,14 +242,14 @@ test("ending a lab deletes its browser databases, including those of closed tabs
 test("a tab that is hidden and then closed is marked dead rather than asleep", async () => {
   const { second, third } = await openThree("postgres-async");
   const { site } = await viewOf(third);
-  const there = async () => (await viewOf(second)).podPicture?.sites.find(({ id }) => id === site);
+  const siteSnapshot = async () => (await viewOf(second)).podPicture?.sites.find(({ id }) => id === site);
   await third.evaluate(() => {
     Object.defineProperty(document, "hidden", { value: true });
     document.dispatchEvent(new Event("visibilitychange"));
   });
-  await expect.poll(async () => (await there())?.hidden).toBe(true);
+  await expect.poll(async () => (await siteSnapshot())?.hidden).toBe(true);
   await third.close({ runBeforeUnload: true });
-  await expect.poll(async () => (await there())?.status).toBe("dead");
+  await expect.poll(async () => (await siteSnapshot())?.status).toBe("dead");
 });
 
 test("a kicked tab stops and forgets its seat", async () => {
@@ -278,8 +278,8 @@ test("a disk wiped by its student is reported to the coordinator", async () => {
   await put(second, "x", "A");
   const { city } = await viewOf(second);
   await second.evaluate(() => window.seat.crash("lost"));
-  const told = async () => (await eventsOf(lab, "coordinator")).map(({ text }) => text);
-  await expect.poll(told).toContain(`What ${city} held is gone and counts for nothing.`);
+  const coordinatorNotes = async () => (await eventsOf(lab, "coordinator")).map(({ text }) => text);
+  await expect.poll(coordinatorNotes).toContain(`What ${city} held is gone and counts for nothing.`);
   await second.evaluate(() => window.seat.restart());
   await expect.poll(async () => (await stateOf(second)).keys.x).toBe("A");
 });

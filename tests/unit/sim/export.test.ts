@@ -44,9 +44,9 @@ const recording = record("postgres-async");
  * Parses a file as ShiViz does: line 1 is the event pattern, which must match whole lines; line 2 is the execution
  * delimiter; the rest, trimmed, is the log.
  */
-function openedInShiviz(file: string) {
-  const [pattern = "", parting = "", ...lines] = file.split("\n");
-  expect(parting.trim()).toBe("");
+function parseShiviz(file: string) {
+  const [pattern = "", delimiter = "", ...lines] = file.split("\n");
+  expect(delimiter.trim()).toBe("");
   return [
     ...lines
       .join("\n")
@@ -64,7 +64,7 @@ test("ShiViz: every event parses, and vector clocks stay consistent when events 
   const events = recording.events.filter(
     (event) => event !== last && !(event.site === "lagos" && event.e === 9),
   );
-  const found = openedInShiviz(shivizOf({ ...recording, events }));
+  const found = parseShiviz(shivizOf({ ...recording, events }));
   expect(found.map(({ host }) => host)).toEqual(events.map(({ site }) => site));
   expect(found.filter(({ event }) => event === "")).toEqual([]);
   const count = new Map<string, number>();
@@ -89,7 +89,7 @@ test("Jepsen: an exported history gets the linearizability verdict expected of i
 });
 
 test("Jepsen: every operation type round-trips, with keys encoded as map entries", () => {
-  const deeds = [
+  const writeOps = [
     ...[
       { f: "put", key: "seat", value: "Ann" },
       { f: "cas", key: "seat", from: "Ann", to: "Bob" },
@@ -118,12 +118,12 @@ test("Jepsen: every operation type round-trips, with keys encoded as map entries
   ];
   const keys = ["seat", "votes", "cart", "page", "card", "likes", "nothing"];
   const reads = keys.map((key) => ({ f: "get", key }));
-  const ops = [...reads, ...deeds.flatMap((op) => [op, { f: "get", key: op.key }]), ...reads];
+  const ops = [...reads, ...writeOps.flatMap((op) => [op, { f: "get", key: op.key }]), ...reads];
   const timeline = ops.map((op, i) => ({ atMs: 100 + i * 200, do: "op", session: "ann", site: "lagos", op }));
   const text = jepsenOf(record("etcd-raft", { cluster: { preset: "etcd-raft" }, traffic: [], timeline }));
   const read = readHistories(text);
   if (!read.ok) throw new Error(read.error);
-  const lines = read.value.subjects.flatMap(({ questions }) => questions.map((ask) => ask()));
+  const lines = read.value.subjects.flatMap(({ questions }) => questions.map((runCheck) => runCheck()));
   expect(new Set(lines.map(({ model }) => model))).toEqual(
     new Set(["cas-register", "counter", "set", "key-value"]),
   );

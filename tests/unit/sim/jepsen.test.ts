@@ -11,13 +11,13 @@ const edn = (lines: readonly Line[]) =>
     )
     .join("\n");
 
-function judged(text: string) {
+function checkHistory(text: string) {
   const read = readHistories(text);
   if (!read.ok) throw new Error(read.error);
-  return read.value.subjects.flatMap(({ questions }) => questions.map((ask) => ask()));
+  return read.value.subjects.flatMap(({ questions }) => questions.map((runCheck) => runCheck()));
 }
 
-const refusal = (text: string) => {
+const parseError = (text: string) => {
   const read = readHistories(text);
   return read.ok ? "" : read.error;
 };
@@ -32,9 +32,9 @@ test("any process id is accepted, and operations are identified by :index or lin
       [process, "ok", "read", '["b" 5]'],
     ]);
     const text = "read b 5 (line 4): nobody wrote that value.";
-    expect(judged(history)).toMatchObject([{ verdict: "violated", witness: { ops: ["4"] }, text }]);
+    expect(checkHistory(history)).toMatchObject([{ verdict: "violated", witness: { ops: ["4"] }, text }]);
     const indexed = history.split("\n").map((line, i) => line.replace("}", ` :index ${i + 10}}`));
-    expect(judged(indexed.join("\n"))).toMatchObject([
+    expect(checkHistory(indexed.join("\n"))).toMatchObject([
       { witness: { ops: ["13"] }, text: text.replace("line 4", ":index 13") },
     ]);
   }
@@ -49,7 +49,9 @@ test("operations on one line are identified by position", () => {
     ["0", "ok", "read", "2"],
   ]);
   const text = "read 2 ($[2]): nobody wrote that value.";
-  expect(judged(`[${history.replaceAll("\n", " ")}]`)).toMatchObject([{ witness: { ops: ["2"] }, text }]);
+  expect(checkHistory(`[${history.replaceAll("\n", " ")}]`)).toMatchObject([
+    { witness: { ops: ["2"] }, text },
+  ]);
 });
 
 test("keys are detected in both flat and nested compare-and-set values", () => {
@@ -63,8 +65,8 @@ test("keys are detected in both flat and nested compare-and-set values", () => {
         ["0", "invoke", "read", '["a" nil]'],
         ["0", "ok", "read", `["a" "${last}"]`],
       ]);
-    expect(judged(history("two"))[0]?.verdict).toBe("holds");
-    expect(judged(history("one"))[0]?.verdict).toBe("violated");
+    expect(checkHistory(history("two"))[0]?.verdict).toBe("holds");
+    expect(checkHistory(history("one"))[0]?.verdict).toBe("violated");
   }
 });
 
@@ -77,8 +79,8 @@ test("a register may start as nil, 0 or the export's marker for an absent key", 
         ["0", "invoke", "read", "nil"],
         ["0", "ok", "read", read],
       ]);
-    expect(judged(history("1"))[0]?.verdict, start).toBe("holds");
-    expect(judged(history("2"))[0]?.verdict, start).toBe("violated");
+    expect(checkHistory(history("1"))[0]?.verdict, start).toBe("holds");
+    expect(checkHistory(history("2"))[0]?.verdict, start).toBe("violated");
   }
 });
 
@@ -92,9 +94,9 @@ test("a versioned register, as in Jepsen's etcd test, is checked on both version
       ["1", "invoke", "read", "[7 [nil nil]]"],
       ["1", "ok", "read", `[7 [${version} ${read}]]`],
     ]);
-  expect(judged(history(2, 4))).toMatchObject([{ model: "versioned-register", verdict: "holds" }]);
+  expect(checkHistory(history(2, 4))).toMatchObject([{ model: "versioned-register", verdict: "holds" }]);
   for (const stale of [history(1, 3), history(1, 4), history(2, 5)])
-    expect(judged(stale)).toMatchObject([{ verdict: "violated" }]);
+    expect(checkHistory(stale)).toMatchObject([{ verdict: "violated" }]);
 });
 
 test("a history with no completed read gives no-evidence", () => {
@@ -103,7 +105,7 @@ test("a history with no completed read gives no-evidence", () => {
     ["0", "ok", "write", "1"],
     ["0", "invoke", "read", "nil"],
   ]);
-  expect(judged(write)).toMatchObject([{ verdict: "no-evidence" }]);
+  expect(checkHistory(write)).toMatchObject([{ verdict: "no-evidence" }]);
 });
 
 test("reading a value that was never written, or whose write failed, is detected without a search", () => {
@@ -115,11 +117,11 @@ test("reading a value that was never written, or whose write failed, is detected
     ["99", "invoke", "read", "nil"],
     ["99", "ok", "read", "77"],
   ];
-  expect(judged(edn([...pending.flat(), ...read]))).toMatchObject([
+  expect(checkHistory(edn([...pending.flat(), ...read]))).toMatchObject([
     { verdict: "violated", witness: { ops: ["49"] } },
   ]);
   const refused = edn([["0", "invoke", "write", "77"], ["0", "fail", "write", "77"], ...read]);
-  expect(judged(refused)).toMatchObject([{ verdict: "violated", witness: { ops: ["1", "3"] } }]);
+  expect(checkHistory(refused)).toMatchObject([{ verdict: "violated", witness: { ops: ["1", "3"] } }]);
 });
 
 test("each workload gets its own checks, in EDN and JSON", () => {
@@ -188,7 +190,7 @@ test("each workload gets its own checks, in EDN and JSON", () => {
       [process, type, f, value],
     ]);
     const expected = checks.map((check) => ({ model, check, verdict: "holds" }));
-    expect(judged(edn(lines)), model).toMatchObject(expected);
+    expect(checkHistory(edn(lines)), model).toMatchObject(expected);
     const events = lines.map(([process, type, f, value]) => {
       const json = value.replace("#{1}", "[1]").replace("(1)", "[1]").replace("nil", "null");
       const parsed = JSON.parse(
@@ -199,8 +201,10 @@ test("each workload gets its own checks, in EDN and JSON", () => {
       );
       return { process: Number(process), type, f, value: parsed };
     });
-    expect(judged(JSON.stringify(events)), model).toMatchObject(expected);
-    expect(judged(events.map((event) => JSON.stringify(event)).join("\n")), model).toMatchObject(expected);
+    expect(checkHistory(JSON.stringify(events)), model).toMatchObject(expected);
+    expect(checkHistory(events.map((event) => JSON.stringify(event)).join("\n")), model).toMatchObject(
+      expected,
+    );
   }
 });
 
@@ -211,7 +215,7 @@ test("a transaction cycle is reported with the reason for each dependency", () =
     ["0", "ok", "txn", "[[:r :x nil] [:w :y 1]]"],
     ["1", "ok", "txn", "[[:r :y nil] [:w :x 1]]"],
   ]);
-  const [line] = judged(skew);
+  const [line] = checkHistory(skew);
   expect(line).toMatchObject({ check: "serializable", verdict: "violated", witness: { ops: ["1", "2"] } });
   expect(line?.witness?.cycle).toEqual([
     { from: "1", to: "2", why: "it read x before line 2 wrote 1" },
@@ -224,11 +228,11 @@ test("unsupported workloads and malformed histories get specific errors", () => 
     ["0", "invoke", "read", "nil"],
     ["0", "ok", "read", "{0 10, 1 10}"],
   ]);
-  expect(refusal(bank)).toContain(
+  expect(parseError(bank)).toContain(
     "this is the bank workload: the supported workloads are registers, locks, sets",
   );
   expect(
-    refusal(
+    parseError(
       edn([
         ["0", "invoke", "generate", "nil"],
         ["0", "ok", "generate", "7"],
@@ -237,7 +241,7 @@ test("unsupported workloads and malformed histories get specific errors", () => 
   ).toContain("unique-ids");
   // These share operation names with supported workloads but have different values.
   expect(
-    refusal(
+    parseError(
       edn([
         ["0", "invoke", "insert", "[1 [nil 2]]"],
         ["0", "ok", "insert", "[1 [nil 2]]"],
@@ -245,7 +249,7 @@ test("unsupported workloads and malformed histories get specific errors", () => 
     ),
   ).toContain("this is the adya workload");
   expect(
-    refusal(
+    parseError(
       edn([
         ["0", "invoke", "write", "[0 1]"],
         ["0", "ok", "write", "[0 1]"],
@@ -255,17 +259,17 @@ test("unsupported workloads and malformed histories get specific errors", () => 
     ),
   ).toContain("no known workload has :write :read with these values");
   expect(
-    refusal(
+    parseError(
       edn([
         ["0", "invoke", "frobnicate", "1"],
         ["0", "ok", "frobnicate", "1"],
       ]),
     ),
   ).toContain(":frobnicate");
-  expect(refusal(edn([[":nemesis", "info", "start", "nil"]]))).toContain("expected maps with :process");
+  expect(parseError(edn([[":nemesis", "info", "start", "nil"]]))).toContain("expected maps with :process");
   // A process that completes an operation is a client and must have invoked it.
   expect(
-    refusal(
+    parseError(
       edn([
         ["nil", "invoke", "add", "1"],
         ["0", "ok", "add", "1"],
@@ -273,7 +277,7 @@ test("unsupported workloads and malformed histories get specific errors", () => 
     ),
   ).toBe("line 2: expected an earlier invocation by process 0");
   expect(
-    refusal(
+    parseError(
       edn([
         ["0", "ok", "read", "1"],
         ["0", "invoke", "read", "nil"],

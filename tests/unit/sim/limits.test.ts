@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { planOf, tooLarge } from "@/lib/scenario/plan";
+import { planOf, planSizeProblem } from "@/lib/scenario/plan";
 import { printable } from "@/lib/tools/print";
 import { readYaml } from "@/lib/tools/reading/document";
 import { readEdn } from "@/lib/tools/reading/edn";
@@ -42,8 +42,8 @@ test("scenarios over the operation count or rate limit are rejected with the lim
     });
   const [calm, long] = [busy(100), busy(50)];
   if (!calm.ok || !long.ok) throw new Error("both can be played");
-  expect(tooLarge(calm.value)).toBeNull();
-  expect(tooLarge(long.value)).toMatchObject({
+  expect(planSizeProblem(calm.value)).toBeNull();
+  expect(planSizeProblem(long.value)).toMatchObject({
     ...{
       path: "$.traffic",
       expected: expect.stringContaining("at most 62500 operations with 2 sites, found 120000"),
@@ -55,9 +55,9 @@ test("scenarios over the operation count or rate limit are rejected with the lim
 });
 
 test("terminal control characters are escaped, and JSON output stays valid", () => {
-  const said = { name: "\u001b[31mred \u009b31m \u202ekcab", text: "a\nb 👩‍🏫" };
-  const shown = printable(`${JSON.stringify(said)}\n`);
-  const steering = [...shown.trimEnd()].filter((sign) => /\p{Cc}|\u202e/u.test(sign));
-  expect(steering).toEqual([]);
-  expect(JSON.parse(shown)).toEqual(said);
+  const value = { name: "\u001b[31mred \u009b31m \u202ekcab", text: "a\nb 👩‍🏫" };
+  const shown = printable(`${JSON.stringify(value)}\n`);
+  const controlCharacters = [...shown.trimEnd()].filter((sign) => /\p{Cc}|\u202e/u.test(sign));
+  expect(controlCharacters).toEqual([]);
+  expect(JSON.parse(shown)).toEqual(value);
 });

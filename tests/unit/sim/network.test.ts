@@ -36,9 +36,9 @@ function createWorld() {
       network.apply(faults);
     },
     send(n: number) {
-      const said = { from: pune, to: delhi, name: "test", opId: undefined, message: n };
-      trace.recordMessage(pune, "send", said);
-      network.send({ ...said, frame: n, stamp: trace.stamp(pune) }, "stream");
+      const envelope = { from: pune, to: delhi, name: "test", opId: undefined, message: n };
+      trace.recordMessage(pune, "send", envelope);
+      network.send({ ...envelope, frame: n, stamp: trace.stamp(pune) }, "stream");
     },
     kinds: () => trace.events().map((event) => event.kind),
     crash(node: SiteId) {
@@ -115,26 +115,26 @@ test("a message carries its sender's vector clock, including the send event", ()
 });
 
 test("a restart behind a cut is detected once mended, and a crash on a healthy link immediately", () => {
-  const lives = new Map<string, number | null>([
+  const incarnations = new Map<string, number | null>([
     ["pune", 1],
     ["delhi", 1],
   ]);
   const connections = createConnections(
     [pune, delhi],
-    (node) => () => lives.get(node) ?? (lives.has(node) ? null : 0),
+    (node) => () => incarnations.get(node) ?? (incarnations.has(node) ? null : 0),
     conditions,
   );
   const between = (changes: readonly { a: string; b: string; up: boolean }[]) =>
     changes.filter(({ a, b }) => a === pune && b === delhi).map(({ up }) => up);
   expect(between(connections.refresh(noFaults))).toEqual([true]);
   const cut = reduceFaults(noFaults, { do: "cut", from: delhi, to: pune, oneWay: true }, [pune, delhi]);
-  lives.set("delhi", 2);
+  incarnations.set("delhi", 2);
   expect(between(connections.refresh(cut))).toEqual([]);
   expect(connections.between(pune, delhi).number()).toBeNull();
   expect(between(connections.refresh(noFaults))).toEqual([false, true]);
-  lives.set("delhi", null);
+  incarnations.set("delhi", null);
   expect(between(connections.refresh(noFaults))).toEqual([false]);
   const pulled = reduceFaults(noFaults, { do: "pull", from: delhi, to: pune }, [pune, delhi]);
-  lives.set("delhi", 3);
+  incarnations.set("delhi", 3);
   expect(between(connections.refresh(pulled))).toEqual([]);
 });

@@ -9,11 +9,11 @@ function price(preset: string) {
 }
 
 test("synchronous replication adds latency and loses nothing, while asynchronous loses votes in a failover", () => {
-  const [later, first] = [price("postgres-async"), price("postgres-sync")];
-  expect(later?.lost).toBeGreaterThan(2);
-  expect(first?.lost).toBe(0);
-  expect(first?.voteMs).toBeGreaterThan(1.5 * (later?.voteMs ?? 0));
-  expect(first?.downMs).toBeGreaterThan(later?.downMs ?? 0);
+  const [asynchronous, synchronous] = [price("postgres-async"), price("postgres-sync")];
+  expect(asynchronous?.lost).toBeGreaterThan(2);
+  expect(synchronous?.lost).toBe(0);
+  expect(synchronous?.voteMs).toBeGreaterThan(1.5 * (asynchronous?.voteMs ?? 0));
+  expect(synchronous?.downMs).toBeGreaterThan(asynchronous?.downMs ?? 0);
 });
 
 test("a single server stays down after a crash, while active-active has no downtime", () => {
@@ -31,7 +31,7 @@ test.each([
   ["mysql-group-replication", "etcd-raft"],
 ])(
   "%s replicas reject writes, so the driver finds the primary and latency is at least that of %s",
-  (preset, alike) => {
-    expect(price(preset)?.voteMs).toBeGreaterThanOrEqual(price(alike)?.voteMs ?? Number.NaN);
+  (preset, baseline) => {
+    expect(price(preset)?.voteMs).toBeGreaterThanOrEqual(price(baseline)?.voteMs ?? Number.NaN);
   },
 );

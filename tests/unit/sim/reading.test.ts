@@ -13,7 +13,7 @@ import { textOf } from "@/lib/tools/reading/text";
 const folder = mkdtempSync(join(tmpdir(), "reading-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function saved(name: string, bytes: Uint8Array | string): string {
+function writeTempFile(name: string, bytes: Uint8Array | string): string {
   writeFileSync(join(folder, name), bytes);
   return join(folder, name);
 }
@@ -22,7 +22,7 @@ const scenario = '{\n  "name": "São Paulo",\n  "sites": ["mumbai"]\n}\n';
 const utf16 = (text: string) => Buffer.from(text, "utf16le");
 
 test("a file parses identically across encodings, line endings, compression and pasted formatting", () => {
-  const ways: Readonly<Record<string, Uint8Array | string>> = {
+  const variants: Readonly<Record<string, Uint8Array | string>> = {
     "plain.json": scenario,
     "notepad.json": `\ufeff${scenario.replaceAll("\n", "\r\n")}`,
     "powershell.json": utf16(`\ufeff${scenario}`),
@@ -36,8 +36,8 @@ test("a file parses identically across encodings, line endings, compression and 
     "web-page.yaml": "name:\u00a0São Paulo\nsites:\n\u00a0 - mumbai\n",
     "web-key.yaml": "name:\u00a0São Paulo\nsites: [mumbai]\n",
   };
-  for (const [name, bytes] of Object.entries(ways)) {
-    expect(parseFile(saved(name, bytes)), name).toEqual({ ok: true, value: JSON.parse(scenario) });
+  for (const [name, bytes] of Object.entries(variants)) {
+    expect(parseFile(writeTempFile(name, bytes)), name).toEqual({ ok: true, value: JSON.parse(scenario) });
   }
 });
 
@@ -46,7 +46,7 @@ test("binary files are rejected, and truncated files are read up to the truncati
   expect(textOf(Buffer.from([1, 2, 3, 0, 0, 0]))).toMatchObject({ ok: false });
   expect(textOf(Buffer.from("café").subarray(0, 4))).toEqual({ ok: true, value: "caf" });
   const lines = Array.from({ length: 2000 }, (_, i) => `{"n":${i * 7919}}`).join("\n");
-  const cut = readText(saved("cut.gz", gzipSync(lines).subarray(0, 3000)));
+  const cut = readText(writeTempFile("cut.gz", gzipSync(lines).subarray(0, 3000)));
   if (!cut.ok) throw new Error(cut.error);
   expect(cut.value.length).toBeGreaterThan(1000);
   expect(lines.startsWith(cut.value)).toBe(true);
@@ -142,9 +142,9 @@ test("malformed JSON is never parsed as EDN, and files that are not histories ar
     error: expect.stringContaining("scenario"),
   });
   expect(readHistories("Dear diary")).toMatchObject({ ok: false });
-  for (const beside of [
+  for (const otherJepsenFile of [
     "{:valid? false, :linear {:valid? false}}",
     "0\t:invoke\t:read\tnil\n0\t:ok\t:read\t3\n",
   ])
-    expect(readHistories(beside)).toMatchObject({ error: expect.stringContaining("history.edn") });
+    expect(readHistories(otherJepsenFile)).toMatchObject({ error: expect.stringContaining("history.edn") });
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { SiteId } from "@/lib/protocol/ids";
-import { scenarioNamed } from "@/lib/scenario/bundled/all";
-import { writers } from "@/lib/tools/export/formats";
+import { findBundledScenario } from "@/lib/scenario/bundled/all";
+import { exporters } from "@/lib/tools/export/formats";
 import { openFile } from "@/lib/tools/solo/replay";
 import { type Script, underPreset } from "@/lib/tools/solo/scripts";
 import { createSoloRun, soloReport } from "@/lib/tools/solo/solo";
@@ -28,7 +28,7 @@ const scenario: Script = {
   timeline: [{ atMs: 5000, do: "crash", site: "frankfurt" as SiteId, disk: "kept" }],
 };
 
-function opened(text: string) {
+function openOrThrow(text: string) {
   const read = openFile(text);
   if (!read.ok) throw new Error(read.error);
   return read.value;
@@ -36,7 +36,7 @@ function opened(text: string) {
 
 test("a replay shows the same primary, dead sites and lost writes as the live run", () => {
   const run = createSoloRun(scenario, 15_000);
-  const found = opened(writers.trace(run.recording()));
+  const found = openOrThrow(exporters.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
   const { pictures, everyMs, result, deeds, mishaps } = found.run.replay;
   for (const atMs of [2000, 6000, 14_000]) {
@@ -57,38 +57,38 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
 
 test("the example scenario in the docs runs unchanged", () => {
   const [, yaml = ""] = /```yaml[^\n]*\n(.*?)```/s.exec(readFileSync("app/docs/simulator.md", "utf8")) ?? [];
-  const found = opened(yaml);
+  const found = openOrThrow(yaml);
   if (found.is !== "scenario") throw new Error(found.is);
   expect(createSoloRun(found.scenario, 10_000).result().lostWrites).toBe(1);
 });
 
 test("opening a file detects a scenario, checks a Jepsen history or reports the parse error", () => {
-  expect(opened(JSON.stringify(scenario, null, 2)).is).toBe("scenario");
+  expect(openOrThrow(JSON.stringify(scenario, null, 2)).is).toBe("scenario");
   const run = createSoloRun(scenario, 1000);
   const edn =
     "{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok, :f :read, :value 7}";
   const bar = { words: "reads 7", isProof: true, from: 0, to: 1 };
-  expect(opened(edn)).toMatchObject({
+  expect(openOrThrow(edn)).toMatchObject({
     is: "history",
     lines: [{ verdict: "violated", proof: { columns: 1, rows: [{ bars: [bar] }] } }],
   });
-  const broken = writers.trace(run.recording()).split("\n").with(3, '{"site":').join("\n");
+  const broken = exporters.trace(run.recording()).split("\n").with(3, '{"site":').join("\n");
   expect(openFile(broken)).toMatchObject({ ok: false, error: expect.stringContaining("line 4: expected") });
   expect(openFile("Dear diary")).toMatchObject({ ok: false, error: expect.stringContaining("not a trace") });
 });
 
 test("a report reopens its scenario if the digest matches, and is otherwise checked as a history", () => {
-  const found = scenarioNamed("a1-acknowledged-write-lost")?.scenario;
+  const found = findBundledScenario("a1-acknowledged-write-lost")?.scenario;
   if (found === undefined) throw new Error("no such scenario");
   const report = soloReport({ ...found, seed: 5 } as Script);
-  expect(opened(JSON.stringify(report))).toMatchObject({ is: "scenario", scenario: { seed: 5 } });
-  const other = opened(JSON.stringify({ ...report, digest: "of another version" }));
+  expect(openOrThrow(JSON.stringify(report))).toMatchObject({ is: "scenario", scenario: { seed: 5 } });
+  const other = openOrThrow(JSON.stringify({ ...report, digest: "of another version" }));
   expect(other).toMatchObject({ is: "history" });
 });
 
 test("rerunning a recording reproduces its losses on the same preset and avoids them under Raft", () => {
   const run = createSoloRun(scenario, 15_000);
-  const found = opened(writers.trace(run.recording()));
+  const found = openOrThrow(exporters.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
   const again = found.run.again();
   const cost = (preset: string) => {
@@ -109,10 +109,10 @@ test.each(["sql-server-always-on", "redis-sentinel"])(
     const traffic = sites.map((site) => ({
       ...{ session: `${site}.1`, site: site as SiteId, everyMs: 200, mix: { increment: 1 }, keys: ["v"] },
     }));
-    const calm: Script = { ...scenario, durationMs: 5000, traffic, timeline: [] };
-    const found = opened(writers.trace(createSoloRun(calm, 5000).recording()));
+    const faultFree: Script = { ...scenario, durationMs: 5000, traffic, timeline: [] };
+    const found = openOrThrow(exporters.trace(createSoloRun(faultFree, 5000).recording()));
     if (found.is !== "recording") throw new Error(found.is);
-    for (const script of [calm, found.run.again()]) {
+    for (const script of [faultFree, found.run.again()]) {
       const row = whatIf(underPreset(script, preset), preset);
       expect(row).toMatchObject({ ok: true, value: { worstMs: 0, writeP50Ms: expect.any(Number) } });
     }

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { ScenarioInput } from "../../../lib/scenario/schema";
 import { anomalyClass, brokenExpectation, brokenProperty, shrink } from "../../../lib/tools/shrink";
 import { ddmin } from "../../../lib/tools/shrink/ddmin";
-import { judgeScenario } from "../../../lib/tools/soak";
+import { verifyScenario } from "../../../lib/tools/soak";
 import { type Swarm, swarmScenario } from "../../../lib/tools/swarm/swarm";
 
 test("ddmin finds the required items and preserves their order", () => {
@@ -63,12 +63,12 @@ test("shrinking preserves the violated property and its anomaly class", () => {
   };
   const seeds = Array.from({ length: 200 }, (_, i) => i + 1);
   const shows = (seed: number) =>
-    judgeScenario(swarmScenario(swarm, seed), ["split-brain"]).violations.length > 0;
+    verifyScenario(swarmScenario(swarm, seed), ["split-brain"]).violations.length > 0;
   const seed = seeds.find(shows) ?? expect.fail("no seed shows it");
   const scenario = swarmScenario(swarm, seed);
   const shrunk = shrink(scenario, brokenProperty("split-brain"))?.scenario ?? expect.fail("it fails");
-  const [before] = judgeScenario(scenario, ["split-brain"]).violations;
-  const [after] = judgeScenario(shrunk, ["split-brain"]).violations;
+  const [before] = verifyScenario(scenario, ["split-brain"]).violations;
+  const [after] = verifyScenario(shrunk, ["split-brain"]).violations;
   if (before === undefined || after === undefined) expect.fail("both fail");
   expect(anomalyClass(after, shrunk)).toBe(anomalyClass(before, scenario));
   expect((shrunk.timeline ?? []).length).toBeLessThanOrEqual(6);

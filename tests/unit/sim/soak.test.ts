@@ -1,19 +1,22 @@
 import { expect, test } from "vitest";
 import { must } from "../../../lib/kernel/assert";
-import { promiseRows } from "../../../lib/tools/promises";
+import { guaranteeRows } from "../../../lib/tools/promises";
 import { brokenExpectation } from "../../../lib/tools/shrink";
 import { readSoakArgs } from "../../../lib/tools/soak-args";
 import { soakBatch } from "../../../lib/tools/soak-batch";
 
 const single = must(
-  promiseRows.find(({ name }) => name === "single"),
+  guaranteeRows.find(({ name }) => name === "single"),
   "the table has it",
 );
 
 test("a violated guarantee is reported with its seed and a minimal failing scenario", () => {
-  const boast = { ...single, holds: ["available"] as const };
-  const seed = must(soakBatch(boast, { from: 1, to: 30 }, false)[0], "a single site is down at times").seed;
-  const [broken] = soakBatch(boast, { from: seed, to: seed }, true);
+  const falseGuarantee = { ...single, holds: ["available"] as const };
+  const seed = must(
+    soakBatch(falseGuarantee, { from: 1, to: 30 }, false)[0],
+    "a single site is down at times",
+  ).seed;
+  const [broken] = soakBatch(falseGuarantee, { from: seed, to: seed }, true);
   expect(broken).toMatchObject({ row: "single", seed, property: "available" });
   const scenario = must(broken?.scenario, "it was to be shrunk");
   expect(brokenExpectation(scenario)).toMatch("availabilityWrites");
@@ -35,14 +38,14 @@ test("soak options select rows (all by default) and a seed range or time limit",
     return args.ok ? args.value : expect.fail(args.error);
   };
   expect(read("--seeds", "1..10000", "--row", "single", "--cores", "2")).toEqual({
-    rows: [promiseRows.indexOf(single)],
+    rows: [guaranteeRows.indexOf(single)],
     seeds: { from: 1, to: 10_000 },
     minutes: Number.POSITIVE_INFINITY,
     cores: 2,
     folder: null,
   });
   expect(read("--seed", "17", "--shrink", "found")).toMatchObject({
-    rows: [...promiseRows.keys()],
+    rows: [...guaranteeRows.keys()],
     seeds: { from: 17, to: 17 },
     folder: "found",
   });

@@ -1,13 +1,13 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { keyed } from "../../../lib/kernel/random";
+import { keyedRandom } from "../../../lib/kernel/random";
 import type { NodeId, SiteId } from "../../../lib/protocol/ids";
 import { planOf } from "../../../lib/scenario/plan";
 import { runPlan } from "../../../lib/sim/run";
 import { faultKinds } from "../../../lib/tools/swarm/faults";
-import { type ShapeName, type Silence, silences } from "../../../lib/tools/swarm/shapes";
+import { type BlockedDirection, blockedDirections, type ShapeName } from "../../../lib/tools/swarm/shapes";
 import { type Swarm, swarmScenario } from "../../../lib/tools/swarm/swarm";
-import { chanceOf } from "../../../lib/tools/swarm/tables";
+import { entityRandom } from "../../../lib/tools/swarm/tables";
 
 const sites = ["mumbai", "pune", "frankfurt", "london", "lagos"] as SiteId[];
 const all: Swarm = {
@@ -18,8 +18,10 @@ const all: Swarm = {
   work: "types",
   core: null,
 };
-const shapeOf = (shape: ShapeName, seed: number) => silences(shape, sites, chanceOf(keyed(seed, "shape"), 0));
-const between = (cuts: readonly Silence[]) => cuts.filter(({ from, to }) => isSite(from) && isSite(to));
+const shapeOf = (shape: ShapeName, seed: number) =>
+  blockedDirections(shape, sites, entityRandom(keyedRandom(seed, "shape"), 0));
+const between = (cuts: readonly BlockedDirection[]) =>
+  cuts.filter(({ from, to }) => isSite(from) && isSite(to));
 const isSite = (node: NodeId) => (sites as readonly NodeId[]).includes(node);
 
 test("every seed generates a valid scenario with all fault types enabled", () => {
@@ -38,17 +40,17 @@ test("every seed generates a valid scenario with all fault types enabled", () =>
 
 test("in a majorities ring every site reaches a different majority", () => {
   const cuts = shapeOf("majorities-ring", 1);
-  const heard = sites.map((site) =>
+  const reachable = sites.map((site) =>
     sites.filter((other) => !cuts.some(({ from, to }) => from === other && to === site)).sort(),
   );
-  for (const group of heard) expect(group).toHaveLength(3);
-  expect(new Set(heard.map((group) => group.join())).size).toBe(sites.length);
+  for (const group of reachable) expect(group).toHaveLength(3);
+  expect(new Set(reachable.map((group) => group.join())).size).toBe(sites.length);
 });
 
 test("in a bridge partition exactly one site reaches both halves", () => {
   const cuts = between(shapeOf("bridge", 2));
-  const isWhole = (site: SiteId) => !cuts.some(({ from, to }) => from === site || to === site);
-  expect(sites.filter(isWhole)).toHaveLength(1);
+  const isFullyConnected = (site: SiteId) => !cuts.some(({ from, to }) => from === site || to === site);
+  expect(sites.filter(isFullyConnected)).toHaveLength(1);
   expect(cuts).toHaveLength(2 * 2 * 2);
 });
 

@@ -23,19 +23,19 @@ export function suspicionMs(
   members: number,
   accusers: number,
 ): number {
-  const leastMs = Math.floor((pace.timeoutMs * log10Of(members)) / 1000);
+  const minMs = Math.floor((pace.timeoutMs * log10Of(members)) / 1000);
   const expected = Math.min(12, Math.floor(pace.timeoutMs / pace.heartbeatMs) - 2);
-  if (expected < 1 || members - 2 < expected) return leastMs;
+  if (expected < 1 || members - 2 < expected) return minMs;
   const others = Math.min(expected, accusers - 1);
-  const spared = Math.floor((2 * leastMs * (ln1000[others] ?? 0)) / (ln1000[expected] ?? 1));
-  return Math.max(leastMs, 3 * leastMs - spared);
+  const spared = Math.floor((2 * minMs * (ln1000[others] ?? 0)) / (ln1000[expected] ?? 1));
+  return Math.max(minMs, 3 * minMs - spared);
 }
 
 const severity = { alive: 0, suspect: 1, dead: 2 } as const;
 
 /** Merges a gossiped row: the higher incarnation wins, then the worse state. Accusers accumulate. */
-export function mergeRow(mine: Row, heard: MemberRow, now: number): Row {
-  const { incarnation, state, by } = heard;
+export function mergeRow(mine: Row, received: MemberRow, now: number): Row {
+  const { incarnation, state, by } = received;
   const isNewer = incarnation > mine.incarnation;
   const isWorse = incarnation === mine.incarnation && severity[state] > severity[mine.state];
   if (isNewer || isWorse) return { incarnation, state, by, sinceMono: now };

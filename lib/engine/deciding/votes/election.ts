@@ -2,16 +2,16 @@ import { unreachable } from "../../../kernel/assert";
 import type { Cluster } from "../../../protocol/cluster";
 import type { SiteId } from "../../../protocol/ids";
 import { comparePositions } from "../../../protocol/position";
-import { cityOf, placeOf, seconds } from "../../../protocol/words";
+import { cityOf, describeLogPosition, seconds } from "../../../protocol/words";
 import { persistMeta } from "../../journal";
 import { note, send, whenDurable } from "../../site";
 import type { Shell } from "../../standing";
-import { believe } from "../believe";
-import { ask, highestEpoch, type Monitor, monitorsOf } from "./monitor";
-import { accountOf, reachOf, type Watched } from "./watch";
+import { adoptLeadership } from "../believe";
+import { highestEpoch, type Monitor, monitorsOf, sendDownQueries } from "./monitor";
+import { pingReportOf, reportedPositionOf, type Watched } from "./watch";
 
 /** Failover timings, scaled to the classroom (1 s heartbeat, 3 s timeout). */
-export function pacesOf({ detector }: Cluster) {
+export function failoverTimingsOf({ detector }: Cluster) {
   const { heartbeatMs, timeoutMs } = detector;
   return {
     /**
@@ -57,9 +57,9 @@ export function stepElection(monitor: Monitor, isAgreed: boolean, renews: SiteId
       }
       return;
     case "promoting":
-      if (now.mono - attempt.sinceMono > pacesOf(view.cluster).failoverMs) {
+      if (now.mono - attempt.sinceMono > failoverTimingsOf(view.cluster).failoverMs) {
         giveUp(monitor, view.cluster, `${cityOf(attempt.candidate)} did not become primary in time`);
-      } else if (configuration?.epoch !== attempt.epoch) order(shell, attempt);
+      } else if (configuration?.epoch !== attempt.epoch) sendPromotion(shell, attempt);
       else monitor.attempt = null;
       return;
     default:
@@ -70,7 +70,7 @@ export function stepElection(monitor: Monitor, isAgreed: boolean, renews: SiteId
 /** Schedules an election. A failed failover backs off for long; an epoch renewal is harmless and retries sooner. */
 function plan(monitor: Monitor, cluster: Cluster, isAgreed: boolean, renews: SiteId | null): void {
   const { site } = monitor.shell;
-  const { desyncMs, electionMs, failoverMs } = pacesOf(cluster);
+  const { desyncMs, electionMs, failoverMs } = failoverTimingsOf(cluster);
   const { mono } = site.now;
   if (mono - monitor.triedMono <= (isAgreed ? 2 * failoverMs : electionMs)) return;
   // The monitor beside the primary asks at once, so that the others need not.
@@ -91,7 +91,7 @@ function begin(monitor: Monitor, renews: SiteId | null): void {
   note(site, `The monitor of ${cityOf(me)} asks for votes ${aim} in epoch ${epoch}.`);
   whenDurable(site, () => {
     onVote(monitor, me, epoch);
-    ask(monitor);
+    sendDownQueries(monitor);
   });
 }
 
@@ -132,7 +132,7 @@ function lead(monitor: Monitor, cluster: Cluster, epoch: number, voters: string)
   }
   const city = cityOf(winner.site);
   note(site, `${won} and chooses ${city}.`);
-  const reach = placeOf(reachOf(winner));
+  const reach = describeLogPosition(reportedPositionOf(winner));
   const reason = `${city} was elected by ${voters} in epoch ${epoch}: of the sites that ${me} reaches its log reaches furthest (${reach}).`;
   promote(monitor, winner.site, epoch, reason);
 }
@@ -141,35 +141,37 @@ function promote(monitor: Monitor, candidate: SiteId, epoch: number, reason: str
   const sinceMono = monitor.shell.site.now.mono;
   const promoting = { phase: "promoting", epoch, sinceMono, candidate, reason } as const;
   monitor.attempt = promoting;
-  order(monitor.shell, promoting);
+  sendPromotion(monitor.shell, promoting);
 }
 
 /** Picks among ready, recently seen replicas: longest log, then lowest id (Sentinel's order). */
 function chooseReplica({ shell, watch }: Monitor): Watched | null {
   const { site } = shell;
   const freshMs = 5 * (site.view?.cluster.detector.heartbeatMs ?? 0);
-  const own = { ...watch.of(site.identity.site), account: accountOf(shell) };
+  const own = { ...watch.of(site.identity.site), account: pingReportOf(shell) };
   const fresh = watch.all().filter((one) => !one.down && site.now.mono - one.heardMono <= freshMs);
-  const able = [...fresh, own].filter(({ account }) => account?.ready === true && !account.leads);
-  const sorted = able.sort((a, b) => comparePositions(reachOf(b), reachOf(a)) || (a.site < b.site ? -1 : 1));
+  const candidates = [...fresh, own].filter(({ account }) => account?.ready === true && !account.leads);
+  const sorted = candidates.sort(
+    (a, b) => comparePositions(reportedPositionOf(b), reportedPositionOf(a)) || (a.site < b.site ? -1 : 1),
+  );
   return sorted[0] ?? null;
 }
 
 type Order = { readonly candidate: SiteId; readonly epoch: number; readonly reason: string };
 
-function order(shell: Shell, { candidate, epoch, reason }: Order): void {
+function sendPromotion(shell: Shell, { candidate, epoch, reason }: Order): void {
   const { site } = shell;
-  if (candidate === site.identity.site) obeyPromotion(shell, epoch, reason);
+  if (candidate === site.identity.site) acceptPromotion(shell, epoch, reason);
   else send(site, candidate, { type: "promote", epoch, reason }, "replication");
 }
 
 function isLate(cluster: Cluster, sinceMono: number, mono: number): boolean {
-  return mono - sinceMono > pacesOf(cluster).electionMs;
+  return mono - sinceMono > failoverTimingsOf(cluster).electionMs;
 }
 
 function giveUp(monitor: Monitor, cluster: Cluster, why: string): void {
   const { site } = monitor.shell;
-  const { electionMs, failoverMs } = pacesOf(cluster);
+  const { electionMs, failoverMs } = failoverTimingsOf(cluster);
   const isRenewal = monitor.attempt?.phase === "election" && monitor.attempt.renews !== null;
   const waitMs = isRenewal ? electionMs : 2 * failoverMs;
   note(site, `${why}: it gives up, and waits ${seconds(waitMs)} before it tries again.`);
@@ -178,7 +180,7 @@ function giveUp(monitor: Monitor, cluster: Cluster, why: string): void {
 }
 
 /** What this monitor is doing about the primary, in one sentence; null while there is nothing to do. */
-export function doing({ attempt }: Monitor): string | null {
+export function describeAttempt({ attempt }: Monitor): string | null {
   if (attempt === null) return null;
   if (attempt.phase === "waiting") return "It is about to ask the other monitors for their votes.";
   if (attempt.phase === "promoting") return `It makes ${cityOf(attempt.candidate)} primary.`;
@@ -186,8 +188,8 @@ export function doing({ attempt }: Monitor): string | null {
 }
 
 /** A monitor that says it was elected makes this site primary. No proof is asked for, as in Redis. */
-export function obeyPromotion(shell: Shell, epoch: number, reason: string): void {
+export function acceptPromotion(shell: Shell, epoch: number, reason: string): void {
   const { site } = shell;
   if (epoch <= Math.max(site.leadership.epoch, site.epochAtStart) || shell.rebuild !== null) return;
-  believe(shell, { epoch, primary: site.identity.site, reason });
+  adoptLeadership(shell, { epoch, primary: site.identity.site, reason });
 }

@@ -2,8 +2,8 @@ import type { SiteId } from "../../../protocol/ids";
 import { isNamedPrimary } from "../../heartbeat";
 import { record, send } from "../../site";
 import type { Shell } from "../../standing";
-import type { SelfDoubt } from "../self-doubt";
-import { type Account, accountOf, createWatch, type Watch } from "./watch";
+import type { PauseGuard } from "../self-doubt";
+import { createWatch, type PingReport, pingReportOf, type Watch } from "./watch";
 
 /** What a monitor is doing to replace a primary that is objectively down, or to give one a new epoch. */
 export type Attempt =
@@ -30,12 +30,12 @@ type Answer = { readonly mono: number; readonly about: SiteId; readonly down: bo
 /** A monitor's volatile state. Its vote and configuration live in `site`, which is journalled. */
 export type Monitor = {
   readonly shell: Shell;
-  readonly doubt: SelfDoubt;
+  readonly doubt: PauseGuard;
   readonly watch: Watch;
   readonly startedMono: number;
   readonly answers: Map<SiteId, Answer>;
   /** The highest epoch in any message received. */
-  epochHeard: number;
+  maxEpochReceived: number;
   /** When it last pinged everybody. */
   roundMono: number;
   /** When the primary began reporting another role, as after a restart; otherwise null. */
@@ -46,14 +46,14 @@ export type Monitor = {
   triedMono: number;
 };
 
-export function createMonitor(shell: Shell, doubt: SelfDoubt): Monitor {
+export function createMonitor(shell: Shell, doubt: PauseGuard): Monitor {
   return {
     shell,
     doubt,
     watch: createWatch(shell, doubt),
     startedMono: shell.site.now.mono,
     answers: new Map(),
-    epochHeard: 0,
+    maxEpochReceived: 0,
     roundMono: Number.NEGATIVE_INFINITY,
     restartedMono: null,
     isAgreed: false,
@@ -80,9 +80,9 @@ export function watchedPrimary({ shell }: Monitor): SiteId | null {
   return shell.site.configuration?.primary ?? null;
 }
 
-export function highestEpoch({ shell, epochHeard }: Monitor): number {
+export function highestEpoch({ shell, maxEpochReceived }: Monitor): number {
   const { vote, configuration, leadership, epochSeen } = shell.site;
-  return Math.max(epochHeard, vote?.epoch ?? 0, configuration?.epoch ?? 0, leadership.epoch, epochSeen);
+  return Math.max(maxEpochReceived, vote?.epoch ?? 0, configuration?.epoch ?? 0, leadership.epoch, epochSeen);
 }
 
 /** The epoch in which this monitor asks for votes now; null when it asks for none. */
@@ -97,7 +97,7 @@ const pauseShare = 1 / 3;
  * `fencing: majority`: a primary may act for one timeout after pings from most monitors. After a partition it pauses
  * first, so that it learns of any failover. Returns the ping handler.
  */
-export function createMajority(shell: Shell): (from: SiteId) => void {
+export function createMajorityLease(shell: Shell): (from: SiteId) => void {
   const { site } = shell;
   const heardMono = new Map<SiteId, number>();
   /** When the majority was regained; null unless waiting to resume. */
@@ -115,8 +115,8 @@ export function createMajority(shell: Shell): (from: SiteId) => void {
       .sort((a, b) => b - a);
     const until = (latest[monitors.length >> 1] ?? Number.NEGATIVE_INFINITY) + timeoutMs;
     if (until <= now.mono) return;
-    const isShut = beats.leaseUntil === null || beats.leaseUntil <= now.mono;
-    backMono = isShut ? (backMono ?? now.mono) : null;
+    const isExpired = beats.leaseUntil === null || beats.leaseUntil <= now.mono;
+    backMono = isExpired ? (backMono ?? now.mono) : null;
     if (backMono !== null && now.mono - backMono < timeoutMs * pauseShare) return;
     backMono = null;
     beats.leaseUntil = Math.max(until, beats.leaseUntil ?? until);
@@ -133,21 +133,21 @@ export function isDown(monitor: Monitor, primary: SiteId): boolean {
 }
 
 /** The primary's latest self-report. */
-export function primarysAccount({ shell, watch }: Monitor, primary: SiteId): Account | null {
-  return primary === shell.site.identity.site ? accountOf(shell) : watch.of(primary).account;
+export function primaryReportOf({ shell, watch }: Monitor, primary: SiteId): PingReport | null {
+  return primary === shell.site.identity.site ? pingReportOf(shell) : watch.of(primary).account;
 }
 
 export function noticeRestart(monitor: Monitor, primary: SiteId): void {
   const { site } = monitor.shell;
-  const account = primarysAccount(monitor, primary);
+  const account = primaryReportOf(monitor, primary);
   // A founder that never led is in the epoch in which its generation began.
   const epoch = Math.max(site.configuration?.epoch ?? 0, site.generationSince);
-  const isAbdicated = account !== null && !account.leads && account.epoch <= epoch;
-  monitor.restartedMono = isAbdicated ? (monitor.restartedMono ?? site.now.mono) : null;
+  const hasSteppedDown = account !== null && !account.leads && account.epoch <= epoch;
+  monitor.restartedMono = hasSteppedDown ? (monitor.restartedMono ?? site.now.mono) : null;
 }
 
 /** Asks every other monitor whether the primary is down, and for its vote while this one wants votes. */
-export function ask(monitor: Monitor): void {
+export function sendDownQueries(monitor: Monitor): void {
   const { site } = monitor.shell;
   const about = watchedPrimary(monitor);
   if (about === null) return;

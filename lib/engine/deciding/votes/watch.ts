@@ -6,10 +6,10 @@ import { leads } from "../../heartbeat";
 import { peersOf, record, send } from "../../site";
 import type { Shell } from "../../standing";
 import { isReady } from "../believe";
-import type { SelfDoubt } from "../self-doubt";
+import type { PauseGuard } from "../self-doubt";
 
 /** A site's reply to a ping. */
-export type Account = Omit<SiteMessageOf<"pong">, "type">;
+export type PingReport = Omit<SiteMessageOf<"pong">, "type">;
 
 /** What one monitor knows of one site. */
 export type Watched = {
@@ -17,7 +17,7 @@ export type Watched = {
   /** When it last answered; the start of the watch before the first answer. */
   heardMono: number;
   /** What it said then; null before the first answer. */
-  account: Account | null;
+  account: PingReport | null;
   /** Subjectively down: this monitor has had no answer for too long. */
   down: boolean;
   /** Since when it has been leading although another configuration is in force; null while it is not. */
@@ -31,25 +31,25 @@ export type Watch = {
   /** Restarts a site's silence timer. */
   readonly forget: (site: SiteId) => void;
   readonly ping: () => void;
-  readonly onPong: (from: SiteId, account: Account) => void;
+  readonly onPong: (from: SiteId, account: PingReport) => void;
   /** Marks timed-out sites as subjectively down. */
   readonly judge: () => void;
   readonly silentMs: (watched: Watched) => number;
 };
 
 /** How this site would answer a ping now. */
-export function accountOf(shell: Shell): Account {
+export function pingReportOf(shell: Shell): PingReport {
   const { site, mode } = shell;
   const { epoch, primary } = site.leadership;
   return { epoch, primary, leads: leads(site), ready: isReady(shell), position: mode.position() };
 }
 
 /** The site's last reported durable position. */
-export function reachOf({ account }: Watched): Position {
+export function reportedPositionOf({ account }: Watched): Position {
   return account?.position ?? { epoch: 0, lsn: 0 };
 }
 
-export function createWatch(shell: Shell, doubt: SelfDoubt): Watch {
+export function createWatch(shell: Shell, doubt: PauseGuard): Watch {
   const { site } = shell;
   const table = new Map<SiteId, Watched>();
 
@@ -65,7 +65,7 @@ export function createWatch(shell: Shell, doubt: SelfDoubt): Watch {
     return site.now.mono - Math.max(heardMono, doubt.countsFromMono());
   }
 
-  function find(watched: Watched, down: boolean, evidence: string): void {
+  function setDown(watched: Watched, down: boolean, evidence: string): void {
     if (watched.down === down) return;
     watched.down = down;
     record(site, { kind: "detect", target: watched.site, state: down ? "suspect" : "alive", evidence });
@@ -81,7 +81,7 @@ export function createWatch(shell: Shell, doubt: SelfDoubt): Watch {
     },
     onPong(from, account) {
       const watched = of(from);
-      find(watched, false, `It answers the monitor of ${cityOf(site.identity.site)} again.`);
+      setDown(watched, false, `It answers the monitor of ${cityOf(site.identity.site)} again.`);
       watched.heardMono = site.now.mono;
       watched.account = account;
     },
@@ -92,7 +92,7 @@ export function createWatch(shell: Shell, doubt: SelfDoubt): Watch {
         if (silent < limitMs) continue;
         const city = cityOf(site.identity.site);
         const evidence = `The monitor of ${city} has had no answer for ${seconds(silent)}, its limit is ${seconds(limitMs)}: subjectively down.`;
-        find(watched, true, evidence);
+        setDown(watched, true, evidence);
         watched.strayMono = null;
       }
     },

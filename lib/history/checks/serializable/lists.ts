@@ -1,6 +1,6 @@
 import { placeOf } from "../model";
-import type { Order } from "./order";
-import { type Absurdity, gather, shown, type Transaction } from "./transaction";
+import type { DependencyGraph } from "./order";
+import { type Anomaly, appendToGroup, shown, type Transaction } from "./transaction";
 
 /** The transaction that made a version of a key. */
 export type WriterOf = (key: string, version: string) => number;
@@ -14,20 +14,23 @@ type Read = { readonly by: number; readonly versions: readonly string[] };
 export function orderByLists(
   all: readonly Transaction[],
   writerOf: WriterOf,
-  order: Order,
-): Absurdity | null {
+  order: DependencyGraph,
+): Anomaly | null {
   const writers = new Map<string, number[]>();
-  for (const [by, { wrote }] of all.entries()) for (const key of wrote.keys()) gather(writers, key, by);
+  for (const [by, { wrote }] of all.entries())
+    for (const key of wrote.keys()) appendToGroup(writers, key, by);
   for (const [key, reads] of readsOf(all)) {
     const longest = reads.reduce((a, b) => (b.versions.length > a.versions.length ? b : a));
-    const strange = reads.find(({ versions }) => versions.some((each, i) => longest.versions[i] !== each));
+    const incompatible = reads.find(({ versions }) =>
+      versions.some((each, i) => longest.versions[i] !== each),
+    );
     const opAt = (at: number) => (all[at] as Transaction).op;
-    if (strange !== undefined) {
-      const two = [strange, longest].map(
+    if (incompatible !== undefined) {
+      const two = [incompatible, longest].map(
         ({ by, versions }) => `${placeOf(opAt(by))} read ${key} as ${shown(versions)}`,
       );
       return {
-        ops: [opAt(strange.by), opAt(longest.by)],
+        ops: [opAt(incompatible.by), opAt(longest.by)],
         text: `${two.join(", ")}: neither is a prefix of the other.`,
       };
     }
@@ -48,26 +51,31 @@ function readsOf(all: readonly Transaction[]): ReadonlyMap<string, readonly Read
   const reads = new Map<string, Read[]>();
   for (const [by, { op, steps }] of all.entries()) {
     for (const { f, key, versions } of op.status === "ok" ? steps : []) {
-      if (f === "r") gather(reads, key, { by, versions });
+      if (f === "r") appendToGroup(reads, key, { by, versions });
     }
   }
   return reads;
 }
 
 /** The longest list read from a key, with the key's readers and writers. */
-type Growth = {
+type ListHistory = {
   readonly key: string;
   readonly list: readonly string[];
   readonly readers: ReadonlySet<number>;
   readonly writers: readonly number[];
 };
 
-function link(all: readonly Transaction[], growth: Growth, writerOf: WriterOf, order: Order): void {
-  const { key, list } = growth;
+function link(
+  all: readonly Transaction[],
+  history: ListHistory,
+  writerOf: WriterOf,
+  order: DependencyGraph,
+): void {
+  const { key, list } = history;
   const writers = list.map((version) => writerOf(key, version));
   const place = (at: number) => placeOf((all[at] as Transaction).op);
   const seen = new Set(list);
-  const unseen = growth.writers.flatMap((by) => {
+  const unseen = history.writers.flatMap((by) => {
     const version = all[by]?.wrote.get(key)?.find((each) => !seen.has(each));
     return version === undefined ? [] : [{ by, version }];
   });
@@ -78,7 +86,7 @@ function link(all: readonly Transaction[], growth: Growth, writerOf: WriterOf, o
   };
   for (const [i, writer] of writers.entries())
     follow(writer, i + 1, (version, by) => `in ${key}, ${version} from ${place(by)} follows its ${list[i]}`);
-  for (const reader of growth.readers) {
+  for (const reader of history.readers) {
     const versions = all[reader]?.met.get(key);
     if (versions === undefined) continue;
     const last = versions.length - 1;

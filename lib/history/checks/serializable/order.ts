@@ -1,28 +1,28 @@
 import { topologicalOrder } from "../orders";
 
 /** `from` must precede `to`, for the reason in `why`. */
-type Reason = { readonly from: number; readonly to: number; readonly why: string };
+type Dependency = { readonly from: number; readonly to: number; readonly why: string };
 
 /** The dependencies between transactions, inferred from their reads. */
-export type Order = {
+export type DependencyGraph = {
   readonly put: (from: number, to: number, why: string) => void;
   /** A topological order, or null if there is a cycle. */
   readonly sorted: () => readonly number[] | null;
   /** A short dependency cycle. */
-  readonly cycle: () => readonly Reason[];
+  readonly cycle: () => readonly Dependency[];
   readonly after: (node: number) => Iterable<number>;
   readonly before: (node: number) => readonly number[];
   readonly size: () => number;
 };
 
-export function createOrder(size: number): Order {
+export function createDependencyGraph(size: number): DependencyGraph {
   const after: Map<number, string>[] = Array.from({ length: size }, () => new Map());
   const before: number[][] = Array.from({ length: size }, () => []);
   let edges = 0;
   const sort = () => topologicalOrder(size, (node) => before[node] ?? []);
 
   /** Breadth-first search. */
-  function wayBack(start: number): readonly Reason[] {
+  function shortestCycleFrom(start: number): readonly Dependency[] {
     const cameFrom = new Map<number, number>();
     const next = [start];
     for (const node of next) {
@@ -36,15 +36,15 @@ export function createOrder(size: number): Order {
     return [];
   }
 
-  function trace(start: number, cameFrom: ReadonlyMap<number, number>): readonly Reason[] {
-    const way: Reason[] = [];
+  function trace(start: number, cameFrom: ReadonlyMap<number, number>): readonly Dependency[] {
+    const path: Dependency[] = [];
     let to = start;
     do {
       const from = cameFrom.get(to) as number;
-      way.unshift({ from, to, why: after[from]?.get(to) ?? "" });
+      path.unshift({ from, to, why: after[from]?.get(to) ?? "" });
       to = from;
     } while (to !== start);
-    return way;
+    return path;
   }
 
   return {
@@ -56,8 +56,11 @@ export function createOrder(size: number): Order {
     },
     sorted: () => sort().order,
     cycle() {
-      const ways = sort().cycle.slice(0, 30).map(wayBack);
-      const shortest = ways.reduce((best, way) => (way.length < best.length ? way : best), ways[0] ?? []);
+      const paths = sort().cycle.slice(0, 30).map(shortestCycleFrom);
+      const shortest = paths.reduce(
+        (best, path) => (path.length < best.length ? path : best),
+        paths[0] ?? [],
+      );
       // Start the cycle at the earliest transaction.
       const first = shortest.findIndex(({ from }) => shortest.every((other) => other.from >= from));
       return [...shortest.slice(first), ...shortest.slice(0, Math.max(0, first))];

@@ -1,13 +1,13 @@
 import { placeOf } from "../model";
-import { createOrder, type Order } from "./order";
+import { createDependencyGraph, type DependencyGraph } from "./order";
 import type { Transaction } from "./transaction";
 
 /**
  * The order that strict serializability adds: a transaction precedes those that began after it finished. Edges that
  * follow by transitivity are left out, so a transaction has at most one incoming edge per concurrent client.
  */
-export function realTimeOrder(all: readonly Transaction[]): Order {
-  const order = createOrder(all.length);
+export function realTimeOrder(all: readonly Transaction[]): DependencyGraph {
+  const order = createDependencyGraph(all.length);
   const events = all
     .flatMap(({ op }, at) => [
       { op, at, time: op.call, isEnd: false },

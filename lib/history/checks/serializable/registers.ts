@@ -1,11 +1,11 @@
 import { placeOf } from "../model";
 import { topologicalOrder } from "../orders";
 import type { WriterOf } from "./lists";
-import type { Order } from "./order";
-import { gather, type Transaction } from "./transaction";
+import type { DependencyGraph } from "./order";
+import { appendToGroup, type Transaction } from "./transaction";
 
 /** A reads-from edge (`writer` is -1 for the initial state), with the key's other writers. */
-type Seen = {
+type ReadFrom = {
   readonly key: string;
   readonly reader: number;
   readonly writer: number;
@@ -20,15 +20,15 @@ type Seen = {
 export function orderByValues(
   all: readonly Transaction[],
   writerOf: WriterOf,
-  order: Order,
+  order: DependencyGraph,
   budget: number,
 ): "explained" | "contradicted" | "open" {
-  const seen = seenOf(all, writerOf);
+  const seen = readsFromOf(all, writerOf);
   const place = (at: number) => placeOf((all[at] as Transaction).op);
   const version = (at: number, key: string) => all[at]?.wrote.get(key)?.[0];
-  const putAfterRead = ({ key, reader }: Seen, other: number) =>
+  const putAfterRead = ({ key, reader }: ReadFrom, other: number) =>
     order.put(reader, other, `it read ${key} before ${place(other)} wrote ${version(other, key)}`);
-  const putBeforeWrite = ({ key, reader, writer }: Seen, other: number) =>
+  const putBeforeWrite = ({ key, reader, writer }: ReadFrom, other: number) =>
     order.put(
       other,
       writer,
@@ -72,9 +72,10 @@ export function orderByValues(
 
 const endOf = (all: readonly Transaction[], at: number) => (all[at] as Transaction).op.ret;
 
-function seenOf(all: readonly Transaction[], writerOf: WriterOf): readonly Seen[] {
+function readsFromOf(all: readonly Transaction[], writerOf: WriterOf): readonly ReadFrom[] {
   const writers = new Map<string, number[]>();
-  for (const [at, { wrote }] of all.entries()) for (const key of wrote.keys()) gather(writers, key, at);
+  for (const [at, { wrote }] of all.entries())
+    for (const key of wrote.keys()) appendToGroup(writers, key, at);
   return all.flatMap(({ met }, reader) =>
     [...met].map(([key, [version]]) => {
       const writer = version === undefined ? -1 : writerOf(key, version);
@@ -85,7 +86,7 @@ function seenOf(all: readonly Transaction[], writerOf: WriterOf): readonly Seen[
 }
 
 /** True if this version order leaves the dependency graph acyclic. */
-function explains(candidate: readonly number[], seen: readonly Seen[], order: Order): boolean {
+function explains(candidate: readonly number[], seen: readonly ReadFrom[], order: DependencyGraph): boolean {
   const place = new Map(candidate.map((at, i) => [at, i]));
   const later = (a: number, b: number) => (place.get(a) ?? -1) - (place.get(b) ?? -1);
   const more = new Map<number, number[]>();
@@ -107,7 +108,7 @@ function explains(candidate: readonly number[], seen: readonly Seen[], order: Or
 }
 
 /** The transitive closure, as one bitset of successors per transaction. */
-function reachOf(sorted: readonly number[], order: Order, words: number): Uint32Array {
+function reachOf(sorted: readonly number[], order: DependencyGraph, words: number): Uint32Array {
   const reach = new Uint32Array(sorted.length * words);
   for (const at of [...sorted].reverse()) {
     for (const next of order.after(at)) {

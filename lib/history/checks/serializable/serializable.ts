@@ -3,13 +3,19 @@ import { type Finding, holds, noEvidence, unknown, violated } from "../finding";
 import { type ForeignOp, type Model, placeOf } from "../model";
 import { searchOrder } from "../wgl";
 import { orderByLists, type WriterOf } from "./lists";
-import { createOrder, type Order } from "./order";
+import { createDependencyGraph, type DependencyGraph } from "./order";
 import { realTimeOrder } from "./real-time";
 import { orderByValues } from "./registers";
-import { type Absurdity, goThrough, stepsOf, type Transaction, transactionOf } from "./transaction";
+import {
+  type Anomaly,
+  checkInternalConsistency,
+  stepsOf,
+  type Transaction,
+  transactionOf,
+} from "./transaction";
 
 /** Capped separately, because a search step costs more than comparing two transactions. */
-const searchMost = 1_000_000;
+const maxSearchSteps = 1_000_000;
 
 /**
  * Serializability (Adya; for recorded histories Kingsbury & Alvaro, Elle): some serial order of the transactions
@@ -38,7 +44,7 @@ function strictness({ verdict, text }: Finding): string {
 }
 
 function findSerialOrder(ops: readonly ForeignOp[], budget: number): Finding {
-  const isLists = ops.some(({ in: asked }) => stepsOf(asked)?.some(({ f }) => f === "append"));
+  const isLists = ops.some(({ in: input }) => stepsOf(input)?.some(({ f }) => f === "append"));
   const given = ops.map((op) => transactionOf(op, isLists));
   const has = (f: string) => given.some(({ steps }) => steps.some((step) => step.f === f));
   if (!given.some(({ op, steps }) => op.status === "ok" && steps.some(({ f }) => f === "r")))
@@ -50,17 +56,17 @@ function findSerialOrder(ops: readonly ForeignOp[], budget: number): Finding {
       0,
     );
   for (const transaction of given) {
-    const absurd = goThrough(transaction);
-    if (absurd !== null) return absurdity(absurd, given.length);
+    const anomaly = checkInternalConsistency(transaction);
+    if (anomaly !== null) return anomalyFinding(anomaly, given.length);
   }
   const writers = writersOf(given);
   if (typeof writers === "string")
     return isLists
       ? unknown("all", writers, given.length)
-      : searchSerialOrder(given, writers, Math.min(budget, searchMost));
+      : searchSerialOrder(given, writers, Math.min(budget, maxSearchSteps));
   const sources = sourcesOf(given, writers);
-  if ("text" in sources) return absurdity(sources, given.length);
-  const found = extendOrder(createOrder(sources.all.length), sources, isLists, budget);
+  if ("text" in sources) return anomalyFinding(sources, given.length);
+  const found = extendOrder(createDependencyGraph(sources.all.length), sources, isLists, budget);
   if (found.verdict !== "holds") return found;
   const strict = extendOrder(realTimeOrder(sources.all), sources, isLists, budget);
   return holds(`${found.text} ${strictness(strict)}`, found.steps + strict.steps);
@@ -69,9 +75,14 @@ function findSerialOrder(ops: readonly ForeignOp[], budget: number): Finding {
 type Sources = { readonly all: readonly Transaction[]; readonly writerOf: WriterOf };
 
 /** Adds the dependencies that the reads show to an order, and looks for a cycle. */
-function extendOrder(order: Order, { all, writerOf }: Sources, isLists: boolean, budget: number): Finding {
-  const absurd = isLists ? orderByLists(all, writerOf, order) : null;
-  if (absurd !== null) return absurdity(absurd, all.length);
+function extendOrder(
+  order: DependencyGraph,
+  { all, writerOf }: Sources,
+  isLists: boolean,
+  budget: number,
+): Finding {
+  const anomaly = isLists ? orderByLists(all, writerOf, order) : null;
+  if (anomaly !== null) return anomalyFinding(anomaly, all.length);
   const end = isLists ? null : orderByValues(all, writerOf, order, budget);
   const steps = all.length + order.size();
   if (end === "open")
@@ -80,10 +91,10 @@ function extendOrder(order: Order, { all, writerOf }: Sources, isLists: boolean,
   if (cycle.length === 0) return holds(explained, steps);
   const opAt = (at: number) => (all[at] as Transaction).op;
   const links = cycle.map(({ from, to, why }) => ({ from: opAt(from).id, to: opAt(to).id, why }));
-  const told = cycle.map(
+  const edgeTexts = cycle.map(
     ({ from, to, why }) => `${placeOf(opAt(from))} before ${placeOf(opAt(to))} (${why})`,
   );
-  const text = `The reads require ${told.join(", ")}: a dependency cycle.`;
+  const text = `The reads require ${edgeTexts.join(", ")}: a dependency cycle.`;
   return {
     ...violated(
       "all",
@@ -95,7 +106,7 @@ function extendOrder(order: Order, { all, writerOf }: Sources, isLists: boolean,
   };
 }
 
-function absurdity({ ops, text }: Absurdity, steps: number): Finding {
+function anomalyFinding({ ops, text }: Anomaly, steps: number): Finding {
   return violated(
     "all",
     ops.map(({ id }) => id),
@@ -129,7 +140,7 @@ function writersOf(given: readonly Transaction[]): ReadonlyMap<string, Transacti
 function sourcesOf(
   given: readonly Transaction[],
   writers: ReadonlyMap<string, Transaction>,
-): Absurdity | Sources {
+): Anomaly | Sources {
   const isSeen = new Set<Transaction>();
   for (const reader of given.filter(({ op }) => op.status === "ok")) {
     for (const { f, key, versions } of reader.steps) {

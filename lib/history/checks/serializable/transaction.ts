@@ -20,7 +20,7 @@ export type Transaction = {
 };
 
 /** Something that no order of the transactions can explain. */
-export type Absurdity = { readonly ops: readonly ForeignOp[]; readonly text: string };
+export type Anomaly = { readonly ops: readonly ForeignOp[]; readonly text: string };
 
 const names: Readonly<Record<string, Step["f"]>> = {
   append: "append",
@@ -57,7 +57,7 @@ export function transactionOf(op: ForeignOp, isLists: boolean): Transaction {
 }
 
 /** Checks that each read reflects the transaction's earlier steps. Fills in `met` and `wrote`. */
-export function goThrough({ op, steps, met, wrote }: Transaction): Absurdity | null {
+export function checkInternalConsistency({ op, steps, met, wrote }: Transaction): Anomaly | null {
   for (const { f, key, versions } of steps) {
     const own = wrote.get(key) ?? [];
     if (f !== "r") {
@@ -93,14 +93,14 @@ export function shown(versions: readonly string[]): string {
 }
 
 /** Summarises a transaction. Null if the value is not one. */
-export function transactionWords(value: Json): string | null {
+export function describeTransaction(value: Json): string | null {
   const steps = stepsOf(value);
   if (steps === null || steps.length === 0) return null;
   const verbs = { append: "appends", w: "writes", r: "reads" } as const;
   return steps.map(({ f, key, versions }) => `${verbs[f]} ${key} ${shown(versions)}`).join(", ");
 }
 
-export function gather<Value>(lists: Map<string, Value[]>, name: string, value: Value): void {
+export function appendToGroup<Value>(lists: Map<string, Value[]>, name: string, value: Value): void {
   const list = lists.get(name);
   if (list === undefined) lists.set(name, [value]);
   else list.push(value);

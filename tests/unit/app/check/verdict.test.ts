@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { verdictOf } from "../../../../app/_check/verdict";
-import type { DeviceFound, PathFound } from "../../../../lib/protocol/lab/room-check";
+import type { DeviceMeasurements, PathMeasurement } from "../../../../lib/protocol/lab/room-check";
 
 const ids = ["laptop00", "phone001", "phone002"] as const;
 
 /** A laptop and two phones with the same measurements on every path. */
-function room(path: Omit<PathFound, "to">, more: Partial<DeviceFound> = {}) {
+function room(path: Omit<PathMeasurement, "to">, more: Partial<DeviceMeasurements> = {}) {
   return {
     devices: ids.map((id, i) => ({
       id,

@@ -1,21 +1,21 @@
 import { geoDistance } from "d3-geo";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { type Body, cracksBetween, heightAt, isBetween, orderOfSides } from "@/app/_map/crack";
+import { type CrackObstacle, cracksBetween, heightAt, isBetween, orderOfSides } from "@/app/_map/crack";
 import { sidesOfLine } from "@/app/_map/cut-line";
-import { type Facts, layOut } from "@/app/_map/layout";
-import { overlap, placeNames } from "@/app/_map/names";
+import { layOut, type MapLayoutInput } from "@/app/_map/layout";
+import { overlap, placeLabels } from "@/app/_map/names";
 import { type CitySpot, type MappedCity, middleLongitude, placeMarks, projectionFor } from "@/app/_map/place";
 import { must } from "@/lib/kernel/assert";
 import { cities } from "@/lib/scenario/cities";
 
-const wall = { width: 1920, height: 1080 };
+const projector = { width: 1920, height: 1080 };
 const frame = { left: 96, top: 200, right: 1824, bottom: 980 };
 
 /** Places the cities' markers. `sideOf` assigns each to a side of the partition. */
 function marksOf(
   places: readonly MappedCity[],
-  { box = wall, within = frame, r = 20, sideOf = (_: MappedCity): number => 0 } = {},
+  { box = projector, within = frame, r = 20, sideOf = (_: MappedCity): number => 0 } = {},
 ): CitySpot[] {
   const marks = places.map((place) => ({ ...place, r, side: sideOf(place) }));
   return placeMarks(marks, projectionFor(places, within, box), within, 45);
@@ -35,7 +35,7 @@ test("labels of any 40 cities overlap neither each other nor a marker, in any vi
       const within = { left: 16, top: 16, right: box.width - 16, bottom: box.height - 16 };
       const size = Math.max(13, box.width / 50);
       const spots = marksOf(chosen, { box, within, r: size * 0.5 });
-      const names = placeNames(
+      const names = placeLabels(
         chosen.map(({ id, city }) => ({ id, text: city, size })),
         spots,
         within,
@@ -56,7 +56,7 @@ test("fourteen cities around the world keep full-size labels on the projector", 
     "montreal london helsinki istanbul almaty beijing tokyo lima sao-paulo lagos nairobi mumbai singapore sydney";
   const chosen = cities.filter(({ id }) => ids.split(" ").includes(id));
   const spots = marksOf(chosen);
-  const names = placeNames(
+  const names = placeLabels(
     chosen.map(({ id, city }) => ({ id, text: city, size: 38 })),
     spots,
     frame,
@@ -71,7 +71,7 @@ test("a label with only one possible position gets it, even if a neighbour place
     { id: "a", x: 280, y: 15, r: 10 },
     { id: "b", x: 390, y: 15, r: 10 },
   ];
-  const names = placeNames(
+  const names = placeLabels(
     spots.map(({ id }) => ({ id, text: "Lima", size: 20 })),
     spots,
     strip,
@@ -83,7 +83,7 @@ test("a label with only one possible position gets it, even if a neighbour place
 });
 
 test("a map without cities is a map of the world", () => {
-  const [x, y] = projectionFor([], frame, wall)([10, 10]) ?? [];
+  const [x, y] = projectionFor([], frame, projector)([10, 10]) ?? [];
   expect(x).toBeGreaterThan(frame.left);
   expect(y).toBeGreaterThan(frame.top);
 });
@@ -96,13 +96,13 @@ test("Tokyo and Oregon are neighbours across the Pacific", () => {
 test("a worldwide class is drawn west to east, including Honolulu", () => {
   const named = "honolulu oregon lima lagos frankfurt mumbai tokyo sydney".split(" ");
   for (const places of [cities, cities.filter(({ id }) => named.includes(id))]) {
-    const projection = projectionFor(places, frame, wall);
+    const projection = projectionFor(places, frame, projector);
     const across = [...places].sort((a, b) => a.lon - b.lon).map(({ lon }) => projection([lon, 0])?.[0] ?? 0);
     expect(across).toEqual([...across].sort((a, b) => a - b));
   }
 });
 
-const bodyOf = ({ x, y, r }: CitySpot, side: number): Body => ({
+const bodyOf = ({ x, y, r }: CitySpot, side: number): CrackObstacle => ({
   left: x - r,
   right: x + r,
   top: y - r,
@@ -120,8 +120,8 @@ test("the rift separates the two sides of any partition by latitude", () => {
       const sideOf = ({ id }: { readonly id: string }) => (north.includes(id) ? 0 : 1);
       const spots = marksOf(chosen, { sideOf });
       const bodies = spots.map((spot) => bodyOf(spot, sideOf(spot)));
-      const order = orderOfSides(bodies, 2, wall, 38);
-      const [crack = []] = cracksBetween(bodies, order, wall, 38);
+      const order = orderOfSides(bodies, 2, projector, 38);
+      const [crack = []] = cracksBetween(bodies, order, projector, 38);
       for (const spot of spots) {
         expect(spot.y < heightAt(crack, spot.x)).toBe(sideOf(spot) === order[0]);
       }
@@ -135,7 +135,7 @@ test("three sides get two rifts, and each city lies in its side's band", () => {
   const chosen = cities.filter(({ id }) => ids.includes(id));
   const sideOf = ({ id }: { readonly id: string }) => (ids.indexOf(id) < 3 ? 0 : ids.indexOf(id) < 5 ? 1 : 2);
   const bodies = marksOf(chosen, { sideOf }).map((spot) => bodyOf(spot, sideOf(spot)));
-  const cracks = cracksBetween(bodies, [0, 1, 2], wall, 38);
+  const cracks = cracksBetween(bodies, [0, 1, 2], projector, 38);
   expect(cracks).toHaveLength(2);
   for (const body of bodies) {
     expect(isBetween(body, cracks[body.side - 1], cracks[body.side], 0)).toBe(true);
@@ -146,7 +146,7 @@ test("three sides get two rifts, and each city lies in its side's band", () => {
 function cutOff(ids: string) {
   const [first = "", ...others] = ids.split(" ");
   const chosen = cities.filter(({ id }) => ids.split(" ").includes(id));
-  const facts: Facts = {
+  const facts: MapLayoutInput = {
     cities: chosen.map((city) => ({
       ...{ ...city, name: city.city, says: city.city },
       ...(city.id === first
@@ -159,7 +159,7 @@ function cutOff(ids: string) {
       { name: "The rest", cities: others, canWrite: false, figure: { value: "0", unit: "votes" } },
     ],
   };
-  return layOut(facts, { ...wall, em: 38, mark: 0.52 });
+  return layOut(facts, { ...projector, em: 38, mark: 0.52 });
 }
 
 test.each([
@@ -172,8 +172,8 @@ test.each([
   const [left, right] = [Math.min, Math.max].map((end) => end(...(island?.edge ?? []).map(({ x }) => x)));
   const [top, bottom] = [Math.min, Math.max].map((end) => end(...(island?.edge ?? []).map(({ y }) => y)));
   expect(top).toBeGreaterThan(6 * 38);
-  expect(bottom).toBeLessThan(wall.height - 3 * 38);
-  expect(right).toBeLessThan(wall.width);
+  expect(bottom).toBeLessThan(projector.height - 3 * 38);
+  expect(right).toBeLessThan(projector.width);
   expect(names).toHaveLength(ids.split(" ").length);
   expect(names.filter(({ isFar }) => isFar)).toEqual([]);
   const middle = { x: ((left ?? 0) + (right ?? 0)) / 2, y: ((top ?? 0) + (bottom ?? 0)) / 2 };
@@ -185,10 +185,11 @@ test.each([
  * The first three cities are sites and the rest are clients of the nearest. The first site is partitioned off with
  * its clients.
  */
-function withCustomers(chosen: typeof cities): Facts {
+function withClients(chosen: typeof cities): MapLayoutInput {
   const sites = chosen.slice(0, 3);
-  const far = (a: MappedCity, b: MappedCity) => geoDistance([a.lon, a.lat], [b.lon, b.lat]);
-  const isApart = (city: MappedCity) => sites.toSorted((a, b) => far(city, a) - far(city, b))[0] === sites[0];
+  const distance = (a: MappedCity, b: MappedCity) => geoDistance([a.lon, a.lat], [b.lon, b.lat]);
+  const isApart = (city: MappedCity) =>
+    sites.toSorted((a, b) => distance(city, a) - distance(city, b))[0] === sites[0];
   const side = (name: string, own: typeof cities) => ({
     ...{ name, cities: own.map(({ id }) => id), canWrite: true },
     figure: { value: "24", unit: "votes" },
@@ -212,8 +213,8 @@ function withCustomers(chosen: typeof cities): Facts {
 }
 
 /** The cities drawn in another side's area. */
-function astray(facts: Facts): readonly string[] {
-  const { parts, spots } = layOut(facts, { ...wall, em: 38, mark: 0.52 });
+function misplacedCities(facts: MapLayoutInput): readonly string[] {
+  const { parts, spots } = layOut(facts, { ...projector, em: 38, mark: 0.52 });
   return parts.flatMap(({ side, over, under }) =>
     (facts.sides[side]?.cities ?? []).filter((id) => {
       const { x, y } = must(spots.get(id), id);
@@ -225,14 +226,14 @@ function astray(facts: Facts): readonly string[] {
 test("Sydney stays on its side although Tokyo, to its north, belongs to the lower side", () => {
   const ids = "mumbai frankfurt sydney jakarta tokyo cape-town honolulu oregon virginia lima sao-paulo lagos";
   const chosen = ids.split(" ").flatMap((id) => cities.filter((city) => city.id === id));
-  const facts = withCustomers(chosen);
+  const facts = withClients(chosen);
   expect(facts.sides[1]?.cities).toContain("tokyo");
-  expect(astray(facts)).toEqual([]);
+  expect(misplacedCities(facts)).toEqual([]);
 });
 
 test("in a class of twelve with three sites, each client is drawn on its site's side", () => {
   const classes = fc.sample(someCities(12, 12), { numRuns: 100, seed: 1 });
-  expect(classes.flatMap((chosen) => astray(withCustomers(chosen)))).toEqual([]);
+  expect(classes.flatMap((chosen) => misplacedCities(withClients(chosen)))).toEqual([]);
 });
 
 test("a drawn line splits the cities the same way in either direction", () => {
@@ -246,16 +247,16 @@ test("a drawn line splits the cities the same way in either direction", () => {
     { x: 520, y: 340 },
     { x: 700, y: 420 },
   ];
-  expect(sidesOfLine(stroke, spots, wall)).toEqual([["london"], ["lagos", "sydney"]]);
-  expect(sidesOfLine([...stroke].reverse(), spots, wall)).toEqual([["london"], ["lagos", "sydney"]]);
+  expect(sidesOfLine(stroke, spots, projector)).toEqual([["london"], ["lagos", "sydney"]]);
+  expect(sidesOfLine([...stroke].reverse(), spots, projector)).toEqual([["london"], ["lagos", "sydney"]]);
   const bay = [
     { x: 300, y: 380 },
     { x: 450, y: 560 },
     { x: 550, y: 560 },
     { x: 700, y: 380 },
   ];
-  expect(sidesOfLine(bay, spots, wall)).toEqual([["london", "lagos"], ["sydney"]]);
-  expect(sidesOfLine([{ x: 4, y: 4 }], spots, wall)).toEqual([["london", "lagos", "sydney"], []]);
+  expect(sidesOfLine(bay, spots, projector)).toEqual([["london", "lagos"], ["sydney"]]);
+  expect(sidesOfLine([{ x: 4, y: 4 }], spots, projector)).toEqual([["london", "lagos", "sydney"], []]);
 });
 
 test("a large marker at the edge stays inside the frame even without a collision", () => {

@@ -1,14 +1,14 @@
 import { expect, test } from "vitest";
-import { mapOf } from "../../../../app/_map/of-lab";
-import { aPod, aSide, aSite, fourteen } from "../../../pictures/a-lab";
+import { mapModelOf } from "../../../../app/_map/of-lab";
+import { aPod, aSide, aSite, fourteenSites } from "../../../pictures/a-lab";
 
 test("a partition with too many sides for a rift still shows who is cut off", () => {
-  const [offline, online] = [fourteen.slice(0, 6), fourteen.slice(6)];
+  const [offline, online] = [fourteenSites.slice(0, 6), fourteenSites.slice(6)];
   const sides = [...offline.map((id) => aSide(id, [id])), aSide("The rest", online)];
-  const { cities } = mapOf(
+  const { cities } = mapModelOf(
     [],
     aPod(
-      fourteen.map((id) => aSite(id)),
+      fourteenSites.map((id) => aSite(id)),
       { sides },
       "yjs",
     ),

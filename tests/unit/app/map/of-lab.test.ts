@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
-import { mapOf } from "@/app/_map/of-lab";
+import { mapModelOf } from "@/app/_map/of-lab";
 import type { SiteId } from "@/lib/protocol/ids";
 import { aCity, aPod, aSide, aSite } from "../../../pictures/a-lab";
 
 const [mumbai, london, lima] = ["mumbai", "london", "lima"] as SiteId[];
 const sites = [aSite(mumbai as SiteId, { role: "primary" }), aSite(london as SiteId), aSite(lima as SiteId)];
-const labelsOf = (pod: ReturnType<typeof aPod>) => mapOf([], pod).cities.map(({ label }) => label ?? null);
+const labelsOf = (pod: ReturnType<typeof aPod>) =>
+  mapModelOf([], pod).cities.map(({ label }) => label ?? null);
 
 test("labels the primary, but not in active-active mode, even while roles are still changing", () => {
   expect(labelsOf(aPod(sites))).toEqual(["Mumbai (primary)", null, null]);
@@ -14,7 +15,7 @@ test("labels the primary, but not in active-active mode, even while roles are st
 
 test("a diverged primary is still shown as primary", () => {
   const pod = aPod([aSite(mumbai as SiteId, { role: "primary", status: "diverged" }), ...sites.slice(1)]);
-  expect(mapOf([], pod).cities[0]).toMatchObject({ state: "primary", label: "Mumbai (primary)" });
+  expect(mapModelOf([], pod).cities[0]).toMatchObject({ state: "primary", label: "Mumbai (primary)" });
 });
 
 test("no primary is shown on a side that cannot write, even if a site still claims the role", () => {
@@ -36,7 +37,7 @@ test("a split brain shows both primaries", () => {
 
 test("with a single server, the other cities are clients, not replicas", () => {
   const { view, ...pod } = aPod(sites, {}, "single");
-  const { cities } = mapOf([], { ...pod, view: { ...view, members: [mumbai as SiteId] } });
+  const { cities } = mapModelOf([], { ...pod, view: { ...view, members: [mumbai as SiteId] } });
   expect(cities.map(({ state, says }) => [state, says])).toEqual([
     ["primary", "Mumbai, primary, epoch 1"],
     ["customer", "London, client"],
@@ -48,7 +49,7 @@ test("voters and learners have different markers", () => {
   const { view, ...pod } = aPod(sites, {}, "etcd-raft");
   const { cluster } = view;
   const twoVote = { ...view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 2 } } };
-  const { cities } = mapOf([], { ...pod, view: twoVote });
+  const { cities } = mapModelOf([], { ...pod, view: twoVote });
   expect(cities.map(({ state }) => state)).toEqual(["primary", "replica", "learner"]);
   expect(cities[2]?.says).toBe("Lima, replica, epoch 1, non-voting");
 });
@@ -57,7 +58,7 @@ test("a client's link leaves a dead primary only after failover", () => {
   const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
   const dead = aPod([aSite(mumbai as SiteId, { role: "primary", status: "dead" }), ...sites.slice(1)]);
   const servers = (primary: SiteId | undefined) =>
-    mapOf([pune], { ...dead, view: { ...dead.view, primary: primary ?? null } })
+    mapModelOf([pune], { ...dead, view: { ...dead.view, primary: primary ?? null } })
       .links.filter(({ look }) => look === "serves")
       .map(({ to }) => to);
   expect([servers(mumbai), servers(london)]).toEqual([["mumbai"], ["london"]]);
@@ -66,6 +67,6 @@ test("a client's link leaves a dead primary only after failover", () => {
 test("in active-active mode, a dead site's client moves to the nearest live site", () => {
   const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
   const pod = aPod([aSite(mumbai as SiteId, { status: "dead" }), ...sites.slice(1)], {}, "yjs");
-  const { links } = mapOf([pune], { ...pod, view: { ...pod.view, primary: null } });
+  const { links } = mapModelOf([pune], { ...pod, view: { ...pod.view, primary: null } });
   expect(links.filter(({ look }) => look === "serves").map(({ to }) => to)).toEqual(["london"]);
 });

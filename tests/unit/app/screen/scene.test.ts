@@ -1,26 +1,26 @@
 import { expect, test } from "vitest";
-import { decidingOf } from "@/app/_screen/explanation";
-import { calmHeadline, sideFigure } from "@/app/_screen/live-map";
+import { voterSplitOf } from "@/app/_screen/explanation";
+import { connectedHeadline, sideFigure } from "@/app/_screen/live-map";
 import { resultHeadline } from "@/app/_screen/result-words";
 import { sceneOf } from "@/app/_screen/scene";
-import { fitted, InTurn } from "@/app/_screen/wall";
+import { fitFontSize, StaggeredLines } from "@/app/_screen/wall";
 import {
   failoverHeadline,
-  foundLaterMs,
-  riftHeadline,
-  secondsWords,
+  formatSpokenDuration,
+  partitionHeadline,
+  reroutingDelayMs,
   systemsHeadline,
 } from "@/app/_screen/words";
 import { reduceFaults } from "@/lib/faults/reducer";
 import { noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { ActPicture, ActResult, LessonPicture } from "@/lib/protocol/lab/lesson";
-import type { LabPicture, PodPicture } from "@/lib/protocol/lab/picture";
+import type { ActResult, ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
 import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite } from "../../../pictures/a-lab";
 
 const [mumbai, london, lagos] = ["mumbai", "london", "lagos"] as [SiteId, SiteId, SiteId];
 const three = [aSite(mumbai, { role: "primary" }), aSite(london), aSite(lagos)];
-const inAct = (more: Partial<PodPicture>, step?: Partial<NonNullable<LessonPicture["act"]>>): LabPicture =>
+const inAct = (more: Partial<PodSnapshot>, step?: Partial<NonNullable<LessonSnapshot["act"]>>): LabSnapshot =>
   aLab({ lesson: aLesson(1, step), pods: [aPod(three, more)] });
 const sides = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
 
@@ -87,26 +87,28 @@ test("a lab without a lesson uses the same scenes, shows pods side by side and h
 });
 
 test("without faults, the headline names the primary or the single server", () => {
-  expect(calmHeadline(aPod(three))).toBe("Mumbai is the primary.");
-  expect(calmHeadline(aPod([aSite(lagos, { role: "primary" })], {}, "single"))).toBe(
+  expect(connectedHeadline(aPod(three))).toBe("Mumbai is the primary.");
+  expect(connectedHeadline(aPod([aSite(lagos, { role: "primary" })], {}, "single"))).toBe(
     "Everything is in Lagos.",
   );
 });
 
 test("the headline reports a cut between the primary and the coordinator", () => {
   const faults = reduceFaults(noFaults, { do: "cut", from: mumbai, to: "coordinator", oneWay: false }, []);
-  expect(calmHeadline(aPod(three, { faults }))).toBe("The coordinator cannot hear Mumbai.");
+  expect(connectedHeadline(aPod(three, { faults }))).toBe("The coordinator cannot hear Mumbai.");
 });
 
 test("the headline reports slow disks on replicas, but not on the primary", () => {
   const slowed = (site: SiteId) =>
-    calmHeadline(aPod(three, { faults: reduceFaults(noFaults, { do: "disk", site, delayMs: 1500 }, []) }));
+    connectedHeadline(
+      aPod(three, { faults: reduceFaults(noFaults, { do: "disk", site, delayMs: 1500 }, []) }),
+    );
   expect([slowed(london), slowed(mumbai)]).toEqual(["Mumbai’s replicas are slow.", "Mumbai is the primary."]);
 });
 
 test("a result line keeps its key when its number changes, so it does not animate in again", () => {
   const keysOf = (ms: number) =>
-    InTurn({ lines: ["No stale reads.", `A write took ${ms} ms.`] }).map(({ key }) => key);
+    StaggeredLines({ lines: ["No stale reads.", `A write took ${ms} ms.`] }).map(({ key }) => key);
   expect(keysOf(28)).toEqual(keysOf(27));
 });
 
@@ -114,14 +116,14 @@ test("active-active headlines report writers, failed sites, latency and clock sk
   const writers = three.map((site) => ({ ...site, role: "primary" as const }));
   const pod = aPod(writers, {}, "dynamodb-global-tables");
   const everywhere = { ...pod, view: { ...pod.view, primary: null } };
-  expect(calmHeadline(everywhere, [aCity(london)])).toBe("Every city takes writes.");
+  expect(connectedHeadline(everywhere, [aCity(london)])).toBe("Every city takes writes.");
   const served = aCity("lima" as SiteId, { part: "customer", servedBy: lagos });
-  expect(calmHeadline(everywhere, [aCity(london), served])).toBe("Three cities take writes.");
+  expect(connectedHeadline(everywhere, [aCity(london), served])).toBe("Three cities take writes.");
   const without = (count: number) => ({
     ...everywhere,
     sites: writers.map((site, i) => (i < count ? { ...site, status: "dead" as const } : site)),
   });
-  expect([1, 2, 3].map((count) => calmHeadline(without(count)))).toEqual([
+  expect([1, 2, 3].map((count) => connectedHeadline(without(count)))).toEqual([
     `${writers[0]?.city} is down. The rest carry on.`,
     "Two cities are down. The rest carry on.",
     "Every city is down.",
@@ -131,15 +133,15 @@ test("active-active headlines report writers, failed sites, latency and clock sk
     { do: "link", from: london, to: lagos, delayMs: 500, oneWay: false },
     three.map(({ id }) => id),
   );
-  expect(calmHeadline({ ...everywhere, faults: far })).toBe("Network latency is 0.5 s.");
+  expect(connectedHeadline({ ...everywhere, faults: far })).toBe("Network latency is 0.5 s.");
   const faults = reduceFaults(noFaults, { do: "clock", site: london, skewMs: 5000 }, []);
-  expect(calmHeadline({ ...everywhere, faults })).toBe("London’s clock is 5 s fast.");
+  expect(connectedHeadline({ ...everywhere, faults })).toBe("London’s clock is 5 s fast.");
   const behind = reduceFaults(noFaults, { do: "clock", site: london, skewMs: -5000 }, []);
-  expect(calmHeadline({ ...everywhere, faults: behind })).toBe("London’s clock is 5 s slow.");
+  expect(connectedHeadline({ ...everywhere, faults: behind })).toBe("London’s clock is 5 s slow.");
 });
 
 test("failed sites never form a quorum, even as a majority", () => {
-  const deciding = decidingOf(aResult({ gone: [mumbai, london] }), aPod(three, {}, "etcd-raft"));
+  const deciding = voterSplitOf(aResult({ gone: [mumbai, london] }), aPod(three, {}, "etcd-raft"));
   expect(deciding?.parts).toEqual([
     { name: "Running", count: 1, canDecide: false },
     { name: "Down", count: 2, canDecide: false },
@@ -147,8 +149,8 @@ test("failed sites never form a quorum, even as a majority", () => {
 });
 
 test("a headline gets the largest font size that fits on one line", () => {
-  expect(fitted(["Mumbai is the primary."], 8.5)).toBe("8.5rem");
-  const long = Number.parseFloat(fitted(["North can write. South cannot."], 8.5));
+  expect(fitFontSize(["Mumbai is the primary."], 8.5)).toBe("8.5rem");
+  const long = Number.parseFloat(fitFontSize(["North can write. South cannot."], 8.5));
   expect(long).toBeGreaterThan(7.8);
   // The text's width in Geist, in em, as measured in a browser.
   expect(long * 13.35).toBeLessThan(108);
@@ -157,14 +159,16 @@ test("a headline gets the largest font size that fits on one line", () => {
 test("the partition headline says which sides accept writes", () => {
   const [north, south] = [aSide("North", [london]), aSide("South", [mumbai, lagos])];
   const silent = { canWrite: false, leaders: [] };
-  expect(riftHeadline([north, south])).toBe("Two primaries. Both accept writes.");
-  expect(riftHeadline([north, { ...south, ...silent }])).toBe("North can write. South cannot.");
-  expect(riftHeadline([north, { ...south, leaders: [mumbai, lagos] }])).toBe(
+  expect(partitionHeadline([north, south])).toBe("Two primaries. Both accept writes.");
+  expect(partitionHeadline([north, { ...south, ...silent }])).toBe("North can write. South cannot.");
+  expect(partitionHeadline([north, { ...south, leaders: [mumbai, lagos] }])).toBe(
     "Two sides. Both accept writes.",
   );
-  expect(riftHeadline([north, south, aSide("West", [mumbai])])).toBe("Three primaries. All accept writes.");
+  expect(partitionHeadline([north, south, aSide("West", [mumbai])])).toBe(
+    "Three primaries. All accept writes.",
+  );
   expect(
-    riftHeadline([
+    partitionHeadline([
       { ...north, ...silent },
       { ...south, ...silent },
     ]),
@@ -174,11 +178,11 @@ test("the partition headline says which sides accept writes", () => {
 test("the headline warns when a partitioned primary accepts writes that it cannot replicate", () => {
   const leader = aSide("Frankfurt", [mumbai]);
   const served = { leaders: [], why: "No primary is reachable" };
-  expect(riftHeadline([leader, aSide("The rest", [london, lagos], served)])).toBe(
+  expect(partitionHeadline([leader, aSide("The rest", [london, lagos], served)])).toBe(
     "Frankfurt takes writes. Nothing replicates.",
   );
   const north = aSide("North", [london, lagos], { leaders: [london] });
-  expect(riftHeadline([north, aSide("South", [mumbai], served)])).toBe(
+  expect(partitionHeadline([north, aSide("South", [mumbai], served)])).toBe(
     "North takes writes. None reach South.",
   );
 });
@@ -224,57 +228,65 @@ test("the failover headline reports downtime and lost writes", () => {
   expect(second({ lostWrites: 3, unknownWrites: 2 })).toBe("3 saved votes are gone, 2 unknown.");
   const firstOf = (result: Partial<ActResult>) => failoverHeadline(aResult(result), "vote")[0];
   expect(firstOf({ downMs: 2900, customersWaitMs: 8500 })).toBe("Clients waited 8.5 s.");
-  expect(foundLaterMs(aResult({ downMs: 2900, customersWaitMs: 8500 }))).toBe(5600);
+  expect(reroutingDelayMs(aResult({ downMs: 2900, customersWaitMs: 8500 }))).toBe(5600);
   expect(firstOf({ downMs: 2900, customersWaitMs: 3100 })).toBe("Down for 2.9 seconds.");
   expect(firstOf({ downMs: 2900, leaderChanges: 6 })).toBe("6 failovers.");
-  expect(secondsWords(125_000)).toBe("2:05 minutes");
+  expect(formatSpokenDuration(125_000)).toBe("2:05 minutes");
 });
 
 test("a result's first sentence answers the prediction question", () => {
-  const told = { unit: "vote", nameOf: () => "Lima", isQuorum: true };
-  const after = (asks: ActPicture["asks"], result: Partial<ActResult>) =>
-    resultHeadline({ id: "an-act", asks }, aResult(result), told);
+  const context = { unit: "vote", nameOf: () => "Lima", isQuorum: true };
+  const headlineFor = (asks: ActSnapshot["asks"], result: Partial<ActResult>) =>
+    resultHeadline({ id: "an-act", asks }, aResult(result), context);
   const reads = { staleReads: 18, reads: 240, writeP50Ms: 3 };
-  expect(after("staleShare", reads)).toEqual(["18 of 240 reads were stale.", "A write took 3 ms."]);
+  expect(headlineFor("staleShare", reads)).toEqual(["18 of 240 reads were stale.", "A write took 3 ms."]);
   // Reports the count that was asked about, not the median latency.
   const atOnce = (saved: number) =>
-    after("answeredWithin1sShare", { reads: 240, writeP50Ms: 1003, atOnce: { asked: 40, saved } });
+    headlineFor("answeredWithin1sShare", { reads: 240, writeP50Ms: 1003, atOnce: { asked: 40, saved } });
   expect(atOnce(0)).toEqual(["No vote was saved within a second.", "No stale reads."]);
   expect([atOnce(3)[0], atOnce(40)[0]]).toEqual([
     "3 of 40 votes were saved within a second.",
     "Every vote was saved within a second.",
   ]);
   // With a primary, slow writes are also reported as latency rather than downtime.
-  const led = (leaderChanges: number) =>
+  const headlineWithPrimary = (leaderChanges: number) =>
     resultHeadline(
       { id: "an-act", asks: "answeredWithin1sShare" },
       aResult({ reads: 240, writeP50Ms: 1600, downMs: 2100, leaderChanges }),
-      { ...told, isQuorum: false },
+      { ...context, isQuorum: false },
     )[0];
-  expect([led(0), led(1)]).toEqual(["A write took 1.6 seconds.", "A write took 1.6 seconds."]);
+  expect([headlineWithPrimary(0), headlineWithPrimary(1)]).toEqual([
+    "A write took 1.6 seconds.",
+    "A write took 1.6 seconds.",
+  ]);
   const side = (name: string, canSave: boolean) => ({ name, canSave, sites: [] });
-  const saved = (...sides: NonNullable<ActResult["sides"]>) => after("sidesThatSaved", { sides })[0];
+  const saved = (...sides: NonNullable<ActResult["sides"]>) => headlineFor("sidesThatSaved", { sides })[0];
   expect(saved(side("North", false), side("South", true))).toBe("Only South could write.");
   expect(saved(side("North", true), side("South", true))).toBe("Both sides could write.");
   expect(saved(side("North", false), side("South", false))).toBe("Neither side could write.");
-  expect(after("failovers", { leaderChanges: 0 })[0]).toBe("There was no failover.");
+  expect(headlineFor("failovers", { leaderChanges: 0 })[0]).toBe("There was no failover.");
   const fastClock = { site: lagos, aheadMs: 5000, beat: null };
-  expect(after("lostShare", { fastClock, lostWrites: 2 })).toEqual([
+  expect(headlineFor("lostShare", { fastClock, lostWrites: 2 })).toEqual([
     "Lima’s clock was 5 s fast.",
     "2 saved votes are gone, none from that city.",
   ]);
-  expect(after("refusedShare", { refused: 2, saved: 5 })[0]).toBe("2 of 7 votes were rejected.");
+  expect(headlineFor("refusedShare", { refused: 2, saved: 5 })[0]).toBe("2 of 7 votes were rejected.");
   const phases = { noticedMs: 2900, decidedMs: 200, savedMs: 0 };
-  expect(after("customersWaitMs", { downMs: 3100, phases, customersWaitMs: 12_000 })).toEqual([
+  expect(headlineFor("customersWaitMs", { downMs: 3100, phases, customersWaitMs: 12_000 })).toEqual([
     "Clients waited 12.0 s.",
     "Failover took 3.1 s.",
   ]);
   // Some acts have a headline of their own.
-  const own = (id: string, result: Partial<ActResult>) =>
-    resultHeadline({ id, asks: "lostShare" }, aResult(result), told);
-  expect(own("the-tent-is-back", { lostWrites: 1 })).toEqual(["The tent is back.", "1 saved vote is gone."]);
-  expect(own("somebody-comes", { downMs: 20_000 })[1]).toBe("Five nines allow that 15 times a year.");
-  expect(after("downMs", { downMs: 4200 })[0]).toBe("Down for 4.2 seconds.");
+  const customHeadline = (id: string, result: Partial<ActResult>) =>
+    resultHeadline({ id, asks: "lostShare" }, aResult(result), context);
+  expect(customHeadline("the-tent-is-back", { lostWrites: 1 })).toEqual([
+    "The tent is back.",
+    "1 saved vote is gone.",
+  ]);
+  expect(customHeadline("somebody-comes", { downMs: 20_000 })[1]).toBe(
+    "Five nines allow that 15 times a year.",
+  );
+  expect(headlineFor("downMs", { downMs: 4200 })[0]).toBe("Down for 4.2 seconds.");
 });
 
 test("the comparison's headline holds for every row", () => {

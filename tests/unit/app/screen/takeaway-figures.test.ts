@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { takeawayFigures } from "@/app/_screen/takeaway-figures";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { ActPicture, ActResult } from "@/lib/protocol/lab/lesson";
+import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { aResult } from "../../../pictures/a-lab";
 
 const lima = "lima" as SiteId;
 const sides = (...canSave: boolean[]) => canSave.map((canSave) => ({ name: "Side", sites: [], canSave }));
 
-function summary(result: Partial<ActResult>, asks: ActPicture["asks"] = null) {
+function summary(result: Partial<ActResult>, asks: ActSnapshot["asks"] = null) {
   const shown = takeawayFigures({ asks, does: "vote", result: aResult(result) });
   return { ...shown, values: shown?.figures.map(({ value }) => value) };
 }
@@ -73,7 +73,7 @@ describe("after a partition", () => {
   });
 });
 
-test.each<[ActPicture["asks"], Partial<ActResult>, string[]]>([
+test.each<[ActSnapshot["asks"], Partial<ActResult>, string[]]>([
   ["staleShare", { staleReads: 18 }, ["18 stale reads", "40 ms per write"]],
   ["answeredWithin1sShare", { writeP50Ms: 1600, downMs: 1500 }, ["1.6 s per write", "No stale reads"]],
   ["failovers", { leaderChanges: 3 }, ["3 failovers", "No votes lost"]],

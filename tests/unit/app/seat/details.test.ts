@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { boxOf, dialOf, isTouching } from "../../../../app/_seat/details/dial-layout";
-import { tapeOf } from "../../../../app/_seat/details/tape";
-import { valueWords } from "../../../../app/_site/names";
+import { boxOf, isTouching, layOutDial } from "../../../../app/_seat/details/dial-layout";
+import { logTailOf } from "../../../../app/_seat/details/tape";
+import { formatValueForDisplay } from "../../../../app/_site/names";
 import type { LinkInfo } from "../../../../lib/net/link";
 import { cities } from "../../../../lib/scenario/cities";
 import { lab, pod, site, siteSeat } from "../../../pictures/seat-fixtures";
@@ -14,7 +14,7 @@ test("on the latency dial, distance grows with RTT and labels do not overlap", (
   const peers = cities.slice(0, 30).map(({ id, city, lat, lon }, i) => ({
     ...{ lat, lon, name: city, leads: i === 29, link: link(id, 10 + i * 5, i === 7 ? "cut" : "up") },
   }));
-  const { points, rings, left } = dialOf(me, peers, { radius: 130, half: 171, text: 15, most: 12 });
+  const { points, rings, left } = layOutDial(me, peers, { radius: 130, half: 171, text: 15, most: 12 });
   expect(points).toHaveLength(12);
   expect(left).toBe(18);
   expect(points.some(({ leads }) => leads)).toBe(true);
@@ -35,18 +35,20 @@ test("on the latency dial, distance grows with RTT and labels do not overlap", (
 
 test("the log view shows the tail, the new epoch and missing entries", () => {
   const { engine } = siteSeat("nairobi", lab([pod("postgres-async", "mumbai")]));
-  const tape = tapeOf(engine, 20);
+  const tape = logTailOf(engine, 20);
   expect(tape.cells).toHaveLength(20);
   expect(tape.cells.filter(({ state }) => state === "missing").map(({ lsn }) => lsn)).toEqual([1205, 1206]);
   expect(tape.cells[tape.newFrom ?? 0]?.lsn).toBe(1196);
   expect([tape.before?.by, tape.now?.by]).toEqual(["london", "mumbai"]);
-  expect(tapeOf({ ...engine, position: { epoch: 0, lsn: 0 }, lagOps: 0, reigns: [] }, 20).cells).toEqual([]);
+  expect(logTailOf({ ...engine, position: { epoch: 0, lsn: 0 }, lagOps: 0, reigns: [] }, 20).cells).toEqual(
+    [],
+  );
 });
 
 test("values are formatted for students", () => {
   const nameOf = (id: string) => (id === "lima" ? "Lima" : id);
-  const said = [23, "lima", ["Tent", "Rope"], [], [{ line: "Torches", by: "lima" }], { siblings: [14, 9] }];
-  expect(said.map((value) => valueWords(value, nameOf))).toEqual([
+  const values = [23, "lima", ["Tent", "Rope"], [], [{ line: "Torches", by: "lima" }], { siblings: [14, 9] }];
+  expect(values.map((value) => formatValueForDisplay(value, nameOf))).toEqual([
     ...["23", "Lima", "Tent, Rope", "nothing", "1 line", "14 or 9"],
   ]);
 });

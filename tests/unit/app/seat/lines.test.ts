@@ -1,5 +1,10 @@
 import { expect, test } from "vitest";
-import { createArrivalOrder, linesOf, linesOfOthers, withMineLast } from "../../../../app/_seat/tasks/lines";
+import {
+  createArrivalOrder,
+  linesOf,
+  linesOfOthers,
+  withOwnLinesLast,
+} from "../../../../app/_seat/tasks/lines";
 import { lab, op, pod, siteSeat } from "../../../pictures/seat-fixtures";
 
 const page = (line: string, by: string) => ({ value: [{ line, by }], type: "set" as const, version: null });
@@ -13,13 +18,13 @@ test("with a page per city, another city's line appears once the local replica h
   const quorum = siteSeat("tokyo", lab([pod("cassandra-one", null)]), { engine: { keys } });
   expect(linesOfOthers(quorum, "page-tokyo")).toEqual([{ text: "Hello", by: "lima", isLost: false }]);
   expect(linesOfOthers(quorum, "page")).toEqual([]);
-  const copied = pod("postgres-async", "lima");
-  const view = { ...copied.view, cluster: { ...copied.view.cluster, readFrom: "token" as const } };
-  const withToken = siteSeat("tokyo", lab([{ ...copied, view }]), { engine: { keys } });
+  const replicated = pod("postgres-async", "lima");
+  const view = { ...replicated.view, cluster: { ...replicated.view.cluster, readFrom: "token" as const } };
+  const withToken = siteSeat("tokyo", lab([{ ...replicated, view }]), { engine: { keys } });
   expect(linesOfOthers(withToken, "page-tokyo")).toHaveLength(1);
   // A replica that does not serve reads must not be displayed.
-  const asksTheLeader = siteSeat("tokyo", lab([pod("etcd-raft", "lima")]), { engine: { keys } });
-  expect(linesOfOthers(asksTheLeader, "page-tokyo")).toEqual([]);
+  const leaderReads = siteSeat("tokyo", lab([pod("etcd-raft", "lima")]), { engine: { keys } });
+  expect(linesOfOthers(leaderReads, "page-tokyo")).toEqual([]);
 });
 
 test("a student's own lines come last, and are marked as pending if a read misses them", () => {
@@ -28,9 +33,12 @@ test("a student's own lines come last, and are marked as pending if a read misse
   const shown = linesOf([line("Apples").value, line("Bread", "lima").value, line("Matches").value]);
   const ops = [op(3, line("Torches"), "lima"), op(2, line("Apples"), "lima"), op(1, line("Matches"), "lima")];
   const view = siteSeat("tokyo", lab([pod("postgres-async", "lima")]), { ops });
-  const texts = (isFresh: boolean) => withMineLast(shown, view, "page", isFresh).map(({ text }) => text);
+  const texts = (isFresh: boolean) => withOwnLinesLast(shown, view, "page", isFresh).map(({ text }) => text);
   expect(texts(true)).toEqual(["Bread", "Matches", "Apples", "Torches"]);
-  expect(withMineLast(shown, view, "page", true).at(-1)).toMatchObject({ text: "Torches", isAwaited: true });
+  expect(withOwnLinesLast(shown, view, "page", true).at(-1)).toMatchObject({
+    text: "Torches",
+    isAwaited: true,
+  });
   // A read from before the write is not expected to contain it.
   expect(texts(false)).toEqual(["Bread", "Matches", "Apples"]);
 });

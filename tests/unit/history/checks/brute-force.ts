@@ -1,7 +1,7 @@
 import type { CheckOp } from "../../../../lib/history/checks/record";
 import type { Json } from "../../../../lib/kernel/json";
 
-type Held = { readonly version: string | null; readonly value: Json };
+type KeyState = { readonly version: string | null; readonly value: Json };
 
 /**
  * Brute-force oracle: true if some order that respects `mustPrecede` explains every response. Operations with an
@@ -11,7 +11,7 @@ export function someOrderExplains(
   ops: readonly CheckOp[],
   mustPrecede: (a: CheckOp, b: CheckOp) => boolean,
 ): boolean {
-  function extend(left: readonly CheckOp[], held: ReadonlyMap<string, Held>): boolean {
+  function extend(left: readonly CheckOp[], held: ReadonlyMap<string, KeyState>): boolean {
     if (left.every((op) => op.ret === Number.POSITIVE_INFINITY)) return true;
     return left.some((op) => {
       if (left.some((other) => other !== op && mustPrecede(other, op))) return false;
@@ -23,7 +23,7 @@ export function someOrderExplains(
   return extend(ops, new Map());
 }
 
-function after(held: Held, op: CheckOp): Held | null {
+function after(held: KeyState, op: CheckOp): KeyState | null {
   const isAnswered = op.ret !== Number.POSITIVE_INFINITY;
   switch (op.f) {
     case "get":

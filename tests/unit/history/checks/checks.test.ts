@@ -13,7 +13,7 @@ function configOf(cluster: object) {
   return plan.value.cluster;
 }
 
-function checked(
+function runCheck(
   check: CheckName,
   events: readonly TraceEvent[],
   ops: readonly ReportOp[] = operationsOf(events),
@@ -33,16 +33,19 @@ const read = (id: string, version: string | null, callMs: number) =>
   op(id, { f: "get", version, value: version, callMs, retMs: callMs + 1 });
 
 test("an unexercised property has no evidence, and an inapplicable one is not promised", () => {
-  expect(checked("linearizable", [], [write]).verdict).toBe("no-evidence");
-  expect(checked("monotonic-reads", [], [write, read("b:1", "a:1", 20)]).verdict).toBe("no-evidence");
+  expect(runCheck("linearizable", [], [write]).verdict).toBe("no-evidence");
+  expect(runCheck("monotonic-reads", [], [write, read("b:1", "a:1", 20)]).verdict).toBe("no-evidence");
   const many = { mode: "active-active" };
-  expect(checked("split-brain", [], [write], many)).toMatchObject({ verdict: "not-promised", witness: null });
+  expect(runCheck("split-brain", [], [write], many)).toMatchObject({
+    verdict: "not-promised",
+    witness: null,
+  });
 });
 
 test("a violation of a property that is not guaranteed is reported with a caveat", () => {
   const stale = [write, read("b:1", null, 50)];
-  const promised = checked("linearizable", [], stale, { mode: "single" });
-  const local = checked("linearizable", [], stale, { preset: "postgres-async", readFrom: "local" });
+  const promised = runCheck("linearizable", [], stale, { mode: "single" });
+  const local = runCheck("linearizable", [], stale, { preset: "postgres-async", readFrom: "local" });
   expect([promised.verdict, local.verdict]).toEqual(["violated", "violated"]);
   expect(promised.text).not.toContain("does not guarantee");
   expect(local.text).toContain("does not guarantee");
@@ -52,7 +55,7 @@ test("a violation of a property that is not guaranteed is reported with a caveat
 test("reading a rejected write is a violation", () => {
   const refused = op("a:1", { status: "fail", error: "NO_PRIMARY", version: null });
   for (const check of ["linearizable", "causal", "sequential"] as const) {
-    const { verdict, text } = checked(check, [], [refused, { ...read("b:1", "a:1", 20), value: "a:1" }]);
+    const { verdict, text } = runCheck(check, [], [refused, { ...read("b:1", "a:1", 20), value: "a:1" }]);
     expect(verdict).toBe("violated");
     expect(text).toContain("a write that had been rejected");
   }
@@ -63,7 +66,7 @@ test("a write of unknown outcome may take effect late, once, or never; an unknow
   const newer = op("c:1", { callMs: 10, retMs: 20 });
   const unheard = op("d:1", { f: "get", status: "unknown", version: null, callMs: 60, retMs: 100 });
   const verdict = (...ops: readonly ReportOp[]) =>
-    checked("linearizable", [], [open, newer, unheard, ...ops]).verdict;
+    runCheck("linearizable", [], [open, newer, unheard, ...ops]).verdict;
   expect(verdict(read("b:1", "c:1", 30))).toBe("holds");
   expect(verdict(read("b:1", "c:1", 30), read("b:2", "a:1", 40))).toBe("holds");
   expect(verdict(read("b:1", "a:1", 30), read("b:2", "c:1", 40), read("b:3", "a:1", 50))).toBe("violated");
@@ -73,8 +76,8 @@ test("a combined clock error of 40 ms makes nearby operations concurrent", () =>
   const ops = [write, read("b:1", null, 30)];
   const sure = [...written, ...traceOf([30, "pune", invoke("b:1", "get")])];
   const unsure = sure.map((event) => ({ ...event, errMs: 20 }));
-  expect(checked("linearizable", sure, ops).verdict).toBe("violated");
-  expect(checked("linearizable", unsure, ops).verdict).toBe("holds");
+  expect(runCheck("linearizable", sure, ops).verdict).toBe("violated");
+  expect(runCheck("linearizable", unsure, ops).verdict).toBe("holds");
 });
 
 test("log order reveals a non-monotonic read that responses alone do not", () => {
@@ -88,8 +91,8 @@ test("log order reveals a non-monotonic read that responses alone do not", () =>
     [2, "mumbai", at("c:1", 2)],
   );
   const ops = [write, op("c:1", { callMs: 0, retMs: 10 }), read("b:1", "c:1", 20), read("b:2", "a:1", 30)];
-  expect(checked("monotonic-reads", [], ops).verdict).toBe("holds");
-  expect(checked("monotonic-reads", log, ops)).toMatchObject({ verdict: "violated", scope: "session b" });
+  expect(runCheck("monotonic-reads", [], ops).verdict).toBe("holds");
+  expect(runCheck("monotonic-reads", log, ops)).toMatchObject({ verdict: "violated", scope: "session b" });
 });
 
 test("a clock that jumps back makes a session's own later write lose", () => {
@@ -99,8 +102,8 @@ test("a clock that jumps back makes a session's own later write lose", () => {
     [2, "mumbai", arrival("append", "a:2", { mumbai: 2 }, "a:1", "a:1")],
   );
   const ops = [write, op("a:2", { callMs: 20, retMs: 30 }), read("a:3", "a:1", 40)];
-  expect(checked("monotonic-writes", met, ops, { mode: "active-active" }).verdict).toBe("violated");
-  expect(checked("read-your-writes", met, ops, { mode: "active-active" }).verdict).toBe("violated");
+  expect(runCheck("monotonic-writes", met, ops, { mode: "active-active" }).verdict).toBe("violated");
+  expect(runCheck("read-your-writes", met, ops, { mode: "active-active" }).verdict).toBe("violated");
 });
 
 test("a write sent under one primary and acknowledged by the next is not split brain", () => {
@@ -111,5 +114,5 @@ test("a write sent under one primary and acknowledged by the next is not split b
     [1500, "tokyo", arrival("append", "p:1", { tokyo: 1 }, null, "p:1", "put", 2)],
     [1700, "pune", done("p:1", "tokyo", 2)],
   );
-  expect(checked("split-brain", events).verdict).toBe("holds");
+  expect(runCheck("split-brain", events).verdict).toBe("holds");
 });

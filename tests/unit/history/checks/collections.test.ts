@@ -68,10 +68,10 @@ test("the compare-and-set checker matches brute force for a register starting at
         nilRead: "wildcard",
         casFail: "did-not-happen",
       } as const;
-      const isTold = ops.some(({ f, status }) => f !== "write" && status === "ok");
+      const hasEvidence = ops.some(({ f, status }) => f !== "write" && status === "ok");
       const expected = isLinearizable(ops, step, null) ? "holds" : "violated";
-      if (isTold) seen[expected] += 1;
-      expect(checkForeign({ ...history, ops }, 1e6).verdict).toBe(isTold ? expected : "no-evidence");
+      if (hasEvidence) seen[expected] += 1;
+      expect(checkForeign({ ...history, ops }, 1e6).verdict).toBe(hasEvidence ? expected : "no-evidence");
     }),
     { numRuns: 2000, seed: 20 },
   );
@@ -165,29 +165,29 @@ for (const { name, check, start, step, operationOf } of collections) {
 
 const at = (time: number) =>
   ({ id: String(time), key: "", call: time, ret: time + 0.5, status: "ok" }) as const;
-const did = (time: number, f: string, value: Json): ForeignOp => ({ ...at(time), f, in: value, out: value });
+const okOp = (time: number, f: string, value: Json): ForeignOp => ({ ...at(time), f, in: value, out: value });
 
 test("names lost, unexpected and duplicated elements", () => {
-  const gone = checkSet([did(0, "add", 7), did(1, "read", [7]), did(2, "read", [])]);
+  const gone = checkSet([okOp(0, "add", 7), okOp(1, "read", [7]), okOp(2, "read", [])]);
   expect(gone).toMatchObject({ verdict: "violated", ops: ["0", "2"] });
   // A stale read is allowed if the last read contains the element.
-  expect(checkSet([did(0, "add", 7), did(1, "read", []), did(2, "read", [7])]).verdict).toBe("holds");
-  expect(checkSet([did(0, "add", 7), did(1, "read", [7, 8])]).text).toContain("8, which nobody added");
-  expect(checkCounter([did(0, "add", 2), did(1, "read", 3)]).text).toContain(
+  expect(checkSet([okOp(0, "add", 7), okOp(1, "read", []), okOp(2, "read", [7])]).verdict).toBe("holds");
+  expect(checkSet([okOp(0, "add", 7), okOp(1, "read", [7, 8])]).text).toContain("8, which nobody added");
+  expect(checkCounter([okOp(0, "add", 2), okOp(1, "read", 3)]).text).toContain(
     "the sum of the additions was 2",
   );
-  const twice = [did(0, "enqueue", 7), did(1, "dequeue", 7), did(2, "dequeue", 7)];
+  const twice = [okOp(0, "enqueue", 7), okOp(1, "dequeue", 7), okOp(2, "dequeue", 7)];
   expect(checkQueue(twice)).toMatchObject({ verdict: "violated", ops: ["1", "2"] });
 });
 
 test("a queue has lost something only if it was found empty", () => {
-  const inside = [did(0, "enqueue", 7), did(1, "enqueue", 8), did(2, "dequeue", 7)];
+  const inside = [okOp(0, "enqueue", 7), okOp(1, "enqueue", 8), okOp(2, "dequeue", 7)];
   expect(checkTotalQueue(inside).verdict).toBe("no-evidence");
-  expect(checkTotalQueue([...inside, did(3, "drain", [8])]).verdict).toBe("holds");
-  expect(checkTotalQueue([...inside, did(3, "drain", [])])).toMatchObject({
+  expect(checkTotalQueue([...inside, okOp(3, "drain", [8])]).verdict).toBe("holds");
+  expect(checkTotalQueue([...inside, okOp(3, "drain", [])])).toMatchObject({
     verdict: "violated",
     ops: ["1", "3"],
   });
-  const crashed: ForeignOp = { ...did(2.6, "dequeue", null), status: "info", ret: Number.POSITIVE_INFINITY };
-  expect(checkTotalQueue([...inside, crashed, did(3, "drain", [])]).verdict).toBe("holds");
+  const crashed: ForeignOp = { ...okOp(2.6, "dequeue", null), status: "info", ret: Number.POSITIVE_INFINITY };
+  expect(checkTotalQueue([...inside, crashed, okOp(3, "drain", [])]).verdict).toBe("holds");
 });

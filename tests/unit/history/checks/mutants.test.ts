@@ -38,10 +38,10 @@ function verdict(check: CheckName, { ops, ...rest }: Evidence): string {
   return must(checksOf(run, ops, [check])[0], "one check was asked for").verdict;
 }
 
-const oneWriter = evidenceOf(correctRun({ preset: "postgres-async", readFrom: "primary" }));
+const baseline = evidenceOf(correctRun({ preset: "postgres-async", readFrom: "primary" }));
 const isOk = (op: ReportOp, f: string) => op.status === "ok" && op.f === f;
 
-function answering(evidence: Evidence, wrong: ReportOp, change: Partial<ReportOp>): Evidence {
+function withChangedOp(evidence: Evidence, wrong: ReportOp, change: Partial<ReportOp>): Evidence {
   return { ...evidence, ops: evidence.ops.map((op) => (op === wrong ? { ...op, ...change } : op)) };
 }
 
@@ -56,7 +56,7 @@ function lateRead({ ops }: Evidence, count: number, session?: string): ReportOp 
       (op) =>
         isOk(op, "get") &&
         (session === undefined || op.session === session) &&
-        writesOn({ ...oneWriter, ops }, op.key).filter((write) => (write.retMs ?? 0) + 1000 < op.callMs)
+        writesOn({ ...baseline, ops }, op.key).filter((write) => (write.retMs ?? 0) + 1000 < op.callMs)
           .length >= count,
     ),
     "the run is long enough for such a read",
@@ -66,7 +66,7 @@ function lateRead({ ops }: Evidence, count: number, session?: string): ReportOp 
 const staleRead = (evidence: Evidence): Evidence => {
   const read = lateRead(evidence, 4);
   const first = must(writesOn(evidence, read.key)[0], "there are four");
-  return answering(evidence, read, { version: first.id, value: first.arg });
+  return withChangedOp(evidence, read, { version: first.id, value: first.arg });
 };
 
 /** A session reads the initial state after its own write. */
@@ -79,7 +79,7 @@ const forgottenWrite = (evidence: Evidence): Evidence => {
     ),
     "its session read x later",
   );
-  return answering(evidence, read, { version: null, value: null });
+  return withChangedOp(evidence, read, { version: null, value: null });
 };
 
 /** The later of two reads of a session is given the oldest version. */
@@ -87,7 +87,7 @@ const backInTime = (evidence: Evidence): Evidence => {
   const [oldest] = writesOn(evidence, "x");
   const reads = evidence.ops.filter((op) => isOk(op, "get") && op.key === "x" && op.session === "s1");
   const last = must(reads.at(-1), "s1 read x");
-  return answering(evidence, last, { version: must(oldest, "x was written").id });
+  return withChangedOp(evidence, last, { version: must(oldest, "x was written").id });
 };
 
 /** Swaps the log positions of two writes by one session. */
@@ -156,14 +156,14 @@ const disagreeingReaders = (evidence: Evidence): Evidence => {
   return { ...evidence, ops: [...evidence.ops, ...reads] };
 };
 
-const overlappingReigns = (evidence: Evidence): Evidence => {
+const overlappingEpochs = (evidence: Evidence): Evidence => {
   const acked = evidence.ops.filter((op) => isOk(op, "put") && op.site === "mumbai");
   const early = must(acked[1], "mumbai acknowledged several");
-  return answering(evidence, early, { epoch: early.epoch + 1, servedBy: "pune", site: "pune" });
+  return withChangedOp(evidence, early, { epoch: early.epoch + 1, servedBy: "pune", site: "pune" });
 };
 
 const twoPrimariesInOneEpoch = (evidence: Evidence): Evidence =>
-  answering(
+  withChangedOp(
     evidence,
     must(
       evidence.ops.find((op) => isOk(op, "put")),
@@ -181,7 +181,7 @@ const oneSiteDiffers = (evidence: Evidence): Evidence => {
   };
 };
 
-const valueOfNobody = (evidence: Evidence): Evidence => ({
+const thinAirValue = (evidence: Evidence): Evidence => ({
   ...evidence,
   sites: evidence.sites.map((site) => ({ ...site, versions: { x: "nobody:1" } })),
 });
@@ -192,7 +192,7 @@ const refusedWriteIsRead = (evidence: Evidence): Evidence => {
     evidence.ops.find((op) => op.id === read.version),
     "it read a write",
   );
-  return answering(evidence, write, { status: "fail", error: "NO_PRIMARY" });
+  return withChangedOp(evidence, write, { status: "fail", error: "NO_PRIMARY" });
 };
 
 const lostAfterAck = (evidence: Evidence): Evidence => {
@@ -214,11 +214,9 @@ const lostAfterAck = (evidence: Evidence): Evidence => {
 
 describe("each check catches a defect injected into a correct run", () => {
   test("the unmodified run passes every check", () => {
-    const before = checkNames
-      .filter((name) => name !== "convergence")
-      .map((name) => verdict(name, oneWriter));
+    const before = checkNames.filter((name) => name !== "convergence").map((name) => verdict(name, baseline));
     expect(before).toEqual(before.map(() => "holds"));
-    expect(verdict("convergence", oneWriter)).toBe("holds");
+    expect(verdict("convergence", baseline)).toBe("holds");
   });
 
   const mutants: readonly (readonly [CheckName, string, (evidence: Evidence) => Evidence])[] = [
@@ -234,12 +232,12 @@ describe("each check catches a defect injected into a correct run", () => {
     ["monotonic-writes", "the log has two writes of a session the wrong way round", writesSwapped],
     ["writes-follow-reads", "the log has a write before what its session had read", writeBeforeWhatItRead],
     ["convergence", "one site ends with another value", oneSiteDiffers],
-    ["convergence", "all sites end with what nobody wrote", valueOfNobody],
-    ["split-brain", "a newer epoch acknowledges among the writes of the older", overlappingReigns],
+    ["convergence", "all sites end with what nobody wrote", thinAirValue],
+    ["split-brain", "a newer epoch acknowledges among the writes of the older", overlappingEpochs],
     ["split-brain", "two sites acknowledge in one epoch", twoPrimariesInOneEpoch],
   ];
   test.each(mutants)("%s is violated when %s", (check, _, plant) => {
-    expect(verdict(check, plant(oneWriter))).toBe("violated");
+    expect(verdict(check, plant(baseline))).toBe("violated");
   });
 
   test("lost-update is violated when the merge rule drops a concurrent write", () => {

@@ -8,7 +8,7 @@ type Step = readonly [string, string, Json];
 type State = Readonly<Record<string, Json>>;
 
 /** Returns the state after a transaction, and its steps with the reads filled in. */
-function done(
+function execute(
   state: State,
   steps: readonly Step[],
 ): { readonly state: State; readonly steps: readonly Step[] } {
@@ -26,7 +26,7 @@ function isSerializable(left: readonly ForeignOp[], isStrict = false, state: Sta
   if (left.every(({ status }) => status === "info")) return true;
   return left.some((op) => {
     if (isStrict && left.some((other) => other.ret < op.call)) return false;
-    const next = done(state, op.out as unknown as readonly Step[]);
+    const next = execute(state, op.out as unknown as readonly Step[]);
     if (op.status === "ok" && canonicalJson(next.steps) !== canonicalJson(op.out)) return false;
     const rest = left.filter((other) => other !== op);
     return isSerializable(rest, isStrict, next.state);
@@ -48,12 +48,12 @@ function historyOf(
 ) {
   const states: State[] = [{}];
   return drafts.map(({ steps, behind, hasAnswer }, i): ForeignOp => {
-    const asked = steps.map(
+    const requested = steps.map(
       // Every value is written once.
       ({ isRead, key }, j): Step => [isRead ? "r" : write, key, isRead ? null : 10 * i + j],
     );
-    const seen = done(states.at(-1 - Math.min(behind, i)) as State, asked).steps;
-    states.push(done(states.at(-1) as State, asked).state);
+    const seen = execute(states.at(-1 - Math.min(behind, i)) as State, requested).steps;
+    states.push(execute(states.at(-1) as State, requested).state);
     const status = hasAnswer ? "ok" : "info";
     const common = {
       id: String(i),
@@ -62,7 +62,7 @@ function historyOf(
       call: i,
       ret: hasAnswer ? i : Number.POSITIVE_INFINITY,
     };
-    return { ...common, status, in: asked, out: (hasAnswer ? seen : asked) as unknown as Json };
+    return { ...common, status, in: requested, out: (hasAnswer ? seen : requested) as unknown as Json };
   });
 }
 

@@ -18,14 +18,14 @@ function arrival(op: string, epoch: number, lsn: number, kind: "append" | "apply
   } as TraceEvent;
 }
 
-const oneWriter = {
+const primaryReplicaView = {
   ...{ ...stamp, kind: "view", site: "coordinator", number: 1, epoch: 1, phase: "serving", reason: "" },
   ...{ primary: "pune" as SiteId, members: [], mode: "active-passive", merge: "lww" },
 } as TraceEvent;
 
 test("log position defines the order, even if a write is traced more than once", () => {
   const order = versionOrderOf([
-    oneWriter,
+    primaryReplicaView,
     arrival("a:1", 1, 1),
     arrival("b:1", 1, 2),
     arrival("a:1", 1, 1, "apply"),
@@ -35,7 +35,7 @@ test("log position defines the order, even if a write is traced more than once",
 
 test("a write that a failover discarded and a retry brought back is in no known order (swarm, sync, seed 278)", () => {
   const events = [arrival("a:1", 1, 48), arrival("b:1", 2, 44), arrival("a:1", 2, 46), arrival("c:1", 2, 47)];
-  const order = versionOrderOf([oneWriter, ...events]);
+  const order = versionOrderOf([primaryReplicaView, ...events]);
   expect([order.isBefore("a:1", "b:1"), order.isBefore("b:1", "a:1")]).toEqual([false, false]);
   expect(order.isBefore("b:1", "c:1")).toBe(true);
 });
