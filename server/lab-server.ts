@@ -79,7 +79,9 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   // Bind first, so that a second server started by mistake fails before it touches the labs.
   const port = await listen(http, config);
   const member = await options.join?.({
-    ...{ config, port, onError: onError("peers") },
+    config,
+    port,
+    onError: onError("peers"),
     onLapsed() {
       // Drop the labs first, or they would record each closing socket as a fault and promote another site.
       for (const { code } of labs.all()) void labs.drop(code).catch(onError("lab"));
@@ -93,19 +95,33 @@ export async function startLabServer(options: LabServerOptions): Promise<LabServ
   const bots = createBots({ port, host: config.host, clock, onError: onError("bots") });
   const isSettling = () => openedAt === null || clock.now() - openedAt < reconnectGraceMs;
   const labs: Labs = await openLabs({
-    ...{ bots, config, store, clock, control, metrics, isSettling, ownership: member ?? null },
+    bots,
+    config,
+    store,
+    clock,
+    control,
+    metrics,
+    isSettling,
+    ownership: member ?? null,
     onError: onError("lab"),
     onLifecycle: options.onLifecycle ?? (() => {}),
   });
   servePlanes(io, {
-    ...{ config, labs, rateLimits, metrics, version },
-    ...{ wallMs: clock.wall, onError: onError("socket") },
+    config,
+    labs,
+    rateLimits,
+    metrics,
+    version,
+    wallMs: clock.wall,
+    onError: onError("socket"),
   });
   serveRoomCheck(io, {
     iceServers: iceServersOf(config, port),
     visitorOf: ({ handshake, conn }) => visitorOf(config, handshake.headers, conn.remoteAddress),
     originsOf: (by) => originsOf(config, by),
-    ...{ wallMs: clock.wall, metrics, onError: onError("check") },
+    wallMs: clock.wall,
+    metrics,
+    onError: onError("check"),
   });
   dispatcher.setApi(
     createRouter(config, [

@@ -54,14 +54,12 @@ export function layoutOf(
   const frame = { left, right, unit, x };
   const siteRows = rows.filter(({ node }) => !isOutsider(node));
   return {
-    ...{
-      left,
-      right,
-      rows,
-      x,
-      y: (node) => places.get(node),
-      ticks: ticksOf(piece, (right - left) / tickPx),
-    },
+    left,
+    right,
+    rows,
+    x,
+    y: (node) => places.get(node),
+    ticks: ticksOf(piece, (right - left) / tickPx),
     grounds: piece.parted.flatMap((parted) => sideBandsOf(parted, siteRows, frame)),
     cracks: piece.parted.flatMap((parted) => cracksOf(parted, siteRows, frame)),
   };

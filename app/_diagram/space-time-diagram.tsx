@@ -62,7 +62,10 @@ export function SpaceTimeDiagram({
             {layout.grounds.map((ground) => (
               <rect
                 key={`${ground.x} ${ground.y}`}
-                {...{ x: ground.x, y: ground.y, width: ground.width, height: ground.height }}
+                x={ground.x}
+                y={ground.y}
+                width={ground.width}
+                height={ground.height}
                 className={tints[ground.side % tints.length]}
               />
             ))}

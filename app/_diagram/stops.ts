@@ -71,8 +71,11 @@ export function groupStopsByKind(
     newLeaders: newLeaders.map(({ site, before, atMs }) => ({
       atMs,
       asked: {
-        ...{ fromMs: Math.max(0, atMs - electionMs), toMs: atMs + contextMs },
-        ...{ ops: [], areLost: false, chosen: { node: site, atMs } },
+        fromMs: Math.max(0, atMs - electionMs),
+        toMs: atMs + contextMs,
+        ops: [],
+        areLost: false,
+        chosen: { node: site, atMs },
       },
       say: () => [`${nameOf(site)} is the new ${primary}.`, `It took over from ${nameOf(before)}.`],
     })),

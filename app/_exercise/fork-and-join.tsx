@@ -36,13 +36,12 @@ export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: For
         <path d={crack} fill="var(--rift)" />
         <path d={cliff} fill="var(--ice-cliff)" />
         <path
-          {...{
-            d: "M22 48 28 22H64L68 48M22 48 28 76H64L68 48",
-            fill: "none",
-            stroke: "var(--replica)",
-            strokeWidth: isWall ? 11 : 5,
-          }}
-          {...{ strokeLinejoin: "round", vectorEffect: "non-scaling-stroke" }}
+          d="M22 48 28 22H64L68 48M22 48 28 76H64L68 48"
+          fill="none"
+          stroke="var(--replica)"
+          strokeWidth={isWall ? 11 : 5}
+          strokeLinejoin="round"
+          vectorEffect="non-scaling-stroke"
         />
       </svg>
       {(isWall ? [] : ["top-[22%]", "top-[76%]"]).map((place) => (
@@ -68,7 +67,7 @@ export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: For
       >
         <h2 className={cx("mb-1", name)}>{isWall ? "your merge?" : "you return"}</h2>
         {fault === null ? (
-          <Value value={result} before={wrong === null ? undefined : before} {...{ wrong, isWall }} />
+          <Value value={result} before={wrong === null ? undefined : before} wrong={wrong} isWall={isWall} />
         ) : null}
         {!isWall && (fault !== null || wrong !== null) && (
           <p className="mt-3 flex gap-2 text-words font-strong">

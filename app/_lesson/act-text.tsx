@@ -23,7 +23,7 @@ export function ActText({
 }) {
   return sentences.map((sentence, i) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: sentences have a fixed order.
-    <Paragraph key={i} {...{ sentence, lang, open, setOpen, onChange }} />
+    <Paragraph key={i} sentence={sentence} lang={lang} open={open} setOpen={setOpen} onChange={onChange} />
   ));
 }
 
@@ -124,7 +124,7 @@ function MenuControl({ control, lang, onChange, onDone }: ControlProps) {
         <details className="px-3 py-1.5">
           <summary className="w-fit min-h-8 text-label font-city text-muted">{control.label}</summary>
           <div className="-mx-3">
-            <Controls controls={control.controls} {...{ lang, onChange, onDone }} />
+            <Controls controls={control.controls} lang={lang} onChange={onChange} onDone={onDone} />
           </div>
         </details>
       );

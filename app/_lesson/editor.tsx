@@ -202,7 +202,9 @@ export function LessonEditor({
                 <ActText
                   key={at}
                   sentences={sentencesOf(act, trial.runs)}
-                  {...{ lang, open, setOpen }}
+                  lang={lang}
+                  open={open}
+                  setOpen={setOpen}
                   onChange={changeAct}
                 />
                 <ActButtons acts={lesson.acts} at={at} change={changeAndCloseMenu} />
@@ -274,8 +276,38 @@ function fileNameOf(name: string): string {
 
 /** Common languages of instruction. A lesson file may specify any other. */
 const commonLanguages = [
-  ...["en", "zh", "hi", "es", "ar", "fr", "bn", "pt", "ru", "ur", "id", "de", "ja", "sw", "tr", "vi", "ko"],
-  ...["fa", "it", "ta", "te", "mr", "th", "pl", "uk", "nl", "ro", "el", "he", "cs", "hu", "sv"],
+  "en",
+  "zh",
+  "hi",
+  "es",
+  "ar",
+  "fr",
+  "bn",
+  "pt",
+  "ru",
+  "ur",
+  "id",
+  "de",
+  "ja",
+  "sw",
+  "tr",
+  "vi",
+  "ko",
+  "fa",
+  "it",
+  "ta",
+  "te",
+  "mr",
+  "th",
+  "pl",
+  "uk",
+  "nl",
+  "ro",
+  "el",
+  "he",
+  "cs",
+  "hu",
+  "sv",
 ];
 
 function LanguageField({

@@ -45,7 +45,7 @@ export function TrialPanel({
           <p className="mt-2 text-words text-muted">{problem}</p>
         </section>
       ) : (
-        <RunSummary {...{ act, runs, lang, onChange }} />
+        <RunSummary act={act} runs={runs} lang={lang} onChange={onChange} />
       )}
       {shown !== null && facts !== null && problem === null && (
         <section>

@@ -102,8 +102,12 @@ export function splitMap(
   return {
     spots,
     parts: parts.map(({ side, sunk, title }, i) => ({
-      ...{ side, title, over: cracks[i - 1], under: cracks[i] },
-      ...{ moved: { x: slipsAt(slip, i), y: sunk }, narrows: narrowsOver(i, slip) },
+      side,
+      title,
+      over: cracks[i - 1],
+      under: cracks[i],
+      moved: { x: slipsAt(slip, i), y: sunk },
+      narrows: narrowsOver(i, slip),
     })),
   };
 }

@@ -292,7 +292,16 @@ function Cities({
       {named.map(({ name, spot, city }) => {
         const isStrong = city.isNews === true || city.label !== undefined;
         const isQuiet = city.isBot === true && !isStrong;
-        return <CityName key={name.id} {...{ name, spot, isStrong, isQuiet }} halo={ground.halo} />;
+        return (
+          <CityName
+            key={name.id}
+            name={name}
+            spot={spot}
+            isStrong={isStrong}
+            isQuiet={isQuiet}
+            halo={ground.halo}
+          />
+        );
       })}
     </>
   );

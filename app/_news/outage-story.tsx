@@ -64,7 +64,7 @@ export function OutageStory({ id }: { readonly id: string }) {
       {desk === null ? (
         <div className="max-lg:h-[38dvh] lg:row-span-2" />
       ) : (
-        <Stage {...{ outage, desk, told }} onResults={setResults} />
+        <Stage outage={outage} desk={desk} told={told} onResults={setResults} />
       )}
     </main>
   );
@@ -136,7 +136,9 @@ function Stage({
     return (
       <div className="fixed inset-0 z-30 overflow-auto bg-canvas text-base [--nav-height:0px]">
         <WhatIf
-          {...{ scenario: whatIfScript, mine: snapshot?.preset ?? null, nameOf: cityName }}
+          scenario={whatIfScript}
+          mine={snapshot?.preset ?? null}
+          nameOf={cityName}
           onOpen={(scenario) => {
             setWhatIfScript(null);
             setSandbox({ scenario, atMs: 0 });
@@ -165,7 +167,10 @@ function Stage({
       >
         {hasResult ? (
           <Outcome
-            {...{ outage, answer, told, part }}
+            outage={outage}
+            answer={answer}
+            told={told}
+            part={part}
             onPlay={play}
             onWhatIf={() => setWhatIfScript(outage.incident as Script)}
             onChange={() => void openSandbox()}
@@ -183,7 +188,10 @@ function Stage({
       {state !== null && (
         <div className="text-base lg:col-span-2">
           <TimeBar
-            {...{ desk, nameOf: cityName, onWhy: null, lengthMs: script.durationMs }}
+            desk={desk}
+            nameOf={cityName}
+            onWhy={null}
+            lengthMs={script.durationMs}
             // Loss markers would give the answer away.
             state={hasResult ? state : { ...state, mishaps: [] }}
             then={part === "incident" ? incidentClockAt(outage, atMs) : null}

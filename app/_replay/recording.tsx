@@ -88,7 +88,10 @@ export function Recording({
   if (whatIfScript !== null) {
     return (
       <WhatIf
-        {...{ scenario: whatIfScript, mine: picture.preset, measured, nameOf }}
+        scenario={whatIfScript}
+        mine={picture.preset}
+        measured={measured}
+        nameOf={nameOf}
         onOpen={onPlay}
         onClose={() => setWhatIfScript(null)}
       />

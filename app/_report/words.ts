@@ -96,17 +96,21 @@ export const closingQuestions = [
 ] as const;
 
 const columns = [
-  ...["act", "system", "question", "expected by most", "what was true", "right answers", "answers"],
-  ...[
-    "down s",
-    "writes saved",
-    "writes lost",
-    "stale reads",
-    "conflicts",
-    "write p50 ms",
-    "why lost",
-    "worst-off city s",
-  ],
+  "act",
+  "system",
+  "question",
+  "expected by most",
+  "what was true",
+  "right answers",
+  "answers",
+  "down s",
+  "writes saved",
+  "writes lost",
+  "stale reads",
+  "conflicts",
+  "write p50 ms",
+  "why lost",
+  "worst-off city s",
 ];
 
 /** The report as CSV: one row per act, then one per city and act. */
@@ -115,16 +119,21 @@ export function csvOf({ acts, cities }: ClassReport): string {
     const answers = question?.answers ?? [];
     const { truth } = result;
     return [
-      ...[
-        title,
-        system,
-        question?.ask,
-        topPredictionOf(expected, answers),
-        truth === null ? null : answers[truth],
-      ],
-      ...[truth === null ? null : expected?.[truth], expected?.reduce((sum, n) => sum + n, 0)],
-      ...[result.downMs / 1000, result.saved, result.lostWrites, result.staleReads, result.conflicts],
-      ...[result.writeP50Ms, result.cause, (result.worstMs ?? result.downMs) / 1000],
+      title,
+      system,
+      question?.ask,
+      topPredictionOf(expected, answers),
+      truth === null ? null : answers[truth],
+      truth === null ? null : expected?.[truth],
+      expected?.reduce((sum, n) => sum + n, 0),
+      result.downMs / 1000,
+      result.saved,
+      result.lostWrites,
+      result.staleReads,
+      result.conflicts,
+      result.writeP50Ms,
+      result.cause,
+      (result.worstMs ?? result.downMs) / 1000,
     ];
   });
   const names = new Map(acts.map(({ id, title }) => [id, title]));

@@ -149,7 +149,11 @@ export function CurrentScene({
     case "lost":
       return (
         <LostScene
-          {...{ view, nameOf, losses, settled, footer }}
+          view={view}
+          nameOf={nameOf}
+          losses={losses}
+          settled={settled}
+          footer={footer}
           onContinue={dismissLosses}
           onCompare={() => {
             dismissLosses();
@@ -172,7 +176,8 @@ export function CurrentScene({
         return (
           <MergeScene
             key={act.id}
-            {...{ seat, act }}
+            seat={seat}
+            act={act}
             seatId={view.seatId}
             city={view.city}
             isConnected={view.server === "connected"}
@@ -180,9 +185,9 @@ export function CurrentScene({
           />
         );
       return act === null ? (
-        <FreePlayScene {...{ seat, view, past, nameOf }} footer={taskFooter} />
+        <FreePlayScene seat={seat} view={view} past={past} nameOf={nameOf} footer={taskFooter} />
       ) : (
-        <TaskScene {...{ seat, view, past, nameOf }} task={act.task} footer={taskFooter} />
+        <TaskScene seat={seat} view={view} past={past} nameOf={nameOf} task={act.task} footer={taskFooter} />
       );
     }
     default:

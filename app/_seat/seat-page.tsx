@@ -165,7 +165,13 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   return (
     <>
       {hasDetails && view.part === "site" && (
-        <Details seat={seatTrackingCrashes} {...{ view, nameOf }} asked={details.asked} onClose={close} />
+        <Details
+          seat={seatTrackingCrashes}
+          view={view}
+          nameOf={nameOf}
+          asked={details.asked}
+          onClose={close}
+        />
       )}
       {hasDetails && view.part === "customer" && (
         <CustomerDetails view={view} nameOf={nameOf} onClose={close} />
@@ -207,7 +213,8 @@ function useDetails(): Details {
     return () => window.removeEventListener("popstate", onBack);
   }, []);
   return {
-    ...{ isOpen, asked },
+    isOpen,
+    asked,
     open: useCallback((key) => {
       setAsked(key ?? null);
       history.pushState(null, "");

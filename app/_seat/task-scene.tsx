@@ -118,7 +118,9 @@ export function TaskScene({
       <fieldset disabled={isStarting} className="contents">
         {control ?? (
           <TaskControl
-            {...{ view, task, nameOf }}
+            view={view}
+            task={task}
+            nameOf={nameOf}
             value={shown.value}
             onDo={(action) => void seat.perform(action)}
           />
@@ -192,7 +194,11 @@ export function FreePlayScene({
   const isVote = task === voteTask;
   return (
     <TaskScene
-      {...{ seat, view, past, task, nameOf }}
+      seat={seat}
+      view={view}
+      past={past}
+      task={task}
+      nameOf={nameOf}
       control={
         isVote ? (
           <MainButton

@@ -119,11 +119,9 @@ export function proofsOf({ checks, ops }: CheckedRun): readonly (Proof & { reado
     const witnessOps = ops.filter(({ id }) => witness?.ops.includes(id));
     if (witnessOps.length === 0) return [];
     return {
-      ...{
-        check,
-        title: ["Guarantee violated:", `${guaranteeDescriptions[check]}.`],
-        ops: witnessOps.map(({ id }) => id),
-      },
+      check,
+      title: ["Guarantee violated:", `${guaranteeDescriptions[check]}.`],
+      ops: witnessOps.map(({ id }) => id),
       fromMs: Math.min(...witnessOps.map(({ callMs }) => callMs)),
       toMs: Math.max(...witnessOps.map(({ callMs, retMs }) => retMs ?? callMs)),
     };

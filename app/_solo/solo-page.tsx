@@ -157,7 +157,12 @@ function SandboxView({
     <main className="board flex h-page min-h-[34rem] flex-col bg-canvas">
       {!isEmbedded && (
         <SoloBar
-          {...{ desk, state, failed, line, perform, onBack }}
+          desk={desk}
+          state={state}
+          failed={failed}
+          line={line}
+          perform={perform}
+          onBack={onBack}
           onCut={() => setLine(null)}
           onWhy={() => openDiagram(state.atMs)}
           onWhatIf={setWhatIfScript}

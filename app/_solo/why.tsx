@@ -299,13 +299,11 @@ function OverviewBar({
           <path key={op} d={`M${x(goneAtMs)} 46l8 8-8 8-8-8z`} className="fill-diverged" />
         ))}
         <rect
-          {...{
-            x: x(shown.fromMs),
-            y: 2,
-            width: Math.max(6, x(shown.toMs - shown.fromMs)),
-            height: 40,
-            rx: 8,
-          }}
+          x={x(shown.fromMs)}
+          y={2}
+          width={Math.max(6, x(shown.toMs - shown.fromMs))}
+          height={40}
+          rx={8}
           className="fill-none stroke-text"
           strokeWidth="3"
         />

@@ -78,7 +78,8 @@ export function createMachine(identity: EngineIdentity, parts: Parts): Engine {
   }
 
   return {
-    ...{ identity, step },
+    identity,
+    step,
     snapshot: () => snapshotOf(shell, decider.show()),
     dataDigest: () => shell.mode.dataDigest(),
   };

@@ -281,8 +281,14 @@ function adopt(state: Quorum, { keys, shadow }: Parameters<Mode["adopt"]>[0]): v
     const typed = type === null ? null : typedValueSchema.safeParse({ type, value });
     if (typed?.success === false) continue;
     restore(state, {
-      ...{ key, opId: version as OpId, op: null, value: typed?.data ?? null, stamp: inheritedStamp },
-      ...{ site: site.identity.site, stream: streamIn(state), shadow: {} },
+      key,
+      opId: version as OpId,
+      op: null,
+      value: typed?.data ?? null,
+      stamp: inheritedStamp,
+      site: site.identity.site,
+      stream: streamIn(state),
+      shadow: {},
     });
   }
   site.shadow = mergeVectors(site.shadow, shadow);

@@ -3,6 +3,8 @@ import { key } from "./people";
 
 /** An active-active cluster that resolves conflicts on the exercise's key with the given merge function. */
 export const clusterWith = (code: string): ClusterPatch => ({
-  ...{ mode: "active-active", merge: "app", causal: true },
+  mode: "active-active",
+  merge: "app",
+  causal: true,
   app: { rules: [{ key, rule: "code", code }] },
 });

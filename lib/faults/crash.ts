@@ -9,7 +9,8 @@ import { type Fault, type NameOf, withSite } from "./fault";
 export const crash: Fault<"crash"> = {
   means:
     "Stops the site abruptly. With `graceful`, a primary first releases its lease, as it does when its tab is closed.",
-  ...{ does: "interrupts", inject: null },
+  does: "interrupts",
+  inject: null,
   ahead: ({ site, disk }, who) => (disk === "lost" ? `Destroy ${who(site)}’s disk` : `Crash ${who(site)}`),
   done: ({ site }, nameOf) => `${nameOf(site)} crashed`,
   follows: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is down", nameOf),
@@ -17,7 +18,8 @@ export const crash: Fault<"crash"> = {
 
 export const restart: Fault<"restart"> = {
   means: "Restarts the site from the data on its disk.",
-  ...{ does: "repairs", inject: null },
+  does: "repairs",
+  inject: null,
   ahead: ({ site }, who) => `Restart ${who(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} restarted`,
   follows: ({ site }, _, nameOf) => describeRecovery(site, nameOf),

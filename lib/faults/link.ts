@@ -72,14 +72,18 @@ export const mend: Fault<"mend"> = {
 /** Tears down the connection, like pulling a cable. `plug` undoes it; `mend` does not. */
 export const pull: Fault<"pull"> = {
   means: "Closes the connection itself and refuses new ones.",
-  ...{ does: "interrupts", ahead: () => "Cut a link", follows: (_, pod) => describeCutEffect(pod) },
+  does: "interrupts",
+  ahead: () => "Cut a link",
+  follows: (_, pod) => describeCutEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: true }),
   done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
 };
 
 export const plug: Fault<"plug"> = {
   means: "Lets a connection that was closed by `pull` reconnect.",
-  ...{ does: "repairs", ahead: () => "Restore the link", done: () => null },
+  does: "repairs",
+  ahead: () => "Restore the link",
+  done: () => null,
   follows: (_, pod) => describeMendEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: false }),
 };

@@ -158,9 +158,18 @@ function begin(
   const formation = formed.value;
   const round = state.rounds + 1;
   const run: ActRun = {
-    ...{ index, round, step, sinceMs: atMs, formation, pod: "unseen", places: null },
+    index,
+    round,
+    step,
+    sinceMs: atMs,
+    formation,
+    pod: "unseen",
+    places: null,
     sites: formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
-    ...{ done: 0, lastMs: atMs, savedBefore: {}, turnedAtMs: null },
+    done: 0,
+    lastMs: atMs,
+    savedBefore: {},
+    turnedAtMs: null,
     hurried: step === "see" ? 0 : null,
     asking: null,
     leader: null,
@@ -172,7 +181,9 @@ function begin(
   return ok({
     state: {
       ...state,
-      ...{ run, rounds: round, isOver: false },
+      run,
+      rounds: round,
+      isOver: false,
       held: incrementCounts(
         state.held,
         votersOf({ members: [...formation.sites], cluster: formation.cluster }),

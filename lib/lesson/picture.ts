@@ -32,7 +32,9 @@ export function lessonSnapshot(
       run === null || act === undefined
         ? null
         : {
-            ...{ index: run.index, id: act.id, step: run.step },
+            index: run.index,
+            id: act.id,
+            step: run.step,
             sinceMs: Math.max(0, run.sinceMs - now.podBeganMs),
             ...(run.showsTakeaway && { showsTakeaway: true }),
             task: taskOf(act),
@@ -133,9 +135,12 @@ function actSnapshot(act: Act, state: LessonState, isCurrent: boolean): ActSnaps
   const whyNot = isRevealed ? reasonsIn(act, measured.result.truth) : null;
   const isExplained = isCurrent ? state.run?.step === "explain" : isShown;
   return {
-    ...{ id: act.id, title: act.title, minutes: act.minutes },
+    id: act.id,
+    title: act.title,
+    minutes: act.minutes,
     system: (isShown ? measured.result.system?.words : undefined) ?? actSystemLabel(act.cluster, act.runs),
-    ...{ shows: act.result, asks: act.predict?.truth.metric ?? null },
+    shows: act.result,
+    asks: act.predict?.truth.metric ?? null,
     does: act.task.do,
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
     result: isShown ? measured.result : null,

@@ -38,7 +38,8 @@ export function applyTick(
     (!isBreakComplete && broken.run.done === 0 && broken.run.asking === null);
   const played = isPlayed ? state.played : { ...state.played, [act.id]: run.round };
   const to = (step: ActRun["step"]): LessonState => ({
-    ...{ ...state, played },
+    ...state,
+    played,
     run: { ...broken.run, step, sinceMs: atMs, turnedAtMs: atMs },
   });
   if (isBreakComplete && run.step === "break") return { state: to("see"), commands: broken.commands };

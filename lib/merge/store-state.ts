@@ -49,7 +49,12 @@ export function createState(
   const log = createOpLog();
   const stream = streamOf(site, actor);
   const rules = createRules({
-    ...{ actor, stream, lwwAxis, receipts, logged: log.of, agreed: (key) => known.get(key) },
+    actor,
+    stream,
+    lwwAxis,
+    receipts,
+    logged: log.of,
+    agreed: (key) => known.get(key),
     *apart() {
       for (const [key, held] of known) if (held === null) yield key;
     },
@@ -62,8 +67,21 @@ export function createState(
   const viewOf = (rule: MergeRule) => [rule, createRuleView(rules.by[rule].show, agreed)] as const;
   const views = Object.fromEntries(mergeRules.map(viewOf)) as State["views"];
   return {
-    ...{ site, actor, stream, only, rules, known, agreed, views, log, receipts },
-    ...{ seen: {}, past: {}, hlc: zeroHlc, graves: new Set(), owners: new Map() },
+    site,
+    actor,
+    stream,
+    only,
+    rules,
+    known,
+    agreed,
+    views,
+    log,
+    receipts,
+    seen: {},
+    past: {},
+    hlc: zeroHlc,
+    graves: new Set(),
+    owners: new Map(),
   };
 }
 

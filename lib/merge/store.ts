@@ -256,7 +256,14 @@ function transfer(state: State, { session, wall, key, to, amount }: TransferRequ
   const { site: origin, actor, hlc } = state;
   const seq = (state.seen[state.stream] ?? 0) + 1;
   const moved: ReplicatedOp = {
-    ...{ origin, actor, seq, opId: opIdOf(session, seq), session, wallMs: wall, hlc, update: "" },
+    origin,
+    actor,
+    seq,
+    opId: opIdOf(session, seq),
+    session,
+    wallMs: wall,
+    hlc,
+    update: "",
     op: given.op,
     shadow: { ...state.past, [state.stream]: seq },
     rights: given.rights,

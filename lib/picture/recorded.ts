@@ -32,8 +32,16 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
   const epochs = new Map<string, number>();
   let faults: FaultState = noFaults;
   let view: View = {
-    ...{ number: 0, epoch: 0, primary: null, members: sites, cluster, generation: 0, seed: null },
-    ...{ phase: "serving", change: null, reason: "" },
+    number: 0,
+    epoch: 0,
+    primary: null,
+    members: sites,
+    cluster,
+    generation: 0,
+    seed: null,
+    phase: "serving",
+    change: null,
+    reason: "",
   };
 
   function follow(event: TraceEvent): void {
@@ -62,9 +70,16 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
 
   function beliefOf(site: SiteId): SiteBelief {
     return {
-      ...{ site, status: believed.get(site) ?? "alive", role: watch.roles().get(site) ?? "replica" },
-      ...{ epoch: epochs.get(site) ?? 0, position: origin, incarnation: 0, silentMs: null },
-      ...{ hidden: false, upstream: null, configured: null },
+      site,
+      status: believed.get(site) ?? "alive",
+      role: watch.roles().get(site) ?? "replica",
+      epoch: epochs.get(site) ?? 0,
+      position: origin,
+      incarnation: 0,
+      silentMs: null,
+      hidden: false,
+      upstream: null,
+      configured: null,
     };
   }
 
@@ -77,25 +92,23 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
     picture(nowMs) {
       const running = new Set(sites.filter((site) => !down.has(site)));
       const snapshot = podSnapshotOf({
-        ...{
-          id,
-          cities,
-          faults,
-          trafficPerSec: 0,
-          held: new Set(sites),
-          customers: new Map(),
-          isRouted: false,
-          running,
-          nowMs,
-        },
+        id,
+        cities,
+        faults,
+        trafficPerSec: 0,
+        held: new Set(sites),
+        customers: new Map(),
+        isRouted: false,
+        running,
+        nowMs,
         coordinator: { view, syncSet: [], sites: sites.map(beliefOf), waitingFor: null },
         reports: new Map([...running].map((site) => [site, emptyReport])),
-        ...{ lastSavedMs: watch.lastSavedMs(), cut: watch.cut(), roles: watch.roles() },
-        ...{
-          figures: watch.figures(),
-          meetings: watch.conflicts(conflictsShown),
-          outage: watch.outage(nowMs),
-        },
+        lastSavedMs: watch.lastSavedMs(),
+        cut: watch.cut(),
+        roles: watch.roles(),
+        figures: watch.figures(),
+        meetings: watch.conflicts(conflictsShown),
+        outage: watch.outage(nowMs),
       });
       const shown = snapshot.sites.map((site) =>
         down.has(site.id) ? { ...site, status: "dead" as const } : site,

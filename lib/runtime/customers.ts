@@ -95,7 +95,8 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
   const hasDriver = around.home !== undefined;
   let driverState: DriverState | null = null;
   const health = createSiteHealthTracker({
-    ...{ around, now: timing.now },
+    around,
+    now: timing.now,
     driver: () => driverState?.driver ?? null,
     members: () => driverState?.view.members ?? [],
   });

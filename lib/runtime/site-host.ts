@@ -217,7 +217,8 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
       enqueue((now) => ({ type: "leave", now }));
       stop();
     },
-    ...{ snapshot: engine.snapshot, dataDigest: engine.dataDigest },
+    snapshot: engine.snapshot,
+    dataDigest: engine.dataDigest,
   };
 }
 

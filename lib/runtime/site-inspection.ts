@@ -15,7 +15,9 @@ export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
   const versions = Object.entries(keys).map(([key, { version }]) => [key, version] as const);
   const state = { role, epoch, position, keys: Object.fromEntries(values) as FinalState["keys"] };
   const inspection = {
-    ...{ state, versions: Object.fromEntries(versions), beside: siblingWritesOf(keys) },
+    state,
+    versions: Object.fromEntries(versions),
+    beside: siblingWritesOf(keys),
     ...valuesUnderOtherRules(engine),
   };
   return jsonBytes(inspection) <= limits.frameBytes ? inspection : null;

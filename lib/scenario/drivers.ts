@@ -7,8 +7,13 @@ import { systemOf } from "./system-of";
 /** Typical driver behaviour: time out after a second and retry with backoff until the caller gives up. */
 const baseDriver: Driver = {
   route: null,
-  ...{ attemptMs: 1000, attempts: 10, pauseMs: 100, longestPauseMs: 800 },
-  ...{ fall: 1, backAfterMs: 1000, needsCaughtUp: false },
+  attemptMs: 1000,
+  attempts: 10,
+  pauseMs: 100,
+  longestPauseMs: 800,
+  fall: 1,
+  backAfterMs: 1000,
+  needsCaughtUp: false,
 };
 
 /** Driver defaults for a cluster type, before the preset's overrides. */

@@ -183,7 +183,12 @@ function stateOf(view: RunningSeat): ScriptState {
   const { role, epoch, primary, position, lagOps, merges } = engine;
   const keys = Object.entries<KeyState>(engine.keys).map(([key, { value }]) => [key, value] as const);
   return {
-    ...{ role, act, epoch, primary, position, lagOps },
+    role,
+    act,
+    epoch,
+    primary,
+    position,
+    lagOps,
     links: links.map(({ to, status, via, rttMs }) => ({ to, status, via, rttMs })),
     keys: Object.fromEntries(keys),
     merges,

@@ -52,7 +52,10 @@ export function createSessions(options: {
     options.carry(node, site, request);
   const world = createEdgeClients({
     portsOf: (home) => ({
-      ...{ timing, timeoutMs, retry, tokens },
+      timing,
+      timeoutMs,
+      retry,
+      tokens,
       record: recordAt("edge"),
       carry: (site, request) => options.carry("edge", site, request, home ?? undefined),
       around: options.around(home),

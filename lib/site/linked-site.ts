@@ -64,7 +64,15 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
 
   const { now, after, coordinate, disk, gather, onStopped, onDropped } = options;
   const runtime = createSiteHost(createMachine(identity, options.parts), {
-    ...{ now, after, coordinate, disk, gather, onStopped, onDropped, trace: recorder, codec: byteCodec },
+    now,
+    after,
+    coordinate,
+    disk,
+    gather,
+    onStopped,
+    onDropped,
+    trace: recorder,
+    codec: byteCodec,
     send(to, lane, frame, message) {
       page?.onSent(to, message);
       mesh.send(to, lane, "engine", frame);
@@ -99,8 +107,12 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
   }
 
   return {
-    ...{ runtime, start: runtime.start },
-    ...{ signal: mesh.signal, links: mesh.links, dropped: mesh.dropped, up: () => [...up] },
+    runtime,
+    start: runtime.start,
+    signal: mesh.signal,
+    links: mesh.links,
+    dropped: mesh.dropped,
+    up: () => [...up],
     setFaults(faults) {
       const wasPaused = condition.paused;
       condition = faults.sites.find((entry) => entry.site === site)?.condition ?? healthySite;

@@ -34,8 +34,12 @@ const [, , program = "", ...args] = process.argv;
 const folder = mkdtempSync(join(tmpdir(), "faultline-"));
 const outfile = join(folder, "program.mjs");
 await build({
-  ...{ entryPoints: [resolve(program)], outfile, bundle: true },
-  ...{ platform: "node", format: "esm", plugins: [inPlace] },
+  entryPoints: [resolve(program)],
+  outfile,
+  bundle: true,
+  platform: "node",
+  format: "esm",
+  plugins: [inPlace],
   // The bundle deletes itself once loaded, so an interrupted run leaves no files behind.
   banner: { js: `(await import("node:fs")).rmSync(${JSON.stringify(folder)}, { recursive: true });` },
 });

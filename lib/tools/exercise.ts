@@ -112,7 +112,9 @@ export function replayMergeTest(
   // Without a merge function, the cluster protects the invariant by refusing some writes; list those too.
   const refused = program === undefined ? [...noted.values()].filter(({ isSaved }) => !isSaved) : [];
   return {
-    ...{ wrong, saidYes, end },
+    wrong,
+    saidYes,
+    end,
     lines: [
       workload.begins,
       ...narrate(testCase, workload, deeds, versions, refused),
@@ -135,18 +137,14 @@ function play(
   machines: Machines,
 ) {
   const scenario = {
-    ...{
-      name: "Merge function test",
-      seed: testCase.seed,
-      sites: [...testCase.sites],
-      cluster,
-      timeoutMs: 2_000,
-    },
-    ...{
-      durationMs: testCaseMs + 500,
-      settleMs: 30_000,
-      network: { delayMs: testCase.delayMs, jitterMs: 10 },
-    },
+    name: "Merge function test",
+    seed: testCase.seed,
+    sites: [...testCase.sites],
+    cluster,
+    timeoutMs: 2_000,
+    durationMs: testCaseMs + 500,
+    settleMs: 30_000,
+    network: { delayMs: testCase.delayMs, jitterMs: 10 },
     timeline: testCase.items.flatMap(verbsOf),
   };
   const plan = planOf(scenario);

@@ -41,7 +41,8 @@ function activeActiveRow(merge: MergeRule, seeds: number, violable: readonly Vio
   const faults = [...networkFaults, ...machineFaults];
   const cluster: ClusterPatch = { mode: "active-active", merge };
   return {
-    ...{ name: `active-active ${merge}`, seeds },
+    name: `active-active ${merge}`,
+    seeds,
     swarm: { ...baseSwarm, work: "types", cluster, sites: [2, 4], faults },
     holds: mergeGuarantees,
     violable,
@@ -79,7 +80,9 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "async",
     seeds: manySeeds,
     swarm: {
-      ...{ ...baseSwarm, cluster: { preset: "postgres-async" }, sites: [2, 5] },
+      ...baseSwarm,
+      cluster: { preset: "postgres-async" },
+      sites: [2, 5],
       faults: [...networkFaults, ...machineFaults, "promote"],
     },
     holds: singleLogInvariants,
@@ -95,7 +98,9 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "async, primary reads, no failover",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, sites: [2, 5], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      sites: [2, 5],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { preset: "postgres-async", readFrom: "primary", failover: "none" },
     },
     holds: [...singleLogInvariants, "no-acked-loss", "linearizable"],
@@ -105,7 +110,10 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "async, a core healed",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, cluster: { preset: "postgres-async" }, sites: [3, 5], core: majority },
+      ...baseSwarm,
+      cluster: { preset: "postgres-async" },
+      sites: [3, 5],
+      core: majority,
       faults: [...networkFaults, ...machineFaults],
     },
     // Writes that only sites outside the core held are lost, and those sites cannot report them.
@@ -116,7 +124,9 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "sync",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, cluster: { preset: "postgres-sync", readFrom: "primary" }, sites: [2, 5] },
+      ...baseSwarm,
+      cluster: { preset: "postgres-sync", readFrom: "primary" },
+      sites: [2, 5],
       faults: [...networkFaults, ...machineFaults, "promote"],
     },
     holds: [...singleLogInvariants, "no-acked-loss", "split-brain", "linearizable", ...sessionGuarantees],
@@ -145,7 +155,9 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "consensus with learners",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, sites: [4, 6], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      sites: [4, 6],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { ...fastConsensus, raft: { voters: 3 } },
     },
     holds: [...singleLogInvariants, "no-acked-loss", "linearizable"],
@@ -189,7 +201,10 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "quorum R+W>N, every type",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, work: "types", sites: [2, 5], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      work: "types",
+      sites: [2, 5],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { mode: "quorum", quorum: { sloppy: true }, repair: { readRepair: "async" } },
     },
     holds: [...basicInvariants, "none-erased"],
@@ -200,7 +215,10 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "quorum by field",
     seeds: fewestSeeds,
     swarm: {
-      ...{ ...baseSwarm, work: "types", sites: [3, 5], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      work: "types",
+      sites: [3, 5],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { mode: "quorum", lww: { unit: "field" } },
     },
     holds: [...basicInvariants, "none-erased"],
@@ -210,7 +228,10 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "quorum siblings",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, work: "types", sites: [3, 5], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      work: "types",
+      sites: [3, 5],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { preset: "riak", quorum: { n: 3, r: 2, w: 2, sloppy: true } },
     },
     holds: [...basicInvariants, "none-erased"],
@@ -240,7 +261,10 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "active-active lww by field",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, work: "types", sites: [2, 4], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      work: "types",
+      sites: [2, 4],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { preset: "active-directory" },
     },
     holds: [...basicInvariants, "none-erased"],
@@ -250,12 +274,10 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "active-active deletions",
     seeds: fewestSeeds,
     swarm: {
-      ...{
-        ...baseSwarm,
-        work: "deletions",
-        sites: [2, 4],
-        faults: [...networkFaults, ...machineFaults, "lost-disk"],
-      },
+      ...baseSwarm,
+      work: "deletions",
+      sites: [2, 4],
+      faults: [...networkFaults, ...machineFaults, "lost-disk"],
       cluster: {
         mode: "active-active",
         merge: "lww-hlc",
@@ -265,7 +287,9 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     holds: [...basicInvariants, "strong-convergence", "none-resurrected"],
     violable: [
       {
-        ...{ property: "none-resurrected", within: 200, faults: networkFaults },
+        property: "none-resurrected",
+        within: 200,
+        faults: networkFaults,
         cluster: { repair: { tombstoneMs: 500, antiEntropyMs: 200 } },
       },
     ],
@@ -274,7 +298,10 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "active-active certify",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, work: "types", sites: [3, 5], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      work: "types",
+      sites: [3, 5],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { mode: "active-active", merge: "certify", detector: { heartbeatMs: 200, timeoutMs: 800 } },
     },
     holds: [...basicInvariants, "log-matching", "loss-is-told", "no-acked-loss"],
@@ -288,7 +315,9 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "active-active with sessions",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, sites: [2, 4], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      sites: [2, 4],
+      faults: [...networkFaults, ...machineFaults],
       cluster: {
         mode: "active-active",
         merge: "lww-hlc",
@@ -308,7 +337,9 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "active-active causal",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, sites: [2, 4], faults: [...networkFaults, ...machineFaults] },
+      ...baseSwarm,
+      sites: [2, 4],
+      faults: [...networkFaults, ...machineFaults],
       cluster: { mode: "active-active", merge: "lww-hlc", causal: true, session: [...sessionGuarantees] },
     },
     holds: [...mergeGuarantees, "causal", "causal-convergence"],
@@ -318,9 +349,13 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "quorum with sessions",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, sites: [3, 5], faults: [...networkFaults, ...nonClockFaults] },
+      ...baseSwarm,
+      sites: [3, 5],
+      faults: [...networkFaults, ...nonClockFaults],
       cluster: {
-        ...{ mode: "quorum", quorum: { r: 1, w: 1 }, route: "round-robin" },
+        mode: "quorum",
+        quorum: { r: 1, w: 1 },
+        route: "round-robin",
         session: ["read-your-writes", "monotonic-reads"],
       },
     },
@@ -334,8 +369,12 @@ export const guaranteeRows: readonly GuaranteeRow[] = [
     name: "active-active crdt, a core healed",
     seeds: fewSeeds,
     swarm: {
-      ...{ ...baseSwarm, work: "types", cluster: { mode: "active-active", merge: "crdt" }, sites: [3, 5] },
-      ...{ faults: [...networkFaults, ...machineFaults], core: majority },
+      ...baseSwarm,
+      work: "types",
+      cluster: { mode: "active-active", merge: "crdt" },
+      sites: [3, 5],
+      faults: [...networkFaults, ...machineFaults],
+      core: majority,
     },
     holds: mergeGuarantees,
     violable: [],

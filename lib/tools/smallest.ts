@@ -87,7 +87,10 @@ function toMinimalScenario(scenario: ScenarioInput): MinimalScenario {
   const { seed = 1, cluster, sites, durationMs, network = fastNetwork, traffic, timeline } = scenario;
   const isFast = canonicalJson(network) === canonicalJson(fastNetwork);
   return {
-    ...{ seed, cluster, sites, durationMs },
+    seed,
+    cluster,
+    sites,
+    durationMs,
     ...(!isFast && { network }),
     ...(traffic !== undefined && traffic.length > 0 && { traffic }),
     ...(timeline !== undefined && timeline.length > 0 && { timeline }),

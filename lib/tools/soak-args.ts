@@ -68,7 +68,11 @@ function parse(argv: readonly string[]) {
       parseArgs({
         args: [...argv],
         options: {
-          ...{ seed: string, seeds: string, minutes: string, cores: string, shrink: string },
+          seed: string,
+          seeds: string,
+          minutes: string,
+          cores: string,
+          shrink: string,
           row: { type: "string", multiple: true },
           help: { type: "boolean" },
         },

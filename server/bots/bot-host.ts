@@ -80,7 +80,10 @@ export function createBotHost(options: BotHostOptions): BotHost {
       const trace = recorder;
       return { create: () => createSite(incarnation, trace), abandon: () => {} };
     },
-    ...{ faults: () => faults ?? noFaults, peers: () => peers, wipe: disk.wipe, onChange: () => {} },
+    faults: () => faults ?? noFaults,
+    peers: () => peers,
+    wipe: disk.wipe,
+    onChange: () => {},
   });
 
   /** Creates the same site as a tab does, minus the shared page. Its sockets are connected only while it runs. */
@@ -89,12 +92,21 @@ export function createBotHost(options: BotHostOptions): BotHost {
     const clock = createBotClock(time);
     const linked = createLinkedSite({
       identity: { site: city, index, seed, incarnation, firstLife, receipts: "none" },
-      ...{ parts: allParts, recorder: trace, disk, now: clock.now, after: time.after, setClock: clock.set },
+      parts: allParts,
+      recorder: trace,
+      disk,
+      now: clock.now,
+      after: time.after,
+      setClock: clock.set,
       coordinate: (message) => void (coordination.connected && coordination.emit("message", message)),
-      ...{ onChange: () => {}, onDropped: () => {}, onStopped: () => void process.crash("kept") },
+      onChange: () => {},
+      onDropped: () => {},
+      onStopped: () => void process.crash("kept"),
       network: {
         // Bots have no WebRTC. They send no signals, and are reached over the relay.
-        ...{ sendSignal: () => {}, makePeerConnection: null, timing: time },
+        sendSignal: () => {},
+        makePeerConnection: null,
+        timing: time,
         openRelay: relayForBot({ ...options, self: { site: city, incarnation } }),
       },
     });
@@ -131,7 +143,9 @@ export function createBotHost(options: BotHostOptions): BotHost {
       },
       ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, created.stored)),
       // Bot trace batches are never urgent: nobody is waiting to see a bot's vote on the projector.
-      ...{ line: () => null, onEvent: () => {}, onSkipped: () => {} },
+      line: () => null,
+      onEvent: () => {},
+      onSkipped: () => {},
     });
     return created;
   }
@@ -141,8 +155,10 @@ export function createBotHost(options: BotHostOptions): BotHost {
     if (site === null || !control.connected) return;
     const engine = site.snapshot();
     sendReport(`${control.id} ${pod}`, {
-      ...{ engine, cannotWrite: engine.cannotWrite },
-      ...{ links: site.links().map((link) => ({ ...link, relayReason: null })), rates: new Map() },
+      engine,
+      cannotWrite: engine.cannotWrite,
+      links: site.links().map((link) => ({ ...link, relayReason: null })),
+      rates: new Map(),
     });
   }
 

@@ -43,8 +43,12 @@ export function createBot(options: BotOptions): Bot {
 
   const auth = () => ({ as: "seat", code, seatId, secret, incarnation }) as const;
   const manager = new Manager(options.origin, {
-    ...{ path: socketPath, query: { lab: code }, transports: ["websocket"], autoConnect: false },
-    ...{ reconnectionDelay: 200, reconnectionDelayMax: 1_500 },
+    path: socketPath,
+    query: { lab: code },
+    transports: ["websocket"],
+    autoConnect: false,
+    reconnectionDelay: 200,
+    reconnectionDelayMax: 1_500,
   });
   const open = (plane: keyof typeof planes) =>
     manager.socket(planes[plane], { auth: (give: (proof: object) => void) => give(auth()) });

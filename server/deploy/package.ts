@@ -36,14 +36,17 @@ const plainThreads: Plugin = {
 if (!ensureBuilt()) process.exit(1);
 for (const name of readdirSync(folder)) if (name.endsWith(".js")) rmSync(join(folder, name));
 await build({
-  ...{ absWorkingDir: root, entryPoints, outdir: folder, bundle: true, splitting: true, format: "esm" },
-  ...{
-    platform: "node",
-    target: "node20",
-    entryNames: "[name]",
-    logLevel: "warning",
-    plugins: [plainThreads],
-  },
+  absWorkingDir: root,
+  entryPoints,
+  outdir: folder,
+  bundle: true,
+  splitting: true,
+  format: "esm",
+  platform: "node",
+  target: "node20",
+  entryNames: "[name]",
+  logLevel: "warning",
+  plugins: [plainThreads],
   external: [...Object.keys(dependencies), "bufferutil", "utf-8-validate"],
   // Bundled CommonJS packages call `require`, which ES modules lack.
   banner: {

@@ -83,7 +83,9 @@ export function serveRoomCheck(
 
   function serveDevice(me: RoomMember, room: ReadonlySet<RoomMember>): void {
     const guard = guardSocket(me.socket, {
-      ...{ ...options, ...rateLimit, plane: "check" },
+      ...options,
+      ...rateLimit,
+      plane: "check",
       onFlood: () => void me.socket.disconnect(true),
     });
     const other = (id: string) => [...room].find((device) => device.id === id && device !== me);

@@ -322,8 +322,10 @@ function recordingsOf({ title, code, pods, class: running }: LabState): Recordin
     title: title || running?.lesson.name || code,
     ...(lang !== undefined && { lang }),
     runs: pods.map(({ id, act, openedAtMs, isClosed }) => ({
-      ...{ pod: id, name: acts.get(act ?? "") ?? id },
-      ...{ beganAt: new Date(openedAtMs).toISOString(), isOpen: !isClosed },
+      pod: id,
+      name: acts.get(act ?? "") ?? id,
+      beganAt: new Date(openedAtMs).toISOString(),
+      isOpen: !isClosed,
     })),
   };
 }

@@ -73,7 +73,11 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     crowd.changed();
   }
   const seating = createSeating({
-    ...{ log, openPod, onChange, wallMs: clock.wall, onError: options.onError },
+    log,
+    openPod,
+    onChange,
+    wallMs: clock.wall,
+    onError: options.onError,
     pod: (id) => pods.get(id) ?? null,
 
     feedbackFor: (seat) => feedback.of(seat),
@@ -96,7 +100,9 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     const sites = [...(formed?.sites ?? state().sites)];
     const act = played &&
       formed && {
-        ...{ id: played.act, cluster: formed.cluster, customers: [...formed.customers] },
+        id: played.act,
+        cluster: formed.cluster,
+        customers: [...formed.customers],
       };
     const durable = log.commit({ type: "pod-opened", pod: id, sites, atMs: clock.wall(), act });
     startPod(id, emptyTraceSummary);

@@ -24,8 +24,22 @@ export type VerbAnswer = Result<VerbResult, ApiError>;
 export type PodVerb = Exclude<CommandVerb, { do: ClassVerbName }>;
 /** Verbs that target the lab rather than a pod. */
 export const classVerbs = [
-  ...["freeze", "unfreeze", "lock", "unlock", "phase", "removeText", "restoreText"],
-  ...["next", "back", "skip", "takeaway", "act", "choose", "stop", "go", "addBots"],
+  "freeze",
+  "unfreeze",
+  "lock",
+  "unlock",
+  "phase",
+  "removeText",
+  "restoreText",
+  "next",
+  "back",
+  "skip",
+  "takeaway",
+  "act",
+  "choose",
+  "stop",
+  "go",
+  "addBots",
 ] as const satisfies readonly CommandVerb["do"][];
 type ClassVerbName = (typeof classVerbs)[number];
 

@@ -193,7 +193,8 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   return {
-    ...{ claim, sendPlacement },
+    claim,
+    sendPlacement,
     async reclaimForBot(seatId, secret) {
       const seat = pages.has(seatId) ? null : await nextIncarnation(seatId, true);
       return seat && replyTo(seat, secret, true);

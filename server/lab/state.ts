@@ -102,8 +102,14 @@ export function foldLab(events: readonly LabEvent[]): LabState {
 export function initialLabState(event: LabEventOf<"created">): LabState {
   const { type: _, atMs, lesson, ...facts } = event;
   return {
-    ...{ ...facts, createdAtMs: atMs, phase: "lobby", locked: false, frozen: false },
-    ...{ pods: [], seats: [], incarnations: {} },
+    ...facts,
+    createdAtMs: atMs,
+    phase: "lobby",
+    locked: false,
+    frozen: false,
+    pods: [],
+    seats: [],
+    incarnations: {},
     removedText: [],
     class: lesson === null ? null : { lesson, way: lobby },
   };

@@ -14,8 +14,15 @@ export const root = fileURLToPath(new URL("../..", import.meta.url));
 const assetUrlPattern = /new URL\("(\.\/[^"]+)", import\.meta\.url\)/g;
 
 export const commonBuildOptions = {
-  ...{ absWorkingDir: root, bundle: true, minify: true, write: false, jsx: "automatic", logLevel: "error" },
-  ...{ target: "es2022", tsconfig: join(root, "tsconfig.json"), legalComments: "none" },
+  absWorkingDir: root,
+  bundle: true,
+  minify: true,
+  write: false,
+  jsx: "automatic",
+  logLevel: "error",
+  target: "es2022",
+  tsconfig: join(root, "tsconfig.json"),
+  legalComments: "none",
 } as const satisfies BuildOptions;
 
 const productionDefines = { "process.env.NODE_ENV": '"production"' };
@@ -39,7 +46,10 @@ export async function bundlePages(folder: string, { names, define }: Pages): Pro
   const found = new Set<string>();
   const entryPoints = names.map((name) => `app/_files/${name}.tsx`);
   const { metafile } = await build({
-    ...{ ...options, entryPoints, plugins: [externalAssetsPlugin(found)], metafile: true },
+    ...options,
+    entryPoints,
+    plugins: [externalAssetsPlugin(found)],
+    metafile: true,
   });
   const programs = [...found].filter((path) => path.endsWith(".ts"));
   await build({ ...options, entryPoints: programs, entryNames: "[name]" });
@@ -104,7 +114,9 @@ function assetUrlPlugin(write: (path: string, imports: string[]) => string): Plu
       }));
       onLoad({ filter: /./, namespace: "program" }, async ({ path }) => {
         const { outputFiles } = await build({
-          ...{ ...commonBuildOptions, entryPoints: [relative(root, path)], format: "iife" },
+          ...commonBuildOptions,
+          entryPoints: [relative(root, path)],
+          format: "iife",
           define: singleFileDefines,
         });
         return { contents: outputFiles[0]?.text ?? "", loader: "text" };

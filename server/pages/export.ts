@@ -81,8 +81,10 @@ async function writeNews(
   writePage(folder, "news", { title: "Real outages", body: list });
   for (const { id, who, title, facts } of outages) {
     const openGraph = {
-      ...{ title: `${who}: ${title}`, description: facts.map(({ says }) => says).join(" ") },
-      ...{ type: "article", image: `${address}${id}.png` },
+      title: `${who}: ${title}`,
+      description: facts.map(({ says }) => says).join(" "),
+      type: "article",
+      image: `${address}${id}.png`,
     };
     const head = Object.entries(openGraph).map(
       ([name, text]) => `<meta property="og:${name}" content="${text.replaceAll('"', "&quot;")}">\n`,
@@ -103,8 +105,14 @@ type StaticPages = { readonly home: string; readonly docs: readonly (Page & { re
 async function staticPages(): Promise<StaticPages> {
   const outfile = join(root, "node_modules", ".cache", "faultline-docs.mjs");
   await build({
-    ...{ ...commonBuildOptions, entryPoints: ["app/_files/docs.tsx"], outfile, write: true, format: "esm" },
-    ...{ platform: "node", packages: "external", define: definesFor("/") },
+    ...commonBuildOptions,
+    entryPoints: ["app/_files/docs.tsx"],
+    outfile,
+    write: true,
+    format: "esm",
+    platform: "node",
+    packages: "external",
+    define: definesFor("/"),
   });
   return (await import(pathToFileURL(outfile).href)) as StaticPages;
 }

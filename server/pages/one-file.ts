@@ -11,8 +11,11 @@ import {
 /** Builds `/solo` as a self-contained HTML file. Saving a run writes its link into the empty `#run` element. */
 export async function buildSingleFilePage(): Promise<string> {
   const { outputFiles } = await build({
-    ...{ ...commonBuildOptions, entryPoints: ["app/_files/one-file.tsx"], format: "iife" },
-    ...{ define: { ...definesFor(""), ...singleFileDefines }, plugins: [inlineAssetsPlugin()] },
+    ...commonBuildOptions,
+    entryPoints: ["app/_files/one-file.tsx"],
+    format: "iife",
+    define: { ...definesFor(""), ...singleFileDefines },
+    plugins: [inlineAssetsPlugin()],
   });
   const style = `${await inlineFonts("@fontsource-variable/geist/index.css")}${await styles()}`;
   // HTML ends a script at the first closing tag, even inside a string.

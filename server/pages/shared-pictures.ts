@@ -48,7 +48,11 @@ async function renderPreviewImage(
   );
   const page = box(
     {
-      ...{ ...size, flexDirection: "column", padding: 64, background: colour.canvas, color: colour.text },
+      ...size,
+      flexDirection: "column",
+      padding: 64,
+      background: colour.canvas,
+      color: colour.text,
       fontFamily: "Geist",
     },
     box({ fontSize: 36, color: colour.muted }, `${who}, ${when}`),

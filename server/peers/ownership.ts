@@ -83,7 +83,8 @@ export async function createOwnership(options: OwnershipOptions): Promise<Owners
   const fences = new Map<string, string>();
   const finding = new Map<string, Promise<LabLocation>>();
   const lease = await createLease({
-    ...{ ...options, server: me },
+    ...options,
+    server: me,
     afterGap: async () => void (await Promise.all([...fences].map(([lab, fence]) => hold(lab, fence)))),
   });
 

@@ -81,7 +81,9 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
     /** Authenticates proxied requests. Peers read it from Redis, along with this server's URL. */
     const pass = newSecret();
     const member = await createOwnership({
-      ...{ ...options, redis, url: `${ownOrigin(config, port)}#${pass}` },
+      ...options,
+      redis,
+      url: `${ownOrigin(config, port)}#${pass}`,
       resume: store.restore,
       onLost(lab) {
         store.forget(lab);

@@ -50,7 +50,9 @@ export type CoordinatorHostOptions = {
 export function createCoordinatorHost(options: CoordinatorHostOptions): CoordinatorHost {
   const { timing, record, onView, onError } = options;
   const paths = createCoordinatorPaths({
-    ...{ sites: options.sites, timing, send: options.send },
+    sites: options.sites,
+    timing,
+    send: options.send,
     receive: (from, message) => host.input((mono) => ({ type: "message", mono, from, message })),
     tell: (site, incarnation) =>
       host.input((mono) =>
@@ -60,7 +62,10 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
       ),
   });
   const host = shared.createCoordinatorHost(options, {
-    ...{ timing, record, onView, send: paths.down },
+    timing,
+    record,
+    onView,
+    send: paths.down,
     remember: (memory, done) =>
       void options.remember(memory).then(
         () => done(true),

@@ -59,12 +59,17 @@ export function createEdge(options: EdgeOptions): Edge {
   const tokens = createSessionTokens(() => clock.now());
   let faults = noFaults;
   const links = createEdgeLinks({
-    ...{ sites, timing: clock, socketAt },
+    sites,
+    timing: clock,
+    socketAt,
     onAnswer: (home, opId, outcome) => clientPools.of(home).answer(opId, outcome),
   });
   const clientPools = createEdgeClients({
     portsOf: (home) => ({
-      ...{ timing: clock, timeoutMs: clientTimeoutMs, retry: false, tokens },
+      timing: clock,
+      timeoutMs: clientTimeoutMs,
+      retry: false,
+      tokens,
       record: (body) => trace.record("edge", body),
       around: surroundingsOf(home),
       carry(site, request) {
@@ -197,11 +202,13 @@ function createEdgeLinks(options: {
     const common = { seed: 2, timing: options.timing };
     const here = home === null ? "edge" : `edge@${home}`;
     const back = createFaultPipe<Answer>({
-      ...{ ...common, name: `${site}>${here}` },
+      ...common,
+      name: `${site}>${here}`,
       deliver: ({ opId, outcome }) => onAnswer(home, opId, outcome),
     });
     const there = createFaultPipe<ClientRequest>({
-      ...{ ...common, name: `${here}>${site}` },
+      ...common,
+      name: `${here}>${site}`,
       deliver: (request) =>
         deliver(socketAt(site), site, request, (outcome) =>
           back.offer("stream", 0, { opId: request.opId, outcome }),

@@ -78,7 +78,8 @@ export function createPodEvidence(
   /** Live events buffered until the stored trace has been replayed; null afterwards. */
   let buffered: TraceEvent[] | null = options.summary.events > 0 ? [] : null;
   const trace: PodTrace = createPodTrace({
-    ...{ ...options, onEvents },
+    ...options,
+    onEvents,
     counted: () => (buffered === null ? watch.counted(trace.nowMs()) : null),
   });
 

@@ -108,7 +108,9 @@ export function createPod(options: PodOptions): Pod {
   const evidence = createPodEvidence({ ...options, lab, pod: id, openedAtMs, sites, reign, onPrimary });
   const { trace, timeline } = evidence;
   const edge: Edge = createEdge({
-    ...{ sites, clock, trace },
+    sites,
+    clock,
+    trace,
     socketAt: (site) => connections.at(site)?.sockets.edge ?? null,
     ask: (site) => selfReportOf(coordinator.snapshot(), site),
     checkHealthNearby: (site) => selfReportNear(site),
@@ -118,7 +120,10 @@ export function createPod(options: PodOptions): Pod {
   const ageMs = memory === null ? 0 : trace.nowMs();
   const firstNumber = Math.floor(ageMs) + 1;
   const traffic = createTraffic({
-    ...{ sites, timing: clock, firstNumber, run: edge.run },
+    sites,
+    timing: clock,
+    firstNumber,
+    run: edge.run,
     isDeserted: createIdleCheck(connections, clock.now),
   });
   const carriers = [coordinator, edge, relay];
@@ -163,7 +168,11 @@ export function createPod(options: PodOptions): Pod {
     isSettling: options.isSettling,
   });
   const attendance = createAttendance({
-    ...{ connections, coordinator, edge, onChange, timing: clock },
+    connections,
+    coordinator,
+    edge,
+    onChange,
+    timing: clock,
     faults: () => state().faults,
     relayedNow() {
       const pod = { members: sites, bots: botsOf(log.state(), id) };
@@ -208,7 +217,16 @@ export function createPod(options: PodOptions): Pod {
   traffic.set(state().traffic);
 
   return {
-    ...{ id, connections, attendance, coordinator, edge, relay, trace, timeline, traffic, faults },
+    id,
+    connections,
+    attendance,
+    coordinator,
+    edge,
+    relay,
+    trace,
+    timeline,
+    traffic,
+    faults,
     nextOpId: createOpIdGenerator(ageMs),
     setReport,
     recall: evidence.recall,
@@ -264,7 +282,12 @@ function startCoordinator(
   const isBack = ({ site }: SeatState) => connections.at(site)?.sockets.coordination !== undefined;
   const coordinator: CoordinatorHost = createCoordinatorHost({
     isDeaf: () => memory !== null && isSettling() && !seatsOf(log.state(), id).every(isBack),
-    ...{ sites, cluster, memory, record, timing: clock, onError },
+    sites,
+    cluster,
+    memory,
+    record,
+    timing: clock,
+    onError,
     remember: (next) => log.commit({ type: "remembered", pod: id, memory: next }),
     send: (site, message) => void connections.at(site)?.sockets.coordination?.emit("message", message),
     onView(view) {
@@ -272,7 +295,9 @@ function startCoordinator(
       onChange();
     },
     fence: createStonith({
-      ...{ connections, timing: clock, record },
+      connections,
+      timing: clock,
+      record,
       faults: () => state().faults,
       cluster: () => coordinator.snapshot().view.cluster,
     }),

@@ -67,7 +67,10 @@ export function createRedisStore(redis: Redis, fenceOf: (lab: LabCode) => number
     const log =
       (found === undefined ? cache.logs.get(name) : undefined) ??
       createRedisLog({
-        ...{ redis, lab, name, fence: () => fenceOf(lab) },
+        redis,
+        lab,
+        name,
+        fence: () => fenceOf(lab),
         ...(found === undefined ? {} : { found }),
         endsAtMs: () => (cache.endsAtMs === null ? null : Math.ceil(cache.endsAtMs + expiryGraceMs)),
         // Retain all lab events, so that any lost in a Redis restart can be rewritten.

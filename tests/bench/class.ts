@@ -28,7 +28,10 @@ type Seat = { faultline: { increment: (key: string, by: number) => Promise<{ sta
 /** A headless projector client. A real one renders each snapshot in its next frame. */
 function openProjector(origin: string, code: string) {
   const socket = io(`${origin}${planes.control}`, {
-    ...{ path: socketPath, transports: ["websocket"], query: { lab: code }, auth: { as: "screen", code } },
+    path: socketPath,
+    transports: ["websocket"],
+    query: { lab: code },
+    auth: { as: "screen", code },
   });
   const listeners = new Set<(snapshot: LabSnapshot) => void>();
   followSnapshots(socket, (snapshot) => {
@@ -82,8 +85,13 @@ export async function benchClass(): Promise<void> {
   const projector = openProjector(server.origin, lab.code);
   const report = (metric: keyof typeof limitsMs, value: number | null, n: number) =>
     emit({
-      ...{ bench: "class", metric, value: round(value, 0), unit: "ms", n },
-      ...{ baseline: limitsMs[metric], ratio: ratio(value, limitsMs[metric]) },
+      bench: "class",
+      metric,
+      value: round(value, 0),
+      unit: "ms",
+      n,
+      baseline: limitsMs[metric],
+      ratio: ratio(value, limitsMs[metric]),
       notes: `${tabs} tabs of one browser and ${bots} bots, all on this machine; baseline: the limit`,
     });
   try {

@@ -30,8 +30,11 @@ export async function benchEngine(): Promise<void> {
     emit({ ...line, metric: "steps per second", value: round((steps / ms) * 1000, 0), unit: "1/s" });
     emit({
       ...line,
-      ...{ metric: "replicated puts per second", value: perSecond, unit: "1/s" },
-      ...{ baseline: bare, ratio: ratio(perSecond, bare) },
+      metric: "replicated puts per second",
+      value: perSecond,
+      unit: "1/s",
+      baseline: bare,
+      ratio: ratio(perSecond, bare),
     });
   }
 }

@@ -46,13 +46,23 @@ export async function benchFunctions(): Promise<void> {
 function liveKey(merged: Omit<AppRule, "key">): { readonly tookMs: number; readonly writes: number } {
   const sites = cities.slice(0, cityCount).map(({ id }) => id);
   const plan = planOf({
-    ...{ name: "A live key", seed: 1, sites, durationMs: 20_000, network: { delayMs: 80, jitterMs: 10 } },
+    name: "A live key",
+    seed: 1,
+    sites,
+    durationMs: 20_000,
+    network: { delayMs: 80, jitterMs: 10 },
     cluster: {
-      ...{ mode: "active-active", merge: "app", causal: true },
+      mode: "active-active",
+      merge: "app",
+      causal: true,
       app: { rules: [{ key: "likes", ...merged }] },
     },
     traffic: sites.map((site, n) => ({
-      ...{ session: `${site}.1`, site, everyMs: 200 + 37 * n, mix: { increment: 1 }, keys: ["likes"] },
+      session: `${site}.1`,
+      site,
+      everyMs: 200 + 37 * n,
+      mix: { increment: 1 },
+      keys: ["likes"],
     })),
   });
   if (!plan.ok) throw new Error(plan.error.expected);

@@ -15,7 +15,12 @@ const sites = ["mumbai", "pune", "frankfurt", "lima"];
 
 /** Twenty clients write and read one key in four cities, a hundred operations a second. */
 const busyKey = (durationMs: number): Script => ({
-  ...{ name: "A busy key", seed: 1, durationMs, settleMs: 5000, sites, cluster: { mode: "active-active" } },
+  name: "A busy key",
+  seed: 1,
+  durationMs,
+  settleMs: 5000,
+  sites,
+  cluster: { mode: "active-active" },
   traffic: Array.from({ length: 20 }, (_, i) => {
     const site = must(sites[i % sites.length], "a site");
     return { session: `c${i}`, site, everyMs: 200, mix: { put: 50, get: 50 }, keys: ["x"] };

@@ -66,8 +66,13 @@ export async function benchLong(): Promise<void> {
     const [full, last] = [await heapAt(serverFullAfter), await heapAt(1.25 * serverFullAfter)];
     consoleClient.socket.close();
     emit({
-      ...{ bench: "long", metric: "heap of the server", value: round(last), unit: "MiB", n: counted() },
-      ...{ baseline: round(full), ratio: ratio(last, full) },
+      bench: "long",
+      metric: "heap of the server",
+      value: round(last),
+      unit: "MiB",
+      n: counted(),
+      baseline: round(full),
+      ratio: ratio(last, full),
       notes: `after so many writes of a lab; baseline: after ${serverFullAfter}; without a lab ${round(empty)}`,
     });
   } finally {
@@ -104,8 +109,13 @@ async function write(page: Page, count: number): Promise<void> {
 function reportHeap(name: string, heaps: readonly number[]): void {
   const [settled, last] = [heaps[settledAfter - 1] ?? 0, heaps.at(-1) ?? 0];
   emit({
-    ...{ bench: "long", metric: `heap of the ${name}`, value: round(last), unit: "MiB", n: writes },
-    ...{ baseline: round(settled), ratio: ratio(last, settled) },
+    bench: "long",
+    metric: `heap of the ${name}`,
+    value: round(last),
+    unit: "MiB",
+    n: writes,
+    baseline: round(settled),
+    ratio: ratio(last, settled),
     notes: `after so many writes of a seat; baseline: after ${(writes * settledAfter) / rounds}; ${heaps.map((heap) => round(heap)).join(", ")}`,
   });
 }

@@ -77,7 +77,9 @@ export function createLoopPod(
     const codec: Codec<Envelope> = { ...sharingCodec, encode: ({ m, t }) => ok({ m: transport(m), t }) };
     return createSiteHost(engineAt(site), {
       now: () => ({ mono: nowMs(), wall: nowMs() }),
-      ...{ after, codec, disk: createMemoryDisk(after) },
+      after,
+      codec,
+      disk: createMemoryDisk(after),
       send: (to, _lane, letter) => wire(site, to, letter.m, () => hostAt(to).receive(site, letter)),
       coordinate: (message) =>
         after(0, () => coordinator.input((mono) => ({ type: "message", mono, from: site, message }))),
@@ -88,7 +90,9 @@ export function createLoopPod(
         dropped: noop,
         stamp: () => unstamped,
       },
-      ...{ onChange: noop, onDropped: fail, onStopped: (why) => fail(reasonOf(why)) },
+      onChange: noop,
+      onDropped: fail,
+      onStopped: (why) => fail(reasonOf(why)),
     });
   }
 
@@ -98,7 +102,10 @@ export function createLoopPod(
       timing: { now: nowMs, after },
       remember: (_, done) => done(true),
       send: (site, message) => after(0, () => hostAt(site).coordination(message)),
-      ...{ record: noop, onView: noop, fence: noop, onFailed: fail },
+      record: noop,
+      onView: noop,
+      fence: noop,
+      onFailed: fail,
     },
   );
   for (const site of sites) hostAt(site).start([]);

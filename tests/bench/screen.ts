@@ -26,8 +26,13 @@ export async function benchScreen(): Promise<void> {
     }, seconds * 1000);
     const value = round(quantile(frames, 0.95));
     emit({
-      ...{ bench: "screen", metric: "time between frames, p95", value, unit: "ms", n: frames.length },
-      ...{ baseline: limitMs, ratio: ratio(value, limitMs) },
+      bench: "screen",
+      metric: "time between frames, p95",
+      value,
+      unit: "ms",
+      n: frames.length,
+      baseline: limitMs,
+      ratio: ratio(value, limitMs),
       notes: `40 cities, 300 votes a second, 5 pictures a second; slowest frame ${round(Math.max(...frames))} ms`,
     });
   } finally {

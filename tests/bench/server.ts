@@ -74,8 +74,14 @@ export async function benchCutClass(): Promise<void> {
     const cut = await share();
     consoleClient.socket.close();
     emit({
-      ...{ bench: "cut", metric: "core", value: round(cut), unit: "% of a core", n: sites.length },
-      ...{ baseline: round(whole), ratio: ratio(cut, whole), notes: "baseline: the same class, whole" },
+      bench: "cut",
+      metric: "core",
+      value: round(cut),
+      unit: "% of a core",
+      n: sites.length,
+      baseline: round(whole),
+      ratio: ratio(cut, whole),
+      notes: "baseline: the same class, whole",
     });
   });
 }
@@ -83,7 +89,8 @@ export async function benchCutClass(): Promise<void> {
 /** Runs `work` against the production server. */
 async function withServer<T>(work: (server: ServerAddress) => Promise<T>): Promise<T> {
   const server = await startLabServer({
-    ...{ HOST: "127.0.0.1", LABS_PER_HOUR: "1000" },
+    HOST: "127.0.0.1",
+    LABS_PER_HOUR: "1000",
     NODE_OPTIONS: nodeOptions,
   });
   try {
@@ -141,18 +148,31 @@ function reportCapacity(ours: Load, plain: Load): void {
     number,
   ];
   emit({
-    ...{ ...line, metric: "capacity", value: round(value), unit: "messages/s", baseline: round(baseline) },
-    ...{ ratio: ratio(value, baseline), peer: peer("socket.io") },
+    ...line,
+    metric: "capacity",
+    value: round(value),
+    unit: "messages/s",
+    baseline: round(baseline),
+    ratio: ratio(value, baseline),
+    peer: peer("socket.io"),
     notes: "messages a second that one core could carry; baseline: bare, with as many of the same size",
   });
   const [p95, bareP95] = [quantile(ours.repliesMs, 0.95), quantile(plain.repliesMs, 0.95)];
   emit({
-    ...{ ...line, metric: "heartbeatP95", value: round(p95), unit: "ms", baseline: round(bareP95) },
+    ...line,
+    metric: "heartbeatP95",
+    value: round(p95),
+    unit: "ms",
+    baseline: round(bareP95),
     ratio: ratio(p95, bareP95),
   });
   const [longest, bareLongest] = [ours.longestMs, plain.longestMs];
   emit({
-    ...{ ...line, metric: "silence", value: round(longest), unit: "ms", baseline: round(bareLongest) },
+    ...line,
+    metric: "silence",
+    value: round(longest),
+    unit: "ms",
+    baseline: round(bareLongest),
     ratio: ratio(longest, bareLongest),
     notes: "the longest for which the server answered nobody; the rest of a late heartbeat is the machine's",
   });
@@ -168,18 +188,29 @@ function reportSchool(ours: Load, plain: Load, verdicts: readonly string[]): voi
   emit({ ...line, metric: "joins", value: round(joinMs / 1000), unit: "s" });
   const [share, bareShare] = [coreShare(ours), coreShare(plain)];
   emit({
-    ...{ ...line, metric: "core", value: round(share), unit: "% of a core", baseline: round(bareShare) },
-    ...{ ratio: ratio(share, bareShare), peer: peer("socket.io") },
+    ...line,
+    metric: "core",
+    value: round(share),
+    unit: "% of a core",
+    baseline: round(bareShare),
+    ratio: ratio(share, bareShare),
+    peer: peer("socket.io"),
     notes: "baseline: bare, with as many messages of the same size",
   });
   emit({
-    ...{ ...line, metric: "heartbeatP95", value: round(quantile(repliesMs, 0.95)), unit: "ms" },
+    ...line,
+    metric: "heartbeatP95",
+    value: round(quantile(repliesMs, 0.95)),
+    unit: "ms",
     baseline: round(quantile(plain.repliesMs, 0.95)),
     notes: `with the lateness of the process that measures: ${round(ownDelayMs, 1)} ms in 95 of 100 looks`,
   });
   emit({ ...line, metric: "silence", value: round(longestMs), unit: "ms" });
   emit({
-    ...{ ...line, metric: "falseVerdicts", value: verdicts.length, unit: "sites" },
+    ...line,
+    metric: "falseVerdicts",
+    value: verdicts.length,
+    unit: "sites",
     notes: ["every tab was there all the time", ...verdicts.slice(0, 3)].join("; "),
   });
 }

@@ -42,24 +42,20 @@ export async function benchServers(): Promise<void> {
   reportScaling(alone, byCode, "every tab comes to its lab's server");
   reportScaling(alone, inTurn, "two tabs of three come to another server");
   emit({
-    ...{
-      bench: "servers",
-      metric: "redis",
-      value: round(shared, 1),
-      unit: "s",
-      n: labsPerServer * manyServers,
-    },
+    bench: "servers",
+    metric: "redis",
+    value: round(shared, 1),
+    unit: "s",
+    n: labsPerServer * manyServers,
     notes: `processor time of Redis for all of it; the servers took ${round(byCode.cpuSeconds + inTurn.cpuSeconds, 1)} s while measured`,
   });
   const added = direct === null || proxied === null ? null : proxied - direct;
   emit({
-    ...{
-      bench: "servers",
-      metric: "forwardingP50",
-      value: round(added, 2),
-      unit: "ms",
-      n: measureMs / quickBeatMs,
-    },
+    bench: "servers",
+    metric: "forwardingP50",
+    value: round(added, 2),
+    unit: "ms",
+    n: measureMs / quickBeatMs,
     notes: `what it adds to the answer to a heartbeat, of ${round(direct, 2)} ms`,
   });
 }
@@ -106,12 +102,13 @@ function reportScaling(alone: Load, many: Load, balancer: string): void {
   ];
   const line = { bench: "servers", n: labsPerServer * seatsPerLab * manyServers };
   emit({
-    ...{ ...line, metric: "processor", value: round(each), unit: "µs a message of a seat" },
-    ...{
-      baseline: round(one),
-      ratio: ratio(each, one),
-      notes: `baseline: one server without Redis; ${balancer}`,
-    },
+    ...line,
+    metric: "processor",
+    value: round(each),
+    unit: "µs a message of a seat",
+    baseline: round(one),
+    ratio: ratio(each, one),
+    notes: `baseline: one server without Redis; ${balancer}`,
   });
   emit({
     ...line,

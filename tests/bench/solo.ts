@@ -28,17 +28,35 @@ const report = (metric: string, value: number | null, unit: string, n: number, n
 
 const frankfurt = "frankfurt" as SiteId;
 const places = [
-  ...["frankfurt", "montreal", "lagos", "mumbai", "tokyo", "sydney"],
-  ...["lima", "london", "virginia", "oregon", "osaka", "delhi"],
+  "frankfurt",
+  "montreal",
+  "lagos",
+  "mumbai",
+  "tokyo",
+  "sydney",
+  "lima",
+  "london",
+  "virginia",
+  "oregon",
+  "osaka",
+  "delhi",
 ];
 
 /** Twelve sites exchanging about 200 messages per second. */
 const busy: Script = {
-  ...{ name: "Twelve cities", seed: 1, durationMs: 1, sites: places, cluster: { preset: "postgres-async" } },
+  name: "Twelve cities",
+  seed: 1,
+  durationMs: 1,
+  sites: places,
+  cluster: { preset: "postgres-async" },
   network: { delayMs: "geographic" },
   traffic: places.slice(0, 4).map((site, i) => ({
-    ...{ session: `${site}.1`, site: "route", everyMs: 500, fromMs: 100 * i },
-    ...{ mix: { increment: 1 }, keys: ["votes"] },
+    session: `${site}.1`,
+    site: "route",
+    everyMs: 500,
+    fromMs: 100 * i,
+    mix: { increment: 1 },
+    keys: ["votes"],
   })),
 };
 

@@ -39,7 +39,8 @@ test("the relay falls back to polling without WebSocket", async () => {
   const relay = relayOverSocket(server.url, auth)(
     {
       onFrame: (_, frame) => received.push(frame.slice()),
-      ...{ onReachable: () => undefined, onDrain: () => undefined },
+      onReachable: () => undefined,
+      onDrain: () => undefined,
     },
     realTiming,
   );

@@ -4,7 +4,10 @@ import type { AddressInfo } from "node:net";
 import { extname, join } from "node:path";
 
 const types: Readonly<Record<string, string>> = {
-  ...{ ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".woff2": "font/woff2" },
+  ".html": "text/html",
+  ".js": "text/javascript",
+  ".css": "text/css",
+  ".woff2": "font/woff2",
 };
 
 /** A generic static file server, mounted under `basePath`. */

@@ -30,7 +30,9 @@ const lesson = {
   minutes: 5,
   acts: [
     {
-      ...{ id: "goes-home", title: "The leader goes home", minutes: 5 },
+      id: "goes-home",
+      title: "The leader goes home",
+      minutes: 5,
       cluster: { preset: "etcd-raft" },
       task: { do: "vote", ask: "Pizza on Friday?", by: "route" },
       say: { predict: "Guess.", break: "Vote.", see: "Vote on.", explain: "Two of three are enough." },

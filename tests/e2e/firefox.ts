@@ -82,7 +82,9 @@ export async function startFirefox(program: string): Promise<Firefox> {
       async press(name) {
         const element = await findButton(name);
         await send("script.callFunction", {
-          ...{ functionDeclaration: String(whenEnabled), arguments: [element], target: { context } },
+          functionDeclaration: String(whenEnabled),
+          arguments: [element],
+          target: { context },
           awaitPromise: true,
         });
         const move = { type: "pointerMove", x: 0, y: 0, origin: { type: "element", element } };

@@ -40,7 +40,8 @@ test.beforeAll(() => {
       Object.entries(process.env).filter(([name]) => !/^npm_(?!config_registry)/.test(name)),
     ),
     NODE_ENV: "production",
-    ...{ npm_config_cache: join(folder, "cache"), npm_config_prefer_offline: "true" },
+    npm_config_cache: join(folder, "cache"),
+    npm_config_prefer_offline: "true",
   };
 });
 test.afterAll(() => rmSync(folder, { recursive: true }));
@@ -67,7 +68,9 @@ test("npx builds and starts a working server from a git URL @long", async ({ con
 async function startAndWrite(context: BrowserContext, ...source: readonly string[]): Promise<void> {
   const port = await freePort();
   const npx = spawn("npx", ["--yes", ...source], {
-    ...{ cwd: folder, env: { ...env, PORT: String(port) }, stdio: ["ignore", "pipe", "inherit"] },
+    cwd: folder,
+    env: { ...env, PORT: String(port) },
+    stdio: ["ignore", "pipe", "inherit"],
   });
   const server = { origin: `http://localhost:${port}` };
   const output = await textUntil(npx, "This QR code opens");

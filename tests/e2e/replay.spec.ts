@@ -39,8 +39,10 @@ test("a class's replay link opens the recording, its consistency checks and What
 
 test("an external history is checked and its counterexample is shown", async ({ server, page }) => {
   const calls = [
-    ...["{:process 0, :type :invoke, :f :write, :value 1}", "{:process 0, :type :ok, :f :write, :value 1}"],
-    ...["{:process 1, :type :invoke, :f :read, :value nil}", "{:process 1, :type :ok, :f :read, :value 0}"],
+    "{:process 0, :type :invoke, :f :write, :value 1}",
+    "{:process 0, :type :ok, :f :write, :value 1}",
+    "{:process 1, :type :invoke, :f :read, :value nil}",
+    "{:process 1, :type :ok, :f :read, :value 0}",
   ];
   await page.goto(`${server.origin}/replay`);
   const file = { name: "history.edn", mimeType: "text/plain", buffer: Buffer.from(calls.join("\n")) };

@@ -42,8 +42,19 @@ export function aCity(id: SiteId, overrides: Partial<CitySnapshot> = {}): CitySn
 export function aSite(id: SiteId, overrides: Partial<PodSiteSnapshot> = {}): PodSiteSnapshot {
   const { city, lat, lon } = placeOf(id);
   return {
-    ...{ id, city, lat, lon, role: "replica", status: "alive", epoch: 1, position: origin },
-    ...{ via: "direct", incarnation: 1, hidden: false, lagOps: 0, cannotWrite: null },
+    id,
+    city,
+    lat,
+    lon,
+    role: "replica",
+    status: "alive",
+    epoch: 1,
+    position: origin,
+    via: "direct",
+    incarnation: 1,
+    hidden: false,
+    lagOps: 0,
+    cannotWrite: null,
     ...overrides,
   };
 }
@@ -61,16 +72,39 @@ export function aPod(
     id: "pod-1" as PodId,
     preset,
     view: {
-      ...{ number: 1, epoch: 1, primary: leader?.id ?? null, members: sites.map(({ id }) => id) },
-      ...{ cluster: cluster.value, generation: 0, seed: null, phase: "serving", change: null, reason: "" },
+      number: 1,
+      epoch: 1,
+      primary: leader?.id ?? null,
+      members: sites.map(({ id }) => id),
+      cluster: cluster.value,
+      generation: 0,
+      seed: null,
+      phase: "serving",
+      change: null,
+      reason: "",
     },
     sites: [...sites],
-    ...{ links: [], faults: noFaults, waitingFor: null, hints: [], trafficPerSec: 0, outage: null },
+    links: [],
+    faults: noFaults,
+    waitingFor: null,
+    hints: [],
+    trafficPerSec: 0,
+    outage: null,
     figures: {
-      ...{ writesOk: 0, writesFailed: 0, writesUnknown: 0, readsOk: 0, readsFailed: 0 },
-      ...{ lostWrites: 0, silentConflicts: 0, failovers: 0, availabilityPct: null },
+      writesOk: 0,
+      writesFailed: 0,
+      writesUnknown: 0,
+      readsOk: 0,
+      readsFailed: 0,
+      lostWrites: 0,
+      silentConflicts: 0,
+      failovers: 0,
+      availabilityPct: null,
     },
-    ...{ conflicts: [], sides: [], cutSinceMs: null, nowMs: 60_000 },
+    conflicts: [],
+    sides: [],
+    cutSinceMs: null,
+    nowMs: 60_000,
     ...overrides,
   };
 }
@@ -93,14 +127,30 @@ export function aSide(
 
 export function aResult(overrides: Partial<ActResult> = {}): ActResult {
   return {
-    ...{ downMs: 0, phases: null, saved: 100, lostWrites: 0, lostBy: [], cause: null, staleReads: 0 },
-    ...{ conflicts: 0, writeP50Ms: 40, merges: null, truth: null },
+    downMs: 0,
+    phases: null,
+    saved: 100,
+    lostWrites: 0,
+    lostBy: [],
+    cause: null,
+    staleReads: 0,
+    conflicts: 0,
+    writeP50Ms: 40,
+    merges: null,
+    truth: null,
     ...overrides,
   };
 }
 
 const act = (id: string, title: string, system: string, shows: ActSnapshot["shows"]): ActSnapshot => ({
-  ...{ id, title, minutes: 8, system, shows, asks: null, result: null, expected: null },
+  id,
+  title,
+  minutes: 8,
+  system,
+  shows,
+  asks: null,
+  result: null,
+  expected: null,
 });
 const acts = [
   act("one-server", "One server", "Single server, no replica", "failover"),
@@ -120,21 +170,22 @@ export function aLesson(
   const played = acts.map((each, i) => ({ ...each, ...results[i] }));
   const present = index === null ? undefined : played[index];
   return {
-    ...{ name: "One leader or two?", minutes: 50, isOver: false, acts: played },
+    name: "One leader or two?",
+    minutes: 50,
+    isOver: false,
+    acts: played,
     act:
       index === null || present === undefined
         ? null
         : {
-            ...{
-              index,
-              id: present.id,
-              step: "see",
-              sinceMs: 0,
-              answered: 0,
-              isForming: false,
-              waitingFor: null,
-              question: null,
-            },
+            index,
+            id: present.id,
+            step: "see",
+            sinceMs: 0,
+            answered: 0,
+            isForming: false,
+            waitingFor: null,
+            question: null,
             task: { do: "vote", ask: "Pizza on Friday?", key: "votes", by: "route" },
             ...now,
           },
@@ -143,9 +194,16 @@ export function aLesson(
 
 export function aLab(overrides: Partial<LabSnapshot> = {}): LabSnapshot {
   return {
-    ...{ code: "VEMGCC" as LabCode, title: "", phase: "open", locked: false, frozen: false },
-    ...{ expiresAt: "2030-01-01T00:00:00Z", cities: fourteenSites.map((id) => aCity(id)) },
-    ...{ lesson: null, teacher: null, pods: [] },
+    code: "VEMGCC" as LabCode,
+    title: "",
+    phase: "open",
+    locked: false,
+    frozen: false,
+    expiresAt: "2030-01-01T00:00:00Z",
+    cities: fourteenSites.map((id) => aCity(id)),
+    lesson: null,
+    teacher: null,
+    pods: [],
     ...overrides,
   };
 }

@@ -60,8 +60,11 @@ function withResult(state: LessonState, { act, result }: ActReport): LessonState
 /** A key that changes with the layout but not with the metrics. */
 function layoutKeyOf({ run }: LessonState, { view, sites, sides, outage, faults }: PodSnapshot): string {
   return JSON.stringify([
-    ...[run?.step, view.primary, outage && outage.firstOkMs === null],
-    ...[sites.map(({ role, status }) => [role, status]), faults.sites.map(({ site }) => site)],
+    run?.step,
+    view.primary,
+    outage && outage.firstOkMs === null,
+    sites.map(({ role, status }) => [role, status]),
+    faults.sites.map(({ site }) => site),
     sides.map(({ name, canWrite, why, leaders }) => [name, canWrite, why, leaders]),
   ]);
 }
@@ -75,8 +78,13 @@ function labOf(lesson: Lesson, state: LessonState, pod: PodSnapshot): LabSnapsho
   );
   const withAnswers = { ...state, answers: act === undefined ? {} : { [act.id]: answers } };
   return {
-    ...{ code: "VEMGCC" as LabCode, title: "", phase: "open", locked: false, frozen: false },
-    ...{ expiresAt: "2030-01-01T00:00:00Z", pods: [pod] },
+    code: "VEMGCC" as LabCode,
+    title: "",
+    phase: "open",
+    locked: false,
+    frozen: false,
+    expiresAt: "2030-01-01T00:00:00Z",
+    pods: [pod],
     cities: longestNamedCities.map((city) => citySnapshot(city, state)),
     lesson: lessonSnapshot(lesson, withAnswers, { podBeganMs: 0, progress: null }),
     teacher: {
@@ -89,7 +97,13 @@ function labOf(lesson: Lesson, state: LessonState, pod: PodSnapshot): LabSnapsho
 function citySnapshot({ id, city, lat, lon }: City, { run }: LessonState): CitySnapshot {
   const client = run?.formation.customers.find(({ site }) => site === id);
   return {
-    ...{ site: id as SiteId, city, lat, lon, isHere: true, isBot: false, joinedMs: 0 },
+    site: id as SiteId,
+    city,
+    lat,
+    lon,
+    isHere: true,
+    isBot: false,
+    joinedMs: 0,
     part: client === undefined ? "site" : "customer",
     servedBy: client?.servedBy ?? null,
   };

@@ -59,8 +59,14 @@ function seatIn(lab: LabSnapshot, city: SiteId): RunningSeat {
     now == null
       ? null
       : {
-          ...{ id: now.id, step: now.step, task: now.task, question: now.question, side },
-          ...{ isForming: now.isForming, answer: longestExplainedAnswer(lab), tried: null },
+          id: now.id,
+          step: now.step,
+          task: now.task,
+          question: now.question,
+          side,
+          isForming: now.isForming,
+          answer: longestExplainedAnswer(lab),
+          tried: null,
           prompt: null,
         };
   const own = lab.pods[0]?.sites.find(({ id }) => id === city);

@@ -87,7 +87,8 @@ export const mapStates: readonly PageState[] = [
         <ProjectorMap
           cities={[
             ...[...east, ...rest].map((id) => cityOf(id)),
-            ...[primaryCity("frankfurt", "Frankfurt"), primaryCity("mumbai", "Mumbai")],
+            primaryCity("frankfurt", "Frankfurt"),
+            primaryCity("mumbai", "Mumbai"),
           ]}
           links={[...replicationLinks(east, "mumbai"), ...replicationLinks(rest, "frankfurt")]}
           sides={[

@@ -10,17 +10,17 @@ import { lab, pod, site } from "./seat-fixtures";
 import type { PageState } from "./state";
 
 const baseResult: ActResult = {
-  ...{
-    downMs: 0,
-    phases: null,
-    saved: 120,
-    lostWrites: 0,
-    lostBy: [],
-    cause: null,
-    staleReads: 0,
-    conflicts: 0,
-  },
-  ...{ writeP50Ms: 41, merges: null, truth: 1 },
+  downMs: 0,
+  phases: null,
+  saved: 120,
+  lostWrites: 0,
+  lostBy: [],
+  cause: null,
+  staleReads: 0,
+  conflicts: 0,
+  writeP50Ms: 41,
+  merges: null,
+  truth: 1,
 };
 
 const takeaways: Readonly<Record<string, Takeaway>> = {
@@ -38,17 +38,15 @@ function finishedAct(
 ) {
   const [topAnswer, expected] = predictions;
   return {
-    ...{
-      id,
-      title,
-      system,
-      minutes: 8,
-      does: "vote" as const,
-      asks: null,
-      shows: result.merges ? ("merge" as const) : ("failover" as const),
-      expected,
-      result: { ...baseResult, ...result },
-    },
+    id,
+    title,
+    system,
+    minutes: 8,
+    does: "vote" as const,
+    asks: null,
+    shows: result.merges ? ("merge" as const) : ("failover" as const),
+    expected,
+    result: { ...baseResult, ...result },
     takeaway: takeaways[id],
     question: { ask: title, answers: [topAnswer, "the truth", "something else"] },
     whyNot: ["The last votes were on the leader’s disk only.", "", "The other cities go on without it."],
@@ -60,8 +58,13 @@ const lostBy = (...names: readonly (readonly [string, number])[]) =>
   names.map(([name, count]) => ({ site: site(name), count }));
 
 export const aReport: ClassReport = {
-  ...{ code: "K7QF3M" as LabCode, title: "Databases, week 6", lesson: "Active-passive or active-active?" },
-  ...{ beganAt: "2026-12-17T09:00:00Z", expiresAt: "2026-12-20T09:00:00Z", students: 14, bots: 0 },
+  code: "K7QF3M" as LabCode,
+  title: "Databases, week 6",
+  lesson: "Active-passive or active-active?",
+  beganAt: "2026-12-17T09:00:00Z",
+  expiresAt: "2026-12-20T09:00:00Z",
+  students: 14,
+  bots: 0,
   acts: [
     finishedAct(
       "one-server",
@@ -69,7 +72,8 @@ export const aReport: ClassReport = {
       "Single server, no replica",
       ["it comes back by itself", [9, 5, 0]],
       {
-        ...{ downMs: 21_000, worstMs: 21_400 },
+        downMs: 21_000,
+        worstMs: 21_400,
       },
     ),
     finishedAct(
@@ -78,19 +82,18 @@ export const aReport: ClassReport = {
       "PostgreSQL, asynchronous",
       ["all votes survive", [10, 4, 0]],
       {
-        ...{
-          downMs: 4_200,
-          worstMs: 12_200,
-          phases,
-          lostWrites: 3,
-          staleReads: 5,
-          cause: "Mumbai had not replicated them yet.",
-        },
+        downMs: 4_200,
+        worstMs: 12_200,
+        phases,
+        lostWrites: 3,
+        staleReads: 5,
+        cause: "Mumbai had not replicated them yet.",
         lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
       },
     ),
     finishedAct("copy-first", "Copy first", "PostgreSQL, synchronous", ["a few are lost", [8, 6, 0]], {
-      ...{ downMs: 4_600, worstMs: 16_800 },
+      downMs: 4_600,
+      worstMs: 16_800,
       phases,
       staleReads: 2,
     }),
@@ -100,7 +103,9 @@ export const aReport: ClassReport = {
       "Active-active, last-write-wins",
       ["all votes kept", [11, 3, 0]],
       {
-        ...{ lostWrites: 14, staleReads: 11, conflicts: 1 },
+        lostWrites: 14,
+        staleReads: 11,
+        conflicts: 1,
         cause: "South wrote later, so last-write-wins kept South’s page.",
         lostBy: lostBy(
           ["tokyo", 3],
@@ -112,7 +117,10 @@ export const aReport: ClassReport = {
           ["helsinki", 1],
         ),
         merges: {
-          ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },
+          cast: 23,
+          lww: 9,
+          crdt: 23,
+          siblings: [14, 9],
           bySide: [
             { name: "North", cast: 14, kept: 0 },
             { name: "South", cast: 9, kept: 9 },
@@ -128,7 +136,10 @@ export const aReport: ClassReport = {
       {
         staleReads: 11,
         merges: {
-          ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },
+          cast: 23,
+          lww: 9,
+          crdt: 23,
+          siblings: [14, 9],
           bySide: [
             { name: "North", cast: 14, kept: 14 },
             { name: "South", cast: 9, kept: 9 },
@@ -138,7 +149,11 @@ export const aReport: ClassReport = {
     ),
   ],
   cities: lab([pod("postgres-async", "mumbai")]).cities.map(({ site: id, city, lat, lon }) => ({
-    ...{ site: id, city, lat, lon, isBot: false },
+    site: id,
+    city,
+    lat,
+    lon,
+    isBot: false,
     deeds: [
       { act: "leader-dies", saved: 10, lost: id === "tokyo" ? 1 : 0 },
       { act: "room-splits", saved: 12, lost: id === "tokyo" ? 3 : 0 },
@@ -151,11 +166,15 @@ const ids = ["laptop00", "phone001", "phone002"];
 function room(count: number, path: Omit<PathMeasurement, "to">): Room {
   const here = ids.slice(0, count);
   return {
-    ...{ me: "laptop00", origins: ["http://192.168.1.20:3000"], iceServers: [] },
+    me: "laptop00",
+    origins: ["http://192.168.1.20:3000"],
+    iceServers: [],
     devices: here.map((id, i) => ({
       id,
       found: {
-        ...{ kind: i === 0 ? "laptop" : "phone", socket: "websocket", clockMs: i * 40 },
+        kind: i === 0 ? "laptop" : "phone",
+        socket: "websocket",
+        clockMs: i * 40,
         paths: here.filter((to) => to !== id).map((to) => ({ to, ...path })),
       },
     })),

@@ -23,16 +23,25 @@ const whyNot = [
   "What was copied before the cut is still there.",
 ];
 const failover = aResult({
-  ...{ downMs: 4200, phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 }, lostWrites: 3, truth: 1 },
+  downMs: 4200,
+  phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 },
+  lostWrites: 3,
+  truth: 1,
   lostBy: (["lagos", "lima", "tokyo"] as SiteId[]).map((site) => ({ site, count: 1 })),
-  ...{ cause: "Mumbai had not replicated them yet", staleReads: 5 },
+  cause: "Mumbai had not replicated them yet",
+  staleReads: 5,
 });
 const lost = { tokyo: 3, montreal: 3, london: 2, beijing: 2, almaty: 2, istanbul: 1, helsinki: 1 };
 const merge = aResult({
-  ...{ lostWrites: 14, staleReads: 11, conflicts: 1 },
+  lostWrites: 14,
+  staleReads: 11,
+  conflicts: 1,
   lostBy: Object.entries(lost).map(([site, count]) => ({ site: site as SiteId, count })),
   merges: {
-    ...{ cast: 23, lww: 9, crdt: 23, siblings: [14, 9] },
+    cast: 23,
+    lww: 9,
+    crdt: 23,
+    siblings: [14, 9],
     bySide: [
       { name: "North", cast: 14, kept: 0 },
       { name: "South", cast: 9, kept: 9 },
@@ -48,15 +57,20 @@ const results = [
 ];
 
 const fastClock = aResult({
-  ...{ lostWrites: 120, truth: 1, lostBy: [{ site: "lima" as SiteId, count: 120 }] },
+  lostWrites: 120,
+  truth: 1,
+  lostBy: [{ site: "lima" as SiteId, count: 120 }],
   fastClock: {
-    ...{ site: "london" as SiteId, aheadMs: 5000 },
+    site: "london" as SiteId,
+    aheadMs: 5000,
     beat: { site: "lima" as SiteId, atMs: 30_000, byMs: 29_000 },
   },
 });
 const threeOfFive = aResult({ reads: 240, writeP50Ms: 1003, truth: 0 });
 const oneSide = aResult({
-  ...{ downMs: 4400, phases: { noticedMs: 3700, decidedMs: 400, savedMs: 300 }, truth: 1 },
+  downMs: 4400,
+  phases: { noticedMs: 3700, decidedMs: 400, savedMs: 300 },
+  truth: 1,
   sides: [
     { name: "North", sites: north, canSave: true },
     { name: "South", sites: south, canSave: false },
@@ -159,7 +173,8 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
     lesson: aLesson(1),
     pods: [
       aPod([{ ...primarySite, status: "dead" }, ...replicas], {
-        ...{ outage: { lastOkMs: 56_600, firstOkMs: 60_000, failed: 9 }, nowMs: 60_000 },
+        outage: { lastOkMs: 56_600, firstOkMs: 60_000, failed: 9 },
+        nowMs: 60_000,
         waitingFor: "Noticed after 3.1 s. Choosing a new leader.",
       }),
     ],
@@ -171,7 +186,8 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
     ),
     pods: [
       aPod([aSite("lagos" as SiteId, { role: "primary", status: "dead" })], {
-        ...{ outage: { lastOkMs: 50_800, firstOkMs: 60_000, failed: 20 }, nowMs: 60_000 },
+        outage: { lastOkMs: 50_800, firstOkMs: 60_000, failed: 20 },
+        nowMs: 60_000,
       }),
     ],
   }),
@@ -236,10 +252,12 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
       {},
       {
         result: aResult({
-          ...{ downMs: 7600, truth: 0 },
+          downMs: 7600,
+          truth: 0,
           phases: { noticedMs: 6900, decidedMs: 300, savedMs: 400 },
         }),
-        ...{ expected: [3, 9, 2], whyNot: ["", "The leader copies first, and then says “saved”."] },
+        expected: [3, 9, 2],
+        whyNot: ["", "The leader copies first, and then says “saved”."],
       },
     ]),
     pods: [aPod([primarySite, ...replicas])],
@@ -301,9 +319,13 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
     lesson: aLesson(3, { step: "explain", question }, [
       ...results.slice(0, 3),
       {
-        ...{ asks: "lostShare", shows: "merge", expected: [8, 4] },
+        asks: "lostShare",
+        shows: "merge",
+        expected: [8, 4],
         result: aResult({
-          ...{ lostWrites: 10, truth: 1, lostBy: [{ site: "lima" as SiteId, count: 10 }] },
+          lostWrites: 10,
+          truth: 1,
+          lostBy: [{ site: "lima" as SiteId, count: 10 }],
           cause: "Lima had a slow clock, so last-write-wins kept older writes over newer ones",
         }),
       },
@@ -351,7 +373,8 @@ function busyLab(n: number): LabSnapshot {
     pods: [
       {
         ...pod,
-        ...{ nowMs: 60_000 + 200 * n, figures: { ...pod.figures, writesOk: 60 * n } },
+        nowMs: 60_000 + 200 * n,
+        figures: { ...pod.figures, writesOk: 60 * n },
         ...(isCut ? { sides, cutSinceMs: 60_000 } : {}),
       },
     ],

@@ -98,8 +98,14 @@ const question = {
 const withResult = lab([pod("postgres-async", "mumbai")], {
   acts: [
     {
-      ...{ id: "a", title: "The leader dies", minutes: 8, system: "PostgreSQL", asks: "lostShare" },
-      ...{ shows: "failover", expected: [8, 4, 2], result: aResult({ lostWrites: 3, truth: 1 }) },
+      id: "a",
+      title: "The leader dies",
+      minutes: 8,
+      system: "PostgreSQL",
+      asks: "lostShare",
+      shows: "failover",
+      expected: [8, 4, 2],
+      result: aResult({ lostWrites: 3, truth: 1 }),
       whyNot: [
         "The last votes were on the leader’s disk only.",
         "",
@@ -362,12 +368,11 @@ export const seatStates: readonly PageState[] = [
       links: [...links, cutLink],
       engine: {
         discarded: [1, 2, 3].map((n) => ({
-          ...{
-            opId: lost(n, { kind: "disk-lost", site: site("mumbai") }).op,
-            op: aVote,
-            position: { epoch: 2, lsn: 1195 + n },
-          },
-          ...{ acknowledged: true, why: "London had not sent it on." },
+          opId: lost(n, { kind: "disk-lost", site: site("mumbai") }).op,
+          op: aVote,
+          position: { epoch: 2, lsn: 1195 + n },
+          acknowledged: true,
+          why: "London had not sent it on.",
         })),
       },
     }),
@@ -392,10 +397,8 @@ export const seatStates: readonly PageState[] = [
       links,
       engine: {
         merges: {
-          ...{
-            lww: { cart: ["Bread", "Rope"] },
-            crdt: { cart: ["Bread", "Rope", "Stove", "Tent", "Torch", "Water"] },
-          },
+          lww: { cart: ["Bread", "Rope"] },
+          crdt: { cart: ["Bread", "Rope", "Stove", "Tent", "Torch", "Water"] },
           siblings: {
             cart: {
               siblings: [
@@ -414,8 +417,13 @@ export const seatStates: readonly PageState[] = [
       links,
       engine: {
         merges: {
-          ...{ lww: { pizza: 9 }, "lww-hlc": { pizza: 9 }, siblings: { pizza: { siblings: [14, 9] } } },
-          ...{ crdt: { pizza: 23 }, app: { pizza: 23 }, "siblings-vv": { pizza: 9 }, bounded: { pizza: 23 } },
+          lww: { pizza: 9 },
+          "lww-hlc": { pizza: 9 },
+          siblings: { pizza: { siblings: [14, 9] } },
+          crdt: { pizza: 23 },
+          app: { pizza: 23 },
+          "siblings-vv": { pizza: 9 },
+          bounded: { pizza: 23 },
         },
       },
     }),

@@ -28,7 +28,9 @@ const operation: fc.Arbitrary<Operation> = fc.oneof(
   fc.record({ f: fc.constant("add" as const), key: fc.constant("s"), value: fc.nat(2) }),
   fc.record({ f: fc.constant("remove" as const), key: fc.constant("s"), value: fc.nat(2) }),
   fc.record({
-    ...{ f: fc.constant("patch" as const), key: fc.constant("r"), value: fc.nat(9) },
+    f: fc.constant("patch" as const),
+    key: fc.constant("r"),
+    value: fc.nat(9),
     field: fc.constantFrom("a", "b"),
   }),
   fc.record({

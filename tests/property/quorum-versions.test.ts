@@ -16,7 +16,11 @@ const version: fc.Arbitrary<Version> = fc
     n: fc.nat(2),
   })
   .map(({ stamp, site, value, field, n }) => ({
-    ...{ key: "x", stamp, site, stream: site, shadow: {} },
+    key: "x",
+    stamp,
+    site,
+    stream: site,
+    shadow: {},
     opId: `${site}:${stamp}/${value}/${field}/${n}` as OpId,
     ...(field === undefined
       ? { op: value === null ? { f: "delete", key: "x" } : { f: "put", key: "x", value } }

@@ -25,25 +25,33 @@ const ops: Readonly<Record<WriteOperation["f"], fc.Arbitrary<WriteOperation>>> =
   delete: fc.record({ f: fc.constant("delete" as const), key: fc.constant(key) }),
   cas: fc.record({ f: fc.constant("cas" as const), key: fc.constant(key), from: value, to: value }),
   increment: fc.record({
-    ...{ f: fc.constant("increment" as const), key: fc.constant(key) },
+    f: fc.constant("increment" as const),
+    key: fc.constant(key),
     by: fc.integer({ min: -4, max: 6 }),
   }),
   reserve: fc.record({
-    ...{ f: fc.constant("reserve" as const), key: fc.constant(key) },
+    f: fc.constant("reserve" as const),
+    key: fc.constant(key),
     amount: fc.integer({ min: 1, max: 3 }),
   }),
   add: fc.record({ f: fc.constant("add" as const), key: fc.constant(key), value: element }),
   remove: fc.record({ f: fc.constant("remove" as const), key: fc.constant(key), value: element }),
   patch: fc.record({
-    ...{ f: fc.constant("patch" as const), key: fc.constant(key), field: fc.constantFrom("n", "items") },
+    f: fc.constant("patch" as const),
+    key: fc.constant(key),
+    field: fc.constantFrom("n", "items"),
     value: fc.oneof(fc.integer({ min: 0, max: 9 }), fc.uniqueArray(element, { maxLength: 2 })),
   }),
   insert: fc.record({
-    ...{ f: fc.constant("insert" as const), key: fc.constant(key), at: fc.nat(4) },
+    f: fc.constant("insert" as const),
+    key: fc.constant(key),
+    at: fc.nat(4),
     text: fc.constantFrom("a", "bc"),
   }),
   erase: fc.record({
-    ...{ f: fc.constant("erase" as const), key: fc.constant(key), at: fc.nat(4) },
+    f: fc.constant("erase" as const),
+    key: fc.constant(key),
+    at: fc.nat(4),
     length: fc.integer({ min: 1, max: 3 }),
   }),
 };

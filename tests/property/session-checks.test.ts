@@ -53,8 +53,13 @@ test("checking a hot key takes linear, not quadratic, steps", () => {
       const isRead = i % 2 === 1;
       const fields = { f: isRead ? "get" : "put", arg: null, value: null, isRead };
       return {
-        ...{ id: `${i}`, session: "s", key: "x", ...fields, version: `${isRead ? i - 1 : i}` },
-        ...{ call: 2 * i, ret: 2 * i + 1 },
+        id: `${i}`,
+        session: "s",
+        key: "x",
+        ...fields,
+        version: `${isRead ? i - 1 : i}`,
+        call: 2 * i,
+        ret: 2 * i + 1,
       };
     });
     return checkGuarantee("read-your-writes", { ops, failed: new Set() }, noOrder).steps;

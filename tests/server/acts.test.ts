@@ -11,7 +11,9 @@ test("a tab stays connected across acts despite late messages to the previous po
   const claim = await claimSeat(server, lab.code);
   let { incarnation } = claim;
   const manager = new Manager(server.origin, {
-    ...{ path: socketPath, transports: ["websocket"], autoConnect: false },
+    path: socketPath,
+    transports: ["websocket"],
+    autoConnect: false,
   });
   const auth = (give: (proof: object) => void) => give({ ...authOf(claim), incarnation });
   const control = manager.socket(planes.control, { auth });

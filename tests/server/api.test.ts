@@ -183,7 +183,9 @@ test("pages have a strict CSP with a fresh nonce", async () => {
     );
   };
   expect(await Promise.all(["/solo?embed", "/solo", "/console/ABCDEF?embed"].map(framed))).toEqual([
-    ...[true, false, false],
+    true,
+    false,
+    false,
   ]);
   expect(policies[0]).not.toMatch(/script-src[^;]*'unsafe/);
   const nonces = policies.map((policy) => /'nonce-([^']+)'/.exec(policy)?.[1]);

@@ -9,7 +9,9 @@ test("background traffic stops in an empty lab and resumes when a tab returns", 
   let tabs: readonly never[] = [undefined as never];
   let requests = 0;
   const traffic = createTraffic({
-    ...{ sites: ["mumbai" as SiteId], timing, firstNumber: 1 },
+    sites: ["mumbai" as SiteId],
+    timing,
+    firstNumber: 1,
     run: async () => {
       requests += 1;
     },

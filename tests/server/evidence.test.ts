@@ -15,8 +15,15 @@ function restartable(keep: number, clock = createServerClock()) {
   const [lab, pod] = ["ABCDEF" as LabCode, "pod-1" as PodId];
   const start = async () => {
     const evidence = createPodEvidence({
-      ...{ store, lab, pod, openedAtMs: Date.now() - 60_000, clock, keep },
-      ...{ sites: ["mumbai", "pune"] as SiteId[], reign: () => null, metrics: createMetrics() },
+      store,
+      lab,
+      pod,
+      openedAtMs: Date.now() - 60_000,
+      clock,
+      keep,
+      sites: ["mumbai", "pune"] as SiteId[],
+      reign: () => null,
+      metrics: createMetrics(),
       summary: await store.traceSummary(lab, pod),
       onPrimary: () => {},
       onChange: () => {},
@@ -48,15 +55,13 @@ test("a lost trace batch is retransmitted, so every vote is eventually counted",
   const numbered = ((await trace.accept(mumbai, [])) ?? 0) + 1;
   const shipped: number[][] = [];
   const recorder = createRecorder({
-    ...{
-      site: mumbai,
-      index: 0,
-      firstE: numbered,
-      timing,
-      line: () => "one",
-      onEvent: () => {},
-      onSkipped: () => {},
-    },
+    site: mumbai,
+    index: 0,
+    firstE: numbered,
+    timing,
+    line: () => "one",
+    onEvent: () => {},
+    onSkipped: () => {},
     time: () => ({ atMs: timing.now(), errMs: 0, wallMs: timing.now() }),
     ship(batch) {
       shipped.push(batch.map(({ e }) => e));
@@ -102,7 +107,11 @@ test("a gap in event numbers is accepted only in the first batch after a restart
 });
 
 const putCall = (n: number) => ({
-  ...{ id: `edge-1:${n}` as OpId, session: "edge-1", f: "put", key: `k${n % 7}`, arg: n },
+  id: `edge-1:${n}` as OpId,
+  session: "edge-1",
+  f: "put",
+  key: `k${n % 7}`,
+  arg: n,
 });
 
 test.each([
@@ -178,8 +187,12 @@ test("metrics, per-city counts and losses survive a restart after the trace is t
   };
   const before = knownOf(first);
   expect(before).toMatchObject({
-    ...{ writesOk: 542, writesFailed: 60, lostWrites: 1, by: { mumbai: 541, pune: 1 }, own: { mumbai: 1 } },
-    ...{ losses: [{ city: "pune", why: { kind: "not-copied", leader: "mumbai" } }] },
+    writesOk: 542,
+    writesFailed: 60,
+    lostWrites: 1,
+    by: { mumbai: 541, pune: 1 },
+    own: { mumbai: 1 },
+    losses: [{ city: "pune", why: { kind: "not-copied", leader: "mumbai" } }],
     lostBy: [{ site: "pune", count: 1, own: 0 }],
   });
   await first.trace.close();

@@ -74,7 +74,9 @@ async function openClass(): Promise<typeof school> {
     }
   }, 100);
   return {
-    ...{ lab, seats, saved },
+    lab,
+    seats,
+    saved,
     longestMs(sinceMs) {
       const times = [sinceMs, ...savedAt.filter((at) => at > sinceMs), performance.now()];
       return Math.round(Math.max(...times.map((at, n) => at - (times[n - 1] ?? at))));

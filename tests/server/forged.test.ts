@@ -57,8 +57,17 @@ function forgedWrite(n: number, epoch: number): readonly object[] {
     { kind: "invoke", ...call },
     { kind: "ok", ...call, value: null, version: op, servedBy: "frankfurt", epoch },
     {
-      ...{ kind: n % 2 === 0 ? "append" : "apply", op, key: "x", position, shadow: {}, f: "put", arg: n },
-      ...{ wallMs: 0, epoch, over: null, shows: op },
+      kind: n % 2 === 0 ? "append" : "apply",
+      op,
+      key: "x",
+      position,
+      shadow: {},
+      f: "put",
+      arg: n,
+      wallMs: 0,
+      epoch,
+      over: null,
+      shows: op,
     },
     { kind: "discard", op, key: "x", position, why: "I say so" },
   ];
@@ -72,14 +81,15 @@ test("forged events are flagged and count as neither failovers nor lost writes",
   });
   const epoch = forger.heard.view?.epoch ?? 0;
   const views = Array.from({ length: 38 }, (_, n) => ({
-    ...{ kind: "view", number: 100 + n, epoch: 100 + n, primary: n % 2 === 0 ? "frankfurt" : "mumbai" },
-    ...{
-      members: ["mumbai", "frankfurt"],
-      mode: "active-passive",
-      merge: "lww",
-      phase: "serving",
-      reason: "",
-    },
+    kind: "view",
+    number: 100 + n,
+    epoch: 100 + n,
+    primary: n % 2 === 0 ? "frankfurt" : "mumbai",
+    members: ["mumbai", "frankfurt"],
+    mode: "active-passive",
+    merge: "lww",
+    phase: "serving",
+    reason: "",
   }));
   const roleClaims = [epoch, epoch + 1].map((mine) => ({
     kind: "role",
@@ -126,7 +136,8 @@ test("a flooding seat does not evict others' events from the timeline", async ()
   const from = await sendTrace(primary, []);
   const notes = Array.from({ length: 400 }, (_, n) => ({
     ...stamp("mumbai", from + n + 1),
-    ...{ kind: "note", text: "listen to me" },
+    kind: "note",
+    text: "listen to me",
   }));
   await sendTrace(primary, notes);
   const updates: TimelineUpdate[] = [];

@@ -17,8 +17,15 @@ test("a full disk acknowledges nothing unstored, and the lab resumes once there 
   const lab = await createLab(server, { title: "Tuesday" });
   const seat = await join(server, lab.code);
   const note = (e: number) => ({
-    ...{ site: "mumbai", e, vc: { mumbai: e }, atMs: 1, errMs: 0, wallMs: 0, hlc: [0, 0] },
-    ...{ kind: "note", text: Array.from({ length: 400 }, () => Math.random().toString(36)[3]).join("") },
+    site: "mumbai",
+    e,
+    vc: { mumbai: e },
+    atMs: 1,
+    errMs: 0,
+    wallMs: 0,
+    hlc: [0, 0],
+    kind: "note",
+    text: Array.from({ length: 400 }, () => Math.random().toString(36)[3]).join(""),
   });
   const sendBatch = (from: number) =>
     new Promise<number>((stored) =>

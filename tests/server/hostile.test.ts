@@ -41,8 +41,15 @@ async function expectDropped(plane: string, error: string, act: () => void): Pro
 }
 
 const note = (site: string, e: number, atMs = 1) => ({
-  ...{ site, e, vc: { [site]: e }, atMs, errMs: 0, wallMs: 0, hlc: [0, 0] },
-  ...{ kind: "note", text: "I was here" },
+  site,
+  e,
+  vc: { [site]: e },
+  atMs,
+  errMs: 0,
+  wallMs: 0,
+  hlc: [0, 0],
+  kind: "note",
+  text: "I was here",
 });
 
 test("malformed and unknown messages are counted on every plane without closing the connection", async () => {

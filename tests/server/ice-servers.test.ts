@@ -44,7 +44,8 @@ test("an invalid ICE server is skipped with a start-up warning", () => {
   const good = { urls: "stun:192.0.2.7" };
   const config = readConfig({
     ICE_SERVERS: JSON.stringify([{ urls: "turn:192.0.2.8" }, good]),
-    ...{ TURN_URL: "turn://192.0.2.9,turn:192.0.2.9", TURN_SECRET: "secret of the school" },
+    TURN_URL: "turn://192.0.2.9,turn:192.0.2.9",
+    TURN_SECRET: "secret of the school",
   });
   if (!config.ok) throw new Error(config.error);
   expect(config.value.iceServers).toEqual([good]);

@@ -15,7 +15,9 @@ test("the log includes the lab code but not its key or store commands", async ()
   const store = createMemoryStore();
   const refused = Object.assign(new Error("WRONGPASS"), { command: { name: "auth", args: ["north"] } });
   const server = await startLabServer({
-    ...{ config: config.value, dev: false, version: "test" },
+    config: config.value,
+    dev: false,
+    version: "test",
     store: { ...store, labs: async () => ["K7M2PQ" as LabCode], read: () => Promise.reject(refused) },
     onError: (err, place, lab) => log.error({ err, place, lab }, "unexpected error"),
     onLifecycle: (news, lab) => log.info({ lab }, news),

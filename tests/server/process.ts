@@ -38,7 +38,9 @@ export async function startProcess(
   ]);
   const port = Number(line);
   return {
-    ...{ port, origin: `http://127.0.0.1:${port}`, process: child },
+    port,
+    origin: `http://127.0.0.1:${port}`,
+    process: child,
     complaints: () => complaints,
     async kill() {
       if (child.exitCode !== null || child.signalCode !== null) return;

@@ -47,7 +47,10 @@ export async function startRedis(): Promise<TestRedis> {
 
   await start();
   return {
-    ...{ port, folder, kill, start },
+    port,
+    folder,
+    kill,
+    start,
     async remove() {
       await kill();
       rmSync(folder, { recursive: true });

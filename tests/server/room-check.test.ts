@@ -28,7 +28,10 @@ type Device = { readonly socket: Socket; readonly room: () => Room | null };
 function open(origin = server.origin): Device {
   let room: Room | null = null;
   const socket = connect(`${origin}${roomCheckPlane}`, {
-    ...{ path: socketPath, transports: ["websocket"], forceNew: true, reconnection: false },
+    path: socketPath,
+    transports: ["websocket"],
+    forceNew: true,
+    reconnection: false,
   });
   socket.on("room", (next: Room) => {
     room = next;
@@ -84,7 +87,10 @@ test("an abandoned page is evicted only when the room is full", async () => {
   const io = new Server(http, { path: socketPath });
   let nowMs = 0;
   serveRoomCheck(io, {
-    ...{ iceServers: [], originsOf: () => [], metrics: createMetrics(), wallMs: () => nowMs },
+    iceServers: [],
+    originsOf: () => [],
+    metrics: createMetrics(),
+    wallMs: () => nowMs,
     visitorOf: () => ({ address: "192.168.1.7", host: "localhost", isSecure: false }),
     onError: (error) => expect(error).toBeNull(),
   });

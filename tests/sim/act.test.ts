@@ -19,8 +19,12 @@ function play(
   lateMs = 0,
 ): ActMetrics & { report: Report } {
   const traffic = sites.map((site, i) => ({
-    ...{ session: `${site}.1`, site: at === "site" ? site : "route", keys: ["votes"] },
-    ...{ everyMs: 830 + 41 * i, fromMs: 100 + 97 * i, toMs: south.includes(site) ? 16_000 : 15_000 },
+    session: `${site}.1`,
+    site: at === "site" ? site : "route",
+    keys: ["votes"],
+    everyMs: 830 + 41 * i,
+    fromMs: 100 + 97 * i,
+    toMs: south.includes(site) ? 16_000 : 15_000,
     mix: { increment: 5, get: 1 },
   }));
   const plan = planOf({

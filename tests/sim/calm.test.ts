@@ -13,10 +13,20 @@ const mixes = [{ put: 2, delete: 1 }, { patch: 3, delete: 1 }, { increment: 1 }]
 
 function takeTurns(cluster: object, mix: object, seed: number) {
   const plan = planOf({
-    ...{ name: "turns", seed, durationMs: 22_000, sites, cluster, network: { delayMs: 20 } },
+    name: "turns",
+    seed,
+    durationMs: 22_000,
+    sites,
+    cluster,
+    network: { delayMs: 20 },
     traffic: sites.map((site, i) => ({
-      ...{ session: `${site}.1`, site, mix, keys: ["k"] },
-      ...{ everyMs: sites.length * turnMs, fromMs: 3_000 + i * turnMs, toMs: 20_000 },
+      session: `${site}.1`,
+      site,
+      mix,
+      keys: ["k"],
+      everyMs: sites.length * turnMs,
+      fromMs: 3_000 + i * turnMs,
+      toMs: 20_000,
     })),
   });
   if (!plan.ok) throw new Error(plan.error.expected);

@@ -27,7 +27,9 @@ async function check(...args: readonly string[]): Promise<Result> {
 
 const staleReplica = planOf({
   name: "A replica that lags",
-  ...{ durationMs: 5000, sites: ["mumbai", "pune"], network: { delayMs: 500 } },
+  durationMs: 5000,
+  sites: ["mumbai", "pune"],
+  network: { delayMs: 500 },
   cluster: { preset: "postgres-async", readFrom: "local" },
   timeline: [
     { atMs: 1000, do: "op", session: "a", site: "mumbai", op: { f: "put", key: "x", value: 1 } },
@@ -44,11 +46,22 @@ const edn = (read: number) => `{:process 0, :type :invoke, :f :write, :value 1}
 
 const mutex = (second: string) => {
   const op = (id: number, f: string, call: number, status: string) => ({
-    ...{ id, proc: id, f, key: null, in: null, out: null, call, status },
+    id,
+    proc: id,
+    f,
+    key: null,
+    in: null,
+    out: null,
+    call,
+    status,
     ret: call + 1,
   });
   return JSON.stringify({
-    ...{ name: "lock", model: "mutex", initial: false, nilRead: "wildcard", casFail: "did-not-happen" },
+    name: "lock",
+    model: "mutex",
+    initial: false,
+    nilRead: "wildcard",
+    casFail: "did-not-happen",
     ops: [op(0, "acquire", 0, "ok"), op(1, second, 2, "ok"), op(2, "acquire", 4, "fail")],
   });
 };

@@ -16,7 +16,8 @@ const at = (atMs: number, site: string, op: object) => ({ atMs, do: "op", sessio
 
 test("galera: a read-modify-write across transactions overwrites an intervening write", () => {
   const { ledger, final } = runPreset("galera", {
-    ...{ durationMs: 6000, sites },
+    durationMs: 6000,
+    sites,
     timeline: [
       ...["mumbai", "frankfurt"].map((site) => at(1000, site, { f: "get", key: "stock" })),
       at(2000, "mumbai", { f: "put", key: "stock", value: "9, by Mumbai" }),
@@ -30,7 +31,8 @@ test("galera: a read-modify-write across transactions overwrites an intervening 
 test("yjs: an unreplicated acknowledged vote survives only if its disk does", () => {
   const votes = (disk: "kept" | "lost") =>
     runPreset("yjs", {
-      ...{ durationMs: 12_000, sites },
+      durationMs: 12_000,
+      sites,
       timeline: [
         { atMs: 1000, do: "partition", groups: [["mumbai"]] },
         at(2000, "mumbai", { f: "increment", key: "votes", by: 1 }),
@@ -45,7 +47,8 @@ test("yjs: an unreplicated acknowledged vote survives only if its disk does", ()
 
 test("rds-multi-az: a primary without its standby keeps acknowledging unreplicated writes", () => {
   const { ledger, metrics } = runPreset("rds-multi-az", {
-    ...{ durationMs: 30_000, sites: sites.slice(0, 2) },
+    durationMs: 30_000,
+    sites: sites.slice(0, 2),
     timeline: [
       { atMs: 1000, do: "crash", site: "frankfurt" },
       at(15_000, "mumbai", { f: "put", key: "x", value: 1 }),

@@ -97,7 +97,11 @@ test("reads YAML, writes the report and trace, and passes the determinism check"
   const yaml = "name: y\ndurationMs: 900\nsites: [mumbai, pune]\nseed: 4\n";
   const { status, stdout } = await sim(
     file("scenario.yaml", yaml),
-    ...["--report", "report.json", "--trace", "trace.jsonl", "--check-determinism"],
+    "--report",
+    "report.json",
+    "--trace",
+    "trace.jsonl",
+    "--check-determinism",
   );
   expect(status).toBe(0);
   expect(readFileSync(join(folder, "report.json"), "utf8")).toBe(stdout);
@@ -203,7 +207,10 @@ test("every site converges on the result of a scenario's custom merge function",
     app: { rules: [{ key: "likes", rule: "code", code }] },
   };
   const like = (atMs: number, site: string) => ({
-    ...{ atMs, do: "op", session: site, site },
+    atMs,
+    do: "op",
+    session: site,
+    site,
     op: { f: "increment", key: "likes", by: 1 },
   });
   const timeline = [

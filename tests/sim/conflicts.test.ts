@@ -90,7 +90,10 @@ test.each([
   const at = (atMs: number, op: Operation) =>
     ({ atMs, do: "op", session: "ann", site: "mumbai", op }) as const;
   const plan = planOf({
-    ...{ name: "the last one", durationMs: 6000, sites: ["mumbai", "pune", "delhi"], cluster },
+    name: "the last one",
+    durationMs: 6000,
+    sites: ["mumbai", "pune", "delhi"],
+    cluster,
     timeline: [
       at(3000, { f: "add", key: "s", value: 1 }),
       at(3500, { f: "remove", key: "s", value: 1 }),
@@ -112,7 +115,10 @@ test.each([
     ({ atMs, do: "op", session, site, op }) as const;
   const patch = (field: string, value: string): Operation => ({ f: "patch", key: "user", field, value });
   const plan = planOf({
-    ...{ name: "a field", durationMs: 9000, sites: ["mumbai", "pune", "delhi"], cluster },
+    name: "a field",
+    durationMs: 9000,
+    sites: ["mumbai", "pune", "delhi"],
+    cluster,
     timeline: [
       at(400, "ann", "mumbai", patch("room", "1")),
       { atMs: 500, do: "partition", groups: [["mumbai"], ["pune", "delhi"]] },

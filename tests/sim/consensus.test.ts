@@ -61,7 +61,9 @@ test("[E117] a lease read is stale if the leader's clock runs slow and the other
   const often = (of: (atMs: number) => Timeline[number]): Timeline =>
     Array.from({ length: 100 }, (_, i) => of(7000 + i * 20));
   const timeline = (ppm: number): Timeline => [
-    ...[drift("mumbai", -ppm), drift("pune", ppm), drift("frankfurt", ppm)],
+    drift("mumbai", -ppm),
+    drift("pune", ppm),
+    drift("frankfurt", ppm),
     put(500, "mumbai", "old"),
     get(2000, "mumbai"),
     { atMs: 4500, do: "partition", groups: [["mumbai"]] },

@@ -37,14 +37,22 @@ function simulatedOutcomes(preset: string, fault: DocumentedFault) {
   );
   const sites = cities.slice(0, count);
   const put = (session: string, site: string | undefined) => (atMs: number) => ({
-    ...{ atMs, do: "op", session, site },
+    atMs,
+    do: "op",
+    session,
+    site,
     op: { f: "put", key: `${session} ${atMs}`, value: atMs },
   });
   const times = [1000, 2000, 3000, 5000, 8000, 11_000, 13_000, 14_000, 14_500];
   const puts = [...times.map(put("inside", sites[0])), ...times.map(put("world", "route"))];
   const plan = planOf({
-    ...{ name: `${preset}: ${fault}`, durationMs: 24_000, settleMs: 60_000, timeoutMs: 1000 },
-    ...{ sites, cluster: { preset }, network: { delayMs: 40 } },
+    name: `${preset}: ${fault}`,
+    durationMs: 24_000,
+    settleMs: 60_000,
+    timeoutMs: 1000,
+    sites,
+    cluster: { preset },
+    network: { delayMs: 40 },
     timeline: [...puts, ...faultOf(fault, sites)],
   } as Parameters<typeof planOf>[0]);
   if (!plan.ok) throw new Error(`${preset}: ${plan.error.path}: ${plan.error.expected}`);

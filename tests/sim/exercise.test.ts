@@ -85,11 +85,18 @@ test("[E184] a merge function counts each like once across six cities without ca
   const sites = cities.slice(0, 6).map(({ id }) => id);
   const code = "function merge(a, b, before) { return a + b - before; }";
   const plan = planOf({
-    ...{ name: "Likes", seed: 1, sites, durationMs: 15_000 },
+    name: "Likes",
+    seed: 1,
+    sites,
+    durationMs: 15_000,
     network: { delayMs: "geographic", jitterMs: 30, lossPct: 2 },
     cluster: { mode: "active-active", merge: "app", app: { rules: [{ key: "likes", rule: "code", code }] } },
     traffic: sites.map((site, n) => ({
-      ...{ session: `${site}.1`, site, everyMs: 900 + 37 * n, mix: { increment: 1 }, keys: ["likes"] },
+      session: `${site}.1`,
+      site,
+      everyMs: 900 + 37 * n,
+      mix: { increment: 1 },
+      keys: ["likes"],
     })),
   });
   if (!plan.ok) throw new Error(plan.error.expected);

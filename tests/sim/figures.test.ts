@@ -14,7 +14,11 @@ function reportOf(
   { everyMs = 200, durationMs = 14_000 } = {},
 ): Omit<Report, "expect"> {
   const traffic = sites.map((site) => ({
-    ...{ session: `c-${site}`, site, everyMs, fromMs: 500, keys: ["x", "y"] },
+    session: `c-${site}`,
+    site,
+    everyMs,
+    fromMs: 500,
+    keys: ["x", "y"],
     mix: { put: 50, get: 50 },
   }));
   const plan = planOf({ name: "figures", seed, durationMs, sites, cluster, traffic, timeline });
@@ -56,7 +60,8 @@ test.each([1, 2])("fails back to the preferred primary under constant writes (se
     { atMs: 7000, do: "restart", site: "mumbai" },
   ];
   const { roles } = reportOf({ mode: "active-passive", failback: "preempt" }, seed, gone, {
-    ...{ everyMs: 50, durationMs: 16_000 },
+    everyMs: 50,
+    durationMs: 16_000,
   });
   expect(roles.flatMap(({ site, role }) => (role === "primary" ? [site] : []))).toEqual([
     "mumbai",

@@ -7,11 +7,21 @@ const sites = ["frankfurt", "montreal", "lagos", "mumbai", "tokyo"];
 /** Clients in five cities each increment their own counter. The first city is the initial primary. */
 function play(preset: string, timeline: readonly object[], more: object = {}) {
   const plan = planOf({
-    ...{ name: "Homes", seed: 3, durationMs: 30_000, sites, cluster: { preset }, timeline },
+    name: "Homes",
+    seed: 3,
+    durationMs: 30_000,
+    sites,
+    cluster: { preset },
+    timeline,
     network: { delayMs: "geographic" },
     traffic: sites.map((home, i) => ({
-      ...{ session: `${home}.1`, site: "route", home, everyMs: 450 + 23 * i, fromMs: 90 * i },
-      ...{ mix: { increment: 1 }, keys: [`votes-${home}`] },
+      session: `${home}.1`,
+      site: "route",
+      home,
+      everyMs: 450 + 23 * i,
+      fromMs: 90 * i,
+      mix: { increment: 1 },
+      keys: [`votes-${home}`],
     })),
     ...more,
   });
@@ -55,7 +65,10 @@ test("write latency depends on the client's distance from the server", () => {
 test("`home` must be a site or built-in city, and is allowed only for routed clients", () => {
   const plan = (row: object) =>
     planOf({
-      ...{ name: "Homes", durationMs: 1000, sites, cluster: { preset: "single" } },
+      name: "Homes",
+      durationMs: 1000,
+      sites,
+      cluster: { preset: "single" },
       traffic: [{ session: "a", site: "route", everyMs: 100, keys: ["x"], ...row }],
     });
   expect(plan({ home: "lima" }).ok).toBe(true);

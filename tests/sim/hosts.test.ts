@@ -46,7 +46,9 @@ function runWithHostFaults(row: GuaranteeRow, seed: number, counts: FaultCounts)
   }
 
   const watch: SimOptions = {
-    ...{ detail: "outline", checks: row.holds.filter(isCheck), inboxItems: 3 },
+    detail: "outline",
+    checks: row.holds.filter(isCheck),
+    inboxItems: 3,
     inspect: (from) => void (random.below(100) === 0 && killSoon(from)),
   };
   const run = runPlan(planFor(scenario), watch, (created) => {
@@ -107,7 +109,10 @@ function lateViews(seed: number): ScenarioInput {
   }));
   return {
     name: `late views ${seed}`,
-    ...{ seed, sites, durationMs: 16_000, cluster: { preset: "postgres-async" } },
+    seed,
+    sites,
+    durationMs: 16_000,
+    cluster: { preset: "postgres-async" },
     traffic: [{ session: "c1", site: "mumbai", everyMs: 200, mix: { put: 1 }, keys: ["x"] }],
     timeline: [...late, { atMs: 3000, do: "configure", cluster: { preset: "etcd-raft" } }],
   };

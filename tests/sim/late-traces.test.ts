@@ -24,10 +24,19 @@ const healedMs = 12_000;
 /** Thirty students vote about once a second through a partition. */
 function traceUnder(cluster: object): readonly TraceEvent[] {
   const plan = planOf({
-    ...{ name: "votes", seed: 1, durationMs: 14_000, sites, cluster, network: { delayMs: 20, jitterMs: 15 } },
+    name: "votes",
+    seed: 1,
+    durationMs: 14_000,
+    sites,
+    cluster,
+    network: { delayMs: 20, jitterMs: 15 },
     traffic: sites.map((site, i) => ({
-      ...{ session: `${site}.1`, site, everyMs: 700 + 13 * i, fromMs: 23 * i },
-      ...{ mix: { increment: 1 }, keys: ["votes"] },
+      session: `${site}.1`,
+      site,
+      everyMs: 700 + 13 * i,
+      fromMs: 23 * i,
+      mix: { increment: 1 },
+      keys: ["votes"],
     })),
     timeline: [
       { atMs: 4_000, do: "partition", groups: [sites.slice(0, 15)] },
@@ -76,16 +85,19 @@ test("a class has caught up once every site has reported all writes from before 
 function smallClass(cluster: object, mix: object) {
   const few = sites.slice(0, 5);
   const plan = planOf({
-    ...{
-      name: "few",
-      seed: 3,
-      durationMs: 14_000,
-      sites: few,
-      cluster,
-      network: { delayMs: 120, jitterMs: 30 },
-    },
+    name: "few",
+    seed: 3,
+    durationMs: 14_000,
+    sites: few,
+    cluster,
+    network: { delayMs: 120, jitterMs: 30 },
     traffic: few.map((site, i) => ({
-      ...{ session: `${site}.1`, site, everyMs: 300 + 13 * i, fromMs: 1_000 + 23 * i, mix, keys: ["votes"] },
+      session: `${site}.1`,
+      site,
+      everyMs: 300 + 13 * i,
+      fromMs: 1_000 + 23 * i,
+      mix,
+      keys: ["votes"],
     })),
     timeline: [
       { atMs: 5_000, do: "partition", groups: [few.slice(0, 2)] },
@@ -129,11 +141,19 @@ test.each(["dynamodb-global-tables", "cassandra-one"])(
 function switchedClass(from: string, to: string, timeline: readonly object[]) {
   const few = sites.slice(0, 6);
   const plan = planOf({
-    ...{ name: "switch", seed: 1, durationMs: 12_000, sites: few, cluster: { preset: from } },
+    name: "switch",
+    seed: 1,
+    durationMs: 12_000,
+    sites: few,
+    cluster: { preset: from },
     network: { delayMs: 60, jitterMs: 30 },
     traffic: few.map((site, i) => ({
-      ...{ session: `${site}.1`, site, everyMs: 300 + 13 * i, fromMs: 1_000 + 23 * i },
-      ...{ mix: { add: 1 }, keys: ["page"] },
+      session: `${site}.1`,
+      site,
+      everyMs: 300 + 13 * i,
+      fromMs: 1_000 + 23 * i,
+      mix: { add: 1 },
+      keys: ["page"],
     })),
     timeline: [...timeline, { atMs: 6_000, do: "configure", cluster: { preset: to } }],
   });
@@ -198,7 +218,11 @@ test("a message timestamped as received before it was sent is drawn as delivered
 test("a message lost in a partition is not drawn as delivered, even without a drop event", () => {
   const few = sites.slice(0, 5);
   const plan = planOf({
-    ...{ name: "votes", seed: 1, durationMs: 12_000, sites: few, network: { delayMs: "geographic" } },
+    name: "votes",
+    seed: 1,
+    durationMs: 12_000,
+    sites: few,
+    network: { delayMs: "geographic" },
     cluster: { preset: "dynamodb-global-tables" },
     traffic: few.map((site) => ({ session: `${site}.1`, site, everyMs: 400, keys: ["votes"] })),
     timeline: [
@@ -221,8 +245,10 @@ test("a message lost in a partition is not drawn as delivered, even without a dr
 test("a sibling dropped by a switch stays lost when a replica reports it late (chain 153)", () => {
   const scenario = switchScenario(153, [], ({ name }) => name !== "couchdb");
   const traffic = (scenario.traffic ?? []).map((each) => ({
-    ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
-    ...{ mix: { add: 1 }, keys: ["k"] },
+    ...each,
+    everyMs: Math.max(400.013, each.everyMs),
+    mix: { add: 1 },
+    keys: ["k"],
   }));
   const { events, report } = verifyScenario({ ...scenario, traffic }, []).run;
   // The next generation's seed reports immediately, and the other city a second late.

@@ -15,7 +15,10 @@ function switchAfterConflict(
   const write = (atMs: number, at: "mumbai" | "pune") =>
     ({ atMs, do: "op", session: at, site: at, op: writes(at) }) as Event;
   const plan = planOf({
-    ...{ name: "move", seed: 1, durationMs: 12_000, settleMs: 5000 },
+    name: "move",
+    seed: 1,
+    durationMs: 12_000,
+    settleMs: 5000,
     sites: ["mumbai", "pune", "frankfurt"],
     cluster,
     network: { delayMs: 20 },

@@ -16,8 +16,10 @@ function expectLossesMatchData(preset: string, seed: number): void {
   const scenario = swarmScenario({ ...swarm, sites: [2, 5] }, seed);
   const mix = seed % 2 === 1 ? { increment: 1 } : { add: 1 };
   const traffic = (scenario.traffic ?? []).map((each) => ({
-    ...{ ...each, everyMs: Math.max(300, each.everyMs) },
-    ...{ mix, keys: ["k"] },
+    ...each,
+    everyMs: Math.max(300, each.everyMs),
+    mix,
+    keys: ["k"],
   }));
   const { run } = verifyScenario({ ...scenario, traffic, settleMs: 90_000 }, []);
   expectLiveMatchesReport(run, seed);

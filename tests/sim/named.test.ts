@@ -275,12 +275,20 @@ test.each([
   ({ preset, seed, crashes, backMs, lost }) => {
     const sites = ["frankfurt", "montreal", "lagos"].slice(0, preset === "keepalived-pair" ? 2 : 3);
     const scenario = {
-      ...{ name: "a tail that was in memory", seed, durationMs: 20_000, sites },
+      name: "a tail that was in memory",
+      seed,
+      durationMs: 20_000,
+      sites,
       cluster: { preset, ack: "off" as const },
       network: { delayMs: "geographic" as const, jitterMs: 5 },
       traffic: [0, 1, 2].map((i) => ({
-        ...{ session: `client-${i}`, site: "route", home: sites[i] ?? "frankfurt", everyMs: 97 + 13 * i },
-        ...{ fromMs: (37 * seed + 20 * i) % 100, mix: { increment: 4, put: 2 }, keys: ["v", "w"] },
+        session: `client-${i}`,
+        site: "route",
+        home: sites[i] ?? "frankfurt",
+        everyMs: 97 + 13 * i,
+        fromMs: (37 * seed + 20 * i) % 100,
+        mix: { increment: 4, put: 2 },
+        keys: ["v", "w"],
       })),
       timeline: crashes.flatMap((atMs) => [
         { atMs, do: "crash" as const, disk: "kept" as const, site: "frankfurt" as SiteId },
@@ -295,7 +303,9 @@ test.each([
 test("an edit made while an earlier one is missing converges (swarm, crdt, a core healed, seed 700227)", () => {
   const erase = { f: "erase", key: "text", at: 0, length: 1 } as const;
   const { final } = reportOf({
-    ...{ name: "a gap", durationMs: 4253, sites: ["pune", "frankfurt", "london"] },
+    name: "a gap",
+    durationMs: 4253,
+    sites: ["pune", "frankfurt", "london"],
     cluster: { mode: "active-active", merge: "crdt" },
     network: { delayMs: 1, jitterMs: 0 },
     timeline: [
@@ -325,11 +335,14 @@ test("a certifying site that lags during a leader change loses nothing (swarm, c
     op: { f: "increment", key: "n", by: 1 },
   } as const;
   const { final, metrics } = reportOf({
-    ...{ name: "behind", durationMs: 6300, sites: ["mumbai", "pune", "frankfurt"] },
+    name: "behind",
+    durationMs: 6300,
+    sites: ["mumbai", "pune", "frankfurt"],
     cluster: { mode: "active-active", merge: "certify", detector: { heartbeatMs: 200, timeoutMs: 800 } },
     network: { delayMs: 1, jitterMs: 0 },
     timeline: [
-      ...[vote, vote],
+      vote,
+      vote,
       { atMs: 1000, do: "cut", from: "mumbai", to: "frankfurt" },
       { atMs: 4000, do: "link", from: "mumbai", to: "pune", delayMs: 3618 },
       { atMs: 6000, do: "crash", site: "mumbai", disk: "kept" },

@@ -12,10 +12,19 @@ const [frankfurt, , , , tokyo] = cities as readonly string[] as readonly SiteId[
 
 /** A long partition that fills whole catch-up messages, and a lost disk that forces a full sync. */
 const votes: Script = {
-  ...{ name: "Votes", seed: 7, durationMs: 30_000, sites: [...cities], network: { delayMs: "geographic" } },
+  name: "Votes",
+  seed: 7,
+  durationMs: 30_000,
+  sites: [...cities],
+  network: { delayMs: "geographic" },
   traffic: cities.map((site, i) => ({
-    ...{ session: `${site}.1`, site: "route", home: site as SiteId, everyMs: 210 + 23 * i, fromMs: 90 * i },
-    ...{ mix: { increment: 3, get: 1 }, keys: ["pizza", "pasta"] },
+    session: `${site}.1`,
+    site: "route",
+    home: site as SiteId,
+    everyMs: 210 + 23 * i,
+    fromMs: 90 * i,
+    mix: { increment: 3, get: 1 },
+    keys: ["pizza", "pasta"],
   })),
   timeline: [
     { atMs: 3000, do: "partition", groups: [[frankfurt as SiteId]] },

@@ -65,11 +65,17 @@ test.each(recorded.map((each) => [each.what, each] as const))(
       [1500, "late-reader", get],
     ];
     const plan = planOf({
-      ...{ name: "two of CouchDB", durationMs: 12_000, settleMs: 20_000, sites: ["mumbai", "pune"] },
+      name: "two of CouchDB",
+      durationMs: 12_000,
+      settleMs: 20_000,
+      sites: ["mumbai", "pune"],
       cluster: { preset: "couchdb" },
       timeline: [
         ...[...opening, ...steps].map(([atMs, session, op]) => ({
-          ...{ atMs, do: "op", session, op },
+          atMs,
+          do: "op",
+          session,
+          op,
           site: session === "pune" ? "pune" : "mumbai",
         })),
         { atMs: 2000, do: "partition", groups: [["mumbai"], ["pune"]] },

@@ -22,7 +22,11 @@ function classOf(
 ): Run {
   const turns = Array.from({ length: 30 }, (_, turn) => ({ turn, atMs: 1000 + turn * everyMs }));
   const plan = planOf({
-    ...{ name: "shared keys", seed, durationMs: 14_000, sites, cluster },
+    name: "shared keys",
+    seed,
+    durationMs: 14_000,
+    sites,
+    cluster,
     timeline: [
       ...(skewMs === 0 ? [] : [{ atMs: 0, do: "clock", site: "lima", skewMs }]),
       ...(isCut ? [{ atMs: 2000, do: "partition", groups: sides }] : []),
@@ -61,13 +65,22 @@ test.each(seeds)(
   "E166: with geographic delays, every silently overwritten write overlapped another (seed %i)",
   (seed) => {
     const traffic = sites.map((site, i) => ({
-      ...{ session: `${site}.1`, site, keys: ["a", "b", "c"], mix: { put: 1 } },
-      ...{ everyMs: 900 + 37 * i, fromMs: 1000 + 97 * i },
+      session: `${site}.1`,
+      site,
+      keys: ["a", "b", "c"],
+      mix: { put: 1 },
+      everyMs: 900 + 37 * i,
+      fromMs: 1000 + 97 * i,
     }));
     const network = { delayMs: "geographic" };
     const plan = planOf({
-      ...{ name: "own pace", seed, durationMs: 20_000, sites, cluster: threeCopies },
-      ...{ network, traffic },
+      name: "own pace",
+      seed,
+      durationMs: 20_000,
+      sites,
+      cluster: threeCopies,
+      network,
+      traffic,
     });
     if (!plan.ok) throw new Error(plan.error.expected);
     const { events, report } = runPlan(plan.value, { checks: [] });
@@ -124,7 +137,9 @@ test("counts the earlier of two concurrent increments at one coordinator as lost
   const count = (atMs: number, session: string) =>
     ({ atMs, do: "op", session, site: "mumbai", op: { f: "increment", key: "votes", by: 1 } }) as const;
   const plan = planOf({
-    ...{ name: "Both read one", durationMs: 8_000, sites: ["mumbai", "pune", "delhi"] },
+    name: "Both read one",
+    durationMs: 8_000,
+    sites: ["mumbai", "pune", "delhi"],
     cluster: { mode: "quorum", quorum: { n: 3, r: 2, w: 2 } },
     timeline: [count(1_000, "ann"), count(3_000, "ann"), count(3_001, "bob"), count(5_000, "ann")],
   });

@@ -28,10 +28,20 @@ function explainLosses({
   const room = cities.slice(0, size);
   const sites = room.map(({ id }) => id);
   const plan = planOf({
-    ...{ name: "reasons", seed: 1, durationMs: endMs, sites, network: { delayMs: 80 } },
+    name: "reasons",
+    seed: 1,
+    durationMs: endMs,
+    sites,
+    network: { delayMs: 80 },
     cluster,
     traffic: sites.map((site, i) => ({
-      ...{ session: `${site}.1`, site, everyMs: 300, fromMs: fromMs + 30 * i, toMs, mix, keys: ["votes"] },
+      session: `${site}.1`,
+      site,
+      everyMs: 300,
+      fromMs: fromMs + 30 * i,
+      toMs,
+      mix,
+      keys: ["votes"],
     })),
     timeline: [
       ...faults,

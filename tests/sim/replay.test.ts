@@ -34,7 +34,10 @@ test.each(rows.filter(({ name }) => !name.endsWith("certify")))(
 test("two concurrent votes: last-write-wins keeps one, a counter sums both, siblings show both", () => {
   const { merges, receipts } = bundled("a6-lww-lost-update");
   expect(merges).toMatchObject({
-    ...{ lww: { x: 1 }, "lww-hlc": { x: 1 }, crdt: { x: 2 }, "revision-tree": { x: 1 } },
+    lww: { x: 1 },
+    "lww-hlc": { x: 1 },
+    crdt: { x: 2 },
+    "revision-tree": { x: 1 },
     siblings: { x: { siblings: [1, 1] } },
   });
   const receiptsOf = (merge: string) => receipts.filter((each) => each.merge === merge);
@@ -65,7 +68,9 @@ test("replay gives a rejected write a receipt with its reason, and repeats right
   expect(merges.bounded).toEqual({ stock: 0 });
   const sold = runAndReplay({
     name: "two shops, and all that is left is wanted at one of them",
-    ...{ durationMs: 6000, sites: ["mumbai", "pune"], cluster: { preset: "antidote-bounded-counter" } },
+    durationMs: 6000,
+    sites: ["mumbai", "pune"],
+    cluster: { preset: "antidote-bounded-counter" },
     timeline: [
       { atMs: 1000, do: "op", session: "a", site: "mumbai", op: { f: "increment", key: "stock", by: 10 } },
       { atMs: 2000, do: "op", session: "b", site: "pune", op: { f: "reserve", key: "stock", amount: 8 } },

@@ -33,7 +33,10 @@ test("matches Samba: attributes merge separately, by update count and then time,
     ["description", "title"].map((field, j) => [1000 + 20 * i + 10 * j, "mumbai", set(key, field, "first")]),
   );
   const plan = planOf({
-    ...{ name: "two domain controllers", durationMs: 16_000, settleMs: 20_000, sites: ["mumbai", "pune"] },
+    name: "two domain controllers",
+    durationMs: 16_000,
+    settleMs: 20_000,
+    sites: ["mumbai", "pune"],
     cluster: { preset: "active-directory" },
     timeline: [
       ...[...opening, ...apart].map(([atMs, site, op]) => ({ atMs, do: "op", session: site, site, op })),

@@ -52,12 +52,19 @@ describe.each(cases)("$preset: $name $value", ({ preset, patch, lost = {}, stale
 /** Both replicas crash, the primary acknowledges a write alone if allowed, and then it crashes permanently. */
 function lastLeaderDies(cluster: ClusterPatch) {
   const put = (atMs: number) => ({
-    ...{ atMs, do: "op", session: "ann", site: "mumbai" },
+    atMs,
+    do: "op",
+    session: "ann",
+    site: "mumbai",
     op: { f: "put", key: "x", value: atMs },
   });
   const plan = planOf({
-    ...{ name: "the last leader dies", durationMs: 40_000, timeoutMs: 2000, network: { delayMs: 20 } },
-    ...{ sites: ["mumbai", "pune", "delhi"], cluster: { preset: "kafka", ...cluster } },
+    name: "the last leader dies",
+    durationMs: 40_000,
+    timeoutMs: 2000,
+    network: { delayMs: 20 },
+    sites: ["mumbai", "pune", "delhi"],
+    cluster: { preset: "kafka", ...cluster },
     timeline: [
       put(1000),
       { atMs: 2000, do: "crash", site: "pune" },

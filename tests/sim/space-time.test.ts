@@ -91,10 +91,17 @@ test("highlights the causal past and future of a chosen event", () => {
 test("chained increments are lost together when the other side's total arrives", () => {
   const sites = ["frankfurt", "lagos"];
   const run = createSoloRun({
-    ...{ ...scenario, sites, cluster: { preset: "dynamodb-global-tables" } },
+    ...scenario,
+    sites,
+    cluster: { preset: "dynamodb-global-tables" },
     traffic: sites.map((site, i) => ({
-      ...{ session: `script-${i}`, site, everyMs: 500, fromMs: 2100 + 200 * i, toMs: 5000 },
-      ...{ mix: { increment: 1 }, keys: ["votes"] },
+      session: `script-${i}`,
+      site,
+      everyMs: 500,
+      fromMs: 2100 + 200 * i,
+      toMs: 5000,
+      mix: { increment: 1 },
+      keys: ["votes"],
     })),
   });
   run.advance(2000);

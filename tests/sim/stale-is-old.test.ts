@@ -18,8 +18,10 @@ function staleReads(preset: string, seed: number): { readonly told: number; read
   const swarm = { cluster: { preset }, durationMs: 9000, faults, work: "registers", core: null } as const;
   const scenario = swarmScenario({ ...swarm, sites: [2, 5] }, seed);
   const traffic = (scenario.traffic ?? []).map((each) => ({
-    ...{ ...each, everyMs: Math.max(200.013, each.everyMs) },
-    ...{ mix: { add: 1, get: 1 }, keys: ["k"] },
+    ...each,
+    everyMs: Math.max(200.013, each.everyMs),
+    mix: { add: 1, get: 1 },
+    keys: ["k"],
   }));
   const { events, report } = verifyScenario({ ...scenario, traffic, settleMs: 90_000 }, []).run;
   const leader = Object.values(report.final).find(({ role, keys }) => role === "primary" && keys.k != null);

@@ -110,8 +110,11 @@ function faultActions(feature: Feature, sites: readonly string[], random: Random
           do: "link",
           from: site,
           to: other,
-          ...{ delayMs: random.below(800), jitterMs: random.below(300), lossPct: random.below(60) },
-          ...{ duplicatePct: random.below(50), reorderPct: random.below(50) },
+          delayMs: random.below(800),
+          jitterMs: random.below(300),
+          lossPct: random.below(60),
+          duplicatePct: random.below(50),
+          reorderPct: random.below(50),
         },
       ];
     case "clock":

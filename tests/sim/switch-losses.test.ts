@@ -20,8 +20,10 @@ function chain(
 ) {
   const scenario = switchScenario(seed, [...networkFaults, ...faults], ({ name }) => name !== "couchdb");
   const traffic = (scenario.traffic ?? []).map((each) => ({
-    ...{ ...each, everyMs: Math.max(400.013, each.everyMs) },
-    ...{ ...work, keys: ["k"] },
+    ...each,
+    everyMs: Math.max(400.013, each.everyMs),
+    ...work,
+    keys: ["k"],
   }));
   const timeline = [...(scenario.timeline ?? []), ...more];
   const plan = planOf({ ...scenario, traffic, timeline, settleMs: 90_000 });
@@ -64,7 +66,13 @@ test.each([
 function votesGone(preset: string, timeline: Timeline) {
   const sites = ["mumbai", "pune", "london"];
   const plan = planOf({
-    ...{ name: "votes", seed: 1, durationMs: 70_000, settleMs: 30_000, sites, cluster: { preset }, timeline },
+    name: "votes",
+    seed: 1,
+    durationMs: 70_000,
+    settleMs: 30_000,
+    sites,
+    cluster: { preset },
+    timeline,
     network: { delayMs: 20 },
     traffic: [{ session: "a", site: "pune", everyMs: 300, toMs: 3000, mix: { increment: 1 }, keys: ["k"] }],
   });

@@ -84,7 +84,13 @@ test.each([
 
 /** Excluded so that the seed below generates the chain that exposed the bug. */
 const newer = [
-  ...["kafka", "sql-server-always-on", "redis-cluster", "cockroachdb", "zookeeper", "consul", "pgactive"],
+  "kafka",
+  "sql-server-always-on",
+  "redis-cluster",
+  "cockroachdb",
+  "zookeeper",
+  "consul",
+  "pgactive",
   "mysql-group-replication-multi",
 ];
 
@@ -105,7 +111,11 @@ function runChange(before: ClusterPatch, after: ClusterPatch): Run {
     cluster: before,
     network: { delayMs: 40 },
     traffic: [...sites, "route" as const].map((site, i) => ({
-      ...{ session: `s${i}`, site, everyMs: 150, mix: { put: 1 }, keys: [`k${i}`] },
+      session: `s${i}`,
+      site,
+      everyMs: 150,
+      mix: { put: 1 },
+      keys: [`k${i}`],
     })),
     timeline: [{ atMs: 3000, do: "configure", cluster: after }],
   });
@@ -182,7 +192,11 @@ test.each([
 function checksAcross(from: string, to: string) {
   const sites = ["mumbai", "pune", "delhi"];
   const plan = planOf({
-    ...{ name: "across", seed: 1, durationMs: 14_000, sites, cluster: { preset: from } },
+    name: "across",
+    seed: 1,
+    durationMs: 14_000,
+    sites,
+    cluster: { preset: from },
     traffic: sites.map((site) => ({
       session: site,
       site,

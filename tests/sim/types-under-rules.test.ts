@@ -18,7 +18,9 @@ const pairs: Readonly<Record<DataType, readonly [WriteOperation, WriteOperation,
   record: [
     { f: "patch", key: "x", field: "a", value: 1 },
     { f: "patch", key: "x", field: "b", value: 2 },
-    ...[{ a: 1 }, { b: 2 }, { a: 1, b: 2 }],
+    { a: 1 },
+    { b: 2 },
+    { a: 1, b: 2 },
   ] as const as readonly [WriteOperation, WriteOperation, Json, Json, Json],
   text: [
     { f: "insert", key: "x", at: 0, text: "A" },
@@ -40,7 +42,10 @@ function runConflict(merge: Cluster["merge"], type: DataType) {
     op,
   });
   const plan = planOf({
-    ...{ name: "meeting", seed: 3, durationMs: 6000, settleMs: 5000 },
+    name: "meeting",
+    seed: 3,
+    durationMs: 6000,
+    settleMs: 5000,
     sites: ["mumbai", "pune", "frankfurt"],
     cluster: { mode: "active-active", merge },
     network: { delayMs: 80 },

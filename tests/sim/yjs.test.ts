@@ -36,7 +36,10 @@ function exchange(from: Y.Doc, to: Y.Doc): void {
 
 function inLab(writes: PartitionedWrites): readonly (Json | undefined)[] {
   const plan = planOf({
-    ...{ name: "two of Yjs", durationMs: 8000, settleMs: 20_000, sites: ["mumbai", "pune"] },
+    name: "two of Yjs",
+    durationMs: 8000,
+    settleMs: 20_000,
+    sites: ["mumbai", "pune"],
     cluster: { preset: "yjs" },
     timeline: [
       { atMs: 2000, do: "partition", groups: [["mumbai"], ["pune"]] },

@@ -58,7 +58,7 @@ export function Details({
           {hasLog && <LogTail engine={engine} clockErrMs={view.clock.errMs} nameOf={nameOf} />}
           <KeysTable keys={engine.keys} nameOf={nameOf} />
           {cluster?.mode === "active-active" && cluster.merge !== "certify" && (
-            <RulesTable {...{ engine, asked, nameOf }} />
+            <RulesTable engine={engine} asked={asked} nameOf={nameOf} />
           )}
           {cluster !== undefined && mayConflict(cluster) && (
             <ConflictsCard engine={engine} cluster={cluster} run={seat.run} nameOf={nameOf} />

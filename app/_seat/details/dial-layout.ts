@@ -48,8 +48,11 @@ export function layOutDial(me: GlobePoint, peers: readonly Peer[], room: DialOpt
     const length = inner + (radius - inner) * Math.min(1, fraction);
     const note = noteOf(peer.link);
     return {
-      ...{ ...peer, note, label: `${peer.name} ${note}` },
-      ...{ x: Math.cos(angle) * length, y: -Math.sin(angle) * length },
+      ...peer,
+      note,
+      label: `${peer.name} ${note}`,
+      x: Math.cos(angle) * length,
+      y: -Math.sin(angle) * length,
     };
   });
   const shownRings = rings.map(({ ms }) => ({ ms, radius: inner + (radius - inner) * (ms / outer) }));

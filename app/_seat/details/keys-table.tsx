@@ -35,7 +35,7 @@ export function KeysTable({
                 {key}
               </th>
               <td className="py-1 pr-2 font-semibold break-words">
-                <Value {...{ state, nameOf }} />
+                <Value state={state} nameOf={nameOf} />
               </td>
               <td className="w-2/5 py-1 text-right text-note break-words text-muted">
                 {state.version === null

@@ -73,7 +73,7 @@ export function RulesTable({
       >
         <ul>
           {rules.map((rule) => (
-            <RuleRow key={rule} {...{ rule, engine, nameOf }} name={key} />
+            <RuleRow key={rule} rule={rule} engine={engine} nameOf={nameOf} name={key} />
           ))}
         </ul>
         <p className="flex flex-wrap items-center gap-x-5 gap-y-1 pt-1 text-label text-muted">

@@ -38,7 +38,13 @@ export function LogTail({
     >
       <div ref={box} className="min-h-12">
         {tape.cells.length > 0 && (
-          <Cells {...{ tape, width, nameOf }} step={(width + gap) / count} tall={isWide ? 29 : 20} />
+          <Cells
+            tape={tape}
+            width={width}
+            nameOf={nameOf}
+            step={(width + gap) / count}
+            tall={isWide ? 29 : 20}
+          />
         )}
       </div>
     </Section>

@@ -280,7 +280,8 @@ function Disk({ x }: { readonly x: number }) {
 function LostMark({ x, y }: { readonly x: number; readonly y: number }) {
   return (
     <rect
-      {...{ x, y }}
+      x={x}
+      y={y}
       width="28"
       height="28"
       rx="5"

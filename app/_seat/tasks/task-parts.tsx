@@ -61,7 +61,7 @@ export function taskParts(
   switch (task.do) {
     case "merge":
     case "none":
-      return { say: null, middle: <LocalKeys {...{ view, nameOf }} /> };
+      return { say: null, middle: <LocalKeys view={view} nameOf={nameOf} /> };
     case "vote":
       if (view.part === "customer") return { say: describeClientRole(view, nameOf) };
       return {

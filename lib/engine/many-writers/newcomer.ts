@@ -67,7 +67,10 @@ export function lostTo(site: Site, held: ReplicaState, copy: FullSync): readonly
   const unreceived = (missing === "copy" ? [] : missing)
     .filter(({ op }) => op.origin === me)
     .map(({ op: { opId, op, seq } }) => ({
-      ...{ opId, op, position: { epoch, lsn: seq }, acknowledged: true },
+      opId,
+      op,
+      position: { epoch, lsn: seq },
+      acknowledged: true,
       why: notReceived,
     }));
   const known = new Set<string>([...unreceived.map(({ opId }) => opId), ...versionsIn(copy)]);

@@ -76,8 +76,11 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const fast = [...cuts.fast().keys()];
   const slow = slowClockLosers(cuts.slow(), evidence.losses);
   const fastClock = fastClockOf({
-    ...{ fast: cuts.fast(), losses: evidence.losses, rule },
-    ...{ saved: saved.keys(), write: judge.write },
+    fast: cuts.fast(),
+    losses: evidence.losses,
+    rule,
+    saved: saved.keys(),
+    write: judge.write,
   });
   const concurrent =
     rule === "siblings" &&
@@ -87,22 +90,34 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   return {
     result: {
-      ...{ downMs, ...worstDowntimeOf(evidence.wait, downMs) },
-      ...{ phases: evidence.steps.of(outage), saved: served.saved, lostWrites },
+      downMs,
+      ...worstDowntimeOf(evidence.wait, downMs),
+      phases: evidence.steps.of(outage),
+      saved: served.saved,
+      lostWrites,
       ...(unknownWrites > 0 && { unknownWrites }),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
       ...(evidence.failover !== null && { failover: evidence.failover }),
-      ...{ leaderChanges: failovers, customersWaitMs: served.customersWaitMs },
+      leaderChanges: failovers,
+      customersWaitMs: served.customersWaitMs,
       lostBy: rankLossesByCity(evidence),
       cause: causeOf({ lost, winnerOver, savedAt, cut, rule, isByUpdates, fast, slow, nameOf }),
-      ...{ staleReads, reads, conflicts: silentConflicts, writeP50Ms: served.writeP50Ms, refused, atOnce },
+      staleReads,
+      reads,
+      conflicts: silentConflicts,
+      writeP50Ms: served.writeP50Ms,
+      refused,
+      atOnce,
       ...localityOf(saved),
-      ...{ sides, gone: [...cuts.gone()], ...(fastClock !== null && { fastClock }) },
+      sides,
+      gone: [...cuts.gone()],
+      ...(fastClock !== null && { fastClock }),
       ...(concurrent && { concurrent }),
       merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
     },
     measures: {
-      ...{ downMs, failovers },
+      downMs,
+      failovers,
       // A class is asked about its own writes. Background traffic counts only where it made none.
       lostShare:
         shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
@@ -138,6 +153,7 @@ function localityOf(saved: ReadonlyMap<string, AckedWrite>): Pick<ActResult, "wr
       .p50;
   return {
     writers: new Set(writes.map(({ servedBy }) => servedBy)).size,
-    ...{ nearMs: took(true), farMs: took(false) },
+    nearMs: took(true),
+    farMs: took(false),
   };
 }

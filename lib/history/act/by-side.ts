@@ -109,7 +109,8 @@ export function partitionSidesOf(
   if (cut === null) return [];
   const sinceMs = finalWindowStartOf(cut.sinceMs, cut.healedMs ?? nowMs);
   return cut.sides.map(({ name, sites, lastMs }) => ({
-    ...{ name, sites: [...sites] },
+    name,
+    sites: [...sites],
     canSave: lastMs !== null && lastMs >= sinceMs,
   }));
 }

@@ -123,8 +123,11 @@ export function createService(): Service {
       const { saved, refused, reads } = count;
       const lastMs = brokenMs;
       return {
-        ...{ saved, reads, writeP50Ms: latencies.quantile(0.5) },
-        ...{ refused, atOnce: { asked: first.asked, saved: first.quick } },
+        saved,
+        reads,
+        writeP50Ms: latencies.quantile(0.5),
+        refused,
+        atOnce: { asked: first.asked, saved: first.quick },
         isServing: lastMs === null ? null : lastSavedMs >= finalWindowStartOf(lastMs, repairedMs ?? nowMs),
         customersWaitMs:
           lastMs === null

@@ -166,7 +166,13 @@ function causalGraphOf(history: readonly CheckOp[]): CausalGraph | null {
   const vectors = order === null ? new Int32Array(0) : vectorsOf(order, before, sessions, width);
   const past = (op: number, chain: number) => vectors[op * width + chain] as number;
   return {
-    ...{ ops, sessions, indexOf, before, order, cycle, past },
+    ops,
+    sessions,
+    indexOf,
+    before,
+    order,
+    cycle,
+    past,
     happenedBefore: (a, b) =>
       a !== b && past(b, sessions.chainOf[a] as number) > (sessions.placeOf[a] as number),
     steps: ops.length * (width + 1),

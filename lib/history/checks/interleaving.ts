@@ -56,7 +56,9 @@ function start(ops: readonly CheckOp[]): Search {
   const readers = new Map<string, number>();
   for (const op of ops) if (op.isRead) readers.set(seenBy(op), (readers.get(seenBy(op)) ?? 0) + 1);
   return {
-    ...{ ops, sessions, readers },
+    ops,
+    sessions,
+    readers,
     done: sessions.chains.map(() => 0),
     keys: new Map(),
     seen: new Set(),

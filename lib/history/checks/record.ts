@@ -70,8 +70,20 @@ export function withUnreportedWrites(
     const sinceMs = lastReportedMs.get(cityIn(id)) ?? 0;
     const callMs = sinceMs <= event.atMs ? sinceMs : 0;
     unreported.push({
-      ...{ id, session: id, site: "route", f, key, arg: arg as ReportOp["arg"], value: null, version: null },
-      ...{ status: "unknown", callMs, retMs: null, error: null, servedBy: null, epoch: 0 },
+      id,
+      session: id,
+      site: "route",
+      f,
+      key,
+      arg: arg as ReportOp["arg"],
+      value: null,
+      version: null,
+      status: "unknown",
+      callMs,
+      retMs: null,
+      error: null,
+      servedBy: null,
+      epoch: 0,
     });
   }
   const isAhead = ({ f, version }: ReportOp) =>

@@ -33,19 +33,31 @@ type Rule = {
 
 const rules: Readonly<Record<Guarantee, Rule>> = {
   "read-your-writes": {
-    ...{ own: "write", binds: "read", inherits: false, isOrder: false },
+    own: "write",
+    binds: "read",
+    inherits: false,
+    isOrder: false,
     promise: "Every session saw its own writes.",
   },
   "monotonic-reads": {
-    ...{ own: "read", binds: "read", inherits: false, isOrder: true },
+    own: "read",
+    binds: "read",
+    inherits: false,
+    isOrder: true,
     promise: "No session saw an older version after a newer one.",
   },
   "monotonic-writes": {
-    ...{ own: "write", binds: "write", inherits: true, isOrder: true },
+    own: "write",
+    binds: "write",
+    inherits: true,
+    isOrder: true,
     promise: "No client saw a session's later write without its earlier ones.",
   },
   "writes-follow-reads": {
-    ...{ own: "read", binds: "write", inherits: true, isOrder: false },
+    own: "read",
+    binds: "write",
+    inherits: true,
+    isOrder: false,
     promise: "Every write was ordered after the writes that its session had read.",
   },
 };

@@ -270,7 +270,11 @@ function timelineOf(ops: readonly TimedOp[]): TimelineList {
     previous[at(next, entry)] = entry;
   };
   return {
-    ...{ next, opAt, isCall, callAt, retAt },
+    next,
+    opAt,
+    isCall,
+    callAt,
+    retAt,
     lift(op) {
       drop(at(callAt, op));
       if (at(retAt, op) !== 0) drop(at(retAt, op));

@@ -84,12 +84,10 @@ export function createLifecycles(): Lifecycles {
       );
       const gone = saved !== undefined && isArrival(saved) ? goneAt(events, saved) : null;
       return {
-        ...{
-          op,
-          f: invoked.f,
-          by: homeOf(invoked, []) ?? invoked.session.replace(/\..*$/, ""),
-          asked: pointOf(invoked),
-        },
+        op,
+        f: invoked.f,
+        by: homeOf(invoked, []) ?? invoked.session.replace(/\..*$/, ""),
+        asked: pointOf(invoked),
         saved: saved === undefined ? null : pointOf(saved),
         copies: new Set(
           events.flatMap((event) => (event.kind === "apply" && event.op === op ? [event.site] : [])),

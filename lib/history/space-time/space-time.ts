@@ -89,7 +89,10 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
           : weighed.filter(({ weight, msg }) => weight === "own" || !isUnrelated(msg));
       const shown = mostRelevant(relevant, maxStrokes);
       return {
-        ...{ fromMs: query.fromMs, toMs: query.toMs, lives: about, strokes: shown },
+        fromMs: query.fromMs,
+        toMs: query.toMs,
+        lives: about,
+        strokes: shown,
         speakers: [...speakers],
         stretches: background.stretches().filter(isIn(query)),
         parted: background.parted().filter(isIn(query)),
@@ -133,7 +136,12 @@ const withWeight = (
   { from, to, msg, sentMs, isDropped, arrival }: Stroke,
   weight: Weight,
 ): WeighedStroke => ({
-  ...{ from, to, msg, sentMs, isDropped, weight },
+  from,
+  to,
+  msg,
+  sentMs,
+  isDropped,
+  weight,
   arrival: arrival && { atMs: arrival.atMs },
 });
 

@@ -59,8 +59,13 @@ export function replayOf(events: readonly TraceEvent[], config: Config): Replay 
 
 function begin(config: Config): ReplayState {
   return {
-    ...{ sites: createReplaySites(config), contexts: new Map(), answered: new Set(), refused: [] },
-    ...{ members: [], rule: "", isMany: false },
+    sites: createReplaySites(config),
+    contexts: new Map(),
+    answered: new Set(),
+    refused: [],
+    members: [],
+    rule: "",
+    isMany: false,
   };
 }
 

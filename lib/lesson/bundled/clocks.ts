@@ -69,7 +69,8 @@ const oldPrice: ActInput = {
     },
     // The second writer must have seen the first write, which can take a second to commit in a live class.
     {
-      ...{ afterMs: 3000, when: { saved: 1, byMs: 8000 } },
+      afterMs: 3000,
+      when: { saved: 1, byMs: 8000 },
       do: "op",
       session: "next-branch",
       site: "$leader",

@@ -22,8 +22,13 @@ const incident: Outage["incident"] = {
   cluster: { preset: "keepalived-pair" },
   network: { delayMs: 20, jitterMs: 10 },
   traffic: ["chicago", "dallas"].map((site) => ({
-    ...{ session: `${site}.1`, site, everyMs: 250, fromMs: 1000, toMs: 17_000 },
-    ...{ mix: { put: 1 }, keys: [`files-of-${site}`] },
+    session: `${site}.1`,
+    site,
+    everyMs: 250,
+    fromMs: 1000,
+    toMs: 17_000,
+    mix: { put: 1 },
+    keys: [`files-of-${site}`],
   })),
   timeline: [
     { atMs: 5000, do: "cut", from: "chicago", to: "dallas" },

@@ -87,8 +87,11 @@ export const gitlab2017: Outage = {
     break: [
       { ...afterFirstWrites, do: "cut", from: "$leader", to: "$replicas" },
       {
-        ...{ afterMs: 5000, when: { saved: 10, fromCities: 3, byMs: 15_000 } },
-        ...{ do: "crash", site: "$leader", disk: "lost" },
+        afterMs: 5000,
+        when: { saved: 10, fromCities: 3, byMs: 15_000 },
+        do: "crash",
+        site: "$leader",
+        disk: "lost",
       },
     ],
     seeMs: 12_000,

@@ -19,7 +19,10 @@ const opening: NonNullable<Outage["incident"]["timeline"]> = [
   ...accounts.map(
     (key, i) =>
       ({
-        ...{ atMs: 400 + 100 * i, do: "op", session: "bank", site: "london" },
+        atMs: 400 + 100 * i,
+        do: "op",
+        session: "bank",
+        site: "london",
         op: { f: "put", key, value: `${40 * (i + 1)} pounds` },
       }) as const,
   ),
@@ -33,7 +36,8 @@ const incident: Outage["incident"] = {
   durationMs: 20_000,
   sites: ["london", "dublin", "paris"],
   cluster: {
-    ...{ mode: "quorum", quorum: { n: 3, r: 2, w: 2 } },
+    mode: "quorum",
+    quorum: { n: 3, r: 2, w: 2 },
     repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 6000 },
   },
   network: { delayMs: 20, jitterMs: 10 },
@@ -43,7 +47,11 @@ const incident: Outage["incident"] = {
   ],
   timeline: [
     ...opening,
-    ...[crash(4000, "dublin"), crash(4000, "paris"), restart(4300, "dublin"), restart(4300, "paris"), filled],
+    crash(4000, "dublin"),
+    crash(4000, "paris"),
+    restart(4300, "dublin"),
+    restart(4300, "paris"),
+    filled,
   ],
   expect: [{ metric: "staleReads", atLeast: 10 }],
 };
@@ -82,13 +90,11 @@ export const monzo2019: Outage = {
       name: "Monzo 2019: one new server at a time",
       timeline: [
         ...opening,
-        ...[
-          crash(4000, "dublin"),
-          restart(4300, "dublin"),
-          crash(13_500, "paris"),
-          restart(13_800, "paris"),
-          filled,
-        ],
+        crash(4000, "dublin"),
+        restart(4300, "dublin"),
+        crash(13_500, "paris"),
+        restart(13_800, "paris"),
+        filled,
       ],
       expect: [{ metric: "staleReads", equals: 0 }],
     },
@@ -98,7 +104,8 @@ export const monzo2019: Outage = {
     title: "Empty replicas",
     minutes: 7,
     cluster: {
-      ...{ mode: "quorum", quorum: { n: 3, r: 2, w: 2 } },
+      mode: "quorum",
+      quorum: { n: 3, r: 2, w: 2 },
       repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 12_000 },
     },
     cities: 3,

@@ -58,7 +58,12 @@ export function clientsIn(
   options: Pick<Traffic, "keys"> & Partial<Pick<Traffic, "everyMs" | "fromMs" | "toMs" | "mix">>,
 ): Traffic[] {
   return homes.map((home, i) => ({
-    ...{ session: `${home}.1`, site: "route", home, everyMs: 500, mix: { put: 1 }, ...options },
+    session: `${home}.1`,
+    site: "route",
+    home,
+    everyMs: 500,
+    mix: { put: 1 },
+    ...options,
     fromMs: (options.fromMs ?? 1000) + 90 * i,
   }));
 }

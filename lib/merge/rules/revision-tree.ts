@@ -61,7 +61,10 @@ export function createRevisionTree(): RevisionTree {
     },
     copy: () =>
       [...cells].map(([key, { come, awaited, leaves }]) => ({
-        ...{ key, come: { ...come }, awaited: [...awaited], leaves: [...leaves] },
+        key,
+        come: { ...come },
+        awaited: [...awaited],
+        leaves: [...leaves],
       })),
     install(theirs, knowledge) {
       const ours = cellOf(theirs.key);

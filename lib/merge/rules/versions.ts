@@ -75,8 +75,15 @@ type History = {
 };
 
 const newHistory = (): History => ({
-  ...{ all: [], names: new Set(), heads: null, within: null, base: null, program: "", made: new Map() },
-  ...{ streams: new Map(), read: [] },
+  all: [],
+  names: new Set(),
+  heads: null,
+  within: null,
+  base: null,
+  program: "",
+  made: new Map(),
+  streams: new Map(),
+  read: [],
 });
 
 function indexVersion({ streams }: History, { value, write, context }: Version): IndexedVersion {

@@ -33,7 +33,10 @@ export const classReportSchema = z.object({
   written: z.optional(
     z.array(
       z.object({
-        ...{ act: text, ask: text, tried: count, solved: count },
+        act: text,
+        ask: text,
+        tried: count,
+        solved: count,
         /** Most common first. `isChosen` marks the one that the cluster ran. */
         functions: z.array(classFunctionSchema),
       }),

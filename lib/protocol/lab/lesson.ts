@@ -38,8 +38,10 @@ export type MergeAttempt = z.infer<typeof mergeAttemptSchema>;
 
 /** A merge function and how many cities submitted it. `isChosen` marks the one that the class runs. */
 export const classFunctionSchema = z.object({
-  ...{ code: mergeAttemptSchema.shape.code, wrong: mergeAttemptSchema.shape.wrong },
-  ...{ cities: count, isChosen: z.boolean() },
+  code: mergeAttemptSchema.shape.code,
+  wrong: mergeAttemptSchema.shape.wrong,
+  cities: count,
+  isChosen: z.boolean(),
 });
 export type ClassFunction = z.infer<typeof classFunctionSchema>;
 
@@ -147,7 +149,9 @@ export const actResultSchema = z.object({
    */
   merged: z.optional(
     z.object({
-      ...{ own: z.json(), lww: z.json(), crdt: z.json() },
+      own: z.json(),
+      lww: z.json(),
+      crdt: z.json(),
       takenOut: z.optional(z.array(z.string())),
     }),
   ),

@@ -55,7 +55,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
       name: "Two carts made one by the application's rules: counts added up, items united",
       ...carts,
       cluster: {
-        ...{ mode: "active-active", merge: "app" },
+        mode: "active-active",
+        merge: "app",
         app: {
           rules: [
             { key: "cart:*", field: "count", rule: "sum" },
@@ -89,7 +90,9 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "couchdb-longest-branch",
     scenario: {
       name: "The branch of more edits is shown, and the later edit is a hidden conflict",
-      ...{ durationMs: 12_000, sites, timeline: [...branches] },
+      durationMs: 12_000,
+      sites,
+      timeline: [...branches],
       cluster: { preset: "couchdb" },
       expect: [
         { key: "doc", everywhere: "third draft" },
@@ -101,7 +104,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "couchdb-delete-brings-back",
     scenario: {
       name: "Deleting the document that is shown brings the conflict back",
-      ...{ durationMs: 12_000, sites },
+      durationMs: 12_000,
+      sites,
       timeline: [
         ...branches,
         get(9000, "a", "mumbai", "doc"),
@@ -115,7 +119,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "couchdb-conflict-refused",
     scenario: {
       name: "An update of a revision that is no longer there is refused, and nothing is lost",
-      ...{ durationMs: 6000, sites },
+      durationMs: 6000,
+      sites,
       timeline: [
         put(500, "a", "mumbai", "doc", "first"),
         get(1000, "b", "mumbai", "doc"),
@@ -134,7 +139,9 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "couchbase-more-updates-win",
     scenario: {
       name: "The more often edited wins over the later: sequence numbers",
-      ...{ durationMs: 12_000, sites, timeline: [...branches] },
+      durationMs: 12_000,
+      sites,
+      timeline: [...branches],
       cluster: { preset: "couchbase-xdcr" },
       expect: [
         { key: "doc", everywhere: "third draft" },
@@ -146,7 +153,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "active-directory-two-attributes",
     scenario: {
       name: "Two administrators change two attributes of one object, and a third",
-      ...{ durationMs: 12_000, sites },
+      durationMs: 12_000,
+      sites,
       timeline: [
         partition,
         patch(3000, "a", "mumbai", "mail", "a@example.org"),
@@ -167,7 +175,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "active-directory-by-object",
     scenario: {
       name: "The same with one stamp for the whole object: the other side's attributes are gone",
-      ...{ durationMs: 12_000, sites },
+      durationMs: 12_000,
+      sites,
       timeline: [
         partition,
         patch(3000, "a", "mumbai", "mail", "a@example.org"),
@@ -185,7 +194,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "galera-first-committer-wins",
     scenario: {
       name: "Two sites write one key at once: the first in the order wins, the other one is rolled back",
-      ...{ durationMs: 8000, sites: ["mumbai", "virginia", "lima"] },
+      durationMs: 8000,
+      sites: ["mumbai", "virginia", "lima"],
       timeline: [put(3000, "a", "mumbai", "x", "A"), put(3010, "b", "virginia", "x", "B")],
       cluster: { preset: "galera" },
       expect: [
@@ -199,7 +209,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "galera-minority-refuses",
     scenario: {
       name: "The site that a cut leaves alone is outside the primary component, and serves nobody",
-      ...{ durationMs: 14_000, sites: ["mumbai", "virginia", "lima"] },
+      durationMs: 14_000,
+      sites: ["mumbai", "virginia", "lima"],
       timeline: [
         put(1000, "a", "mumbai", "x", "before"),
         { atMs: 2000, do: "partition", groups: [["lima"], ["mumbai", "virginia"]] },
@@ -240,7 +251,8 @@ export const mergeRuleExamples: readonly BundledScenario[] = [
     id: "hybrid-clock-with-a-limit",
     scenario: {
       name: "A clock two seconds fast is told so, and its site takes no more writes",
-      ...{ durationMs: 10_000, sites: ["mumbai", "virginia", "lima"] },
+      durationMs: 10_000,
+      sites: ["mumbai", "virginia", "lima"],
       timeline: [
         { atMs: 500, do: "clock", site: "virginia", skewMs: 2000 },
         put(5000, "us", "virginia", "price", "US"),

@@ -87,13 +87,20 @@ export function standardFaultScenario(
     ...repairVerbs[fault].map((verb) => ({ ...verb, atMs: untilMs })),
   ];
   return {
-    ...{ name: fault, seed, durationMs, sites: [...cities] },
+    name: fault,
+    seed,
+    durationMs,
+    sites: [...cities],
     network: { delayMs: "geographic", jitterMs: 5 },
     traffic: cities.map((home, i) => ({
-      ...{ session: `${home}.1`, site: "route", home },
+      session: `${home}.1`,
+      site: "route",
+      home,
       // Vary request timing with the seed.
-      ...{ everyMs: 700 + 31 * i, fromMs: (137 * seed + 90 * i) % 700 },
-      ...{ mix: { increment: 4, get: 1 }, keys: ["votes"] },
+      everyMs: 700 + 31 * i,
+      fromMs: (137 * seed + 90 * i) % 700,
+      mix: { increment: 4, get: 1 },
+      keys: ["votes"],
     })),
     timeline: timeline as ScenarioFile["timeline"],
   };

@@ -9,12 +9,20 @@ export const negligibleS: Range = [0, 4];
 
 /** No fault: one site serves every read and write. */
 export const noFault: Expectation = {
-  ...{ served: allCities, downS: none, worstS: none, lost: "no", stale: "no" },
+  served: allCities,
+  downS: none,
+  worstS: none,
+  lost: "no",
+  stale: "no",
   why: "One site handles every write and every read.",
 };
 /** A failed link to the leader: there is no failover, so the clients behind it are not served. */
 export const linkToLeader: Expectation = {
-  ...{ served: [4, 4], downS: negligibleS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
+  served: [4, 4],
+  downS: negligibleS,
+  worstS: wholeFaultS,
+  lost: "no",
+  stale: "perhaps",
   why: "There is no failover. Clients at the far end of the failed link need a direct connection to the first site, and no longer have one.",
 };
 
@@ -27,17 +35,29 @@ const slowElectionS: Range = [4, 14];
 function consensusExpectations(downS: Range, crashReason: string): SystemFamily["expects"] {
   return {
     calm: noFault,
-    crash: { ...{ served: allCities, downS, worstS: downS, lost: "no", stale: "perhaps" }, why: crashReason },
+    crash: { served: allCities, downS, worstS: downS, lost: "no", stale: "perhaps", why: crashReason },
     freeze: {
-      ...{ served: allCities, downS, worstS: downS, lost: "no", stale: "perhaps" },
+      served: allCities,
+      downS,
+      worstS: downS,
+      lost: "no",
+      stale: "perhaps",
       why: "The other sites cannot distinguish a pause from a crash. On resuming, the old leader becomes a follower.",
     },
     "cut off": {
-      ...{ served: [4, 4], downS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
+      served: [4, 4],
+      downS,
+      worstS: wholeFaultS,
+      lost: "no",
+      stale: "perhaps",
       why: "The other four elect a leader. The isolated site has no majority, so its clients cannot write.",
     },
     split: {
-      ...{ served: [3, 3], downS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
+      served: [3, 3],
+      downS,
+      worstS: wholeFaultS,
+      lost: "no",
+      stale: "perhaps",
       why: "Three of the five elect a new leader and continue. The other two wait for the partition to heal.",
     },
     "lost link": linkToLeader,
@@ -56,7 +76,11 @@ export const consensusFamilies: readonly SystemFamily[] = [
         "The followers stop receiving heartbeats and elect a leader after one to two election timeouts.",
       ),
       "lost link": {
-        ...{ served: [4, 5], downS: negligibleS, worstS: [0, 5], lost: "no", stale: "perhaps" },
+        served: [4, 5],
+        downS: negligibleS,
+        worstS: [0, 5],
+        lost: "no",
+        stale: "perhaps",
         why: "The leader stays in place. Clients know every member, and try the next one if a request cannot get through.",
       },
     },
@@ -71,11 +95,16 @@ export const consensusFamilies: readonly SystemFamily[] = [
         "The followers stop receiving heartbeats and elect a leader. They serve no requests until then.",
       ),
       calm: {
-        ...{ ...noFault, stale: "perhaps" },
+        ...noFault,
+        stale: "perhaps",
         why: "A majority commits every vote. Other servers apply it after a short lag.",
       },
       "lost link": {
-        ...{ served: [4, 5], downS: negligibleS, worstS: [0, 18], lost: "no", stale: "perhaps" },
+        served: [4, 5],
+        downS: negligibleS,
+        worstS: [0, 18],
+        lost: "no",
+        stale: "perhaps",
         why: "The leader stays in place. The server that cannot reach it closes its connections, and its clients try the next server.",
       },
     },
@@ -90,19 +119,32 @@ export const consensusFamilies: readonly SystemFamily[] = [
         "The followers stop receiving heartbeats and elect a leader. They serve stale reads in the meantime.",
       ),
       calm: {
-        ...{ ...noFault, stale: "perhaps" },
+        ...noFault,
+        stale: "perhaps",
         why: "A majority commits every vote. Other servers apply it after a short lag.",
       },
       "cut off": {
-        ...{ served: [3, 4], downS: slowElectionS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
+        served: [3, 4],
+        downS: slowElectionS,
+        worstS: wholeFaultS,
+        lost: "no",
+        stale: "perhaps",
         why: "The other four elect a leader. Clients that try the isolated server first wait an extra second.",
       },
       split: {
-        ...{ served: [2, 3], downS: slowElectionS, worstS: wholeFaultS, lost: "no", stale: "perhaps" },
+        served: [2, 3],
+        downS: slowElectionS,
+        worstS: wholeFaultS,
+        lost: "no",
+        stale: "perhaps",
         why: "Three of the five elect a new leader and continue. Clients that first try a server on the other side wait an extra second.",
       },
       "lost link": {
-        ...{ served: [3, 5], downS: negligibleS, worstS: [0, 5], lost: "no", stale: "perhaps" },
+        served: [3, 5],
+        downS: negligibleS,
+        worstS: [0, 5],
+        lost: "no",
+        stale: "perhaps",
         why: "The leader stays in place. The server that cannot reach it serves stale reads, and its clients send writes to the next server.",
       },
     },

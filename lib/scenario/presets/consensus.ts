@@ -135,17 +135,23 @@ export const consensus: readonly Preset[] = [
     ],
     documented: [
       {
-        ...{ fault: "crash", inside: "refused", world: "saved" },
+        fault: "crash",
+        inside: "refused",
+        world: "saved",
         text: "The other nodes elect a new leaseholder within seconds, and any of them can forward requests to it.",
         sources: cockroachReplication,
       },
       {
-        ...{ fault: "isolate", inside: "no answer", world: "saved" },
+        fault: "isolate",
+        inside: "no answer",
+        world: "saved",
         text: "Requests to the isolated node hang until the circuit breaker trips after 60 s. The other nodes keep serving.",
         sources: cockroachReplication,
       },
       {
-        ...{ fault: "alone", inside: "no answer", world: "no answer" },
+        fault: "alone",
+        inside: "no answer",
+        world: "no answer",
         text: "One node out of three is not a majority, so requests hang and are rejected after 60 s.",
         sources: cockroachReplication,
         inLab: {
@@ -208,17 +214,23 @@ export const consensus: readonly Preset[] = [
     ],
     documented: [
       {
-        ...{ fault: "crash", inside: "refused", world: "saved" },
+        fault: "crash",
+        inside: "refused",
+        world: "saved",
         text: "The other members elect a primary after electionTimeoutMillis, and drivers discover it.",
         sources: mongoElections,
       },
       {
-        ...{ fault: "isolate", inside: "refused", world: "saved" },
+        fault: "isolate",
+        inside: "refused",
+        world: "saved",
         text: "A primary that cannot reach a majority for electionTimeoutMillis steps down: not primary (10107).",
         sources: mongoElections,
       },
       {
-        ...{ fault: "alone", inside: "refused", world: "refused" },
+        fault: "alone",
+        inside: "refused",
+        world: "refused",
         text: "One member out of three is not a majority, so it steps down and serves only reads.",
         sources: mongoElections,
       },
@@ -279,17 +291,23 @@ export const consensus: readonly Preset[] = [
     ],
     documented: [
       {
-        ...{ fault: "crash", inside: "refused", world: "saved" },
+        fault: "crash",
+        inside: "refused",
+        world: "saved",
         text: "The member is expelled 10 s after its last message, and the others elect a primary.",
         sources: mysqlFailures,
       },
       {
-        ...{ fault: "isolate", inside: "no answer", world: "saved" },
+        fault: "isolate",
+        inside: "no answer",
+        world: "saved",
         text: "Writes on the minority side block. On reconnecting, the member learns that it was expelled and rolls them back (3101).",
         sources: mysqlFailures,
       },
       {
-        ...{ fault: "alone", inside: "no answer", world: "no answer" },
+        fault: "alone",
+        inside: "no answer",
+        world: "no answer",
         text: "The group blocks until an administrator forces a new membership.",
         sources: [{ of: "MySQL worklog", version: "WL#9050", pages: "majority loss" }],
       },

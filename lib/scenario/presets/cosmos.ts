@@ -11,7 +11,9 @@ export const sessionTokenPresets: readonly Preset[] = [
       "Every region accepts reads and writes. Each client sends a session token that records what it has written and read, and a region that is behind the token makes it wait. This guarantees read-your-writes and monotonic reads in any region. Other clients may see stale data, and a client that restarts without its token has no guarantee. Concurrent writes to an item are resolved by last-write-wins, and a delete beats any concurrent write.",
     sites: 3,
     cluster: {
-      ...{ mode: "active-active", merge: "lww", route: "latency" },
+      mode: "active-active",
+      merge: "lww",
+      route: "latency",
       lww: { order: "cosmos", unit: "key" },
       session: ["read-your-writes", "monotonic-reads", "monotonic-writes", "writes-follow-reads"],
     },

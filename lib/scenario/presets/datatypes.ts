@@ -11,7 +11,9 @@ export const crdtPresets: readonly Preset[] = [
       "Every site accepts reads and writes, and CRDTs merge them automatically. Counters add up. Sets and hashes keep concurrent additions and updates, and a removal affects only the elements it had seen. Plain strings cannot be merged, so only one of two concurrent values survives. All sites stay available during a network partition, but nothing stops a counter from going below zero.",
     sites: 3,
     cluster: {
-      ...{ mode: "active-active", merge: "crdt", route: "latency" },
+      mode: "active-active",
+      merge: "crdt",
+      route: "latency",
       repair: { tombstoneMs: "stable" },
     },
     driver: { backAfterMs: 12_000 },

@@ -11,7 +11,9 @@ export const documents: readonly Preset[] = [
       "Every site accepts writes. An update must name the revision it is based on, and is rejected as a conflict if that revision is out of date. Replication never rejects a revision, so concurrent updates at two sites become two branches of the document's revision tree. All sites pick the same winner: the branch with more edits, regardless of age. The loser stays hidden as a conflict until it is resolved, and reappears if the winner is deleted.",
     sites: 3,
     cluster: {
-      ...{ mode: "active-active", merge: "revision-tree", route: "local" },
+      mode: "active-active",
+      merge: "revision-tree",
+      route: "local",
       repair: { antiEntropyMs: 1000, tombstoneMs: "keep" },
     },
     clients: {
@@ -93,7 +95,9 @@ export const documents: readonly Preset[] = [
       "Every site accepts reads and writes and streams its changes to the others. Each document counts its updates. In a conflict, the version with more updates wins, and timestamps only break ties. The most frequent writer therefore beats the most recent one, and clock skew does little harm. The losing version is discarded without an error.",
     sites: 3,
     cluster: {
-      ...{ mode: "active-active", merge: "lww", route: "local" },
+      mode: "active-active",
+      merge: "lww",
+      route: "local",
       lww: { order: "couchbase", unit: "key" },
       repair: { tombstoneMs: 30_000 },
     },
@@ -164,7 +168,9 @@ export const documents: readonly Preset[] = [
       "Every domain controller accepts changes and replicates them asynchronously. Each attribute has its own stamp: a version number, a timestamp in whole seconds and the originating server, compared in that order. Changes to different attributes do not conflict. If two administrators change the same attribute, the higher version wins, then the later timestamp, and neither is notified.",
     sites: 3,
     cluster: {
-      ...{ mode: "active-active", merge: "lww", route: "local" },
+      mode: "active-active",
+      merge: "lww",
+      route: "local",
       lww: { order: "active-directory", unit: "field" },
       repair: { antiEntropyMs: 5000, tombstoneMs: 60_000 },
     },

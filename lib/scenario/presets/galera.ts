@@ -88,7 +88,9 @@ export const certificationPresets: readonly Preset[] = [
       "Every member accepts writes. At COMMIT, a transaction's changed rows are broadcast in a total order. If two transactions changed the same row, the first wins and the second is rolled back. No transaction overwrites a change it has not seen, and no acknowledged write is lost. A member without a majority does not reject writes: they block until it can reach the group.",
     sites: 3,
     cluster: {
-      ...{ mode: "active-active", merge: "certify", route: "local" },
+      mode: "active-active",
+      merge: "certify",
+      route: "local",
       detector: { heartbeatMs: 1000, timeoutMs: 5000 },
       raft: { preVote: true, checkQuorum: false, reads: "read-index" },
     },
@@ -135,12 +137,16 @@ export const certificationPresets: readonly Preset[] = [
     ],
     documented: [
       {
-        ...{ fault: "isolate", inside: "no answer", world: "saved" },
+        fault: "isolate",
+        inside: "no answer",
+        world: "saved",
         text: "Writes on the minority side block. On reconnecting, the member learns that it was expelled and rolls them back (3101).",
         sources: mysqlFailures,
       },
       {
-        ...{ fault: "alone", inside: "no answer", world: "no answer" },
+        fault: "alone",
+        inside: "no answer",
+        world: "no answer",
         text: "The group blocks until an administrator forces a new membership.",
         sources: mysqlFailures,
       },

@@ -93,17 +93,23 @@ export const replicatedLogs: readonly Preset[] = [
     ],
     documented: [
       {
-        ...{ fault: "crash", inside: "refused", world: "saved" },
+        fault: "crash",
+        inside: "refused",
+        world: "saved",
         text: "After broker.session.timeout.ms, the controller makes another in-sync replica the leader, and producers discover it.",
         sources: kafkaReplication,
       },
       {
-        ...{ fault: "isolate", inside: "no answer", world: "saved" },
+        fault: "isolate",
+        inside: "no answer",
+        world: "saved",
         text: "The isolated leader cannot shrink the ISR without the controller, so it waits indefinitely for its replicas. Another broker becomes leader.",
         sources: kafkaReplication,
       },
       {
-        ...{ fault: "alone", inside: "saved", world: "saved" },
+        fault: "alone",
+        inside: "saved",
+        world: "saved",
         text: "The ISR shrinks to just the leader, which satisfies acks=all when min.insync.replicas is 1.",
         sources: kafkaReplication,
       },

@@ -159,12 +159,16 @@ export const postgres: readonly Preset[] = [
     ],
     documented: [
       {
-        ...{ fault: "isolate", inside: "refused", world: "saved" },
+        fault: "isolate",
+        inside: "refused",
+        world: "saved",
         text: "Patroni cannot renew its leader key and restarts PostgreSQL read-only; a quorum standby is promoted.",
         sources: [{ of: "Patroni", version: "4.1.4", pages: "replication modes, patroni/ha.py" }],
       },
       {
-        ...{ fault: "alone", inside: "no answer", world: "no answer" },
+        fault: "alone",
+        inside: "no answer",
+        world: "no answer",
         text: "Commits wait indefinitely for the standbys unless they are cancelled.",
         sources: syncRep,
       },
@@ -193,12 +197,16 @@ export const postgres: readonly Preset[] = [
     sources: [{ of: "PostgreSQL", version: "18", pages: "write-ahead logging" }],
     documented: [
       {
-        ...{ fault: "crash", inside: "refused", world: "refused" },
+        fault: "crash",
+        inside: "refused",
+        world: "refused",
         text: "Clients cannot connect until the server restarts and recovers from its log.",
         sources: [{ of: "PostgreSQL", version: "18", pages: "write-ahead logging" }],
       },
       {
-        ...{ fault: "isolate", inside: "saved", world: "no answer" },
+        fault: "isolate",
+        inside: "saved",
+        world: "no answer",
         text: "The server needs no lease or quorum, so it keeps serving any client that can reach it.",
         sources: [{ of: "PostgreSQL", version: "18", pages: "write-ahead logging" }],
       },

@@ -87,12 +87,16 @@ export const quorums: readonly Preset[] = [
     sources: cassandraSources,
     documented: [
       {
-        ...{ fault: "isolate", inside: "refused", world: "saved" },
+        fault: "isolate",
+        inside: "refused",
+        world: "saved",
         text: "Requests to the isolated node time out until it marks the others down, then fail immediately. Drivers switch to another node.",
         sources: cassandraSource,
       },
       {
-        ...{ fault: "alone", inside: "refused", world: "refused" },
+        fault: "alone",
+        inside: "refused",
+        world: "refused",
         text: "One replica out of three is not a local quorum.",
         sources: cassandraSource,
       },

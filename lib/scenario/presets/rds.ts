@@ -23,12 +23,16 @@ const rdsFailover: readonly Source[] = [
 /** Shared by both Multi-AZ deployment types. */
 const rdsRuns: readonly DocumentedRun[] = [
   {
-    ...{ fault: "crash", inside: "refused", world: "saved" },
+    fault: "crash",
+    inside: "refused",
+    world: "saved",
     text: "AWS promotes a standby and points the database's DNS record at it.",
     sources: rdsFailover,
   },
   {
-    ...{ fault: "isolate", inside: "refused", world: "saved" },
+    fault: "isolate",
+    inside: "refused",
+    world: "saved",
     text: "If AWS cannot reach the primary's host over the network, it fails over as it would after a crash.",
     sources: rdsFailover,
   },
@@ -124,7 +128,9 @@ export const rds: readonly Preset[] = [
     documented: [
       ...rdsRuns,
       {
-        ...{ fault: "alone", inside: "no answer", world: "no answer" },
+        fault: "alone",
+        inside: "no answer",
+        world: "no answer",
         text: "A commit needs an acknowledgement from one of the two readers.",
         sources: [
           { of: "Amazon RDS user guide", readIn: "December 2026", pages: "Multi-AZ DB cluster deployments" },

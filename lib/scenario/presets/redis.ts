@@ -167,18 +167,24 @@ export const redis: readonly Preset[] = [
     ],
     documented: [
       {
-        ...{ fault: "crash", inside: "refused", world: "saved" },
+        fault: "crash",
+        inside: "refused",
+        world: "saved",
         text: "A majority of primaries agree that it has failed, and one of its replicas is promoted.",
         sources: redisCluster,
       },
       {
-        ...{ fault: "isolate", inside: "refused", world: "saved" },
+        fault: "isolate",
+        inside: "refused",
+        world: "saved",
         text: "The primary cannot reach a majority of primaries and stops after cluster-node-timeout (CLUSTERDOWN). Writes that it acknowledged while isolated are lost.",
         isLossy: true,
         sources: redisCluster,
       },
       {
-        ...{ fault: "alone", inside: "refused", world: "refused" },
+        fault: "alone",
+        inside: "refused",
+        world: "refused",
         text: "With the other two shards' primaries down, it is in the minority and stops serving.",
         sources: redisCluster,
       },

@@ -31,20 +31,28 @@ export const settings: readonly Setting[] = [
     name: "synchronous_commit",
     values: [
       {
-        ...{ value: "off", patch: { ack: "off" }, lost: { crash: "yes", "cut off": "yes" } },
+        value: "off",
+        patch: { ack: "off" },
+        lost: { crash: "yes", "cut off": "yes" },
         means: "acknowledged before the write reaches any disk",
       },
       {
-        ...{ value: "local", patch: { ack: "async" }, lost: { "cut off": "yes" } },
+        value: "local",
+        patch: { ack: "async" },
+        lost: { "cut off": "yes" },
         means: "flushed to the primary's disk; the same as “on” when there is no synchronous standby",
       },
       {
-        ...{ value: "remote_write", patch: { ack: "remote-write" }, lost: noLoss },
+        value: "remote_write",
+        patch: { ack: "remote-write" },
+        lost: noLoss,
         means: "received by a standby, but not flushed to its disk",
       },
       { value: "on", patch: { ack: "sync" }, lost: noLoss, means: "flushed to a standby's disk (default)" },
       {
-        ...{ value: "remote_apply", patch: { ack: "remote-apply" }, lost: noLoss },
+        value: "remote_apply",
+        patch: { ack: "remote-apply" },
+        lost: noLoss,
         means: "applied on a standby and visible to its readers",
       },
     ],
@@ -55,11 +63,15 @@ export const settings: readonly Setting[] = [
     name: "acks",
     values: [
       {
-        ...{ value: "1", patch: { ack: "async" }, lost: { "cut off": "yes" } },
+        value: "1",
+        patch: { ack: "async" },
+        lost: { "cut off": "yes" },
         means: "the leader has the record",
       },
       {
-        ...{ value: "all", patch: { ack: "remote-write" }, lost: noLoss },
+        value: "all",
+        patch: { ack: "remote-write" },
+        lost: noLoss,
         means: "every in-sync replica has the record (default since 3.0)",
       },
     ],
@@ -70,11 +82,15 @@ export const settings: readonly Setting[] = [
     name: "min.insync.replicas",
     values: [
       {
-        ...{ value: "1", patch: { guard: { replicas: 0 } }, lost: noLoss },
+        value: "1",
+        patch: { guard: { replicas: 0 } },
+        lost: noLoss,
         means: "the leader accepts writes with no other in-sync replica (default)",
       },
       {
-        ...{ value: "2", patch: { guard: { replicas: 1 } }, lost: noLoss },
+        value: "2",
+        patch: { guard: { replicas: 1 } },
+        lost: noLoss,
         means: "the leader rejects writes if no other replica is in sync",
       },
     ],
@@ -85,11 +101,15 @@ export const settings: readonly Setting[] = [
     name: "unclean.leader.election.enable",
     values: [
       {
-        ...{ value: "false", patch: { sync: { unclean: false } }, lost: noLoss },
+        value: "false",
+        patch: { sync: { unclean: false } },
+        lost: noLoss,
         means: "no leader is elected until an in-sync replica returns (default)",
       },
       {
-        ...{ value: "true", patch: { sync: { unclean: true } }, lost: noLoss },
+        value: "true",
+        patch: { sync: { unclean: true } },
+        lost: noLoss,
         means:
           "an out-of-sync replica is elected if no in-sync one is left, and the records it missed are lost",
       },
@@ -101,11 +121,15 @@ export const settings: readonly Setting[] = [
     name: "REQUIRED_SYNCHRONIZED_SECONDARIES_TO_COMMIT",
     values: [
       {
-        ...{ value: "0", patch: { sync: { strict: false } }, lost: noLoss },
+        value: "0",
+        patch: { sync: { strict: false } },
+        lost: noLoss,
         means: "the primary keeps committing without a secondary (default)",
       },
       {
-        ...{ value: "1", patch: { sync: { strict: true } }, lost: noLoss },
+        value: "1",
+        patch: { sync: { strict: true } },
+        lost: noLoss,
         means: "commits require a synchronised secondary",
       },
     ],
@@ -118,20 +142,22 @@ export const settings: readonly Setting[] = [
     name: "WAIT",
     values: [
       {
-        ...{ value: "none", patch: { ack: "async" }, lost: { "cut off": "yes" } },
+        value: "none",
+        patch: { ack: "async" },
+        lost: { "cut off": "yes" },
         means: "the primary has the write (default)",
       },
       {
-        ...{
-          value: "WAIT 1",
-          patch: { ack: "remote-write", sync: anyOneReplica() },
-          lost: { "cut off": "no" },
-        },
+        value: "WAIT 1",
+        patch: { ack: "remote-write", sync: anyOneReplica() },
+        lost: { "cut off": "no" },
         means:
           "a replica has received the write. On timeout the write is not rolled back, and the client learns only that no replica confirmed it",
       },
       {
-        ...{ value: "WAITAOF 1 1", patch: { ack: "sync", sync: anyOneReplica() }, lost: { "cut off": "no" } },
+        value: "WAITAOF 1 1",
+        patch: { ack: "sync", sync: anyOneReplica() },
+        lost: { "cut off": "no" },
         means: "flushed to disk on the primary and one replica; otherwise like WAIT",
       },
     ],
@@ -142,11 +168,15 @@ export const settings: readonly Setting[] = [
     name: "readConcern",
     values: [
       {
-        ...{ value: "local", patch: { raft: { reads: "lease" } }, stale: { calm: "no" } },
+        value: "local",
+        patch: { raft: { reads: "lease" } },
+        stale: { calm: "no" },
         means: "the primary reads its local data (default)",
       },
       {
-        ...{ value: "linearizable", patch: { raft: { reads: "read-index" } }, stale: { calm: "no" } },
+        value: "linearizable",
+        patch: { raft: { reads: "read-index" } },
+        stale: { calm: "no" },
         means: "the primary first confirms that it is still the primary",
       },
     ],
@@ -157,27 +187,21 @@ export const settings: readonly Setting[] = [
     name: "consistency mode",
     values: [
       {
-        ...{
-          value: "default",
-          patch: { readFrom: "primary", raft: { reads: "lease" } },
-          stale: { calm: "no" },
-        },
+        value: "default",
+        patch: { readFrom: "primary", raft: { reads: "lease" } },
+        stale: { calm: "no" },
         means: "the leader serves reads under its lease (default for the HTTP API)",
       },
       {
-        ...{
-          value: "consistent",
-          patch: { readFrom: "primary", raft: { reads: "read-index" } },
-          stale: { calm: "no" },
-        },
+        value: "consistent",
+        patch: { readFrom: "primary", raft: { reads: "read-index" } },
+        stale: { calm: "no" },
         means: "the leader first checks with a majority",
       },
       {
-        ...{
-          value: "stale",
-          patch: { readFrom: "local", raft: { reads: "lease" } },
-          stale: { "cut off": "yes" },
-        },
+        value: "stale",
+        patch: { readFrom: "local", raft: { reads: "lease" } },
+        stale: { "cut off": "yes" },
         means: "any server can serve reads, even with no leader (default for DNS)",
       },
     ],

@@ -48,7 +48,9 @@ export function createActiveSeat(
   let latestAnswer = 0;
 
   const handlers: ConnectionEvents = {
-    ...{ ...news.hears, onOver, onRefused },
+    ...news.hears,
+    onOver,
+    onRefused,
     onPlaced({ incarnation, place, isCaughtUp }) {
       if (isSameAssignment(place, here.place) && incarnation === connection.auth().incarnation) return;
       here.leave();
@@ -202,7 +204,9 @@ function createSeatPresenter(options: {
       if (running === null || options.here().site?.isCalm() !== true) return;
       const engine = running.snapshot();
       report(JSON.stringify([connection.line(), options.here().place]), {
-        ...{ engine, links: running.links(), rates: running.takeRates() },
+        engine,
+        links: running.links(),
+        rates: running.takeRates(),
         cannotWrite: whyNoWrite(news, running, engine),
       });
       options.onChange();

@@ -47,7 +47,9 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
   const site = place.part === "site" ? startSite(options, { ...seat, ...place }, operations) : null;
 
   return {
-    ...{ place, operations, site },
+    place,
+    operations,
+    site,
     hears: {
       ...(site?.hears ?? noSiteHandlers),
       onEdge: ({ session, opId, op, token }, answer) =>
@@ -65,7 +67,13 @@ function startSite(
 ): NonNullable<AssignedSeat["site"]> {
   const { connection, news, openDisk, onOver, onCalm, onChange } = options;
   const site = createSeatSite({
-    ...{ claim, connection, news, openDisk, onOver, onCalm, onChange },
+    claim,
+    connection,
+    news,
+    openDisk,
+    onOver,
+    onCalm,
+    onChange,
     reportDiskLost: () => orders.reportDiskLost(),
   });
   const { process, recorder } = site;

@@ -63,7 +63,9 @@ export function createSeatFeed(onChange: () => void): SeatFeed {
       onBad: count,
     },
     shown: () => ({
-      ...{ server, serverAwaySince: awaySince, notices },
+      server,
+      serverAwaySince: awaySince,
+      notices,
       dropped: { ...dropped },
     }),
     story: () => timeline.events(),

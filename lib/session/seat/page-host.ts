@@ -125,7 +125,8 @@ export function createPageHost(options: PageHostOptions): PageHost {
   }
 
   return {
-    ...{ open, receive },
+    open,
+    receive,
     link: (peer, up, cut) => {
       if (up) return syncWith(peer);
       early.forget(peer);

@@ -87,7 +87,10 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     recorder = startedRecorder;
     process = createSiteProcess({
       prepare: (incarnation) => prepare(incarnation, opener, startedRecorder),
-      ...{ faults: () => faults, peers: () => peers, wipe: opener.wipe, onChange: options.onChange },
+      faults: () => faults,
+      peers: () => peers,
+      wipe: opener.wipe,
+      onChange: options.onChange,
     });
     await process.start(connection.auth().incarnation);
     if (left) return;

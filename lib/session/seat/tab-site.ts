@@ -52,14 +52,17 @@ export function createTabSite(options: TabSiteOptions): TabSite {
 
   const linked = createLinkedSite({
     identity: { site, index, seed: seedOf(claim.pod, claim.openedAtMs), incarnation, firstLife },
-    ...{ parts: engineParts, recorder, disk: diskOf(journal), gather: createNextTask() },
-    ...{
-      now: clock.now,
-      after: timing.after,
-      setClock: clock.setCondition,
-      coordinate: connection.coordinate,
-    },
-    ...{ onChange, onStopped, onDropped },
+    parts: engineParts,
+    recorder,
+    disk: diskOf(journal),
+    gather: createNextTask(),
+    now: clock.now,
+    after: timing.after,
+    setClock: clock.setCondition,
+    coordinate: connection.coordinate,
+    onChange,
+    onStopped,
+    onDropped,
     network: {
       sendSignal: (to, signal) => connection.signal({ to: to.site, toIncarnation: to.incarnation, signal }),
       openRelay: relayOverSocket(window.location.origin, connection.auth, network),
@@ -75,7 +78,10 @@ export function createTabSite(options: TabSiteOptions): TabSite {
   });
   const { runtime } = linked;
   const page = createPageHost({
-    ...{ site, city, onChange, onBad: onDropped },
+    site,
+    city,
+    onChange,
+    onBad: onDropped,
     clientId: incarnation * limits.sitesPerPod + index,
     wall: () => clock.now().wall,
     peers: linked.up,
@@ -91,7 +97,9 @@ export function createTabSite(options: TabSiteOptions): TabSite {
 
   return {
     ...linked,
-    ...{ page, coordination: gate.pass, takeRates: tally.take },
+    page,
+    coordination: gate.pass,
+    takeRates: tally.take,
     start() {
       linked.start(records);
       const { view } = runtime.snapshot();

@@ -44,7 +44,11 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   const host = process.running();
   return {
     ...common,
-    ...{ part: "site", pod: here.place.pod, engine, clock, state: stateOf(host) },
+    part: "site",
+    pod: here.place.pod,
+    engine,
+    clock,
+    state: stateOf(host),
     cannotWrite: whyNoWrite(news, host, engine),
     dropped: { ...common.dropped, ...host?.dropped() },
     links: host?.links() ?? [],
@@ -62,7 +66,12 @@ function commonFieldsOf({ claim, freshSeat, news, here, missedAct }: SeatViewPar
   return {
     ...news.shown(),
     lab: { code, title, frozen, locked },
-    ...{ site, city, seatId, freshSeat, picture, podPicture },
+    site,
+    city,
+    seatId,
+    freshSeat,
+    picture,
+    podPicture,
     act: actOf(site, podPicture, news),
     offline: offlineOf(news, here),
     missedAct,
@@ -107,7 +116,13 @@ function actOf(city: SiteId, pod: SeatPod | null, news: SeatFeed): SeatAct | nul
   const { id, step, question, isForming } = act;
   const side = pod?.sides.find(({ cities }) => cities.includes(city)) ?? null;
   return {
-    ...{ id, step, task: taskAt(act.task, city), isForming, question, answer, tried: tried ?? null },
+    id,
+    step,
+    task: taskAt(act.task, city),
+    isForming,
+    question,
+    answer,
+    tried: tried ?? null,
     prompt: promptOf(city, news),
     side: side === null ? null : { name: side.name, cities: side.cities },
   };

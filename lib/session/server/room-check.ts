@@ -75,7 +75,10 @@ export function createRoomCheck(kind: DeviceMeasurements["kind"]): RoomCheck {
       probes.set(
         id,
         createPathProbe({
-          ...{ timing, permits, iceServers: room.iceServers, isInitiator: room.me < id },
+          timing,
+          permits,
+          iceServers: room.iceServers,
+          isInitiator: room.me < id,
           sendSignal: (signal) => socket.emit("signal", { to: id, signal }),
           knock: (answered) => socket.emit("echo", id, answered),
         }),
@@ -181,7 +184,10 @@ function createPathProbe(options: {
     make === null
       ? null
       : createDirectPath({
-          ...{ isInitiator, make, permits: options.permits, timing },
+          isInitiator,
+          make,
+          permits: options.permits,
+          timing,
           nextNumber: () => ++attempts,
           events: {
             onSignal: options.sendSignal,

@@ -40,7 +40,10 @@ export function createSeatConnection(claim: ClaimReply, events: ConnectionEvents
 
   return {
     ...connection,
-    ...{ auth, clock, timing, syncClock: sync.burst },
+    auth,
+    clock,
+    timing,
+    syncClock: sync.burst,
     setIncarnation(next) {
       incarnation = next;
     },

@@ -199,7 +199,10 @@ function labSubject(
     return { ...common, verdict, witness, text, steps: judgement.steps };
   };
   const seen = ops.map(({ id, session, f, key, arg, value, status, callMs, retMs }) => ({
-    ...{ id, session, key, call: callMs },
+    id,
+    session,
+    key,
+    call: callMs,
     words: historyOpLabel(f, key, arg, value),
     isRefused: status === "fail",
     ret: status === "unknown" ? Number.POSITIVE_INFINITY : (retMs ?? Number.POSITIVE_INFINITY),

@@ -119,7 +119,11 @@ function registerSubject(
   return {
     history: name,
     ops: registers.map(({ id, session, f, key, wid, call, ret }) => ({
-      ...{ id, session: String(session), key, call, ret: ret ?? Number.POSITIVE_INFINITY },
+      id,
+      session: String(session),
+      key,
+      call,
+      ret: ret ?? Number.POSITIVE_INFINITY,
       words: historyOpLabel(f, key, wid, wid),
       isRefused: false,
     })),

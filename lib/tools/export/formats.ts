@@ -127,15 +127,39 @@ function ednOf(value: Json): string {
 }
 
 const columns = [
-  ...["id", "session", "site", "f", "key", "arg", "status", "value", "error"],
-  ...["callMs", "retMs", "servedBy", "epoch", "version"],
+  "id",
+  "session",
+  "site",
+  "f",
+  "key",
+  "arg",
+  "status",
+  "value",
+  "error",
+  "callMs",
+  "retMs",
+  "servedBy",
+  "epoch",
+  "version",
 ];
 
 /** A row for each operation, as its client saw it. */
 export function operationsCsv({ events }: Recording): string {
   const rows = operationsOf(events).map((op) => [
-    ...[op.id, op.session, op.site, op.f, op.key, text(op.arg), op.status, text(op.value), op.error],
-    ...[op.callMs, op.retMs, op.servedBy, op.epoch, op.version],
+    op.id,
+    op.session,
+    op.site,
+    op.f,
+    op.key,
+    text(op.arg),
+    op.status,
+    text(op.value),
+    op.error,
+    op.callMs,
+    op.retMs,
+    op.servedBy,
+    op.epoch,
+    op.version,
   ]);
   return csvTable([columns, ...rows]);
 }
@@ -185,8 +209,13 @@ export function perfettoOf({ events }: Recording): string {
     ...events.flatMap((event) =>
       instantEventKinds.has(event.kind)
         ? {
-            ...{ name: eventLabel(event), cat: event.kind, ph: "i", s: event.kind === "fault" ? "g" : "t" },
-            ...{ ts: micro(event.atMs), pid: pidOf(event.site), tid: threads.events },
+            name: eventLabel(event),
+            cat: event.kind,
+            ph: "i",
+            s: event.kind === "fault" ? "g" : "t",
+            ts: micro(event.atMs),
+            pid: pidOf(event.site),
+            tid: threads.events,
           }
         : [],
     ),

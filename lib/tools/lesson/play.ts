@@ -86,12 +86,15 @@ export function playAct(
           figures.takenOut,
         );
   const actFields = {
-    ...{ act: act.id, title: act.title, measures },
+    act: act.id,
+    title: act.title,
+    measures,
     result: { ...result, ...(merged && { merged: merged.value }), truth },
   };
   return ok({
     report: { ...report, ...actFields, expect: judgeAct(act, () => report, measures) },
-    ...{ header: world.header, events: world.trace.events() },
+    header: world.header,
+    events: world.trace.events(),
   });
 }
 

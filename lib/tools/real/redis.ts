@@ -23,13 +23,12 @@ export const redis: RealSystem = {
       ...(setting === undefined ? [] : [setting.name, "min-replicas-max-lag 3"]),
     ];
     const sentinelOptions = [
-      ...[
-        `port ${sentinelPort}`,
-        `dir ${disk}`,
-        "protected-mode no",
-        `sentinel announce-ip ${place.address}`,
-      ],
-      ...[`sentinel monitor lab ${primary} ${port} 2`, `sentinel down-after-milliseconds lab ${timeoutMs}`],
+      `port ${sentinelPort}`,
+      `dir ${disk}`,
+      "protected-mode no",
+      `sentinel announce-ip ${place.address}`,
+      `sentinel monitor lab ${primary} ${port} 2`,
+      `sentinel down-after-milliseconds lab ${timeoutMs}`,
     ];
     writeFileSync(config, `${options.join("\n")}\n`);
     writeFileSync(sentinel, `${sentinelOptions.join("\n")}\n`);
@@ -59,8 +58,12 @@ export const redis: RealSystem = {
 /** Every write is on the disk before it is acknowledged. */
 export function redisOptions(disk: string): readonly string[] {
   return [
-    ...[`port ${port}`, `dir ${disk}`, "protected-mode no"],
-    ...["appendonly yes", "appendfsync always", 'save ""'],
+    `port ${port}`,
+    `dir ${disk}`,
+    "protected-mode no",
+    "appendonly yes",
+    "appendfsync always",
+    'save ""',
   ];
 }
 

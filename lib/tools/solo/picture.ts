@@ -46,12 +46,17 @@ function observePod(
 ): Omit<PodObservation, keyof ClientRouting> {
   const up = world.hosts.filter((host) => host.isUp());
   return {
-    ...{ id: pod, cities, faults: world.faults(), trafficPerSec: 0 },
+    id: pod,
+    cities,
+    faults: world.faults(),
+    trafficPerSec: 0,
     coordinator: world.coordinator.snapshot(),
     held: new Set(cities.map(({ id }) => id)),
     running: new Set(up.map(({ site }) => site)),
     reports: new Map(up.map((host) => [host.site, reportOf(world, host)])),
-    ...{ lastSavedMs: watch.lastSavedMs(), cut: watch.cut(), roles: watch.roles() },
+    lastSavedMs: watch.lastSavedMs(),
+    cut: watch.cut(),
+    roles: watch.roles(),
     nowMs: world.schedule.nowMs(),
   };
 }
@@ -61,7 +66,9 @@ function reportOf(world: World, host: SimSite): SeatReport {
   const others = world.hosts.filter(({ site }) => site !== host.site);
   return {
     links: others.map(({ site }) => linkOf(site, world.network.condition(host.site, site))),
-    ...{ lagOps, cannotWrite, diverged: discarded.length > 0 || diverged !== null },
+    lagOps,
+    cannotWrite,
+    diverged: discarded.length > 0 || diverged !== null,
   };
 }
 

@@ -177,11 +177,12 @@ function scenarioFromTrace(header: RecordedPod["header"], events: readonly Trace
     .map((action) => ({ ...action, atMs: Math.max(0, action.atMs - startMs) }))
     .sort((a, b) => a.atMs - b.atMs);
   return {
-    ...{
-      name: header.lab ?? "A recorded run",
-      seed: header.seed ?? 1,
-      durationMs: Math.max(1, endMs - startMs),
-    },
-    ...{ sites: [...header.sites] as SiteId[], cluster: {}, network: { delayMs: lanDelayMs }, timeline },
+    name: header.lab ?? "A recorded run",
+    seed: header.seed ?? 1,
+    durationMs: Math.max(1, endMs - startMs),
+    sites: [...header.sites] as SiteId[],
+    cluster: {},
+    network: { delayMs: lanDelayMs },
+    timeline,
   };
 }

@@ -70,7 +70,8 @@ export function withTimingJitter(scenario: Script, seed: number): Script {
   const { network, traffic = [], timeline = [] } = scenario;
   const random = randomStream(seed, "another time");
   return {
-    ...{ ...scenario, seed },
+    ...scenario,
+    seed,
     network: { ...network, jitterMs: Math.max(5, network?.jitterMs ?? 0) },
     traffic: traffic.map((each) => ({ ...each, fromMs: (each.fromMs ?? 0) + random.unit() * each.everyMs })),
     timeline: timeline.map((action) =>

@@ -62,8 +62,16 @@ export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow
   const { lostWrites, staleReads, conflicts, writeP50Ms } = result;
   const unknownOps = watch.figures().writesUnknown;
   return {
-    ...{ preset, downMs, worstMs, worstCity, served },
-    ...{ lostWrites, staleReads, conflicts, unknownOps, writeP50Ms },
+    preset,
+    downMs,
+    worstMs,
+    worstCity,
+    served,
+    lostWrites,
+    staleReads,
+    conflicts,
+    unknownOps,
+    writeP50Ms,
     sites: plan.sites.length,
   };
 }

@@ -22,7 +22,10 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
   const played = acts.filter(({ result }) => result !== null);
   const saved = new Map(played.map(({ id }) => [id, savedIn(id, lab, pods)]));
   return {
-    ...{ code, title, lesson: name, ...(lang !== undefined && { lang }) },
+    code,
+    title,
+    lesson: name,
+    ...(lang !== undefined && { lang }),
     beganAt: new Date(lab.createdAtMs).toISOString(),
     expiresAt: new Date(lab.expiresAtMs).toISOString(),
     students: lab.seats.filter(({ isBot }) => !isBot).length,

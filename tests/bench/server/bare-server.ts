@@ -17,8 +17,12 @@ const http = createServer((_, response) => {
   delay.reset();
 });
 const io = new Server(http, {
-  ...{ path: socketPath, serveClient: false, perMessageDeflate: false, parser: relayParser },
-  ...{ pingInterval: 3000, pingTimeout: 4000 },
+  path: socketPath,
+  serveClient: false,
+  perMessageDeflate: false,
+  parser: relayParser,
+  pingInterval: 3000,
+  pingTimeout: 4000,
 });
 const coordination = io.of(planes.coordination);
 /** Each lab's primary, whose replication makes up most of the traffic. */

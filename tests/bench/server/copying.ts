@@ -26,8 +26,15 @@ export function createFakeReplication(
   const openedAt = performance.now();
   const time = () => ({ atMs: performance.now() - openedAt, errMs: 1, wallMs: Date.now() + Math.random() });
   const recorder = createRecorder({
-    ...{ site, index: pod.indexOf(site), firstE, timing, time, ship },
-    ...{ line: () => null, onEvent() {}, onSkipped() {} },
+    site,
+    index: pod.indexOf(site),
+    firstE,
+    timing,
+    time,
+    ship,
+    line: () => null,
+    onEvent() {},
+    onSkipped() {},
   });
   const others = pod.filter((other) => other !== site);
   let lsn = dueLsn();
@@ -87,8 +94,16 @@ function dueLsn(): number {
 function writeOf(leader: SiteId, epoch: number, lsn: number) {
   const opOf = (n: number) => `${leader}.a:${n}` as OpId;
   return {
-    ...{ op: opOf(lsn), key: "news", f: "put", arg: `news ${lsn}`, wallMs: lsn * writeEveryMs, epoch },
-    ...{ position: { epoch, lsn }, shadow: { [leader]: lsn }, over: opOf(lsn - 1), shows: opOf(lsn) },
+    op: opOf(lsn),
+    key: "news",
+    f: "put",
+    arg: `news ${lsn}`,
+    wallMs: lsn * writeEveryMs,
+    epoch,
+    position: { epoch, lsn },
+    shadow: { [leader]: lsn },
+    over: opOf(lsn - 1),
+    shows: opOf(lsn),
   };
 }
 

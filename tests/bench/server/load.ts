@@ -66,7 +66,11 @@ export async function runLoadTest(
   for (const tab of tabs) tab.close();
   crowd.kill();
   return {
-    ...{ seconds, cpuSeconds, joinMs, repliesMs: tally.repliesMs, longestMs: after.longestMs },
+    seconds,
+    cpuSeconds,
+    joinMs,
+    repliesMs: tally.repliesMs,
+    longestMs: after.longestMs,
     ownDelayMs: Math.max(0, ownDelay.percentile(95) / 1e6 - sampleEveryMs),
     messages: tally.messages + others.messages,
     news: tally.news + others.news,

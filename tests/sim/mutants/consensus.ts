@@ -14,7 +14,9 @@ const voters = ["mumbai", "pune", "frankfurt"] as SiteId[];
 export const consensusMutants: readonly Mutant[] = [
   {
     bug: "a voter grants every vote request",
-    ...{ rule: "E111", row: "consensus", breaks: "election-safety" },
+    rule: "E111",
+    row: "consensus",
+    breaks: "election-safety",
     drags: [
       "one-acknowledging-primary",
       "log-matching",
@@ -32,7 +34,10 @@ export const consensusMutants: readonly Mutant[] = [
   },
   {
     bug: "a voter ignores the length of the candidate's log",
-    ...{ rule: "E111", row: "consensus", breaks: "no-acked-loss", drags: ["linearizable"] },
+    rule: "E111",
+    row: "consensus",
+    breaks: "no-acked-loss",
+    drags: ["linearizable"],
     machines: mutateMessages("vote-request", (message) => ({
       ...message,
       end: { epoch: message.epoch, lsn: Number.MAX_SAFE_INTEGER },
@@ -40,7 +45,9 @@ export const consensusMutants: readonly Mutant[] = [
   },
   {
     bug: "a restart forgets entries that it has acknowledged",
-    ...{ rule: "E123", row: "consensus", breaks: "no-acked-loss" },
+    rule: "E123",
+    row: "consensus",
+    breaks: "no-acked-loss",
     drags: ["linearizable", "log-matching", "settles", "convergence", "loss-is-told"],
     faults: ["crash", "slow-disk"],
     machines: mutateInputs((input) =>
@@ -51,7 +58,9 @@ export const consensusMutants: readonly Mutant[] = [
   },
   {
     bug: "a leader serves reads without confirming its leadership",
-    ...{ rule: "E116", row: "consensus", breaks: "linearizable" },
+    rule: "E116",
+    row: "consensus",
+    breaks: "linearizable",
     machines: mutateConfig((cluster) => ({
       ...cluster,
       raft: { ...cluster.raft, reads: "lease", checkQuorum: false },
@@ -59,7 +68,10 @@ export const consensusMutants: readonly Mutant[] = [
   },
   {
     bug: "a learner's acknowledgement counts for the majority, as if a voter had sent it",
-    ...{ rule: "E126", row: "consensus with learners", breaks: "no-acked-loss", drags: ["linearizable"] },
+    rule: "E126",
+    row: "consensus with learners",
+    breaks: "no-acked-loss",
+    drags: ["linearizable"],
     machines: mutateEngines((engine) => (input) => {
       const outputs = engine.step(input);
       if (input.type !== "message" || input.message.type !== "entries-reply") return outputs;

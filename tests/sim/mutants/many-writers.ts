@@ -29,28 +29,34 @@ function restampOnReceive(stamp: (wall: number) => Partial<ReplicatedOp>) {
 export const activeActiveMutants: readonly Mutant[] = [
   {
     bug: "anti-entropy digests are dropped",
-    ...{ rule: "M14", row: lww, breaks: "settles", drags: ["convergence"] },
+    rule: "M14",
+    row: lww,
+    breaks: "settles",
+    drags: ["convergence"],
     machines: mutateMessages("digest", () => null),
   },
   {
     bug: "the receiver overwrites a write's timestamp",
-    ...{ rule: "M3", row: lww, breaks: "convergence", drags: ["settles", "strong-convergence"] },
+    rule: "M3",
+    row: lww,
+    breaks: "convergence",
+    drags: ["settles", "strong-convergence"],
     machines: restampOnReceive((wall) => ({ wallMs: wall })),
   },
   {
     bug: "the receiver overwrites a write's id",
-    ...{ rule: "M17", row: lww, breaks: "no-thin-air" },
+    rule: "M17",
+    row: lww,
+    breaks: "no-thin-air",
     drags: ["convergence", "settles", "strong-convergence", "accounted", "none-erased"],
     machines: restampOnReceive(() => ({ opId: "nobody:1" as OpId })),
   },
   {
     bug: "a restart discards journalled writes and reports it",
-    ...{
-      rule: "M15",
-      row: lww,
-      breaks: "none-erased",
-      drags: ["settles", "convergence", "accounted", "strong-convergence"],
-    },
+    rule: "M15",
+    row: lww,
+    breaks: "none-erased",
+    drags: ["settles", "convergence", "accounted", "strong-convergence"],
     machines: mutateEngines((engine) => (input) => {
       if (input.type !== "start") return engine.step(input);
       const kept = input.journal.filter(({ type }) => type !== "op");
@@ -61,7 +67,9 @@ export const activeActiveMutants: readonly Mutant[] = [
   },
   {
     bug: "a write's Yjs update is lost in transit",
-    ...{ rule: "M7", row: "active-active crdt", breaks: "convergence" },
+    rule: "M7",
+    row: "active-active crdt",
+    breaks: "convergence",
     drags: ["settles", "none-erased", "strong-convergence"],
     machines: mutateMessages("ops", (message) => ({
       ...message,
@@ -70,7 +78,9 @@ export const activeActiveMutants: readonly Mutant[] = [
   },
   {
     bug: "the first increment of a batch counts twice for whoever receives it",
-    ...{ rule: "M8", row: "active-active lww-hlc", breaks: "strong-convergence" },
+    rule: "M8",
+    row: "active-active lww-hlc",
+    breaks: "strong-convergence",
     drags: ["settles", "convergence", "accounted"],
     machines: mutateMessages("ops", ({ ops: [first, ...rest], ...message }) => ({
       ...message,
@@ -79,24 +89,33 @@ export const activeActiveMutants: readonly Mutant[] = [
   },
   {
     bug: "sites keep only the latest sibling",
-    ...{ rule: "M20", row: "active-active siblings", breaks: "none-silently-lost" },
+    rule: "M20",
+    row: "active-active siblings",
+    breaks: "none-silently-lost",
     machines: mutateConfig((cluster) => ({ ...cluster, merge: "lww" })),
   },
   {
     bug: "tombstones expire after 500 ms, even if unreplicated",
-    ...{ rule: "M80", row: "active-active deletions", breaks: "none-resurrected" },
+    rule: "M80",
+    row: "active-active deletions",
+    breaks: "none-resurrected",
     drags: ["strong-convergence", "settles", "convergence"],
     faults: ["clog"],
     machines: mutateConfig((cluster) => ({ ...cluster, repair: { ...cluster.repair, tombstoneMs: 500 } })),
   },
   {
     bug: "a write is visible before its causal dependencies",
-    ...{ rule: "E184", row: "active-active causal", breaks: "causal", drags: ["causal-convergence"] },
+    rule: "E184",
+    row: "active-active causal",
+    breaks: "causal",
+    drags: ["causal-convergence"],
     machines: mutateConfig((cluster) => ({ ...cluster, causal: false, session: [] })),
   },
   {
     bug: "the receiver overwrites a write's hybrid timestamp",
-    ...{ rule: "M4", row: "active-active causal", breaks: "causal-convergence" },
+    rule: "M4",
+    row: "active-active causal",
+    breaks: "causal-convergence",
     drags: ["settles", "convergence", "strong-convergence"],
     machines: restampOnReceive((wall) => ({ hlc: { l: wall, c: 0 } })),
   },

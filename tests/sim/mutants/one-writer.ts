@@ -50,13 +50,19 @@ function isDiscard(output: EngineOutput): boolean {
 export const primaryReplicaMutants: readonly Mutant[] = [
   {
     bug: "a write is acknowledged before it is on the disk",
-    ...{ rule: "E2", row: "single", breaks: "no-acked-loss", machines: skipDiskWait },
+    rule: "E2",
+    row: "single",
+    breaks: "no-acked-loss",
+    machines: skipDiskWait,
     drags: [...stale, "loss-is-told"],
     faults: ["crash", "slow-disk"],
   },
   {
     bug: "a write that was refused is acknowledged",
-    ...{ rule: "E31", row: "single", breaks: "accounted", drags: stale },
+    rule: "E31",
+    row: "single",
+    breaks: "accounted",
+    drags: stale,
     machines: mutateOutputs((output, engine) => {
       if (output.type !== "reply" || output.outcome.status !== "fail") return output;
       if (output.outcome.error !== "CAS_MISMATCH") return output;
@@ -67,22 +73,34 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "reads come from a cache that is never invalidated",
-    ...{ rule: "E32", row: "single", breaks: "read-your-writes", drags: stale },
+    rule: "E32",
+    row: "single",
+    breaks: "read-your-writes",
+    drags: stale,
     machines: withCachedReads((past) => must(past[0], "this read at least")),
   },
   {
     bug: "every third read is answered as the one before it was",
-    ...{ rule: "E32", row: "single", breaks: "monotonic-reads", drags: stale },
+    rule: "E32",
+    row: "single",
+    breaks: "monotonic-reads",
+    drags: stale,
     machines: withCachedReads((past) => must(past.at(past.length % 3 === 0 ? -3 : -1), "this read at least")),
   },
   {
     bug: "reads of one key are always stale",
-    ...{ rule: "E34", row: "single", breaks: "monotonic-writes", drags: stale },
+    rule: "E34",
+    row: "single",
+    breaks: "monotonic-writes",
+    drags: stale,
     machines: withCachedReads((past, { op }) => must(past.at(op.key === "x" ? 0 : -1), "this read at least")),
   },
   {
     bug: "one session's reads of one key are always stale",
-    ...{ rule: "E34", row: "single", breaks: "writes-follow-reads", drags: stale },
+    rule: "E34",
+    row: "single",
+    breaks: "writes-follow-reads",
+    drags: stale,
     machines: withCachedReads((past, { op, session }) => {
       const isOld = op.key === "x" && session === "s0";
       return must(past.at(isOld ? 0 : -1), "this read at least");
@@ -90,23 +108,33 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "a replica ignores notice that its log has diverged",
-    ...{ rule: "E50", row: "async", breaks: "settles", drags: ["convergence", "loss-is-told"] },
+    rule: "E50",
+    row: "async",
+    breaks: "settles",
+    drags: ["convergence", "loss-is-told"],
     machines: mutateMessages("diverged", () => null),
   },
   {
     bug: "a site rewinds without reporting the discarded writes",
-    ...{ rule: "E50", row: "async", breaks: "loss-is-told" },
+    rule: "E50",
+    row: "async",
+    breaks: "loss-is-told",
     machines: mutateEngines((engine) => (input) => engine.step(input).filter((output) => !isDiscard(output))),
   },
   {
     bug: "every primary gets the same epoch",
-    ...{ rule: "C47", row: "async", breaks: "one-acknowledging-primary" },
+    rule: "C47",
+    row: "async",
+    breaks: "one-acknowledging-primary",
     drags: ["election-safety", "log-matching", "settles", "convergence", "accounted"],
     machines: mutateCoordinator(inOneEpoch),
   },
   {
     bug: "a replica appends two entries in the wrong order",
-    ...{ rule: "E43", row: "async", breaks: "log-matching", drags: ["settles", "convergence"] },
+    rule: "E43",
+    row: "async",
+    breaks: "log-matching",
+    drags: ["settles", "convergence"],
     machines: mutateMessages("append", (message) => {
       const [first, second, ...rest] = message.entries;
       if (first === undefined || second === undefined) return message;
@@ -119,7 +147,10 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "a replica loses the deletions it is sent",
-    ...{ rule: "E43", row: "async", breaks: "convergence", drags: ["settles"] },
+    rule: "E43",
+    row: "async",
+    breaks: "convergence",
+    drags: ["settles"],
     machines: mutateMessages("append", (message) => ({
       ...message,
       entries: message.entries.map((entry) =>
@@ -129,12 +160,16 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "a primary ignores leases and epochs",
-    ...{ rule: "E22", row: "async", breaks: "split-brain" },
+    rule: "E22",
+    row: "async",
+    breaks: "split-brain",
     machines: mutateConfig((cluster) => ({ ...cluster, fencing: [] })),
   },
   {
     bug: "a lease is believed to last ten times as long as it was granted for",
-    ...{ rule: "E21", row: "async", breaks: "split-brain" },
+    rule: "E21",
+    row: "async",
+    breaks: "split-brain",
     machines: mutateInputs((input) =>
       input.type === "coordination" && input.message.type === "beat-reply"
         ? { ...input, message: { ...input.message, leaseMs: 10 * input.message.leaseMs } }
@@ -143,7 +178,11 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "a primary treats any standby acknowledgement as covering its whole log",
-    ...{ rule: "E61", row: "sync", breaks: "no-acked-loss", drags: stale, faults: ["isolate", "crash"] },
+    rule: "E61",
+    row: "sync",
+    breaks: "no-acked-loss",
+    drags: stale,
+    faults: ["isolate", "crash"],
     machines: mutateMessages("ack", (message, engine) => ({
       ...message,
       flushed: engine.snapshot().position,
@@ -152,12 +191,10 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "a standby's restart forgets entries that it has acknowledged",
-    ...{
-      rule: "E3",
-      row: "sync",
-      breaks: "no-acked-loss",
-      drags: [...stale, "log-matching", "loss-is-told"],
-    },
+    rule: "E3",
+    row: "sync",
+    breaks: "no-acked-loss",
+    drags: [...stale, "log-matching", "loss-is-told"],
     faults: ["crash", "slow-disk"],
     machines: mutateInputs((input) =>
       input.type === "start"
@@ -167,7 +204,10 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "the coordinator promotes whoever is ahead, in the sync set or not",
-    ...{ rule: "C51", row: "sync", breaks: "no-acked-loss", drags: stale },
+    rule: "C51",
+    row: "sync",
+    breaks: "no-acked-loss",
+    drags: stale,
     machines: mutateCoordinator((machine) => ({
       ...machine,
       step(input) {
@@ -178,7 +218,10 @@ export const primaryReplicaMutants: readonly Mutant[] = [
   },
   {
     bug: "a replica serves reads meant for the primary",
-    ...{ rule: "E70", row: "sync", breaks: "linearizable", drags: stale },
+    rule: "E70",
+    row: "sync",
+    breaks: "linearizable",
+    drags: stale,
     machines: mutateConfig((cluster) => ({ ...cluster, readFrom: "local" })),
   },
 ];

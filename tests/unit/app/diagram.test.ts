@@ -40,8 +40,13 @@ test("a silent coordinator and edge get no row, and every site lies on a side's 
 test("a delivered message joins two rows, a dropped one stops short, and one in flight is not drawn", () => {
   const layout = layoutOf({ fromMs: 0, toMs: 900, parted: [], speakers: [] }, [lagos, tokyo], null, sheet);
   const sent: WeighedStroke = {
-    ...{ from: "lagos", to: "tokyo", msg: "append", sentMs: 0, weight: "other" },
-    ...{ arrival: { atMs: 900 }, isDropped: false },
+    from: "lagos",
+    to: "tokyo",
+    msg: "append",
+    sentMs: 0,
+    weight: "other",
+    arrival: { atMs: 900 },
+    isDropped: false,
   };
   const height = (node: string) => (layout.y(node) ?? 0).toFixed(1);
   expect(pathOf([sent], layout)).toBe(`M100.0 ${height("lagos")}L984.0 ${height("tokyo")}`);
@@ -51,7 +56,13 @@ test("a delivered message joins two rows, a dropped one stops short, and one in 
 
 test("a lost write's description names its origin and the new primary", () => {
   const loss: Loss = {
-    ...{ op: "lagos.1:7", f: "increment", city: lagos, savedBy: mumbai, savedAtMs: 1, goneAtMs: 2, count: 1 },
+    op: "lagos.1:7",
+    f: "increment",
+    city: lagos,
+    savedBy: mumbai,
+    savedAtMs: 1,
+    goneAtMs: 2,
+    count: 1,
     why: { kind: "not-copied", leader: mumbai, by: tokyo },
   };
   const nameOf = (id: string) => `${id[0]?.toUpperCase()}${id.slice(1)}`;

@@ -12,15 +12,19 @@ function at(atMs: number, site: TraceEvent["site"], body: TraceBody): TraceEvent
 }
 
 const site: PodSiteSnapshot = {
-  ...{ id: mumbai, city: "Mumbai", lat: 19, lon: 73, role: "primary", status: "dead", epoch: 1 },
-  ...{
-    position: { epoch: 1, lsn: 3 },
-    via: null,
-    incarnation: 1,
-    hidden: false,
-    lagOps: null,
-    cannotWrite: null,
-  },
+  id: mumbai,
+  city: "Mumbai",
+  lat: 19,
+  lon: 73,
+  role: "primary",
+  status: "dead",
+  epoch: 1,
+  position: { epoch: 1, lsn: 3 },
+  via: null,
+  incarnation: 1,
+  hidden: false,
+  lagOps: null,
+  cannotWrite: null,
 };
 
 const trace: TraceEvent[] = [
@@ -56,8 +60,15 @@ test("a site whose early events were trimmed is assumed to have been up until fi
 
 test("an epoch begins with the first view that has it", () => {
   const view = (number: number, epoch: number): TraceBody => ({
-    ...{ kind: "view", number, epoch, primary: mumbai, members: [mumbai], mode: "active-passive" },
-    ...{ merge: "lww", phase: "serving", reason: "" },
+    kind: "view",
+    number,
+    epoch,
+    primary: mumbai,
+    members: [mumbai],
+    mode: "active-passive",
+    merge: "lww",
+    phase: "serving",
+    reason: "",
   });
   const views = [
     at(1, "coordinator", view(1, 1)),

@@ -6,8 +6,12 @@ import type { Script } from "@/lib/tools/solo/scripts";
 import { createSoloRun } from "@/lib/tools/solo/solo";
 
 const scenario: Script = {
-  ...{ name: "Linked", seed: 3, durationMs: 12_000, sites: ["frankfurt", "lagos", "tokyo"] },
-  ...{ cluster: { preset: "postgres-async" }, network: { delayMs: 80 } },
+  name: "Linked",
+  seed: 3,
+  durationMs: 12_000,
+  sites: ["frankfurt", "lagos", "tokyo"],
+  cluster: { preset: "postgres-async" },
+  network: { delayMs: 80 },
   traffic: [{ session: "lagos.1", site: "route", everyMs: 200, mix: { increment: 1 }, keys: ["v"] }],
   timeline: [
     { atMs: 3000, do: "partition", groups: [["frankfurt" as SiteId]] },

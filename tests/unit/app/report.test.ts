@@ -88,7 +88,10 @@ test("the CSV export quotes fields and neutralises formulas", () => {
 
 test("act titles inside English sentences are tagged with the lesson’s language", () => {
   const sheet = createElement(ReportSheet, {
-    ...{ report: aReport, mine: site("tokyo"), onSelectCity: () => undefined, actions: null },
+    report: aReport,
+    mine: site("tokyo"),
+    onSelectCity: () => undefined,
+    actions: null,
   });
   const page = renderToStaticMarkup(LessonLanguage({ lang: "hi", children: sheet }));
   const died = page.slice(page.indexOf("later lost"));

@@ -10,8 +10,17 @@ import type { WhatIfRow } from "@/lib/tools/solo/what-if";
 
 const mumbai = "mumbai" as SiteId;
 const row = (preset: string, lostWrites: number, downMs: number): WhatIfRow => ({
-  ...{ preset, lostWrites, downMs, staleReads: 0, conflicts: 0, unknownOps: 0 },
-  ...{ writeP50Ms: 1, worstMs: downMs, worstCity: downMs === 0 ? null : mumbai, served: [], sites: 5 },
+  preset,
+  lostWrites,
+  downMs,
+  staleReads: 0,
+  conflicts: 0,
+  unknownOps: 0,
+  writeP50Ms: 1,
+  worstMs: downMs,
+  worstCity: downMs === 0 ? null : mumbai,
+  served: [],
+  sites: 5,
 });
 const changes = comparisonAxesOf(firstRun, "postgres-async");
 const withVariants = (ask: string, rows: readonly WhatIfRow[]) => {

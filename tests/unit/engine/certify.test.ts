@@ -74,7 +74,10 @@ test("[M72] a write is acknowledged once applied locally; other sites may still 
 
 test("[M75] without checkQuorum a minority queues writes and serves reads", () => {
   const plan = planOf({
-    ...{ name: "a group that waits", sites, durationMs: 16_000, timeoutMs: 10_000 },
+    name: "a group that waits",
+    sites,
+    durationMs: 16_000,
+    timeoutMs: 10_000,
     cluster: { mode: "active-active", merge: "certify", raft: { checkQuorum: false } },
     timeline: [
       put(1000, "a", "mumbai", "before"),

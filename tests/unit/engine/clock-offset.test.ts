@@ -11,7 +11,9 @@ const get = (atMs: number, session: string, site: string) =>
 /** Virginia's clock is two seconds fast from the start. */
 function run(maxOffsetMs: number | null, timeline: NonNullable<ScenarioInput["timeline"]>) {
   const plan = planOf({
-    ...{ name: "offset", durationMs: 12_000, sites: ["mumbai", "virginia", "lima"] },
+    name: "offset",
+    durationMs: 12_000,
+    sites: ["mumbai", "virginia", "lima"],
     cluster: { mode: "active-active", merge: "lww-hlc", lww: { maxOffsetMs } },
     timeline: [{ atMs: 100, do: "clock", site: "virginia", skewMs: 2000 }, ...timeline],
   });

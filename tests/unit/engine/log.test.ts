@@ -23,7 +23,11 @@ test("[E30] a write is journalled and shipped in one step, before the primary's 
   world.host("mumbai").diskSlow = false;
   world.settle();
   expect(world.outcome(id)).toEqual({
-    ...{ status: "ok", value: null, version: id, servedBy: "mumbai", epoch: 1 },
+    status: "ok",
+    value: null,
+    version: id,
+    servedBy: "mumbai",
+    epoch: 1,
     position: { epoch: 1, lsn: 1 },
   });
 });

@@ -120,7 +120,11 @@ test("[E165] with r + w of at most n a read may miss what was acknowledged", () 
 
 describe("[E166] last write wins", () => {
   const version = (stamp: number, value: string | null, site: string): Version => ({
-    ...{ key: "x", stamp, site: site as SiteId, stream: site, shadow: {} },
+    key: "x",
+    stamp,
+    site: site as SiteId,
+    stream: site,
+    shadow: {},
     opId: `${site}:${stamp}:${value}` as OpId,
     op: value === null ? { f: "delete", key: "x" } : { f: "put", key: "x", value },
   });
@@ -241,7 +245,9 @@ test("[E166] within one millisecond a write beats the versions and tombstones it
 
 test("[E189] per-field LWW keeps different fields, takes the later write to one, and a later delete removes all", () => {
   const pod = manyWritersPod(three, {
-    ...{ mode: "quorum", merge: "lww", lww: { order: "time", unit: "field", maxOffsetMs: null } },
+    mode: "quorum",
+    merge: "lww",
+    lww: { order: "time", unit: "field", maxOffsetMs: null },
     repair: { hintMs: 0, readRepair: "none", antiEntropyMs: 60_000, tombstoneMs: "stable" },
   });
   const patch = (field: string, value: string): Operation => ({ f: "patch", key: "user", field, value });
@@ -265,7 +271,9 @@ test("[E189] per-field LWW keeps different fields, takes the later write to one,
 
 test("[E189] patching a thirteenth field rewrites the record, and other types are refused", () => {
   const pod = manyWritersPod(three, {
-    ...{ mode: "quorum", merge: "lww", lww: { order: "time", unit: "field", maxOffsetMs: null } },
+    mode: "quorum",
+    merge: "lww",
+    lww: { order: "time", unit: "field", maxOffsetMs: null },
   });
   for (let n = 1; n <= 15; n += 1) {
     pod.advance(10);

@@ -61,7 +61,8 @@ test("a degraded link is a fault until restored, but not a cut", () => {
 
 test("a run's fault spans end even when links are restored one at a time", () => {
   const script: Pick<Script, "timeline" | "sites" | "durationMs"> = {
-    ...{ sites, durationMs: 20_000 },
+    sites,
+    durationMs: 20_000,
     timeline: [
       { atMs: 1000, do: "isolate", site: sites[0] as SiteId },
       { atMs: 4000, do: "mend", from: "mumbai" as SiteId, to: "pune" as SiteId, oneWay: false },

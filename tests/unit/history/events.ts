@@ -27,12 +27,19 @@ export const done = (
 ) => ({
   kind: "ok",
   ...call(id, f, key),
-  ...{ value: null, version, servedBy, epoch },
+  value: null,
+  version,
+  servedBy,
+  epoch,
 });
 export const notDone = (kind: "fail" | "unknown", id: string, error: string, f = "put", key = "x") => ({
   kind,
   ...call(id, f, key),
-  ...{ error, why: error, value: null, servedBy: null, epoch: 0 },
+  error,
+  why: error,
+  value: null,
+  servedBy: null,
+  epoch: 0,
 });
 export const arrival = (
   kind: "append" | "apply",
@@ -44,15 +51,34 @@ export const arrival = (
   epoch = 1,
 ) => ({
   kind,
-  ...{ op, key: "x", position: { epoch, lsn: 1 }, shadow, f, arg: op, wallMs: 0, epoch, over, shows },
+  op,
+  key: "x",
+  position: { epoch, lsn: 1 },
+  shadow,
+  f,
+  arg: op,
+  wallMs: 0,
+  epoch,
+  over,
+  shows,
 });
 export const discard = (op: string) => ({
   kind: "discard",
-  ...{ op, key: "x", position: { epoch: 1, lsn: 1 }, why: "rewound" },
+  op,
+  key: "x",
+  position: { epoch: 1, lsn: 1 },
+  why: "rewound",
 });
 export const view = (primary: string | null, epoch: number, mode = "active-passive", merge = "lww") => ({
   kind: "view",
-  ...{ number: epoch, epoch, primary, members: [], mode, merge, phase: "serving", reason: "" },
+  number: epoch,
+  epoch,
+  primary,
+  members: [],
+  mode,
+  merge,
+  phase: "serving",
+  reason: "",
 });
 export const fault = (verb: string, fields: object = {}) => ({
   kind: "fault",

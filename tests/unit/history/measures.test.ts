@@ -91,9 +91,20 @@ test("an incident runs from the fault to the new epoch's first write, and lists 
   );
   expect(incidents(events, ["s:2"])).toEqual([
     {
-      ...{ fault: "crash", site: "a", atMs: 100, detectedMs: 500, decidedMs: 510, promotedMs: 520 },
-      ...{ routedMs: 530, firstSuccessMs: 560, rtoMs: 460, lostOps: ["s:2"], rpoOps: 1, rpoMs: 9 },
-      ...{ zombieOps: 0, provisional: false },
+      fault: "crash",
+      site: "a",
+      atMs: 100,
+      detectedMs: 500,
+      decidedMs: 510,
+      promotedMs: 520,
+      routedMs: 530,
+      firstSuccessMs: 560,
+      rtoMs: 460,
+      lostOps: ["s:2"],
+      rpoOps: 1,
+      rpoMs: 9,
+      zombieOps: 0,
+      provisional: false,
     },
   ]);
   expect(failoversOf(events)).toMatchObject([{ from: "a", to: "b", isFalse: false }]);

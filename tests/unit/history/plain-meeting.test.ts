@@ -5,8 +5,11 @@ import { describeConflictPlainly } from "../../../lib/history/writes/meetings";
 const cities: Readonly<Record<string, string>> = { a: "Frankfurt", b: "Honolulu" };
 const textOf = (conflict: WriteConflict) => describeConflictPlainly(conflict, (site) => cities[site] ?? site);
 const writeAt = (site: string, atMs = 0, aheadMs = 0) => ({
-  ...{ op: `${site}:1`, site, f: "increment" },
-  ...{ atMs, wallMs: atMs + aheadMs },
+  op: `${site}:1`,
+  site,
+  f: "increment",
+  atMs,
+  wallMs: atMs + aheadMs,
 });
 const pair = { atMs: 1, key: "votes", shown: writeAt("b"), other: writeAt("a") };
 const several = { atMs: 1, key: "cart", sites: ["a", "b"], count: 2 };

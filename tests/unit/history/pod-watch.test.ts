@@ -43,8 +43,15 @@ test("operations are counted once, by outcome", () => {
       [6, "a", done("s:4", "a", 1, "get")],
     ),
   ).toEqual({
-    ...{ writesOk: 1, writesFailed: 1, writesUnknown: 1, readsOk: 1, readsFailed: 0 },
-    ...{ lostWrites: 0, silentConflicts: 0, failovers: 0, availabilityPct: 75 },
+    writesOk: 1,
+    writesFailed: 1,
+    writesUnknown: 1,
+    readsOk: 1,
+    readsFailed: 0,
+    lostWrites: 0,
+    silentConflicts: 0,
+    failovers: 0,
+    availabilityPct: 75,
   });
 });
 

@@ -64,8 +64,17 @@ function read(value: unknown): Lesson {
 
 const here = cities.slice(0, 5).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: false }));
 const result: ActResult = {
-  ...{ downMs: 2100, phases: null, saved: 300, lostWrites: 80, lostBy: [], cause: null, staleReads: 0 },
-  ...{ conflicts: 0, writeP50Ms: 2, merges: null, truth: 1 },
+  downMs: 2100,
+  phases: null,
+  saved: 300,
+  lostWrites: 80,
+  lostBy: [],
+  cause: null,
+  staleReads: 0,
+  conflicts: 0,
+  writeP50Ms: 2,
+  merges: null,
+  truth: 1,
 };
 
 /** A class that logs its state-changing events, as a server does. */

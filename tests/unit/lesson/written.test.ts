@@ -15,7 +15,9 @@ const here = cities.slice(0, 4).map(({ id, lat, lon }) => ({ site: id, lat, lon,
 const writing = "write-your-own-merge";
 const begin = (id: string): LessonEvent => ({ type: "act", atMs: 0, here, id, step: "predict" });
 const tried = (seat: string, code: string, wrong: number, made: number): LessonEvent => ({
-  ...{ type: "tried", seat: seat as SeatId, act: writing },
+  type: "tried",
+  seat: seat as SeatId,
+  act: writing,
   tried: { code, wrong, made },
 });
 

@@ -38,7 +38,9 @@ test("[M41] records merge by field, and conflicts without a rule remain as sibli
   const was = { count: 1, items: ["milk"], note: "-" };
   const mine = { count: 2, items: ["milk", "tea"], note: "-" };
   expect(mergeConcurrent(rules, was, mine, { count: 4, items: ["milk", "rice"], note: "-" })).toEqual({
-    ...{ count: 5, items: ["milk", "rice", "tea"], note: "-" },
+    count: 5,
+    items: ["milk", "rice", "tea"],
+    note: "-",
   });
   const other = { ...mine, note: "quick" };
   expect(mergeConcurrent(rules, was, { ...mine, note: "slow" }, other)).toMatchObject({ siblings: [{}, {}] });

@@ -127,7 +127,9 @@ test("[M30] concurrent counter writes get merged receipts, and a non-counter wri
       .receipts()
       .flatMap(({ merge, op, outcome }) => (merge === "bounded" ? [[op, outcome]] : []));
     expect(Object.fromEntries(outcomes)).toEqual({
-      ...{ [opened.opId]: "merged", [more.opId]: "merged", [word.opId]: "overwritten" },
+      [opened.opId]: "merged",
+      [more.opId]: "merged",
+      [word.opId]: "overwritten",
     });
   }
 });

@@ -29,23 +29,34 @@ function openPair(apartMs = 0) {
     let events: DirectEvents | null = null;
     const carrier = createCarrier({
       peer: { site: `site-${1 - self}` as SiteId, incarnation: 1 },
-      ...{ timing, relay, nextNumber: () => 1, onSignal: () => undefined, count: () => undefined },
+      timing,
+      relay,
+      nextNumber: () => 1,
+      onSignal: () => undefined,
+      count: () => undefined,
       openDirect(given) {
         events = given;
         return {
-          ...{ start: () => undefined, stop: () => undefined, signal: () => undefined },
-          ...{ rebuild: () => undefined, isOpen: () => true, via: () => "direct" as const },
-          ...{ reason: () => "", bufferedBytes: () => 0 },
+          start: () => undefined,
+          stop: () => undefined,
+          signal: () => undefined,
+          rebuild: () => undefined,
+          isOpen: () => true,
+          via: () => "direct" as const,
+          reason: () => "",
+          bufferedBytes: () => 0,
           send(_lane, frame) {
             if (!network.blocksUdp) afterDelay(() => other()?.direct.onFrame(frame.slice()));
             return true;
           },
         };
       },
-      ...{ stamp: () => 1, isDead: () => false },
+      stamp: () => 1,
+      isDead: () => false,
       events: {
         onMessage: (_lane, _port, payload) => arrived.push(new TextDecoder().decode(payload)),
-        ...{ onLost: () => undefined, onChange: () => undefined },
+        onLost: () => undefined,
+        onChange: () => undefined,
       },
     });
     if (events === null) throw new Error("no direct path was made");

@@ -24,9 +24,15 @@ function openPair() {
       close: () => undefined,
     };
     const link = createSiteLink({
-      ...{ self, seed: 1, timing, relay, nextNumber: () => 1, openDirect: null },
+      self,
+      seed: 1,
+      timing,
+      relay,
+      nextNumber: () => 1,
+      openDirect: null,
       peer: { site: sites[1 - n] as SiteId, incarnation: 1, relayed: "a tab keeps 12 direct paths" },
-      ...{ onSignal: () => undefined, count: () => undefined },
+      onSignal: () => undefined,
+      count: () => undefined,
       events: { onMessage: () => undefined, onChange: () => undefined } as never,
     });
     link.setFaults(noFaults);

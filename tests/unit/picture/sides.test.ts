@@ -10,7 +10,10 @@ const all: SideSources = {
   view: viewOf("postgres-async", "mumbai"),
   roles: new Map([[mumbai, "primary"]]),
   refusals: new Map([mumbai, london, lagos].map((site) => [site, null])),
-  ...{ customers: new Map(), reached: null, slowedMs: 0, nowMs: 10_000 },
+  customers: new Map(),
+  reached: null,
+  slowedMs: 0,
+  nowMs: 10_000,
 };
 
 test("a client-only city can use a writable primary across the partition", () => {

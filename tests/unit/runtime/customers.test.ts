@@ -22,11 +22,17 @@ function createRig(patch: ClusterPatch) {
   const requests: (ClientRequest & { readonly site: SiteId; readonly atMs: number })[] = [];
   const outcomes: Outcome[] = [];
   const report = (site: SiteId): SelfReport => ({
-    ...{ role: "primary", epoch: 1, configured: null, writes: writes.get(site) ?? 0 },
+    role: "primary",
+    epoch: 1,
+    configured: null,
+    writes: writes.get(site) ?? 0,
   });
   const clients = createEdgeClients({
     portsOf: (home) => ({
-      ...{ timing, timeoutMs: 5000, retry: false, record: () => undefined },
+      timing,
+      timeoutMs: 5000,
+      retry: false,
+      record: () => undefined,
       tokens: createSessionTokens(timing.now),
       carry: (site, request) => void requests.push({ ...request, site, atMs: timing.now() }),
       around: {
@@ -45,7 +51,11 @@ function createRig(patch: ClusterPatch) {
   clients.of(null).setView(view);
   let n = 0;
   return {
-    ...{ timing, down, writes, asked: requests, told: outcomes },
+    timing,
+    down,
+    writes,
+    asked: requests,
+    told: outcomes,
     ask(home: SiteId | null = mumbai) {
       n += 1;
       const operation = {
@@ -64,7 +74,11 @@ function createRig(patch: ClusterPatch) {
 }
 
 const acknowledgedBy = (site: string): Outcome => ({
-  ...{ status: "ok", value: 1, version: "v", servedBy: site, epoch: 1 },
+  status: "ok",
+  value: 1,
+  version: "v",
+  servedBy: site,
+  epoch: 1,
 });
 
 test("[C120] clients use their local site, fail over to the next, and fail back once it has caught up", () => {

@@ -53,7 +53,10 @@ export function createRig(
   };
   const host = createSiteHost(engine, {
     now: () => ({ mono: timing.now(), wall: 1_000_000 + timing.now() }),
-    ...{ after: timing.after, disk, gather, codec: byteCodec },
+    after: timing.after,
+    disk,
+    gather,
+    codec: byteCodec,
     send: (to, _lane, frame) => {
       sent.push({ to, text: new TextDecoder().decode(frame) });
       onSend();

@@ -10,8 +10,10 @@ test("once every site has failed, clients cycle through them again", () => {
   const driver = driverOf(cluster.value);
   const sites = ["lima", "pune", "tokyo"] as readonly string[] as readonly SiteId[];
   const health = createSiteHealthTracker({
-    ...{ around: { ask: () => null }, now: () => 0 },
-    ...{ driver: () => driver, members: () => sites },
+    around: { ask: () => null },
+    now: () => 0,
+    driver: () => driver,
+    members: () => sites,
   });
   const next = () => sites.find(health.isWell);
   const tried = Array.from({ length: 5 }, () => {

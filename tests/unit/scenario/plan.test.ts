@@ -23,7 +23,11 @@ test("omitted fields get defaults, and the timeline is sorted", () => {
   expect(plan).toMatchObject({
     ok: true,
     value: {
-      ...{ seed: 1, settleMs: 10_000, timeoutMs: 5000, traffic: [], expect: [] },
+      seed: 1,
+      settleMs: 10_000,
+      timeoutMs: 5000,
+      traffic: [],
+      expect: [],
       network: { delayMs: 50, jitterMs: 0, lossPct: 0 },
       sites: [{ id: "mumbai", city: "Mumbai" }, { id: "pune" }],
       cluster: { mode: "active-passive", ack: "async" },
@@ -88,7 +92,9 @@ test("errors quote only scalar values, truncated to one short line", () => {
 test("expectations use deep equality, and a null metric fails every bound", () => {
   const metrics = { lostWrites: 2, nines: null } as Metrics;
   const state = (x: unknown): FinalState => ({
-    ...{ role: "replica", epoch: 2, position: { epoch: 2, lsn: 9 } },
+    role: "replica",
+    epoch: 2,
+    position: { epoch: 2, lsn: 9 },
     keys: { x: x as FinalState["keys"][string] },
   });
   const final = { pune: state({ a: 1, b: 2 }), delhi: state({ b: 2, a: 1 }) };

@@ -26,15 +26,13 @@ function writtenUnder(preset: string): readonly JournalRecord[] {
   const numbers = { number: 1, epoch: 1, generation: 1 };
   const view: View = {
     ...numbers,
-    ...{
-      primary: me,
-      members: [me],
-      cluster: cluster.value,
-      seed: null,
-      phase: "serving",
-      change: null,
-      reason: "It begins.",
-    },
+    primary: me,
+    members: [me],
+    cluster: cluster.value,
+    seed: null,
+    phase: "serving",
+    change: null,
+    reason: "It begins.",
   };
   step({ type: "start", journal: [], now });
   step({ type: "coordination", message: { type: "view", view }, now });

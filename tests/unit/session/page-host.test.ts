@@ -4,8 +4,14 @@ import { createPageHost } from "../../../lib/session/seat/page-host";
 
 function openHost(clientId: number) {
   return createPageHost({
-    ...{ site: "mumbai" as SiteId, city: "Mumbai", clientId, wall: () => 1_000 },
-    ...{ peers: () => [], send: () => {}, onChange: () => {}, onBad: () => {} },
+    site: "mumbai" as SiteId,
+    city: "Mumbai",
+    clientId,
+    wall: () => 1_000,
+    peers: () => [],
+    send: () => {},
+    onChange: () => {},
+    onBad: () => {},
   });
 }
 

@@ -17,10 +17,19 @@ import { readEdn } from "@/lib/tools/reading/edn";
 function record(preset: string, more: object = {}): Recording {
   const sites = ["frankfurt", "lagos", "tokyo"];
   const plan = planOf({
-    ...{ name: "Exported", seed: 5, durationMs: 9000, sites, cluster: { preset, readFrom: "local" } },
+    name: "Exported",
+    seed: 5,
+    durationMs: 9000,
+    sites,
+    cluster: { preset, readFrom: "local" },
     network: { delayMs: 400 },
     traffic: sites.map((site) => ({
-      ...{ session: `${site}.1`, site, everyMs: 300, mix: { put: 50, get: 50 }, keys: ["x"], toMs: 8000 },
+      session: `${site}.1`,
+      site,
+      everyMs: 300,
+      mix: { put: 50, get: 50 },
+      keys: ["x"],
+      toMs: 8000,
     })),
     timeline: [
       { atMs: 3000, do: "crash", site: "frankfurt" },
@@ -90,31 +99,19 @@ test("Jepsen: an exported history gets the linearizability verdict expected of i
 
 test("Jepsen: every operation type round-trips, with keys encoded as map entries", () => {
   const writeOps = [
-    ...[
-      { f: "put", key: "seat", value: "Ann" },
-      { f: "cas", key: "seat", from: "Ann", to: "Bob" },
-    ],
-    ...[
-      { f: "delete", key: "seat" },
-      { f: "increment", key: "votes", by: 2 },
-      { f: "add", key: "cart", value: "tea" },
-    ],
-    ...[
-      { f: "remove", key: "cart", value: "tea" },
-      { f: "add", key: "cart", value: "milk" },
-    ],
-    ...[
-      { f: "insert", key: "page", at: 0, text: "Hi!" },
-      { f: "erase", key: "page", at: 2, length: 1 },
-    ],
-    ...[
-      { f: "patch", key: "card", field: "name", value: "Ann" },
-      { f: "reserve", key: "votes", amount: 1 },
-    ],
-    ...[
-      { f: "increment", key: "likes", by: 1 },
-      { f: "delete", key: "page" },
-    ],
+    { f: "put", key: "seat", value: "Ann" },
+    { f: "cas", key: "seat", from: "Ann", to: "Bob" },
+    { f: "delete", key: "seat" },
+    { f: "increment", key: "votes", by: 2 },
+    { f: "add", key: "cart", value: "tea" },
+    { f: "remove", key: "cart", value: "tea" },
+    { f: "add", key: "cart", value: "milk" },
+    { f: "insert", key: "page", at: 0, text: "Hi!" },
+    { f: "erase", key: "page", at: 2, length: 1 },
+    { f: "patch", key: "card", field: "name", value: "Ann" },
+    { f: "reserve", key: "votes", amount: 1 },
+    { f: "increment", key: "likes", by: 1 },
+    { f: "delete", key: "page" },
   ];
   const keys = ["seat", "votes", "cart", "page", "card", "likes", "nothing"];
   const reads = keys.map((key) => ({ f: "get", key }));
@@ -140,7 +137,8 @@ test("Jepsen: siblings round-trip and violate linearizability, as in the native 
     op: { f: "put", key: "cart", value },
   });
   const cut = record("active-active", {
-    ...{ cluster: { mode: "active-active", merge: "siblings" }, traffic: [] },
+    cluster: { mode: "active-active", merge: "siblings" },
+    traffic: [],
     timeline: [
       { atMs: 100, do: "partition", groups: [["lagos"]] },
       { atMs: 200, do: "op", ...put("lagos", "milk") },

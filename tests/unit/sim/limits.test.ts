@@ -32,7 +32,9 @@ test("EDN: accepts very long strings and trailing whitespace", () => {
 test("scenarios over the operation count or rate limit are rejected with the limit", () => {
   const busy = (everyMs: number) =>
     planOf({
-      ...{ name: "busy", durationMs: 60_000, sites: ["mumbai", "pune"] },
+      name: "busy",
+      durationMs: 60_000,
+      sites: ["mumbai", "pune"],
       traffic: Array.from({ length: 100 }, (_, i) => ({
         session: `c${i}`,
         site: "pune",
@@ -44,10 +46,8 @@ test("scenarios over the operation count or rate limit are rejected with the lim
   if (!calm.ok || !long.ok) throw new Error("both can be played");
   expect(planSizeProblem(calm.value)).toBeNull();
   expect(planSizeProblem(long.value)).toMatchObject({
-    ...{
-      path: "$.traffic",
-      expected: expect.stringContaining("at most 62500 operations with 2 sites, found 120000"),
-    },
+    path: "$.traffic",
+    expected: expect.stringContaining("at most 62500 operations with 2 sites, found 120000"),
   });
   expect(busy(10)).toMatchObject({
     error: { path: "$.traffic", expected: expect.stringContaining("at most 5000 operations per second") },

@@ -30,7 +30,9 @@ function createWorld() {
   const network = createNetwork({ seed: 1, schedule, trace, connections, conditions, deliver });
   let faults = noFaults;
   return {
-    ...{ schedule, trace, arrived },
+    schedule,
+    trace,
+    arrived,
     do(verb: FaultVerb) {
       faults = reduceFaults(faults, verb, [pune, delhi]);
       network.apply(faults);

@@ -10,13 +10,11 @@ import { whatIf } from "@/lib/tools/solo/what-if";
 
 const sites = ["frankfurt", "lagos", "tokyo"] as const;
 const scenario: Script = {
-  ...{
-    name: "Recorded",
-    seed: 3,
-    durationMs: 15_000,
-    sites: [...sites],
-    cluster: { preset: "postgres-async" },
-  },
+  name: "Recorded",
+  seed: 3,
+  durationMs: 15_000,
+  sites: [...sites],
+  cluster: { preset: "postgres-async" },
   network: { delayMs: 80 },
   traffic: sites.map((site) => ({
     session: `${site}.1`,
@@ -107,7 +105,11 @@ test.each(["sql-server-always-on", "redis-sentinel"])(
   "clients at a replica find the primary under %s, which does not forward writes, so a fault-free run has no downtime",
   (preset) => {
     const traffic = sites.map((site) => ({
-      ...{ session: `${site}.1`, site: site as SiteId, everyMs: 200, mix: { increment: 1 }, keys: ["v"] },
+      session: `${site}.1`,
+      site: site as SiteId,
+      everyMs: 200,
+      mix: { increment: 1 },
+      keys: ["v"],
     }));
     const faultFree: Script = { ...scenario, durationMs: 5000, traffic, timeline: [] };
     const found = openOrThrow(exporters.trace(createSoloRun(faultFree, 5000).recording()));

@@ -148,12 +148,16 @@ function cutOff(ids: string) {
   const chosen = cities.filter(({ id }) => ids.split(" ").includes(id));
   const facts: MapLayoutInput = {
     cities: chosen.map((city) => ({
-      ...{ ...city, name: city.city, says: city.city },
+      ...city,
+      name: city.city,
+      says: city.city,
       ...(city.id === first
         ? { state: "primary" as const, label: `${city.city} (primary)` }
         : { state: "replica" as const }),
     })),
-    ...{ links: [], room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 }, hole: null },
+    links: [],
+    room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 },
+    hole: null,
     sides: [
       { name: first, cities: [first], canWrite: true, figure: { value: "24", unit: "votes" } },
       { name: "The rest", cities: others, canWrite: false, figure: { value: "0", unit: "votes" } },
@@ -191,17 +195,23 @@ function withClients(chosen: typeof cities): MapLayoutInput {
   const isApart = (city: MappedCity) =>
     sites.toSorted((a, b) => distance(city, a) - distance(city, b))[0] === sites[0];
   const side = (name: string, own: typeof cities) => ({
-    ...{ name, cities: own.map(({ id }) => id), canWrite: true },
+    name,
+    cities: own.map(({ id }) => id),
+    canWrite: true,
     figure: { value: "24", unit: "votes" },
   });
   return {
     cities: chosen.map((city, n) => ({
-      ...{ ...city, name: city.city, says: city.city },
+      ...city,
+      name: city.city,
+      says: city.city,
       ...(n < 2
         ? { state: "primary" as const, label: `${city.city} (primary)` }
         : { state: "customer" as const }),
     })),
-    ...{ links: [], room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 }, hole: null },
+    links: [],
+    room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 },
+    hole: null,
     sides: [
       side(
         "The rest",

@@ -12,7 +12,11 @@ const link = (to: string, rttMs: number | null, status: LinkInfo["status"] = "up
 test("on the latency dial, distance grows with RTT and labels do not overlap", () => {
   const me = cities[16] ?? { lat: 0, lon: 0 };
   const peers = cities.slice(0, 30).map(({ id, city, lat, lon }, i) => ({
-    ...{ lat, lon, name: city, leads: i === 29, link: link(id, 10 + i * 5, i === 7 ? "cut" : "up") },
+    lat,
+    lon,
+    name: city,
+    leads: i === 29,
+    link: link(id, 10 + i * 5, i === 7 ? "cut" : "up"),
   }));
   const { points, rings, left } = layOutDial(me, peers, { radius: 130, half: 171, text: 15, most: 12 });
   expect(points).toHaveLength(12);
@@ -49,6 +53,11 @@ test("values are formatted for students", () => {
   const nameOf = (id: string) => (id === "lima" ? "Lima" : id);
   const values = [23, "lima", ["Tent", "Rope"], [], [{ line: "Torches", by: "lima" }], { siblings: [14, 9] }];
   expect(values.map((value) => formatValueForDisplay(value, nameOf))).toEqual([
-    ...["23", "Lima", "Tent, Rope", "nothing", "1 line", "14 or 9"],
+    "23",
+    "Lima",
+    "Tent, Rope",
+    "nothing",
+    "1 line",
+    "14 or 9",
   ]);
 });

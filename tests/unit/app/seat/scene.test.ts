@@ -31,7 +31,9 @@ const healthy = lab([pod("postgres-async", "mumbai")]);
 const partitioned = lab([pod("postgres-async", "mumbai", { sides: sides() })]);
 const noneDismissed = new Set<string>();
 const contextOf = (picture: LabSnapshot) => ({
-  ...{ nameOf: namesOfClass(picture), cut: null, cutSince: null },
+  nameOf: namesOfClass(picture),
+  cut: null,
+  cutSince: null,
 });
 const question = { ask: "Will it last?", answers: ["Yes", "No"], soon: null };
 const lostWrite = lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("london") });
@@ -101,7 +103,10 @@ test("the page's colour reflects the city's state", () => {
   const outage = { lastOkMs: 50_000, firstOkMs: null, failed: 4 };
   expect(colour(pod("postgres-async", null, { sides: sides(), outage }), "sydney")).toBe("dark");
   expect(situationOf(pod("postgres-async", "mumbai", { outage }), site("tokyo"), false)).toEqual({
-    ...{ is: "dark", only: null, next: "mumbai", noMajority: null },
+    is: "dark",
+    only: null,
+    next: "mumbai",
+    noMajority: null,
   });
   // Without a quorum, no failover is announced.
   const raftPod = pod("etcd-raft", null, { outage });
@@ -156,7 +161,9 @@ test("an operation's outcome is described in terms of the task", () => {
       },
     )[0];
   expect(messageFor({}, 1, aVote, "refused")).toEqual({
-    ...{ look: "refused", text: "Rejected: there is no primary", more: "This vote was not counted." },
+    look: "refused",
+    text: "Rejected: there is no primary",
+    more: "This vote was not counted.",
   });
   expect(messageFor({}, 1, aVote, "unknown")).toMatchObject({ more: "It may or may not have been saved." });
   const seat: Operation = { f: "cas", key: "seat-12", from: null, to: "tokyo" };

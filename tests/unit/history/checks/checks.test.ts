@@ -26,7 +26,10 @@ function runCheck(
 const written = traceOf([0, "mumbai", invoke("a:1")], [10, "mumbai", done("a:1", "mumbai")]);
 const op = (id: string, change: Partial<ReportOp>): ReportOp => ({
   ...must(operationsOf(written)[0], "there is one"),
-  ...{ id, session: id.split(":")[0] as string, version: id, ...change },
+  id,
+  session: id.split(":")[0] as string,
+  version: id,
+  ...change,
 });
 const write = op("a:1", { callMs: 0, retMs: 10 });
 const read = (id: string, version: string | null, callMs: number) =>

@@ -11,11 +11,20 @@ import { type Run, runPlan } from "../../../../lib/sim/run";
 /** A fault-free run with three sessions on two keys. */
 function correctRun(cluster: object): Run {
   const traffic = ["mumbai", "pune", "frankfurt"].map((site, i) => ({
-    ...{ session: `s${i}`, site, everyMs: 400, toMs: 6000, keys: ["x", "y"], mix: { put: 50, get: 50 } },
+    session: `s${i}`,
+    site,
+    everyMs: 400,
+    toMs: 6000,
+    keys: ["x", "y"],
+    mix: { put: 50, get: 50 },
   }));
   const plan = planOf({
     name: "Nothing happens",
-    ...{ seed: 4, durationMs: 8000, sites: ["mumbai", "pune", "frankfurt"], cluster, traffic },
+    seed: 4,
+    durationMs: 8000,
+    sites: ["mumbai", "pune", "frankfurt"],
+    cluster,
+    traffic,
   });
   if (!plan.ok) throw new Error(plan.error.expected);
   return runPlan(plan.value);
@@ -145,7 +154,12 @@ const disagreeingReaders = (evidence: Evidence): Evidence => {
     key: "x",
   };
   const read = (id: string, session: string, version: ReportOp | undefined, atMs: number): ReportOp => ({
-    ...{ ...common, id, session, version: version?.id ?? null, callMs: atMs, retMs: atMs + 1 },
+    ...common,
+    id,
+    session,
+    version: version?.id ?? null,
+    callMs: atMs,
+    retMs: atMs + 1,
   });
   const reads = [
     read("r:1", "r", a, 1e5),
@@ -242,17 +256,24 @@ describe("each check catches a defect injected into a correct run", () => {
 
   test("lost-update is violated when the merge rule drops a concurrent write", () => {
     const votes = ["mumbai", "pune"].map((site, i) => ({
-      ...{ atMs: 1000, do: "op", session: `v${i}`, site },
+      atMs: 1000,
+      do: "op",
+      session: `v${i}`,
+      site,
       op: { f: "put", key: "x", value: site },
     }));
     const plan = planOf({
       name: "Two writers",
-      ...{ durationMs: 5000, sites: ["mumbai", "pune"], timeline: votes.slice(0, 1) },
+      durationMs: 5000,
+      sites: ["mumbai", "pune"],
+      timeline: votes.slice(0, 1),
       cluster: { mode: "active-active" },
     });
     const both = planOf({
       name: "Two writers at once",
-      ...{ durationMs: 5000, sites: ["mumbai", "pune"], timeline: votes },
+      durationMs: 5000,
+      sites: ["mumbai", "pune"],
+      timeline: votes,
       cluster: { mode: "active-active" },
     });
     if (!plan.ok || !both.ok) throw new Error("the scenarios are well formed");

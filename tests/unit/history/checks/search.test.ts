@@ -120,8 +120,16 @@ test("an exhausted search budget gives the verdict unknown", () => {
   const hot = Array.from(
     { length: 40 },
     (_, i): CheckOp => ({
-      ...{ id: `c${i}:1`, session: `c${i}`, key: "x", f: "increment", arg: 1 + (i % 7), isRead: false },
-      ...{ value: 1000 + i, version: `c${i}:1`, call: 0, ret: 100 },
+      id: `c${i}:1`,
+      session: `c${i}`,
+      key: "x",
+      f: "increment",
+      arg: 1 + (i % 7),
+      isRead: false,
+      value: 1000 + i,
+      version: `c${i}:1`,
+      call: 0,
+      ret: 100,
     }),
   );
   const { verdict, steps } = checkLinearizable({ ops: hot, failed: new Set() }, 20);

@@ -19,8 +19,17 @@ function arrival(op: string, epoch: number, lsn: number, kind: "append" | "apply
 }
 
 const primaryReplicaView = {
-  ...{ ...stamp, kind: "view", site: "coordinator", number: 1, epoch: 1, phase: "serving", reason: "" },
-  ...{ primary: "pune" as SiteId, members: [], mode: "active-passive", merge: "lww" },
+  ...stamp,
+  kind: "view",
+  site: "coordinator",
+  number: 1,
+  epoch: 1,
+  phase: "serving",
+  reason: "",
+  primary: "pune" as SiteId,
+  members: [],
+  mode: "active-passive",
+  merge: "lww",
 } as TraceEvent;
 
 test("log position defines the order, even if a write is traced more than once", () => {
