@@ -1,6 +1,6 @@
 "use client";
-import { Button } from "./_kit/button";
-import { MessagePage } from "./_kit/message-page";
+import { Button } from "./_shared/ui/button";
+import { MessagePage } from "./_shared/ui/message-page";
 
 /** Shown when a page throws. Reloading resumes the student's seat. */
 export default function ErrorPage({ error }: { readonly error: Error }) {

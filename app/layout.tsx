@@ -1,12 +1,12 @@
 import type { Metadata, Viewport } from "next";
 import type { ReactNode } from "react";
 import { browserCheckScript } from "@/lib/protocol/browser-support";
-import { tagline } from "./_join/tagline";
-import { RouteNav } from "./_kit/route-nav";
-import { InlineScript } from "./_server/inline-script";
-import { requestValue } from "./_server/request";
-import { themeCookie, themeScript } from "./_theme/theme";
-import { TranslationSupport } from "./_translation/translation-support";
+import { tagline } from "./_shared/join/tagline";
+import { InlineScript } from "./_shared/server/inline-script";
+import { requestValue } from "./_shared/server/request";
+import { themeCookie, themeScript } from "./_shared/theme/theme";
+import { TranslationSupport } from "./_shared/translation/translation-support";
+import { RouteNav } from "./_shared/ui/route-nav";
 import "./fonts.css";
 import "./globals.css";
 

@@ -1,5 +1,5 @@
-import { buttonClass } from "./_kit/button";
-import { MessagePage } from "./_kit/message-page";
+import { buttonClass } from "./_shared/ui/button";
+import { MessagePage } from "./_shared/ui/message-page";
 
 export const metadata = { title: "Page not found" };
 

@@ -1,10 +1,10 @@
-import { DesktopMap } from "./_join/desktop-map";
-import { FeaturedLessons } from "./_join/first-lessons";
-import { JoinForm } from "./_join/join-form";
-import { featuredCards, lessonCards } from "./_join/lesson-cards";
-import { PhoneWorld } from "./_join/phone-world";
-import { tagline } from "./_join/tagline";
-import { RunningLabs } from "./_lab/running-labs";
+import { DesktopMap } from "./_components/desktop-map";
+import { FeaturedLessons } from "./_components/featured-lessons";
+import { JoinForm } from "./_components/join-form";
+import { featuredCards, lessonCards } from "./_components/lesson-cards";
+import { PhoneWorld } from "./_components/phone-world";
+import { RunningLabs } from "./_components/running-labs";
+import { tagline } from "./_shared/join/tagline";
 
 const link = "text-base font-medium underline underline-offset-4 max-md:py-2";
 

@@ -12,7 +12,7 @@ import { servePlanes } from "./gateway/planes";
 import { serveRoomCheck } from "./gateway/room-check";
 import { createSocketServer, endConnections } from "./gateway/socket-server";
 import { labRoutes } from "./http/api";
-import { createRequestDispatcher, type PageHandler, WebServer } from "./http/front-door";
+import { createRequestDispatcher, type PageHandler, WebServer } from "./http/dispatcher";
 import { createStoreProbe, healthRoutes } from "./http/health";
 import { oneFileRoute } from "./http/one-file";
 import { previewImageRoute } from "./http/preview-images";

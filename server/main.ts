@@ -22,7 +22,7 @@ async function run(args: readonly string[]): Promise<void> {
       // this repository's own npm scripts.
       process.argv.splice(2, 1);
       if (isPackage) delete process.env.INIT_CWD;
-      await (command === "sim" ? import("../lib/tools/cli") : import("../lib/tools/check/cli"));
+      await (command === "sim" ? import("../lib/cli/sim") : import("../lib/cli/check"));
       return;
     case "backup":
     case "restore":

@@ -11,7 +11,7 @@ const parsed = parseCommandLine(process.argv.slice(2));
 const isServing =
   parsed.ok && parsed.value.command === "serve" && readConfig({ ...process.env, ...parsed.value.env }).ok;
 if (isServing) {
-  const build = ["--import", "tsx", join("server", "deploy", "package.ts")];
+  const build = ["--import", "tsx", join("server", "build", "package.ts")];
   if (spawnSync(process.execPath, build, { cwd: root, stdio: "inherit" }).status !== 0) {
     process.stderr.write("The build failed; see the errors above.\n");
     process.exit(1);

@@ -51,7 +51,7 @@ function playwright(projects: readonly string[], ...more: string[]): Step {
   return { name: projects.join("+"), args: [...args, ...flags(projects), ...more] };
 }
 
-const build = { name: "build", args: ["--import", "tsx", "server/deploy/package.ts"] };
+const build = { name: "build", args: ["--import", "tsx", "server/build/package.ts"] };
 
 const suites: Readonly<Record<string, readonly Step[]>> = {
   code: [

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { RoomCheckPage } from "../_check/room-check";
+import { RoomCheckPage } from "./_components/room-check";
 
 export const metadata: Metadata = { title: "Room check" };
 

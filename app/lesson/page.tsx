@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { LessonEntry } from "../_lesson/lesson-entry";
+import { LessonEntry } from "./_components/lesson-entry";
 
 export const metadata: Metadata = { title: "Lesson editor" };
 

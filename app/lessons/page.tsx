@@ -1,7 +1,7 @@
 import type { Metadata } from "next";
-import { Catalogue } from "../_catalogue/catalogue";
-import { catalogueGroups } from "../_catalogue/entries";
-import { OpenLesson } from "../_lesson/open-lesson";
+import { Catalogue } from "./_components/catalogue";
+import { catalogueGroups } from "./_components/entries";
+import { OpenLesson } from "./_components/open-lesson";
 
 export const metadata: Metadata = { title: "Lessons" };
 

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { ExerciseEntry } from "../_exercise/workshop";
+import { ExerciseEntry } from "./_components/workshop";
 
 export const metadata: Metadata = { title: "Write your own merge" };
 

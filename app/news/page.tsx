@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
-import { News } from "../_news/news";
-import { pageData } from "../_server/page-data";
+import { pageData } from "@/app/_build/page-data";
+import { News } from "./_components/news";
 
 export const metadata: Metadata = { title: "Real outages" };
 

@@ -1,5 +1,5 @@
 import type { Metadata } from "next";
-import { ReplayEntry } from "../_replay/replay-entry";
+import { ReplayEntry } from "./_components/replay-entry";
 
 export const metadata: Metadata = { title: "Replay a run" };
 

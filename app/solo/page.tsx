@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
-import { pageData } from "../_server/page-data";
-import { SoloEntry } from "../_solo/solo-entry";
+import { pageData } from "@/app/_build/page-data";
+import { SoloEntry } from "./_components/solo-entry";
 
 export const metadata: Metadata = { title: "Sandbox" };
 

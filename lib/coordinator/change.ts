@@ -1,7 +1,7 @@
 import { unreachable } from "../kernel/assert";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
+import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
-import { cityOf, listOf } from "../protocol/words";
 import { finishConfigure, whyInterrupted } from "./configure";
 import { isPositionPollOver, vacate, whyTenureEnded } from "./decider";
 import { beginDrain, busy, drainTimeoutMs, isQuiet, isSettled, keepsAuthority } from "./drain";

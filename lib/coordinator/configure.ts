@@ -1,7 +1,7 @@
 import type { Cluster } from "../protocol/cluster";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
+import { capitalise, cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
-import { capitalise, cityOf } from "../protocol/words";
 import { isGone, vacate, whyTenureEnded } from "./decider";
 import { restartSilenceTimers } from "./detector";
 import { beginDrain, busy, keepsAuthority } from "./drain";

@@ -1,8 +1,8 @@
 import { must, unreachable } from "../kernel/assert";
 import type { Heartbeat, SiteToCoordinator } from "../protocol/coordination/message";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
+import { cityOf, seconds } from "../protocol/format";
 import { comparePositions, origin } from "../protocol/position";
-import { cityOf, seconds } from "../protocol/words";
 import { advanceChange, failback, promote, rejoin, reset, switchOver } from "./change";
 import { configure } from "./configure";
 import { decideFailover, waitingFor } from "./decider";
@@ -18,12 +18,11 @@ import {
 } from "./detector";
 import { whyIneligible } from "./eligible";
 import { replaceSeed, reseedAfterDiskLoss } from "./generation";
+import { withInvariantChecks } from "./invariants";
 import { answerBeat, endLease, onFenced } from "./lease";
 import { epochStep, observe, waitingForClaim } from "./observe";
 import { isCurrentPrimary, type Member, memberOf, type PodState, type Turn } from "./pod";
-import { withInvariantChecks } from "./rules";
 import { startPod } from "./start";
-import { needsWitnesses, witnessVerdictOf } from "./testimony";
 import { reparent } from "./topology";
 import {
   type Coordinator,
@@ -33,6 +32,7 @@ import {
   tickMs,
 } from "./types";
 import { note, noteOnce, persistMemory, sendView } from "./view";
+import { needsWitnesses, witnessVerdictOf } from "./witnesses";
 
 /** A pod's coordinator (rules: SPEC.md). The first input must be `start`; `mono` never goes back. */
 export function createCoordinator(): Coordinator {

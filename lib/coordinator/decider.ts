@@ -1,9 +1,9 @@
 import { unreachable } from "../kernel/assert";
 import type { Cluster } from "../protocol/cluster";
+import { cityOf, describeLogPosition, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { origin } from "../protocol/position";
 import type { View } from "../protocol/view";
-import { cityOf, describeLogPosition, seconds } from "../protocol/words";
 import { compareLogs, eligible, furthestAhead, whyIneligible, whyNoCandidate } from "./eligible";
 import { fence, isLeaseOver, whyStoreDown, whyTooEarly, whyUnproven } from "./lease";
 import { hasAppliedView, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";

@@ -1,6 +1,6 @@
 import { unreachable } from "../kernel/assert";
 import type { Cluster } from "../protocol/cluster";
-import { seconds } from "../protocol/words";
+import { seconds } from "../protocol/format";
 
 /**
  * Phi accrual failure detection: phi = -log10(probability that the next heartbeat is merely late). Uses only basic

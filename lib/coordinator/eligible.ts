@@ -1,9 +1,9 @@
 import { unreachable } from "../kernel/assert";
 import { hasSyncSet, isReadOnly } from "../protocol/deciders";
+import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { comparePositions, origin } from "../protocol/position";
 import { promotionQuorumSize } from "../protocol/quorum";
-import { cityOf, listOf } from "../protocol/words";
 import { hasAppliedView, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
 /** The result of `whyIneligible` for a site outside the sync set. */

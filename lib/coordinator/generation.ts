@@ -1,7 +1,7 @@
 import type { Cluster } from "../protocol/cluster";
 import { hasNoLog, isCertified, isDecidedBySites, isReadOnly, votersOf } from "../protocol/deciders";
+import { cityOf } from "../protocol/format";
 import type { View } from "../protocol/view";
-import { cityOf } from "../protocol/words";
 import { eligible, furthestAhead, whyNoCandidate } from "./eligible";
 import {
   hasAppliedView,

@@ -1,7 +1,7 @@
 import { canonicalJson } from "../kernel/json";
 import type { Cluster } from "../protocol/cluster";
 import { hasNoLog, isCertified, isDecidedBySites } from "../protocol/deciders";
-import { listOf } from "../protocol/words";
+import { listOf } from "../protocol/format";
 
 /** The names of the presets before and after a change; null for settings that no preset has. */
 export type PresetNames = { readonly from: string | null; readonly to: string | null };

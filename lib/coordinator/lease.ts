@@ -1,8 +1,8 @@
 import { type Cluster, leaseMarginMs } from "../protocol/cluster";
 import type { Heartbeat } from "../protocol/coordination/message";
 import { hasSyncSet, isDecidedBySites } from "../protocol/deciders";
+import { cityOf, listOf, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
-import { cityOf, listOf, seconds } from "../protocol/words";
 import { hasAppliedView, isCurrentPrimary, type Member, memberOf, type PodState, type Turn } from "./pod";
 import type { Incumbent } from "./types";
 import { note, noteOnce, persistMemory } from "./view";

@@ -1,6 +1,6 @@
 import { isCertified } from "../protocol/deciders";
+import { cityOf, listOf } from "../protocol/format";
 import type { View } from "../protocol/view";
-import { cityOf, listOf } from "../protocol/words";
 import { type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { issueView, nobodyClaims, noteOnce } from "./view";
 

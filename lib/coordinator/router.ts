@@ -1,13 +1,13 @@
 import { everySiteWrites } from "../protocol/deciders";
 import type { ErrorCode } from "../protocol/error-code";
+import { cityOf } from "../protocol/format";
 import type { SessionId, SiteId } from "../protocol/ids";
 import type { Outcome } from "../protocol/operation";
 import type { View } from "../protocol/view";
-import { cityOf } from "../protocol/words";
-import { choose } from "./routes/choosing";
+import { choose } from "./routes/choose-site";
+import { type Choice, noRoute, type RoutingEnvironment } from "./routes/environment";
 import { beginChecks, checkEveryMs, checkHealth } from "./routes/health";
 import { createRouting, forgetRoutes } from "./routes/state";
-import { type Choice, noRoute, type RoutingEnvironment } from "./routes/surroundings";
 
 /**
  * Routes client requests at the edge, using only the views it has received, site responses and connection failures.

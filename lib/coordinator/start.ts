@@ -1,5 +1,5 @@
+import { seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
-import { seconds } from "../protocol/words";
 import { createArrivalWindow } from "./detector";
 import type { Member, PodState } from "./pod";
 import type { CoordinatorInput, CoordinatorMemory, CoordinatorOutput } from "./types";

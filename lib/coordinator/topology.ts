@@ -1,11 +1,11 @@
 import type { Cluster } from "../protocol/cluster";
+import { cityOf, listOf, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { comparePositions } from "../protocol/position";
-import { cityOf, listOf, seconds } from "../protocol/words";
 import { compareLogs } from "./eligible";
 import { type Member, type PodState, type Turn, viewMembers } from "./pod";
-import { childrenOf } from "./testimony";
 import { issueView, note } from "./view";
+import { childrenOf } from "./witnesses";
 
 /** Minimum time between automatic recoveries (3,600 s in orchestrator). */
 const antiFlapMs = 60_000;

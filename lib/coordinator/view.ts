@@ -1,8 +1,8 @@
 import { type Cluster, mergeName, ordersByUpdateCount } from "../protocol/cluster";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
+import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { View } from "../protocol/view";
-import { cityOf } from "../protocol/words";
 import { memberOf, type PodState, type Turn } from "./pod";
 import type { CoordinatorMemory } from "./types";
 

@@ -1,11 +1,11 @@
+import { createActiveActive } from "./active-active";
 import { createConsensus } from "./consensus";
-import { createPeer } from "./deciding/peer";
-import { createSwim } from "./deciding/swim";
-import { createVotes } from "./deciding/votes";
+import { createPeer } from "./failover/peer";
+import { createSwim } from "./failover/swim";
+import { createVotes } from "./failover/votes";
 import { createMachine } from "./machine";
-import { createActiveActive } from "./many-writers";
-import { createPrimaryReplica } from "./one-writer";
 import type { Parts } from "./parts";
+import { createPrimaryReplica } from "./primary-replica";
 import { createQuorum } from "./quorum";
 import type { Engine, EngineIdentity } from "./types";
 

@@ -6,7 +6,7 @@ import { limits } from "../protocol/limits";
 import { argOf, type Outcome } from "../protocol/operation";
 import type { Position } from "../protocol/position";
 import type { TraceBody } from "../protocol/trace";
-import { mayAcknowledge, siteRules } from "./rules";
+import { mayAcknowledge, siteRules } from "./invariants";
 import { cancelTimer, record, type Site, send } from "./site";
 import { isRetriedAcrossEpochs, type Request, type Requester } from "./types";
 

@@ -1,8 +1,8 @@
 import { assert, unreachable } from "../kernel/assert";
+import { cityOf, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { origin } from "../protocol/position";
 import type { SiteMessage, SiteMessageOf } from "../protocol/site/message";
-import { cityOf, seconds } from "../protocol/words";
 import { fail } from "./answer";
 import { deliver, execute, isCertifying, tickExecuting } from "./consensus/certifying";
 import {
@@ -24,8 +24,8 @@ import {
   renewTerm,
   seekElection,
 } from "./consensus/elections";
-import { answerPrimary, follow, lostTo, onCopy, onEntries, rejectStaleLeader } from "./consensus/following";
-import { propose, tickWaiting } from "./consensus/leading";
+import { answerPrimary, follow, lostTo, onCopy, onEntries, rejectStaleLeader } from "./consensus/follower";
+import { propose, tickWaiting } from "./consensus/leader";
 import { mayReadHere, read, readHere } from "./consensus/reading";
 import { onEntriesReply, resume, ship, startRound, tickShipping } from "./consensus/shipping";
 import {
@@ -40,6 +40,7 @@ import {
   timeoutMs,
   voters,
 } from "./consensus/state";
+import { siteRules } from "./invariants";
 import { compact } from "./journal";
 import {
   forwardOrRefuse,
@@ -60,7 +61,6 @@ import {
   truncate,
 } from "./log/log";
 import type { Mode, ModeSnapshot, RoleStatus } from "./mode";
-import { siteRules } from "./rules";
 import { isFirstIncarnation, isMember, type Site } from "./site";
 import type { JournalRecord, Request } from "./types";
 

@@ -1,10 +1,10 @@
 import { unreachable } from "../kernel/assert";
 import { isDecidedBySites } from "../protocol/deciders";
+import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import { origin } from "../protocol/position";
 import type { FullSync } from "../protocol/site/message";
-import { cityOf } from "../protocol/words";
 import type { Mode } from "./mode";
 import { persist, record, replaceJournal, type Site } from "./site";
 import type { DiscardedWrite, SiteMeta } from "./types";

@@ -1,20 +1,21 @@
 import { must, unreachable } from "../kernel/assert";
 import type { CoordinatorToSite } from "../protocol/coordination/message";
 import { isDecidedBySites } from "../protocol/deciders";
+import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import type { SiteMessage } from "../protocol/site/message";
 import type { View } from "../protocol/view";
-import { cityOf } from "../protocol/words";
 import { giveUp } from "./answer";
-import { createDecider, type Decider } from "./deciding/decider";
+import { createDecider, type Decider } from "./failover/decider";
 import { beat, checkLeaseOnTick, onBeatReply } from "./heartbeat";
+import { createInvariantCheck } from "./invariants";
 import { compact } from "./journal";
 import { leadershipAfter, resumesAfterRestart } from "./leadership";
 import type { Mode, ModeKind } from "./mode";
 import { modeKindOfRecord, type Parts } from "./parts";
 import { onDeadline, openClient, openForwarded } from "./requests";
-import { createInvariantCheck } from "./rules";
+import { recordRoleChange, roleStatusOf, type Shell } from "./shell";
 import {
   createSite,
   isJournalFlushed,
@@ -26,7 +27,6 @@ import {
   sendToCoordinator,
   setTimer,
 } from "./site";
-import { recordRoleChange, roleStatusOf, type Shell } from "./standing";
 import type {
   Engine,
   EngineIdentity,

@@ -1,9 +1,9 @@
 import { type Cluster, type ClusterMode, isCodeRule } from "../protocol/cluster";
 import { isCertified } from "../protocol/deciders";
-import type { PauseGuard } from "./deciding/self-doubt";
+import type { PauseGuard } from "./failover/pause-guard";
 import type { Mode, ModeKind } from "./mode";
+import type { Shell } from "./shell";
 import type { Site } from "./site";
-import type { Shell } from "./standing";
 import type { DeciderPart, JournalRecord } from "./types";
 
 /** Election and failure detection protocols that run on the sites. */

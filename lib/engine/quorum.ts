@@ -1,18 +1,19 @@
 import { covers, mergeVectors } from "../clock/vector";
 import { assert } from "../kernel/assert";
+import { cityOf, listOf } from "../protocol/format";
 import type { OpId, SiteId } from "../protocol/ids";
 import { createRing } from "../protocol/ring";
 import type { FullSync, SiteMessage, SiteMessageOf } from "../protocol/site/message";
 import type { QuorumJournal, Version } from "../protocol/site/quorum";
 import { typedValueSchema } from "../protocol/site/replicated-op";
-import { cityOf, listOf } from "../protocol/words";
+import { siteRules } from "./invariants";
 import { notReceived, notSettled, versionsIn } from "./journal";
 import type { Mode, ModeSnapshot, Portable } from "./mode";
 import { type AntiEntropy, createAntiEntropy } from "./quorum/anti-entropy";
 import { coordinate } from "./quorum/coordinating";
 import { createHints } from "./quorum/hints";
-import { createReachability, createReplicaRpc } from "./quorum/post";
 import { createWaits, quorumRequirementOf, type RequestCoordinator } from "./quorum/preference-list";
+import { createReachability, createReplicaRpc } from "./quorum/rpc";
 import {
   createQuorumState,
   isFull,
@@ -36,7 +37,6 @@ import {
   type Versions,
   wholeOf,
 } from "./quorum/version";
-import { siteRules } from "./rules";
 import { note, type Site, send, setTimer, whenDurable } from "./site";
 import type { DiscardedWrite, JournalRecord } from "./types";
 

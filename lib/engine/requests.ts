@@ -1,16 +1,16 @@
 import { jsonBytes } from "../kernel/json";
-import { isWellFormedText } from "../kernel/whole-text";
+import { isWellFormedText } from "../kernel/well-formed-text";
 import type { Refusal } from "../merge/typed-value";
+import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
 import type { Operation } from "../protocol/operation";
 import { newSession } from "../protocol/session-token";
 import type { SiteMessageOf } from "../protocol/site/message";
-import { cityOf } from "../protocol/words";
 import { fail, giveUp, invocation, replyToSite } from "./answer";
 import { isNamedPrimary, leads } from "./heartbeat";
+import type { Shell } from "./shell";
 import { record, type Site, setTimer } from "./site";
-import type { Shell } from "./standing";
 import type { EngineInput, Request } from "./types";
 
 type ClientInput = Extract<EngineInput, { type: "client" }>;

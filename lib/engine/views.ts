@@ -1,14 +1,15 @@
 import { must } from "../kernel/assert";
+import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { SiteMessageOf } from "../protocol/site/message";
 import type { Vector } from "../protocol/vector";
 import type { View } from "../protocol/view";
-import { cityOf } from "../protocol/words";
 import { giveUp } from "./answer";
 import { beat, mayAct, voidGrants } from "./heartbeat";
 import { compact, noteCopied, noteDiscarded, persistMeta } from "./journal";
 import { leadershipAfter } from "./leadership";
 import { modeKindOf } from "./parts";
+import { recordRoleChange, type Shell } from "./shell";
 import {
   atEnd,
   fullSyncTimeoutMs,
@@ -19,7 +20,6 @@ import {
   send,
   setTimer,
 } from "./site";
-import { recordRoleChange, type Shell } from "./standing";
 
 /** Interval of the retransmission timer. */
 export function resendMs(view: View): number {

@@ -1,5 +1,5 @@
 import type { ClusterPatch } from "../protocol/cluster";
-import { key } from "./people";
+import { key } from "./workloads";
 
 /** An active-active cluster that resolves conflicts on the exercise's key with the given merge function. */
 export const clusterWith = (code: string): ClusterPatch => ({

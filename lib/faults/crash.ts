@@ -1,7 +1,7 @@
 import { votersOf } from "../protocol/deciders";
 import { siteCondition } from "../protocol/faults";
 import type { SiteId } from "../protocol/ids";
-import type { PodSnapshot } from "../protocol/lab/picture";
+import type { PodSnapshot } from "../protocol/lab/snapshot";
 import { primaryTerm } from "../protocol/primary-term";
 import { type Fault, type NameOf, withSite } from "./fault";
 

@@ -8,7 +8,7 @@ import {
   siteCondition,
 } from "../protocol/faults";
 import type { NodeId, SiteId } from "../protocol/ids";
-import type { PodSnapshot } from "../protocol/lab/picture";
+import type { PodSnapshot } from "../protocol/lab/snapshot";
 import type { Verb, VerbOf } from "../protocol/verb";
 
 /** Verbs that inject or repair a fault. A new `Verb` counts as one unless it is excluded here. */

@@ -1,9 +1,9 @@
 import { isServedAcross } from "../protocol/deciders";
 import { type FaultState, isSevered } from "../protocol/faults";
+import { listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { SideSnapshot } from "../protocol/lab/lesson";
-import type { PodSnapshot } from "../protocol/lab/picture";
-import { listOf } from "../protocol/words";
+import type { PodSnapshot } from "../protocol/lab/snapshot";
 
 type City = { readonly id: SiteId; readonly city: string; readonly lat: number; readonly lon: number };
 

@@ -1,29 +1,29 @@
-import type { Outage, PodMetrics } from "../protocol/lab/picture";
 import type { CityLoss } from "../protocol/lab/seat";
+import type { Outage, PodMetrics } from "../protocol/lab/snapshot";
 import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
-import { type ActMetrics, actMetricsOf } from "./act/act-figures";
+import { type ActMetrics, actMetricsOf } from "./act/act-metrics";
 import { type CityCounts, createByCity, isStudentWrite } from "./act/by-city";
 import type { AckedWrite } from "./act/by-side";
 import { createFailoverTimer } from "./act/failover-time";
 import { latestLossesPerCity, lossesOf } from "./act/losses";
 import { createFailoverPhases } from "./act/phases";
-import { createTenures, type PrimaryChange, type Tenures } from "./act/reigns";
 import { createService } from "./act/service";
+import { createTenures, type PrimaryChange, type Tenures } from "./act/tenures";
 import { createVotesUnderLww } from "./act/votes";
 import { type CompletedOp, createClientOps } from "./operations";
 import { type Absences, createAbsences } from "./outages/absences";
-import { createPartitionTracker, type PartitionPeriod } from "./outages/cuts";
 import { createOutages } from "./outages/outages";
+import { createPartitionTracker, type PartitionPeriod } from "./outages/partitions";
 import { createWaits, homeOf } from "./outages/waits";
 import { type EventOf, isDiskLoss, isRead, siteOf } from "./outcomes";
 import { createStaleReads, type StaleRead } from "./reads/stale-reads";
 import { createRecent } from "./recent";
 import { createTally, type Tally } from "./tally";
+import { createConflictTracker, type WriteConflict } from "./writes/conflicts";
 import { createJudge, createUnreportedWrites, type Judge, maxTrackedWrites } from "./writes/judge";
-import { createConflictTracker, type WriteConflict } from "./writes/meetings";
-import { isLoss } from "./writes/standing";
+import { isLoss } from "./writes/key-state";
 import { createWinners } from "./writes/winners";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */

@@ -22,9 +22,9 @@ import { createWaits, worstDowntimeOf } from "./outages/waits";
 import { isArrival, isRead, isServed } from "./outcomes";
 import { writesAndReadsOf } from "./reads/stale-reads";
 import { withPreResetKeysRenamed } from "./resets";
-import { writeOutcomesOf } from "./writes/fates";
+import { keyStatesOf, keysOf, sitesShowing } from "./writes/key-state";
 import { balanceLedger, conflictsOf } from "./writes/ledger";
-import { keyStatesOf, keysOf, sitesShowing } from "./writes/standing";
+import { writeOutcomesOf } from "./writes/write-outcomes";
 
 /**
  * Builds a run's report, without the expectations and the merge replay (`replayOf`). `checks` selects the consistency

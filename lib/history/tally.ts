@@ -1,4 +1,4 @@
-import type { PodMetrics } from "../protocol/lab/picture";
+import type { PodMetrics } from "../protocol/lab/snapshot";
 import type { TraceEvent } from "../protocol/trace";
 import { createClientCompletions } from "./operations";
 import { createFailoverWatch } from "./outages/failovers";

@@ -3,7 +3,7 @@
 import { isDisruptive } from "../faults/all";
 import type { SiteId } from "../protocol/ids";
 import { type HandStep, pendingIn } from "../protocol/lab/lesson";
-import { expandStep, type ResolvedPlaceholders } from "./places";
+import { expandStep, type ResolvedPlaceholders } from "./placeholders";
 import type { Act, BreakVerb, Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 

@@ -3,7 +3,6 @@ import { err, ok, type Result } from "../kernel/result";
 import { votersOf } from "../protocol/deciders";
 import type { ActStep } from "../protocol/lab/lesson";
 import { assistStudent } from "./by-hand";
-import { backgroundKeys } from "./deeds";
 import { formationOf } from "./formation";
 import type { Act, Lesson } from "./schema";
 import {
@@ -15,8 +14,9 @@ import {
   type LessonTurn,
   lobby,
 } from "./state";
-import { applyTick } from "./ticking";
-import { clusterOf, exerciseActFor } from "./written";
+import { clusterOf, exerciseActFor } from "./submissions";
+import { backgroundKeys } from "./task-actions";
+import { applyTick } from "./tick";
 
 type PresentCities = LessonEventOf<"next">["here"];
 

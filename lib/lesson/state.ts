@@ -11,7 +11,7 @@ import {
 } from "../protocol/lab/lesson";
 import type { Verb } from "../protocol/verb";
 import type { Formation } from "./formation";
-import type { PlacedSite, ResolvedPlaceholders } from "./places";
+import type { PlacedSite, ResolvedPlaceholders } from "./placeholders";
 import type { Act } from "./schema";
 
 const atMs = z.number();

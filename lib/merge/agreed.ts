@@ -1,6 +1,6 @@
 import { canonicalJson } from "../kernel/json";
 import type { WriteOperation } from "../protocol/operation";
-import type { AgreedKey, Write } from "../protocol/site/merge-copy";
+import type { AgreedKey, Write } from "../protocol/site/merge-full-sync";
 import type { ReplicatedOp, TypedValue } from "../protocol/site/replicated-op";
 import type { ShownValue } from "./rule-view";
 import { valueUnder } from "./rules/lww-value";

@@ -1,5 +1,5 @@
 import type { WriteOperation } from "../protocol/operation";
-import type { Write } from "../protocol/site/merge-copy";
+import type { Write } from "../protocol/site/merge-full-sync";
 import { compareLwwHlc, hasSeen } from "./write";
 
 /** A write and its operation. `op` is null if the write arrived in a snapshot. */

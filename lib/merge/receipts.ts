@@ -1,7 +1,7 @@
 import { type MergeRule, mergeRules } from "../protocol/cluster";
 import type { OpId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
-import type { Write } from "../protocol/site/merge-copy";
+import type { Write } from "../protocol/site/merge-full-sync";
 
 /** What one merge rule did to one write. `overwritten` by a write that had not seen it is a silent loss. */
 export type Receipt = {

@@ -7,10 +7,10 @@ import { type OpId, opIdOf, type SessionId, type SiteId } from "../protocol/ids"
 import { limits } from "../protocol/limits";
 import type { WriteOperation } from "../protocol/operation";
 import type { StoredKey } from "../protocol/site/log-entry";
-import type { MergeFullSync, StampedKey, Write } from "../protocol/site/merge-copy";
+import type { MergeFullSync, StampedKey, Write } from "../protocol/site/merge-full-sync";
 import { incarnationsPerSite, type ReplicatedOp } from "../protocol/site/replicated-op";
 import type { Hlc, Vector } from "../protocol/vector";
-import { type DeletedKey, listTombstones, purgeTombstones, resurrectedBy } from "./graves";
+import { applyToRules, mayAgree, splitKey } from "./apply-to-rules";
 import type { LoggedOp } from "./op-log";
 import { createReceipts, type Receipt } from "./receipts";
 import type { ShownKey, ShownValue } from "./rule-view";
@@ -18,9 +18,9 @@ import type { UpdateRefusal } from "./rules/crdt-guard";
 import { packValues } from "./rules/lww-value";
 import type { LwwSettings, Plan, ProposedWrite } from "./rules/rule";
 import { type Context, contextOf, type LiveSibling } from "./rules/siblings";
-import { mergeStoreSnapshot, seedKeys, snapshotStore } from "./store-copy";
+import { mergeStoreSnapshot, seedKeys, snapshotStore } from "./store-snapshot";
 import { createState, readContextOf, readKey, type State, versionOf } from "./store-state";
-import { applyToRules, mayAgree, splitKey } from "./take";
+import { type DeletedKey, listTombstones, purgeTombstones, resurrectedBy } from "./tombstones";
 import { applyWrite, type Refusal } from "./typed-value";
 import { streamOf } from "./write";
 

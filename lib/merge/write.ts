@@ -1,6 +1,6 @@
 import { compareHlc } from "../clock/hlc";
 import type { SiteId } from "../protocol/ids";
-import type { Write } from "../protocol/site/merge-copy";
+import type { Write } from "../protocol/site/merge-full-sync";
 import { incarnationsPerSite, type ReplicatedOp } from "../protocol/site/replicated-op";
 import type { Vector } from "../protocol/vector";
 

@@ -1,8 +1,8 @@
 import { unreachable } from "../kernel/assert";
 import type { Signal } from "../protocol/lab/wire";
 import { decodeFrame, encodeFrame, type Frame, type FramePort } from "./frame";
-import { createPathMonitor } from "./hearing";
 import type { Lane, LinkVia, Peer } from "./link";
+import { createPathMonitor } from "./path-monitor";
 import type { Relay } from "./relay";
 import type { DirectPath } from "./rtc";
 import type { DirectEvents } from "./rtc-path";

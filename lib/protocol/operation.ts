@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { unreachable } from "../kernel/assert";
 import { type Json, jsonBytes } from "../kernel/json";
-import { isWellFormedText } from "../kernel/whole-text";
+import { isWellFormedText } from "../kernel/well-formed-text";
 import { type ErrorCode, errorCodeNames, errorCodes } from "./error-code";
 import { siteIdSchema } from "./ids";
 import { limits } from "./limits";

@@ -1,8 +1,8 @@
 import * as z from "zod/mini";
 import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
-import { outageSchema, podMetricsSchema } from "./lab/picture";
 import { cityLossSchema } from "./lab/seat";
+import { outageSchema, podMetricsSchema } from "./lab/snapshot";
 import { positionSchema } from "./position";
 import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";

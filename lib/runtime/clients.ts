@@ -1,4 +1,4 @@
-import type { Choice } from "../coordinator/routes/surroundings";
+import type { Choice } from "../coordinator/routes/environment";
 import { completion, invocation } from "../engine/answer";
 import type { Timing } from "../net/timing";
 import { type ErrorCode, isTransientError } from "../protocol/error-code";

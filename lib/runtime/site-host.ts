@@ -8,9 +8,9 @@ import type { OpId, SessionId, SiteId } from "../protocol/ids";
 import { type Operation, type Outcome, unserved } from "../protocol/operation";
 import type { SessionToken } from "../protocol/session-token";
 import type { SiteMessage } from "../protocol/site/message";
-import { dispatchOutputs, type EffectHandlers } from "./carry-out";
 import type { Codec } from "./codec";
 import { createGroupCommit, createSerialQueue, type Disk, type JournalFailure } from "./disk";
+import { dispatchOutputs, type EffectHandlers } from "./dispatch-outputs";
 import type { Recorder } from "./recorder";
 
 /**

@@ -4,7 +4,7 @@ import type { Receipt } from "../merge/receipts";
 import type { LinkInfo } from "../net/link";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion } from "../protocol/lab/lesson";
-import type { LabSnapshot } from "../protocol/lab/picture";
+import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { Operation, Outcome } from "../protocol/operation";
 import { origin } from "../protocol/position";
 import type { TraceEvent } from "../protocol/trace";

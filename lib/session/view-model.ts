@@ -1,13 +1,13 @@
 import type { EngineSnapshot } from "../engine/types";
-import type { TaskAction } from "../lesson/deeds";
+import type { TaskAction } from "../lesson/task-actions";
 import type { LinkInfo } from "../net/link";
 import type { PageDocument } from "../net/page";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
-import type { LabSnapshot } from "../protocol/lab/picture";
 import type { LostWrite, MissedAct } from "../protocol/lab/seat";
-import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-picture";
+import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
+import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { ApiError } from "../protocol/lab/wire";
 import type { Operation, Outcome } from "../protocol/operation";
 import type { TraceEvent } from "../protocol/trace";

@@ -1,5 +1,5 @@
-import type { RoutingEnvironment } from "../coordinator/routes/surroundings";
-import { noRoute } from "../coordinator/routes/surroundings";
+import type { RoutingEnvironment } from "../coordinator/routes/environment";
+import { noRoute } from "../coordinator/routes/environment";
 import type { Json } from "../kernel/json";
 import { errorCodes } from "../protocol/error-code";
 import { type NodeId, opIdOf, type SessionId, type SiteId } from "../protocol/ids";
@@ -8,7 +8,7 @@ import { createSessionTokens } from "../protocol/session-token";
 import type { TraceBody } from "../protocol/trace";
 import { manualResolutionSession } from "../protocol/verb";
 import { type ClientRequest, type Clients, createClients } from "../runtime/clients";
-import { createEdgeClients, type EdgeClients } from "../runtime/customers";
+import { createEdgeClients, type EdgeClients } from "../runtime/edge-clients";
 import type { Schedule } from "./schedule";
 import type { SimSite } from "./site";
 import type { Trace } from "./trace";

@@ -1,7 +1,7 @@
 import { must } from "../kernel/assert";
 import { type FaultState, noFaults } from "../protocol/faults";
 import { type NodeId, outsiders, type SiteId } from "../protocol/ids";
-import { type Conditions, type Endpoint, homeOf } from "./ends";
+import { type Conditions, type Endpoint, homeOf } from "./endpoints";
 
 export type ConnectionChange = { readonly a: Endpoint; readonly b: Endpoint; readonly up: boolean };
 

@@ -4,7 +4,7 @@ import { type FaultState, healthyLink, type LinkCondition, noFaults } from "../p
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { CausalStamp } from "../protocol/site/message";
 import type { Connection, Connections } from "./connections";
-import { type Conditions, clientEndpointOf, type Endpoint } from "./ends";
+import { type Conditions, clientEndpointOf, type Endpoint } from "./endpoints";
 import type { Schedule } from "./schedule";
 import type { Trace, TracedMessage } from "./trace";
 

@@ -8,7 +8,7 @@ import type { Verb, VerbOf } from "../protocol/verb";
 import { resolveCluster } from "../scenario/cluster";
 import { presetOf } from "../scenario/preset-of";
 import type { ConnectionChange } from "./connections";
-import { homeOf } from "./ends";
+import { homeOf } from "./endpoints";
 import type { SimPod } from "./pod";
 import type { SimSite } from "./site";
 

@@ -1,5 +1,5 @@
 import { createCoordinator } from "../coordinator/coordinator";
-import type { RoutingEnvironment, SelfReport } from "../coordinator/routes/surroundings";
+import type { RoutingEnvironment, SelfReport } from "../coordinator/routes/environment";
 import type { Coordinator } from "../coordinator/types";
 import { createEngine } from "../engine/all-parts";
 import type { Engine, EngineIdentity } from "../engine/types";
@@ -15,8 +15,11 @@ import type { Plan } from "../scenario/plan";
 import { createSessions, type Sessions } from "./clients";
 import { type Connections, createConnections } from "./connections";
 import { createSimCoordinator, type SimCoordinator } from "./coordinator";
-import { clientEndpointOf, createConditions, distanceMs, type Endpoint } from "./ends";
+import { clientEndpointOf, createConditions, distanceMs, type Endpoint } from "./endpoints";
 import type { Network } from "./network";
+import { createSchedule, type Schedule } from "./schedule";
+import { createSite, type SimSite } from "./site";
+import { createTrace, type Detail, type Trace } from "./trace";
 import {
   codecs,
   createSimTransport,
@@ -24,10 +27,7 @@ import {
   type Inspect,
   type Recipients,
   tracedMessageOf,
-} from "./post";
-import { createSchedule, type Schedule } from "./schedule";
-import { createSite, type SimSite } from "./site";
-import { createTrace, type Detail, type Trace } from "./trace";
+} from "./transport";
 
 /** Wall time at which every run starts; the digest of a run must not depend on the day. */
 const startedAt = "2026-01-01T00:00:00.000Z";

@@ -16,9 +16,9 @@ import type {
 } from "../../lib/protocol/lab/wire";
 import type { Outcome } from "../../lib/protocol/operation";
 import { createSessionTokens, type SessionToken } from "../../lib/protocol/session-token";
-import { requestWithTimeout } from "../../lib/runtime/asking";
 import { createMemoryDisk } from "../../lib/runtime/disk";
 import { createRecorder, type Recorder } from "../../lib/runtime/recorder";
+import { requestWithTimeout } from "../../lib/runtime/requests";
 import { inspectionOf } from "../../lib/runtime/site-inspection";
 import { createLinkedSite, type LinkedSite } from "../../lib/site/linked-site";
 import { createReporter, reportEveryMs } from "../../lib/site/report";

@@ -1,6 +1,6 @@
 import { Manager } from "socket.io-client";
 import { connectedComponents } from "../../lib/faults/sides";
-import { botOperation, exclusiveItemOf } from "../../lib/lesson/deeds";
+import { botOperation, exclusiveItemOf } from "../../lib/lesson/task-actions";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import { isOutsider, opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { ActTask } from "../../lib/protocol/lab/lesson";

@@ -1,7 +1,7 @@
 import type { Socket } from "socket.io";
 import type { Cluster } from "../../lib/protocol/cluster";
+import { cityOf, listOf } from "../../lib/protocol/format";
 import type { View } from "../../lib/protocol/view";
-import { cityOf, listOf } from "../../lib/protocol/words";
 import type { PlaneSocket, SeatConnection } from "../pod/connections";
 
 /**

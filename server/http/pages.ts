@@ -8,7 +8,7 @@ import { originOf } from "../addresses";
 import { apiError } from "../api-error";
 import type { Config } from "../config";
 import { nextBuild, pageDataPath, root } from "../place";
-import type { PageHandler } from "./front-door";
+import type { PageHandler } from "./dispatcher";
 import { sendError } from "./respond";
 import { createFairQueue } from "./router";
 import { withoutTrailingPunctuation } from "./trailing-punctuation";

@@ -1,7 +1,7 @@
 import { changesBetween } from "../../lib/kernel/changes";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
-import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/picture";
-import { type SeatSnapshot, seatSnapshotOf } from "../../lib/protocol/lab/seat-picture";
+import { type SeatSnapshot, seatSnapshotOf } from "../../lib/protocol/lab/seat-snapshot";
+import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { limits } from "../../lib/protocol/limits";
 import { isFirstReleaseClient } from "../gateway/first-version";
 import {

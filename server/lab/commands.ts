@@ -4,7 +4,7 @@ import { unreachable } from "../../lib/kernel/assert";
 import { ok, type Result } from "../../lib/kernel/result";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
-import type { PodSnapshot } from "../../lib/protocol/lab/picture";
+import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { ApiError, CommandDone } from "../../lib/protocol/lab/wire";
 import { homeProblem } from "../../lib/scenario/plan";
 import { problemOf } from "../../lib/scenario/problem";

@@ -1,6 +1,6 @@
 import type { ClassReport } from "../../lib/protocol/lab/class-report";
-import type { LabSnapshot } from "../../lib/protocol/lab/picture";
 import { createRedactor } from "../../lib/protocol/lab/redaction";
+import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 
 /** Also passes the ids on, because seats get their data from each other and have to mask it themselves. */
 export function redactSnapshot(snapshot: LabSnapshot, removedText: readonly string[]): LabSnapshot {

@@ -1,5 +1,5 @@
 import { isStudentWrite } from "../../lib/history/act/by-city";
-import { bookableSeats, exclusiveItems, goods } from "../../lib/lesson/deeds";
+import { bookableSeats, exclusiveItems, goods } from "../../lib/lesson/task-actions";
 import type { PodId } from "../../lib/protocol/ids";
 import { textId } from "../../lib/protocol/lab/redaction";
 import type { StudentText } from "../../lib/protocol/lab/student-text";

@@ -1,4 +1,4 @@
-import type { RoutingEnvironment, SelfReport } from "../../lib/coordinator/routes/surroundings";
+import type { RoutingEnvironment, SelfReport } from "../../lib/coordinator/routes/environment";
 import { createFaultPipe, type FaultPipe } from "../../lib/net/fault";
 import type { Timing } from "../../lib/net/timing";
 import {
@@ -8,14 +8,14 @@ import {
   linkCondition,
   noFaults,
 } from "../../lib/protocol/faults";
+import { cityOf } from "../../lib/protocol/format";
 import type { OpId, SiteId } from "../../lib/protocol/ids";
 import { type Outcome, outcomeSchema, unserved } from "../../lib/protocol/operation";
 import { createSessionTokens, type SessionTokens } from "../../lib/protocol/session-token";
 import type { View } from "../../lib/protocol/view";
-import { cityOf } from "../../lib/protocol/words";
 import type { ClientOperation, ClientRequest } from "../../lib/runtime/clients";
-import { createEdgeClients } from "../../lib/runtime/customers";
-import { clientPathOf } from "../../lib/scenario/ways";
+import { createEdgeClients } from "../../lib/runtime/edge-clients";
+import { clientPathOf } from "../../lib/scenario/client-path";
 import { delayMs } from "../catalogue";
 import type { ServerClock } from "../clock";
 import type { PlaneSocket } from "./connections";

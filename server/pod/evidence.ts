@@ -1,10 +1,10 @@
-import type { ActMetrics } from "../../lib/history/act/act-figures";
-import type { PartitionPeriod } from "../../lib/history/outages/cuts";
+import type { ActMetrics } from "../../lib/history/act/act-metrics";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
+import type { PartitionPeriod } from "../../lib/history/outages/partitions";
 import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
-import type { WriteConflict } from "../../lib/history/writes/meetings";
+import type { WriteConflict } from "../../lib/history/writes/conflicts";
 import type { SiteId } from "../../lib/protocol/ids";
-import type { Outage, PodMetrics } from "../../lib/protocol/lab/picture";
+import type { Outage, PodMetrics } from "../../lib/protocol/lab/snapshot";
 import { unserved } from "../../lib/protocol/operation";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { Role } from "../../lib/protocol/view";

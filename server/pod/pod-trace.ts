@@ -4,7 +4,7 @@ import { limits } from "../../lib/protocol/limits";
 import type { TraceBody, TraceEvent, TraceTotals } from "../../lib/protocol/trace";
 import type { ServerClock } from "../clock";
 import { chunkOf, countEvents, type LabStore, type TraceChunk, type TraceSummary } from "../store/lab-store";
-import { createTraceValidator, type TraceValidatorOptions } from "./testimony";
+import { createTraceValidator, type TraceValidatorOptions } from "./trace-validation";
 
 /** A pod's trace: events reported by its seats and observed by the server. */
 export type PodTrace = {

@@ -1,4 +1,4 @@
-import { backgroundOperation } from "../../lib/lesson/deeds";
+import { backgroundOperation } from "../../lib/lesson/task-actions";
 import type { Timing } from "../../lib/net/timing";
 import { opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { Operation } from "../../lib/protocol/operation";

@@ -1,5 +1,5 @@
+import { inCausalOrder } from "../../lib/history/causal-order";
 import type { RunEvidence } from "../../lib/history/evidence";
-import { inCausalOrder } from "../../lib/history/in-order";
 import { withAbsencesResolved } from "../../lib/history/outages/absences";
 import { isCompletion } from "../../lib/history/outcomes";
 import { reportOf } from "../../lib/history/report";

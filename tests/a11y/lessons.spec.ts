@@ -1,7 +1,7 @@
 import { expect, type Page, test } from "@playwright/test";
-import { serveGallery } from "../pictures/page";
-import { surfaces } from "../pictures/state";
-import { findOverlaps } from "../pictures/touching";
+import { serveGallery } from "../pictures/gallery-server";
+import { findOverlaps } from "../pictures/overlaps";
+import { surfaces } from "../pictures/page-state";
 
 type MomentInfo = { readonly name: string; readonly students: readonly string[] };
 

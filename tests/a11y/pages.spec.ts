@@ -1,9 +1,9 @@
 import { expect, type Page } from "@playwright/test";
 import { openSection } from "../e2e/console-page";
+import { test } from "../e2e/fixtures";
 import { command, createLab, type LabServer } from "../e2e/lab-server";
-import { test } from "../e2e/story";
 import { openClass, openDetails, putUntilOk, run, siteOf, waitForMesh } from "../e2e/tabs";
-import { axeViolations } from "./faults";
+import { axeViolations } from "./axe-violations";
 
 let server: LabServer;
 

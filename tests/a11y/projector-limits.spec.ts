@@ -1,7 +1,7 @@
 import { expect, type Page, test } from "@playwright/test";
-import { serveGallery } from "../pictures/page";
+import { serveGallery } from "../pictures/gallery-server";
+import { findOverlaps } from "../pictures/overlaps";
 import type { TeacherTexts } from "../pictures/projector-limits";
-import { findOverlaps } from "../pictures/touching";
 
 const projectors = [
   { width: 1024, height: 768 },

@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
-import { serveGallery } from "../pictures/page";
-import type { PageState } from "../pictures/state";
-import { findOverlaps } from "../pictures/touching";
+import { serveGallery } from "../pictures/gallery-server";
+import { findOverlaps } from "../pictures/overlaps";
+import type { PageState } from "../pictures/page-state";
 
 const phone = { width: 390, height: 664 };
 const viewports = [phone, { width: 320, height: 568 }, { width: 1366, height: 650 }];

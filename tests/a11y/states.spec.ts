@@ -1,7 +1,7 @@
 import { expect, test } from "@playwright/test";
-import { serveGallery } from "../pictures/page";
-import { type PageState, surfaces } from "../pictures/state";
-import { axeViolations } from "./faults";
+import { serveGallery } from "../pictures/gallery-server";
+import { type PageState, surfaces } from "../pictures/page-state";
+import { axeViolations } from "./axe-violations";
 
 type Listed = Pick<PageState, "name" | "on">;
 

@@ -15,7 +15,7 @@ const pureFolders = [
   "scenario",
   "glossary",
   "lesson",
-  "picture",
+  "snapshot",
   "runtime",
 ];
 
@@ -34,7 +34,7 @@ const pure = [
   "glossary",
   "lesson",
   "exercise",
-  "picture",
+  "snapshot",
 ];
 const rules: Readonly<Record<string, { folders: readonly string[]; packages: readonly string[] }>> = {
   "lib/kernel": { folders: [], packages: [] },
@@ -53,14 +53,17 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
   "lib/lesson": { folders: [...base, "faults", "scenario", "exercise", "glossary"], packages: ["zod"] },
   "lib/glossary": { folders: ["kernel", "protocol"], packages: [] },
   "lib/exercise": { folders: ["kernel", "protocol"], packages: [] },
-  "lib/picture": { folders: [...base, "faults", "coordinator", "history", "scenario"], packages: [] },
+  "lib/snapshot": { folders: [...base, "faults", "coordinator", "history", "scenario"], packages: [] },
   "lib/sim": {
     folders: [...pure, "runtime", "sandbox", "net/link", "net/memory", "net/fault"],
     packages: [],
   },
-  "lib/tools": {
-    folders: [...pure, "runtime", "sandbox", "sim"],
-    packages: ["node:", "yaml", "zod", "esbuild", "ioredis", "mysql2", "postgres"],
+  "lib/formats": { folders: pure, packages: ["yaml", "zod"] },
+  "lib/solo": { folders: [...pure, "runtime", "sim", "formats"], packages: ["zod"] },
+  "lib/verify": { folders: [...pure, "sim"], packages: ["node:", "zod", "ioredis", "mysql2", "postgres"] },
+  "lib/cli": {
+    folders: [...pure, "sandbox", "sim", "formats", "solo", "verify"],
+    packages: ["node:", "zod", "esbuild"],
   },
   "lib/net": {
     folders: ["kernel", "protocol"],
@@ -121,48 +124,53 @@ test("every lib folder imports only what the table allows", () => {
   expect(violations).toEqual([]);
 });
 
-/** What a page may run over the simulated world, in a Worker. */
-const toolsForPages = [
-  "exercise",
-  "export/formats",
-  "export/names",
-  "lesson/lesson-file",
-  "lesson/play",
-  "lesson/trial",
-  "reading/document",
-  "reading/text",
-  "solo/desk",
-  "solo/first-picture",
-  "solo/first-run",
-  "solo/outage-strips",
-  "solo/price",
-  "solo/recorded-run",
-  "solo/replay",
-  "solo/resample",
-  "solo/scripts",
-  "solo/solo",
-  "solo/time",
-  "solo/what-if",
-  "solo/workload",
-].map((name) => `lib/tools/${name}`);
-
 test("server never imports app or session, app never imports server or the simulator", () => {
   const banned: Readonly<Record<string, readonly string[]>> = {
     server: ["app/", "lib/session/"],
-    app: ["server/", "lib/sim/", "lib/tools/", "tests/"],
+    app: ["server/", "lib/sim/", "lib/verify/", "lib/cli/", "tests/"],
   };
   const violations = sources.flatMap((file) =>
     importsOf(file)
       .filter((name) => (banned[layerOf(file)] ?? []).some((start) => name.startsWith(start)))
-      .filter((name) => !(layerOf(file) === "app" && toolsForPages.includes(name)))
+
       .map((name) => `${file} imports ${name}`),
   );
   expect(violations).toEqual([]);
 });
 
+function importsWhere(matches: (file: string, name: string) => boolean): string[] {
+  return sources.flatMap((file) =>
+    importsOf(file)
+      .filter((name) => matches(file, name))
+      .map((name) => `${file} imports ${name}`),
+  );
+}
+
+test("no route imports another route's components, and shared code imports no route", () => {
+  // The home page's files are directly in `app`.
+  const routeOf = (path: string) => /^app\/([^/]+)\//.exec(path)?.[1] ?? "_components";
+  const crossings = importsWhere(
+    (file, name) =>
+      file.startsWith("app/") &&
+      name.startsWith("app/") &&
+      // The build renders every route, and routes read the data that it computed.
+      routeOf(file) !== "_build" &&
+      name !== "app/_build/page-data" &&
+      ![routeOf(file), "_shared"].includes(routeOf(name)),
+  );
+  expect(crossings).toEqual([]);
+});
+
+test("the running server imports no build code", () => {
+  const isBuild = (path: string) => path.startsWith("server/build/");
+  expect(importsWhere((file, name) => layerOf(file) === "server" && !isBuild(file) && isBuild(name))).toEqual(
+    [],
+  );
+});
+
 test("state machine outputs are dispatched in one place, shared by every host", () => {
   const placesOf = (output: RegExp) => sources.filter((file) => output.test(text.get(file) ?? ""));
-  expect(placesOf(/(case |=== )"(set|cancel)-timer"/)).toEqual(["lib/runtime/carry-out.ts"]);
+  expect(placesOf(/(case |=== )"(set|cancel)-timer"/)).toEqual(["lib/runtime/dispatch-outputs.ts"]);
   expect(placesOf(/(case |=== )"fence"/)).toEqual(["lib/runtime/coordinator-host.ts"]);
 });
 

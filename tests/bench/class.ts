@@ -1,12 +1,12 @@
 import type { Browser, Page } from "@playwright/test";
 import { io } from "socket.io-client";
-import { isTooEarly } from "../../app/_seat/tasks/too-early";
-import type { LabSnapshot } from "../../lib/protocol/lab/picture";
+import { isTooEarly } from "../../app/lab/_components/tasks/too-early";
+import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import { planes, socketPath } from "../../lib/protocol/lab/wire";
 import { command, createLab, startLabServer } from "../e2e/lab-server";
 import { followSnapshots } from "../server/harness";
 import { launch } from "./launch";
-import { emit, quantile, ratio, round } from "./line";
+import { emit, quantile, ratio, round } from "./results";
 
 const tabs = 6;
 const bots = 24;

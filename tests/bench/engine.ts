@@ -1,5 +1,5 @@
 import { measuredClusters, startPod } from "./clusters";
-import { emit, ratio, round } from "./line";
+import { emit, ratio, round } from "./results";
 
 const warmUp = 3000;
 const puts = 20_000;

@@ -3,7 +3,7 @@ import { type CreatedLab, createLab, type LabServer, startLabServer } from "../e
 import { killRenderers } from "../e2e/processes";
 import { openSeat, primaryOf, type Tab, until, waitForMesh } from "../e2e/tabs";
 import { launch } from "./launch";
-import { emit, quantile, round } from "./line";
+import { emit, quantile, round } from "./results";
 
 const trials = 7;
 const timeoutMs = 3_000;

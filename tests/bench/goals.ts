@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import type { BenchLine } from "./line";
+import type { BenchLine } from "./results";
 
 /** A lower or upper bound for one metric. `by` selects its value or its ratio to the baseline. */
 export type Goal = {

@@ -5,9 +5,9 @@ import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { type OpId, opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
 import type { WriteOperation } from "../../lib/protocol/operation";
 import type { ReplicatedOp } from "../../lib/protocol/site/replicated-op";
-import { benchCommandScaling } from "./growth-uses";
-import { cpuMs, emit, quantile, round } from "./line";
+import { benchCommandScaling } from "./growth-commands";
 import { createLoopPod } from "./loop-pod";
+import { cpuMs, emit, quantile, round } from "./results";
 
 const value = "a value of twenty-six bytes";
 

@@ -7,7 +7,7 @@ import { freePort } from "../free-port";
 import { openConsole } from "../server/harness";
 import { type Heap, heapOfNode, heapOfPage } from "./heap";
 import { launch } from "./launch";
-import { emit, ratio, round } from "./line";
+import { emit, ratio, round } from "./results";
 
 /** Writes by a scripted seat in a 50-minute lesson. */
 const writes = 20_000;

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { measuredClusters } from "./clusters";
-import { emit, round } from "./line";
+import { emit, round } from "./results";
 
 /** Heap budget per site. */
 const maxMiB = 64;

@@ -3,7 +3,7 @@ import type { Browser } from "@playwright/test";
 import { createLab, type LabServer, startLabServer } from "../e2e/lab-server";
 import { siteOf } from "../e2e/tabs";
 import { launch } from "./launch";
-import { emit } from "./line";
+import { emit } from "./results";
 
 const limit = 360;
 const counted = ["document", "stylesheet", "font", "script"];

@@ -5,7 +5,7 @@ import { openClass, primaryOf, type Tab, waitForMesh } from "../e2e/tabs";
 import { type BenchPages, serveBenchPages } from "./bench-pages";
 import { peer } from "./goals";
 import { launch } from "./launch";
-import { emit, quantile, round } from "./line";
+import { emit, quantile, round } from "./results";
 
 /** Machine speed drifts by 20% within a minute, so each ratio is the median of this many paired runs. */
 const rounds = 3;

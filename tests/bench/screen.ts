@@ -1,7 +1,7 @@
-import { serveGallery } from "../pictures/page";
-import { surfaces } from "../pictures/state";
+import { serveGallery } from "../pictures/gallery-server";
+import { surfaces } from "../pictures/page-state";
 import { launch } from "./launch";
-import { emit, quantile, ratio, round } from "./line";
+import { emit, quantile, ratio, round } from "./results";
 
 const limitMs = 20;
 const seconds = 15;

@@ -15,7 +15,7 @@ import {
   type ServerAddress,
 } from "../server/harness";
 import { peer } from "./goals";
-import { emit, quantile, ratio, round } from "./line";
+import { emit, quantile, ratio, round } from "./results";
 import { type Load, runLoadTest } from "./server/load";
 import type { Ticket } from "./server/tab";
 

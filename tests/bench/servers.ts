@@ -5,7 +5,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { Redis } from "ioredis";
 import { type ServerProcess, startProcess } from "../server/process";
 import { startRedis } from "../server/redis";
-import { emit, quantile, ratio, round } from "./line";
+import { emit, quantile, ratio, round } from "./results";
 import { populateLabs } from "./server";
 import { type Load, runLoadTest } from "./server/load";
 import { emptyTally, openTab, type Ticket } from "./server/tab";

@@ -2,9 +2,9 @@ import { must } from "../../lib/kernel/assert";
 import { createHeap } from "../../lib/kernel/heap";
 import { type Plan, planOf } from "../../lib/scenario/plan";
 import { runPlan, simulate } from "../../lib/sim/run";
-import { guaranteeRows } from "../../lib/tools/promises";
-import { swarmScenario } from "../../lib/tools/swarm/swarm";
-import { cpuMs, emit, ratio, round } from "./line";
+import { guaranteeRows } from "../../lib/verify/guarantees";
+import { swarmScenario } from "../../lib/verify/swarm/swarm";
+import { cpuMs, emit, ratio, round } from "./results";
 
 const seeds = 300;
 /** JIT warm-up is excluded, because real runs of 10,000 seeds last minutes. */

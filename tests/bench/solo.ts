@@ -3,15 +3,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { Browser, Page } from "@playwright/test";
-import { encodeRunLink } from "../../app/_solo/link";
+import { encodeRunLink } from "../../app/_shared/player/run-link";
 import type { SiteId } from "../../lib/protocol/ids";
 import { presets } from "../../lib/scenario/presets/all";
-import type { Script } from "../../lib/tools/solo/scripts";
-import { createSoloRun } from "../../lib/tools/solo/solo";
-import { exportTo } from "../../server/pages/export";
+import type { Script } from "../../lib/solo/scripts";
+import { createSoloRun } from "../../lib/solo/solo";
+import { exportTo } from "../../server/build/export";
 import { serveFiles } from "../e2e/file-server";
 import { launch } from "./launch";
-import { emit, quantile, round } from "./line";
+import { emit, quantile, round } from "./results";
 
 type SoloWindow = {
   readonly faultline: {

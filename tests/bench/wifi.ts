@@ -3,8 +3,8 @@ import { limits } from "../../lib/protocol/limits";
 import type { SiteMessage } from "../../lib/protocol/site/message";
 import { cities } from "../../lib/scenario/cities";
 import { createSchedule } from "../../lib/sim/schedule";
-import { emit, quantile, round } from "./line";
 import { createLoopPod } from "./loop-pod";
+import { emit, quantile, round } from "./results";
 
 /** A full class on one slow access point, modelled by its total bandwidth and per-frame overhead. */
 const seats = cities.slice(0, limits.sitesPerPod).map(({ id }) => id);

@@ -3,7 +3,7 @@ import { createElement, type ReactNode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { expect, onTestFinished, test } from "vitest";
-import { installTranslationSupport } from "../../app/_translation/install";
+import { installTranslationSupport } from "../../app/_shared/translation/install";
 
 installTranslationSupport();
 

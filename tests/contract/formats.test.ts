@@ -4,7 +4,7 @@ import { presetOf } from "../../lib/scenario/preset-of";
 import { storeVersion } from "../../server/store/version";
 import { type FormatName, formatNames, presentFormat } from "./formats";
 import { released, releases } from "./released";
-import { breakingChanges, type JsonSchema } from "./wider";
+import { breakingChanges, type JsonSchema } from "./schema-compatibility";
 
 type Formats = Partial<Readonly<Record<FormatName, JsonSchema>>>;
 /** Each release's `storeVersion`. */

@@ -1,11 +1,11 @@
 import { toJSONSchema } from "zod";
+import { recordedReportSchema } from "../../lib/formats/histories/read-histories";
 import { lessonSchema } from "../../lib/lesson/schema";
 import { traceEventSchema } from "../../lib/protocol/trace";
 import { scenarioSchema } from "../../lib/scenario/schema";
 import { journalRecordSchema } from "../../lib/session/disk/journal-idb";
-import { recordedReportSchema } from "../../lib/tools/check/read-histories";
 import { labEventSchema } from "../../server/lab/events";
-import type { JsonSchema } from "./wider";
+import type { JsonSchema } from "./schema-compatibility";
 
 /** Schemas of every persisted format that later versions must read. */
 const formats = {

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { listStoredLessons } from "../../app/_lesson/kept";
-import { lessonInLink } from "../../app/_lesson/link";
-import { parseLessonFile } from "../../lib/tools/lesson/lesson-file";
+import { listStoredLessons } from "../../app/_shared/lesson-drafts/lesson-storage";
+import { lessonInLink } from "../../app/_shared/lesson-drafts/link";
+import { parseLessonFile } from "../../lib/formats/lesson/lesson-file";
 import { released, releasesSince } from "./released";
 
 type ReleasedLessons = {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { decodeRunLink } from "../../app/_solo/opened-link";
+import { decodeRunLink } from "../../app/_shared/player/decode-run-link";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import { findBundledScenario } from "../../lib/scenario/bundled/all";
 import { released, releasesSince } from "./released";

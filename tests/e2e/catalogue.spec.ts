@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
 import { consensus } from "../../lib/lesson/bundled/consensus";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 const { card, lesson } = consensus;
 

@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab, lessonReport, reportToken } from "./lab-server";
-import { test } from "./story";
 import { openClass, openSeat, primaryOf, putUntilOk, run, state, until } from "./tabs";
 
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });

@@ -1,5 +1,5 @@
 import { expect } from "@playwright/test";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 test("on a phone, the contents menu leads to the comparison table and a system's page", async ({
   server,

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { lessonYaml } from "../lesson-yaml";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const lessonName = (page: Page) => page.getByLabel("Name of the lesson");

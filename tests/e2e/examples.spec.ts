@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { type CreatedLab, createLab, type LabServer, startLabServer } from "./lab-server";
-import { test } from "./story";
 import { openClass, waitForMesh } from "./tabs";
 
 // These tests open whole classes, and one also runs a comparison of systems.

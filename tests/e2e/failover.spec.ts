@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { killRenderers, openBrowser, signalRenderers } from "./processes";
-import { test } from "./story";
 import {
   openClass,
   openDetails,

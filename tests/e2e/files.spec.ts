@@ -2,8 +2,8 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, type Page, test } from "@playwright/test";
-import { topicNames, topicUrl } from "../../app/_docs/topics";
-import { exportTo } from "../../server/pages/export";
+import { topicNames, topicUrl } from "../../app/docs/_components/topics";
+import { exportTo } from "../../server/build/export";
 import { serveFiles } from "./file-server";
 
 let folder = "";

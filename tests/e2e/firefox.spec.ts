@@ -1,17 +1,17 @@
 import { expect } from "@playwright/test";
-import { generateTestCase } from "../../lib/exercise/accidents";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
-import { exerciseWorkloads } from "../../lib/exercise/people";
+import { generateTestCase } from "../../lib/exercise/test-cases";
+import { exerciseWorkloads } from "../../lib/exercise/workloads";
 import { must } from "../../lib/kernel/assert";
-import { primaryCrashes } from "../../lib/lesson/bundled/one-or-two";
+import { primaryCrashes } from "../../lib/lesson/bundled/active-passive-or-active-active";
 import { mergeTestCount } from "../../lib/protocol/lab/lesson";
 import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
-import { runMergeTest } from "../../lib/tools/exercise";
+import { runMergeTest } from "../../lib/solo/exercise-judge";
 import { hasProgram } from "../programs";
 import { type Firefox, type FirefoxPage, findFirefox, startFirefox } from "./firefox";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 
 const program = findFirefox();
 let firefox: Firefox;

@@ -1,6 +1,6 @@
 import { expect as base, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
-import { openFile } from "../../lib/tools/solo/replay";
+import { openFile } from "../../lib/solo/replay";
 import { type Phone, test } from "./classroom";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
 import { openDetails, putUntilOk, state, waitForMesh } from "./tabs";

@@ -1,7 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { startSchoolProxy } from "../school-proxy";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 import { openClass, pressNext, primaryOf, run, showTakeaway, state, until, waitForMesh } from "./tabs";
 
 test("with WebSocket and WebRTC blocked, a class completes an act over HTTP polling", {

@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
 import { termById } from "../../lib/glossary/glossary";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 test("a takeaway from the glossary, a topic and an objective travel in the lesson's link", async ({
   browser,

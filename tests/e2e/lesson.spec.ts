@@ -1,6 +1,6 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { test } from "./story";
 import { pressNext, showTakeaway } from "./tabs";
 
 /** Opens a seat in its own browser context. */

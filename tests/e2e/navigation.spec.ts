@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { test } from "./story";
 
 const bar = (page: Page) => page.getByRole("navigation", { name: "Main" });
 

@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { test } from "./story";
 import { openClass, openDetails, openSeat, primaryOf, putUntilOk, run, until, waitForMesh } from "./tabs";
 
 test("a class on a plain-http LAN origin replicates over direct WebRTC", async ({ context, server }) => {

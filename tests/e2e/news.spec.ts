@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { outages } from "../../lib/lesson/outages/all";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 /** Seeks the simulation to `ms`. */
 async function goTo(page: Page, ms: number): Promise<void> {

@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 import { openClass, openSeat, primaryOf, putUntilOk, waitForMesh } from "./tabs";
 
 test("without a lesson, the projector shows the join code until a fault, then the losses", async ({

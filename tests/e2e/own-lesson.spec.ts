@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, type Page } from "@playwright/test";
-import { test } from "./story";
+import { test } from "./fixtures";
 import { pressNext, showTakeaway } from "./tabs";
 
 const simulationWait = { timeout: 120_000 };

@@ -1,6 +1,6 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 import { openClass, pressNext, showTakeaway, type Tab } from "./tabs";
 
 const laptop = { viewport: { width: 1366, height: 768 } };

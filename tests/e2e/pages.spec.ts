@@ -1,9 +1,9 @@
 import { readdirSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "@playwright/test";
-import { topicNames, topicUrl } from "../../app/_docs/topics";
+import { topicNames, topicUrl } from "../../app/docs/_components/topics";
+import { test } from "./fixtures";
 import { createLab, reportToken } from "./lab-server";
-import { test } from "./story";
 
 test("every page hydrates without errors, policy violations or external requests", async ({
   context,

@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { expectText, lwwEditor, mergedEditor, textOf } from "./shared-page";
-import { test } from "./story";
 import { openClass, openDetails, openSeparateClass, run, siteOf, state, until, waitForMesh } from "./tabs";
 
 test("a partition of 3|2 with writes on both sides: LWW loses increments, the CRDT keeps them", async ({

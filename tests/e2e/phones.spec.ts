@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { test } from "./story";
 import { openDetails, openSeat } from "./tabs";
 
 test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } });

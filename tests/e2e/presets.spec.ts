@@ -1,13 +1,13 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
-import { presetLabel } from "../../lib/lesson/system-words";
+import { presetLabel } from "../../lib/lesson/system-label";
 import type { Report } from "../../lib/protocol/report";
 import { cities } from "../../lib/scenario/cities";
 import { resolveCluster } from "../../lib/scenario/cluster";
 import { presets } from "../../lib/scenario/presets/all";
 import type { Preset } from "../../lib/scenario/presets/preset";
 import { applySettings, chooseSystem, openSection } from "./console-page";
+import { test } from "./fixtures";
 import { type CreatedLab, command, createLab, type LabServer } from "./lab-server";
-import { test } from "./story";
 import {
   openClass,
   openDetails,

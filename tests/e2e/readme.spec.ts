@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
-import { test } from "./story";
+import { test } from "./fixtures";
 import { openSeat, pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** The numbered steps of the README's first lesson. */

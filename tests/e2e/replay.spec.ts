@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { gunzipSync, gzipSync } from "node:zlib";
 import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 
 test("a class's replay link opens the recording, its consistency checks and What if?", async ({
   server,
@@ -79,7 +79,7 @@ test("CRLF, UTF-16, gzipped and truncated files open, and unreadable ones show a
   await open("comma.json", '{\n  "name": "Two cities",\n}');
   await expect(refusal(/line 3: expected/i)).toBeVisible();
 
-  const trace = gunzipSync(readFileSync("app/_replay/leader-dies.jsonl.gz"));
+  const trace = gunzipSync(readFileSync("app/replay/_components/leader-dies.jsonl.gz"));
   await open("cut.jsonl.gz", gzipSync(trace).subarray(0, 60_000));
   await expect(page.getByRole("status").filter({ hasText: "truncated at line" })).toBeVisible();
   await open(

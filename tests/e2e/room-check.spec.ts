@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { io } from "socket.io-client";
 import { maxRoomDevices, roomCheckPlane } from "../../lib/protocol/lab/room-check";
 import { socketPath } from "../../lib/protocol/lab/wire";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 test("a full room check says so, and admits a waiting device when another leaves", async ({
   page,

@@ -1,8 +1,8 @@
 import { expect } from "@playwright/test";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { runawayMerge } from "../runaway-merge";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 import { openClass, run, state, type Tab, until } from "./tabs";
 
 test("testing a runaway function stops early and says so", async ({ page, server }) => {

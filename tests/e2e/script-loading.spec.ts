@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { test } from "./story";
 import { openDetails, putUntilOk, siteOf } from "./tabs";
 
 /** Fails the first `times` requests for each matching script. Returns the number of requests by path. */

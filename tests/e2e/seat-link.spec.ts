@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { test } from "./story";
 import { openSeat, putUntilOk, siteOf } from "./tabs";
 
 test("a seat's link resumes the seat when punctuation follows it", async ({ context, server }) => {

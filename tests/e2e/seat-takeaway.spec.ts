@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 import { openDetails, openSeat, until } from "./tabs";
 
 const takeaway = { term: "Durability", text: "Without a replica, a lost disk means lost data." };

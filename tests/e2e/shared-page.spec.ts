@@ -1,8 +1,8 @@
 import { type BrowserContext, expect } from "@playwright/test";
 import { limits } from "../../lib/protocol/limits";
+import { test } from "./fixtures";
 import { command, createLab, type LabServer } from "./lab-server";
 import { expectText, lwwEditor, mergedEditor } from "./shared-page";
-import { test } from "./story";
 import { openDetails, openSeat, waitForMesh } from "./tabs";
 
 async function openTwoSeats(context: BrowserContext, server: LabServer) {

@@ -1,7 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { applySettings, changeSetting, openSection } from "./console-page";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 import { openClass, openDetails, run, state, type Tab, until, waitForMesh } from "./tabs";
 
 const hasSiblings =

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { chromium, expect } from "@playwright/test";
 import { chromiumFlags, findChromium } from "../find-chromium";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 /** Chromium preferences that block site data, as a school policy might. Accessing storage throws. */
 const noSiteData = { profile: { default_content_setting_values: { cookies: 2 } } };

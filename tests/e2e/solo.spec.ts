@@ -1,6 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { presets } from "../../lib/scenario/presets/all";
-import { test } from "./story";
+import { test } from "./fixtures";
 
 /** The part of the page's scripting API that these tests use. */
 type SoloScript = {

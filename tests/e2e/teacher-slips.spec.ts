@@ -1,8 +1,8 @@
 import { expect, type Page } from "@playwright/test";
 import { authOf } from "../server/fake-seat";
 import { claimSeat, connect } from "../server/harness";
+import { test } from "./fixtures";
 import { command, createLab, type LabServer, readLab, reportToken } from "./lab-server";
-import { test } from "./story";
 import { nextButton, openClass, openDetails, openSeat, pressNext, putUntilOk, state } from "./tabs";
 
 const takeaway = { term: "Replication", text: "Keeping the same data on several servers." };

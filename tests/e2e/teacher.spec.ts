@@ -1,6 +1,6 @@
 import { expect, type Locator } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { test } from "./story";
 import { openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
 
 /** Presses Tab until the control has focus. */

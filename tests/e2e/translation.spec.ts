@@ -1,7 +1,7 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { shortLesson } from "./short-lesson";
-import { test } from "./story";
 import { siteOf } from "./tabs";
 import { startTranslator } from "./translator";
 

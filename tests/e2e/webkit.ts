@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { expect } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { freePort } from "../free-port";
-import { test as base } from "./story";
+import { test as base } from "./fixtures";
 
 /** A window of WebKitGTK. Playwright drives only its own WebKit build, so this uses W3C WebDriver. */
 type WebKit = {

@@ -1,7 +1,6 @@
 import { type BrowserContext, expect, type Page } from "@playwright/test";
-
+import { test } from "./fixtures";
 import { createLab, type LabServer } from "./lab-server";
-import { test } from "./story";
 import { openSeat, putUntilOk } from "./tabs";
 
 /** The first-load budget in KB for one system of each mode. Yjs is the largest part that any seat loads. */

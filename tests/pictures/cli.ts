@@ -2,8 +2,8 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Browser } from "@playwright/test";
 import { launch } from "../bench/launch";
-import { serveGallery } from "./page";
-import { type PageState, type Surface, surfaces } from "./state";
+import { serveGallery } from "./gallery-server";
+import { type PageState, type Surface, surfaces } from "./page-state";
 
 /**
  * `npm run pictures [-- WORD…]` saves a screenshot of every page state, in each theme and size, to `pictures/` for

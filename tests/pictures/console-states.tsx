@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect } from "react";
-import { ConsoleLayout } from "@/app/_console/desk";
-import type { CostRequest, CostResponse } from "@/app/_workbench/price-worker";
+import type { CostRequest, CostResponse } from "@/app/console/_components/cluster-editor/cost-worker";
+import { ConsoleLayout } from "@/app/console/_components/console-layout";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LabSnapshot } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { LabClient } from "@/lib/session/view-model";
-import { priceOf } from "@/lib/tools/solo/price";
-import { aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./a-lab";
-import type { PageState } from "./state";
+import { priceOf } from "@/lib/solo/cost";
+import { aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./lab-builders";
+import type { PageState } from "./page-state";
 
 /** Replaces the Worker, which the gallery does not bundle, by simulating on the main thread. */
 class PageWorker {

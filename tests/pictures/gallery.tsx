@@ -2,16 +2,16 @@ import { StrictMode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 // Imported eagerly, so that no screenshot lacks the land outlines.
-import "@/app/_map/land";
+import "@/app/_shared/map/land";
 import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
 import { actCount, drawMoment, type PageOf, play } from "./lesson-pages";
 import { mapStates } from "./map-states";
+import type { PageState } from "./page-state";
 import { pagesWith, type TeacherTexts } from "./projector-limits";
 import { reportStates } from "./report-states";
 import { screenStates } from "./screen-states";
 import { seatStates } from "./seat-states";
-import type { PageState } from "./state";
 import { takeawayStates } from "./takeaway-states";
 
 /** Every state that `npm run pictures` shows. A page's states stand in a file of their own. */

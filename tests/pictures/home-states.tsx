@@ -1,7 +1,7 @@
-import { SiteNav } from "@/app/_kit/site-nav";
+import { SiteNav } from "@/app/_shared/ui/site-nav";
 import Lessons from "@/app/lessons/page";
 import FrontPage from "@/app/page";
-import type { PageState } from "./state";
+import type { PageState } from "./page-state";
 
 /** The front page and the lesson catalogue. */
 export const homeStates: readonly PageState[] = [

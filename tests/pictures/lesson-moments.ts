@@ -1,12 +1,12 @@
 import { bundledLessons, lessonNamed } from "../../lib/lesson/bundled/all";
-import { lessonSnapshot, teacherSnapshot } from "../../lib/lesson/picture";
 import type { Lesson } from "../../lib/lesson/schema";
+import { lessonSnapshot, teacherSnapshot } from "../../lib/lesson/snapshot";
 import type { LessonState } from "../../lib/lesson/state";
 import type { LabCode, SiteId } from "../../lib/protocol/ids";
 import type { CitySnapshot } from "../../lib/protocol/lab/lesson";
-import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/picture";
+import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { type City, cities } from "../../lib/scenario/cities";
-import { type ActReport, playAct } from "../../lib/tools/lesson/play";
+import { type ActReport, playAct } from "../../lib/solo/rehearsal/play";
 
 /** The lab snapshot at one point in a lesson. */
 export type Moment = { readonly name: string; readonly lab: LabSnapshot };

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
-import { ScreenView } from "@/app/_screen/screen-view";
-import { CurrentScene } from "@/app/_seat/seat-now";
-import { namesOfClass } from "@/app/_site/names";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { CurrentScene } from "@/app/lab/_components/current-scene";
+import { ScreenView } from "@/app/screen/_components/screen-view";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LabSnapshot } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { Console } from "./console-states";
 import { acts, type Moment, momentsOf } from "./lesson-moments";

@@ -1,9 +1,9 @@
 import { useState } from "react";
-import type { CutLine } from "@/app/_map/cut-line";
-import type { MapCity, MapLink, MapSide } from "@/app/_map/parts";
-import { WorldMap } from "@/app/_map/world-map";
+import type { CutLine } from "@/app/_shared/map/cut-line";
+import type { MapCity, MapLink, MapSide } from "@/app/_shared/map/types";
+import { WorldMap } from "@/app/_shared/map/world-map";
 import { cities } from "@/lib/scenario/cities";
-import type { PageState } from "./state";
+import type { PageState } from "./page-state";
 
 const room = { top: 5.4, right: 2.5, bottom: 2.6, left: 2.5 };
 

@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
-import { ReportSheet } from "@/app/_report/report-sheet";
-import { ScreenView } from "@/app/_screen/screen-view";
+import { ReportSheet } from "@/app/report/_components/report-sheet";
+import { ScreenView } from "@/app/screen/_components/screen-view";
 import type { ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
-import { aLab, aLesson, aPod, aResult, aSite, fourteenSites } from "./a-lab";
+import { aLab, aLesson, aPod, aResult, aSite, fourteenSites } from "./lab-builders";
 import { aReport } from "./report-states";
 import { site } from "./seat-fixtures";
 import { takeawayActs } from "./takeaway-states";

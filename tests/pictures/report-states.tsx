@@ -1,13 +1,13 @@
-import { RoomCheckResult } from "@/app/_check/room-check";
-import { Button } from "@/app/_kit/button";
-import { ReportSheet } from "@/app/_report/report-sheet";
+import { Button } from "@/app/_shared/ui/button";
+import { RoomCheckResult } from "@/app/check/_components/room-check";
+import { ReportSheet } from "@/app/report/_components/report-sheet";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { LabCode } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
+import type { PageState } from "./page-state";
 import { lab, pod, site } from "./seat-fixtures";
-import type { PageState } from "./state";
 
 const baseResult: ActResult = {
   downMs: 0,

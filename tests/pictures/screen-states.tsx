@@ -1,11 +1,11 @@
 import { useEffect, useState } from "react";
-import { ScreenView } from "@/app/_screen/screen-view";
+import { ScreenView } from "@/app/screen/_components/screen-view";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { LabSnapshot } from "@/lib/protocol/lab/picture";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { cities } from "@/lib/scenario/cities";
 import type { HandStep } from "../../lib/protocol/lab/lesson";
-import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./a-lab";
-import type { PageState } from "./state";
+import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./lab-builders";
+import type { PageState } from "./page-state";
 
 const north = ["london", "helsinki", "istanbul", "almaty", "beijing", "tokyo", "montreal"] as SiteId[];
 const south = fourteenSites.filter((id) => !north.includes(id));

@@ -1,8 +1,9 @@
-import { CurrentScene } from "@/app/_seat/seat-now";
-import { namesOfClass } from "@/app/_site/names";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { CurrentScene } from "@/app/lab/_components/current-scene";
 import type { ActSnapshot, ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat } from "@/lib/session/view-model";
-import { aResult } from "./a-lab";
+import { aResult } from "./lab-builders";
+import type { PageState } from "./page-state";
 import {
   act,
   aVote,
@@ -17,7 +18,6 @@ import {
   vote,
   waitingSeat,
 } from "./seat-fixtures";
-import type { PageState } from "./state";
 
 const samples = {
   words: "Nobody takes over, because the other two cannot tell a dead primary from a slow one. ",

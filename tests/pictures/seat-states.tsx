@@ -1,13 +1,14 @@
 import { useEffect, useState } from "react";
-import { CustomerDetails } from "@/app/_seat/details/customer-details";
-import { Details } from "@/app/_seat/details/details";
-import { CurrentScene } from "@/app/_seat/seat-now";
-import { namesOfClass } from "@/app/_site/names";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { CurrentScene } from "@/app/lab/_components/current-scene";
+import { CustomerDetails } from "@/app/lab/_components/details/client-details";
+import { Details } from "@/app/lab/_components/details/details";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LossReason } from "@/lib/protocol/lab/seat";
 import type { OpLine, RunningSeat, SiteSeat } from "@/lib/session/view-model";
-import { aResult } from "./a-lab";
+import { aResult } from "./lab-builders";
+import type { PageState } from "./page-state";
 import {
   aClientSeat,
   act,
@@ -25,7 +26,6 @@ import {
   waitingSeat,
 } from "./seat-fixtures";
 import { seatLimitStates } from "./seat-limit-states";
-import type { PageState } from "./state";
 
 const phoneAndLaptop = ["phone", "laptop"] as const;
 const duringPartition = (line: OpLine): OpLine => ({ ...line, startedAt: Number.POSITIVE_INFINITY });

@@ -1,8 +1,8 @@
-import { ScreenView } from "@/app/_screen/screen-view";
+import { ScreenView } from "@/app/screen/_components/screen-view";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
-import { aLab, aLesson, aResult, fourteenSites } from "./a-lab";
-import type { PageState } from "./state";
+import { aLab, aLesson, aResult, fourteenSites } from "./lab-builders";
+import type { PageState } from "./page-state";
 
 const gone = fourteenSites.slice(0, 1);
 const sides = (canSouthSave: boolean) => [

@@ -10,9 +10,9 @@ import type { SiteId } from "../../lib/protocol/ids";
 import type { View } from "../../lib/protocol/view";
 import { resolveCluster } from "../../lib/scenario/cluster";
 import { presetOf } from "../../lib/scenario/preset-of";
-import type { FakeSite } from "../unit/coordinator/life";
+import type { FakeSite } from "../unit/coordinator/fake-site";
+import { cluster, trio, views } from "../unit/coordinator/helpers";
 import { createPod, type TestPod } from "../unit/coordinator/pod";
-import { cluster, trio, views } from "../unit/coordinator/stories";
 
 /** One random action. `site` indexes the three test sites. */
 type Action = { readonly verb: VerbName; readonly site: number; readonly value: number };

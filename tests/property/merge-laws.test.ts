@@ -5,7 +5,7 @@ import { canonicalJson } from "../../lib/kernel/json";
 import type { MergeStore } from "../../lib/merge/store";
 import { type AppRule, lwwOrderNames, type MergeRule, mergeRules } from "../../lib/protocol/cluster";
 import type { WriteOperation } from "../../lib/protocol/operation";
-import { type MergeFullSync, mergeFullSyncSchema } from "../../lib/protocol/site/merge-copy";
+import { type MergeFullSync, mergeFullSyncSchema } from "../../lib/protocol/site/merge-full-sync";
 import { type ReplicatedOp, replicatedOpSchema } from "../../lib/protocol/site/replicated-op";
 import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 import { type TestSite, testSite } from "../unit/merge/pod";

@@ -1,6 +1,6 @@
 import { request } from "node:http";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { taster } from "../../lib/lesson/bundled/one-or-two";
+import { taster } from "../../lib/lesson/bundled/active-passive-or-active-active";
 import { codeAlphabet } from "../../lib/protocol/ids";
 import { recordingsSchema } from "../../lib/protocol/lab/recordings";
 import { limits } from "../../lib/protocol/limits";

@@ -1,7 +1,7 @@
 import { win32 } from "node:path";
 import { build } from "esbuild";
 import { expect, test } from "vitest";
-import { workerImport } from "../../server/pages/bundle";
+import { workerImport } from "../../server/build/bundle";
 
 test("a Worker's Windows path survives being written into source", async () => {
   const path = win32.join("C:", "users", "new teacher", "app", "trial-worker.ts");

@@ -3,9 +3,9 @@ import { reduceFaults } from "../../lib/faults/reducer";
 import { noFaults } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { SideSnapshot } from "../../lib/protocol/lab/lesson";
-import type { PodSnapshot } from "../../lib/protocol/lab/picture";
+import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { consequenceOf } from "../../server/lab/commands";
-import { aPod, aSide, aSite } from "../pictures/a-lab";
+import { aPod, aSide, aSite } from "../pictures/lab-builders";
 
 const sites = ["mumbai", "lima", "lagos", "tokyo"] as SiteId[];
 const [mumbai, lima, lagos, tokyo] = sites as [SiteId, SiteId, SiteId, SiteId];

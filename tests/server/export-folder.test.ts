@@ -11,7 +11,7 @@ import {
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { replaceExport } from "../../server/pages/export-folder";
+import { replaceExport } from "../../server/build/export-folder";
 
 const base = mkdtempSync(join(tmpdir(), "faultline-export-test-"));
 afterAll(() => rmSync(base, { recursive: true }));

@@ -5,14 +5,14 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { clientTimeoutMs } from "../../server/pod/edge";
 import { freePort } from "../free-port";
+import type { Class } from "../soak/faults";
 import { findings } from "../soak/findings";
 import { openWritingSeat, type WritingSeat } from "../soak/seat";
-import type { Class } from "../soak/troubles";
 import { createLab, type ServerAddress, until } from "./harness";
 import { type ServerProcess, startProcess } from "./process";
 import { hasNginx, startNginx } from "./proxies";
 import { hasRedis, startRedis, type TestRedis } from "./redis";
-import { startTcpProxy, type TcpProxy } from "./wire";
+import { startTcpProxy, type TcpProxy } from "./tcp-proxy";
 
 // Failover of the lab server itself: two servers share a Redis behind the example nginx configuration while a class
 // writes. Downtime is the longest gap between acknowledged writes.

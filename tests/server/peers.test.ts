@@ -14,7 +14,7 @@ import {
   until,
 } from "./harness";
 import { hasRedis, startRedis, type TestRedis, whyNoRedis } from "./redis";
-import { startTcpProxy, type TcpProxy } from "./wire";
+import { startTcpProxy, type TcpProxy } from "./tcp-proxy";
 
 // Two servers share a Redis with no load balancer, so requests can reach the one that does not own the lab.
 

@@ -3,7 +3,7 @@ import { lostUnder } from "../../lib/history/act/merged";
 import { must } from "../../lib/kernel/assert";
 import { createRedactor, textId } from "../../lib/protocol/lab/redaction";
 import { redactReport, redactSnapshot } from "../../server/lab/redact";
-import { aLab, aLesson, aPod, aResult } from "../pictures/a-lab";
+import { aLab, aLesson, aPod, aResult } from "../pictures/lab-builders";
 
 const code = "function merge(rude) { return rude }";
 const removed = ["rude", 'so "rude"', code].map(textId);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { ActMetrics } from "../../lib/history/act/act-figures";
+import type { ActMetrics } from "../../lib/history/act/act-metrics";
 import { createPodWatch } from "../../lib/history/pod-watch";
 import type { Report } from "../../lib/protocol/report";
 import type { TraceEvent } from "../../lib/protocol/trace";

@@ -6,7 +6,7 @@ import { traceEventSchema } from "../../lib/protocol/trace";
 import { bundledScenarios, findBundledScenario } from "../../lib/scenario/bundled/all";
 import { type Plan, planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { liveMetricsOf, reportMetricsOf } from "./counted";
+import { liveMetricsOf, reportMetricsOf } from "./live-metrics";
 
 function bundledPlan(id: string): Plan {
   const plan = planOf(must(findBundledScenario(id), `scenario ${id}`).scenario);

@@ -3,7 +3,7 @@ import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
 import { openCommandLine } from "./command-line";
 
-const { write: file, run, close } = await openCommandLine("lib/tools/check/cli.ts");
+const { write: file, run, close } = await openCommandLine("lib/cli/check.ts");
 afterAll(close);
 
 type Line = {

@@ -1,15 +1,15 @@
 import { beforeAll, expect, test } from "vitest";
-import { generateTestCase, type MergeTestCase } from "../../lib/exercise/accidents";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
 import firstStories from "../../lib/exercise/first-stories.json";
-import { exerciseWorkloads } from "../../lib/exercise/people";
+import { generateTestCase, type MergeTestCase } from "../../lib/exercise/test-cases";
+import { exerciseWorkloads } from "../../lib/exercise/workloads";
 import { must } from "../../lib/kernel/assert";
 import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { replayMergeTest, runMergeTest, shrinkMergeTest } from "../../lib/tools/exercise";
+import { replayMergeTest, runMergeTest, shrinkMergeTest } from "../../lib/solo/exercise-judge";
 
 const count = process.env.FAULTLINE_SEEDS === undefined ? 1000 : Number(process.env.FAULTLINE_SEEDS);
 const seeds = Array.from({ length: count }, (_, n) => n + 1);

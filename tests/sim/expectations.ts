@@ -13,9 +13,9 @@ import {
   standardFaults,
   untilMs,
 } from "../../lib/scenario/expected/expected";
-import { underPreset } from "../../lib/tools/solo/scripts";
-import { servedSteps } from "../../lib/tools/solo/time";
-import { type WhatIfRow, whatIf } from "../../lib/tools/solo/what-if";
+import { underPreset } from "../../lib/solo/scripts";
+import { servedSteps } from "../../lib/solo/time";
+import { type WhatIfRow, whatIf } from "../../lib/solo/what-if";
 
 const seeds = Number(process.env.FAULTLINE_SEEDS ?? 100);
 /** Each seed runs one fault in twenty. All faults with 100 seeds take an hour (`FAULTLINE_SHARES=1`). */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { systemFamilies } from "../../lib/scenario/expected/all";
-import { singleWriterFamilies } from "../../lib/scenario/expected/one-leader";
+import { singleWriterFamilies } from "../../lib/scenario/expected/single-writer";
 import { presets } from "../../lib/scenario/presets/all";
 import { testExpectations } from "./expectations";
 

@@ -8,9 +8,9 @@ import type { ScenarioInput } from "../../lib/scenario/schema";
 import type { Machines, SimOptions } from "../../lib/sim/pod";
 import { runPlan } from "../../lib/sim/run";
 import type { World } from "../../lib/sim/world";
-import { type GuaranteeRow, isCheck, violationsOf } from "../../lib/tools/invariants";
-import { guaranteeRows } from "../../lib/tools/promises";
-import { swarmScenario } from "../../lib/tools/swarm/swarm";
+import { guaranteeRows } from "../../lib/verify/guarantees";
+import { type GuaranteeRow, isCheck, violationsOf } from "../../lib/verify/invariants";
+import { swarmScenario } from "../../lib/verify/swarm/swarm";
 import { mutateInputs } from "./mutants/plant";
 
 function planFor(scenario: ScenarioInput) {

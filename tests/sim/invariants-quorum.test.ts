@@ -1,3 +1,3 @@
-import { testGuarantees } from "./promises";
+import { testGuarantees } from "./guarantees";
 
 testGuarantees("quorum");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { inCausalOrder } from "../../lib/history/causal-order";
 import { checksOf } from "../../lib/history/checks/checks";
-import { inCausalOrder } from "../../lib/history/in-order";
 import { operationsOf } from "../../lib/history/operations";
 import { isArrival } from "../../lib/history/outcomes";
 import { createPodWatch } from "../../lib/history/pod-watch";
@@ -13,7 +13,7 @@ import { shipEveryMs } from "../../lib/runtime/shipping";
 import { cities } from "../../lib/scenario/cities";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { verifyScenario } from "../../lib/tools/soak";
+import { verifyScenario } from "../../lib/verify/soak";
 import { arrival, traceOf } from "../unit/history/events";
 import { switchScenario } from "./switches";
 

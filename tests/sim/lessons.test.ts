@@ -5,7 +5,7 @@ import { expectedAnswers } from "../../lib/lesson/answers";
 import { importableActs } from "../../lib/lesson/bundled/all";
 import { claims } from "../../lib/lesson/claims";
 import { openMergeCalls } from "../../lib/sandbox/for-rules";
-import { playAct } from "../../lib/tools/lesson/play";
+import { playAct } from "../../lib/solo/rehearsal/play";
 
 beforeAll(openMergeCalls);
 

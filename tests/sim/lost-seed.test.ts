@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
-import { describeSeedWaitWithRemedy } from "../../lib/picture/hints";
-import { cityOf } from "../../lib/protocol/words";
+import { cityOf } from "../../lib/protocol/format";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
+import { describeSeedWaitWithRemedy } from "../../lib/snapshot/hints";
 
 type Timeline = NonNullable<ScenarioInput["timeline"]>;
 

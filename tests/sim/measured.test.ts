@@ -2,12 +2,12 @@ import { afterAll, describe, expect, test } from "vitest";
 import { measuredSystems } from "../../lib/scenario/measured/all";
 import { type PlannedRun, titleOf } from "../../lib/scenario/measured/measured";
 import { plannedSystems } from "../../lib/scenario/measured/planned";
-import { conformanceOf } from "../../lib/tools/conformance";
-import { orphanedFolders } from "../../lib/tools/real/apart";
-import { missingPrerequisite } from "../../lib/tools/real/measure";
+import { conformanceOf } from "../../lib/verify/conformance";
+import { missingPrerequisite } from "../../lib/verify/databases/measure";
+import { orphanedFolders } from "../../lib/verify/databases/namespaces";
 import { openCommandLine } from "./command-line";
 
-const conformance = await openCommandLine("lib/tools/conformance-cli.ts");
+const conformance = await openCommandLine("lib/cli/conformance.ts");
 
 describe.each(measuredSystems)("$preset matches $versions, apart from the recorded differences", (system) => {
   const runs = system.runs.map((run) => ({ ...run, name: run.setting?.name ?? "as it comes" }));

@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
-import type { GuaranteeRow, Property } from "../../lib/tools/invariants";
-import { guaranteeRows } from "../../lib/tools/promises";
-import { verifySeed, violableSwarm } from "../../lib/tools/soak";
+import { guaranteeRows } from "../../lib/verify/guarantees";
+import type { GuaranteeRow, Property } from "../../lib/verify/invariants";
+import { verifySeed, violableSwarm } from "../../lib/verify/soak";
+import { activeActiveMutants } from "./mutants/active-active";
 import { consensusMutants } from "./mutants/consensus";
-import { activeActiveMutants } from "./mutants/many-writers";
-import { primaryReplicaMutants } from "./mutants/one-writer";
 import type { Mutant } from "./mutants/plant";
+import { primaryReplicaMutants } from "./mutants/primary-replica";
 import { quorumMutants } from "./mutants/quorum";
 
 const mutants = [...primaryReplicaMutants, ...consensusMutants, ...quorumMutants, ...activeActiveMutants];

@@ -3,9 +3,9 @@ import type { SiteId } from "../../lib/protocol/ids";
 import { planOf } from "../../lib/scenario/plan";
 import { presets } from "../../lib/scenario/presets/all";
 import { productionMachines } from "../../lib/sim/pod";
-import { machinesFor } from "../../lib/tools/solo/one-rule";
-import { type Script, underPreset } from "../../lib/tools/solo/scripts";
-import { rowOf } from "../../lib/tools/solo/what-if";
+import { machinesFor } from "../../lib/solo/one-rule";
+import { type Script, underPreset } from "../../lib/solo/scripts";
+import { rowOf } from "../../lib/solo/what-if";
 
 const cities = ["frankfurt", "montreal", "lagos", "mumbai", "tokyo"] as const;
 const [frankfurt, , , , tokyo] = cities as readonly string[] as readonly SiteId[];

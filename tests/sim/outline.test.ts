@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { checkNames as checks } from "../../lib/protocol/report";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { guaranteeRows } from "../../lib/tools/promises";
-import { swarmScenario } from "../../lib/tools/swarm/swarm";
-import { liveMetricsOf, reportMetricsOf } from "./counted";
+import { guaranteeRows } from "../../lib/verify/guarantees";
+import { swarmScenario } from "../../lib/verify/swarm/swarm";
+import { liveMetricsOf, reportMetricsOf } from "./live-metrics";
 
 const seeds = [1, 2, 3, 4];
 

@@ -6,8 +6,8 @@ import { findBundledScenario } from "../../lib/scenario/bundled/all";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { runPlan } from "../../lib/sim/run";
-import { guaranteeRows } from "../../lib/tools/promises";
-import { swarmScenario } from "../../lib/tools/swarm/swarm";
+import { guaranteeRows } from "../../lib/verify/guarantees";
+import { swarmScenario } from "../../lib/verify/swarm/swarm";
 
 function runAndReplay(scenario: ScenarioInput) {
   const plan = planOf(scenario);

@@ -1,20 +1,20 @@
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { createCoordinator } from "../../lib/coordinator/coordinator";
-import { coordinatorRules, withInvariantChecks } from "../../lib/coordinator/rules";
+import { coordinatorRules, withInvariantChecks } from "../../lib/coordinator/invariants";
 import type { CoordinatorOutput } from "../../lib/coordinator/types";
 import { allParts, createEngine } from "../../lib/engine/all-parts";
 import { succeed } from "../../lib/engine/answer";
+import { siteRules } from "../../lib/engine/invariants";
 import { createMachine } from "../../lib/engine/machine";
 import type { Mode, ModeKind } from "../../lib/engine/mode";
-import { siteRules } from "../../lib/engine/rules";
 import type { Site } from "../../lib/engine/site";
 import { must } from "../../lib/kernel/assert";
 import type { OpId, SiteId } from "../../lib/protocol/ids";
 import { unserved } from "../../lib/protocol/operation";
 import type { View } from "../../lib/protocol/view";
 import type { Machines } from "../../lib/sim/pod";
-import { guaranteeRows } from "../../lib/tools/promises";
-import { verifySeed } from "../../lib/tools/soak";
+import { guaranteeRows } from "../../lib/verify/guarantees";
+import { verifySeed } from "../../lib/verify/soak";
 import { mutateMessages } from "./mutants/plant";
 
 /** The invariant that the module mocks below currently violate, if any. */

@@ -10,7 +10,7 @@ import { planOf } from "../../lib/scenario/plan";
 import { settings } from "../../lib/scenario/presets/settings";
 import { systemOf } from "../../lib/scenario/system-of";
 import { runPlan } from "../../lib/sim/run";
-import { whatIf } from "../../lib/tools/solo/what-if";
+import { whatIf } from "../../lib/solo/what-if";
 
 const seeds = [1, 12, 23, 34];
 

@@ -3,9 +3,9 @@ import { must } from "../../lib/kernel/assert";
 import { findBundledScenario } from "../../lib/scenario/bundled/all";
 import { type Plan, planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
-import { guaranteeRows } from "../../lib/tools/promises";
-import { type ExpectedViolation, expectedViolationsOf } from "../../lib/tools/smallest";
-import { verifyScenario, violableSwarm } from "../../lib/tools/soak";
+import { guaranteeRows } from "../../lib/verify/guarantees";
+import { type ExpectedViolation, expectedViolationsOf } from "../../lib/verify/smallest";
+import { verifyScenario, violableSwarm } from "../../lib/verify/soak";
 
 const cells = guaranteeRows.flatMap(expectedViolationsOf);
 

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import type { SiteId } from "../../lib/protocol/ids";
 import { planOf } from "../../lib/scenario/plan";
 import { runPlan } from "../../lib/sim/run";
-import { createSoloController } from "../../lib/tools/solo/desk";
-import type { Script } from "../../lib/tools/solo/scripts";
-import { createSoloRun } from "../../lib/tools/solo/solo";
+import { createSoloController } from "../../lib/solo/controller";
+import type { Script } from "../../lib/solo/scripts";
+import { createSoloRun } from "../../lib/solo/solo";
 
 const frankfurt = "frankfurt" as SiteId;
 const scenario: Script = {

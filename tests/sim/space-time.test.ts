@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { lossAt } from "../../lib/history/space-time/losses";
 import type { SiteId } from "../../lib/protocol/ids";
-import type { Script } from "../../lib/tools/solo/scripts";
-import { createSoloRun } from "../../lib/tools/solo/solo";
+import type { Script } from "../../lib/solo/scripts";
+import { createSoloRun } from "../../lib/solo/solo";
 
 const frankfurt = "frankfurt" as SiteId;
 const scenario: Script = {

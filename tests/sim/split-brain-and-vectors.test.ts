@@ -4,7 +4,7 @@ import { actSpecificAnswer, expectedAnswers } from "../../lib/lesson/answers";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
 import type { Lesson } from "../../lib/lesson/schema";
 import { siblingValuesOf } from "../../lib/protocol/siblings";
-import { playAct } from "../../lib/tools/lesson/play";
+import { playAct } from "../../lib/solo/rehearsal/play";
 
 const splitBrain = must(lessonNamed("split-brain"), "the split-brain lesson");
 const clocks = must(lessonNamed("clocks"), "the clocks lesson");

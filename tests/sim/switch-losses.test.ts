@@ -4,8 +4,8 @@ import type { TraceEvent } from "../../lib/protocol/trace";
 import { planOf } from "../../lib/scenario/plan";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import { type Run, runPlan } from "../../lib/sim/run";
-import { machineFaults, networkFaults } from "../../lib/tools/invariants";
-import type { FaultKind } from "../../lib/tools/swarm/faults";
+import { machineFaults, networkFaults } from "../../lib/verify/invariants";
+import type { FaultKind } from "../../lib/verify/swarm/faults";
 import { switchScenario } from "./switches";
 
 type Traffic = NonNullable<ScenarioInput["traffic"]>[number];

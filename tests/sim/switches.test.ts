@@ -3,10 +3,10 @@ import { createJudge } from "../../lib/history/writes/judge";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { planOf } from "../../lib/scenario/plan";
 import { type Run, runPlan } from "../../lib/sim/run";
-import type { Property } from "../../lib/tools/invariants";
-import { verifyScenario } from "../../lib/tools/soak";
-import type { FaultKind } from "../../lib/tools/swarm/faults";
-import { shapeNames } from "../../lib/tools/swarm/shapes";
+import type { Property } from "../../lib/verify/invariants";
+import { verifyScenario } from "../../lib/verify/soak";
+import type { FaultKind } from "../../lib/verify/swarm/faults";
+import { shapeNames } from "../../lib/verify/swarm/shapes";
 import { epochViolationOf, switchesOf, switchScenario } from "./switches";
 
 const network: readonly FaultKind[] = [...shapeNames, "flaky", "swizzle", "weather", "clog", "pull"];

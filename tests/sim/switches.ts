@@ -7,9 +7,9 @@ import { presets } from "../../lib/scenario/presets/all";
 import type { Preset } from "../../lib/scenario/presets/preset";
 import type { ScenarioInput } from "../../lib/scenario/schema";
 import type { Run } from "../../lib/sim/run";
-import type { FaultKind } from "../../lib/tools/swarm/faults";
-import { swarmScenario } from "../../lib/tools/swarm/swarm";
-import { entityRandom } from "../../lib/tools/swarm/tables";
+import type { FaultKind } from "../../lib/verify/swarm/faults";
+import { swarmScenario } from "../../lib/verify/swarm/swarm";
+import { entityRandom } from "../../lib/verify/swarm/tables";
 
 const draws = { sites: 0, first: 1, count: 2, gap: 10, preset: 30 } as const;
 const firstMs = 1500;

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import { describeWorkload } from "../../app/_solo/what-if-words";
+import { describeWorkload } from "../../app/_shared/player/what-if/what-if-text";
 import { must } from "../../lib/kernel/assert";
 import type { SiteId } from "../../lib/protocol/ids";
-import { createSoloController } from "../../lib/tools/solo/desk";
-import { firstRun } from "../../lib/tools/solo/first-run";
-import { resample } from "../../lib/tools/solo/resample";
-import { type Script, underPreset } from "../../lib/tools/solo/scripts";
-import { whatIf } from "../../lib/tools/solo/what-if";
-import { withKeyPerClient, withoutFaults, workloadOf } from "../../lib/tools/solo/workload";
+import { createSoloController } from "../../lib/solo/controller";
+import { firstRun } from "../../lib/solo/first-run";
+import { resample } from "../../lib/solo/resample";
+import { type Script, underPreset } from "../../lib/solo/scripts";
+import { whatIf } from "../../lib/solo/what-if";
+import { withKeyPerClient, withoutFaults, workloadOf } from "../../lib/solo/workload";
 
 const frankfurt = "frankfurt" as SiteId;
 const partitioned: Script = {

@@ -1,5 +1,5 @@
 import type { ServerAddress } from "../server/harness";
-import { type Class, pause, tryCommand } from "./troubles";
+import { type Class, pause, tryCommand } from "./faults";
 
 /** Heap limit for a server with a few classes, however long it runs. */
 const maxHeapMb = 150;

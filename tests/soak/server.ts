@@ -6,9 +6,9 @@ import { parseArgs } from "node:util";
 import { randomStream } from "../../lib/kernel/random";
 import { createLab } from "../server/harness";
 import { type ServerProcess, startProcess } from "../server/process";
+import { type Class, pause, soakFaults, tryCommand } from "./faults";
 import { findings, heapMb } from "./findings";
 import { openWritingSeat } from "./seat";
-import { type Class, pause, soakFaults, tryCommand } from "./troubles";
 
 const seatsPerClass = 3;
 const usage = "npm run soak:server -- [--minutes N] [--classes N] [--seed N] [--trouble NAME]";

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
-import { ConsoleEntry } from "../../_console/console-entry";
-import { normaliseLabCode } from "../../_join/join-url";
+import { normaliseLabCode } from "@/app/_shared/join/join-url";
+import { ConsoleEntry } from "../_components/console-entry";
 
 type Params = { readonly params: Promise<{ readonly code: string }> };
 

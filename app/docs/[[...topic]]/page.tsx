@@ -1,10 +1,10 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
-import { DocsPage } from "../../_docs/docs-page";
-import { FollowSectionLinks } from "../../_docs/follow-section-links";
-import type { RenderedPage } from "../../_docs/render";
-import { trimLink } from "../../_kit/trim-link";
-import { pageData } from "../../_server/page-data";
+import { pageData } from "@/app/_build/page-data";
+import { trimLink } from "@/app/_shared/ui/trim-link";
+import { DocsPage } from "../_components/docs-page";
+import { FollowSectionLinks } from "../_components/follow-section-links";
+import type { RenderedPage } from "../_components/render";
 
 type Props = { readonly params: Promise<{ readonly topic?: readonly string[] }> };
 

@@ -1,8 +1,8 @@
 import type { Metadata } from "next";
-import { normaliseLabCode } from "../../_join/join-url";
-import { loadWatchdogScript } from "../../_seat/load-watchdog";
-import { SeatEntry } from "../../_seat/seat-page";
-import { InlineScript } from "../../_server/inline-script";
+import { normaliseLabCode } from "@/app/_shared/join/join-url";
+import { InlineScript } from "@/app/_shared/server/inline-script";
+import { loadWatchdogScript } from "../_components/load-watchdog";
+import { SeatEntry } from "../_components/seat-page";
 
 type Params = { readonly params: Promise<{ readonly code: string }> };
 

@@ -1,9 +1,9 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
+import { trimLink } from "@/app/_shared/ui/trim-link";
 import { bundledLessons } from "@/lib/lesson/bundled/all";
 import type { BundledLesson } from "@/lib/lesson/bundled/bundled-lesson";
-import { LessonPlan } from "../../_catalogue/lesson-plan";
-import { trimLink } from "../../_kit/trim-link";
+import { LessonPlan } from "../_components/lesson-plan";
 
 type Props = { readonly params: Promise<{ readonly id: string }> };
 

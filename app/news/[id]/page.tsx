@@ -1,8 +1,8 @@
 import type { Metadata } from "next";
 import { notFound } from "next/navigation";
+import { requestValue } from "@/app/_shared/server/request";
 import { outageNamed } from "@/lib/lesson/outages/all";
-import { OutageStory } from "../../_news/outage-story";
-import { requestValue } from "../../_server/request";
+import { OutageStory } from "../_components/outage-story";
 
 type Props = { readonly params: Promise<{ readonly id: string }> };
 

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
-import { normaliseLabCode } from "../../_join/join-url";
-import { ClassEntry } from "../../_replay/replay-entry";
+import { normaliseLabCode } from "@/app/_shared/join/join-url";
+import { ClassEntry } from "../_components/replay-entry";
 
 export const metadata: Metadata = { title: "Replay a class" };
 

@@ -1,6 +1,6 @@
 import type { Metadata } from "next";
-import { normaliseLabCode } from "../../_join/join-url";
-import { ReportEntry } from "../../_report/report-entry";
+import { normaliseLabCode } from "@/app/_shared/join/join-url";
+import { ReportEntry } from "../_components/report-entry";
 
 export const metadata: Metadata = { title: "What your class broke" };
 

@@ -1,8 +1,8 @@
 import type { Metadata } from "next";
-import { normaliseLabCode } from "../../_join/join-url";
-import { ScreenEntry } from "../../_screen/screen-entry";
-import { InlineScript } from "../../_server/inline-script";
-import { screenThemeCookie, themeScript } from "../../_theme/theme";
+import { normaliseLabCode } from "@/app/_shared/join/join-url";
+import { InlineScript } from "@/app/_shared/server/inline-script";
+import { screenThemeCookie, themeScript } from "@/app/_shared/theme/theme";
+import { ScreenEntry } from "../_components/screen-entry";
 
 type Params = { readonly params: Promise<{ readonly code: string }> };
 

@@ -1,5 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
-import type { SelfReport } from "./surroundings";
+import type { SelfReport } from "./environment";
 
 type Health = { up: boolean; streak: number };
 

@@ -1,7 +1,7 @@
+import { cityOf } from "../../protocol/format";
 import type { SessionId, SiteId } from "../../protocol/ids";
-import { cityOf } from "../../protocol/words";
 import { createChecks } from "./checks";
-import { type Choice, noRoute, type RoutingEnvironment } from "./surroundings";
+import { type Choice, noRoute, type RoutingEnvironment } from "./environment";
 
 /** The router's mutable state. */
 export type Routing = {

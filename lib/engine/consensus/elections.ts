@@ -1,14 +1,14 @@
+import { cityOf, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { comparePositions } from "../../protocol/position";
 import type { SiteMessageOf } from "../../protocol/site/message";
-import { cityOf, seconds } from "../../protocol/words";
 import { fail } from "../answer";
 import { voidGrants } from "../heartbeat";
 import { needsNewEpoch } from "../leadership";
 import { endOf } from "../log/log";
 import { atEnd, persist, send, setTimer, whenDurable } from "../site";
 import type { Ballot } from "../types";
-import { becomeLeader, quorumDeadline } from "./leading";
+import { becomeLeader, quorumDeadline } from "./leader";
 import {
   type Consensus,
   isVoter,

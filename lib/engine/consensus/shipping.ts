@@ -5,7 +5,7 @@ import type { SiteMessageOf } from "../../protocol/site/message";
 import { endOf, entriesFrom, positionAt } from "../log/log";
 import { batch, beginCopy, firstWaitMs, hasRoom, timesOut } from "../log/window";
 import { send } from "../site";
-import { commit } from "./leading";
+import { commit } from "./leader";
 import { servePendingReads } from "./reading";
 import {
   type Consensus,

@@ -5,7 +5,7 @@ import type { OpId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import { origin, type Position } from "../../protocol/position";
 import type { LogEntry, StoredKey } from "../../protocol/site/log-entry";
-import { siteRules } from "../rules";
+import { siteRules } from "../invariants";
 import type { Site } from "../site";
 import { applyEntry, cloneKeys, emptyKeys, type Keys, keysFrom } from "./keys";
 

@@ -2,15 +2,15 @@ import { assert, must } from "../../kernel/assert";
 import type { Json } from "../../kernel/json";
 import { tooManySiblingsError, unresolvedSiblingsError } from "../../merge/rules/siblings";
 import { applyWrite, setOf, typeOfWrite } from "../../merge/typed-value";
+import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { WriteOperation } from "../../protocol/operation";
 import type { Version } from "../../protocol/site/quorum";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
-import { cityOf, listOf } from "../../protocol/words";
 import { fail, finish } from "../answer";
-import { siteRules } from "../rules";
+import { siteRules } from "../invariants";
 import { whenDurable } from "../site";
 import type { Request } from "../types";
 import {

@@ -3,7 +3,7 @@ import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { Version } from "../../protocol/site/quorum";
 import { batch } from "../log/window";
-import type { Reachability, ReplicaRpc } from "./post";
+import type { Reachability, ReplicaRpc } from "./rpc";
 import { persistQuorumRecord, type Quorum, traceGuest, type VersionSource } from "./state";
 import { join, none, type Versions } from "./version";
 

@@ -1,14 +1,14 @@
 import { unreachable } from "../../kernel/assert";
 import type { Refusal } from "../../merge/typed-value";
+import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { regionOf } from "../../protocol/ring";
 import type { View } from "../../protocol/view";
-import { cityOf, listOf } from "../../protocol/words";
 import { fail, giveUp, isOpen } from "../answer";
 import type { Site } from "../site";
 import type { Request } from "../types";
 import type { Hints } from "./hints";
-import type { Reachability, ReplicaRpc } from "./post";
+import type { Reachability, ReplicaRpc } from "./rpc";
 import { ownersIn, type Quorum } from "./state";
 
 /** How many answers make a quorum, and whose. */

@@ -8,7 +8,7 @@ import { argOf } from "../../protocol/operation";
 import { createRing, ownersOf, type Ring } from "../../protocol/ring";
 import type { QuorumJournal, Version } from "../../protocol/site/quorum";
 import type { View } from "../../protocol/view";
-import { siteRules } from "../rules";
+import { siteRules } from "../invariants";
 import { note, persist, record, type Site } from "../site";
 import { createMerkle, type Merkle } from "./merkle";
 import {

@@ -3,7 +3,7 @@ import type { SiteMessageOf } from "../../protocol/site/message";
 import type { Version } from "../../protocol/site/quorum";
 import { send, whenDurable } from "../site";
 import type { Hints } from "./hints";
-import type { Reachability, ReplicaRpc } from "./post";
+import type { Reachability, ReplicaRpc } from "./rpc";
 import { isOwner, ownersIn, purgeVersion, type Quorum, storeVersion } from "./state";
 import { isFullyDeleted, isTombstone } from "./version";
 

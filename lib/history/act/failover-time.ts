@@ -3,7 +3,7 @@ import type { TimedFailover } from "../../protocol/lab/lesson";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultStartMs } from "../outages/absences";
 import { siteOf } from "../outcomes";
-import type { PrimaryChange } from "./reigns";
+import type { PrimaryChange } from "./tenures";
 
 /** Times an act's first failover, from the primary's failure to its successor's promotion. Needs no client traffic. */
 export type FailoverTimer = {

@@ -1,7 +1,7 @@
 import { opIdSchema, type SiteId, siteIdSchema } from "../../protocol/ids";
 import { type CityLoss, type LossReason, type LostWrite, maxReportedLosses } from "../../protocol/lab/seat";
 import { recordedOperation } from "../operations";
-import { areAcrossPartition, type PartitionPeriod, sideOf } from "../outages/cuts";
+import { areAcrossPartition, type PartitionPeriod, sideOf } from "../outages/partitions";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
 import { isStudentWrite } from "./by-city";

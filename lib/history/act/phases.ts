@@ -1,6 +1,6 @@
 import { everySiteWrites } from "../../protocol/deciders";
 import type { ActResult } from "../../protocol/lab/lesson";
-import type { Outage } from "../../protocol/lab/picture";
+import type { Outage } from "../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../protocol/trace";
 
 /** Splits an outage into detection, promotion and recovery time. */

@@ -1,4 +1,4 @@
-import { faultsAfter } from "../../faults/holding";
+import { faultsAfter } from "../../faults/intervals";
 import { connectedComponents } from "../../faults/sides";
 import { everySiteWrites } from "../../protocol/deciders";
 import { type FaultState, noFaults, siteCondition } from "../../protocol/faults";

@@ -1,5 +1,5 @@
 import { isUnavailabilityError } from "../../protocol/error-code";
-import type { Outage } from "../../protocol/lab/picture";
+import type { Outage } from "../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../protocol/trace";
 import type { CompletedOp } from "../operations";
 import { type EventOf, isRead } from "../outcomes";

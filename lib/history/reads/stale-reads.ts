@@ -2,10 +2,10 @@ import type { TraceEvent } from "../../protocol/trace";
 import { createClientOps } from "../operations";
 import { isRead } from "../outcomes";
 import { createRecent } from "../recent";
-import { isLoss, type LedgerOutcome } from "../writes/standing";
+import { isLoss, type LedgerOutcome } from "../writes/key-state";
 import type { Write, Writes } from "../writes/write";
 import { createWriteLog } from "../writes/write-log";
-import { createMissedWriteFinder, type MissedWriteFinder } from "./lacking";
+import { createMissedWriteFinder, type MissedWriteFinder } from "./missed-writes";
 
 /** Tracks reads that missed a write acknowledged, at any site, before they began. */
 export type StaleReads = Pick<MissedWriteFinder, "add" | "saved" | "read"> & {

@@ -1,9 +1,9 @@
 import type { SiteId } from "../../protocol/ids";
 import type { LostWrite } from "../../protocol/lab/seat";
-import type { PrimaryChange } from "../act/reigns";
+import type { PrimaryChange } from "../act/tenures";
 import type { PodWatch } from "../pod-watch";
 import type { StaleRead } from "../reads/stale-reads";
-import type { OpLifecycle } from "./lives";
+import type { OpLifecycle } from "./lifecycles";
 import type { SpaceTime } from "./space-time";
 
 /** A group of acknowledged writes lost together, represented by the last of them. */

@@ -9,7 +9,7 @@ import {
   type PartitionSpan,
   type RoleSpan,
   type TimePoint,
-} from "./lives";
+} from "./lifecycles";
 import { createStrokes, type Stroke } from "./strokes";
 
 /**

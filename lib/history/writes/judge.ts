@@ -1,12 +1,12 @@
-import type { PodMetrics } from "../../protocol/lab/picture";
+import type { PodMetrics } from "../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../protocol/trace";
 import { type CompletedOp, createClientCompletions } from "../operations";
 import { isRead } from "../outcomes";
 import { createRecent } from "../recent";
-import { isSilentConflict, outcomesForKey } from "./fates";
-import { inferKeyState, isLoss, type LedgerOutcome } from "./standing";
+import { inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
 import type { Write } from "./write";
 import { createWriteLog } from "./write-log";
+import { isSilentConflict, outcomesForKey } from "./write-outcomes";
 
 /**
  * Classifies writes during a run, inferring the sites' state from the trace. The final report applies the same rules

@@ -1,9 +1,9 @@
 import type { Ledger, Metrics, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import { isArrival, isRead } from "../outcomes";
-import { isSilentConflict } from "./fates";
-import { type FinalKey, isLoss, type LedgerOutcome } from "./standing";
+import { type FinalKey, isLoss, type LedgerOutcome } from "./key-state";
 import type { Writes } from "./write";
+import { isSilentConflict } from "./write-outcomes";
 
 /** The ledger and the ids of the lost acknowledged writes. */
 type Balance = {

@@ -3,7 +3,7 @@ import { canonicalJson } from "../../kernel/json";
 import { err } from "../../kernel/result";
 import type { AppRule } from "../../protocol/cluster";
 import type { WriteOperation } from "../../protocol/operation";
-import type { Version } from "../../protocol/site/merge-copy";
+import type { Version } from "../../protocol/site/merge-full-sync";
 import type { ReplicatedOp, TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import { showAgreed } from "../agreed";

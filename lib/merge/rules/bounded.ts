@@ -1,4 +1,4 @@
-import type { AccountKey, Write } from "../../protocol/site/merge-copy";
+import type { AccountKey, Write } from "../../protocol/site/merge-full-sync";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import type { ShownValue } from "../rule-view";

@@ -1,9 +1,9 @@
 import { err, ok, type Result } from "../../kernel/result";
+import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { WriteOperation } from "../../protocol/operation";
-import type { Write } from "../../protocol/site/merge-copy";
+import type { Write } from "../../protocol/site/merge-full-sync";
 import type { ReplicatedOp, TypedValue } from "../../protocol/site/replicated-op";
-import { cityOf, listOf } from "../../protocol/words";
 import type { KnownWrite } from "../conflicts";
 import { overwrittenReceipt, type Receipt } from "../receipts";
 import { applyWrite, type Refusal } from "../typed-value";

@@ -2,7 +2,7 @@ import type * as Y from "yjs";
 import { unreachable } from "../../kernel/assert";
 import { graphemeSpan } from "../../kernel/characters";
 import { canonicalJson, type Json } from "../../kernel/json";
-import { toWellFormedText } from "../../kernel/whole-text";
+import { toWellFormedText } from "../../kernel/well-formed-text";
 import type { OpId } from "../../protocol/ids";
 import type { WriteOperation } from "../../protocol/operation";
 import { type DataType, dataTypeSchema, type TypedValue } from "../../protocol/site/replicated-op";

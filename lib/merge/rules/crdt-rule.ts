@@ -4,7 +4,7 @@ import { err } from "../../kernel/result";
 import type { OpId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { WriteOperation } from "../../protocol/operation";
-import type { Write } from "../../protocol/site/merge-copy";
+import type { Write } from "../../protocol/site/merge-full-sync";
 import type { DataType } from "../../protocol/site/replicated-op";
 import { createFrontier, type KnownWrite } from "../conflicts";
 import { keptReceipt, overwrittenReceipt, type Receipt } from "../receipts";

@@ -1,4 +1,4 @@
-import type { SumKey, Write } from "../../protocol/site/merge-copy";
+import type { SumKey, Write } from "../../protocol/site/merge-full-sync";
 import type { Vector } from "../../protocol/vector";
 
 /** A key's summed deltas by field, with "" for the whole value. */

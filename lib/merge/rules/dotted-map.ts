@@ -1,6 +1,6 @@
 import { mergeVectors } from "../../clock/vector";
-import { insertSorted } from "../../kernel/in-order";
-import type { DottedKey, Write } from "../../protocol/site/merge-copy";
+import { insertSorted } from "../../kernel/insert-sorted";
+import type { DottedKey, Write } from "../../protocol/site/merge-full-sync";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import { compareDots, type Knowledge, type TombstoneStamp } from "../write";

@@ -1,9 +1,9 @@
 import type { LwwOrder } from "../../protocol/cluster";
+import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { WriteOperation } from "../../protocol/operation";
-import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-copy";
+import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-full-sync";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
-import { cityOf } from "../../protocol/words";
 import { keptReceipt, overwrittenReceipt, type Receipts } from "../receipts";
 import { applyWrite } from "../typed-value";
 import { compareLwwHlc, hasSeen } from "../write";

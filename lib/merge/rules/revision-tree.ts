@@ -1,7 +1,7 @@
 import { hexOf, lanesOf } from "../../kernel/digest";
-import { insertSorted } from "../../kernel/in-order";
+import { insertSorted } from "../../kernel/insert-sorted";
 import { canonicalJson } from "../../kernel/json";
-import type { TreeKey, Write } from "../../protocol/site/merge-copy";
+import type { TreeKey, Write } from "../../protocol/site/merge-full-sync";
 import type { Revision, StreamPosition, TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import { compareDots, type Knowledge, type TombstoneStamp } from "../write";

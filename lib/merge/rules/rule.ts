@@ -1,7 +1,7 @@
 import type { Result } from "../../kernel/result";
 import type { AppRule, Cluster, MergeRule } from "../../protocol/cluster";
 import type { WriteOperation } from "../../protocol/operation";
-import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-copy";
+import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-full-sync";
 import type { ReplicatedOp, TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import type { Agreed } from "../agreed";

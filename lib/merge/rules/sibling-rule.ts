@@ -1,6 +1,6 @@
 import type { OpId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import type { MergeFullSync } from "../../protocol/site/merge-copy";
+import type { MergeFullSync } from "../../protocol/site/merge-full-sync";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import type { Receipts } from "../receipts";
 import { hasSeen } from "../write";

@@ -1,5 +1,5 @@
 import { limits } from "../../protocol/limits";
-import type { StampedKey, Write } from "../../protocol/site/merge-copy";
+import type { StampedKey, Write } from "../../protocol/site/merge-full-sync";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import { hasSeen, type TombstoneStamp } from "../write";
 

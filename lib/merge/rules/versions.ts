@@ -1,6 +1,6 @@
-import { insertSorted } from "../../kernel/in-order";
+import { insertSorted } from "../../kernel/insert-sorted";
 import { ok } from "../../kernel/result";
-import type { Version, VersionedKey, Write } from "../../protocol/site/merge-copy";
+import type { Version, VersionedKey, Write } from "../../protocol/site/merge-full-sync";
 import type { Vector } from "../../protocol/vector";
 import { compareLwwHlc } from "../write";
 import { type MergeArguments, type Merged, mergeTwo } from "./merge-function";

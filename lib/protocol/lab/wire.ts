@@ -10,8 +10,8 @@ import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
 import type { HandStep, MergeAttempt } from "./lesson";
-import { type LabSnapshot, linkSnapshotSchema } from "./picture";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
+import { type LabSnapshot, linkSnapshotSchema } from "./snapshot";
 
 /** Path of every Socket.IO connection; Next serves everything else on the same port. */
 export const socketPath = "/rt";

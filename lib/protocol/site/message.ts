@@ -6,9 +6,9 @@ import { operationSchema, outcomeSchema } from "../operation";
 import { positionSchema, tenureSchema } from "../position";
 import { hlcSchema, vectorSchema } from "../vector";
 import { consensusFullSyncSchema, consensusMessages } from "./consensus";
-import { peerFailoverMessages } from "./deciding";
 import { logEntrySchema, storedKeySchema } from "./log-entry";
-import { mergeFullSyncSchema } from "./merge-copy";
+import { mergeFullSyncSchema } from "./merge-full-sync";
+import { peerFailoverMessages } from "./peer-failover";
 import { quorumFullSyncSchema, quorumMessages } from "./quorum";
 import { replicatedOpSchema } from "./replicated-op";
 

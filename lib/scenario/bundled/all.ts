@@ -7,8 +7,8 @@ import { mergingAnomalies } from "./anomalies-merging";
 import { quorumAnomalies } from "./anomalies-quorum";
 import { readAnomalies } from "./anomalies-reads";
 import type { BundledScenario } from "./bundled-scenario";
-import { reconfigurationScenarios } from "./changes";
 import { mergeRuleExamples } from "./merge-rules";
+import { reconfigurationScenarios } from "./reconfiguration";
 import { bundleMinimalScenario, type MinimalScenarioEntry } from "./smallest";
 import shrunk from "./smallest.json" with { type: "json" };
 

@@ -1,6 +1,6 @@
-import { multiWriterFamilies } from "./every-site";
 import type { SystemFamily } from "./expected";
-import { singleWriterFamilies } from "./one-leader";
+import { multiWriterFamilies } from "./multi-writer";
+import { singleWriterFamilies } from "./single-writer";
 
 /** Expected behaviour of every preset under each standard fault. Simulation tests check the presets against it. */
 export const systemFamilies: readonly SystemFamily[] = [...singleWriterFamilies, ...multiWriterFamilies];

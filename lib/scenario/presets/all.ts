@@ -1,17 +1,17 @@
+import { activeActivePresets } from "./active-active";
 import { consensus } from "./consensus";
+import { coordinationPresets } from "./coordination";
 import { sessionTokenPresets } from "./cosmos";
 import { crdtPresets } from "./datatypes";
 import { documents } from "./documents";
 import { certificationPresets } from "./galera";
 import { replicatedLogs } from "./kafka";
-import { activeActivePresets } from "./many-writers";
-import { primaryReplicaPresets } from "./one-writer";
 import { postgres } from "./postgres";
 import type { Preset } from "./preset";
+import { primaryReplicaPresets } from "./primary-replica";
 import { quorums } from "./quorum";
 import { rds } from "./rds";
 import { redis } from "./redis";
-import { coordinationPresets } from "./registries";
 
 export const defaultPreset = "postgres-async";
 

@@ -1,7 +1,7 @@
 import { errorBodySchema } from "./claim";
-import { clearFunctionDraft } from "./function-keep";
+import { clearFunctionDraft } from "./function-draft";
 import { eraseJournal } from "./journal-idb";
-import { clearStoredPages } from "./page-keep";
+import { clearStoredPages } from "./page-storage";
 import { eraseOutbox } from "./trace-outbox";
 import type { Vault } from "./vault";
 

@@ -1,6 +1,6 @@
 import type { ModeKind } from "../../engine/mode";
-import { createPrimaryReplica } from "../../engine/one-writer";
 import type { DeciderKind, Parts, PartsNeeded } from "../../engine/parts";
+import { createPrimaryReplica } from "../../engine/primary-replica";
 import { hasMergeCalls } from "../../merge/rules/merge-function";
 import { openMergeCalls } from "../../sandbox/for-rules";
 import { untilLoaded } from "../until-loaded";
@@ -19,13 +19,13 @@ export const engineParts: Parts = loaded;
 const modeLoaders = {
   log: async () => createPrimaryReplica,
   consensus: async () => (await import("../../engine/consensus")).createConsensus,
-  merge: async () => (await import("../../engine/many-writers")).createActiveActive,
+  merge: async () => (await import("../../engine/active-active")).createActiveActive,
   quorum: async () => (await import("../../engine/quorum")).createQuorum,
 } as const;
 const deciderLoaders = {
-  votes: async () => (await import("../../engine/deciding/votes")).createVotes,
-  peer: async () => (await import("../../engine/deciding/peer")).createPeer,
-  swim: async () => (await import("../../engine/deciding/swim")).createSwim,
+  votes: async () => (await import("../../engine/failover/votes")).createVotes,
+  peer: async () => (await import("../../engine/failover/peer")).createPeer,
+  swim: async () => (await import("../../engine/failover/swim")).createSwim,
 } as const;
 
 /** True once everything that a cluster needs is loaded: only then may an engine adopt its view. */

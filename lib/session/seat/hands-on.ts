@@ -1,8 +1,8 @@
 import type { SiteId } from "../../protocol/ids";
 import { pendingIn } from "../../protocol/lab/lesson";
 import type { RunningSeat, SeatAct } from "../view-model";
-import type { AssignedSeat } from "./in-place";
-import type { SeatFeed } from "./news";
+import type { AssignedSeat } from "./assigned-seat";
+import type { SeatFeed } from "./feed";
 
 const prompts = {
   crash: "close-tab",

@@ -3,7 +3,7 @@ import { opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../proto
 import type { SeatClientRequest } from "../../protocol/lab/wire";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
 import { createSessionTokens, sessionTokenSchema } from "../../protocol/session-token";
-import { admitOperation, requestWithTimeout } from "../../runtime/asking";
+import { admitOperation, requestWithTimeout } from "../../runtime/requests";
 import type { SiteHost, SiteRequest } from "../../runtime/site-host";
 import type { OpLine, Seat } from "../view-model";
 

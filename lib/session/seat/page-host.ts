@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import type { PageDocument, SharedPage } from "../../net/page";
 import { type SiteId, siteIdSchema } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import type { StoredPages } from "../disk/page-keep";
+import type { StoredPages } from "../disk/page-storage";
 import { untilLoaded } from "../until-loaded";
 import type { SharedPageView } from "../view-model";
 

@@ -7,7 +7,7 @@ import { createVault, type SeatSecret } from "../disk/vault";
 import { createPacedStore } from "../paced-store";
 import type { OverReason } from "../server/connection";
 import type { Seat, SeatOptions, SeatView } from "../view-model";
-import { type ActiveSeat, createActiveSeat } from "./at-work";
+import { type ActiveSeat, createActiveSeat } from "./active-seat";
 import { withoutLiveTab } from "./live-tabs";
 import { isSignificantChange } from "./view";
 

@@ -13,8 +13,8 @@ import { openTraceOutbox, type TraceOutbox } from "../disk/trace-outbox";
 import type { ConnectionEvents, OverReason, Peers } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
 import { loadParts } from "./engine-parts";
+import type { SeatFeed } from "./feed";
 import { createPeerConnectionFactory } from "./ice-servers";
-import type { SeatFeed } from "./news";
 import { createTabSite, type TabSite } from "./tab-site";
 
 /** The site that a seat runs during one assignment, across crashes and restarts. */

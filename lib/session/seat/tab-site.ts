@@ -12,7 +12,7 @@ import { createLinkTally, kindOf, type LinkRate } from "../../site/link-tally";
 import { createLinkedSite, type LinkedSite } from "../../site/linked-site";
 import type { SiteClaim } from "../disk/claim";
 import { diskOf, type Journal } from "../disk/journal";
-import { storePages, takePages } from "../disk/page-keep";
+import { storePages, takePages } from "../disk/page-storage";
 import { network } from "../server/plane";
 import type { SeatConnection } from "../server/seat-connection";
 import { engineParts, hasParts, loadParts } from "./engine-parts";

@@ -1,15 +1,15 @@
 import type { EngineSnapshot } from "../../engine/types";
 import { haveSameKeys, isContainer } from "../../kernel/changes";
-import { taskAt } from "../../lesson/deeds";
+import { taskAt } from "../../lesson/task-actions";
 import { errorCodes } from "../../protocol/error-code";
 import type { SiteId } from "../../protocol/ids";
 import type { MissedAct } from "../../protocol/lab/seat";
-import type { SeatPod, SeatSnapshot } from "../../protocol/lab/seat-picture";
+import type { SeatPod, SeatSnapshot } from "../../protocol/lab/seat-snapshot";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import type { ClientSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
+import type { AssignedSeat } from "./assigned-seat";
+import type { SeatFeed } from "./feed";
 import { offlineOf, promptOf } from "./hands-on";
-import type { AssignedSeat } from "./in-place";
-import type { SeatFeed } from "./news";
 import type { TabSite } from "./tab-site";
 
 type CommonFields = Omit<ClientSeat, "part" | "pod" | "servedBy" | "cannotWrite">;

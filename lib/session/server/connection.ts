@@ -18,7 +18,7 @@ import {
   type PrivateSeatState,
   privateSeatStateSchema,
 } from "../../protocol/lab/seat";
-import { type SeatSnapshot, seatSnapshotSchema } from "../../protocol/lab/seat-picture";
+import { type SeatSnapshot, seatSnapshotSchema } from "../../protocol/lab/seat-snapshot";
 import {
   type ApiError,
   type CoordinationClientEvents,

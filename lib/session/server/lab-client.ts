@@ -2,7 +2,7 @@ import * as z from "zod/mini";
 import { createDeltaDecoder } from "../../kernel/changes";
 import { err } from "../../kernel/result";
 import { podIdSchema, siteIdSchema } from "../../protocol/ids";
-import { labSnapshotSchema } from "../../protocol/lab/picture";
+import { labSnapshotSchema } from "../../protocol/lab/snapshot";
 import {
   type ApiError,
   type LabClientEvents,

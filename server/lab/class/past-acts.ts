@@ -1,4 +1,4 @@
-import type { ActMetrics } from "../../../lib/history/act/act-figures";
+import type { ActMetrics } from "../../../lib/history/act/act-metrics";
 import { lossesFor } from "../../../lib/history/act/losses";
 import { correctAnswerOf } from "../../../lib/lesson/answers";
 import type { Act } from "../../../lib/lesson/schema";

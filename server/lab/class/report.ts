@@ -1,6 +1,6 @@
 import { createHmac } from "node:crypto";
-import { countsOf, lessonSnapshot } from "../../../lib/lesson/picture";
-import { submissionsIn } from "../../../lib/lesson/written";
+import { countsOf, lessonSnapshot } from "../../../lib/lesson/snapshot";
+import { submissionsIn } from "../../../lib/lesson/submissions";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
 import type { Pod } from "../../pod/pod";

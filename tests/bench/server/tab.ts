@@ -10,7 +10,7 @@ import { origin as beginning } from "../../../lib/protocol/position";
 import type { View } from "../../../lib/protocol/view";
 import { createReporter, reportEveryMs } from "../../../lib/site/report";
 import { whyRelayed } from "../../../server/pod/pod";
-import { createFakeReplication, type FakeReplication, messageSizes, writeEveryMs } from "./copying";
+import { createFakeReplication, type FakeReplication, messageSizes, writeEveryMs } from "./fake-replication";
 import { openPlainSocket } from "./plain-socket";
 
 /** A claimed seat: its credentials, its site and its pod's members. */

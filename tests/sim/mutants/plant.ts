@@ -5,8 +5,8 @@ import type { Engine, EngineInput, EngineOutput } from "../../../lib/engine/type
 import type { Cluster } from "../../../lib/protocol/cluster";
 import type { SiteMessage, SiteMessageOf } from "../../../lib/protocol/site/message";
 import type { Machines } from "../../../lib/sim/pod";
-import type { Property } from "../../../lib/tools/invariants";
-import type { FaultKind } from "../../../lib/tools/swarm/faults";
+import type { Property } from "../../../lib/verify/invariants";
+import type { FaultKind } from "../../../lib/verify/swarm/faults";
 
 /** An injected bug and the guarantee that it violates. */
 export type Mutant = {

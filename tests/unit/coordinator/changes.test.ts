@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { presetOf } from "../../../lib/scenario/preset-of";
 import { presets } from "../../../lib/scenario/presets/all";
+import { change, cluster, logs, promotedAt, propose, records, runningPod, views } from "./helpers";
 import { createPod, type TestPod } from "./pod";
-import { change, cluster, logs, promotedAt, propose, records, runningPod, views } from "./stories";
 
 const notes = (pod: TestPod) => records(pod, "note").map(({ text }) => text);
 const reasons = (pod: TestPod) => views(pod).map(({ view }) => view.reason);

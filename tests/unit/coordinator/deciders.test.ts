@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { SiteId } from "../../../lib/protocol/ids";
+import { change, logs, promotedAt, propose, records, runningPod, statusOf } from "./helpers";
 import type { TestPod } from "./pod";
-import { change, logs, promotedAt, propose, records, runningPod, statusOf } from "./stories";
 
 const city = (site: string) => site as SiteId;
 const notes = (pod: TestPod) => records(pod, "note").map(({ text }) => text);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { cluster, records, runningPod, statusOf, trio } from "./helpers";
 import { createPod } from "./pod";
-import { cluster, records, runningPod, statusOf, trio } from "./stories";
 
 test("[C10] a silent site is suspect after one and a half heartbeats and dead after the timeout", () => {
   const pod = runningPod({ detector: { heartbeatMs: 1000, timeoutMs: 3000 } });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Heartbeat } from "../../../lib/protocol/coordination/message";
-import { change, logs, promotedAt, records, runningPod, statusOf, views } from "./stories";
+import { change, logs, promotedAt, records, runningPod, statusOf, views } from "./helpers";
 
 function forged(changes: Partial<Heartbeat>): Heartbeat {
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { change, cluster, logs, promotedAt, records, runningPod, statusOf, trio, views } from "./helpers";
 import { createPod } from "./pod";
-import { change, cluster, logs, promotedAt, records, runningPod, statusOf, trio, views } from "./stories";
 
 test("[C60] a timing change keeps the epoch and restarts the silence timers", () => {
   const pod = runningPod({ detector: { heartbeatMs: 5000, timeoutMs: 20_000 } });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { add, createArrivalWindow, phiExponential, phiNormal } from "../../../lib/coordinator/detector";
 import type { SiteId } from "../../../lib/protocol/ids";
-import { records, runningPod, statusOf } from "./stories";
+import { records, runningPod, statusOf } from "./helpers";
 
 const steady = createArrivalWindow(1000);
 for (let beat = 0; beat < 120; beat += 1) add(steady, 1000);

@@ -12,7 +12,14 @@ import type { TraceBody } from "../../../lib/protocol/trace";
 import type { View } from "../../../lib/protocol/view";
 import { type CoordinatorHost, createCoordinatorHost } from "../../../lib/runtime/coordinator-host";
 import { presetOf } from "../../../lib/scenario/preset-of";
-import { applyView, createFakeSite, dropLease, type FakeSite, handleBeatReply, heartbeatOf } from "./life";
+import {
+  applyView,
+  createFakeSite,
+  dropLease,
+  type FakeSite,
+  handleBeatReply,
+  heartbeatOf,
+} from "./fake-site";
 
 /** Decides how long a message travels, in ms; null loses it. */
 export type Network = () => number | null;

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { createRouter } from "../../../lib/coordinator/router";
-import type { SelfReport } from "../../../lib/coordinator/routes/surroundings";
+import type { SelfReport } from "../../../lib/coordinator/routes/environment";
 import { firstView } from "../../../lib/coordinator/view";
 import type { ClusterPatch } from "../../../lib/protocol/cluster";
 import type { SessionId, SiteId } from "../../../lib/protocol/ids";
 import type { Outcome } from "../../../lib/protocol/operation";
-import { cluster, trio } from "./stories";
+import { cluster, trio } from "./helpers";
 
 const sites = trio as readonly string[] as readonly SiteId[];
 const c = (n: number) => `c${n}` as SessionId;

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { createCoordinator } from "../../../lib/coordinator/coordinator";
-import { runningPod } from "./stories";
+import { runningPod } from "./helpers";
 
 const root = process.cwd();
 
@@ -16,7 +16,7 @@ test("every coordinator rule has a test, and no test cites an unknown rule", () 
   const texts = [
     ...files.map((name) => join(folder, name)),
     join(root, "tests/property/coordinator.test.ts"),
-    join(root, "tests/unit/runtime/customers.test.ts"),
+    join(root, "tests/unit/runtime/edge-clients.test.ts"),
   ];
   const titles = texts.flatMap((path) => [
     ...readFileSync(path, "utf8").matchAll(/^\s*test\(\s*"([^"]*)"/gm),

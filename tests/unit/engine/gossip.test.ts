@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Operation } from "../../../lib/protocol/operation";
-import { manyWritersPod } from "./many-writers-pod";
+import { manyWritersPod } from "./active-active-pod";
 
 const put = (key: string, value: string | number): Operation => ({ f: "put", key, value });
 const forty = Array.from({ length: 40 }, (_, n) => `site-${n}`);

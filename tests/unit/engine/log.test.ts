@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
+import { siteRules } from "@/lib/engine/invariants";
 import { appendEntry, createLog } from "@/lib/engine/log/log";
-import { siteRules } from "@/lib/engine/rules";
 import { createSite } from "@/lib/engine/site";
 import { limits } from "@/lib/protocol/limits";
 import type { Operation } from "@/lib/protocol/operation";

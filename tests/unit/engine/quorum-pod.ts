@@ -2,7 +2,7 @@ import type { Cluster } from "../../../lib/protocol/cluster";
 import type { Operation } from "../../../lib/protocol/operation";
 import { newSession } from "../../../lib/protocol/session-token";
 import type { Vector } from "../../../lib/protocol/vector";
-import { manyWritersPod } from "./many-writers-pod";
+import { manyWritersPod } from "./active-active-pod";
 
 /** Effectively disables background repair. */
 const quiet = { hintMs: 0, readRepair: "none", antiEntropyMs: 60_000, tombstoneMs: "stable" } as const;

@@ -6,7 +6,7 @@ import type { Operation } from "../../../lib/protocol/operation";
 import { createRing, placementOf } from "../../../lib/protocol/ring";
 import type { Version } from "../../../lib/protocol/site/quorum";
 import { modeDefaults } from "../../../lib/scenario/cluster";
-import { manyWritersPod } from "./many-writers-pod";
+import { manyWritersPod } from "./active-active-pod";
 import { answer, get, put, quorumPod, shows } from "./quorum-pod";
 
 const three = ["mumbai", "pune", "delhi"] as const;

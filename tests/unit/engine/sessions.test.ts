@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import type { Cluster } from "../../../lib/protocol/cluster";
 import type { Operation } from "../../../lib/protocol/operation";
 import { createSessionTokens } from "../../../lib/protocol/session-token";
-import { manyWritersPod } from "./many-writers-pod";
+import { manyWritersPod } from "./active-active-pod";
 
 const three = ["mumbai", "pune", "delhi"] as const;
 const put = (key: string, value: string): Operation => ({ f: "put", key, value });

@@ -9,8 +9,8 @@ import type { SessionToken } from "@/lib/protocol/session-token";
 import type { SiteMessage } from "@/lib/protocol/site/message";
 import type { TraceBody } from "@/lib/protocol/trace";
 import type { View } from "@/lib/protocol/view";
-import { dispatchOutputs, type EffectHandlers } from "../../../lib/runtime/carry-out";
 import { applyJournalChanges } from "../../../lib/runtime/disk";
+import { dispatchOutputs, type EffectHandlers } from "../../../lib/runtime/dispatch-outputs";
 import { modeDefaults } from "../../../lib/scenario/cluster";
 
 /** A plain active-passive cluster; tests change single axes. */

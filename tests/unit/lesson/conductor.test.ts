@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { must } from "../../../lib/kernel/assert";
 import { conduct, foldLesson } from "../../../lib/lesson/conductor";
-import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/picture";
 import { lessonOf } from "../../../lib/lesson/read";
 import type { Lesson } from "../../../lib/lesson/schema";
+import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
 import {
   type LessonCommand,
   type LessonEvent,

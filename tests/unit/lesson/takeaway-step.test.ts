@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { conduct, foldLesson } from "../../../lib/lesson/conductor";
-import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/picture";
 import { lessonSchema } from "../../../lib/lesson/schema";
+import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
 import type { LessonEvent } from "../../../lib/lesson/state";
 import type { SiteId } from "../../../lib/protocol/ids";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { type MergeRule, mergeRules } from "@/lib/protocol/cluster";
-import { mergeFullSyncSchema } from "@/lib/protocol/site/merge-copy";
+import { mergeFullSyncSchema } from "@/lib/protocol/site/merge-full-sync";
 import { exchange, type TestSite, testSite } from "./pod";
 
 const put = { f: "put", key: "x", value: "old" } as const;

@@ -4,9 +4,9 @@ import type { OpId, SessionId, SiteId } from "../../../lib/protocol/ids";
 import type { Outcome } from "../../../lib/protocol/operation";
 import { newSession } from "../../../lib/protocol/session-token";
 import type { TraceBody } from "../../../lib/protocol/trace";
-import { requestWithTimeout } from "../../../lib/runtime/asking";
 import { byteCodec } from "../../../lib/runtime/codec";
 import type { Disk, JournalChange, JournalFailure } from "../../../lib/runtime/disk";
+import { requestWithTimeout } from "../../../lib/runtime/requests";
 import { createSiteHost, type SiteStop } from "../../../lib/runtime/site-host";
 import { createFakeTiming } from "./fake-timing";
 

@@ -3,7 +3,7 @@ import { type FaultVerb, reduceFaults } from "../../../lib/faults/reducer";
 import { noFaults } from "../../../lib/protocol/faults";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { createConnections } from "../../../lib/sim/connections";
-import { createConditions } from "../../../lib/sim/ends";
+import { createConditions } from "../../../lib/sim/endpoints";
 import { createNetwork, type Packet } from "../../../lib/sim/network";
 import { createSchedule } from "../../../lib/sim/schedule";
 import { createTrace } from "../../../lib/sim/trace";

@@ -1,22 +1,22 @@
 import { expect, test } from "vitest";
-import { voterSplitOf } from "@/app/_screen/explanation";
-import { connectedHeadline, sideFigure } from "@/app/_screen/live-map";
-import { resultHeadline } from "@/app/_screen/result-words";
-import { sceneOf } from "@/app/_screen/scene";
-import { fitFontSize, StaggeredLines } from "@/app/_screen/wall";
+import { resultHeadline } from "@/app/_shared/results/result-headline";
 import {
   failoverHeadline,
   formatSpokenDuration,
   partitionHeadline,
   reroutingDelayMs,
   systemsHeadline,
-} from "@/app/_screen/words";
+} from "@/app/_shared/results/result-text";
+import { voterSplitOf } from "@/app/screen/_components/explanation";
+import { connectedHeadline, sideFigure } from "@/app/screen/_components/live-map";
+import { fitFontSize, StaggeredLines } from "@/app/screen/_components/projector-frame";
+import { sceneOf } from "@/app/screen/_components/scene";
 import { reduceFaults } from "@/lib/faults/reducer";
 import { noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ActResult, ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
-import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/picture";
-import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite } from "../../../pictures/a-lab";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite } from "../../../pictures/lab-builders";
 
 const [mumbai, london, lagos] = ["mumbai", "london", "lagos"] as [SiteId, SiteId, SiteId];
 const three = [aSite(mumbai, { role: "primary" }), aSite(london), aSite(lagos)];

@@ -1,0 +1,3 @@
+import { followSectionLinks } from "@/app/docs/_components/linked-section";
+
+followSectionLinks();

@@ -1,0 +1,25 @@
+import { renderToStaticMarkup } from "react-dom/server";
+import { SiteNav } from "@/app/_shared/ui/site-nav";
+import { DocsPage } from "@/app/docs/_components/docs-page";
+import { renderDocs } from "@/app/docs/_components/render";
+import { topicUrl } from "@/app/docs/_components/topics";
+import { ExportHome } from "./home";
+
+export const home = renderToStaticMarkup(
+  <>
+    <SiteNav section="" />
+    <ExportHome />
+  </>,
+);
+
+/** Every docs page as static HTML, with its path in the export. */
+export const docs = renderDocs().map((page) => ({
+  path: topicUrl(page.topic).slice(1),
+  title: page.title,
+  body: renderToStaticMarkup(
+    <>
+      <SiteNav section="docs" />
+      <DocsPage page={page} />
+    </>,
+  ),
+}));

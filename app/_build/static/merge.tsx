@@ -1,0 +1,4 @@
+import { ExerciseEntry } from "@/app/merge/_components/workshop";
+import { mountPage } from "./mount-page";
+
+mountPage("merge", <ExerciseEntry />);

@@ -1,0 +1,15 @@
+import type { AvailabilityByOutage } from "@/app/news/_components/news";
+import { News } from "@/app/news/_components/news";
+import { OutageStory } from "@/app/news/_components/outage-story";
+import { mountPage } from "./mount-page";
+
+// One bundle serves the list and every outage page. Data attributes hold the outage id or the precomputed strips.
+const { outage, strips = "{}" } = document.getElementById("page")?.dataset ?? {};
+mountPage(
+  "news",
+  outage === undefined ? (
+    <News strips={JSON.parse(strips) as AvailabilityByOutage} />
+  ) : (
+    <OutageStory id={outage} />
+  ),
+);

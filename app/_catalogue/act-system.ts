@@ -1,7 +1,0 @@
-import type { Act } from "@/lib/lesson/schema";
-import { actSystemLabel } from "@/lib/lesson/system-words";
-
-/** The system that an act runs. While students write a merge function, the cluster plays no part. */
-export function systemOf({ task, cluster, runs }: Act): string {
-  return task.do === "merge" ? "JavaScript exercise" : actSystemLabel(cluster, runs);
-}

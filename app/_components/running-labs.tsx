@@ -1,0 +1,73 @@
+"use client";
+import { useEffect, useState } from "react";
+import { findLab } from "@/app/_shared/lab/api";
+import {
+  consolePath,
+  forgetLab,
+  type RememberedLab,
+  rememberedLabs,
+} from "@/app/_shared/lab/remembered-labs";
+import { ConfirmButton } from "@/app/_shared/ui/confirm";
+import { cx } from "@/app/_shared/ui/cx";
+
+/** Links back to the consoles that this browser has opened. Renders nothing if there are none. */
+export function RunningLabs({ className }: { readonly className?: string }) {
+  const { labs, forget } = useRunningLabs();
+  if (labs.length === 0) return null;
+  return (
+    <section
+      aria-label="Your running labs"
+      className={cx("rounded-2xl border border-line bg-surface px-4 pt-3 pb-1 text-base", className)}
+    >
+      <h2 className="font-strong">Your running labs</h2>
+      <ul className="-mx-1 max-h-39 overflow-y-auto px-1">
+        {labs.map(({ code, key, title }) => (
+          <li key={code} className="flex items-center gap-2">
+            <a href={consolePath(code, key)} className="flex min-h-11 min-w-0 flex-1 items-center gap-3">
+              <span translate="no" className="font-mono font-strong">
+                {code}
+              </span>
+              <span className="truncate underline underline-offset-4">{title || "Open the console"}</span>
+            </a>
+            <ConfirmButton
+              tone="quiet"
+              text="Forget"
+              label={`Forget lab ${code}`}
+              question="Forget this lab in this browser?"
+              explain="The lab keeps running, but you will need its console link to control it. On a shared computer, also close the console and clear it from the browser history."
+              confirm="Forget it"
+              onConfirm={() => forget(code)}
+            />
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function useRunningLabs() {
+  const [labs, setLabs] = useState<readonly RememberedLab[]>([]);
+  useEffect(() => {
+    const refresh = () => setLabs(rememberedLabs());
+    refresh();
+    void Promise.all(rememberedLabs().map(forgetIfEnded)).then(refresh);
+    // `pageshow` covers the browser's Back button, which restores this page without running it again.
+    addEventListener("pageshow", refresh);
+    addEventListener("storage", refresh);
+    return () => {
+      removeEventListener("pageshow", refresh);
+      removeEventListener("storage", refresh);
+    };
+  }, []);
+  function forget(code: string): void {
+    forgetLab(code);
+    setLabs(rememberedLabs());
+  }
+  return { labs, forget };
+}
+
+/** A lab stays listed while the server is unreachable. */
+async function forgetIfEnded({ code }: RememberedLab): Promise<void> {
+  const found = await findLab(code);
+  if (!found.ok && found.error.code === "LAB_NOT_FOUND") forgetLab(code);
+}

@@ -1,3 +1,0 @@
-import { followSectionLinks } from "../_docs/linked-section";
-
-followSectionLinks();

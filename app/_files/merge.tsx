@@ -1,4 +1,0 @@
-import { ExerciseEntry } from "../_exercise/workshop";
-import { mountPage } from "./show";
-
-mountPage("merge", <ExerciseEntry />);

@@ -1,7 +1,0 @@
-import { SoloEntry } from "../_solo/solo-entry";
-import { mountPage } from "./show";
-
-// The saved run is embedded in the HTML. A fragment in the URL takes precedence.
-const saved = document.getElementById("run")?.textContent ?? "";
-if (location.hash === "" && saved !== "") location.hash = saved;
-mountPage("solo", <SoloEntry first={null} />);

@@ -1,0 +1,143 @@
+import { unreachable } from "@/lib/kernel/assert";
+import type { Cluster } from "@/lib/protocol/cluster";
+import { vendorErrorsOf } from "@/lib/scenario/presets/vendor-errors";
+import { settingsOf, systemOf } from "@/lib/scenario/system-of";
+import { activeActive, activeActiveAdvanced, quorum, quorumAdvanced } from "./leaderless-sentences";
+import { type ClusterContext, choicePhrase, count, type Sentence } from "./phrase";
+import {
+  activePassive,
+  activePassiveAdvanced,
+  detectorPhrases,
+  readFrom,
+  readFromAmount,
+  writeAt,
+} from "./primary-replica-sentences";
+import { route, routeAdvanced } from "./shared-phrases";
+
+/** A configuration as sentences, split into main and advanced settings. */
+export type ClusterSentences = {
+  readonly main: readonly Sentence[];
+  readonly finePrint: readonly Sentence[];
+};
+
+/** Describes a cluster as editable sentences. Every setting that applies to its mode appears as a phrase. */
+export function clusterSentencesOf(subject: ClusterContext): ClusterSentences {
+  const { main, finePrint } = sentencesForMode(subject);
+  const nonEmpty = (sentences: readonly Sentence[]) => sentences.filter((sentence) => sentence.length > 0);
+  return {
+    main: nonEmpty([...main, vendorSettingsSentence(subject.cluster)]),
+    finePrint: nonEmpty([...finePrint, routeAdvanced(subject.cluster)]),
+  };
+}
+
+/** The vendor's names for the settings: "In PostgreSQL terms, synchronous_commit is on." */
+function vendorSettingsSentence(cluster: Cluster): Sentence {
+  const system = systemOf(cluster);
+  const settings = settingsOf(system);
+  const speaker = vendorErrorsOf(system)?.speaker;
+  if (settings.length === 0 || speaker === undefined) return [];
+  return settings.flatMap(({ name, values }, i): Sentence => {
+    const joint = i === 0 ? `In ${speaker} terms, ` : i === settings.length - 1 ? " and " : ", ";
+    const answers = values.map(({ value, patch }) => ({ text: value, patch }));
+    const phrase = { kind: "one", ask: `What is ${name} set to?`, answers, isVerbatim: true } as const;
+    return [`${joint}${name} is `, phrase, ...(i === settings.length - 1 ? ["."] : [])];
+  });
+}
+
+function sentencesForMode(subject: ClusterContext): ClusterSentences {
+  const { cluster } = subject;
+  switch (cluster.mode) {
+    case "single":
+      return { main: single(cluster), finePrint: [] };
+    case "active-passive":
+      return { main: activePassive(subject), finePrint: activePassiveAdvanced(subject) };
+    case "consensus":
+      return { main: consensus(subject), finePrint: consensusAdvanced(cluster) };
+    case "active-active":
+      return { main: activeActive(subject), finePrint: activeActiveAdvanced(subject) };
+    case "quorum":
+      return { main: quorum(subject), finePrint: quorumAdvanced(subject) };
+    default:
+      return unreachable(cluster.mode);
+  }
+}
+
+function single(cluster: Cluster): readonly Sentence[] {
+  const [heartbeat, timeout] = detectorPhrases(cluster);
+  return [
+    ["One city stores all the data. The others are its clients."],
+    [
+      "A write is acknowledged once it is ",
+      choicePhrase("When is a write acknowledged?", [
+        ["in memory", { ack: "off" }],
+        ["flushed to disk", { ack: "async" }],
+      ]),
+      ".",
+    ],
+    [
+      "The heartbeat interval is ",
+      heartbeat,
+      " and the failure timeout is ",
+      timeout,
+      ". If the server fails, nobody can write until it recovers.",
+    ],
+    ["Clients connect to ", route(cluster), "."],
+  ];
+}
+
+function consensus({ cluster, sites }: ClusterContext): readonly Sentence[] {
+  const [heartbeat, timeout] = detectorPhrases(cluster);
+  const voters = Math.min(cluster.raft.voters ?? sites.length, sites.length);
+  return [
+    [
+      "A write is acknowledged once a majority of the ",
+      count("How many cities are voters?", voters, [1, sites.length], "voters", (voters) => ({
+        raft: { voters },
+      })),
+      voters < sites.length
+        ? " voting cities have it. The others are non-voting learners."
+        : " cities have it.",
+    ],
+    ["Followers ", readFrom(cluster), " and ", writeAt, "."],
+    [
+      "The leader sends a heartbeat every ",
+      heartbeat,
+      ". Followers start an election after ",
+      timeout,
+      " without one. A leader that cannot reach a majority ",
+      choicePhrase("What if the leader loses its majority?", [
+        ["steps down", { raft: { checkQuorum: true } }],
+        ["remains leader", { raft: { checkQuorum: false } }],
+      ]),
+      ".",
+    ],
+    ["Clients connect to ", route(cluster), "."],
+  ];
+}
+
+function consensusAdvanced(cluster: Cluster): readonly Sentence[] {
+  return [
+    [
+      "Before serving a read, the leader ",
+      choicePhrase("How does the leader validate reads?", [
+        ["checks with a majority (ReadIndex)", { raft: { reads: "read-index" } }],
+        ["checks its lease", { raft: { reads: "lease" } }],
+      ]),
+      ". A candidate ",
+      choicePhrase("How does an election begin?", [
+        ["first checks that it could win (pre-vote)", { raft: { preVote: true } }],
+        ["starts an election immediately", { raft: { preVote: false } }],
+      ]),
+      ".",
+    ],
+    [
+      "A follower that cannot reach a leader ",
+      choicePhrase("What if a follower has no leader?", [
+        ["keeps serving local reads, if enabled", { raft: { closeAlone: false } }],
+        ["rejects all requests", { raft: { closeAlone: true } }],
+      ]),
+      ".",
+    ],
+    readFromAmount(cluster),
+  ];
+}

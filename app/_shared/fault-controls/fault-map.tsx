@@ -1,0 +1,85 @@
+"use client";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { CutLine } from "../map/cut-line";
+import { mapModelOf } from "../map/map-model";
+import { WorldMap } from "../map/world-map";
+import { useWide } from "../ui/use-size";
+import type { RunCommands } from "./commands";
+import { CityMenu, LinkMenu } from "./fault-menus";
+
+/** A city, or the link between two cities. */
+export type MapSelection = readonly [city: string] | readonly [from: string, to: string];
+
+/** Margins that leave space for the header and footer, in label heights. */
+const wideMargins = { top: 6.5, right: 2.5, bottom: 5, left: 2.5 };
+const phoneMargins = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
+
+/**
+ * The console's map. The teacher selects a city or link to inject a fault, or draws a line to partition the network.
+ */
+export function FaultMap({
+  lab,
+  pod,
+  run,
+  chosen,
+  onChoose,
+  cut,
+  onCut,
+  onDetails,
+  aside = wideMargins.left,
+  above = wideMargins.top,
+}: {
+  readonly lab: Pick<LabSnapshot, "cities">;
+  readonly pod: PodSnapshot | null;
+  readonly run: RunCommands;
+  readonly chosen: MapSelection | null;
+  readonly onChoose: (chosen: MapSelection | null) => void;
+  readonly cut: CutLine | null;
+  readonly onCut: (cut: CutLine | null) => void;
+  readonly onDetails: () => void;
+  /** Left margin, in label heights. */
+  readonly aside?: number;
+  /** Top margin, in label heights. */
+  readonly above?: number;
+}) {
+  const isWide = useWide();
+  const { cities, links, sides } = mapModelOf(lab.cities, pod);
+  const selectedSites = (chosen ?? []).flatMap((id) => pod?.sites.find((site) => site.id === id) ?? []);
+  const [site, other] = selectedSites;
+  const menu = { pod, run, onDetails, onClose: () => onChoose(null) };
+  const card =
+    menu.pod === null || site === undefined || chosen?.length !== selectedSites.length ? null : other ===
+      undefined ? (
+      <CityMenu {...menu} pod={menu.pod} site={site} />
+    ) : (
+      <LinkMenu {...menu} pod={menu.pod} from={site} to={other} />
+    );
+  return (
+    <WorldMap
+      cities={cities}
+      links={links}
+      sides={sides}
+      room={isWide ? { ...wideMargins, left: aside, top: above } : phoneMargins}
+      mark={0.68}
+      chosen={chosen?.length === 1 ? chosen[0] : null}
+      onChoose={(id) => onChoose(chosen?.length === 1 && chosen[0] === id ? null : [id])}
+      {...(pod !== null && {
+        onChooseLink: (from: string, to: string) => onChoose([from, to]),
+        cut,
+        onCut: (line: CutLine | null) => {
+          onChoose(null);
+          onCut(line);
+        },
+        card: card === null ? null : { at: selectedSites.map(({ id }) => id), content: card },
+      })}
+    />
+  );
+}
+
+/** The sites on each side of the line. Client-only seats are omitted: they follow the site that serves them. */
+export function partitionGroupsOf({ sides }: CutLine, pod: PodSnapshot): SiteId[][] {
+  return sides
+    .map((side) => pod.sites.map(({ id }) => id).filter((id) => side.includes(id)))
+    .filter((group) => group.length > 0);
+}

@@ -1,0 +1,39 @@
+import { useEffect, useState } from "react";
+import { findLab } from "../lab/api";
+import { isLoopback, originOf } from "./join-url";
+
+/** The server's origins, best first, and every origin it has reported since this page opened. */
+type JoinOrigins = { readonly current: readonly string[]; readonly seen: readonly string[] };
+
+const refreshMs = 5_000;
+
+/** Polls, because a laptop can change networks while its pages stay connected through localhost. */
+export function useJoinOrigins(code: string): JoinOrigins {
+  const [origins, setOrigins] = useState<JoinOrigins>({ current: [], seen: [] });
+  useEffect(() => {
+    let stopped = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    async function refresh(): Promise<void> {
+      const found = await findLab(code);
+      // Requests for an unknown lab count against the rate limit on guessing codes.
+      if (stopped || (!found.ok && found.error.code === "LAB_NOT_FOUND")) return;
+      timer = setTimeout(refresh, refreshMs);
+      if (!found.ok) return;
+      const current = (found.value.joinUrls ?? []).flatMap((url) => originOf(url) ?? []);
+      setOrigins(({ seen }) => ({ current, seen: [...new Set([...seen, ...current])] }));
+    }
+    void refresh();
+    return () => {
+      stopped = true;
+      clearTimeout(timer);
+    };
+  }, [code]);
+  return origins;
+}
+
+/** The teacher's choice, unless the server has since lost that address; otherwise one that other devices can reach. */
+export function joinOrigin({ current, seen }: JoinOrigins, chosen: string | null): string {
+  if (chosen !== null && (current.includes(chosen) || !seen.includes(chosen))) return chosen;
+  const here = location.origin;
+  return (isLoopback(here) ? current.find((origin) => !isLoopback(origin)) : null) ?? here;
+}

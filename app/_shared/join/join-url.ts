@@ -1,0 +1,51 @@
+import { codeAlphabet } from "@/lib/protocol/ids";
+import { trimLink } from "../ui/trim-link";
+
+/** Captures the lab code from the URL of any lab page. */
+const labPagePattern = /\/(?:lab|screen|console|report|replay)\/([^/?#]+)/i;
+
+/**
+ * Normalises a typed code to upper-case letters and digits. Also accepts the URL of any lab page, such as the
+ * projector's; other URLs give an empty string.
+ */
+export function normaliseLabCode(typed: string): string {
+  const code = labPagePattern.exec(typed)?.[1] ?? (/[/:]/.test(typed) ? "" : typed);
+  return trimLink(code)
+    .toUpperCase()
+    .replace(/[^A-Z0-9]/g, "")
+    .slice(0, 12);
+}
+
+/** A user-facing validation error, or null if the code is well formed. */
+export function codeProblem(code: string): string | null {
+  if (code === "") return "Enter the six characters shown on the projector.";
+  const invalidCharacter = [...code].find((character) => !codeAlphabet.includes(character));
+  if (invalidCharacter !== undefined) {
+    return `Codes never contain ${invalidCharacter}. Check for a similar-looking character.`;
+  }
+  return code.length === 6 ? null : `A code has six characters; this one has ${code.length}.`;
+}
+
+/** The URL without its scheme and trailing slash. */
+export function displayUrl(url: string): string {
+  return url.replace(/^https?:\/\//, "").replace(/\/$/, "");
+}
+
+/** True for loopback or unparsable URLs, which other devices cannot reach. */
+export function isLoopback(url: string): boolean {
+  try {
+    return /^(localhost|127\.|\[::1\])/.test(new URL(url).hostname);
+  } catch {
+    return true;
+  }
+}
+
+/** The origin of an untrusted http(s) URL; null for anything else. */
+export function originOf(text: string | null): string | null {
+  try {
+    const url = new URL(text ?? "");
+    return url.protocol === "http:" || url.protocol === "https:" ? url.origin : null;
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,97 @@
+"use client";
+import { type ReactNode, useEffect, useState } from "react";
+import type { Lesson } from "@/lib/lesson/schema";
+import { createLab, type NewLabRequest } from "../lab/api";
+import { Button } from "../ui/button";
+import { TextField } from "../ui/field";
+import { useHydrated } from "../ui/use-hydrated";
+
+/** Button that creates a lab for a lesson and opens its console. The caller styles it. */
+export function StartLesson({
+  lesson,
+  className,
+  children,
+}: {
+  /** A bundled lesson's id, or a complete lesson. */
+  readonly lesson: string | Lesson;
+  readonly className: string;
+  readonly children: ReactNode;
+}) {
+  const { isBusy, create, problem, keyField } = useCreateLab();
+  return (
+    <>
+      <button type="button" disabled={isBusy} onClick={() => void create({ lesson })} className={className}>
+        {children}
+      </button>
+      {problem !== null && (
+        <p role="alert" className="mt-1 text-note">
+          {problem}
+        </p>
+      )}
+      {keyField && (
+        <form
+          className="mt-2 grid gap-2 text-left"
+          onSubmit={(event) => {
+            event.preventDefault();
+            void create({ lesson });
+          }}
+        >
+          {keyField}
+          <Button type="submit" disabled={isBusy}>
+            Start
+          </Button>
+        </form>
+      )}
+    </>
+  );
+}
+
+/** `create` opens the new lab's console, or sets `problem` to a user-facing error. */
+type CreateLabState = {
+  readonly isBusy: boolean;
+  readonly create: (request: NewLabRequest) => Promise<void>;
+  readonly problem: string | null;
+  /** The server key input, present once the server has demanded a key. */
+  readonly keyField: ReactNode;
+};
+
+export function useCreateLab(): CreateLabState {
+  const [serverKey, setServerKey] = useState("");
+  const [needsKey, setNeedsKey] = useState(false);
+  const [problem, setProblem] = useState<string | null>(null);
+  const [isBusy, setBusy] = useState(false);
+  const isHydrated = useHydrated();
+  useEffect(() => {
+    // Back from the console can restore this page as it was left, with its button disabled.
+    const onShow = (event: PageTransitionEvent) => event.persisted && setBusy(false);
+    addEventListener("pageshow", onShow);
+    return () => removeEventListener("pageshow", onShow);
+  }, []);
+
+  async function create(request: NewLabRequest): Promise<void> {
+    setBusy(true);
+    const created = await createLab(request, serverKey);
+    if (created.ok) {
+      location.assign(`/console/${created.value.code}#key=${encodeURIComponent(created.value.key)}`);
+      return;
+    }
+    const { code, message } = created.error;
+    if (code === "UNAUTHORIZED") setNeedsKey(true);
+    setProblem(code === "UNAUTHORIZED" ? "Creating a lab on this server requires a key." : message);
+    setBusy(false);
+  }
+
+  const keyField = needsKey && (
+    <TextField
+      label="Server key"
+      hint="Ask the server’s administrator."
+      type="password"
+      autoComplete="current-password"
+      autoFocus
+      required
+      value={serverKey}
+      onChange={(event) => setServerKey(event.target.value)}
+    />
+  );
+  return { isBusy: isBusy || !isHydrated, create, problem, keyField };
+}

@@ -1,0 +1,34 @@
+import * as z from "zod/mini";
+import { tabMemory } from "@/lib/session/disk/tab-memory";
+import { readItem, writeItem } from "../drafts/storage";
+
+const labSchema = z.object({ code: z.string(), key: z.string(), title: z.string(), expiresAt: z.string() });
+/** A lab whose console was opened in this browser. */
+export type RememberedLab = z.infer<typeof labSchema>;
+
+/** One item per lab, so that two consoles never overwrite each other's. */
+const prefix = "faultline:console:";
+
+export const consolePath = (code: string, key: string) => `/console/${code}#key=${encodeURIComponent(key)}`;
+
+export function rememberLab(lab: RememberedLab): void {
+  writeItem(prefix + lab.code, lab);
+}
+
+export function forgetLab(code: string): void {
+  writeItem(prefix + code, null);
+  tabMemory.forget(`key:${code}`);
+}
+
+/** Newest first. */
+export function rememberedLabs(): readonly RememberedLab[] {
+  try {
+    return Object.keys(localStorage)
+      .filter((name) => name.startsWith(prefix))
+      .flatMap((name) => labSchema.safeParse(readItem(name)).data ?? [])
+      .sort((a, b) => b.expiresAt.localeCompare(a.expiresAt));
+  } catch {
+    // The browser blocks site data.
+    return [];
+  }
+}

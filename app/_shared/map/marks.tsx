@@ -1,0 +1,279 @@
+import { SiteMark } from "../site/site-mark";
+import { nearestIn, type PlacedLabel } from "./labels";
+import type { Layout } from "./layout";
+import { type CitySpot, controlPointOf } from "./place";
+import { type MapCity, type MapLink, markRadius } from "./types";
+
+/** A city's marker. With `onChoose` it is also a button. */
+export function CityMark({
+  city,
+  spot,
+  isChosen,
+  onChoose,
+}: {
+  readonly city: MapCity;
+  readonly spot: CitySpot;
+  readonly isChosen: boolean;
+  readonly onChoose: ((id: string) => void) | undefined;
+}) {
+  const at = `translate(${round(spot.x)} ${round(spot.y)})`;
+  const mark = (
+    <g transform={`scale(${round(spot.r / markRadius[city.state])})`}>
+      <SiteMark state={city.state} />
+    </g>
+  );
+  if (onChoose === undefined) return <g transform={at}>{mark}</g>;
+  // Touch targets are at least 44 px wide.
+  const hitRadius = Math.max(22, spot.r + 4);
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: an HTML button cannot be nested in SVG.
+    <g
+      transform={at}
+      role="button"
+      tabIndex={0}
+      aria-label={city.says}
+      aria-pressed={isChosen}
+      className="group cursor-pointer outline-none"
+      onClick={() => onChoose(city.id)}
+      onKeyDown={(event) => {
+        if (event.key !== "Enter" && event.key !== " ") return;
+        event.preventDefault();
+        onChoose(city.id);
+      }}
+    >
+      <circle r={hitRadius} fill="transparent" />
+      <circle
+        r={spot.r + 7}
+        strokeWidth="3"
+        className={`fill-none group-focus-visible:stroke-accent ${isChosen ? "stroke-text" : ""}`}
+      />
+      {mark}
+    </g>
+  );
+}
+
+/** Leader line from a marker to a label that did not fit beside it. */
+export function LeaderLine({ name, spot }: { readonly name: PlacedLabel; readonly spot: CitySpot }) {
+  if (!name.isFar) return null;
+  const end = nearestIn(name.box, spot);
+  return (
+    <path
+      d={`M${round(spot.x)} ${round(spot.y)}L${round(end.x)} ${round(end.y)}`}
+      className="stroke-outline"
+      strokeWidth={Math.max(1, name.size * 0.05)}
+    />
+  );
+}
+
+/** A city's label, with a halo in the background colour. */
+export function CityName({
+  name,
+  spot,
+  isStrong,
+  isQuiet,
+  halo,
+}: {
+  readonly name: PlacedLabel;
+  readonly spot: CitySpot;
+  readonly isStrong: boolean;
+  readonly isQuiet: boolean;
+  readonly halo: string;
+}) {
+  const { left, right, top, bottom } = name.box;
+  const anchor = spot.x < left ? "start" : spot.x > right ? "end" : "middle";
+  const x = { start: left, end: right, middle: (left + right) / 2 }[anchor];
+  return (
+    <text
+      x={round(x)}
+      y={round((top + bottom) / 2 + name.size * 0.35)}
+      textAnchor={anchor}
+      fontSize={round(name.size)}
+      strokeWidth={round(name.size * 0.24)}
+      className={`${isQuiet ? "fill-muted italic" : "fill-text"} [paint-order:stroke] [stroke-linejoin:round] ${isStrong ? "font-strong tracking-[-0.02em]" : "font-city"} ${halo}`}
+    >
+      {name.text}
+    </text>
+  );
+}
+
+const round = (value: number) => Math.round(value * 10) / 10;
+
+/** Screen-reader alternative to the map. */
+export function ScreenReaderCities({ cities }: { readonly cities: readonly MapCity[] }) {
+  return (
+    <div className="sr-only">
+      {cities.map(({ id, name, says }) => (
+        // biome-ignore lint/a11y/useSemanticElements: the group describes a site, not a set of form fields.
+        <div key={id} role="group" aria-label={name}>
+          {says}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+type LinkProps = {
+  readonly look: MapLink["look"];
+  readonly from: CitySpot;
+  readonly to: CitySpot;
+  readonly em: number;
+  /** The equator's y coordinate. */
+  readonly equator: number;
+  /** Stroke class for replication links. */
+  readonly colour: string;
+  readonly says: string;
+  readonly onChoose: ((from: string, to: string) => void) | undefined;
+};
+
+/** A link between two cities. With `onChoose` it is also a button with a wide touch target. */
+export function LinkLine(props: LinkProps) {
+  const { from, to, equator, says, onChoose } = props;
+  if (onChoose === undefined) return <Line {...props} />;
+  const choose = () => onChoose(from.id, to.id);
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: an HTML button cannot be nested in SVG.
+    <g
+      role="button"
+      tabIndex={0}
+      aria-label={says}
+      className="group cursor-pointer outline-none"
+      onClick={choose}
+      onKeyDown={(event) => {
+        if (event.key !== "Enter" && event.key !== " ") return;
+        event.preventDefault();
+        choose();
+      }}
+    >
+      <path
+        d={arcPath(from, to, equator)}
+        strokeWidth="18"
+        className="fill-none stroke-transparent group-focus-visible:stroke-accent/40"
+      />
+      <Line {...props} />
+    </g>
+  );
+}
+
+function Line({ look, from, to, em, equator, colour }: LinkProps) {
+  switch (look) {
+    case "copies":
+      return (
+        <path d={arcPath(from, to, equator)} strokeWidth={em * 0.105} className={`fill-none ${colour}`} />
+      );
+    case "serves":
+      return <path d={straightPath(from, to, 0, 0)} strokeWidth={em * 0.18} className="stroke-outage" />;
+    case "waits":
+      return (
+        <path
+          d={straightPath(from, to, from.r + em * 0.35, to.r * 1.5)}
+          strokeWidth={em * 0.11}
+          strokeDasharray={`${em * 0.02} ${em * 0.36}`}
+          strokeLinecap="round"
+          className="stroke-outline"
+        />
+      );
+    case "cut":
+      return (
+        <path
+          d={straightPath(from, to, from.r + em * 0.3, to.r + em * 0.3)}
+          strokeWidth={em * 0.08}
+          strokeDasharray={`${em * 0.5} ${em * 0.4}`}
+          className="stroke-text"
+        />
+      );
+  }
+}
+
+function arcPath(from: CitySpot, to: CitySpot, equator: number): string {
+  const bend = controlPointOf(from, to, equator);
+  return `M${round(from.x)} ${round(from.y)}Q${round(bend.x)} ${round(bend.y)} ${round(to.x)} ${round(to.y)}`;
+}
+
+/** SVG path for a straight line, shortened by `start` and `end`. */
+function straightPath(from: CitySpot, to: CitySpot, start: number, end: number): string {
+  const length = Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
+  const at = (part: number) =>
+    `${round(from.x + (to.x - from.x) * part)} ${round(from.y + (to.y - from.y) * part)}`;
+  return start + end >= length ? "" : `M${at(start / length)}L${at(1 - end / length)}`;
+}
+
+/** A glow on the land around each city. The latest to join gets a larger glow and rings. */
+export function CityLights({
+  id,
+  layout,
+  cities,
+  em,
+}: {
+  readonly id: string;
+  readonly layout: Layout;
+  readonly cities: readonly MapCity[];
+  readonly em: number;
+}) {
+  const lit = cities.flatMap((city) => {
+    const spot = layout.spots.get(city.id);
+    return spot === undefined ? [] : { ...spot, isNews: city.isNews === true };
+  });
+  return (
+    <>
+      <clipPath id={`${id}shore`}>
+        <use href={`#${id}land`} />
+      </clipPath>
+      <radialGradient id={`${id}glow`} className="[&_stop]:[stop-color:var(--replica)]">
+        <stop offset="0" stopOpacity="0.55" />
+        <stop offset="0.45" stopOpacity="0.22" />
+        <stop offset="1" stopOpacity="0" />
+      </radialGradient>
+      <g clipPath={`url(#${id}shore)`} fill={`url(#${id}glow)`}>
+        {lit.map(({ id: city, x, y, isNews }) => (
+          <circle key={city} cx={round(x)} cy={round(y)} r={em * (isNews ? 6.5 : 4.2)} className="light-up" />
+        ))}
+      </g>
+      {lit
+        .filter(({ isNews }) => isNews)
+        .map(({ id: city, x, y, r }) => (
+          <g key={city} className="fill-none stroke-replica">
+            <circle cx={x} cy={y} r={r * 1.5} strokeWidth={em * 0.18} />
+            <circle cx={x} cy={y} r={r * 2.2} strokeWidth={em * 0.1} opacity="0.5" />
+          </g>
+        ))}
+    </>
+  );
+}
+
+/** Outage marker for a crashed single server: a large hexagon that shows the downtime. */
+export function OutageMark({
+  spot,
+  value,
+  unit,
+  words,
+}: {
+  readonly spot: CitySpot | undefined;
+  readonly value: string;
+  readonly unit: string;
+  readonly words: string;
+}) {
+  if (spot === undefined) return null;
+  const size = spot.r / 5.2;
+  return (
+    <g
+      transform={`translate(${round(spot.x)} ${round(spot.y)}) scale(${round(size * 10) / 380})`}
+      textAnchor="middle"
+    >
+      <path d="M0-210 182-105V105L0 210-182 105V-105Z" className="fill-canvas" />
+      <path d="M0-190 165-95V95L0 190-165 95V-95Z" className="fill-outage" />
+      <text
+        y="34"
+        fontSize={value.length > 3 ? 118 : 164}
+        className="fill-outage-ink font-strong tracking-[-0.055em]"
+      >
+        {value}
+        <tspan fontSize="70" dx="12">
+          {unit}
+        </tspan>
+      </text>
+      <text y="92" fontSize="36" className="fill-outage-ink font-city">
+        {words}
+      </text>
+    </g>
+  );
+}

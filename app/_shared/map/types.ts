@@ -1,0 +1,80 @@
+import type { SiteState } from "../site/site-state";
+
+/** A city as the map draws it. The map knows nothing about labs, pods or lessons. */
+export type MapCity = {
+  readonly id: string;
+  readonly name: string;
+  readonly lat: number;
+  readonly lon: number;
+  readonly state: SiteState;
+  /** Screen-reader description, such as "Mumbai, primary, epoch 3". */
+  readonly says: string;
+  /** Shown instead of the name, such as "London (primary)". */
+  readonly label?: string;
+  /** Enlarges the marker and label of the city involved in the latest event. */
+  readonly isNews?: boolean;
+  /** Bots are labelled in italics. */
+  readonly isBot?: boolean;
+};
+
+export type MapLink = {
+  readonly from: string;
+  readonly to: string;
+  /**
+   * `copies`: replica to primary.
+   * `waits`: replica to a primary that is down.
+   * `serves`: client to its site.
+   * `cut`: a replication link that has been cut.
+   */
+  readonly look: "copies" | "waits" | "serves" | "cut";
+};
+
+/** One side of a network partition. */
+export type MapSide = {
+  readonly name: string;
+  readonly cities: readonly string[];
+  /** A side that cannot write is drawn dark. */
+  readonly canWrite: boolean;
+  /** A large number and its unit, such as 14 "votes" or 2 "of the 5 voters". */
+  readonly figure?: { readonly value: string; readonly unit: string };
+  /**
+   * Space reserved for the page's own text, in label heights: top left for the first side, bottom left for the last.
+   */
+  readonly keeps?: { readonly width: number; readonly height: number };
+};
+
+/** Space left for text at each edge of the map, in label heights (the font size of a city's name). */
+export type MapMargins = {
+  readonly top: number;
+  readonly right: number;
+  readonly bottom: number;
+  readonly left: number;
+};
+
+/** Marker radius relative to a replica's. */
+export const markScale: Record<SiteState, number> = {
+  primary: 1.68,
+  replica: 1,
+  learner: 1,
+  customer: 1.1,
+  syncing: 1,
+  suspect: 1,
+  diverged: 1,
+  dead: 1,
+  empty: 0.8,
+};
+/** Radius of each marker shape in its own SVG units. */
+export const markRadius: Record<SiteState, number> = {
+  primary: 13.2,
+  replica: 9,
+  learner: 5.4,
+  customer: 8.4,
+  syncing: 10.5,
+  suspect: 11.8,
+  diverged: 11.5,
+  dead: 10,
+  empty: 8.6,
+};
+
+/** A partition with more sides than this is drawn on an unbroken map. */
+export const maxDrawnSides = 4;

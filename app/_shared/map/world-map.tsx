@@ -1,0 +1,405 @@
+"use client";
+import {
+  type KeyboardEvent,
+  lazy,
+  type ReactNode,
+  Suspense,
+  useEffect,
+  useId,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from "react";
+import { type Size, useSize } from "../ui/use-size";
+import { type CutLine, CutLineDrawing, cutSideLabels, halvesOf, useCutLine } from "./cut-line";
+import { type Layout, layOut, type MapLayoutInput } from "./layout";
+import { CityLights, CityMark, CityName, LeaderLine, LinkLine, OutageMark } from "./marks";
+import type { Box } from "./place";
+import type { RiftPiece } from "./rift";
+import {
+  closedPathOf,
+  defaultPalette,
+  IslandFigure,
+  outlineOf,
+  pathOf,
+  type SidePalette,
+  SideTitle,
+  sidePaletteOf,
+} from "./side";
+import type { MapCity, MapLink, MapMargins, MapSide } from "./types";
+
+const Land = lazy(() => import("./land").then((file) => ({ default: file.Land })));
+const defaultMargins: MapMargins = { top: 2, right: 2, bottom: 2, left: 2 };
+
+type Hole = { readonly city: string; readonly value: string; readonly unit: string; readonly words: string };
+
+type MapProps = {
+  readonly cities: readonly MapCity[];
+  readonly links: readonly MapLink[];
+  /** The sides of a network partition. With two or more, the map splits along a rift. */
+  readonly sides?: readonly MapSide[];
+  /** Margins for text at the edges. */
+  readonly room?: MapMargins;
+  /** Radius of a replica's marker in label heights: small on the projector, larger where it is a touch target. */
+  readonly mark?: number;
+  /** Overlays at the top and bottom, coloured to contrast with the side beneath them. */
+  readonly head?: ReactNode;
+  readonly foot?: ReactNode;
+  /** Whether each city lights the land around it. */
+  readonly isLit?: boolean;
+  /** Replaces a crashed single server with a large outage marker. */
+  readonly hole?: Hole;
+  readonly chosen?: string | null;
+  readonly onChoose?: (city: string) => void;
+  readonly onChooseLink?: (from: string, to: string) => void;
+  /** The partition line being drawn. It is controlled: the parent stores it and updates it from `onCut`. */
+  readonly cut?: CutLine | null;
+  readonly onCut?: (cut: CutLine | null) => void;
+  /** Pop-up for the selected city or link. */
+  readonly card?: Card | null;
+};
+
+/**
+ * World map of a cluster's sites, links and partitions. City labels use the inherited font size, and all other sizes
+ * derive from that and the container. Without `onChoose` the map is hidden from screen readers, so the caller must
+ * provide a text alternative.
+ */
+export function WorldMap(props: MapProps) {
+  const frame = useRef<HTMLDivElement>(null);
+  const size = useSize(frame);
+  const { shown, isClosing } = useHealAnimation(props);
+  return (
+    <div
+      ref={frame}
+      className={`relative size-full min-h-0 overflow-hidden ${isClosing ? "rift-closing" : ""}`}
+    >
+      {size !== null && size.width > 0 && size.height > 0 && (
+        <Drawing {...shown} {...size} head={props.head} foot={props.foot} />
+      )}
+    </div>
+  );
+}
+
+function Drawing(props: MapProps & Size) {
+  const {
+    cities,
+    links,
+    sides = [],
+    room = defaultMargins,
+    mark = 0.52,
+    width,
+    height,
+    em,
+    head,
+    foot,
+  } = props;
+  const id = useId();
+  // Layout is expensive, so memoise it by value and not per snapshot or vote.
+  const hole = props.hole?.city ?? null;
+  const layoutKey = JSON.stringify({ cities, links, sides: sides.map(withoutCount), room, hole });
+  const layout = useMemo(() => {
+    const input = JSON.parse(layoutKey) as MapLayoutInput;
+    return layOut(input, { width, height, em, mark });
+  }, [layoutKey, width, height, em, mark]);
+  // The overlays never lie on an island.
+  const mainlandPieces = layout.parts.filter(({ island }) => island === undefined);
+  const [first, last] = [mainlandPieces[0], mainlandPieces.at(-1)];
+  const overlayClass = (part: RiftPiece | undefined) =>
+    part !== undefined && sides[part.side]?.canWrite === false ? "lights-out text-text" : "text-text";
+  const { cut = null, onCut = () => undefined } = props;
+  const line = useCutLine({ layout, width, height, cut, onCut });
+  const canDrawPartition = props.onCut !== undefined;
+  return (
+    <>
+      {/* biome-ignore lint/a11y/useSemanticElements: an SVG with buttons, not a set of form fields. */}
+      <svg
+        viewBox={`0 0 ${width} ${height}`}
+        role="group"
+        aria-label="Map"
+        aria-hidden={props.onChoose === undefined}
+        className={`absolute inset-0 size-full select-none ${layout.parts.length > 0 ? "bg-rift" : ""} ${canDrawPartition ? "touch-none" : ""}`}
+        {...(canDrawPartition ? line.drawing : {})}
+      >
+        <defs>
+          <Suspense>
+            <Land id={`${id}land`} projection={layout.projection} />
+          </Suspense>
+        </defs>
+        {layout.parts.length === 0 && (
+          <>
+            <WholeLand id={id} cut={cut} width={width} height={height} />
+            {props.isLit === true && <CityLights id={id} layout={layout} cities={cities} em={em} />}
+            <Cities {...props} layout={layout} ids={null} ground={defaultPalette} />
+            {props.hole !== undefined && (
+              <OutageMark {...props.hole} spot={layout.spots.get(props.hole.city)} />
+            )}
+          </>
+        )}
+        {layout.parts.map((part, i) => (
+          <SidePiece key={part.side} {...props} layout={layout} part={part} n={i} id={id} />
+        ))}
+        {layout.parts.map(({ side, under }) => (
+          <path
+            key={side}
+            d={under === undefined ? "" : pathOf(under)}
+            pathLength="1"
+            strokeWidth={em * 0.2}
+            className="rift-crack fill-none stroke-rift"
+          />
+        ))}
+        {cut !== null && <CutLineDrawing cut={cut} width={width} height={height} em={em} />}
+      </svg>
+      {canDrawPartition && <CutHandle cut={cut} onKeyDown={line.onKeyDown} />}
+      {props.card && <AnchoredCard card={props.card} layout={layout} size={props} />}
+      <div className={`absolute inset-x-0 top-0 ${overlayClass(first)}`}>{head}</div>
+      <div className={`absolute inset-x-0 bottom-0 ${overlayClass(last)}`}>{foot}</div>
+    </>
+  );
+}
+
+/** Reduces a side to what affects layout. Digits are equally wide, so they are all replaced by zeros. */
+function withoutCount({ name, cities, canWrite, keeps, figure }: MapSide): MapSide {
+  const places = { name, cities, canWrite, ...(keeps && { keeps }) };
+  return figure === undefined
+    ? places
+    : { ...places, figure: { ...figure, value: figure.value.replace(/\d/g, "0") } };
+}
+
+/** The unpartitioned land, tinted on either side of a partition line while one is being drawn. */
+function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cut: CutLine | null }) {
+  if (cut === null) return <use href={`#${id}land`} className={defaultPalette.land} />;
+  return halvesOf(cut, box).map((outline, i) => {
+    const { land } = sidePaletteOf(i, true);
+    return (
+      <g key={land}>
+        <clipPath id={`${id}half${i}`}>
+          <path d={outline} />
+        </clipPath>
+        <g clipPath={`url(#${id}half${i})`}>
+          <use href={`#${id}land`} className={land} />
+        </g>
+      </g>
+    );
+  });
+}
+
+type DrawingProps = MapProps & Box & { readonly em: number; readonly layout: Layout };
+
+/** One side of a partitioned map, offset from its neighbours, with a cliff along its lower edge. */
+function SidePiece(
+  props: DrawingProps & { readonly part: RiftPiece; readonly n: number; readonly id: string },
+) {
+  const { part, n, id, layout, sides = [], width, height } = props;
+  const side = sides[part.side];
+  if (side === undefined) return null;
+  // Chosen by side index and not by position, to match the tint on that side's phones.
+  const ground = sidePaletteOf(part.side, side.canWrite);
+  const outline = outlineOf(part, { width, height });
+  const { x, y } = part.moved;
+  return (
+    <>
+      {part.island !== undefined && (
+        <path d={closedPathOf(part.island.edge)} className="rift-moat fill-rift" />
+      )}
+      <g className={`rift-part ${side.canWrite ? "" : "lights-out"}`} transform={`translate(${x} ${y})`}>
+        <clipPath id={`${id}part${n}`}>
+          <path d={outline} />
+        </clipPath>
+        {(part.under ?? part.island) !== undefined && (
+          <path d={outline} transform={`translate(0 ${layout.gap * 0.34})`} className={ground.cliff} />
+        )}
+        <path d={outline} className={`rift-sea ${ground.sea}`} />
+        <g clipPath={`url(#${id}part${n})`}>
+          <use href={`#${id}land`} className={`rift-land ${ground.land}`} />
+        </g>
+        <path
+          d={part.narrows.map(pathOf).join("")}
+          strokeWidth={layout.gap * 0.3}
+          strokeLinecap="square"
+          className="rift-moat fill-none stroke-rift"
+        />
+        <Cities {...props} ids={side.cities} ground={ground} within={`url(#${id}part${n})`} />
+        {part.island === undefined ? (
+          <g transform={`translate(${-x} ${-y})`}>
+            <SideTitle side={side} frame={part.title} />
+          </g>
+        ) : (
+          <IslandFigure side={side} frame={part.title} />
+        )}
+      </g>
+    </>
+  );
+}
+
+/** Draws the links, markers and labels of the cities in `ids`, or of all cities if it is null. */
+function Cities({
+  cities,
+  links,
+  layout,
+  ids,
+  ground,
+  em,
+  chosen,
+  onChoose,
+  onChooseLink,
+  hole,
+  within,
+}: DrawingProps & {
+  readonly ids: readonly string[] | null;
+  readonly ground: SidePalette;
+  /** Clip path of the piece, which hides a link where it passes over another side. */
+  readonly within?: string;
+}) {
+  const isOnThisSide = (id: string) => ids === null || ids.includes(id);
+  const own = cities.filter(({ id }) => isOnThisSide(id) && id !== hole?.city);
+  const nameOf = (city: string) => cities.find(({ id }) => id === city)?.name ?? city;
+  const named = layout.names.flatMap((name) => {
+    const [spot, city] = [layout.spots.get(name.id), own.find(({ id }) => id === name.id)];
+    return spot === undefined || city === undefined ? [] : { name, spot, city };
+  });
+  return (
+    <>
+      <g clipPath={within}>
+        {links.map(({ from, to, look }) => {
+          const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
+          // Links between sides are not drawn.
+          if (a === undefined || b === undefined || !isOnThisSide(from) || !isOnThisSide(to)) return null;
+          return (
+            <LinkLine
+              key={`${from} ${to}`}
+              look={look}
+              from={a}
+              to={b}
+              em={em}
+              equator={layout.equator}
+              colour={ground.line}
+              onChoose={onChooseLink}
+              says={`${nameOf(from)} to ${nameOf(to)}`}
+            />
+          );
+        })}
+      </g>
+      {named.map(({ name, spot }) => (
+        <LeaderLine key={name.id} name={name} spot={spot} />
+      ))}
+      {own.map((city) => {
+        const spot = layout.spots.get(city.id);
+        if (spot === undefined) return null;
+        const isChosen = city.id === chosen;
+        return <CityMark key={city.id} city={city} spot={spot} isChosen={isChosen} onChoose={onChoose} />;
+      })}
+      {named.map(({ name, spot, city }) => {
+        const isStrong = city.isNews === true || city.label !== undefined;
+        const isQuiet = city.isBot === true && !isStrong;
+        return (
+          <CityName
+            key={name.id}
+            name={name}
+            spot={spot}
+            isStrong={isStrong}
+            isQuiet={isQuiet}
+            halo={ground.halo}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+/** A pop-up anchored to one city or to the two ends of a link. */
+type Card = { readonly at: readonly string[]; readonly content: ReactNode };
+
+const cardWidth = 276;
+const cardMargin = 8;
+
+/**
+ * Positions a card below cities in the map's upper half and above those in the lower half. On a phone it is pinned to
+ * the bottom of the window.
+ */
+function AnchoredCard({
+  card,
+  layout,
+  size: box,
+}: {
+  readonly size: Size;
+  readonly card: Card;
+  readonly layout: Layout;
+}) {
+  const spots = card.at.flatMap((id) => layout.spots.get(id) ?? []);
+  if (spots.length === 0) return null;
+  const moved = layout.parts.map(({ moved }) => moved);
+  const mean = (of: (spot: (typeof spots)[number]) => number) =>
+    spots.reduce((sum, spot) => sum + of(spot), 0) / spots.length;
+  const [x, y] = [mean((spot) => spot.x), mean((spot) => spot.y)];
+  // Allow for the offset of the pieces during a partition.
+  const clearance = 18 + mean(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
+  const width = cardWidth * box.zoom;
+  const left = Math.min(
+    Math.max(cardMargin, x - width / 2),
+    Math.max(cardMargin, box.width - width - cardMargin),
+  );
+  const place = y < box.height * 0.55 ? { top: y + clearance } : { bottom: box.height - y + clearance };
+  return (
+    <div
+      className="absolute z-10 max-sm:fixed! max-sm:inset-x-4! max-sm:top-auto! max-sm:bottom-26! max-sm:z-30 max-sm:w-auto!"
+      style={{ left, width, ...place }}
+    >
+      {card.content}
+    </div>
+  );
+}
+
+/** Keyboard control for the partition line, visible when focused. Arrow keys create, move and tilt the line. */
+function CutHandle({
+  cut,
+  onKeyDown,
+}: {
+  readonly cut: CutLine | null;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+}) {
+  const valueText = cut === null ? "not drawn" : cutSideLabels(cut).join("; ");
+  return (
+    <div
+      role="slider"
+      tabIndex={0}
+      aria-label="Partition line"
+      aria-orientation="vertical"
+      aria-valuemin={0}
+      aria-valuemax={100}
+      aria-valuenow={Math.round((cut?.line[0]?.y ?? 0.5) * 100)}
+      aria-valuetext={valueText}
+      onKeyDown={onKeyDown}
+      className="sr-only focus:not-sr-only focus:absolute focus:inset-x-0 focus:bottom-20 focus:mx-auto focus:w-fit focus:rounded-lg focus:bg-surface focus:px-3 focus:py-2 focus:text-note"
+    >
+      Arrow keys lay a line through the room. Escape takes it away.
+    </div>
+  );
+}
+
+/** A 700 ms closing animation plus a 400 ms pause. */
+const closingMs = 1100;
+
+/** After a heal, keeps returning the last partitioned props until the closing animation ends. */
+function useHealAnimation<Props extends { readonly sides?: readonly MapSide[] }>(
+  props: Props,
+): { readonly shown: Props; readonly isClosing: boolean } {
+  const isPartitioned = (props.sides?.length ?? 0) > 1;
+  const lastPartitioned = useRef<Props | null>(null);
+  const [closing, setClosing] = useState<Props | null>(null);
+  useEffect(() => {
+    if (isPartitioned) lastPartitioned.current = props;
+  });
+  // Must run before paint, or the healed map would flash for a frame.
+  useLayoutEffect(() => {
+    if (isPartitioned || lastPartitioned.current === null) return;
+    if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
+    setClosing(lastPartitioned.current);
+    lastPartitioned.current = null;
+    const timer = setTimeout(() => setClosing(null), closingMs);
+    return () => clearTimeout(timer);
+  }, [isPartitioned]);
+  return closing === null || isPartitioned
+    ? { shown: props, isClosing: false }
+    : { shown: closing, isClosing: true };
+}

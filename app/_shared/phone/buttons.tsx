@@ -1,0 +1,85 @@
+import type { ButtonHTMLAttributes, ReactNode } from "react";
+import { cx } from "../ui/cx";
+import { useSettled } from "../ui/use-settled";
+
+const sizes = {
+  /** The task's large tap target. Shrinks to 92 px on a small phone. */
+  thumb:
+    "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:flex-none wide:h-[min(21rem,46dvh)]",
+  /** For navigation, such as Continue. */
+  plain: "min-h-23 shrink-0 rounded-[2rem] px-4 text-deed tracking-[-0.03em]",
+} as const;
+
+/** The main button of a student's page. Drawn in the text colour, because blue is reserved for the primary. */
+export function MainButton({
+  size,
+  className,
+  ...rest
+}: ButtonHTMLAttributes<HTMLButtonElement> & { readonly size: keyof typeof sizes }) {
+  return (
+    <button
+      type="button"
+      {...rest}
+      className={cx(
+        "mt-5.5 grid w-full place-items-center bg-(--do) font-[650] text-(--do-ink) select-none",
+        "transition-transform duration-75 active:scale-[0.98] disabled:opacity-45 motion-reduce:active:scale-100",
+        sizes[size],
+        className,
+      )}
+    />
+  );
+}
+
+/** A link styled as a `MainButton`. */
+export function MainLink({ href, children }: { readonly href: string; readonly children: ReactNode }) {
+  return (
+    <a
+      href={href}
+      className={cx(
+        "mt-5.5 grid w-full place-items-center bg-(--do) text-center font-[650] text-(--do-ink)",
+        sizes.plain,
+      )}
+    >
+      {children}
+    </a>
+  );
+}
+
+/** A secondary action in the footer. */
+export function FooterButton({
+  children,
+  onClick,
+}: {
+  readonly children: string;
+  readonly onClick: () => void;
+}) {
+  return (
+    <button type="button" onClick={onClick} className="-m-3 rounded-lg p-3">
+      {children}
+    </button>
+  );
+}
+
+/** A student who is still tapping Vote needs this long to notice that the page has changed. */
+const assistAfterMs = 1_500;
+
+/** The alternative for a student who cannot do a step by hand. */
+export function AssistButton({
+  children,
+  onClick,
+}: {
+  readonly children: string;
+  readonly onClick: () => void;
+}) {
+  const isReady = useSettled(children, assistAfterMs);
+  return (
+    <button
+      type="button"
+      disabled={!isReady}
+      onClick={onClick}
+      className="mt-3 min-h-16 w-full shrink-0 rounded-[1.375rem] border-2 border-text px-4 text-aside font-semibold disabled:opacity-45 short:min-h-13"
+    >
+      {children}
+    </button>
+  );
+}

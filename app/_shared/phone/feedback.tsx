@@ -1,0 +1,107 @@
+import type { ReactNode } from "react";
+import { cx } from "../ui/cx";
+
+/** Feedback on one operation. `look` selects an icon that does not rely on colour; `more` is a muted second line. */
+export type FeedbackLine = {
+  readonly look: "saved" | "refused" | "unknown" | "waiting" | "lost";
+  readonly text: string;
+  readonly more: string | null;
+  /** An earlier result shown for comparison. Hidden on short screens. */
+  readonly isEarlier?: boolean;
+};
+
+/**
+ * Outcomes of the latest writes, newest last. Placed above the button so that the student's hand does not cover them.
+ */
+export function Feedback({ lines }: { readonly lines: readonly FeedbackLine[] }) {
+  return (
+    <div role="status" className="flex shrink-0 flex-col gap-3">
+      {lines.map((line, i) => (
+        <p
+          // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified by position.
+          key={i}
+          className={cx(
+            "grid min-h-11 grid-cols-[2.25rem_1fr] items-center gap-3 text-[min(1.25rem,5.1vw)] leading-tight font-[550]",
+            line.isEarlier === true && "short:hidden",
+          )}
+        >
+          <FeedbackIcon look={line.look} />
+          <span>
+            {line.text}
+            {line.more !== null && (
+              <small className="block text-base font-normal text-muted">{line.more}</small>
+            )}
+          </span>
+        </p>
+      ))}
+    </div>
+  );
+}
+
+const marks: Readonly<Record<FeedbackLine["look"], ReactNode>> = {
+  saved: (
+    <>
+      <circle cx="18" cy="18" r="18" className="fill-replica" />
+      <path d="m10.5 18.5 5.2 5.2L26 13" className="fill-none stroke-replica-ink" strokeWidth="3.4" />
+    </>
+  ),
+  refused: (
+    <>
+      <circle cx="18" cy="18" r="16.2" className="fill-none stroke-muted" strokeWidth="3" />
+      <path d="M10 18h16" className="stroke-muted" strokeWidth="3.4" />
+    </>
+  ),
+  unknown: (
+    <>
+      <circle
+        cx="18"
+        cy="18"
+        r="16.2"
+        className="fill-none stroke-muted"
+        strokeWidth="3"
+        strokeDasharray="6 4.2"
+      />
+      <path
+        d="M13.6 14.4a4.6 4.6 0 1 1 6.5 4.2c-1.4.7-2.1 1.5-2.1 3v.4M18 26.2v.2"
+        className="fill-none stroke-muted"
+        strokeWidth="3"
+        strokeLinecap="round"
+      />
+    </>
+  ),
+  waiting: (
+    <circle
+      cx="18"
+      cy="18"
+      r="16.2"
+      className="fill-none stroke-muted"
+      strokeWidth="3"
+      strokeDasharray="0.2 6.2"
+      strokeLinecap="round"
+    />
+  ),
+  lost: (
+    <>
+      <path d="M18 1 35 18 18 35 1 18Z" className="fill-diverged" />
+      <path
+        d="M11.5 15h13M11.5 21h13M21.8 10.8l-7.6 14.4"
+        className="fill-none stroke-diverged-ink"
+        strokeWidth="2.3"
+      />
+    </>
+  ),
+};
+
+export function FeedbackIcon({
+  look,
+  className = "size-9",
+}: {
+  readonly look: FeedbackLine["look"];
+  readonly className?: string;
+}) {
+  return (
+    <svg viewBox="0 0 36 36" aria-hidden="true" className={className}>
+      {marks[look]}
+    </svg>
+  );
+}

@@ -1,0 +1,152 @@
+import type { ReactNode } from "react";
+import { cx } from "../ui/cx";
+import { hasTallScript, useLessonTextAttributes } from "../ui/lesson-language";
+import { type Tone, toneClasses } from "./tone";
+
+/**
+ * Layout of a student's page: status at the top and controls at the bottom, or side by side on a laptop. It fills the
+ * viewport. The button shrinks first, and the page scrolls only if the text still does not fit.
+ */
+export function Frame({
+  tone = "plain",
+  banner,
+  header,
+  top,
+  middle,
+  children,
+  footer,
+  beside,
+  grows = false,
+}: {
+  readonly tone?: Tone;
+  /** Full width, above the header. */
+  readonly banner?: ReactNode;
+  readonly header: ReactNode;
+  readonly top: ReactNode;
+  /** Fills the remaining space. */
+  readonly middle?: ReactNode;
+  /** The controls and their feedback. */
+  readonly children?: ReactNode;
+  readonly footer?: ReactNode;
+  /** Larger content for the task: below it on a phone, beside it on a laptop. */
+  readonly beside?: ReactNode;
+  /** Lets a page of text, where nothing can shrink, grow taller than the viewport. */
+  readonly grows?: boolean;
+}) {
+  return (
+    <main ref={scrollToTop} className={cx("relative isolate bg-canvas text-text", toneClasses[tone])}>
+      <div aria-hidden="true" className="fixed inset-0 -z-10 bg-canvas transition-colors duration-180" />
+      <div
+        className={cx(
+          "board flex flex-col px-6 pt-5",
+          grows ? "min-h-dvh" : "h-dvh",
+          beside === undefined
+            ? "wide:grid wide:grid-cols-[minmax(0,1fr)_min(27rem,42vw)] wide:grid-rows-[auto_1fr_auto] wide:gap-x-16 wide:px-10 wide:pt-7"
+            : "wide:w-100 wide:px-8 wide:pt-6",
+        )}
+      >
+        {banner}
+        <header className="flex shrink-0 items-center gap-2.5 text-words font-medium wide:col-span-2">
+          {header}
+        </header>
+        <div aria-live="polite" className="flex shrink-0 flex-col">
+          {top}
+        </div>
+        <div
+          className={cx(
+            "contents wide:flex wide:flex-1 wide:flex-col",
+            beside === undefined && "wide:min-h-0",
+          )}
+        >
+          {middle ?? <div className="min-h-3 flex-1" />}
+          {children}
+        </div>
+        <footer className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2">
+          {footer}
+        </footer>
+      </div>
+      {beside}
+    </main>
+  );
+}
+
+/** The previous scene may have been scrolled. Does nothing while the frame is hidden behind Details. */
+function scrollToTop(frame: HTMLElement | null): void {
+  frame?.scrollIntoView();
+}
+
+/** The page's heading. Its size adapts to the length of the text and to the viewport. */
+export function Headline({
+  children,
+  size = "auto",
+  className,
+  isOwn = false,
+  markup,
+}: {
+  readonly children: string;
+  /** The text comes from the lesson and is in the lesson's language. */
+  readonly isOwn?: boolean;
+  /** The same text with inline elements. The plain text still sets the size. */
+  readonly markup?: ReactNode;
+  /** Use `column` when other content shares the space. */
+  readonly size?: "auto" | "huge" | "column" | "lines";
+  readonly className?: string;
+}) {
+  const langProps = useLessonTextAttributes();
+  return (
+    <h1
+      {...(isOwn ? langProps : {})}
+      className={cx(
+        "font-[650] text-balance",
+        sizes[size === "auto" ? sizeOf(children) : size === "column" ? columnSizeOf(children) : size],
+        className ?? (children.length > longHeadlineChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)]"),
+      )}
+    >
+      {markup ?? children}
+    </h1>
+  );
+}
+
+const sizes = {
+  /** Two short sentences, each on a line of its own. */
+  lines:
+    "whitespace-pre-line text-[min(2.85rem,11.6vw,6.2dvh)] leading-[1.02] tracking-[-0.045em] wide:text-[min(5rem,6vw,13dvh)]",
+  column: "text-[min(3.5rem,14.4vw,7.4dvh)] leading-none tracking-[-0.045em]",
+  huge: "text-[min(4.75rem,19.5vw,10dvh)] leading-[0.95] tracking-[-0.045em] wide:text-[min(8rem,10vw,20dvh)]",
+  large: "text-[min(4rem,16.4vw,8.4dvh)] leading-none tracking-[-0.045em] wide:text-[min(7rem,8vw,17dvh)]",
+  normal: "text-[min(3rem,12.3vw,6.4dvh)] leading-[1.02] tracking-[-0.04em] wide:text-[min(5rem,6vw,13dvh)]",
+  small:
+    "text-[min(2.125rem,8.7vw,4.6dvh)] leading-[1.08] tracking-[-0.035em] wide:text-[min(3.25rem,4vw,9dvh)]",
+  long: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em] wide:text-[clamp(1.125rem,min(2.8vw,5dvh),2.5rem)]",
+  longInColumn: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em]",
+} as const;
+
+/** A longer headline is set like a paragraph. */
+export const longHeadlineChars = 90;
+
+function columnSizeOf(text: string): keyof typeof sizes {
+  return text.length > longHeadlineChars / 2 ? "longInColumn" : "column";
+}
+
+function sizeOf(text: string): keyof typeof sizes {
+  if (text.length > longHeadlineChars) return "long";
+  const longest = Math.max(...text.split(/\s+/).map((word) => word.length));
+  if (hasTallScript(text)) return text.length <= 30 ? "normal" : "small";
+  if (text.length <= 22 && longest <= 9) return "large";
+  return text.length <= 60 && longest <= 12 ? "normal" : "small";
+}
+
+/** Muted supporting text under the headline. */
+export function Subtext({
+  children,
+  className,
+}: {
+  readonly children: ReactNode;
+  readonly className?: string;
+}) {
+  return (
+    <p className={cx("mt-3 text-aside leading-[1.4] text-pretty text-muted wide:text-lead", className)}>
+      {children}
+    </p>
+  );
+}

@@ -1,0 +1,14 @@
+// biome-ignore-all lint/performance/noBarrelFile: this barrel defines a bundler chunk.
+/**
+ * The parts of the sandbox that the first render does not need, bundled as one chunk. The page fetches it after
+ * drawing the map, and then works offline.
+ */
+
+export { decodeRunLink, parseSharedMoment } from "./decode-run-link";
+export { ScenarioListPage } from "./scenario-list-page";
+export { ScenarioNarration } from "./scenario-narration";
+export { SystemChoice } from "./system-choice";
+export { WhatIf } from "./what-if/what-if";
+export { simulateVariants } from "./what-if/what-if-pool";
+export { comparisonAxesOf } from "./what-if/what-if-variants";
+export { Why } from "./why";

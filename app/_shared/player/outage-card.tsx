@@ -1,0 +1,21 @@
+import type { Outage } from "@/lib/protocol/lab/snapshot";
+import { seconds } from "../ui/format";
+
+/** The "Nobody can write" timer, shown until a write is acknowledged again. */
+export function OutageCard({ outage, atMs }: { readonly outage: Outage | null; readonly atMs: number }) {
+  if (outage === null || outage.firstOkMs !== null) return null;
+  const forMs = Math.max(0, atMs - outage.lastOkMs);
+  return (
+    <div
+      role="alert"
+      className="pointer-events-none absolute top-3 left-6 rounded-3xl bg-outage px-6.5 pt-4 pb-5 text-outage-ink ring-1 ring-outline max-lg:left-4 max-lg:flex max-lg:items-baseline max-lg:gap-3 max-lg:rounded-2xl max-lg:px-4 max-lg:py-2"
+    >
+      <p className="font-strong text-title">Nobody can write</p>
+      <p className="text-display font-strong tabular-nums max-lg:text-title" aria-hidden="true">
+        {(forMs / 1000).toFixed(1)}
+        <small className="text-[0.55em]"> s</small>
+      </p>
+      <p className="sr-only">For {seconds(forMs)}</p>
+    </div>
+  );
+}

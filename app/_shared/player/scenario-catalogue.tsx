@@ -1,0 +1,87 @@
+"use client";
+import { useState } from "react";
+import { pageHref } from "../ui/page-links";
+import {
+  counterexampleGroup,
+  filterGroups,
+  type Group,
+  groups,
+  type Row,
+  type ScenarioLink,
+} from "./scenario-topics";
+
+/** A searchable list of the bundled scenarios, with each failure next to its fixes. */
+export function ScenarioCatalogue() {
+  const [query, setQuery] = useState("");
+  const isSearch = query.trim() !== "";
+  const found = filterGroups(query, isSearch ? [...groups, counterexampleGroup] : groups);
+  return (
+    <>
+      <input
+        type="search"
+        aria-label="Find a scenario"
+        placeholder="Find a scenario: clock, cart, etcd…"
+        value={query}
+        maxLength={60}
+        className="min-h-13 w-full rounded-2xl bg-surface px-5 text-words inset-ring-[1.5px] inset-ring-outline placeholder:text-muted lg:max-w-md"
+        onChange={({ target }) => setQuery(target.value)}
+      />
+      <p role="status" className={found.length > 0 ? "sr-only" : "mt-6 text-muted"}>
+        {found.length === 0
+          ? "No scenarios match your search."
+          : isSearch && `${found.reduce((sum, { rows }) => sum + rows.length, 0)} found`}
+      </p>
+      {found.map((group) => (
+        <Section key={group.title} group={group} />
+      ))}
+      {!isSearch && (
+        <details className="mt-10">
+          <summary className="min-h-11 cursor-pointer py-2 font-city">{counterexampleGroup.title}</summary>
+          <Rows rows={counterexampleGroup.rows} />
+        </details>
+      )}
+    </>
+  );
+}
+
+const Section = ({ group: { title, rows } }: { readonly group: Group }) => (
+  <section aria-label={title} className="mt-10">
+    <h3 className="mb-2 font-strong text-title tracking-[-0.035em]">{title}</h3>
+    <Rows rows={rows} />
+  </section>
+);
+
+const Rows = ({ rows }: { readonly rows: readonly Row[] }) => (
+  <ul className="divide-y divide-line border-y border-line">
+    {rows.map(({ fault, cures }) => (
+      <li key={fault.id} className="grid gap-x-10 py-1.5 lg:grid-cols-2">
+        <ScenarioAnchor story={fault} />
+        <span>
+          {cures.map((cure) => (
+            <ScenarioAnchor key={cure.id} story={cure} isCure />
+          ))}
+        </span>
+      </li>
+    ))}
+  </ul>
+);
+
+const ScenarioAnchor = ({
+  story,
+  isCure = false,
+}: {
+  readonly story: ScenarioLink;
+  readonly isCure?: boolean;
+}) => (
+  <a
+    href={`${pageHref("solo")}?scenario=${story.id}`}
+    className={`flex min-h-11 items-center gap-3 py-1 hover:underline ${isCure ? "text-muted max-lg:pl-5" : "text-words"}`}
+  >
+    {isCure && (
+      <svg viewBox="0 0 12 12" className="size-3 shrink-0" role="img" aria-label="Prevented:">
+        <circle cx="6" cy="6" r="6" className="fill-replica" />
+      </svg>
+    )}
+    <span>{story.says}</span>
+  </a>
+);

@@ -1,0 +1,208 @@
+import { Link } from "lucide-react";
+import { lazy, Suspense, useEffect, useState } from "react";
+import { repairsOf } from "@/lib/faults/reducer";
+import type { Command } from "@/lib/protocol/lab/command";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { describeSeedWait } from "@/lib/snapshot/hints";
+import type { SoloState } from "@/lib/solo/controller";
+import type { Script } from "@/lib/solo/scripts";
+import { partitionGroupsOf } from "../fault-controls/fault-map";
+import type { CutLine } from "../map/cut-line";
+import { copyText } from "../ui/clipboard";
+import { cx } from "../ui/cx";
+import { download } from "../ui/download";
+import { isSingleFile, pageHref } from "../ui/page-links";
+import { Wordmark } from "../ui/wordmark";
+import { soloUrl } from "./run-link";
+import { SaveMenu } from "./save-menu";
+import type { SoloClient } from "./solo-client";
+import { SystemChoicePlaceholder } from "./system-choice-placeholder";
+import { preloadDelayMs, WhatIfButton } from "./what-if/what-if-button";
+
+const button =
+  "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
+const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline`;
+/** On a phone these buttons sit beside the hint. An extra row would shift the map mid-gesture. */
+const transientButtonClass =
+  "max-sm:absolute max-sm:right-4 max-sm:bottom-3 max-sm:w-24 max-sm:justify-center max-sm:text-note max-sm:leading-tight max-sm:whitespace-normal";
+/** A fixed width prevents a layout shift when the options load. On a phone the selector has its own row. */
+const selectorClass = `${button} w-72 max-sm:w-full bg-surface inset-ring-[1.5px] inset-ring-outline`;
+
+/** Loaded lazily because it imports the data of every preset. */
+const SystemChoice = lazy(async () => ({ default: (await import("./deferred-chunk")).SystemChoice }));
+
+/** The sandbox toolbar: system selector, hint, fault controls, sharing and analysis. */
+export function SoloBar({
+  desk,
+  state,
+  failed,
+  line,
+  perform,
+  onBack,
+  onCut,
+  onWhy,
+  onWhatIf,
+}: {
+  readonly desk: SoloClient;
+  readonly state: SoloState;
+  readonly failed: string | null;
+  /** A partition line that has been drawn but not yet applied. */
+  readonly line: CutLine | null;
+  readonly perform: (...commands: readonly Command[]) => Promise<boolean>;
+  readonly onBack: (() => void) | null;
+  readonly onCut: () => void;
+  readonly onWhy: () => void;
+  readonly onWhatIf: (scenario: Script) => void;
+}) {
+  const [shouldLoadPresets, setShouldLoadPresets] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setShouldLoadPresets(true), preloadDelayMs);
+    return () => clearTimeout(timer);
+  }, []);
+  const pod = state.picture;
+  const down = pod.sites.filter(({ status }) => status === "dead").map(({ id }) => id);
+  const repairs = repairsOf({ faults: pod.faults, isWhole: state.isWhole, down });
+  return (
+    <header className="relative flex flex-wrap items-center gap-x-7 gap-y-2 px-6 pt-2 lg:py-3 max-lg:px-4 max-sm:gap-x-3">
+      <h1 className="sr-only">Sandbox</h1>
+      {isSingleFile && <Wordmark />}
+      {onBack !== null && (
+        <button type="button" className={`${button} bg-sunken`} onClick={onBack}>
+          Back
+        </button>
+      )}
+      <Suspense fallback={<SystemChoicePlaceholder name={state.system} className={selectorClass} />}>
+        {shouldLoadPresets ? (
+          <SystemChoice desk={desk} preset={pod.preset} className={selectorClass} />
+        ) : (
+          <SystemChoicePlaceholder
+            name={state.system}
+            className={selectorClass}
+            onReach={() => setShouldLoadPresets(true)}
+          />
+        )}
+      </Suspense>
+      <p
+        role="status"
+        className={cx(
+          "min-w-0 flex-1 text-muted max-lg:order-last max-lg:basis-full max-sm:line-clamp-4 max-sm:h-[4lh] max-sm:text-note max-sm:leading-tight lg:-my-2 lg:line-clamp-3 lg:leading-[1.15]",
+          (line !== null || repairs.length > 0) && "max-sm:pr-26",
+        )}
+      >
+        {failed ?? hintOf(pod, line)}{" "}
+        {state.deeds.length === 0 && (
+          <a href={pageHref("news") || `${soloUrl()}?scenario`} className="whitespace-nowrap underline">
+            Or watch an example.
+          </a>
+        )}
+      </p>
+      <div className="ml-auto flex flex-wrap justify-end gap-2.5 max-sm:gap-2">
+        {line !== null ? (
+          <button
+            type="button"
+            className={`${button} ${transientButtonClass} bg-text font-strong text-canvas`}
+            onClick={() => {
+              onCut();
+              void perform({ do: "partition", groups: partitionGroupsOf(line, pod) });
+            }}
+          >
+            Partition along the line
+          </button>
+        ) : (
+          repairs.length > 0 && (
+            <button
+              type="button"
+              className={`${button} ${transientButtonClass} bg-surface font-strong inset-ring-3 inset-ring-text`}
+              onClick={() => void perform(...repairs)}
+            >
+              Heal everything
+            </button>
+          )
+        )}
+        <ShareButton desk={desk} className={`${plain} gap-2`} />
+        <SaveMenu
+          write={desk.save}
+          more={[
+            {
+              name: "Web page",
+              use: "one file that runs offline",
+              save: async () => saveOneFile(await desk.link()),
+            },
+            {
+              name: "Scenario",
+              use: "to edit, or for npm run sim",
+              save: async () =>
+                download("faultline.json", `${JSON.stringify(await desk.scenario(), null, 2)}\n`),
+            },
+          ]}
+          className={plain}
+        />
+        <button type="button" className={plain} onClick={onWhy}>
+          Why?
+        </button>
+        <WhatIfButton
+          className={button}
+          onAsk={() => {
+            desk.do({ do: "pause" });
+            void desk.scenario().then(onWhatIf);
+          }}
+        />
+      </div>
+    </header>
+  );
+}
+
+function hintOf(pod: PodSnapshot, line: CutLine | null): string {
+  if (line !== null) return "The line shows the two sides of the partition. Press Escape to cancel.";
+  return (
+    describeSeedWait(pod) ??
+    pod.hints[0] ??
+    pod.waitingFor ??
+    "Click a city to break it, or drag a line to partition the network."
+  );
+}
+
+/** The template element that holds the encoded run. */
+const runSlotPattern = /(<script type="text\/plain" id="run">)[^<]*(<\/script>)/;
+
+/** Downloads the run as a self-contained HTML page that works offline. */
+async function saveOneFile(link: string): Promise<void> {
+  const page = (await templateFromDocument()) ?? (await fetchTemplate());
+  download("faultline.html", page.replace(runSlotPattern, `$1${link}$2`), "text/html");
+}
+
+/** A saved page is its own template, once the rendered content is removed. Null on any other page. */
+async function templateFromDocument(): Promise<string | null> {
+  if (pageHref("solo") !== "") return null;
+  const page = document.documentElement.cloneNode(true) as HTMLElement;
+  page.querySelector("#page")?.replaceChildren();
+  return `<!doctype html>\n${page.outerHTML}`;
+}
+
+async function fetchTemplate(): Promise<string> {
+  const response = await fetch(new URL("one-file.html", `${soloUrl().replace(/\/(index\.html)?$/, "")}/`));
+  if (!response.ok) throw new Error(`Could not load the page template: ${response.status}`);
+  return response.text();
+}
+
+/** Copies a link to the run and also puts it in the address bar, in case copying fails. */
+function ShareButton({ desk, className }: { readonly desk: SoloClient; readonly className: string }) {
+  const [status, setStatus] = useState<string | null>(null);
+  async function share(): Promise<void> {
+    const link = desk.link().then((fragment) => `${soloUrl()}#${fragment}`);
+    const copying = copyText(link);
+    const address = await link;
+    const isHere = address.split("#")[0] === location.href.split(/[?#]/)[0];
+    if (isHere) history.replaceState(null, "", address);
+    const isCopied = await copying;
+    if (!isCopied && !isHere) location.assign(address);
+    setStatus(isCopied ? "Copied" : "Link is in the address bar");
+    setTimeout(() => setStatus(null), 2500);
+  }
+  return (
+    <button type="button" className={className} onClick={() => void share()}>
+      <Link aria-hidden="true" className="size-4 max-sm:hidden" />
+      <span aria-live="polite">{status ?? "Copy link"}</span>
+    </button>
+  );
+}

@@ -1,0 +1,115 @@
+import type { EngineSnapshot } from "@/lib/engine/types";
+import type { FormatName } from "@/lib/formats/export/names";
+import type { Stops } from "@/lib/history/space-time/losses";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
+import type { Command } from "@/lib/protocol/lab/command";
+import type { Report } from "@/lib/protocol/report";
+import type { Store } from "@/lib/session/view-model";
+import type { SoloCommand, SoloState } from "@/lib/solo/controller";
+import type { CheckedRun } from "@/lib/solo/recorded-run";
+import type { Script } from "@/lib/solo/scripts";
+import { createRequestTracker } from "../ui/worker-requests";
+import { encodeRunLink, type SharedMoment, sharedWriteCountsOf } from "./run-link";
+import type { FromSoloWorker, SoloQuery, ToSoloWorker } from "./solo-worker";
+
+/** The page's view of the run. Null until the first snapshot. */
+export type SoloView = {
+  readonly state: SoloState;
+  /** The inspected site's state. Null if none is selected or it is down. */
+  readonly site: EngineSnapshot | null;
+  /** The error from the last command, if it failed. */
+  readonly failed: string | null;
+} | null;
+
+/** Queries supported by both live and recorded runs. */
+export type RunQueries = {
+  readonly stops: () => Promise<Stops>;
+  /** Runs the consistency checks. */
+  readonly checked: () => Promise<CheckedRun>;
+  /** A time slice for the space-time diagram. */
+  readonly piece: (piece: SpaceTimeQuery) => Promise<SpaceTimeWindow>;
+  /** Exports the run so far. */
+  readonly save: (format: FormatName) => Promise<string>;
+};
+
+/** The page's handle on a simulation that runs in a Worker. */
+export type SoloClient = RunQueries & {
+  readonly store: Store<SoloView>;
+  readonly do: (command: SoloCommand) => void;
+  /** Applies commands from the map's controls. */
+  readonly perform: (commands: readonly Command[]) => void;
+  readonly look: (site: string | null) => void;
+  readonly scenario: () => Promise<Script>;
+  readonly report: () => Promise<Report>;
+  /** Encodes the run and playback position as a URL fragment. */
+  readonly link: () => Promise<string>;
+  readonly close: () => void;
+};
+
+const createWorker = () => new Worker(new URL("./solo-worker.ts", import.meta.url), { type: "module" });
+
+/** Started early, so that it loads in parallel with the page. */
+let preloadedWorker: Worker | null = null;
+
+export function preloadSoloWorker(): void {
+  preloadedWorker ??= createWorker();
+}
+
+/** Starts a simulation in a Worker. `first` is a precomputed initial state to show until the Worker responds. */
+export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloState | null = null): SoloClient {
+  const worker = preloadedWorker ?? createWorker();
+  preloadedWorker = null;
+  const listeners = new Set<() => void>();
+  const requests = createRequestTracker();
+  let view: SoloView = first && { state: first, site: null, failed: null };
+
+  const post = (message: ToSoloWorker) => worker.postMessage(message);
+  const sendCommand = (command: SoloCommand) => post({ ask: "command", command });
+  function query<Answer>(question: SoloQuery): Promise<Answer> {
+    return requests.ask((id) => post({ ask: "question", question, id }));
+  }
+
+  worker.onmessage = ({ data }: MessageEvent<FromSoloWorker>) => {
+    if (data.is === "answer") {
+      requests.came(data.id, data.value);
+      return;
+    }
+    if (data.is === "state") {
+      const picture = data.picture ?? view?.state.picture;
+      if (picture !== undefined) view = { state: { ...data.state, picture }, site: data.site, failed: null };
+    } else {
+      requests.failed(new Error(data.why));
+      if (view !== null) view = { ...view, failed: data.why };
+    }
+    for (const listener of listeners) listener();
+  };
+  sendCommand({ do: "open", scenario, atMs });
+
+  const script = () => query<Script>({ of: "scenario" });
+  const report = () => query<Report>({ of: "report" });
+  return {
+    store: {
+      get: () => view,
+      subscribe(listener) {
+        listeners.add(listener);
+        return () => listeners.delete(listener);
+      },
+    },
+    do: sendCommand,
+    perform: (commands) => post({ ask: "perform", commands }),
+    look: (site) => post({ ask: "look", site }),
+    scenario: script,
+    report,
+    checked: report,
+    stops: () => query({ of: "stops" }),
+    piece: (piece) => query({ of: "piece", piece }),
+    save: (format) => query({ of: "save", format }),
+    async link() {
+      const scenario = await script();
+      if (view === null) return encodeRunLink({ scenario, atMs: 0 });
+      const { atMs, picture } = view.state;
+      return encodeRunLink({ scenario, atMs, seen: sharedWriteCountsOf(picture.figures) });
+    },
+    close: () => worker.terminate(),
+  };
+}

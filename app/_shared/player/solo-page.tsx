@@ -1,0 +1,357 @@
+"use client";
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
+import type { EngineSnapshot } from "@/lib/engine/types";
+import type { SessionId } from "@/lib/protocol/ids";
+import type { Command } from "@/lib/protocol/lab/command";
+import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
+import { cities } from "@/lib/scenario/cities";
+import type { ArchivedRun, SoloResult, SoloState } from "@/lib/solo/controller";
+import { firstRun } from "@/lib/solo/first-run";
+import type { Script } from "@/lib/solo/scripts";
+import { FaultMap, type MapSelection } from "../fault-controls/fault-map";
+import type { CutLine } from "../map/cut-line";
+import { mapModelOf } from "../map/map-model";
+import { ScreenReaderCities } from "../map/marks";
+import { VersionsKept } from "../results/versions-kept";
+import { describeSiteStatus } from "../site/site-state";
+import { seconds, shortValue } from "../ui/format";
+import { lazyComponent } from "../ui/lazy-component";
+import { Narrator } from "../ui/narrator";
+import { useStore } from "../ui/use-store";
+import { AvailabilityStrip } from "./availability-strip";
+import { OutageCard } from "./outage-card";
+import { describeVersionMismatch, type SharedMoment } from "./run-link";
+import { titleOf } from "./scenario-title";
+import { installSoloScript } from "./scripting";
+import { SimulationLoading } from "./simulation-loading";
+import { SoloBar } from "./solo-bar";
+import { openSoloClient, type SoloClient, type SoloView } from "./solo-client";
+import { TimeBar } from "./time-bar";
+
+/** How often the run is saved to the URL, in simulated time. A reload loses at most this much. */
+const urlSaveIntervalMs = 3000;
+const noLab = { cities: [] };
+
+const loadDeferredChunk = () => import("./deferred-chunk");
+const StorySoFar = lazyComponent(async () => (await loadDeferredChunk()).ScenarioNarration);
+const WhatIf = lazyComponent(async () => (await loadDeferredChunk()).WhatIf, <SimulationLoading />);
+const Why = lazyComponent(async () => (await loadDeferredChunk()).Why, <SimulationLoading />);
+/** Space left of the map for the downtime timer, in city label heights. */
+const outageCardWidth = 15;
+
+/** The single-user sandbox: a simulated cluster on an interactive map, with a timeline below it. */
+export function SoloPage({
+  place,
+  first = null,
+  isEmbedded,
+  onBack,
+}: {
+  readonly place: SharedMoment;
+  /** The run's initial state, if precomputed. */
+  readonly first?: SoloState | null;
+  readonly isEmbedded: boolean;
+  /** Returns to the page that opened this run. When set, the run is not saved to the URL. */
+  readonly onBack?: () => void;
+}) {
+  const [desk, setDesk] = useState<SoloClient | null>(null);
+  // A layout effect, so that the first paint already shows the run.
+  useLayoutEffect(() => {
+    const opened = openSoloClient(place, first);
+    const remove = installSoloScript(opened);
+    setDesk(opened);
+    return () => {
+      remove();
+      opened.close();
+    };
+  }, [place, first]);
+  return desk === null ? (
+    <SimulationLoading />
+  ) : (
+    <SandboxView desk={desk} isEmbedded={isEmbedded} onBack={onBack ?? null} place={place} />
+  );
+}
+
+function SandboxView({
+  desk,
+  isEmbedded,
+  onBack,
+  place,
+}: {
+  readonly desk: SoloClient;
+  readonly isEmbedded: boolean;
+  readonly onBack: (() => void) | null;
+  readonly place: SharedMoment;
+}) {
+  const view = useStore(desk.store);
+  const [chosen, setChosen] = useState<MapSelection | null>(null);
+  const [line, setLine] = useState<CutLine | null>(null);
+  const [inside, setInside] = useState<string | null>(null);
+  const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
+  const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
+  const difference = useVersionMismatch(place.seen ?? null, view);
+  const deeds = view?.state.deeds.length ?? 0;
+  const shouldSaveToUrl = deeds > 0 && onBack === null;
+  const saveTick = Math.floor((view?.state.atMs ?? 0) / urlSaveIntervalMs);
+  // Store the run in the URL, so that it survives a reload and can be bookmarked.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: saves after every action, and periodically.
+  useEffect(() => {
+    if (shouldSaveToUrl) void desk.link().then((link) => history.replaceState(null, "", `#${link}`));
+  }, [desk, deeds, saveTick, shouldSaveToUrl]);
+  const perform = useCallback(
+    (...commands: readonly Command[]): Promise<boolean> => {
+      desk.perform(commands);
+      return Promise.resolve(true);
+    },
+    [desk],
+  );
+  const inspect = useCallback(
+    (id: string | null) => {
+      setInside(id);
+      setChosen(null);
+      desk.look(id);
+    },
+    [desk],
+  );
+  const snapshot = view?.state.picture ?? null;
+  // The clock updates ten times a second, but the map changes far less often.
+  const map = useMemo(
+    () => (
+      <FaultMap
+        lab={noLab}
+        pod={snapshot}
+        run={(_, ...commands) => perform(...commands)}
+        chosen={chosen}
+        onChoose={setChosen}
+        cut={line}
+        onCut={setLine}
+        onDetails={() => inspect(chosen?.[0] ?? null)}
+        aside={outageCardWidth}
+      />
+    ),
+    [snapshot, chosen, line, perform, inspect],
+  );
+  if (view === null) return <SimulationLoading />;
+  const { state, site, failed } = view;
+  const pod = state.picture;
+  const nameOf = (id: string) => pod.sites.find((each) => each.id === id)?.city ?? id;
+
+  if (whatIfScript !== null) {
+    const open = (script: Script) => {
+      desk.do({ do: "open", scenario: script, atMs: state.headMs });
+      setWhatIfScript(null);
+    };
+    const close = () => setWhatIfScript(null);
+    return (
+      <WhatIf scenario={whatIfScript} mine={pod.preset} nameOf={cityName} onOpen={open} onClose={close} />
+    );
+  }
+  if (whyAtMs !== null) {
+    return <Why run={desk} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;
+  }
+  function openDiagram(atMs: number): void {
+    desk.do({ do: "pause" });
+    setWhyAtMs(atMs);
+  }
+  const inspectedSite = pod.sites.find(({ id }) => id === inside);
+  return (
+    <main className="board flex h-page min-h-[34rem] flex-col bg-canvas">
+      {!isEmbedded && (
+        <SoloBar
+          desk={desk}
+          state={state}
+          failed={failed}
+          line={line}
+          perform={perform}
+          onBack={onBack}
+          onCut={() => setLine(null)}
+          onWhy={() => openDiagram(state.atMs)}
+          onWhatIf={setWhatIfScript}
+        />
+      )}
+      {state.name !== firstRun.name && !isEmbedded && (
+        <p className="px-6 pt-3 font-strong text-title max-lg:px-4 max-lg:text-words">
+          {titleOf(state.name)}
+        </p>
+      )}
+      {isUnalteredScenario(place, state) && (
+        <StorySoFar desk={desk} script={place.scenario} atMs={state.atMs} nameOf={nameOf} />
+      )}
+      {difference !== null && (
+        <p role="alert" className="px-6 pt-3 font-city max-lg:px-4">
+          {difference}
+        </p>
+      )}
+      <div className="relative min-h-0 flex-1 text-says max-sm:text-words">
+        {map}
+        <OutageCard outage={pod.outage} atMs={state.atMs} />
+        {inspectedSite !== undefined && (
+          <SiteInspector desk={desk} site={inspectedSite} inside={site} onClose={() => inspect(null)} />
+        )}
+      </div>
+      {!isEmbedded && <PreviousRuns desk={desk} state={state} />}
+      <TimeBar desk={desk} state={state} nameOf={nameOf} onWhy={openDiagram} />
+      <ScreenReaderCities cities={mapModelOf([], pod).cities} />
+      <Narrator sentences={[pod.waitingFor, pod.conflicts[0]?.text ?? null]} />
+    </main>
+  );
+}
+
+/** Warns if the run's initial metrics differ from those that the link's author saw. */
+function useVersionMismatch(seen: SharedMoment["seen"] | null, view: SoloView): string | null {
+  const [difference, setDifference] = useState<string | null>(null);
+  const isCompared = useRef(false);
+  useEffect(() => {
+    if (view === null || isCompared.current) return;
+    isCompared.current = true;
+    if (seen) setDifference(describeVersionMismatch(seen, view.state.picture.figures));
+  }, [view, seen]);
+  return difference;
+}
+
+/**
+ * True for an authored scenario that the user has not altered. A link into the middle of one is recognised by its
+ * expectations, which interactive runs lack.
+ */
+function isUnalteredScenario({ scenario, atMs }: SharedMoment, { deeds, kept }: SoloState): boolean {
+  const { timeline = [], expect = [] } = scenario;
+  const isWritten = timeline.length > 0 && (atMs === 0 || expect.length > 0);
+  return isWritten && deeds.length === timeline.length && kept.length === 0;
+}
+
+/** Uses the built-in list, because "What if?" may add cities that this run does not have. */
+const cityName = (id: string) => cities.find((city) => city.id === id)?.city ?? id;
+
+const userSession = "you" as SessionId;
+const maxKeysShown = 8;
+
+/** A site as its student would see it: its role, its data and a vote button. */
+function SiteInspector({
+  desk,
+  site,
+  inside,
+  onClose,
+}: {
+  readonly desk: SoloClient;
+  readonly site: PodSiteSnapshot;
+  readonly inside: EngineSnapshot | null;
+  readonly onClose: () => void;
+}) {
+  const keys = Object.entries(inside?.keys ?? {}).slice(0, maxKeysShown);
+  const rules = Object.entries(inside?.merges ?? {});
+  return (
+    <aside
+      aria-label={`Inside ${site.city}`}
+      className="absolute inset-y-4 right-4 z-10 flex w-88 max-w-[calc(100%-2rem)] flex-col gap-4 overflow-y-auto rounded-3xl border border-line bg-surface p-5 shadow-[0_18px_44px_rgb(20_24_31/0.2)]"
+    >
+      <div className="flex items-baseline justify-between gap-3">
+        <h2 className="font-strong text-title">{site.city}</h2>
+        <button type="button" className="font-city" onClick={onClose}>
+          Close
+        </button>
+      </div>
+      <p className="text-muted">
+        {describeSiteStatus(site)}
+        {inside !== null &&
+          `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${inside.lagOps} ${inside.lagOps === 1 ? "write" : "writes"} behind`}`}
+      </p>
+      {site.cannotWrite !== null && <p>{site.cannotWrite}</p>}
+      {keys.length === 0 ? (
+        <p className="text-muted">{inside === null ? "This site is down." : "No data yet."}</p>
+      ) : (
+        <dl className="border-t border-line">
+          {keys.map(([key, { value }]) => (
+            <div key={key} className="flex justify-between gap-4 border-b border-line py-2">
+              <dt className="text-muted">{key}</dt>
+              <dd className="font-strong">{shortValue(value, 40)}</dd>
+            </div>
+          ))}
+        </dl>
+      )}
+      <VersionsKept versions={inside?.versions ?? null} nameOf={cityName} />
+      {rules.length > 0 && (
+        <section>
+          <h3 className="font-strong">“{keys[0]?.[0]}” under each merge rule</h3>
+          <dl>
+            {rules.map(([rule, values]) => (
+              <div key={rule} className="flex justify-between gap-4 py-1">
+                <dt className="text-muted">{rule}</dt>
+                <dd className="font-city">{shortValue(values[keys[0]?.[0] ?? ""], 30)}</dd>
+              </div>
+            ))}
+          </dl>
+        </section>
+      )}
+      <button
+        type="button"
+        className="mt-auto min-h-16 rounded-2xl bg-text text-says font-strong text-canvas"
+        onClick={() =>
+          desk.do({
+            do: "perform",
+            verbs: [
+              {
+                do: "op",
+                session: userSession,
+                site: site.id,
+                op: { f: "increment", key: keys[0]?.[0] ?? "pizza", by: 1 },
+              },
+            ],
+          })
+        }
+      >
+        Vote here
+      </button>
+    </aside>
+  );
+}
+
+/** Compares earlier runs with the current one and lets the user return to them. */
+function PreviousRuns({ desk, state }: { readonly desk: SoloClient; readonly state: SoloState }) {
+  const [last] = state.kept;
+  if (last === undefined) return null;
+  const others = state.kept.length - 1;
+  return (
+    <section
+      aria-label="Previous run"
+      className="flex flex-wrap items-center gap-x-6 gap-y-2 border-t border-line bg-surface px-6 py-2 max-lg:px-4"
+    >
+      <p>
+        <b className="font-strong">Previous run:</b> {systemOf(last)}, {describeResult(last.result)}.
+      </p>
+      <AvailabilityStrip served={last.served} className="h-6 w-60" />
+      <p>
+        <b className="font-strong">This run:</b> {describeResult(state.result)}.
+      </p>
+      <button
+        type="button"
+        className="ml-auto min-h-11 rounded-[0.875rem] bg-sunken px-4 font-city"
+        onClick={() => desk.do({ do: "return", run: 0 })}
+      >
+        Return to the previous run
+      </button>
+      {others > 0 && (
+        <select
+          aria-label="Older runs"
+          value=""
+          className="min-h-11 rounded-[0.875rem] bg-sunken px-3 font-city"
+          onChange={({ target }) => desk.do({ do: "return", run: Number(target.value) })}
+        >
+          <option value="" disabled>
+            {others} older
+          </option>
+          {state.kept.slice(1).map((run, i) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: previous runs are identified by index.
+            <option key={i} value={i + 1}>
+              {systemOf(run)}: {describeResult(run.result)}
+            </option>
+          ))}
+        </select>
+      )}
+    </section>
+  );
+}
+
+const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
+
+function describeResult({ lostWrites, downMs }: SoloResult): string {
+  return `${lostWrites} ${lostWrites === 1 ? "write" : "writes"} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}`;
+}

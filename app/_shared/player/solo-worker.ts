@@ -1,0 +1,137 @@
+import type { EngineSnapshot } from "@/lib/engine/types";
+import { exporters } from "@/lib/formats/export/formats";
+import type { FormatName } from "@/lib/formats/export/names";
+import type { Stops } from "@/lib/history/space-time/losses";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
+import { unreachable } from "@/lib/kernel/assert";
+import type { Command } from "@/lib/protocol/lab/command";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Report } from "@/lib/protocol/report";
+import { type Verb, verbSchema } from "@/lib/protocol/verb";
+import { loadSandboxIfNeeded } from "@/lib/sandbox/for-rules";
+import {
+  createSoloController,
+  type SoloCommand,
+  type SoloController,
+  type SoloState,
+} from "@/lib/solo/controller";
+import type { Script } from "@/lib/solo/scripts";
+import type { SoloRun } from "@/lib/solo/solo";
+
+/** Messages from the page to the Worker that runs the sandbox simulation. */
+export type ToSoloWorker =
+  | { readonly ask: "command"; readonly command: SoloCommand }
+  /** The map's controls are shared with the console. Commands that are not scenario verbs are ignored. */
+  | { readonly ask: "perform"; readonly commands: readonly Command[] }
+  /** Selects the site to inspect, if any. */
+  | { readonly ask: "look"; readonly site: string | null }
+  | { readonly ask: "question"; readonly question: SoloQuery; readonly id: number };
+
+/** On-demand queries, whose results are too large to send with every state update. */
+export type SoloQuery =
+  | { readonly of: "scenario" | "report" | "stops" }
+  /** A time slice for the space-time diagram. */
+  | { readonly of: "piece"; readonly piece: SpaceTimeQuery }
+  /** Exports the run so far. */
+  | { readonly of: "save"; readonly format: FormatName };
+type QueryResult = string | Script | Report | Stops | SpaceTimeWindow;
+export type FromSoloWorker =
+  | {
+      readonly is: "state";
+      readonly state: Omit<SoloState, "picture">;
+      /** Null if unchanged since the previous message. */
+      readonly picture: PodSnapshot | null;
+      readonly site: EngineSnapshot | null;
+    }
+  | { readonly is: "answer"; readonly id: number; readonly value: QueryResult }
+  | { readonly is: "failed"; readonly why: string };
+
+const tickMs = 100;
+let controller: SoloController | null = null;
+let inspectedSite: string | null = null;
+let lastSentSnapshot: PodSnapshot | null = null;
+let lastTickAt = performance.now();
+
+function send(message: FromSoloWorker): void {
+  self.postMessage(message);
+}
+
+function publishState(): void {
+  if (controller === null) return;
+  const site = inspectedSite === null ? null : controller.run().site(inspectedSite);
+  const { picture, ...state } = controller.state();
+  send({ is: "state", state, picture: picture === lastSentSnapshot ? null : picture, site });
+  lastSentSnapshot = picture;
+}
+
+/** Advances the run by the elapsed time, capped at four ticks so that it does not jump after the Worker stalls. */
+function tick(): void {
+  const now = performance.now();
+  const wasPlaying = controller?.state().isPlaying ?? false;
+  controller?.tick(Math.min(now - lastTickAt, 4 * tickMs));
+  lastTickAt = now;
+  if (wasPlaying) publishState();
+}
+
+function handleMessage(message: ToSoloWorker): void {
+  switch (message.ask) {
+    case "command":
+      if (message.command.do === "open" && controller === null) {
+        controller = createSoloController(message.command.scenario, message.command.atMs);
+      } else controller?.perform(message.command);
+      publishState();
+      break;
+    case "perform":
+      controller?.perform({ do: "perform", verbs: message.commands.flatMap(toVerb) });
+      publishState();
+      break;
+    case "look":
+      inspectedSite = message.site;
+      publishState();
+      break;
+    case "question":
+      if (controller !== null)
+        send({ is: "answer", id: message.id, value: runQuery(message.question, controller.run()) });
+  }
+}
+
+function toVerb(command: Command): Verb | [] {
+  return verbSchema.safeParse(command).data ?? [];
+}
+
+function runQuery(question: SoloQuery, run: SoloRun): QueryResult {
+  switch (question.of) {
+    case "scenario":
+      return run.scenario();
+    case "report":
+      return run.report();
+    case "stops":
+      return run.stops();
+    case "piece":
+      return run.spaceTime().piece(question.piece);
+    case "save":
+      return exporters[question.format](run.recording());
+    default:
+      return unreachable(question);
+  }
+}
+
+/** Serialises message handling, because `open` may have to wait for the merge function runtime. */
+let queue = Promise.resolve();
+self.onmessage = ({ data }: MessageEvent<ToSoloWorker>) => {
+  queue = queue
+    .then(() => loadRuntimeFor(data))
+    .then(handleMessage)
+    .catch(reportFailure);
+};
+
+async function loadRuntimeFor(message: ToSoloWorker): Promise<ToSoloWorker> {
+  if (message.ask === "command" && message.command.do === "open")
+    await loadSandboxIfNeeded(message.command.scenario.cluster?.app?.rules);
+  return message;
+}
+
+function reportFailure(error: unknown): void {
+  send({ is: "failed", why: error instanceof Error ? error.message : String(error) });
+}
+setInterval(tick, tickMs);

@@ -1,0 +1,240 @@
+"use client";
+import { Pause, Play, SkipForward, StepBack } from "lucide-react";
+import { useRef } from "react";
+import type { SoloState } from "@/lib/solo/controller";
+import { resample } from "@/lib/solo/resample";
+import { speeds, stripMs } from "@/lib/solo/time";
+import { cx } from "../ui/cx";
+import { clockTime } from "../ui/format";
+import { useDrawnWidth } from "../ui/use-size";
+import { AvailabilityStrip, availabilityLabel } from "./availability-strip";
+import type { SoloClient } from "./solo-client";
+import { timelineLabelOf } from "./timeline-label";
+
+/** The minimum span, so that a run that has just started does not fill the bar. */
+const minSpanMs = 30_000;
+/** A label closer than this to the previous one is omitted. Its marker stays. */
+const labelGapPx = 118;
+const lossLabelGapPx = 80;
+
+/** The state that the timeline needs, from a live or recorded run. */
+export type TimeState = Pick<
+  SoloState,
+  "atMs" | "headMs" | "isPlaying" | "speed" | "served" | "deeds" | "mishaps" | "picture"
+>;
+
+/** Playback controls and a timeline of actions, write availability and lost writes. */
+export function TimeBar({
+  desk,
+  state,
+  nameOf,
+  onWhy,
+  isRecorded = false,
+  lengthMs = minSpanMs,
+  then = null,
+}: {
+  readonly desk: Pick<SoloClient, "do">;
+  readonly state: TimeState;
+  readonly nameOf: (site: string) => string;
+  /** Called when a loss marker is clicked. Null makes the markers non-interactive. */
+  readonly onWhy: ((atMs: number) => void) | null;
+  /** Hides undo and single-stepping, which recordings do not support. */
+  readonly isRecorded?: boolean;
+  /** The initial span of the timeline. */
+  readonly lengthMs?: number;
+  /** For a real outage: its wall-clock time and a note on the simulation's speed. */
+  readonly then?: { readonly clock: string; readonly pace: string } | null;
+}) {
+  const { atMs, headMs, isPlaying, speed } = state;
+  const nextSpeed = speeds[(speeds.indexOf(speed as (typeof speeds)[number]) + 1) % speeds.length] ?? 1;
+  const button = "flex min-h-13 min-w-13 items-center justify-center rounded-[0.875rem] font-strong";
+  return (
+    <section
+      aria-label="Time"
+      className="flex items-center gap-x-8 gap-y-2 border-t border-line bg-surface px-6 pt-2.5 pb-1 max-lg:flex-wrap max-lg:px-4 max-sm:gap-x-2"
+    >
+      <div className="flex items-center gap-2">
+        {!isRecorded && (
+          <button
+            type="button"
+            aria-label="Undo the last action"
+            title="Undo"
+            disabled={state.deeds.length === 0}
+            className={`${button} bg-sunken disabled:opacity-40`}
+            onClick={() => desk.do({ do: "undo" })}
+          >
+            <StepBack aria-hidden="true" className="size-5" />
+          </button>
+        )}
+        <button
+          type="button"
+          aria-label={isPlaying ? "Pause playback" : "Play"}
+          className="flex size-19 items-center justify-center rounded-[1.25rem] bg-text text-canvas max-sm:size-14"
+          onClick={() => desk.do(isPlaying ? { do: "pause" } : { do: "play", speed })}
+        >
+          {isPlaying ? (
+            <Pause aria-hidden="true" className="size-8 fill-current" />
+          ) : (
+            <Play aria-hidden="true" className="size-8 fill-current" />
+          )}
+        </button>
+        <button
+          type="button"
+          aria-label={`Speed ${speed} times; press for ${nextSpeed} times`}
+          className={`${button} bg-sunken tabular-nums`}
+          onClick={() => desk.do({ do: "play", speed: nextSpeed })}
+        >
+          {speed}×
+        </button>
+        {!isPlaying && !isRecorded && (
+          <button
+            type="button"
+            aria-label="Step to the next event"
+            title="Step to the next event"
+            className={`${button} bg-sunken`}
+            onClick={() => desk.do({ do: "step" })}
+          >
+            <SkipForward aria-hidden="true" className="size-5" />
+          </button>
+        )}
+      </div>
+      <div className="min-w-64 flex-1 max-lg:order-last max-lg:basis-full">
+        <Strip desk={desk} state={state} nameOf={nameOf} onWhy={onWhy} lengthMs={lengthMs} />
+        <p className="text-caption text-muted">{availabilityLabel}</p>
+      </div>
+      {then !== null && (
+        <p className="ml-auto max-w-48 text-right text-balance max-lg:max-w-36">
+          <b className="block text-[1.75rem] leading-tight font-strong tracking-[-0.03em] tabular-nums">
+            {then.clock}
+          </b>
+          <span className="text-note text-muted">{then.pace}</span>
+        </p>
+      )}
+      <output
+        // On a phone there is room for one clock.
+        className={cx("text-title font-city tabular-nums", then === null ? "ml-auto" : "max-lg:hidden")}
+        aria-label="Elapsed time"
+      >
+        {clockTime(atMs)}
+        {!isRecorded && atMs < headMs - stripMs && (
+          <button
+            type="button"
+            className="block text-note font-city underline"
+            onClick={() => desk.do({ do: "go", atMs: headMs })}
+          >
+            Skip to {clockTime(headMs)}
+          </button>
+        )}
+      </output>
+    </section>
+  );
+}
+
+/** The availability strip, with faults marked above it and lost writes below. Dragging it seeks. */
+function Strip({
+  desk,
+  state,
+  nameOf,
+  onWhy,
+  lengthMs,
+}: Omit<Parameters<typeof TimeBar>[0], "lengthMs"> & { readonly lengthMs: number }) {
+  const frame = useRef<HTMLDivElement>(null);
+  const width = useDrawnWidth(frame);
+  const endMs = Math.max(lengthMs, state.headMs);
+  const x = (ms: number) => (ms / endMs) * width;
+  return (
+    <div ref={frame} className="relative h-30">
+      <AvailabilityStrip
+        served={resample(state.served, 0, endMs / state.headMs)}
+        className="absolute top-11.5 h-11 w-full"
+      />
+      <svg
+        viewBox={`0 0 ${Math.max(1, width)} 120`}
+        aria-hidden="true"
+        className="absolute inset-0 size-full overflow-visible"
+      >
+        <path d={`M0 90H${width}`} className="stroke-line" strokeWidth="1.5" />
+        <Marks state={state} x={x} nameOf={nameOf} />
+        <path d={`M${x(state.atMs)} 26V92`} className="stroke-text" strokeWidth="4" />
+        <circle cx={x(state.atMs)} cy="96" r="10" className="fill-text" />
+      </svg>
+      <input
+        type="range"
+        aria-label="Playback position"
+        aria-valuetext={clockTime(state.atMs)}
+        min={0}
+        max={endMs}
+        step={100}
+        value={state.atMs}
+        className="absolute inset-x-0 top-6 h-20 w-full cursor-pointer opacity-0"
+        onPointerDown={() => desk.do({ do: "pause" })}
+        onChange={(event) => {
+          desk.do({ do: "pause" });
+          desk.do({ do: "go", atMs: Math.min(state.headMs, event.target.valueAsNumber) });
+        }}
+      />
+      {onWhy !== null &&
+        withoutOverlaps(state.mishaps, x, lossLabelGapPx).map(({ atMs, lost }) => (
+          <button
+            key={atMs}
+            type="button"
+            aria-label={`${lost} lost at ${clockTime(atMs)}: why?`}
+            className="absolute top-[6.1rem] h-8 w-20 cursor-pointer rounded-lg"
+            style={{ left: `${(x(atMs) - 12) / 16}rem` }}
+            onClick={() => onWhy(atMs)}
+          />
+        ))}
+    </div>
+  );
+}
+
+function Marks({
+  state,
+  x,
+  nameOf,
+}: {
+  readonly state: TimeState;
+  readonly x: (ms: number) => number;
+  readonly nameOf: (site: string) => string;
+}) {
+  const actionMarks = state.deeds.flatMap((action) => {
+    const words = timelineLabelOf(action, nameOf);
+    return words === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, words };
+  });
+  const lost = state.mishaps.map(({ atMs, lost: count }) => ({ atMs, words: `${count} lost` }));
+  return (
+    <>
+      {actionMarks.map(({ atMs }) => (
+        <path key={atMs} d={`M${x(atMs)} 24V92`} className="stroke-text" strokeWidth="2" />
+      ))}
+      {withoutOverlaps(actionMarks, x).map(({ atMs, words }) => (
+        <text key={atMs} x={x(atMs) - 3} y="14" fontSize="14" className="fill-text font-city">
+          {words}
+        </text>
+      ))}
+      {withoutOverlaps(lost, x, lossLabelGapPx).map(({ atMs, words }) => (
+        <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
+          <path d="M0-8 8 0 0 8-8 0Z" className="fill-diverged" />
+          <path d="M-3-1.4H3M-3 1.4H3M1.8-3.4-1.8 3.4" className="stroke-diverged-ink" strokeWidth="1.1" />
+          <text x="13" y="5" fontSize="14" className="fill-text font-city">
+            {words}
+          </text>
+        </g>
+      ))}
+    </>
+  );
+}
+
+/** Drops marks whose labels would overlap. */
+function withoutOverlaps<Mark extends { readonly atMs: number }>(
+  marks: readonly Mark[],
+  x: (ms: number) => number,
+  minGapPx = labelGapPx,
+): readonly Mark[] {
+  let last = Number.NEGATIVE_INFINITY;
+  return marks.filter(({ atMs }) => {
+    if (x(atMs) - last < minGapPx) return false;
+    last = x(atMs);
+    return true;
+  });
+}

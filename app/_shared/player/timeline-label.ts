@@ -1,0 +1,11 @@
+import { faultOf, isFault } from "@/lib/faults/all";
+import type { TimedAction } from "@/lib/solo/scripts";
+
+type NameOf = (site: string) => string;
+
+/** The timeline label of an action, or null if it is not marked there. */
+export function timelineLabelOf(action: TimedAction, nameOf: NameOf): string | null {
+  if (isFault(action)) return faultOf(action.do).done(action, nameOf);
+  if (action.do === "promote") return `${nameOf(action.site)} promoted`;
+  return action.do === "configure" ? "settings changed" : null;
+}

@@ -1,0 +1,181 @@
+import type { ReactNode } from "react";
+import type { TermId } from "@/lib/glossary/glossary";
+import { Term } from "../../glossary/term";
+import { SiteMark } from "../../site/site-mark";
+import { cx } from "../../ui/cx";
+import { seconds } from "../../ui/format";
+import { AvailabilityStrip, availabilityLabel } from "../availability-strip";
+import type { LabelledFaultSpan } from "../fault-spans";
+import type { RowGroup } from "./what-if-groups";
+import type { BaselineOwner, VariantResult } from "./what-if-text";
+import type { Variant } from "./what-if-variants";
+
+/** A phone shows the first three columns without scrolling. */
+const columns: readonly { readonly head: string; readonly term?: TermId }[] = [
+  { head: "Writes\nlost" },
+  { head: "Lost with\nno fault" },
+  { head: "Longest\nwait" },
+  { head: "Downtime" },
+  { head: "Conflicts", term: "write-conflict" },
+  { head: "Stale\nreads", term: "stale-read" },
+  { head: "Timeouts" },
+  { head: "Write\nlatency" },
+];
+
+export function WhatIfTable({
+  groups,
+  spans,
+  durationMs,
+  whose,
+  onOpen,
+}: {
+  readonly groups: readonly RowGroup[];
+  readonly spans: readonly LabelledFaultSpan[];
+  readonly durationMs: number;
+  readonly whose: BaselineOwner;
+  readonly onOpen: (variant: Variant) => void;
+}) {
+  return (
+    <>
+      <div className="relative -mx-4 overflow-x-auto px-4">
+        <table className="mt-1 w-full border-collapse text-right tabular-nums">
+          <thead className="text-note text-muted">
+            <tr className="border-b border-line align-bottom *:px-1.5 *:py-1 *:font-normal sm:*:px-2.5">
+              <th className="text-left">
+                <span className="sr-only">System</span>
+                <span className="text-caption sm:hidden">{availabilityLabel}</span>
+              </th>
+              <th className="relative h-14 text-left align-top whitespace-nowrap max-sm:hidden">
+                <Term id="availability">{availabilityLabel}</Term>
+                <FaultBrackets spans={spans} durationMs={durationMs} />
+              </th>
+              {columns.map(({ head, term }) => (
+                <th key={head} className="whitespace-pre">
+                  {term === undefined ? head : <Term id={term}>{head}</Term>}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          {groups.map(({ label, rows }) => (
+            <tbody key={label}>
+              {label !== null && (
+                <tr className="border-b border-line">
+                  <th
+                    scope="rowgroup"
+                    colSpan={2 + columns.length}
+                    className="px-1.5 pt-1.5 text-left text-note font-city text-muted sm:px-2.5"
+                  >
+                    {label}
+                  </th>
+                </tr>
+              )}
+              {rows.map((told) => (
+                <Row key={told.variant.id} told={told} whose={whose} onOpen={onOpen} />
+              ))}
+            </tbody>
+          ))}
+        </table>
+      </div>
+      <p className="mt-3 text-note text-muted">
+        Lost writes were acknowledged but did not survive. Systems that lost any are simulated again with no
+        fault. Longest wait is the longest time for which one city’s clients could not write; downtime is the
+        longest time for which nobody could. Write latency is the median. Select a system to watch its run.
+      </p>
+    </>
+  );
+}
+
+/** Marks the fault intervals above the availability strips. */
+function FaultBrackets({
+  spans,
+  durationMs,
+}: {
+  readonly spans: readonly LabelledFaultSpan[];
+  readonly durationMs: number;
+}) {
+  const pct = (ms: number) => `${(100 * ms) / durationMs}%`;
+  let nextFreeFraction = 0;
+  return (
+    <span aria-hidden="true" className="absolute inset-x-2.5 bottom-0.5 block h-7">
+      {spans.map(({ words, fromMs, toMs }) => {
+        // Omit a label that would overlap the previous one. Its bracket is still drawn.
+        const hasRoom = fromMs / durationMs >= nextFreeFraction;
+        if (hasRoom) nextFreeFraction = fromMs / durationMs + 0.3;
+        return (
+          <span key={fromMs}>
+            <span
+              className="absolute bottom-0 h-2.5 border-2 border-b-0 border-text"
+              style={{ left: pct(fromMs), width: pct(toMs - fromMs) }}
+            />
+            {hasRoom && (
+              <span
+                className="absolute bottom-2.5 font-city whitespace-nowrap text-text"
+                style={fromMs > durationMs * 0.7 ? { right: 0 } : { left: pct(fromMs) }}
+              >
+                {words}
+              </span>
+            )}
+          </span>
+        );
+      })}
+    </span>
+  );
+}
+
+function Row({
+  told: { row, variant, lostWithoutFaults },
+  whose,
+  onOpen,
+}: {
+  readonly told: VariantResult;
+  readonly whose: BaselineOwner;
+  readonly onOpen: (variant: Variant) => void;
+}) {
+  const { name, detail, isMine } = variant;
+  return (
+    <tr
+      className={cx("border-b border-line", isMine && "bg-surface outline-3 -outline-offset-1 outline-text")}
+    >
+      <th scope="row" className="px-1.5 py-1 text-left font-normal sm:px-2.5 sm:whitespace-nowrap">
+        <button type="button" className="text-left hover:underline" onClick={() => onOpen(variant)}>
+          <b className="font-strong text-base">{name}</b> <span className="text-muted">{detail}</span>
+          {isMine && (
+            <span className="ml-3 max-sm:inline-block rounded-full bg-text px-3 py-0.5 whitespace-nowrap max-sm:ml-1 max-sm:px-2 text-note font-strong text-canvas">
+              {whose === "class" ? "your class" : "yours"}
+            </span>
+          )}
+        </button>
+        <AvailabilityStrip served={row.served} className="mt-1 h-5 w-30 sm:hidden" />
+      </th>
+      <td className="w-[27rem] px-2.5 max-sm:hidden">
+        <AvailabilityStrip served={row.served} className="h-5.5 w-full" />
+      </td>
+      <MetricCell isNone={row.lostWrites === 0}>
+        {row.lostWrites > 0 && (
+          <svg viewBox="-12 -12 24 24" aria-hidden="true" className="mr-1 inline size-4 align-[-0.1em]">
+            <SiteMark state="diverged" />
+          </svg>
+        )}
+        {row.lostWrites}
+      </MetricCell>
+      <MetricCell isNone={!lostWithoutFaults}>
+        {lostWithoutFaults ?? (row.lostWrites > 0 ? "…" : "–")}
+      </MetricCell>
+      <MetricCell isNone={row.worstMs === 0}>{row.worstMs === 0 ? 0 : seconds(row.worstMs)}</MetricCell>
+      <MetricCell isNone={row.downMs === 0}>{row.downMs === 0 ? 0 : seconds(row.downMs)}</MetricCell>
+      <MetricCell isNone={row.conflicts === 0}>{row.conflicts}</MetricCell>
+      <MetricCell isNone={row.staleReads === 0}>{row.staleReads}</MetricCell>
+      <MetricCell isNone={row.unknownOps === 0}>{row.unknownOps}</MetricCell>
+      <MetricCell isNone={row.writeP50Ms === null}>
+        {row.writeP50Ms === null ? "–" : Math.max(1, Math.round(row.writeP50Ms))}{" "}
+        <small className="text-note font-normal text-muted">ms</small>
+      </MetricCell>
+    </tr>
+  );
+}
+
+const MetricCell = ({ isNone, children }: { readonly isNone: boolean; readonly children: ReactNode }) => (
+  <td className={cx("px-1.5 text-words whitespace-nowrap sm:px-2.5", isNone ? "text-muted" : "font-strong")}>
+    {children}
+  </td>
+);

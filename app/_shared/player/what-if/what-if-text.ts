@@ -1,0 +1,79 @@
+import { listOf } from "@/lib/protocol/format";
+import type { WhatIfRow } from "@/lib/solo/what-if";
+import type { Workload } from "@/lib/solo/workload";
+import { seconds } from "../../ui/format";
+import type { Variant } from "./what-if-variants";
+
+/** A variant and its result. */
+export type VariantResult = {
+  readonly row: WhatIfRow;
+  readonly variant: Variant;
+  /** Writes lost by the same workload with no faults, or null if that has not been simulated. */
+  readonly lostWithoutFaults: number | null;
+};
+
+/** Whose run is the baseline. */
+export type BaselineOwner = "mine" | "class";
+
+const count = (n: number, noun: string) => `${n} ${noun}${n === 1 ? "" : "s"}`;
+
+function describeLosses({ row, lostWithoutFaults }: VariantResult, nothing: string): string {
+  if (row.lostWrites === 0) return nothing;
+  const writes = count(row.lostWrites, "write");
+  return lostWithoutFaults ? `${writes} (${lostWithoutFaults} with no fault)` : writes;
+}
+
+/** "5 clients increment one shared key (read-modify-write)." */
+export function describeWorkload({ clients, keys, operations, sharedKeys }: Workload): string {
+  if (clients === 0) return "no client operations.";
+  const verbs = new Set([...operations].map((f) => verbFor[f] ?? "update"));
+  const action = listOf([...verbs].map((verb) => (clients === 1 ? `${verb}s` : verb)));
+  const isShared = sharedKeys.size > 0;
+  const target = keys > 1 ? `${keys} keys` : `one ${isShared ? "shared key" : "key"}`;
+  const pattern = verbs.has("increment") || verbs.has("update") ? " (read-modify-write)" : "";
+  const sentence = `${count(clients, "client")} ${action} ${target}${pattern}.`;
+  return clients > 1 && !isShared ? `${sentence} No two clients write to the same key.` : sentence;
+}
+
+const verbFor: Readonly<Record<string, string>> = {
+  get: "read",
+  put: "write",
+  delete: "delete",
+  increment: "increment",
+};
+
+/** Describes the longest wait, which is what a system pays for not losing writes. */
+function describeWait({ worstMs, worstCity }: WhatIfRow, nameOf: (site: string) => string): string {
+  if (worstMs === 0) return "kept nobody waiting";
+  return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
+}
+
+/** Up to two sentences: the baseline's result, and that of a contrasting system. */
+export function headlineOf(
+  rows: readonly VariantResult[],
+  isDone: boolean,
+  whose: BaselineOwner,
+  nameOf: (site: string) => string,
+): readonly string[] {
+  const own = rows.find(({ variant }) => variant.isMine);
+  if (own === undefined) return [isDone ? "The same run on every system." : "Simulating your run…"];
+  const subject = whose === "class" ? "Your class" : "Your system";
+  const first = `${subject} lost ${describeLosses(own, "nothing")} and ${describeWait(own.row, nameOf)}.`;
+  const other = pickContrast(rows, own.row);
+  if (other === undefined) return [first];
+  const { row, variant } = other;
+  return [
+    first,
+    `${variant.called} would have lost ${describeLosses(other, "none")} and ${describeWait(row, nameOf)}.`,
+  ];
+}
+
+/**
+ * Prefers etcd, the most familiar system, if it lost fewer writes. Otherwise the first that lost fewer, or else the
+ * first that lost more.
+ */
+function pickContrast(rows: readonly VariantResult[], own: WhatIfRow): VariantResult | undefined {
+  const others = rows.filter(({ row, variant }) => !variant.isMine && row.lostWrites !== own.lostWrites);
+  const better = others.filter(({ row }) => row.lostWrites < own.lostWrites);
+  return better.find(({ variant }) => variant.id === "etcd-raft") ?? better[0] ?? others[0];
+}

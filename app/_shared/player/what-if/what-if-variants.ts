@@ -1,0 +1,116 @@
+import { actSystemLabel } from "@/lib/lesson/system-label";
+import { type Cluster, type ClusterPatch, isCodeRule } from "@/lib/protocol/cluster";
+import { capitalise } from "@/lib/protocol/format";
+import { planOf } from "@/lib/scenario/plan";
+import { presetOf } from "@/lib/scenario/preset-of";
+import { presets } from "@/lib/scenario/presets/all";
+import { type Script, underPreset } from "@/lib/solo/scripts";
+import { type ClusterContext, isChosen, type Phrase, tryClusterPatch } from "../../cluster-settings/phrase";
+import { clusterSentencesOf } from "../../cluster-settings/sentences";
+import { systemsLike } from "../../presets/grouping";
+
+/** The same scenario with a different system or setting. */
+export type Variant = {
+  readonly id: string;
+  readonly name: string;
+  readonly detail: string;
+  /** The name as used within a sentence. */
+  readonly called: string;
+  readonly script: Script;
+  /** True for the run's own configuration, which is the baseline. */
+  readonly isMine: boolean;
+  /** Simulated first, because it appears in the headline or at the top of the table. */
+  readonly isFirst: boolean;
+};
+/** One dimension of comparison. `ask` is its label. */
+export type ComparisonAxis = { readonly ask: string; readonly variants: readonly Variant[] };
+
+export const allSystemsLabel = "Compare all systems";
+
+/** All comparisons for a run: across systems, and across the workbench's options for each setting. */
+export function comparisonAxesOf(scenario: Script, baseline: string | null): readonly ComparisonAxis[] {
+  const plan = planOf(scenario);
+  const systems = { ask: allSystemsLabel, variants: systemsFor(scenario, baseline) };
+  if (!plan.ok) return [systems];
+  const subject: ClusterContext = plan.value;
+  const { main, finePrint } = clusterSentencesOf(subject);
+  const phrases = [...main, ...finePrint].flat().filter((part) => typeof part !== "string");
+  const questions = new Map(phrases.map((phrase) => [phrase.ask, optionsOf(subject.cluster, phrase)]));
+  const verbatim = phrases.flatMap((phrase) =>
+    phrase.kind === "one" && phrase.isVerbatim === true ? [phrase.ask] : [],
+  );
+  const changes = [...questions].map(([ask, answers]) => {
+    const variants = answers.flatMap(({ text, patch, isMine }): readonly Variant[] => {
+      const cluster = tryClusterPatch(subject, patch);
+      if (!cluster.ok) return [];
+      const script = withCluster(scenario, cluster.value);
+      const name = verbatim.includes(ask) ? text : capitalise(text);
+      return [{ id: text, name, detail: "", called: `“${text}”`, script, isMine, isFirst: isMine }];
+    });
+    return { ask, variants };
+  });
+  return [systems, ...changes.filter(({ variants }) => variants.length > 1)];
+}
+
+/** True if the initial configuration, or a later one, has a user-written merge function. */
+function hasCustomMerge({ cluster, timeline = [] }: Script): boolean {
+  const clusters = [
+    cluster,
+    ...timeline.map((action) => (action.do === "configure" ? action.cluster : undefined)),
+  ];
+  return clusters.some((each) => each?.app?.rules.some(isCodeRule));
+}
+
+/** Lists the user's merge function, if any, before the presets. */
+function systemsFor(scenario: Script, preset: string | null): readonly Variant[] {
+  const isOwn = hasCustomMerge(scenario);
+  const script = { ...scenario, expect: [] };
+  const name = "Your merge";
+  const own: Variant = {
+    id: "own-merge",
+    name,
+    detail: "",
+    called: name,
+    script,
+    isMine: true,
+    isFirst: true,
+  };
+  return [...(isOwn ? [own] : []), ...presetsFor(scenario, isOwn ? null : preset)];
+}
+
+/** Order: the baseline, etcd (the most familiar), systems similar to the baseline, then the rest. */
+function presetsFor(scenario: Script, baseline: string | null): readonly Variant[] {
+  const names = presets.map(({ name }) => name);
+  const own = names.filter((name) => name === baseline);
+  const first = new Set([...own, "etcd-raft", ...systemsLike(baseline)]);
+  return [...new Set([...first, ...names])].map((id) => {
+    const [name = "", detail = ""] = actSystemLabel({ preset: id }).split(", ");
+    return {
+      id,
+      name,
+      detail,
+      called: name,
+      script: underPreset(scenario, id),
+      isMine: id === baseline,
+      isFirst: first.has(id),
+    };
+  });
+}
+
+type SettingOption = { readonly text: string; readonly patch: ClusterPatch; readonly isMine: boolean };
+
+function optionsOf(cluster: Cluster, phrase: Phrase): readonly SettingOption[] {
+  if (phrase.kind === "one") {
+    return phrase.answers.map((answer) => ({ ...answer, isMine: isChosen(cluster, answer) }));
+  }
+  if (phrase.kind !== "amount") return [];
+  const { value, usual, tell, patch } = phrase;
+  const values = [...new Set([value, ...usual])].sort((a, b) => a - b);
+  return values.map((each) => ({ text: tell(each), patch: patch(each), isMine: each === value }));
+}
+
+function withCluster(scenario: Script, cluster: Cluster): Script {
+  const preset = presetOf(cluster);
+  const timeline = (scenario.timeline ?? []).filter((action) => action.do !== "configure");
+  return { ...scenario, cluster: preset === null ? cluster : { preset }, timeline, expect: [] };
+}

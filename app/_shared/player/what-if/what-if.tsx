@@ -1,0 +1,211 @@
+"use client";
+
+import { useEffect, useMemo, useRef, useState } from "react";
+import type { Script } from "@/lib/solo/scripts";
+import { withKeyPerClient } from "@/lib/solo/workload";
+import { FindSystem, type SystemFilter } from "../../presets/find-system";
+import { systemsLike } from "../../presets/grouping";
+import { cx } from "../../ui/cx";
+import { useEscape } from "../../ui/use-escape";
+import { labelledFaultSpansOf } from "../fault-spans";
+import { type Measured, useWhatIfRows } from "./use-what-if-rows";
+import { fewestLostLabel, filterAndGroupRows, similarFirstLabel } from "./what-if-groups";
+import { simulateSeeds } from "./what-if-pool";
+import { WhatIfTable } from "./what-if-table";
+import { type BaselineOwner, headlineOf } from "./what-if-text";
+import { allSystemsLabel, type ComparisonAxis, comparisonAxesOf } from "./what-if-variants";
+import { WorkloadNote } from "./workload-note";
+
+const noFilter: SystemFilter = { typed: "", ask: fewestLostLabel };
+
+const control =
+  "min-h-11 shrink-0 rounded-[0.875rem] bg-surface px-4 font-city inset-ring-[1.5px] inset-ring-outline";
+const progressText = {
+  systems: "Simulating the other systems…",
+  controls: "Simulating again with no fault…",
+};
+
+type Props = {
+  readonly scenario: Script;
+  /** The preset that the others are compared with, or null for custom settings. */
+  readonly mine: string | null;
+  /** A real class's result, shown in place of a simulation of its row. A new object restarts the comparison. */
+  readonly measured?: Measured | null;
+  readonly nameOf: (site: string) => string;
+  readonly onOpen: (script: Script) => void;
+  readonly onClose: () => void;
+};
+
+/** Compares the same workload and faults across all systems, or across the values of one setting. */
+export function WhatIf({ scenario: original, mine, measured = null, nameOf, onOpen, onClose }: Props) {
+  useEscape(onClose);
+  const [isKeyPerClient, setKeyPerClient] = useState(false);
+  const rekeyed = useMemo(() => withKeyPerClient(original), [original]);
+  const scenario = isKeyPerClient && rekeyed !== null ? rekeyed : original;
+  const whose: BaselineOwner = measured === null || isKeyPerClient ? "mine" : "class";
+  const changes = useMemo(() => comparisonAxesOf(scenario, mine), [scenario, mine]);
+  const [ask, setAsk] = useState<string>(allSystemsLabel);
+  const variants = useMemo(() => changes.find((each) => each.ask === ask)?.variants ?? [], [changes, ask]);
+  const { rows, phase } = useWhatIfRows(variants, whose === "class" ? measured : null);
+  const isSystems = ask === allSystemsLabel;
+  const hasSimilarSystems = systemsLike(mine).length > 0;
+  const [filter, setFilter] = useState<SystemFilter>({
+    typed: "",
+    ask: hasSimilarSystems ? similarFirstLabel : fewestLostLabel,
+  });
+  const groups = filterAndGroupRows(rows, isSystems ? filter : noFilter, mine);
+  const hasOthers = groups.some((group) => group.rows.some(({ variant }) => !variant.isMine));
+  const own = variants.find(({ isMine }) => isMine);
+  const spans = useMemo(() => labelledFaultSpansOf(scenario, nameOf), [scenario, nameOf]);
+  return (
+    <main className="board mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
+      <Header headline={headlineOf(rows, phase !== "systems", whose, nameOf)} onClose={onClose} />
+      <div className="mt-2 flex flex-wrap items-center gap-2">
+        <SettingChoice changes={changes} value={ask} onChange={setAsk} />
+        {isSystems && (
+          <FindSystem
+            wanted={filter}
+            first={hasSimilarSystems ? [similarFirstLabel, fewestLostLabel] : [fewestLostLabel]}
+            onChange={setFilter}
+          />
+        )}
+        {rekeyed !== null && (
+          <label className="flex min-h-11 items-center gap-2 px-2 text-base font-city">
+            <input
+              type="checkbox"
+              className="size-5 accent-text"
+              checked={isKeyPerClient}
+              onChange={({ target }) => setKeyPerClient(target.checked)}
+            />
+            One key per client
+          </label>
+        )}
+      </div>
+      <WorkloadNote scenario={scenario} isMeasured={whose === "class"} />
+      <WhatIfTable
+        groups={groups}
+        spans={spans}
+        durationMs={scenario.durationMs}
+        whose={whose}
+        onOpen={({ script }) => onOpen(script)}
+      />
+      {phase !== "systems" && !hasOthers && <p className="p-3 text-muted">No other system matches.</p>}
+      {phase !== "done" && (
+        <p role="status" className="p-3 text-muted">
+          {progressText[phase]}
+        </p>
+      )}
+      {phase === "done" && own !== undefined && (
+        <RepeatedRuns
+          key={`${ask} ${own.id}`}
+          scenario={own.script}
+          system={own.detail === "" ? own.name : `${own.name}, ${own.detail}`}
+        />
+      )}
+    </main>
+  );
+}
+
+function Header({
+  headline,
+  onClose,
+}: {
+  readonly headline: readonly string[];
+  readonly onClose: () => void;
+}) {
+  return (
+    <header className="flex items-start justify-between gap-x-6 gap-y-3 max-lg:flex-col-reverse">
+      <h1 className="min-h-[2lh] font-strong text-title max-sm:text-says" aria-live="polite">
+        {headline.map((sentence) => (
+          <span key={sentence} className="block">
+            {sentence}
+          </span>
+        ))}
+      </h1>
+      <button type="button" className={control} onClick={onClose}>
+        Back to the run
+      </button>
+    </header>
+  );
+}
+
+function SettingChoice({
+  changes,
+  value,
+  onChange,
+}: {
+  readonly changes: readonly ComparisonAxis[];
+  readonly value: string;
+  readonly onChange: (ask: string) => void;
+}) {
+  return (
+    <select
+      aria-label="What to compare"
+      value={value}
+      className={`${control} w-full text-base sm:w-96`}
+      onChange={({ target }) => onChange(target.value)}
+    >
+      {changes.map(({ ask }) => (
+        <option key={ask} value={ask}>
+          {ask}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+const repeatCount = 100;
+
+/** Repeats the run with different seeds and shows how many runs lost acknowledged writes. */
+function RepeatedRuns({ scenario, system }: { readonly scenario: Script; readonly system: string }) {
+  const [lost, setLost] = useState<readonly number[] | null>(null);
+  const stop = useRef(() => {});
+  useEffect(() => () => stop.current(), []);
+  if (lost === null) {
+    return (
+      <button
+        type="button"
+        className="mt-5 min-h-12 rounded-[1.125rem] bg-surface px-5 font-strong inset-ring-[1.5px] inset-ring-outline"
+        onClick={() => {
+          setLost([]);
+          stop.current = simulateSeeds(scenario, repeatCount, (row) =>
+            setLost((old) => [...(old ?? []), row.lostWrites]),
+          );
+        }}
+      >
+        Repeat your run {repeatCount} times
+      </button>
+    );
+  }
+  const lossyRuns = lost.filter((count) => count > 0).length;
+  const maxLost = Math.max(0, ...lost);
+  return (
+    <section aria-label="Repeated runs" className="mt-6">
+      <p role="status" className="text-words">
+        <b className="font-strong">
+          {system}: {lossyRuns} of {lost.length} runs lost acknowledged writes
+          {maxLost > 0 && `, at most ${maxLost} in one run`}.
+        </b>{" "}
+        <span className="text-muted">
+          Each run has the same faults, with slightly different timing
+          {lost.length < repeatCount && `. ${repeatCount - lost.length} to go`}.
+        </span>
+      </p>
+      <div aria-hidden="true" className="mt-2 flex h-6.5 gap-px">
+        {Array.from({ length: repeatCount }, (_, i) => {
+          const count = [...lost].sort((a, b) => b - a)[i];
+          return (
+            <span
+              // biome-ignore lint/suspicious/noArrayIndexKey: the boxes are interchangeable.
+              key={i}
+              className={cx(
+                "min-w-0 flex-1 rounded-xs",
+                count === undefined ? "bg-sunken" : count > 0 ? "bg-diverged" : "bg-replica",
+              )}
+            />
+          );
+        })}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,39 @@
+import { useMemo } from "react";
+import type { Script } from "@/lib/solo/scripts";
+import { workloadOf } from "@/lib/solo/workload";
+import { Term } from "../../glossary/term";
+import { seconds } from "../../ui/format";
+import { describeWorkload } from "./what-if-text";
+
+/** Says what the rows of "What if?" have in common, and why some systems lose writes when nothing is broken. */
+export function WorkloadNote({
+  scenario,
+  isMeasured,
+}: {
+  readonly scenario: Script;
+  readonly isMeasured: boolean;
+}) {
+  const workload = useMemo(() => workloadOf(scenario), [scenario]);
+  return (
+    <p className="mt-2 text-note text-muted">
+      <b className="font-strong text-text">Workload: {describeWorkload(workload)}</b>{" "}
+      {isMeasured
+        ? "Your class’s run was measured. All other figures are simulated from its operations and faults."
+        : `Every row simulates the same ${seconds(scenario.durationMs)}.`}{" "}
+      {workload.sharedKeys.size > 0 && (
+        <>
+          Concurrent writes can cause <Term id="lost-update">lost updates</Term> even with no fault:{" "}
+          <Term id="lww">last-write-wins</Term> keeps only one of them
+          {workload.operations.has("increment") && (
+            <>
+              , CouchDB’s clients use the winning revision, and Riak’s resolve{" "}
+              <Term id="siblings">siblings</Term> by keeping the largest count. A <Term id="crdt">CRDT</Term>{" "}
+              counts every increment
+            </>
+          )}
+          .
+        </>
+      )}
+    </p>
+  );
+}

@@ -1,0 +1,324 @@
+"use client";
+import { ChevronLeft, Minus, Plus } from "lucide-react";
+import { useEffect, useMemo, useRef, useState } from "react";
+import type { Loss, Stops } from "@/lib/history/space-time/losses";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
+import { everySiteWrites } from "@/lib/protocol/deciders";
+import { primaryTerm } from "@/lib/protocol/primary-term";
+import type { CheckedRun } from "@/lib/solo/recorded-run";
+import { SpaceTimeDiagram } from "../space-time/space-time-diagram";
+import {
+  groupStopsByKind,
+  type Stop,
+  type StopKind,
+  type StopsByKind,
+  stopAt,
+  stopKinds,
+} from "../space-time/stops";
+import { clockTime } from "../ui/format";
+import { PagePlaceholder } from "../ui/page-placeholder";
+import { useEscape } from "../ui/use-escape";
+import { useDrawnWidth } from "../ui/use-size";
+import { AvailabilityStrip, availabilityLabel } from "./availability-strip";
+import { Checks, proofsOf } from "./checks";
+import { DiagramEventList } from "./diagram-event-list";
+import type { RunQueries } from "./solo-client";
+import type { TimeState } from "./time-bar";
+
+const minSpanMs = 100;
+/** The span shown when the run has no stops. */
+const defaultSpanMs = 4000;
+const noStops: Stops = { losses: [], oldReads: [], newLeaders: [] };
+
+/** What the diagram shows: a stop, or a point that the user selected (`place` is then null). */
+type DiagramFocus = Pick<Stop, "asked" | "say"> & { readonly sort: StopKind; readonly place: number | null };
+
+/** The "Why?" page: explains lost writes, stale reads, failovers and violations on a space-time diagram. */
+export function Why({
+  run,
+  state,
+  atMs,
+  nameOf,
+  onClose,
+}: {
+  readonly run: RunQueries;
+  readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
+  /** The page opens at the stop nearest to this time. */
+  readonly atMs: number;
+  readonly nameOf: (site: string) => string;
+  readonly onClose: () => void;
+}) {
+  useEscape(onClose);
+  const [found, setFound] = useState<Stops | null>(null);
+  const [checked, setChecked] = useState<CheckedRun | "asked" | null>(null);
+  const [focus, setFocus] = useState<DiagramFocus | null>(null);
+  const piece = useDiagramSlice(run, focus?.asked ?? null);
+  const primary = primaryTerm(state.picture.view.cluster.mode);
+  const names = useRef(nameOf);
+  names.current = nameOf;
+  const stops = useMemo(() => {
+    const proofs = checked === null || checked === "asked" ? [] : proofsOf(checked);
+    return groupStopsByKind(found ?? noStops, proofs, (site) => names.current(site), primary);
+  }, [found, checked, primary]);
+  const endMs = state.headMs;
+  useEffect(() => {
+    void run.stops().then((all) => {
+      setFound(all);
+      const by = groupStopsByKind(all, [], (site) => names.current(site), primary);
+      const first = stopAt(by, all, atMs);
+      const stop = first === null ? undefined : by[first.sort][first.place];
+      const fromMs = Math.max(0, atMs - defaultSpanMs);
+      const asked = { fromMs, toMs: fromMs + defaultSpanMs, ops: [], areLost: false };
+      const nothing = {
+        asked,
+        say: () => ["No writes were lost in this run."],
+        sort: "losses",
+        place: null,
+      } as const;
+      setFocus(first === null || stop === undefined ? nothing : { ...stop, ...first });
+    });
+  }, [run, atMs, primary]);
+  if (found === null || focus === null) return <PagePlaceholder title="Why?" />;
+
+  const { asked, sort, place } = focus;
+  const loss = sort === "losses" && place !== null ? found.losses[place] : undefined;
+  const lineName = (node: string) =>
+    node === "edge" ? "Clients" : node === "coordinator" ? "Coordinator" : nameOf(node);
+
+  function goTo(next: StopKind, at: number): void {
+    const stop = stops[next][at];
+    if (stop !== undefined) setFocus({ ...stop, sort: next, place: at });
+  }
+  function choose(node: string, chosenMs: number): void {
+    const title = [`${lineName(node)} at ${clockTime(chosenMs)}:`, "its causes and effects."];
+    setFocus((old) =>
+      old === null
+        ? old
+        : {
+            ...old,
+            place: null,
+            asked: { ...old.asked, chosen: { node, atMs: chosenMs } },
+            say: () => title,
+          },
+    );
+  }
+  function pan(fromMs: number, toMs: number): void {
+    const span = Math.min(Math.max(minSpanMs, toMs - fromMs), endMs);
+    const start = Math.min(Math.max(0, fromMs), endMs - span);
+    setFocus((old) => old && { ...old, asked: { ...old.asked, fromMs: start, toMs: start + span } });
+  }
+  function zoom(by: number): void {
+    const [middle, half] = [(asked.fromMs + asked.toMs) / 2, ((asked.toMs - asked.fromMs) / 2) * by];
+    pan(middle - half, middle + half);
+  }
+  return (
+    <main className="mx-auto min-h-page w-full max-w-[120rem] px-8 py-6 max-lg:px-4">
+      <header className="flex flex-wrap items-start justify-between gap-x-6 gap-y-3">
+        <h1
+          className="min-h-[2em] font-strong text-headline max-lg:text-title min-[112rem]:text-[3.5rem]"
+          aria-live="polite"
+        >
+          {focus.say(piece).map((sentence) => (
+            <span key={sentence} className="block">
+              {sentence}
+            </span>
+          ))}
+        </h1>
+        <nav aria-label="What went wrong" className="flex flex-wrap items-center gap-2.5">
+          <StopNav stops={stops} sort={sort} place={place} onStop={goTo} />
+          <button
+            type="button"
+            className={`${button} bg-surface px-5 inset-ring-[1.5px] inset-ring-outline`}
+            onClick={onClose}
+          >
+            Back to the run
+          </button>
+        </nav>
+      </header>
+      {loss !== undefined && loss.count > 1 && (
+        <p className="mt-2 text-words text-muted">
+          {loss.count} writes were lost together, including this one.
+        </p>
+      )}
+      <div className="mt-3 h-[min(46rem,55dvh)] min-h-80">
+        {piece !== null && (
+          <SpaceTimeDiagram
+            piece={piece}
+            sites={state.picture.sites.map(({ id }) => id)}
+            primary={primary}
+            isEverySiteWritable={everySiteWrites(state.picture.view.cluster.mode)}
+            nameOf={lineName}
+            onChoose={choose}
+            onMove={(byMs) => pan(asked.fromMs + byMs, asked.toMs + byMs)}
+          />
+        )}
+      </div>
+      <div className="mt-4 flex items-center gap-3">
+        <button type="button" aria-label="Zoom out" className={`${button} bg-sunken`} onClick={() => zoom(2)}>
+          <Minus aria-hidden="true" className="size-5" />
+        </button>
+        <button
+          type="button"
+          aria-label="Zoom in"
+          className={`${button} bg-sunken`}
+          onClick={() => zoom(0.5)}
+        >
+          <Plus aria-hidden="true" className="size-5" />
+        </button>
+        <OverviewBar state={state} losses={found.losses} shown={asked} onLook={pan} />
+      </div>
+      {piece !== null && (
+        <DiagramEventList piece={piece} primary={primary} nameOf={lineName} onChoose={choose} />
+      )}
+      <Checks
+        checked={checked}
+        onAsk={() => {
+          setChecked("asked");
+          run.checked().then(setChecked, () => setChecked(null));
+        }}
+        onOpen={(at) => {
+          goTo("proofs", at);
+          window.scrollTo({ top: 0 });
+        }}
+      />
+    </main>
+  );
+}
+
+/** Fetches a slice of the diagram. One request is in flight at a time, and only the latest is queued. */
+function useDiagramSlice(run: RunQueries, asked: SpaceTimeQuery | null): SpaceTimeWindow | null {
+  const [piece, setPiece] = useState<SpaceTimeWindow | null>(null);
+  const queued = useRef<SpaceTimeQuery | null>(null);
+  const isFetching = useRef(false);
+  useEffect(() => {
+    queued.current = asked;
+    async function fetchQueued(): Promise<void> {
+      if (isFetching.current) return;
+      isFetching.current = true;
+      while (queued.current !== null) {
+        const next = queued.current;
+        queued.current = null;
+        setPiece(await run.piece(next));
+      }
+      isFetching.current = false;
+    }
+    void fetchQueued();
+  }, [run, asked]);
+  return piece;
+}
+
+const button =
+  "inline-flex min-h-12 min-w-12 items-center justify-center rounded-[1.125rem] px-3 font-strong";
+
+/** Previous and next buttons for the stops, and a selector if there are several kinds. */
+function StopNav({
+  stops,
+  sort,
+  place,
+  onStop,
+}: {
+  readonly stops: StopsByKind;
+  readonly sort: StopKind;
+  /** Index of the current stop, or null if none is shown. */
+  readonly place: number | null;
+  readonly onStop: (sort: StopKind, place: number) => void;
+}) {
+  const present = (Object.keys(stopKinds) as readonly StopKind[]).filter((each) => stops[each].length > 0);
+  const count = stops[sort].length;
+  if (count === 0) return null;
+  const { one } = stopKinds[sort];
+  const go = (by: number) => onStop(sort, ((place ?? (by > 0 ? -1 : 0)) + by + count) % count);
+  return (
+    <>
+      {place !== null && count > 1 && (
+        <span className="text-muted tabular-nums">
+          {place + 1} of {count}
+        </span>
+      )}
+      {present.length > 1 && (
+        <select
+          aria-label="Type of event"
+          value={sort}
+          className="min-h-12 rounded-[1.125rem] bg-surface px-3 font-city inset-ring-[1.5px] inset-ring-outline"
+          onChange={({ target }) => onStop(target.value as StopKind, 0)}
+        >
+          {present.map((each) => (
+            <option key={each} value={each}>
+              {stopKinds[each].many} ({stops[each].length})
+            </option>
+          ))}
+        </select>
+      )}
+      {count > 1 && (
+        <button
+          type="button"
+          aria-label={`Previous ${one}`}
+          className={`${button} bg-sunken`}
+          onClick={() => go(-1)}
+        >
+          <ChevronLeft aria-hidden="true" className="size-5" />
+        </button>
+      )}
+      {(count > 1 || place === null) && (
+        <button type="button" className={`${button} bg-text px-5 text-canvas`} onClick={() => go(1)}>
+          Next {one}
+        </button>
+      )}
+    </>
+  );
+}
+
+/** An overview of the whole run: availability, lost writes and the range that the diagram shows. */
+function OverviewBar({
+  state,
+  losses,
+  shown,
+  onLook,
+}: {
+  readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
+  readonly losses: readonly Loss[];
+  readonly shown: { readonly fromMs: number; readonly toMs: number };
+  readonly onLook: (fromMs: number, toMs: number) => void;
+}) {
+  const frame = useRef<HTMLDivElement>(null);
+  const width = useDrawnWidth(frame);
+  const x = (ms: number) => (ms / Math.max(1, state.headMs)) * width;
+  const half = (shown.toMs - shown.fromMs) / 2;
+  return (
+    <div ref={frame} className="relative mb-4 h-16 min-w-0 flex-1">
+      <AvailabilityStrip served={state.served} className="absolute top-2 h-7 w-full" />
+      <p className="absolute top-full right-0 text-caption whitespace-nowrap text-muted">
+        {availabilityLabel}
+      </p>
+      <svg
+        viewBox={`0 0 ${Math.max(1, width)} 64`}
+        aria-hidden="true"
+        className="absolute inset-0 size-full overflow-visible"
+      >
+        {losses.map(({ op, goneAtMs }) => (
+          <path key={op} d={`M${x(goneAtMs)} 46l8 8-8 8-8-8z`} className="fill-diverged" />
+        ))}
+        <rect
+          x={x(shown.fromMs)}
+          y={2}
+          width={Math.max(6, x(shown.toMs - shown.fromMs))}
+          height={40}
+          rx={8}
+          className="fill-none stroke-text"
+          strokeWidth="3"
+        />
+      </svg>
+      <input
+        type="range"
+        aria-label="Time shown in the diagram"
+        aria-valuetext={`${clockTime(shown.fromMs)} to ${clockTime(shown.toMs)}`}
+        min={0}
+        max={Math.max(1, Math.round(state.headMs))}
+        step={100}
+        value={shown.fromMs + half}
+        className="absolute inset-0 size-full cursor-pointer opacity-0"
+        onChange={({ target }) => onLook(target.valueAsNumber - half, target.valueAsNumber + half)}
+      />
+    </div>
+  );
+}

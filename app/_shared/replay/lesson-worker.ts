@@ -1,0 +1,17 @@
+import { exporters } from "@/lib/formats/export/formats";
+import type { Lesson } from "@/lib/lesson/schema";
+import { playAct } from "@/lib/solo/rehearsal/play";
+import { loadRuntimeForAct } from "./act-runtime";
+
+export type RehearseActRequest = { readonly lesson: Lesson; readonly act: number };
+
+/** Enough to resemble a class, and few enough to simulate in a few seconds. */
+const students = 8;
+
+/** Simulates one act with bots and responds with its trace or an error. */
+self.onmessage = async ({ data: { lesson, act } }: MessageEvent<RehearseActRequest>) => {
+  await loadRuntimeForAct(lesson.acts[act]);
+  const played = playAct(lesson, act, { seed: 1, students });
+  const response = played.ok ? { ok: true, value: new Blob([exporters.trace(played.value)]) } : played;
+  self.postMessage(response);
+};

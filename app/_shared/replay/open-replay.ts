@@ -1,0 +1,44 @@
+import { err, type Result } from "@/lib/kernel/result";
+import type { Script } from "@/lib/solo/scripts";
+import type { RunQueries } from "../player/solo-client";
+import { createRequestTracker } from "../ui/worker-requests";
+import type { FromReplay, ReplayQuery, ShownFile, ToReplay } from "./replay-worker";
+
+/** An open replay file. The recording stays in a Worker, which `run` queries. */
+export type OpenFile = {
+  readonly shown: ShownFile;
+  readonly run: RunQueries & {
+    /** Converts the recording to a scenario that can be rerun on other systems. */
+    readonly again: () => Promise<Script>;
+  };
+  readonly close: () => void;
+};
+
+/** Parses the file in a Worker. Errors are user-facing messages. */
+export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> {
+  const worker = new Worker(new URL("./replay-worker.ts", import.meta.url), { type: "module" });
+  const requests = createRequestTracker();
+  worker.onmessage = ({ data }: MessageEvent<FromReplay>) => {
+    if ("failed" in data) requests.failed(new Error(data.failed));
+    else requests.came(data.id, data.value);
+  };
+  worker.onerror = () => requests.failed(new Error("the worker stopped"));
+  function request<Answer>(question: ReplayQuery): Promise<Answer> {
+    return requests.ask((id) => worker.postMessage({ id, question } satisfies ToReplay));
+  }
+  const opened = await request<Result<ShownFile, string>>({ of: "file", file }).catch(() =>
+    err("The browser could not process this file. It may be too large."),
+  );
+  if (!opened.ok) {
+    worker.terminate();
+    return opened;
+  }
+  const run: OpenFile["run"] = {
+    stops: () => request({ of: "stops" }),
+    checked: () => request({ of: "checked" }),
+    again: () => request({ of: "again" }),
+    piece: (piece) => request({ of: "piece", piece }),
+    save: (format) => request({ of: "save", format }),
+  };
+  return { ok: true, value: { shown: opened.value, run, close: () => worker.terminate() } };
+}

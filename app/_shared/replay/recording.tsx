@@ -1,0 +1,163 @@
+"use client";
+import { type ReactNode, useEffect, useMemo, useState } from "react";
+import type { Act } from "@/lib/lesson/schema";
+import type { SoloCommand } from "@/lib/solo/controller";
+import type { Replay } from "@/lib/solo/recorded-run";
+import { resample } from "@/lib/solo/resample";
+import type { Script } from "@/lib/solo/scripts";
+import { mapModelOf } from "../map/map-model";
+import { ScreenReaderCities } from "../map/marks";
+import { WorldMap } from "../map/world-map";
+import { OutageCard } from "../player/outage-card";
+import { SaveMenu } from "../player/save-menu";
+import { TimeBar } from "../player/time-bar";
+import { WhatIf } from "../player/what-if/what-if";
+import { WhatIfButton } from "../player/what-if/what-if-button";
+import { Why } from "../player/why";
+import { AuthoredText } from "../ui/lesson-language";
+import { useWide } from "../ui/use-size";
+import type { OpenFile } from "./open-replay";
+import { TruncationNote } from "./verdicts";
+
+const tickMs = 100;
+/** Leaves space for the text above the map and the downtime timer on its left. */
+const widePadding = { top: 6.5, right: 2.5, bottom: 5, left: 15 };
+const phonePadding = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
+
+/** Plays back a recorded pod on the map, with a timeline and the same analysis views as a live run. */
+export function Recording({
+  replay,
+  cutLine,
+  run,
+  title,
+  takeaway,
+  others,
+  onPlay,
+}: {
+  readonly replay: Replay;
+  readonly cutLine: number | null;
+  readonly run: OpenFile["run"];
+  readonly title: string;
+  readonly takeaway: Act["takeaway"];
+  /** Controls for switching to another recording. */
+  readonly others: ReactNode;
+  /** Called when the user opens the recorded scenario on another system. */
+  readonly onPlay: (script: Script) => void;
+}) {
+  const { endMs, everyMs, pictures, result, deeds, mishaps } = replay;
+  const [atMs, setAtMs] = useState(0);
+  const [speed, setSpeed] = useState(1);
+  const [isPlaying, setPlaying] = useState(true);
+  const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
+  const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
+  useEffect(() => {
+    if (!isPlaying) return;
+    const timer = setInterval(() => setAtMs((ms) => Math.min(endMs, ms + tickMs * speed)), tickMs);
+    return () => clearInterval(timer);
+  }, [isPlaying, speed, endMs]);
+  const isWide = useWide();
+  const isOver = atMs >= endMs;
+  const picture = pictures[Math.min(pictures.length - 1, Math.floor(atMs / everyMs))];
+  const facts = useMemo(() => mapModelOf([], picture ?? null), [picture]);
+  const names = useMemo(
+    () => new Map(pictures[0]?.sites.map(({ id, city }) => [id as string, city])),
+    [pictures],
+  );
+  const nameOf = useMemo(() => (id: string) => names.get(id) ?? id, [names]);
+  // The simulated runs start at the first operation, so the measured strip must start there too.
+  const measured = useMemo(
+    () =>
+      whatIfScript && { ...result, served: resample(result.served, 1 - whatIfScript.durationMs / endMs, 1) },
+    [whatIfScript, result, endMs],
+  );
+  if (picture === undefined) return null;
+
+  function perform(command: SoloCommand): void {
+    if (command.do === "go") setAtMs(command.atMs);
+    if (command.do === "pause") setPlaying(false);
+    if (command.do === "play") {
+      if (isOver) setAtMs(0);
+      setSpeed(command.speed);
+      setPlaying(true);
+    }
+  }
+  function openDiagram(whenMs: number): void {
+    setPlaying(false);
+    setWhyAtMs(whenMs);
+  }
+  if (whatIfScript !== null) {
+    return (
+      <WhatIf
+        scenario={whatIfScript}
+        mine={picture.preset}
+        measured={measured}
+        nameOf={nameOf}
+        onOpen={onPlay}
+        onClose={() => setWhatIfScript(null)}
+      />
+    );
+  }
+  const state = {
+    atMs,
+    headMs: endMs,
+    isPlaying: isPlaying && !isOver,
+    speed,
+    served: result.served,
+    deeds,
+    mishaps,
+    picture,
+  };
+  if (whyAtMs !== null) {
+    return <Why run={run} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;
+  }
+  const { writesOk, lostWrites } = picture.figures;
+  const bar =
+    "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
+  const quiet = `${bar} bg-surface inset-ring-[1.5px] inset-ring-outline`;
+  return (
+    <main className="board flex min-h-page flex-col bg-canvas">
+      <header className="relative flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4">
+        <h1 className="font-strong">
+          <AuthoredText>{title}</AuthoredText>
+        </h1>
+        {others}
+        <p className="min-w-36 flex-1 text-muted tabular-nums">
+          Writes: {writesOk} acknowledged, {lostWrites} lost
+        </p>
+        <TruncationNote line={cutLine} />
+        <div className="ml-auto flex flex-wrap gap-2.5">
+          <SaveMenu write={run.save} className={quiet} />
+          <button type="button" className={quiet} onClick={() => openDiagram(atMs)}>
+            Why?
+          </button>
+          <WhatIfButton
+            className={bar}
+            onAsk={() => {
+              setPlaying(false);
+              void run.again().then(setWhatIfScript);
+            }}
+          />
+        </div>
+      </header>
+      {takeaway !== undefined && <Takeaway term={takeaway.term} text={takeaway.text} />}
+      <div className="relative min-h-60 flex-1 text-says max-sm:text-words">
+        <div className="absolute inset-0">
+          <WorldMap {...facts} room={isWide ? widePadding : phonePadding} mark={0.68} />
+        </div>
+        <OutageCard outage={picture.outage} atMs={atMs} />
+      </div>
+      <TimeBar desk={{ do: perform }} state={state} nameOf={nameOf} onWhy={openDiagram} isRecorded />
+      <ScreenReaderCities cities={facts.cities} />
+    </main>
+  );
+}
+
+function Takeaway({ term, text }: NonNullable<Act["takeaway"]>) {
+  return (
+    <section aria-label="Takeaway" className="px-6 pb-2 wrap-anywhere max-lg:px-4 max-lg:pt-2 lg:text-words">
+      <AuthoredText>
+        <b className="font-strong">{term}:</b> {text}
+      </AuthoredText>
+    </section>
+  );
+}

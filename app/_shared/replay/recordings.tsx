@@ -1,0 +1,134 @@
+"use client";
+import { useEffect, useState } from "react";
+import type { Result } from "@/lib/kernel/result";
+import type { Act } from "@/lib/lesson/schema";
+import type { Script } from "@/lib/solo/scripts";
+import { SimulationLoading } from "../player/simulation-loading";
+import { Button } from "../ui/button";
+import { lazyComponent } from "../ui/lazy-component";
+import { useLessonTextAttributes } from "../ui/lesson-language";
+import { MessagePage } from "../ui/message-page";
+import { type OpenFile, openReplay } from "./open-replay";
+import { Recording } from "./recording";
+import { Verdicts } from "./verdicts";
+
+const SoloPage = lazyComponent(
+  async () => (await import("../player/solo-page")).SoloPage,
+  <SimulationLoading />,
+);
+
+/** A recording that is loaded on demand. */
+export type RecordingSource = {
+  readonly name: string;
+  readonly takeaway?: Act["takeaway"];
+  readonly read: () => Promise<Result<Blob, string>>;
+};
+
+/** Loads and shows one of several recordings, with a selector for the others. */
+export function Recordings({
+  title,
+  tapes,
+  first = 0,
+  back,
+  onClose,
+}: {
+  readonly title: string;
+  readonly tapes: readonly RecordingSource[];
+  readonly first?: number;
+  /** Label of the close button, when there is a page to return to. */
+  readonly back?: string | undefined;
+  readonly onClose: () => void;
+}) {
+  const langAttributes = useLessonTextAttributes();
+  const [chosen, setChosen] = useState(first);
+  const [opened, setOpened] = useState<Result<OpenFile, string> | null>(null);
+  const [sandboxScript, setSandboxScript] = useState<Script | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    let file: OpenFile | null = null;
+    setOpened(null);
+    async function open(): Promise<void> {
+      const read =
+        (await tapes[chosen]?.read()) ?? ({ ok: false, error: "The recording was not found." } as const);
+      const found = read.ok ? await openReplay(read.value) : read;
+      file = found.ok ? found.value : null;
+      if (isCurrent) setOpened(found);
+      else file?.close();
+    }
+    void open();
+    return () => {
+      isCurrent = false;
+      file?.close();
+    };
+  }, [tapes, chosen]);
+
+  if (sandboxScript !== null) {
+    return (
+      <SoloPage
+        place={{ scenario: sandboxScript, atMs: 0 }}
+        isEmbedded={false}
+        onBack={() => setSandboxScript(null)}
+      />
+    );
+  }
+  if (opened === null) {
+    return (
+      <MessagePage title={title}>
+        <p role="status">Loading the recording…</p>
+      </MessagePage>
+    );
+  }
+  if (!opened.ok) {
+    return (
+      <MessagePage
+        title="This recording cannot be opened"
+        actions={
+          <Button tone="main" onClick={onClose}>
+            {back ?? "Open another file"}
+          </Button>
+        }
+      >
+        <p role="alert">{opened.error}</p>
+      </MessagePage>
+    );
+  }
+  const { shown, run } = opened.value;
+  if (shown.is === "scenario") {
+    return <SoloPage place={{ scenario: shown.scenario, atMs: 0 }} isEmbedded={false} onBack={onClose} />;
+  }
+  if (shown.is === "history")
+    return <Verdicts lines={shown.lines} cutLine={shown.cutLine} onClose={onClose} />;
+  return (
+    <Recording
+      key={chosen}
+      replay={shown.replay}
+      cutLine={shown.cutLine}
+      run={run}
+      title={title}
+      takeaway={tapes[chosen]?.takeaway}
+      onPlay={setSandboxScript}
+      others={
+        <>
+          {tapes.length > 1 && (
+            <select
+              aria-label="Act"
+              value={chosen}
+              className="min-h-11 max-w-72 rounded-[0.875rem] bg-surface px-3 font-city inset-ring-[1.5px] inset-ring-outline"
+              onChange={({ target }) => setChosen(Number(target.value))}
+            >
+              {tapes.map(({ name }, i) => (
+                // biome-ignore lint/suspicious/noArrayIndexKey: an act may be played twice.
+                <option key={i} value={i} {...langAttributes}>
+                  {name}
+                </option>
+              ))}
+            </select>
+          )}
+          {(back !== undefined || tapes.length === 1) && (
+            <Button onClick={onClose}>{back ?? "Open another file"}</Button>
+          )}
+        </>
+      }
+    />
+  );
+}

@@ -1,0 +1,80 @@
+"use client";
+import { useMemo } from "react";
+import type { Result } from "@/lib/kernel/result";
+import { lessonNamed } from "@/lib/lesson/bundled/all";
+import { type Lesson, languageOf } from "@/lib/lesson/schema";
+import { buttonClass } from "../ui/button";
+import { LessonLanguage } from "../ui/lesson-language";
+import { MessagePage } from "../ui/message-page";
+import { pageHref } from "../ui/page-links";
+import type { RehearseActRequest } from "./lesson-worker";
+import { Recordings } from "./recordings";
+
+/** Rehearses a bundled lesson from the act with this id, or from the start if there is no such act. */
+export function NamedRehearsal({
+  lesson: id,
+  act,
+}: {
+  readonly lesson: string;
+  readonly act: string | null;
+}) {
+  const lesson = useMemo(() => lessonNamed(id), [id]);
+  if (lesson !== null) {
+    const first = Math.max(
+      0,
+      lesson.acts.findIndex((each) => each.id === act),
+    );
+    return <Rehearsal lesson={lesson} first={first} onClose={() => location.assign(pageHref("solo"))} />;
+  }
+  return (
+    <MessagePage
+      title="Lesson not found"
+      actions={
+        <a href={pageHref("solo")} className={buttonClass("main", "normal")}>
+          Open the sandbox
+        </a>
+      }
+    >
+      <p>There is no lesson called “{id.slice(0, 60)}”. Check the link for typos.</p>
+    </MessagePage>
+  );
+}
+
+/** Simulates a lesson with bots and replays it act by act. */
+export function Rehearsal({
+  lesson,
+  first = 0,
+  back,
+  onClose,
+}: {
+  readonly lesson: Lesson;
+  /** The act that is shown first. */
+  readonly first?: number;
+  readonly back?: string;
+  readonly onClose: () => void;
+}) {
+  const tapes = useMemo(
+    () =>
+      lesson.acts.map(({ title, takeaway }, act) => ({
+        name: title,
+        takeaway,
+        read: () => simulateAct({ lesson, act }),
+      })),
+    [lesson],
+  );
+  return (
+    <LessonLanguage lang={languageOf(lesson)}>
+      <Recordings title={lesson.name} tapes={tapes} first={first} back={back} onClose={onClose} />
+    </LessonLanguage>
+  );
+}
+
+function simulateAct(request: RehearseActRequest): Promise<Result<Blob, string>> {
+  const worker = new Worker(new URL("./lesson-worker.ts", import.meta.url), { type: "module" });
+  return new Promise<Result<Blob, string>>((resolve) => {
+    worker.onmessage = ({ data }: MessageEvent<Result<Blob, string>>) => resolve(data);
+    worker.onerror = () =>
+      resolve({ ok: false, error: "This act could not be simulated. Reload the page to try again." });
+    worker.postMessage(request);
+  }).finally(() => worker.terminate());
+}

@@ -1,0 +1,68 @@
+import { exporters } from "@/lib/formats/export/formats";
+import type { FormatName } from "@/lib/formats/export/names";
+import type { SpaceTimeQuery } from "@/lib/history/space-time/space-time";
+import { unreachable } from "@/lib/kernel/assert";
+import type { Result } from "@/lib/kernel/result";
+import type { RecordedRun, Replay } from "@/lib/solo/recorded-run";
+import { type OpenedFile, openFile } from "@/lib/solo/replay";
+import { readFileText } from "../ui/file-text";
+
+/** A class of forty produces about 50 MB an hour. A tab cannot hold much more than this limit. */
+const maxFileBytes = 150_000_000;
+
+/** The part of a parsed file that is sent to the page. The full recording stays in the Worker. */
+export type ShownFile =
+  | Exclude<OpenedFile, { is: "recording" }>
+  | { readonly is: "recording"; readonly replay: Replay; readonly cutLine: number | null };
+export type ReplayQuery =
+  | { readonly of: "file"; readonly file: Blob }
+  | { readonly of: "stops" | "checked" | "again" }
+  | { readonly of: "piece"; readonly piece: SpaceTimeQuery }
+  | { readonly of: "save"; readonly format: FormatName };
+export type ToReplay = { readonly id: number; readonly question: ReplayQuery };
+export type FromReplay = { readonly id: number; readonly value: unknown } | { readonly failed: string };
+
+let run: RecordedRun | null = null;
+
+async function open(file: Blob): Promise<Result<ShownFile, string>> {
+  const text = await readFileText(
+    file,
+    maxFileBytes,
+    "This file is larger than 150 MB, the limit for a replay",
+  );
+  if (!text.ok) return { ok: false, error: `${text.error}.` };
+  const read = openFile(text.value);
+  if (!read.ok || read.value.is !== "recording") return read as Result<ShownFile, string>;
+  run = read.value.run;
+  return { ok: true, value: { is: "recording", replay: run.replay, cutLine: read.value.cutLine } };
+}
+
+function runQuery(question: Exclude<ReplayQuery, { of: "file" }>, recorded: RecordedRun): unknown {
+  switch (question.of) {
+    case "stops":
+      return recorded.stops();
+    case "checked":
+      return recorded.checked();
+    case "again":
+      return recorded.again();
+    case "piece":
+      return recorded.spaceTime().piece(question.piece);
+    case "save":
+      return exporters[question.format](recorded.recording);
+    default:
+      return unreachable(question);
+  }
+}
+
+self.onmessage = async ({ data: { id, question } }: MessageEvent<ToReplay>) => {
+  const respond = (value: unknown) => self.postMessage({ id, value } satisfies FromReplay);
+  if (question.of !== "file") {
+    try {
+      if (run !== null) respond(runQuery(question, run));
+    } catch (error) {
+      self.postMessage({ failed: String(error) } satisfies FromReplay);
+    }
+    return;
+  }
+  respond(await open(question.file).catch(() => ({ ok: false, error: "This file cannot be read." })));
+};

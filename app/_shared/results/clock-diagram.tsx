@@ -1,0 +1,94 @@
+import { textWidth } from "../map/labels";
+
+/** A point on the timeline. */
+type Moment = {
+  readonly who: string;
+  /** Caption below the name, such as "lost", "real time" or "timestamp". */
+  readonly what: string;
+  readonly atMs: number;
+  readonly hollow?: boolean;
+};
+
+/**
+ * Timeline of two or three evenly spaced moments. `ahead` labels an arrow from the first to the last, which shows how
+ * a clock shifted a write's timestamp. `aloud` is the text alternative.
+ */
+export function ClockDiagram({
+  moments,
+  ahead,
+  aloud,
+}: {
+  readonly moments: readonly Moment[];
+  readonly ahead: string | null;
+  readonly aloud: string;
+}) {
+  const xs = moments.length === 2 ? [18, 288] : [18, 153, 288];
+  const top = ahead === null ? 0 : 54;
+  const size = nameSize(moments.map(({ who }) => who));
+  return (
+    <svg viewBox={`0 ${54 - top} 306 ${102 + top}`} role="img" aria-label={aloud} className="mt-4 w-full">
+      {ahead !== null && (
+        <>
+          <path
+            d="M18 54C40-4 262-4 285 40"
+            className="fill-none stroke-text"
+            strokeWidth="2.5"
+            strokeDasharray="5 5"
+          />
+          <path d="m279 42 9.5 11 4.5-14" className="fill-none stroke-text" strokeWidth="2.5" />
+          <text x="153" y="33" textAnchor="middle" fontSize="17" className="fill-text font-[650]">
+            {ahead}
+          </text>
+        </>
+      )}
+      <path d="M0 70H306" className="stroke-outline" strokeWidth="2" />
+      {moments.map((moment, i) => {
+        const x = xs[i] ?? 0;
+        const [at, anchor] = labelPosition(i, moments.length, x);
+        return (
+          <g key={moment.what}>
+            <circle
+              cx={x}
+              cy="70"
+              r={moment.hollow === true ? 9 : 10}
+              className={moment.hollow === true ? "fill-surface stroke-text" : "fill-text"}
+              strokeWidth="2.5"
+            />
+            <text x={at} y="97" textAnchor={anchor} fontSize="14" className="fill-muted">
+              {formatSeconds(moment.atMs, moments)}
+            </text>
+            <text x={at} y="128" textAnchor={anchor} fontSize={size} className="fill-text font-semibold">
+              {moment.who}
+            </text>
+            <text x={at} y="149" textAnchor={anchor} fontSize="15" className="fill-muted">
+              {moment.what}
+            </text>
+          </g>
+        );
+      })}
+    </svg>
+  );
+}
+
+/** The largest font size, up to 17, at which the names do not overlap. */
+function nameSize(names: readonly string[]): number {
+  const [first = 0, second = 0, third] = names.map(textWidth);
+  const totalWidth = third === undefined ? first + second : 2 * Math.max(first, third) + second;
+  return Math.min(17, Math.floor((10 * 296) / totalWidth) / 10);
+}
+
+/** Aligns the outer labels inwards so that they are not clipped. */
+function labelPosition(i: number, count: number, x: number): readonly [number, "start" | "middle" | "end"] {
+  if (i === 0) return [0, "start"];
+  return i === count - 1 ? [306, "end"] : [x, "middle"];
+}
+
+/** ":05", or ":05.3" where whole seconds would not tell the moments apart. */
+function formatSeconds(ms: number, all: readonly Moment[]): string {
+  const whole = all.map(({ atMs }) => Math.floor(atMs / 1000));
+  const areDistinct = new Set(whole).size === all.length;
+  const seconds = (ms / 1000) % 60;
+  return areDistinct
+    ? `:${String(Math.floor(seconds)).padStart(2, "0")}`
+    : `:${(Math.floor(seconds * 10) / 10).toFixed(1).padStart(4, "0")}`;
+}

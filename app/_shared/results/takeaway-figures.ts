@@ -1,0 +1,212 @@
+import { lostUnder } from "@/lib/history/act/merged";
+import { type ClassResult, classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
+import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { formatCount, unitOfTask } from "./result-text";
+
+export type Figure = {
+  /** The measurement: "3 votes lost". */
+  readonly value: string;
+  readonly caption: string;
+  /** Completes the caption, in bold: "recovery point objective (RPO)". */
+  readonly term?: string;
+  readonly isLoss?: boolean;
+};
+
+export type TakeawayFigures = {
+  /** For `recovery`, the figures are the loss and then the downtime. */
+  readonly kind: "recovery" | "partition" | "other";
+  readonly figures: readonly [Figure, Figure];
+  /** What the figures mean in terms of RTO and RPO, or of CAP. */
+  readonly conclusion: string | null;
+  /** What the figures leave out, or why they may still change. */
+  readonly caveat: string | null;
+};
+
+type Act = Pick<ActSnapshot, "asks" | "does" | "result">;
+
+/** The class's own figures for an act's takeaway, shared by the projector, phones and the report. */
+export function takeawayFigures(act: Act): TakeawayFigures | null {
+  if (act.result === null || act.does === "merge") return null;
+  const result = classResultOf(act.result, act.does);
+  const kind = kindOf(act, act.result);
+  const loss = lossFigure(result, unitOfTask(act.does));
+  const caveat = caveatOf(result);
+  if (kind === "other") return { kind, figures: otherFigures(act, result, loss), conclusion: null, caveat };
+  if (kind === "partition")
+    return {
+      kind,
+      figures: partitionFigures(act, result, loss),
+      conclusion: capSentence(act.result),
+      caveat,
+    };
+  const downtime = downtimeOf(act, result);
+  return {
+    kind,
+    figures: [
+      { ...loss, caption: "How much you may lose is your", term: "recovery point objective (RPO)" },
+      {
+        value: downtime.value,
+        caption: "How long you may be down is your",
+        term: "recovery time objective (RTO)",
+      },
+    ],
+    conclusion: objectivesSentence(act.result, downtime.ms),
+    caveat,
+  };
+}
+
+/** A shorter gap between two writes does not count as downtime. */
+export const minDowntimeMs = 100;
+/** A client that tries for this long without an acknowledgement has been denied service. */
+const deniedMs = 1000;
+
+const duration = (ms: number) =>
+  ms < 950 ? `${Math.max(1, Math.round(ms))} ms` : `${(ms / 1000).toFixed(1)} s`;
+const countOrNo = (count: number, unit: string) => (count === 0 ? `No ${unit}s` : formatCount(count, unit));
+const writingSides = ({ sides = [] }: ActResult) => sides.filter(({ canSave }) => canSave);
+
+function kindOf({ asks }: Act, result: ActResult): TakeawayFigures["kind"] {
+  const { sides = [], gone = [], leaderChanges = 0, failover, phases } = result;
+  const hasFailed = gone.length > 0 || failover !== undefined;
+  if (sides.length > 1) {
+    if (asks === "sidesThatSaved" || writingSides(result).length > 1) return "partition";
+    // Failover acts cut the primary off first, so that it has unreplicated writes to lose.
+    return hasFailed || (leaderChanges > 0 && result.lostWrites > 0) ? "recovery" : "partition";
+  }
+  if (asks === "failovers" || asks === "staleShare") return "other";
+  return hasFailed || leaderChanges > 0 || phases !== null || asks === "downMs" ? "recovery" : "other";
+}
+
+function lossFigure({ lostWrites, unknownWrites = 0, missing }: ActResult, unit: string): Figure {
+  const isUncertain = lostWrites === 0 && (missing !== undefined || unknownWrites > 0);
+  return {
+    value: isUncertain ? "No known loss" : `${countOrNo(lostWrites, unit)} lost`,
+    caption: "after being acknowledged",
+    isLoss: lostWrites > 0,
+  };
+}
+
+function downtimeOf({ asks }: Act, { downMs, isStillDown, customersWaitMs }: ActResult) {
+  if (isStillDown) return { ms: downMs, value: `${duration(downMs)}, still down` };
+  if (asks === "customersWaitMs" && customersWaitMs != null && customersWaitMs > downMs)
+    return { ms: customersWaitMs, value: `Clients waited ${duration(customersWaitMs)}` };
+  return { ms: downMs, value: downMs < minDowntimeMs ? "No downtime" : `${duration(downMs)} of downtime` };
+}
+
+/** An RPO is a length of time, so a count of lost writes can only be compared with an RPO of zero. */
+function objectivesSentence(result: ActResult, downMs: number): string {
+  const { lostWrites, unknownWrites = 0, missing, isStillDown } = result;
+  const isUncertain = missing !== undefined || unknownWrites > 0 || isStillDown === true;
+  const verdicts = [
+    lostWrites > 0 && "misses an RPO of zero",
+    lostWrites === 0 && !isUncertain && "meets an RPO of zero",
+    isStillDown && `has already missed any RTO under ${duration(downMs)}`,
+    !isStillDown && `meets an RTO of ${Math.max(1, Math.ceil(downMs / 1000))} s`,
+  ];
+  return `RPO and RTO are targets. This run ${verdicts.filter(Boolean).join(" and ")}.`;
+}
+
+/**
+ * A side without acknowledged writes may simply have been idle, so this also requires failed writes and a long wait.
+ */
+export function wasUnavailable(result: ActResult): boolean {
+  const { refused = 0, worstMs = result.downMs } = result;
+  return writingSides(result).length < 2 && refused > 0 && worstMs >= deniedMs;
+}
+
+/** A run can refute linearizability but never prove it. Overwriting a concurrent write does not refute it. */
+function violationIn({ staleReads, lostWrites, conflicts, missing }: ActResult): string | null {
+  if (staleReads > 0) return `${formatCount(staleReads, "read was", "reads were")} stale`;
+  return lostWrites > 0 && conflicts === 0 && missing === undefined ? "acknowledged data was lost" : null;
+}
+
+function capSentence(result: ActResult): string {
+  const violation = violationIn(result);
+  const writing = writingSides(result).length;
+  if (writing > 1) {
+    const sides = result.sides?.length === 2 ? "both sides" : `${writing} sides`;
+    return violation === null
+      ? `CAP: ${sides} stayed available for writes. A system that answers every request during a partition cannot guarantee consistency (linearizability).`
+      : `CAP: ${sides} stayed available for writes at the cost of consistency (linearizability): ${violation}.`;
+  }
+  if (wasUnavailable(result))
+    return violation === null
+      ? "CAP: to stay consistent (linearizable) during a partition, a system must give up availability. This one gave it up, though that alone does not prove consistency."
+      : `CAP does not promise either property. This run was neither available on every side nor consistent (linearizable): ${violation}.`;
+  const theorem =
+    "CAP: during a partition, a system cannot be both available on every side and consistent (linearizable).";
+  if (violation !== null) return `${theorem} This run was not consistent: ${violation}.`;
+  return result.refused === 0 && result.conflicts > 0
+    ? `${theorem} Here no write was rejected, but conflicting writes were discarded.`
+    : theorem;
+}
+
+function partitionFigures({ asks }: Act, result: ActResult, loss: Figure): TakeawayFigures["figures"] {
+  const { merged, concurrent, sides = [] } = result;
+  if (concurrent !== undefined)
+    return [
+      { value: formatCount(concurrent.siblings.length, "sibling"), caption: "kept from concurrent writes" },
+      loss,
+    ];
+  if (merged !== undefined) return mergeFigures(merged);
+  if (asks === "refusedShare") return [failedFigure(result), loss];
+  const cost = asks === "staleShare" ? staleFigure(result) : loss;
+  const writing = writingSides(result).length;
+  if (writing > 1 || asks === "sidesThatSaved")
+    return [{ value: `${writing} of ${sides.length} sides`, caption: "kept accepting writes" }, cost];
+  return [wasUnavailable(result) ? failedFigure(result) : conflictFigure(result), cost];
+}
+
+function otherFigures({ asks }: Act, result: ActResult, loss: Figure): TakeawayFigures["figures"] {
+  const { merged, fastClock, leaderChanges = 0 } = result;
+  if (merged !== undefined) return mergeFigures(merged);
+  if (asks === "staleShare") return [staleFigure(result), latencyFigure(result)];
+  if (asks === "answeredWithin1sShare") return [latencyFigure(result), staleFigure(result)];
+  if (asks === "refusedShare") return [failedFigure(result), loss];
+  if (asks === "failovers")
+    return [{ value: countOrNo(leaderChanges, "failover"), caption: "during this act" }, loss];
+  if (fastClock !== undefined)
+    return [{ value: `${duration(fastClock.aheadMs)} fast`, caption: "clock skew in one city" }, loss];
+  return [result.conflicts > 0 ? conflictFigure(result) : latencyFigure(result), loss];
+}
+
+function mergeFigures(merged: NonNullable<ActResult["merged"]>): TakeawayFigures["figures"] {
+  const under = (rule: "own" | "lww", caption: string): Figure => {
+    const value = merged[rule];
+    if (typeof value === "number") return { value: `A total of ${value}`, caption };
+    const lost = lostUnder(merged, rule).length;
+    return { value: `${countOrNo(lost, "item")} lost`, caption, isLoss: lost > 0 };
+  };
+  return [under("own", "with your merge function"), under("lww", "with last-write-wins")];
+}
+
+function staleFigure({ staleReads, reads }: ActResult): Figure {
+  const caption = reads === undefined ? "after the fault" : `out of ${formatCount(reads, "read")}`;
+  return { value: countOrNo(staleReads, "stale read"), caption };
+}
+
+function latencyFigure({ writeP50Ms }: ActResult): Figure {
+  return writeP50Ms === null
+    ? { value: "No writes", caption: "to measure latency from" }
+    : { value: `${duration(writeP50Ms)} per write`, caption: "median latency" };
+}
+
+function failedFigure({ refused = 0, saved }: ActResult): Figure {
+  return { value: `${countOrNo(refused, "write")} failed`, caption: `out of ${refused + saved} attempted` };
+}
+
+function conflictFigure({ conflicts, saved }: ActResult): Figure {
+  if (conflicts === 0) return { value: countOrNo(saved, "write"), caption: "acknowledged in this act" };
+  return { value: formatCount(conflicts, "conflict"), caption: "resolved by discarding a write" };
+}
+
+function caveatOf(result: ClassResult): string | null {
+  const { missing, unknownWrites = 0, isTooShort } = result;
+  const caveats = [
+    missing !== undefined && "These figures are provisional.",
+    isTooShort && "The act was stopped early.",
+    unknownWrites > 0 && `${formatCount(unknownWrites, "write is", "writes are")} unaccounted for.`,
+    describeBackgroundLoss(result),
+  ];
+  return caveats.filter(Boolean).join(" ") || null;
+}

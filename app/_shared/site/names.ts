@@ -1,0 +1,58 @@
+import type { Json } from "@/lib/kernel/json";
+import type { SeatPod, SeatSnapshot } from "@/lib/protocol/lab/seat-snapshot";
+import { siblingValuesOf } from "@/lib/protocol/siblings";
+import { shortValue } from "../ui/format";
+
+/** Maps a node id (a site, the coordinator or the edge) to its display name. */
+export type NameOf = (node: string) => string;
+
+const externalNodeNames: Readonly<Record<string, string>> = {
+  coordinator: "the coordinator",
+  edge: "external clients",
+};
+
+/** Display names for a pod's nodes. Unknown ids are returned unchanged. */
+export function namesOf(pod: SeatPod | null): NameOf {
+  const cities = new Map(pod?.sites.map((site) => [site.id as string, site.city]) ?? []);
+  return (node) => cities.get(node) ?? externalNodeNames[node] ?? node;
+}
+
+/** Display names for a whole lab, including client-only cities. */
+export function namesOfClass(lab: SeatSnapshot | null): NameOf {
+  const cities = new Map(lab?.cities.map(({ site, city }) => [site as string, city]) ?? []);
+  const inPods = lab?.pods.map(namesOf) ?? [];
+  return (node) => {
+    const known = cities.get(node);
+    if (known !== undefined) return known;
+    return inPods.map((nameOf) => nameOf(node)).find((name) => name !== node) ?? node;
+  };
+}
+
+/** "leader" under consensus, otherwise "primary". */
+export function primaryTerm(pod: Pick<SeatPod, "view"> | null): "leader" | "primary" {
+  return pod?.view.cluster.mode === "consensus" ? "leader" : "primary";
+}
+
+/** "Mumbai, Pune and Delhi". */
+export function joinWithAnd(words: readonly string[]): string {
+  if (words.length < 2) return words[0] ?? "";
+  return `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
+}
+
+/** Formats a value for students: a set as a list, a page as its line count and a site id as its city. */
+export function formatValueForDisplay(value: Json, nameOf: NameOf, chars = 240): string {
+  const siblings = siblingValuesOf(value);
+  if (siblings !== null)
+    return siblings.map((each) => formatValueForDisplay(each, nameOf, chars / 2)).join(" or ");
+  if (typeof value === "string") return shortValue(nameOf(value), chars);
+  if (!Array.isArray(value)) return shortValue(value, chars);
+  if (value.length === 0) return "nothing";
+  if (value.every((each) => typeof each === "string")) return shortValue(value.map(nameOf).join(", "), chars);
+  return value.every(isLine)
+    ? `${value.length} ${value.length === 1 ? "line" : "lines"}`
+    : shortValue(value, chars);
+}
+
+function isLine(value: Json): boolean {
+  return value !== null && typeof value === "object" && !Array.isArray(value) && "line" in value;
+}

@@ -1,0 +1,98 @@
+import { isLearner } from "@/lib/protocol/deciders";
+import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Role, Status, View } from "@/lib/protocol/view";
+
+/** A site's role and status, reduced to the one symbol that represents it. */
+export type SiteState =
+  | "primary"
+  | "replica"
+  /** A non-voting replica. */
+  | "learner"
+  /** A client that stores no data and is served by another site. */
+  | "customer"
+  | "syncing"
+  | "suspect"
+  | "diverged"
+  | "dead"
+  | "empty";
+
+const byRole: Record<Role, SiteState> = {
+  primary: "primary",
+  replica: "replica",
+  candidate: "syncing",
+  fenced: "suspect",
+  rebuilding: "syncing",
+};
+
+/**
+ * Being down takes precedence over role. A partitioned site keeps its role's symbol, because the map's background
+ * already shows the sides.
+ */
+export function siteStateOf({
+  role,
+  status,
+  isUnreachable,
+}: Pick<PodSiteSnapshot, "role" | "status" | "isUnreachable">): SiteState {
+  if (isUnreachable) return "dead";
+  const byStatus: Record<Status, SiteState> = {
+    alive: byRole[role],
+    partitioned: byRole[role],
+    diverged: byRole[role],
+    suspect: role === "primary" ? "primary" : "suspect",
+    asleep: "dead",
+    dead: "dead",
+    empty: "empty",
+  };
+  return byStatus[status];
+}
+
+/** Like `siteStateOf`, but uses the view to distinguish learners and non-members from replicas. */
+export function siteStateIn(
+  site: Pick<PodSiteSnapshot, "id" | "role" | "status" | "isUnreachable">,
+  view: View,
+): SiteState {
+  const state = siteStateOf(site);
+  if (state !== "replica") return state;
+  if (!view.members.includes(site.id)) return "customer";
+  return isLearner(site.id, view) ? "learner" : "replica";
+}
+
+/** "Mumbai, primary, epoch 3", followed by the status unless the site is alive. */
+export function describeSite(site: PodSiteSnapshot, view: View): string {
+  const vote = isLearner(site.id, view) ? ", non-voting" : "";
+  return `${site.city}, ${describeSiteStatus(site)}${vote}`;
+}
+
+/** Role, epoch and status, without the city's name. */
+export function describeSiteStatus(
+  site: Pick<PodSiteSnapshot, "role" | "status" | "epoch" | "isUnreachable">,
+): string {
+  if (site.status === "empty") return "nobody here yet";
+  const statusSuffix = site.status === "alive" ? "" : `, ${site.status}`;
+  return `${site.role}, epoch ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
+}
+
+/** CSS classes for each state; `ink` is for the glyph. */
+export const stateColours: Record<SiteState, { fill: string; stroke: string; ink: string }> = {
+  primary: { fill: "fill-primary", stroke: "stroke-primary", ink: "fill-primary-ink" },
+  replica: { fill: "fill-replica", stroke: "stroke-replica", ink: "fill-replica-ink" },
+  learner: { fill: "fill-replica", stroke: "stroke-replica", ink: "fill-replica-ink" },
+  customer: { fill: "fill-canvas", stroke: "stroke-text", ink: "fill-text" },
+  syncing: { fill: "fill-replica", stroke: "stroke-replica", ink: "fill-replica-ink" },
+  suspect: { fill: "fill-suspect", stroke: "stroke-suspect", ink: "fill-suspect-ink" },
+  diverged: { fill: "fill-diverged", stroke: "stroke-diverged", ink: "fill-diverged-ink" },
+  dead: { fill: "fill-none", stroke: "stroke-dead", ink: "fill-dead" },
+  empty: { fill: "fill-none", stroke: "stroke-outline", ink: "fill-outline" },
+};
+
+export const stateLegend: Record<SiteState, string> = {
+  primary: "primary or leader: accepts writes",
+  replica: "replica: holds a copy of the data",
+  learner: "learner: a non-voting replica",
+  customer: "client: stores no data",
+  syncing: "catching up",
+  suspect: "suspected: heartbeats are missing",
+  diverged: "lost writes",
+  dead: "down or unreachable",
+  empty: "free seat",
+};

@@ -1,0 +1,401 @@
+"use client";
+import { useId, useRef } from "react";
+import type { OpLifecycle, TimePoint } from "@/lib/history/space-time/lifecycles";
+import type { SpaceTimeWindow, Weight } from "@/lib/history/space-time/space-time";
+import { isOutsider } from "@/lib/protocol/ids";
+import type { NameOf } from "../site/names";
+import { SiteMark } from "../site/site-mark";
+import { clockTime } from "../ui/format";
+import { useSize } from "../ui/use-size";
+import { type DiagramLayout, layoutOf, pathOf } from "./layout";
+import { nounOf, type PrimaryNoun } from "./stops";
+
+const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;
+/** Outlines text in the background colour, so that it is legible on top of lines. */
+const halo = "fill-text stroke-canvas [paint-order:stroke] [stroke-width:5px] [stroke-linejoin:round]";
+
+/** Above this width (a projector), the whole diagram is scaled up, including text and strokes. */
+const maxUnscaledWidthPx = 1376;
+
+/**
+ * A Lamport space-time diagram: one line per node, with messages as diagonals. Messages causally related to the
+ * selected event are dark, the rest faint.
+ */
+export function SpaceTimeDiagram({
+  piece,
+  sites,
+  isEverySiteWritable,
+  primary,
+  nameOf,
+  onChoose,
+  onMove,
+}: {
+  readonly piece: SpaceTimeWindow;
+  /** In pod order. */
+  readonly sites: readonly string[];
+  /** Every site accepts writes, so no line is emphasised as the primary. */
+  readonly isEverySiteWritable: boolean;
+  readonly primary: PrimaryNoun;
+  readonly nameOf: NameOf;
+  /** Called when a point on a node's line is clicked. */
+  readonly onChoose: (node: string, atMs: number) => void;
+  /** Called while dragging, with the time to pan by. */
+  readonly onMove: (byMs: number) => void;
+}) {
+  const frame = useRef<HTMLDivElement>(null);
+  const size = useSize(frame);
+  const clip = useId();
+  const scale = Math.max(1, (size?.width ?? 0) / maxUnscaledWidthPx);
+  const width = (size?.width ?? 0) / scale;
+  const height = (size?.height ?? 0) / scale;
+  const left = width < 700 ? 92 : 136;
+  const nearClients = piece.lives[0]?.saved?.node ?? null;
+  const layout = layoutOf(piece, sites, nearClients, { width, height, left });
+  return (
+    <div ref={frame} className="relative size-full overflow-hidden">
+      {width > left && (
+        <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true" className="absolute inset-0 size-full">
+          <clipPath id={clip}>
+            <rect x={left - 14} y="0" width={width - left + 14} height={height} />
+          </clipPath>
+          <g clipPath={`url(#${clip})`}>
+            {layout.grounds.map((ground) => (
+              <rect
+                key={`${ground.x} ${ground.y}`}
+                x={ground.x}
+                y={ground.y}
+                width={ground.width}
+                height={ground.height}
+                className={tints[ground.side % tints.length]}
+              />
+            ))}
+            <Lines piece={piece} layout={layout} isEverySiteWritable={isEverySiteWritable} />
+            <Strokes piece={piece} layout={layout} />
+            {layout.cracks.map(({ hole, cliff }) => (
+              <g key={hole}>
+                <path d={hole} className="fill-rift" />
+                <path d={cliff} className="fill-ice-cliff" />
+              </g>
+            ))}
+            <SideNames layout={layout} />
+            {piece.lives.map((life) => (
+              <OperationPath
+                key={life.op}
+                life={life}
+                layout={layout}
+                nameOf={nameOf}
+                isAlone={piece.lives.length === 1}
+              />
+            ))}
+            <PrimaryMarks piece={piece} layout={layout} primary={primary} />
+            {piece.chosen !== null && <SelectedEvent {...piece.chosen} layout={layout} />}
+          </g>
+          {layout.rows.map(({ node, y }) => (
+            <text
+              key={node}
+              x="0"
+              y={y + 6}
+              className={`${halo} ${left < 100 ? "text-note" : "text-words"} font-city`}
+            >
+              {nameOf(node)}
+            </text>
+          ))}
+          {layout.ticks.map((ms) => (
+            <text
+              key={ms}
+              x={layout.x(ms)}
+              y={height - 4}
+              textAnchor="middle"
+              className="fill-muted text-note"
+            >
+              {ms % 1000 === 0 ? clockTime(ms) : `${clockTime(ms)}.${Math.round((ms % 1000) / 100)}`}
+            </text>
+          ))}
+        </svg>
+      )}
+      <PointerLayer layout={layout} scale={scale} onChoose={onChoose} onMove={onMove} />
+    </div>
+  );
+}
+
+const clickPx = 6;
+
+/** Handles clicks and drags. The event list below the diagram is the keyboard equivalent. */
+function PointerLayer({
+  layout,
+  scale,
+  onChoose,
+  onMove,
+}: Pick<Parameters<typeof SpaceTimeDiagram>[0], "onChoose" | "onMove"> & {
+  readonly layout: DiagramLayout;
+  readonly scale: number;
+}) {
+  const dragRef = useRef<{ x: number; moved: number } | null>(null);
+  const { left, x, rows } = layout;
+  const msOf = (px: number) => px / (x(1) - x(0));
+  return (
+    <button
+      type="button"
+      tabIndex={-1}
+      aria-hidden="true"
+      className="absolute inset-0 cursor-crosshair touch-pan-y"
+      onPointerDown={(event) => {
+        event.currentTarget.setPointerCapture(event.pointerId);
+        dragRef.current = { x: event.clientX, moved: 0 };
+      }}
+      onPointerMove={({ clientX }) => {
+        const drag = dragRef.current;
+        if (drag === null || clientX === drag.x) return;
+        drag.moved += Math.abs(clientX - drag.x);
+        if (drag.moved > clickPx) onMove(msOf((drag.x - clientX) / scale));
+        drag.x = clientX;
+      }}
+      onPointerUp={({ clientX, clientY, currentTarget }) => {
+        const isClick = (dragRef.current?.moved ?? 0) <= clickPx;
+        dragRef.current = null;
+        const frame = currentTarget.getBoundingClientRect();
+        const [atX, atY] = [(clientX - frame.left) / scale, (clientY - frame.top) / scale];
+        if (!isClick || atX < left) return;
+        const distanceTo = ({ y }: { readonly y: number }) => Math.abs(y - atY);
+        const row = rows.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
+        onChoose(row.node, msOf(atX - x(0)));
+      }}
+      onPointerCancel={() => {
+        dragRef.current = null;
+      }}
+    />
+  );
+}
+
+/** Marks the selected event, whose causal past and future are highlighted. */
+function SelectedEvent({ node, atMs, layout }: TimePoint & { readonly layout: DiagramLayout }) {
+  const y = layout.y(node);
+  if (y === undefined) return null;
+  return <circle cx={layout.x(atMs)} cy={y} r="11" className="fill-canvas stroke-text" strokeWidth="5" />;
+}
+
+type LayerProps = { readonly piece: SpaceTimeWindow; readonly layout: DiagramLayout };
+
+/** Any other role is drawn as a replica. */
+const roleClasses: Readonly<Record<string, string>> = {
+  primary: "stroke-primary",
+  dead: "stroke-dead [stroke-dasharray:2_7]",
+  fenced: "stroke-suspect",
+};
+
+function Lines({
+  piece,
+  layout,
+  isEverySiteWritable,
+}: LayerProps & { readonly isEverySiteWritable: boolean }) {
+  const { x, y, left, right, rows } = layout;
+  const outer = rows.filter(({ node }) => isOutsider(node));
+  return (
+    <>
+      {outer.map((row) => (
+        <path key={row.node} d={`M${left} ${row.y}H${right}`} className="stroke-outline" strokeWidth="1.5" />
+      ))}
+      {piece.stretches.map(({ node, role, fromMs, toMs, epoch }) => {
+        const [from, to] = [Math.max(left, x(fromMs)), Math.min(right, x(toMs))];
+        return (
+          <path
+            key={`${node} ${fromMs} ${role} ${epoch}`}
+            d={`M${from} ${y(node) ?? 0}H${to}`}
+            className={roleClasses[role] ?? "stroke-replica"}
+            strokeWidth={role === "primary" && !isEverySiteWritable ? 10 : 3}
+          />
+        );
+      })}
+    </>
+  );
+}
+
+/** Labels each side in a corner of its band, if there is room. A side of one site already has its row label. */
+function SideNames({ layout: { grounds, rows, right } }: Pick<LayerProps, "layout">) {
+  return grounds.map(({ x, y, width, height, name }, i) => {
+    const own = rows.filter((row) => row.y > y && row.y < y + height);
+    const end = Math.min(right, x + width) - 8;
+    const isTop = grounds[i + 1]?.x === x;
+    const room = isTop ? (own[0]?.y ?? y) - y : y + height - (own.at(-1)?.y ?? y);
+    if (own.length < 2 || room < 24 || end - x < 120) return null;
+    return (
+      <text
+        key={`${x} ${y}`}
+        x={end}
+        y={isTop ? y + 17 : y + height - 5}
+        textAnchor="end"
+        className="fill-text text-note font-strong"
+      >
+        {name}
+      </text>
+    );
+  });
+}
+
+/** Messages get fainter as their number grows. */
+const opacityOf = (count: number) => Math.max(0.14, Math.min(0.85, 45 / Math.max(1, count)));
+
+function Strokes({ piece, layout }: LayerProps) {
+  const of = (weight: Weight, isDropped: boolean) =>
+    piece.strokes.filter((stroke) => stroke.weight === weight && stroke.isDropped === isDropped);
+  // The causal past and future share a style: they lie on opposite sides of the selected event.
+  const past = [...of("past", false), ...of("future", false)];
+  const other = of("other", false);
+  const dots = "[stroke-dasharray:0.5_6] [stroke-linecap:round]";
+  return (
+    <g className="fill-none stroke-text">
+      <path d={pathOf(other, layout)} strokeWidth="1.2" opacity={opacityOf(other.length) * 0.4} />
+      <path
+        d={pathOf([...of("other", true), ...of("past", true), ...of("future", true)], layout)}
+        className={dots}
+        strokeWidth="2"
+        opacity="0.2"
+      />
+      <path d={pathOf(past, layout)} strokeWidth="1.8" opacity={opacityOf(past.length)} />
+      <path d={pathOf(of("own", true), layout)} className={dots} strokeWidth="3.5" />
+      <path d={pathOf(of("own", false), layout)} strokeWidth="4.5" />
+    </g>
+  );
+}
+
+/** Marks each primary, and labels those promoted within the visible range. */
+function PrimaryMarks({ piece, layout, primary }: LayerProps & { readonly primary: PrimaryNoun }) {
+  const tenures = piece.stretches.filter(({ role }) => role === "primary");
+  return tenures.map(({ node, fromMs, epoch }) => {
+    const isNew = fromMs > piece.fromMs;
+    const [x, y] = [Math.max(layout.left, layout.x(fromMs)), layout.y(node) ?? 0];
+    return (
+      <g key={`${node} ${epoch}`} transform={`translate(${x} ${y})`}>
+        <g transform={`scale(${isNew ? 1.6 : 1})`}>
+          <SiteMark state="primary" />
+        </g>
+        {isNew && (
+          <text
+            x={x > layout.right - 150 ? -10 : 24}
+            y={x > layout.right - 150 ? 36 : 28}
+            textAnchor={x > layout.right - 150 ? "end" : "start"}
+            className={`${halo} text-words font-strong`}
+          >
+            now {primary}
+          </text>
+        )}
+      </g>
+    );
+  });
+}
+
+/** Clamps the centre of a label so that the label is not clipped. */
+const clampLabelX = (x: number, { left, right }: DiagramLayout, half: number) =>
+  Math.max(left + half, Math.min(right - half, x));
+
+/** Draws one operation: its request, where it was stored, and its response or loss. */
+function OperationPath({
+  life,
+  layout,
+  nameOf,
+  isAlone,
+}: {
+  readonly life: OpLifecycle;
+  readonly layout: DiagramLayout;
+  readonly nameOf: NameOf;
+  /** Labels are shown only for a single operation, because several would overlap. */
+  readonly isAlone: boolean;
+}) {
+  const { asked, saved, answered, by, f } = life;
+  const { x, y } = layout;
+  const at = saved === null ? null : { x: x(saved.atMs), y: y(saved.node) ?? 0 };
+  const from = asked === null ? null : { x: x(asked.atMs), y: y(asked.node) ?? 0 };
+  const labelClass = `${halo} text-words font-city`;
+  // If the requesting node also stores the write, the two points share a label.
+  const isOwn = saved?.node === asked?.node;
+  const who = nameOf(by);
+  return (
+    <>
+      {at !== null && <LossMark life={life} at={at} layout={layout} nameOf={nameOf} />}
+      {from !== null && (
+        <>
+          <circle cx={from.x} cy={from.y} r="8" className="fill-text" />
+          {isAlone && (
+            <text
+              x={clampLabelX(from.x, layout, isOwn ? 100 : 60)}
+              y={from.y + 26}
+              textAnchor="middle"
+              className={labelClass}
+            >
+              {f === "get" ? `${who} reads` : `${who}’s ${nounOf(f)}${isOwn ? ", saved" : ""}`}
+            </text>
+          )}
+        </>
+      )}
+      {at === null && answered !== null && (
+        <circle
+          cx={x(answered.atMs)}
+          cy={y(answered.node) ?? 0}
+          r="6"
+          className="fill-canvas stroke-text"
+          strokeWidth="3"
+        />
+      )}
+      {at !== null && (
+        <>
+          <circle cx={at.x} cy={at.y} r="8" className="fill-text" />
+          {isAlone && !isOwn && (
+            <text
+              x={clampLabelX(at.x - 34, layout, 24)}
+              y={at.y + 26}
+              textAnchor="middle"
+              className={labelClass}
+            >
+              saved
+            </text>
+          )}
+        </>
+      )}
+    </>
+  );
+}
+
+/** Draws the span from storing a write to losing it. Renders nothing if the write survived. */
+function LossMark({
+  life: { gone, saved, copies },
+  at,
+  layout,
+  nameOf,
+}: {
+  readonly life: OpLifecycle;
+  readonly at: { readonly x: number; readonly y: number };
+  readonly layout: DiagramLayout;
+  readonly nameOf: NameOf;
+}) {
+  if (gone === null || saved === null) return null;
+  const end = layout.x(gone.atMs);
+  const hasRoom = end < layout.right - 80;
+  return (
+    <>
+      <path d={`M${at.x} ${at.y}H${end}`} className="stroke-text" strokeWidth="5" />
+      {copies === 0 && end - at.x > 260 && (
+        <text
+          x={(at.x + end) / 2}
+          y={at.y + 26}
+          textAnchor="middle"
+          className={`${halo} text-words font-city`}
+        >
+          only {nameOf(saved.node)} has it
+        </text>
+      )}
+      <g transform={`translate(${end} ${at.y})`}>
+        <g transform="scale(1.8)">
+          <SiteMark state="diverged" />
+        </g>
+        <text
+          x={hasRoom ? 28 : 0}
+          y={hasRoom ? 9 : 44}
+          textAnchor={hasRoom ? "start" : "middle"}
+          className={`${halo} text-title font-strong`}
+        >
+          lost
+        </text>
+      </g>
+    </>
+  );
+}

@@ -1,0 +1,206 @@
+import type { TimePoint } from "@/lib/history/space-time/lifecycles";
+import { type Loss, lossAt, type Stops } from "@/lib/history/space-time/losses";
+import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
+import { unreachable } from "@/lib/kernel/assert";
+import type { NameOf } from "../site/names";
+import { seconds } from "../ui/format";
+
+/**
+ * An event to step to in the diagram. `asked` selects the slice of the trace to load, and `say` builds its caption.
+ */
+export type Stop = {
+  readonly atMs: number;
+  readonly asked: SpaceTimeQuery;
+  readonly say: (piece: SpaceTimeWindow | null) => readonly string[];
+};
+
+/** The operations that witness a violated guarantee. */
+export type Proof = {
+  readonly title: readonly string[];
+  readonly ops: readonly string[];
+  readonly fromMs: number;
+  readonly toMs: number;
+};
+
+/** The kinds of stop, with their labels. */
+export const stopKinds = {
+  losses: { one: "loss", many: "Data loss" },
+  oldReads: { one: "stale read", many: "Stale reads" },
+  newLeaders: { one: "failover", many: "Failovers" },
+  proofs: { one: "violation", many: "Violations" },
+} as const;
+export type StopKind = keyof typeof stopKinds;
+export type StopsByKind = Readonly<Record<StopKind, readonly Stop[]>>;
+
+export type PrimaryNoun = "primary" | "leader";
+
+/** Context shown before and after an event. */
+const contextMs = 700;
+/** Context shown before a promotion, to include the old primary's silence. */
+const electionMs = 3000;
+
+export function groupStopsByKind(
+  stops: Stops,
+  proofs: readonly Proof[],
+  nameOf: NameOf,
+  primary: PrimaryNoun,
+): StopsByKind {
+  const { losses, oldReads, newLeaders } = stops;
+  return {
+    losses: losses.map((loss) => ({
+      atMs: loss.goneAtMs,
+      asked: { ...withContext(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
+      say: (piece) => {
+        const isPartitioned = piece?.parted.some(
+          (cut) => cut.fromMs <= loss.savedAtMs && cut.toMs > loss.savedAtMs,
+        );
+        return describeLostWrite(loss, isPartitioned === true, nameOf);
+      },
+    })),
+    oldReads: oldReads.map(({ op, missed, calledMs, atMs }) => ({
+      atMs,
+      asked: { ...withContext(calledMs - contextMs, atMs), ops: [op, missed], areLost: false },
+      say: (piece) => {
+        const wrote = piece?.lives.find((life) => life.op === missed);
+        const who = (session = op) => nameOf(session.replace(/[.:].*$/, ""));
+        const savedMs = wrote?.answered?.atMs ?? null;
+        const before = savedMs === null ? "earlier" : `${seconds(calledMs - savedMs)} earlier`;
+        return [`${who()} read a stale value.`, `${who(missed)}’s write was acknowledged ${before}.`];
+      },
+    })),
+    newLeaders: newLeaders.map(({ site, before, atMs }) => ({
+      atMs,
+      asked: {
+        fromMs: Math.max(0, atMs - electionMs),
+        toMs: atMs + contextMs,
+        ops: [],
+        areLost: false,
+        chosen: { node: site, atMs },
+      },
+      say: () => [`${nameOf(site)} is the new ${primary}.`, `It took over from ${nameOf(before)}.`],
+    })),
+    proofs: proofs.map(({ title, ops, fromMs, toMs }) => ({
+      atMs: toMs,
+      asked: { ...withContext(fromMs, toMs), ops, areLost: false },
+      say: () => title,
+    })),
+  };
+}
+
+const withContext = (fromMs: number, toMs: number) => ({
+  fromMs: Math.max(0, fromMs - contextMs),
+  toMs: toMs + contextMs,
+});
+
+/** The stop nearest to `atMs`. Lost writes take priority, since users most often ask about them. */
+export function stopAt(
+  stops: StopsByKind,
+  { losses }: Stops,
+  atMs: number,
+): { readonly sort: StopKind; readonly place: number } | null {
+  if (losses.length > 0) return { sort: "losses", place: lossAt(losses, atMs) };
+  const sort = (["oldReads", "newLeaders"] as const).find((each) => stops[each].length > 0);
+  if (sort === undefined) return null;
+  const distances = stops[sort].map((stop) => Math.abs(stop.atMs - atMs));
+  return { sort, place: distances.indexOf(Math.min(...distances)) };
+}
+
+type DiagramEvent = {
+  readonly atMs: number;
+  readonly text: string;
+  /** Null for cluster-wide events. */
+  readonly node: string | null;
+};
+
+/** The diagram's text alternative: role changes, partitions and the steps of each operation, in time order. */
+export function diagramEventsOf(
+  piece: SpaceTimeWindow,
+  nameOf: NameOf,
+  primary: PrimaryNoun,
+): readonly DiagramEvent[] {
+  const { fromMs, toMs, stretches, parted, lives, strokes } = piece;
+  const roles = stretches.flatMap(({ node, role, epoch, fromMs: atMs }) => {
+    if (role === "primary")
+      return [{ node, atMs, text: `${nameOf(node)} becomes ${primary}, epoch ${epoch}` }];
+    return role === "dead" ? [{ node, atMs, text: `${nameOf(node)} crashes` }] : [];
+  });
+  const partitionEvents = parted.flatMap((cut) => [
+    {
+      node: null,
+      atMs: cut.fromMs,
+      text: `Network partition: ${cut.sides.map(({ name }) => name).join(" and ")}`,
+    },
+    { node: null, atMs: cut.toMs, text: "The partition ends" },
+  ]);
+  const operationEvents = lives.flatMap(({ f, by, asked, saved, answered, gone }) => {
+    const subject = `${nameOf(by)}’s ${f === "get" ? "read" : nounOf(f)}`;
+    return [
+      ...(asked === null ? [] : [{ ...pointOf(asked), text: `A client sends ${subject}` }]),
+      ...(saved === null ? [] : [{ ...pointOf(saved), text: `${nameOf(saved.node)} saves ${subject}` }]),
+      ...(answered === null ? [] : [{ ...pointOf(answered), text: "The client receives the response" }]),
+      ...(gone === null
+        ? []
+        : [{ ...pointOf(gone), text: `${nameOf(gone.node)} continues without ${subject}, so it is lost` }]),
+    ];
+  });
+  const dropped = strokes.flatMap(({ weight, isDropped, sentMs, from, to }) =>
+    weight === "own" && isDropped
+      ? [{ node: from, atMs: sentMs, text: `${nameOf(from)}’s message to ${nameOf(to)} never arrives` }]
+      : [],
+  );
+  return [...roles, ...partitionEvents, ...operationEvents, ...dropped]
+    .filter(({ atMs }) => atMs >= fromMs && atMs <= toMs)
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+const pointOf = ({ node, atMs }: TimePoint) => ({ node, atMs });
+
+/** The lab's increments are presented as votes. */
+export const nounOf = (f: string) => (f === "increment" ? "vote" : "write");
+
+/** Explains a lost acknowledged write in two sentences: the situation, then what made the loss final. */
+export function describeLostWrite(
+  { city, savedBy, f, why }: Loss,
+  isPartitioned: boolean,
+  nameOf: NameOf,
+): readonly [string, string] {
+  const subject = `${nameOf(city)}’s ${nounOf(f)}`;
+  const only = (copies?: number) =>
+    `Only ${nameOf(savedBy)}${copies ? ` and ${copies} more` : ""} had ${subject}.`;
+  switch (why.kind) {
+    case "not-copied": {
+      const then = why.by === null ? "Then the other sites continued" : `Then ${nameOf(why.by)} took over`;
+      return [
+        isPartitioned ? `${subject} never crossed the partition.` : only(why.copies),
+        `${then} without it.`,
+      ];
+    }
+    case "other-side":
+      return [
+        `${subject} was saved on one side of the partition.`,
+        `${nameOf(why.by)}’s write on the other side replaced it.`,
+      ];
+    case "overwritten": {
+      const unseen = `${nameOf(why.by)} had not seen ${subject}.`;
+      if (why.theirsMs >= why.mineMs) return [unseen, "Its own write came later and overwrote it."];
+      if (why.aheadMs > 100) return [unseen, "Its clock was ahead, so its older write won."];
+      return f === "delete"
+        ? [
+            "The tombstone had been discarded.",
+            "A replica that missed the delete brought the old value back.",
+          ]
+        : [unseen, "The writes were concurrent, and only one was kept."];
+    }
+    case "rule":
+      return ["Two cities wrote concurrently.", `The merge rule discarded ${subject}.`];
+    case "stranded":
+      return [only(undefined), "The act ended before that site reconnected."];
+    case "disk-lost":
+      return [
+        only(why.copies),
+        why.copies ? "Then its disk was lost, and no other copy survived." : "Then its disk was lost.",
+      ];
+    default:
+      return unreachable(why);
+  }
+}

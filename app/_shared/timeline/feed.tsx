@@ -1,0 +1,208 @@
+import { isDisruptive } from "@/lib/faults/all";
+import { unreachable } from "@/lib/kernel/assert";
+import type { Json } from "@/lib/kernel/json";
+import { presetLabel } from "@/lib/lesson/system-label";
+import type { TraceEvent } from "@/lib/protocol/trace";
+import { humaniseIds } from "../site/display-text";
+import { joinWithAnd, type NameOf } from "../site/names";
+import { clockTime } from "../ui/format";
+
+/** A timestamped list of events as sentences, in the order given. */
+export function Feed({
+  events,
+  nameOf,
+  count = 40,
+}: {
+  readonly events: readonly TraceEvent[];
+  readonly nameOf: NameOf;
+  readonly count?: number;
+}) {
+  const entries = describedEvents(events, nameOf, count);
+  if (entries.length === 0) return <p className="text-muted">No events yet.</p>;
+  return (
+    <ol
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling list must be reachable by keyboard.
+      tabIndex={0}
+      aria-label="Events, newest first"
+      className="-mx-1 max-h-96 overflow-y-auto px-1 text-note"
+    >
+      {entries.map(({ event, sentence }) => (
+        <li key={`${event.site}:${event.e}:${event.atMs}`} className="flex gap-3 py-1">
+          <span className="w-11 shrink-0 text-right font-mono text-caption leading-[1.6rem] text-muted">
+            {clockTime(event.atMs)}
+          </span>
+          <span className="min-w-0">{sentence}</span>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** The first `count` events that have a description, without consecutive duplicates. */
+export function describedEvents(
+  events: readonly TraceEvent[],
+  nameOf: NameOf,
+  count: number,
+): { readonly event: TraceEvent; readonly sentence: string }[] {
+  const entries: { event: TraceEvent; sentence: string }[] = [];
+  for (const event of events) {
+    if (entries.length === count) break;
+    const sentence = describeEvent(event, nameOf);
+    if (sentence !== null && sentence !== entries.at(-1)?.sentence) entries.push({ event, sentence });
+  }
+  return entries;
+}
+
+/** Describes cluster-level events. Operations, messages and storage events return null. */
+function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
+  const site = nameOf(event.site);
+  switch (event.kind) {
+    case "role":
+      return `${site} is ${event.role} in epoch ${event.epoch}: ${formatReason(event.reason)}`;
+    case "view":
+      return event.primary === null
+        ? `View ${event.number}, epoch ${event.epoch}: ${formatReason(event.reason)}`
+        : `View ${event.number}, epoch ${event.epoch}, ${nameOf(event.primary)} is primary: ${formatReason(event.reason)}`;
+    case "detect":
+      return `${nameOf(event.target)} is ${detectionLabels[event.state]}: ${event.evidence}`;
+    case "fault":
+      return `${faultSentence(event.verb, event.fields, nameOf)}${causeSuffixes[event.cause]}`;
+    case "discard":
+      return `${site} discarded ${humaniseIds(event.op, nameOf)} (key ${event.key}): ${humaniseIds(event.why, nameOf)}`;
+    case "note":
+      return event.text;
+    case "invoke":
+    case "ok":
+    case "fail":
+    case "unknown":
+    case "send":
+    case "recv":
+    case "drop":
+    case "duplicate":
+    case "append":
+    case "apply":
+    case "persist":
+      return null;
+    default:
+      return unreachable(event);
+  }
+}
+
+/** Replaces the preset ids in the coordinator's "Switched from postgres-async to etcd-raft: …" with display names. */
+function formatReason(reason: string): string {
+  return reason.replace(
+    /^Switched from (.+?) to ([^\s.,:]+)/,
+    (_, from: string, to: string) => `Switched from ${quotePreset(from)} to ${quotePreset(to)}`,
+  );
+}
+
+function quotePreset(preset: string): string {
+  const label = presetLabel(preset);
+  return label === preset ? preset : `“${label}”`;
+}
+
+const causeSuffixes = {
+  planned: "",
+  accident: " (unplanned)",
+  reaction: " (powered off by fencing)",
+} as const;
+
+const detectionLabels = {
+  alive: "responding",
+  suspect: "suspected down",
+  dead: "declared dead",
+  asleep: "asleep",
+} as const;
+
+type Fields = { readonly [key: string]: Json };
+
+/** Describes a fault event. Its fields come from a trace and may have any shape. */
+export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
+  const fields: Fields =
+    typeof raw === "object" && raw !== null && !Array.isArray(raw) ? (raw as Fields) : {};
+  const name = (field: string) => nameOf(String(fields[field] ?? "?"));
+  const pair = () => `${name("from")} ${fields.oneWay === true ? "→" : "↔"} ${name("to")}`;
+  const sentences: Readonly<Record<string, () => string>> = {
+    crash: () =>
+      `${name("site")} crashed${fields.disk === "lost" ? " and lost its disk" : " with its disk intact"}`,
+    restart: () => `${name("site")} restarted`,
+    pause: () => `${name("site")} is paused`,
+    resume: () => `${name("site")} resumed`,
+    partition: () => `The network is partitioned: ${describeGroups(fields.groups, nameOf)}`,
+    cut: () => `Link cut: ${pair()}`,
+    mend: () => `Link restored: ${pair()}`,
+    pull: () => `Cable pulled: ${pair()}`,
+    plug: () => `Cable plugged in: ${pair()}`,
+    isolate: () => `${name("site")} is isolated`,
+    reconnect: () => `${name("site")} reconnected`,
+    heal: () => "The network is healed",
+    link: () => `${pair()}: ${describeLinkCondition(fields)}`,
+    clock: () => `${name("site")}’s clock ${describeClock(fields)}`,
+    disk: () => `${name("site")}’s disk ${describeDisk(fields.delayMs)}`,
+    apply: () => `${name("site")} ${describeApplyRate(fields.opsPerSec)}`,
+    promote: () => `Manual promotion of ${name("site")}`,
+    failback: () => `Manual failback to ${name("site")}`,
+    rejoin: () => `Manual rejoin of ${name("site")}`,
+    configure: () => describeReconfiguration(fields),
+    reset: () => "All data and faults are reset",
+  };
+  // The server gives a reason only for a connection that it lost, and then it does not know what happened.
+  if (isDisruptive(verb) && "reason" in fields) return `${name("site")} is unreachable`;
+  return sentences[verb]?.() ?? `${verb} ${"site" in fields ? name("site") : ""}`.trim();
+}
+
+function describeGroups(groups: Json | undefined, nameOf: NameOf): string {
+  if (!Array.isArray(groups)) return "in groups";
+  const sides = groups.map((group) =>
+    Array.isArray(group) ? joinWithAnd(group.map((node) => nameOf(String(node)))) : String(group),
+  );
+  return sides.length === 1 ? `${sides[0]} | everybody else` : sides.join(" | ");
+}
+
+function describeLinkCondition(fields: Fields): string {
+  const parts = [
+    typeof fields.delayMs === "number" && `${fields.delayMs} ms delay`,
+    typeof fields.jitterMs === "number" && `± ${fields.jitterMs} ms`,
+    typeof fields.lossPct === "number" && `${fields.lossPct} % loss`,
+    typeof fields.duplicatePct === "number" && `${fields.duplicatePct} % duplicated`,
+    typeof fields.reorderPct === "number" && `${fields.reorderPct} % reordered`,
+    typeof fields.bandwidthOps === "number" && `at most ${fields.bandwidthOps} messages per second`,
+  ].filter((part) => typeof part === "string");
+  return parts.length === 0 ? "unchanged" : parts.join(", ");
+}
+
+function describeClock(fields: Fields): string {
+  const skew = fields.skewMs;
+  if (typeof skew === "number") return skew === 0 ? "is correct again" : `${describeSkew(skew)} from now on`;
+  const jump = fields.jumpMs;
+  return typeof jump === "number" ? `jumped and ${describeSkew(jump)}` : "drifts";
+}
+
+function describeDisk(delayMs: Json | undefined): string {
+  return typeof delayMs === "number" && delayMs > 0
+    ? `takes ${delayMs} ms per write`
+    : "is back to full speed";
+}
+
+function describeApplyRate(opsPerSec: Json | undefined): string {
+  return typeof opsPerSec === "number"
+    ? `applies at most ${opsPerSec} writes per second`
+    : "applies writes at full speed again";
+}
+
+/** Names the preset and any changed settings. The view event that follows describes the effect. */
+function describeReconfiguration({ preset, ...axes }: Fields): string {
+  const changed = joinWithAnd(Object.entries(axes).map(([axis, value]) => describeAxis(axis, value)));
+  if (typeof preset !== "string") return `The cluster is reconfigured: ${changed}`;
+  return `The cluster is reconfigured: ${presetLabel(preset)}${changed === "" ? "" : `, with changes to ${changed}`}`;
+}
+
+/** `merge: siblings`, or just the name if the value is an object. */
+function describeAxis(axis: string, value: Json): string {
+  return typeof value === "object" ? axis : `${axis}: ${value}`;
+}
+
+/** "is 2 s ahead", "is 0.5 s behind". */
+function describeSkew(ms: number): string {
+  return `is ${Math.abs(ms) / 1000} s ${ms < 0 ? "behind" : "ahead"}`;
+}

@@ -1,0 +1,17 @@
+import { isGzip, textOf } from "@/lib/formats/parse/text";
+import { err, type Result } from "@/lib/kernel/result";
+import { readLimitedBytes, splitIntoChunks } from "./fragment";
+
+/** Reads a file as text, decompressing gzip. Fails with `tooLongMessage` above `maxBytes`, compressed or not. */
+export async function readFileText(
+  file: Blob,
+  maxBytes: number,
+  tooLongMessage: string,
+): Promise<Result<string, string>> {
+  if (file.size > maxBytes) return err(tooLongMessage);
+  if (!isGzip(new Uint8Array(await file.slice(0, 2).arrayBuffer())))
+    return textOf(new Uint8Array(await file.arrayBuffer()));
+  const stream = file.stream().pipeThrough(splitIntoChunks()).pipeThrough(new DecompressionStream("gzip"));
+  const unpacked = await readLimitedBytes(stream, maxBytes);
+  return unpacked.end === "too long" ? err(tooLongMessage) : textOf(unpacked.bytes);
+}

@@ -1,5 +1,0 @@
-import { capitalise } from "@/lib/protocol/words";
-import { scenarioTitle } from "@/lib/scenario/bundled/titles";
-
-/** A scenario's title without its number in the catalogue of anomalies. */
-export const titleOf = (name: string) => capitalise(scenarioTitle(name).replace(/^A\d+ /, ""));

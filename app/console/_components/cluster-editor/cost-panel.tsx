@@ -1,0 +1,259 @@
+"use client";
+import { Check, Minus } from "lucide-react";
+import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import { LossMark } from "@/app/_shared/site/site-mark";
+import { guaranteesByCheck, preservesAckedWrites } from "@/lib/history/checks/guarantees";
+import { canonicalJson, type Json } from "@/lib/kernel/json";
+import type { Cluster } from "@/lib/protocol/cluster";
+import { everySiteWrites } from "@/lib/protocol/deciders";
+import type { City } from "@/lib/scenario/cities";
+import type { Price } from "@/lib/solo/cost";
+import type { CostRequest, CostResponse } from "./cost-worker";
+
+/** A metric formatted for display. */
+type FormattedMetric = { readonly value: string; readonly unit: string };
+
+const formatLatency = ({ voteMs }: Price): FormattedMetric =>
+  voteMs === null ? { value: "rejected", unit: "" } : { value: String(Math.round(voteMs)), unit: "ms" };
+const formatDowntime = ({ downMs, watchedMs }: Price): FormattedMetric => {
+  if (downMs === null) return { value: `> ${watchedMs / 1000}`, unit: "s" };
+  return { value: downMs === 0 ? "0" : (downMs / 1000).toFixed(1), unit: "s" };
+};
+const lost = ({ lost }: Price): FormattedMetric => ({ value: String(lost), unit: "" });
+
+const rows = [
+  { of: formatLatency, what: "median write latency" },
+  { of: formatDowntime, what: "downtime when the first city fails" },
+  { of: lost, what: "acknowledged writes lost" },
+] as const;
+
+/**
+ * Compares the edited configuration's latency, downtime and lost writes with the running one's, and lists its
+ * guarantees.
+ */
+export function CostPanel({
+  present,
+  wanted,
+  priceOf,
+  children,
+}: {
+  readonly present: Cluster;
+  readonly wanted: Cluster;
+  readonly priceOf: PriceOf;
+  /** Action buttons. */
+  readonly children: ReactNode;
+}) {
+  const [before, after] = [priceOf(present), priceOf(wanted)];
+  return (
+    <aside
+      aria-label="Trade-offs and guarantees"
+      className="flex flex-col gap-6 border-line bg-surface px-6 pt-6 pb-4 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:px-8 lg:pt-8"
+    >
+      <section>
+        <h2 className="text-lead font-strong tracking-[-0.03em]">Trade-offs</h2>
+        <dl className="mt-2 divide-y divide-line">
+          {rows.map(({ of, what }) => (
+            <div key={what} className="flex flex-col-reverse py-3">
+              <dt className="mt-1 text-base text-muted">{what}</dt>
+              <dd className="flex min-h-[2.625rem] items-baseline gap-2.5 leading-none">
+                <Change before={before && of(before)} after={after && of(after)} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+        <p className="mt-1 text-caption text-muted">
+          {after === null
+            ? "This configuration cannot run on these cities."
+            : "Simulated in your browser: the first city is isolated, then crashes."}
+        </p>
+      </section>
+      <section>
+        <h2 className="text-lead font-strong tracking-[-0.03em]">Guarantees</h2>
+        <ul className="mt-2 text-lg font-medium">
+          {guaranteeLinesOf(wanted).map(({ text, isKept }) => (
+            <li key={text} className="flex min-h-9 items-center gap-3">
+              <span
+                aria-hidden="true"
+                className={`grid size-6 shrink-0 place-items-center rounded-full ${isKept ? "bg-replica text-replica-ink" : "border-2 border-dead text-dead"}`}
+              >
+                {isKept ? (
+                  <Check className="size-4" strokeWidth={3} />
+                ) : (
+                  <Minus className="size-4" strokeWidth={3} />
+                )}
+              </span>
+              {text}
+            </li>
+          ))}
+        </ul>
+      </section>
+      <div className="sticky bottom-0 mt-auto bg-surface pt-2">{children}</div>
+    </aside>
+  );
+}
+
+/** Renders "95 → 189 ms", a single value if unchanged, or a dash if the configuration cannot run. */
+function Change({
+  before,
+  after,
+}: {
+  readonly before: FormattedMetric | null | undefined;
+  readonly after: FormattedMetric | null | undefined;
+}) {
+  if (after === undefined) return <span className="text-deed text-muted">measuring…</span>;
+  if (after === null) return <span className="text-deed text-muted">–</span>;
+  const isChanged = before && (before.value !== after.value || before.unit !== after.unit);
+  return (
+    <>
+      {isChanged && (
+        <span className="text-deed text-muted">
+          {before.value}
+          {before.unit !== after.unit && ` ${before.unit}`} <span aria-hidden="true">→</span>
+          <span className="sr-only">becomes</span>
+        </span>
+      )}
+      <span className="text-[2.625rem] font-strong tracking-[-0.045em]">{after.value}</span>
+      <span className="-ml-1 text-xl font-city">{after.unit}</span>
+    </>
+  );
+}
+
+/** Write latency and lost writes for one menu option. */
+export function PriceTag({ price }: { readonly price: Price | null | undefined }) {
+  if (price === undefined) return <span className="text-muted">…</span>;
+  if (price === null) return <span className="text-muted">unavailable</span>;
+  const { value, unit } = formatLatency(price);
+  return (
+    <span className="flex gap-4 whitespace-nowrap max-lg:text-note max-lg:text-muted">
+      <span className="min-w-16 lg:text-right">{`${value} ${unit}`}</span>
+      <span className="flex min-w-20 items-center gap-1.5 lg:justify-end">
+        {price.lost > 0 && <LossMark className="size-5" />}
+        {price.lost} lost
+      </span>
+    </span>
+  );
+}
+
+/** A guarantee, and whether the cluster provides it. */
+type GuaranteeLine = { readonly text: string; readonly isKept: boolean };
+
+/** The guarantees that are relevant to this cluster, worded for students. */
+export function guaranteeLinesOf(cluster: Cluster): readonly GuaranteeLine[] {
+  const isMerged = !["lww", "lww-hlc"].includes(cluster.merge);
+  const hasManyWriters = everySiteWrites(cluster.mode);
+  const survives = hasManyWriters ? isMerged : preservesAckedWrites(cluster);
+  const isOnOneReplica = replicasAtAck(cluster) === 1;
+  const line = (isKept: boolean, kept: string, broken: string) => ({ text: isKept ? kept : broken, isKept });
+  return [
+    line(
+      survives,
+      isOnOneReplica ? "Writes survive if their city does" : "Acknowledged writes survive",
+      // Even without a fault, since writes at distant sites are often concurrent.
+      hasManyWriters ? "Conflicting writes are lost" : "Acknowledged writes can be lost",
+    ),
+    ...(hasManyWriters
+      ? [
+          line(
+            cluster.mode === "active-active" && cluster.merge !== "certify",
+            "Every city can always write",
+            "Writes depend on other cities",
+          ),
+        ]
+      : [
+          line(
+            guaranteesByCheck["split-brain"](cluster) === "yes",
+            "No split brain",
+            "Split brain is possible",
+          ),
+        ]),
+    line(guaranteesByCheck.linearizable(cluster) === "yes", "No stale reads", "Stale reads are possible"),
+    line(
+      guaranteesByCheck["read-your-writes"](cluster) === "yes",
+      "Clients read their own writes",
+      "Clients may miss their own writes",
+    ),
+  ];
+}
+
+/**
+ * A lower bound on the replicas that hold a write when it is acknowledged. With only one, a lost disk loses the
+ * write.
+ */
+function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number {
+  if (mode === "consensus" || merge === "certify") return 2;
+  if (mode === "quorum") return quorum.w;
+  return mode === "active-passive" && !(failover === "none" && ack === "async") ? 2 : 1;
+}
+
+/** Looks up a configuration's simulated cost: null if it cannot run, `undefined` while pending. */
+export type PriceOf = (cluster: Cluster) => Price | null | undefined;
+
+type CostStore = {
+  readonly subscribe: (listener: () => void) => () => void;
+  /** The number of results, used as the store's snapshot. */
+  readonly count: () => number;
+  readonly priceOf: PriceOf;
+  /** Replaces the queue. A simulation in progress still completes. */
+  readonly want: (clusters: readonly Cluster[]) => void;
+  readonly close: () => void;
+};
+
+const cacheKeyOf = (cluster: Cluster) => canonicalJson(cluster as unknown as Json);
+
+/** Simulates configurations one at a time in a Worker and caches the results. */
+function createCostStore(sites: readonly City[]): CostStore {
+  const cache = new Map<string, Price | null>();
+  const listeners = new Set<() => void>();
+  let queue: readonly Cluster[] = [];
+  let busy = false;
+  const worker = new Worker(new URL("./cost-worker.ts", import.meta.url), { type: "module" });
+  worker.onmessage = ({ data: { name, price } }: MessageEvent<CostResponse>) => {
+    cache.set(name, price);
+    busy = false;
+    next();
+    for (const listener of listeners) listener();
+  };
+
+  function next(): void {
+    if (busy) return;
+    const cluster = queue.find((each) => !cache.has(cacheKeyOf(each)));
+    if (cluster === undefined) return;
+    busy = true;
+    const trial: CostRequest = { name: cacheKeyOf(cluster), cluster, sites };
+    worker.postMessage(trial);
+  }
+
+  return {
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    count: () => cache.size,
+    priceOf: (cluster) => cache.get(cacheKeyOf(cluster)),
+    want(clusters) {
+      queue = clusters;
+      next();
+    },
+    close: () => worker.terminate(),
+  };
+}
+
+const emptyStore = { subscribe: () => () => undefined, count: () => 0 };
+
+/** Simulates the given configurations in order while the component is mounted. */
+export function usePrices(sites: readonly City[], wanted: readonly Cluster[]): PriceOf {
+  const [prices, setPrices] = useState<CostStore | null>(null);
+  const siteIds = sites.map(({ id }) => id).join();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every snapshot has a new array, so compare by id.
+  useEffect(() => {
+    const store = createCostStore(sites);
+    setPrices(store);
+    return store.close;
+  }, [siteIds]);
+  const source = prices ?? emptyStore;
+  useSyncExternalStore(source.subscribe, source.count, source.count);
+  const names = wanted.map(cacheKeyOf).join();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: equal configurations need not be queued again.
+  useEffect(() => prices?.want(wanted), [prices, names]);
+  return prices?.priceOf ?? (() => undefined);
+}

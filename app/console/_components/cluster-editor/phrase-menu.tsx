@@ -1,0 +1,191 @@
+"use client";
+import { type ReactNode, useState } from "react";
+import {
+  type Answer,
+  type ClusterContext,
+  isChosen,
+  type Phrase,
+  tryClusterPatch,
+} from "@/app/_shared/cluster-settings/phrase";
+import { PhraseMenuFrame } from "@/app/_shared/ui/phrase";
+import type { Cluster } from "@/lib/protocol/cluster";
+import { type PriceOf, PriceTag } from "./cost-panel";
+
+/** A menu option and the cluster that results from it, or the reason why that configuration is invalid. */
+export type ClusterOption = { readonly text: string; readonly isOn: boolean } & (
+  | { readonly cluster: Cluster }
+  | { readonly cluster: null; readonly why: string }
+);
+
+/** A phrase's options, in menu order. */
+export function clusterOptionsOf(subject: ClusterContext, phrase: Phrase): readonly ClusterOption[] {
+  return answersTo(phrase).map(({ isOn, ...answer }) => {
+    const result = tryClusterPatch(subject, answer.patch);
+    const on = isOn ?? isChosen(subject.cluster, answer);
+    return result.ok
+      ? { text: answer.text, isOn: on, cluster: result.value }
+      : { text: answer.text, isOn: on, cluster: null, why: result.error };
+  });
+}
+
+function answersTo(phrase: Phrase): readonly (Answer & { readonly isOn?: boolean })[] {
+  switch (phrase.kind) {
+    case "one":
+      return phrase.answers;
+    case "several":
+      return phrase.options.map(({ value, text }) => {
+        const isOn = phrase.chosen.includes(value);
+        const values = isOn ? phrase.chosen.filter((each) => each !== value) : [...phrase.chosen, value];
+        return { text, isOn, patch: phrase.patch(values) };
+      });
+    case "amount":
+      return [...new Set([...phrase.usual, phrase.value])]
+        .sort((a, b) => a - b)
+        .map((value) => ({
+          text: phrase.tell(value),
+          patch: phrase.patch(value),
+          isOn: value === phrase.value,
+        }));
+    case "rules":
+      return [];
+  }
+}
+
+/** A phrase's menu, showing each option's simulated cost. Arrow keys select; Escape closes. */
+export function PhraseMenu({
+  id,
+  ask,
+  groups,
+  isOneOf = true,
+  priceOf,
+  onChoose,
+  onClose,
+  head,
+  children,
+}: {
+  readonly id: string;
+  /** The menu's title. */
+  readonly ask: string;
+  readonly groups: readonly { readonly label?: string; readonly offers: readonly ClusterOption[] }[];
+  readonly isOneOf?: boolean;
+  readonly priceOf: PriceOf;
+  readonly onChoose: (cluster: Cluster) => void;
+  readonly onClose: () => void;
+  /** Rendered above the options. */
+  readonly head?: ReactNode;
+  readonly children?: ReactNode;
+}) {
+  return (
+    <PhraseMenuFrame id={id} ask={ask} onClose={onClose}>
+      {head}
+      {groups.map(({ label, offers }) => (
+        <div key={label ?? ask}>
+          {label !== undefined && <p className="px-4 pt-3 pb-1 text-note text-muted">{label}</p>}
+          {offers.map((offer) => (
+            <OptionRow
+              key={offer.text}
+              name={id}
+              offer={offer}
+              isOneOf={isOneOf}
+              priceOf={priceOf}
+              onChoose={onChoose}
+            />
+          ))}
+        </div>
+      ))}
+      {children}
+    </PhraseMenuFrame>
+  );
+}
+
+function OptionRow({
+  name,
+  offer,
+  isOneOf,
+  priceOf,
+  onChoose,
+}: {
+  readonly name: string;
+  readonly offer: ClusterOption;
+  readonly isOneOf: boolean;
+  readonly priceOf: PriceOf;
+  readonly onChoose: (cluster: Cluster) => void;
+}) {
+  const { text, isOn, cluster } = offer;
+  return (
+    <label
+      className={`flex min-h-11.5 items-center gap-2 rounded-2xl px-3 py-1.5 lg:gap-4 lg:px-4 has-focus-visible:outline-2 has-focus-visible:outline-accent ${isOn ? "bg-sunken inset-ring-[2.5px] inset-ring-text" : ""} ${cluster === null ? "text-muted" : "hover:bg-sunken"}`}
+    >
+      <input
+        type={isOneOf ? "radio" : "checkbox"}
+        name={name}
+        className={isOneOf ? "sr-only" : "size-4.5 accent-[var(--text)]"}
+        checked={isOn}
+        disabled={cluster === null}
+        onChange={() => cluster !== null && onChoose(cluster)}
+      />
+      {/* On a phone the cost goes below the label, so that the label has the full width. */}
+      <span className="flex min-w-0 flex-1 flex-col gap-1 lg:flex-row lg:items-center lg:gap-4">
+        <span className="min-w-0 flex-1 font-city max-lg:text-label max-lg:tracking-[-0.01em]">{text}</span>
+        {cluster === null ? (
+          <span className="text-note lg:max-w-[60%] lg:text-right">{offer.why}</span>
+        ) : (
+          <PriceTag price={priceOf(cluster)} />
+        )}
+      </span>
+    </label>
+  );
+}
+
+/** Input for a number that the menu does not list. */
+export function CustomAmount({
+  subject,
+  phrase,
+  onChoose,
+}: {
+  readonly subject: ClusterContext;
+  readonly phrase: Extract<Phrase, { kind: "amount" }>;
+  readonly onChoose: (cluster: Cluster) => void;
+}) {
+  const [typed, setTyped] = useState("");
+  const [min, max] = phrase.range;
+  const value = Number(typed);
+  const isInvalid = typed !== "" && !(Number.isInteger(value) && value >= min && value <= max);
+  const result = typed === "" || isInvalid ? null : tryClusterPatch(subject, phrase.patch(value));
+  const problem = isInvalid
+    ? `Enter a whole number from ${min} to ${max}.`
+    : result?.ok === false
+      ? result.error
+      : null;
+  return (
+    <form
+      className="flex flex-wrap items-center gap-3 px-4 py-2 text-base"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (result?.ok === true) onChoose(result.value);
+      }}
+    >
+      <label className="flex items-center gap-3">
+        Custom value
+        <input
+          inputMode="numeric"
+          autoComplete="off"
+          className="min-h-10 w-28 rounded-xl border border-outline bg-surface px-3"
+          value={typed}
+          onChange={(event) => setTyped(event.target.value)}
+        />
+        <span className="text-muted">{phrase.unit}</span>
+      </label>
+      <button
+        type="submit"
+        disabled={result?.ok !== true}
+        className="font-city underline disabled:text-muted"
+      >
+        Set
+      </button>
+      <p role="status" className="text-note text-muted">
+        {problem}
+      </p>
+    </form>
+  );
+}

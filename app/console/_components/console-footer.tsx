@@ -1,0 +1,93 @@
+import { LossMark } from "@/app/_shared/site/site-mark";
+import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { isSiteRunning } from "@/lib/protocol/view";
+
+const maxListedNames = 3;
+
+/** Class summary: attendance, progress on the current task and lost writes. */
+export function ConsoleFooter({
+  lab,
+  pod,
+  onDetails,
+  children,
+}: {
+  readonly lab: LabSnapshot;
+  readonly pod: PodSnapshot | null;
+  readonly onDetails: () => void;
+  /** Further buttons, shown beside Details. */
+  readonly children: React.ReactNode;
+}) {
+  const presentCount =
+    lab.cities.length > 0
+      ? lab.cities.filter((city) => city.isHere && !city.isBot).length
+      : (pod?.sites.filter(isSiteRunning).length ?? 0);
+  const bots = lab.cities.filter((city) => city.isHere && city.isBot).length;
+  const act = lab.lesson?.act ?? null;
+  const done = act === null ? null : progressLabel(act);
+  const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
+  const nameOf = new Map(lab.cities.map(({ site, city }) => [site, city]));
+  const names = pendingSites.slice(0, maxListedNames).map((site) => nameOf.get(site) ?? site);
+  const more = pendingSites.length - names.length;
+  const lost = pod?.figures.lostWrites ?? 0;
+  return (
+    <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
+      <Count
+        value={presentCount}
+        words={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`}
+      />
+      {done !== null && <Count value={Math.max(0, presentCount - pendingSites.length)} words={done} />}
+      {pendingSites.length > 0 && (
+        <Count
+          value={pendingSites.length}
+          words={`not yet: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`}
+        />
+      )}
+      {pod !== null && (
+        <Count
+          value={lost}
+          words={act !== null ? "lost in this act" : "lost"}
+          mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
+        />
+      )}
+      <div className="ml-auto flex gap-x-6">
+        {children}
+        <button type="button" className="min-h-10 font-city" onClick={onDetails}>
+          Details
+        </button>
+      </div>
+    </footer>
+  );
+}
+
+function Count({
+  value,
+  words,
+  mark,
+}: {
+  readonly value: number;
+  readonly words: string;
+  readonly mark?: React.ReactNode;
+}) {
+  return (
+    <p>
+      {mark}
+      <b className="mr-1.5 text-[1.625rem] leading-none font-strong tracking-[-0.03em]">{value}</b>
+      {words}
+    </p>
+  );
+}
+
+/** Label for the number of students who have done the current task; null if there is no task. */
+function progressLabel({ step, question, task }: NonNullable<LessonSnapshot["act"]>): string | null {
+  return step === "predict" && question !== null ? "have answered" : progressLabels[task.do];
+}
+
+const progressLabels: Readonly<Record<ActTask["do"], string | null>> = {
+  vote: "have voted",
+  write: "have written",
+  book: "have booked",
+  cart: "have filled a cart",
+  merge: "have tested a function",
+  none: null,
+};

@@ -1,0 +1,311 @@
+"use client";
+import { Pause, Play } from "lucide-react";
+import { useCallback, useMemo, useState } from "react";
+import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
+import { FaultMap, type MapSelection, partitionGroupsOf } from "@/app/_shared/fault-controls/fault-map";
+import type { CutLine } from "@/app/_shared/map/cut-line";
+import { mapModelOf } from "@/app/_shared/map/map-model";
+import { ScreenReaderCities } from "@/app/_shared/map/marks";
+import { namesOf, namesOfClass } from "@/app/_shared/site/names";
+import { describedEvents } from "@/app/_shared/timeline/feed";
+import { Button } from "@/app/_shared/ui/button";
+import { Choice } from "@/app/_shared/ui/choice";
+import { Narrator } from "@/app/_shared/ui/narrator";
+import { Wordmark } from "@/app/_shared/ui/wordmark";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { TraceEvent } from "@/lib/protocol/trace";
+import type { LabClient } from "@/lib/session/view-model";
+import { systemName } from "./cluster-editor/systems";
+import { ConsoleFooter } from "./console-footer";
+import { ConsoleStatus } from "./console-status";
+import { Details, type Section } from "./details/details";
+import { JoinPanel, useJoinAddress } from "./join-panel";
+import { LessonPlan } from "./lesson-plan";
+import { AutoAdvanceCountdown, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
+import { StudentTextButton } from "./student-text";
+import { useLessonSteps } from "./use-lesson-steps";
+
+/** Map margin for the join panel, in label heights. */
+const joinPanelMargin = 26;
+/** Map margin for the lab code and system name in a lab without a lesson, in label heights. */
+const titleMargin = 11;
+const rehearsalBots = 10;
+
+type ConsoleLayoutProps = {
+  readonly client: LabClient;
+  readonly lab: LabSnapshot;
+  readonly labKey: string;
+  readonly isKeyKept: boolean;
+  readonly server: "connected" | "away";
+  readonly timeline: Readonly<Record<string, readonly TraceEvent[]>>;
+};
+
+/** The teacher's console: the lesson plan on the left, the interactive map on the right, the rest under Details. */
+export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline }: ConsoleLayoutProps) {
+  const [podId, setPodId] = useState<string | null>(null);
+  const [details, setDetails] = useState<Section | null>(null);
+  const [chosen, setChosen] = useState<MapSelection | null>(null);
+  const [line, setLine] = useState<CutLine | null>(null);
+  const pod = lab.pods.find(({ id }) => id === podId) ?? lab.pods[0] ?? null;
+  const cities = [...(pod?.sites ?? []), ...lab.cities].map(({ city }) => city).join();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: names depend on the cities, not on each snapshot.
+  const nameOf = useMemo(() => namesOf(pod), [cities]);
+  const { run, actions } = useCommands(client, nameOf);
+  // Commands from the map apply only to the pod that it shows.
+  const runHere: RunCommands = (text, ...commands) =>
+    run(text, ...commands.map((command) => (pod === null ? command : { ...command, pod: pod.id })));
+  const address = useJoinAddress(lab.code);
+  const close = useCallback(() => setDetails(null), []);
+
+  const partitionStep =
+    line === null || pod === null
+      ? null
+      : {
+          words: "Partition along the line",
+          cancel: () => setLine(null),
+          go: () => {
+            setLine(null);
+            return runHere("The network is partitioned", {
+              do: "partition",
+              groups: partitionGroupsOf(line, pod),
+            });
+          },
+        };
+  const { lesson, teacher } = lab;
+  const act = lesson?.act;
+  const { next, back, lead, warning } = useLessonSteps(lab, run, partitionStep);
+  usePresenterKeys(details === null ? next : null, details === null ? back : null);
+
+  const events = pod === null ? [] : (timeline[pod.id] ?? []);
+  const statusLine = <ConsoleStatus pod={pod} lab={lab} server={server} latest={actions[0]} />;
+  if (details !== null) {
+    const props = { lab, labKey, pod, events, address, nameOf, run, runHere, chosen: chosen?.[0] ?? null };
+    return (
+      <Details
+        {...props}
+        section={details}
+        onSection={setDetails}
+        onClose={close}
+        news={actions.length > 0 && statusLine}
+      />
+    );
+  }
+  // A side that cannot write is drawn dark, so text over the map needs its own background.
+  const overlayClass = pod?.sides.some(({ canWrite }) => !canWrite)
+    ? "lg:rounded-2xl lg:bg-canvas lg:px-4 lg:py-2"
+    : "";
+  const isLobby = lesson !== null && lesson.act === null && !lesson.isOver;
+  const isJoining = isLobby || (lesson === null && isEmpty(pod));
+  return (
+    <main
+      className={`board min-h-dvh bg-canvas max-lg:pb-26 lg:grid lg:h-dvh ${lesson === null ? "" : "lg:grid-cols-[22rem_minmax(0,1fr)]"}`}
+    >
+      {lesson !== null && (
+        <aside
+          aria-label="Lesson plan"
+          onClickCapture={ignoreRepeatedClick}
+          className="flex min-h-0 flex-col border-line bg-surface px-6 pt-4.5 pb-6 max-lg:border-b lg:border-r"
+        >
+          <Brand code={lab.code} onCode={() => setDetails("lab")} />
+          <LessonPlan
+            nameOf={namesOfClass(lab)}
+            lesson={lesson}
+            teacher={teacher}
+            here={lab.cities.filter(({ isHere }) => isHere).length}
+            code={lab.code}
+            run={run}
+            lead={lead}
+            back={back}
+          />
+          <NextButton step={next}>
+            {pod !== null && partitionStep === null && typeof act?.goesOnMs === "number" && (
+              <AutoAdvanceCountdown pod={pod} atMs={act.goesOnMs} />
+            )}
+          </NextButton>
+          {warning}
+        </aside>
+      )}
+      <div className="relative min-h-0 min-w-0 max-lg:flex max-lg:flex-col">
+        <div className="inset-0 max-lg:order-2 max-lg:mt-2 max-lg:h-[20rem] lg:absolute">
+          <FaultMap
+            lab={lab}
+            pod={pod}
+            run={runHere}
+            chosen={chosen}
+            onChoose={setChosen}
+            cut={line}
+            onCut={setLine}
+            onDetails={() => setDetails(chosen?.length === 2 ? "network" : "cities")}
+            {...(isJoining && { aside: joinPanelMargin })}
+            {...(lesson === null && { above: titleMargin })}
+          />
+        </div>
+        <header className="pointer-events-none relative flex flex-wrap items-start gap-x-4 gap-y-3 px-5 py-4.5 max-lg:contents lg:pl-6 max-lg:[&>*]:mx-5 [&>*]:pointer-events-auto">
+          <div
+            className={`min-w-0 max-lg:order-1 max-lg:mt-4 lg:flex-1 ${lesson === null ? "lg:basis-112" : "lg:basis-64"}`}
+          >
+            <div className={`${lesson === null ? "" : "w-fit"} ${overlayClass}`}>
+              {lesson === null && <Brand code={lab.code} onCode={() => setDetails("lab")} />}
+              {lesson === null && pod !== null && (
+                <SystemTitle pod={pod} onChange={() => setDetails("system")} />
+              )}
+              {statusLine}
+              {!isKeyKept && (
+                <p className="mt-1.5 text-note text-muted">
+                  This browser blocks site data. Save this page's full link to open the console again.
+                </p>
+              )}
+            </div>
+          </div>
+          <Toolbar
+            lab={lab}
+            screenUrl={`/screen/${lab.code}${address.isAutomatic ? "" : `?at=${encodeURIComponent(address.origin)}`}`}
+            run={run}
+          />
+          {lab.pods.length > 1 && pod !== null && (
+            <div className="max-lg:order-1 max-lg:mt-3">
+              <Choice
+                label="Cluster"
+                hideLabel
+                options={lab.pods.map(({ id }) => ({ value: id as string, text: id }))}
+                value={pod.id as string}
+                onChange={setPodId}
+              />
+            </div>
+          )}
+        </header>
+        {isJoining && (
+          <div className="relative mx-5 w-fit max-w-[22rem] rounded-3xl border border-line bg-surface p-5 shadow-[0_10px_30px_rgb(20_24_31/0.1)] max-lg:order-2 lg:ml-6">
+            <JoinPanel code={lab.code} address={address} />
+            {lesson !== null && (
+              <Button
+                className="mt-4"
+                onClick={() =>
+                  void run(`${rehearsalBots} bots added`, { do: "addBots", count: rehearsalBots })
+                }
+              >
+                Add {rehearsalBots} bots to rehearse
+              </Button>
+            )}
+          </div>
+        )}
+        <div className="inset-x-0 bottom-0 px-5 py-4.5 max-lg:order-4 lg:absolute lg:pl-6">
+          {lesson === null && next !== null && (
+            <div className="mb-3 lg:w-[19rem]">
+              <button type="button" className="min-h-8 text-note text-muted" onClick={() => setLine(null)}>
+                Remove the line
+              </button>
+              <NextButton step={next} />
+            </div>
+          )}
+          <div className={overlayClass}>
+            <ConsoleFooter lab={lab} pod={pod} onDetails={() => setDetails("system")}>
+              <StudentTextButton
+                code={lab.code}
+                labKey={labKey}
+                removedIds={lab.removedText ?? []}
+                command={client.command}
+              />
+            </ConsoleFooter>
+          </div>
+        </div>
+      </div>
+      <ScreenReaderCities cities={mapModelOf(lab.cities, pod).cities} />
+      <Narrator
+        sentences={[
+          describedEvents([...events].reverse(), nameOf, 1)[0]?.sentence ?? null,
+          pod?.conflicts[0]?.text ?? null,
+        ]}
+      />
+    </main>
+  );
+}
+
+function isEmpty(pod: PodSnapshot | null): boolean {
+  return pod === null || pod.sites.every(({ status }) => status === "empty");
+}
+
+function Brand({ code, onCode }: { readonly code: string; readonly onCode: () => void }) {
+  return (
+    <div className="flex items-center justify-between gap-4">
+      <Wordmark />
+      <button
+        type="button"
+        title="Join link and lab settings"
+        className="font-mono text-words font-strong tracking-[0.05em]"
+        onClick={onCode}
+      >
+        <span translate="no">{code}</span>
+      </button>
+    </div>
+  );
+}
+
+/** Heading for a lab without a lesson. */
+function SystemTitle({ pod, onChange }: { readonly pod: PodSnapshot; readonly onChange: () => void }) {
+  return (
+    <div className="mt-3 flex flex-wrap items-baseline gap-x-4">
+      <h1 className="text-[1.875rem] leading-[1.1] font-strong tracking-[-0.035em]">
+        {systemName(pod.view.cluster)}
+      </h1>
+      <button type="button" className="min-h-10 font-city underline" onClick={onChange}>
+        Change
+      </button>
+    </div>
+  );
+}
+
+const toolbarButtonClass =
+  "inline-flex min-h-11 items-center justify-center gap-2 rounded-[0.875rem] bg-surface px-4 text-base font-city whitespace-nowrap";
+
+/** On a phone, pins Heal to the bottom of the screen beside Next. */
+const besideNextClass =
+  "max-lg:fixed max-lg:bottom-4 max-lg:left-4 max-lg:z-20 max-lg:min-h-18 max-lg:w-26 max-lg:rounded-[1.625rem] max-lg:px-2 max-lg:leading-tight max-lg:whitespace-normal";
+
+/** Controls that affect the whole class. */
+function Toolbar({
+  lab,
+  screenUrl,
+  run,
+}: {
+  readonly lab: LabSnapshot;
+  readonly screenUrl: string;
+  readonly run: RunCommands;
+}) {
+  return (
+    <div className="flex flex-wrap items-center gap-2.5 max-lg:order-3 max-lg:mt-3">
+      <a
+        href={screenUrl}
+        target="_blank"
+        rel="noreferrer"
+        className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline`}
+      >
+        Open the projector
+      </a>
+      <button
+        type="button"
+        aria-pressed={lab.frozen}
+        className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline aria-pressed:bg-text aria-pressed:text-canvas`}
+        onClick={() =>
+          void (lab.frozen
+            ? run("The class has resumed", { do: "unfreeze" })
+            : run("The class is paused", { do: "freeze" }))
+        }
+      >
+        {lab.frozen ? (
+          <Play aria-hidden="true" className="size-4.5" />
+        ) : (
+          <Pause aria-hidden="true" className="size-4.5" />
+        )}
+        Pause the class
+      </button>
+      <button
+        type="button"
+        className={`${toolbarButtonClass} font-strong inset-ring-3 inset-ring-text ${lab.lesson === null ? "" : besideNextClass}`}
+        onClick={() => void run("Everything is healed", { do: "repair" })}
+      >
+        Heal everything
+      </button>
+    </div>
+  );
+}

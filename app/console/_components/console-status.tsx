@@ -1,0 +1,90 @@
+"use client";
+import { useState } from "react";
+import type { Action } from "@/app/_shared/fault-controls/commands";
+import { partitionHeadline } from "@/app/_shared/results/result-text";
+import { primaryTerm } from "@/app/_shared/site/names";
+import { siteCondition } from "@/lib/protocol/faults";
+import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { describeSeedWaitWithRemedy } from "@/lib/snapshot/hints";
+
+type ConsoleStatusProps = {
+  readonly lab: LabSnapshot;
+  readonly pod: PodSnapshot | null;
+  readonly server: "connected" | "away";
+  readonly latest: Action | undefined;
+};
+
+/**
+ * The status line above the map. Shows the outcome of the teacher's last action until a new primary takes over, and
+ * otherwise the cluster's state or a usage hint.
+ */
+export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
+  const primary = pod?.sites.find(({ id }) => id === pod.view.primary);
+  const { lesson, teacher } = lab;
+  const absentCount = lab.cities.filter(({ isHere }) => !isHere).length;
+  const at = `${pod?.id} ${lesson?.act?.step} ${teacher?.next} ${absentCount}`;
+  const [atLastAction, setAtLastAction] = useState({ id: latest?.id, leader: primary?.id, at });
+  if (atLastAction.id !== latest?.id) setAtLastAction({ id: latest?.id, leader: primary?.id, at });
+  // The last action is out of date once the lesson advances or injects a fault, or a tab leaves or returns.
+  const isOutdated = atLastAction.at !== at;
+  const hasNewPrimary =
+    !isOutdated && latest?.state === "done" && primary !== undefined && primary.id !== atLastAction.leader;
+  return (
+    <p role="status" className="text-[1.625rem] leading-tight font-strong tracking-[-0.03em] text-balance">
+      {hasNewPrimary && server === "connected"
+        ? `${primary.city} is the new ${primaryTerm(pod)}.`
+        : statusText({ lab, pod, server, latest: isOutdated ? undefined : latest })}
+    </p>
+  );
+}
+
+function statusText({ lab, pod, server, latest }: ConsoleStatusProps): string {
+  if (server === "away") return "The lab server is unreachable. Reconnecting…";
+  if (latest?.state === "refused") return `That did not work. ${latest.note}`;
+  if (lab.frozen) return "The class is paused.";
+  // Lesson commands have no text, because the lesson plan already shows their effect.
+  const hasActionText = latest !== undefined && latest.text !== "";
+  if (hasActionText && latest.state === "pending") return `${latest.text}…`;
+  const stuck = pod === null ? null : describeSeedWaitWithRemedy(pod);
+  if (stuck !== null) return stuck;
+  if (hasActionText) return [latest.follows ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
+  if (lab.lesson?.isOver === true) return "The class report is ready.";
+  if (pod === null) return "Cities light up as students join.";
+  if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
+  if (pod.outage !== null && pod.outage.firstOkMs === null) return "Nobody can write.";
+  if (pod.sides.length > 0) return partitionHeadline(pod.sides);
+  // Sites that are still connecting are not down.
+  const isForming = lab.lesson?.act?.isForming === true;
+  return (isForming ? null : describeFaults(pod)) ?? "Drag across the map to partition it";
+}
+
+/** Beyond this many faults, only the first is described and the rest are counted. */
+const maxDescribedFaults = 2;
+
+/**
+ * Describes the active site faults, or returns null. Covers faults that this console did not see being injected:
+ * before a reload, from a second console or by the lesson.
+ */
+function describeFaults(pod: PodSnapshot): string | null {
+  const sentences = pod.sites.flatMap((site) => describeSiteFault(pod, site) ?? []);
+  if (sentences.length === 0) return null;
+  const primary = pod.sites.find(({ id }) => id === pod.view.primary);
+  // There is space to name the primary too, unless it is the faulty site.
+  if (sentences.length === 1 && primary !== undefined && describeSiteFault(pod, primary) === null)
+    return `${sentences[0]} ${primary.city} is the ${primaryTerm(pod)}.`;
+  return sentences.length <= maxDescribedFaults
+    ? sentences.join(" ")
+    : `${sentences[0]} ${sentences.length - 1} more cities have faults.`;
+}
+
+function describeSiteFault(
+  { faults }: PodSnapshot,
+  { id, city, status, isUnreachable }: PodSiteSnapshot,
+): string | null {
+  const { paused, skewMs } = siteCondition(faults, id);
+  if (isUnreachable) return `${city} is unreachable.`;
+  if (status === "dead") return `${city} is down.`;
+  if (paused) return `${city} is paused.`;
+  if (skewMs === 0) return null;
+  return `${city}'s clock is ${Math.abs(skewMs) / 1000} s ${skewMs > 0 ? "fast" : "slow"}.`;
+}

@@ -1,0 +1,157 @@
+"use client";
+import { type ReactNode, useState } from "react";
+import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { eraseLab, type LabFile, readLabFile } from "@/app/_shared/lab/api";
+import { Button } from "@/app/_shared/ui/button";
+import { ConfirmButton } from "@/app/_shared/ui/confirm";
+import { download } from "@/app/_shared/ui/download";
+import { TextField } from "@/app/_shared/ui/field";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { type JoinAddress, JoinPanel } from "../join-panel";
+
+/** Lab administration: joining, locking, downloads, reset and deletion. */
+export function LabSection({
+  lab,
+  labKey,
+  address,
+  run,
+}: {
+  readonly lab: LabSnapshot;
+  readonly labKey: string;
+  readonly address: JoinAddress;
+  readonly run: RunCommands;
+}) {
+  const [problem, setProblem] = useState<string | null>(null);
+  return (
+    <div className="grid max-w-6xl gap-x-16 gap-y-8 lg:grid-cols-2">
+      <div className="space-y-8">
+        <JoinPanel code={lab.code} address={address} />
+        <Row
+          title={lab.locked ? "The lab is locked: nobody else can join." : "Anyone with the code can join."}
+          action={
+            lab.locked ? (
+              <Button onClick={() => void run("The lab is unlocked", { do: "unlock" })}>
+                Unlock the lab
+              </Button>
+            ) : (
+              <Button onClick={() => void run("The lab is locked", { do: "lock" })}>Lock the lab</Button>
+            )
+          }
+        />
+        <PhaseForm phase={lab.phase} run={run} />
+      </div>
+      <div className="space-y-8">
+        {lab.pods.map((pod) => (
+          <Downloads
+            key={pod.id}
+            lab={lab}
+            pod={pod}
+            labKey={labKey}
+            onProblem={setProblem}
+            isOnly={lab.pods.length === 1}
+          />
+        ))}
+        <Row
+          title="Clear all data and faults. Students stay connected."
+          action={
+            <ConfirmButton
+              text="Reset the lab"
+              question="Reset the lab?"
+              explain="This clears all data and faults. Students keep their cities."
+              confirm="Reset"
+              onConfirm={() =>
+                void run(
+                  "The lab has been reset",
+                  ...lab.pods.map(({ id }) => ({ do: "reset", pod: id }) as const),
+                )
+              }
+            />
+          }
+        />
+        <Row
+          title={`The server keeps this lab until ${new Date(lab.expiresAt).toLocaleString([], { dateStyle: "medium", timeStyle: "short" })}.`}
+          action={
+            <ConfirmButton
+              text="Delete the lab"
+              question="Delete this lab?"
+              explain="This disconnects all students and deletes the lab’s data from the server. It cannot be undone."
+              confirm="Delete permanently"
+              onConfirm={() =>
+                void eraseLab(lab.code, labKey).then((erased) =>
+                  setProblem(erased.ok ? null : `The lab was not deleted. ${erased.error.message}`),
+                )
+              }
+            />
+          }
+        />
+        <p role="alert">{problem}</p>
+      </div>
+    </div>
+  );
+}
+
+function Row({ title, action }: { readonly title: string; readonly action: ReactNode }) {
+  return (
+    <div className="flex flex-wrap items-center gap-3">
+      <p className="min-w-48 flex-1 text-words">{title}</p>
+      {action}
+    </div>
+  );
+}
+
+/** Sets the `phase` field of the lab's public state. No page displays it. */
+function PhaseForm({ phase, run }: { readonly phase: string; readonly run: RunCommands }) {
+  const [typed, setTyped] = useState(phase);
+  return (
+    <form
+      className="flex items-end gap-2"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void run(`Phase set: ${typed}`, { do: "phase", name: typed });
+      }}
+    >
+      <TextField
+        label="Phase name, for scripts that read the lab’s state"
+        className="flex-1"
+        required
+        maxLength={64}
+        value={typed}
+        onChange={(event) => setTyped(event.target.value)}
+      />
+      <Button type="submit">Set phase</Button>
+    </form>
+  );
+}
+
+/** Download buttons for a pod's report and trace. */
+function Downloads({
+  lab,
+  pod,
+  labKey,
+  onProblem,
+  isOnly,
+}: {
+  readonly lab: LabSnapshot;
+  readonly pod: PodSnapshot;
+  readonly labKey: string;
+  readonly onProblem: (problem: string | null) => void;
+  readonly isOnly: boolean;
+}) {
+  async function save(file: LabFile): Promise<void> {
+    const text = await readLabFile(lab.code, labKey, pod.id, file);
+    onProblem(text.ok ? null : text.error.message);
+    if (text.ok)
+      download(`faultline-${lab.code}-${pod.id}-${file}.${file === "trace" ? "jsonl" : "json"}`, text.value);
+  }
+  return (
+    <Row
+      title={isOnly ? "Download this lab’s results." : `Download the results of ${pod.id}.`}
+      action={
+        <>
+          <Button onClick={() => void save("report")}>Report</Button>
+          <Button onClick={() => void save("trace")}>Trace</Button>
+        </>
+      }
+    />
+  );
+}

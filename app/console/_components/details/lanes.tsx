@@ -1,0 +1,298 @@
+"use client";
+import { useRef } from "react";
+import { type SiteState, siteStateOf, stateColours } from "@/app/_shared/site/site-state";
+import { clockTime } from "@/app/_shared/ui/format";
+import { useDrawnWidth } from "@/app/_shared/ui/use-size";
+import { faultIntervalsOf } from "@/lib/faults/intervals";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { TraceEvent } from "@/lib/protocol/trace";
+import type { Role } from "@/lib/protocol/view";
+
+const nameWidth = 96;
+const rowHeight = 22;
+const windowMs = 120_000;
+const top = 20;
+const bottom = 18;
+const epochNameWidth = 54;
+/** Relative to the row, so that states differ by more than colour. */
+const barHeight: Record<SiteState, number> = {
+  primary: 1,
+  replica: 0.56,
+  syncing: 0.3,
+  suspect: 0.56,
+  learner: 0.56,
+  customer: 0.3,
+  diverged: 0.8,
+  dead: 0.56,
+  empty: 0,
+};
+
+/**
+ * Swimlane chart of the last `windowMs`, with one row per site. Bars show each site's state, vertical rules mark new
+ * epochs, brackets mark cut links and a band marks the latest outage. Hidden from screen readers, which get the event
+ * feed instead.
+ */
+export function Lanes({
+  pod,
+  events,
+}: {
+  readonly pod: PodSnapshot;
+  readonly events: readonly TraceEvent[];
+}) {
+  const frame = useRef<HTMLDivElement>(null);
+  const width = useDrawnWidth(frame);
+  const sites = pod.sites.filter((site) => site.status !== "empty");
+  const height = top + sites.length * rowHeight + bottom;
+  const from = Math.max(0, pod.nowMs - windowMs);
+  const span = Math.max(10_000, pod.nowMs - from);
+  const x = (ms: number) => nameWidth + (Math.min(Math.max(ms - from, 0), span) / span) * (width - nameWidth);
+  // The last tick would be cut off by the frame.
+  const ticks = tickTimes(from, from + span).filter((ms) => x(ms) < width - 20);
+  if (width <= nameWidth) return <div ref={frame} />;
+  return (
+    <div ref={frame}>
+      <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true" className="block w-full">
+        <OutageBand pod={pod} x={x} height={height} />
+        {ticks.map((ms) => (
+          <text
+            key={ms}
+            x={x(ms)}
+            y={height - 3}
+            fontSize="11.5"
+            textAnchor="middle"
+            className="fill-muted font-mono"
+          >
+            {clockTime(ms)}
+          </text>
+        ))}
+        {sites.map((site, row) => (
+          <g key={site.id} transform={`translate(0 ${top + row * rowHeight})`}>
+            <text
+              y={rowHeight / 2}
+              dominantBaseline="central"
+              fontSize="13"
+              className="fill-text font-medium"
+            >
+              {site.city}
+            </text>
+            <path d={`M${nameWidth} ${rowHeight / 2}H${width}`} className="stroke-line" />
+            {stateIntervalsOf(events, site, pod.nowMs)
+              .filter((stretch) => stretch.toMs > from)
+              .map((stretch) => (
+                <Bar key={stretch.fromMs} stretch={stretch} x={x} />
+              ))}
+          </g>
+        ))}
+        <CutBrackets pod={pod} events={events} from={from} x={x} height={height} />
+        <EpochRules events={events} from={from} x={x} height={height} />
+      </svg>
+    </div>
+  );
+}
+
+type Scale = (ms: number) => number;
+
+function EpochRules({
+  events,
+  from,
+  x,
+  height,
+}: {
+  readonly events: readonly TraceEvent[];
+  readonly from: number;
+  readonly x: Scale;
+  readonly height: number;
+}) {
+  const rule = `M0 ${top - 4}V${height - bottom}`;
+  const shown = epochsOf(events).filter(({ atMs }) => atMs >= from);
+  return shown.map(({ atMs, epoch }, i) => {
+    const next = shown[i + 1];
+    // If two labels would overlap, keep the later epoch's.
+    const isHidden = next !== undefined && x(next.atMs) - x(atMs) < epochNameWidth;
+    return (
+      <g key={epoch} transform={`translate(${x(atMs)} 0)`}>
+        <path d={rule} className="stroke-text" strokeWidth="1.2" strokeDasharray="2 2" />
+        {!isHidden && (
+          <text y="11" fontSize="11.5" textAnchor="middle" className="fill-text font-medium">
+            epoch {epoch}
+          </text>
+        )}
+      </g>
+    );
+  });
+}
+
+/** A bracket over each period with cut links, labelled unless an epoch label is in the way. */
+function CutBrackets({
+  pod: { nowMs, sites },
+  events,
+  from,
+  x,
+  height,
+}: {
+  readonly pod: PodSnapshot;
+  readonly events: readonly TraceEvent[];
+  readonly from: number;
+  readonly x: Scale;
+  readonly height: number;
+}) {
+  const names = epochsOf(events).filter(({ atMs }) => atMs >= from);
+  const ids = sites.map(({ id }) => id);
+  return cutPeriodsOf(events, ids, nowMs)
+    .filter(({ toMs }) => toMs > from)
+    .map(({ fromMs, toMs }) => {
+      const [left, right] = [x(fromMs), x(toMs)];
+      const middle = (left + right) / 2;
+      const isFree = names.every(({ atMs }) => Math.abs(x(atMs) - middle) > epochNameWidth);
+      const foot = height - bottom;
+      return (
+        <g key={fromMs}>
+          <path
+            d={`M${left} ${foot}V${top - 4}H${right}V${foot}`}
+            className="fill-none stroke-text"
+            strokeWidth="2"
+            strokeDasharray={toMs === nowMs ? `${foot - top + 4 + right - left} 999` : undefined}
+          />
+          {isFree && (
+            <text x={middle} y="11" fontSize="11.5" textAnchor="middle" className="fill-text font-medium">
+              cut
+            </text>
+          )}
+        </g>
+      );
+    });
+}
+
+function Bar({ stretch, x }: { readonly stretch: StateInterval; readonly x: Scale }) {
+  const left = x(stretch.fromMs);
+  const size = (rowHeight - 4) * barHeight[stretch.state];
+  const { fill, stroke } = stateColours[stretch.state];
+  const hollow = stretch.state === "dead";
+  return (
+    <rect
+      x={left}
+      y={(rowHeight - size) / 2}
+      width={Math.max(1.5, x(stretch.toMs) - left - 1)}
+      height={size}
+      rx="2"
+      className={hollow ? `fill-surface ${stroke}` : fill}
+      strokeDasharray={hollow ? "2 2.5" : undefined}
+    />
+  );
+}
+
+function OutageBand({
+  pod,
+  x,
+  height,
+}: {
+  readonly pod: PodSnapshot;
+  readonly x: Scale;
+  readonly height: number;
+}) {
+  if (pod.outage === null) return null;
+  const left = x(pod.outage.lastOkMs);
+  const right = x(pod.outage.firstOkMs ?? pod.nowMs);
+  if (right <= nameWidth) return null;
+  return (
+    <g>
+      <rect
+        x={left}
+        y={top - 4}
+        width={right - left}
+        height={height - top - bottom + 4}
+        className="fill-sunken"
+      />
+      <path
+        d={`M${left} ${top - 4}V${height - bottom}M${right} ${top - 4}V${height - bottom}`}
+        className="stroke-outline"
+      />
+    </g>
+  );
+}
+
+function tickTimes(from: number, to: number): number[] {
+  const step = to - from > 60_000 ? 20_000 : 10_000;
+  const ticks: number[] = [];
+  for (let ms = Math.ceil(from / step) * step; ms <= to; ms += step) ticks.push(ms);
+  return ticks;
+}
+
+/** A period during which a site's state did not change. */
+type StateInterval = { readonly state: SiteState; readonly fromMs: number; readonly toMs: number };
+type EpochStart = { readonly atMs: number; readonly epoch: number };
+
+type TrackedState = { role: Role; status: "alive" | "suspect" | "dead" | "asleep" };
+
+/** The site's state after an event; null if the event does not concern it. */
+function applyEvent(event: TraceEvent, site: string, known: TrackedState): TrackedState | null {
+  if (event.kind === "role" && event.site === site) return { role: event.role, status: "alive" };
+  if (event.kind === "detect" && event.target === site) return { ...known, status: event.state };
+  if (event.kind !== "fault") return null;
+  const fields = event.fields;
+  const concernsSite =
+    typeof fields === "object" && fields !== null && "site" in fields && fields.site === site;
+  return concernsSite && event.verb === "crash" ? { ...known, status: "dead" } : null;
+}
+
+/**
+ * Reconstructs a site's state over time from events, oldest first. Without any, its current state is used throughout.
+ * If the first event is a failure, earlier events have been trimmed and the site is assumed to have been alive until
+ * then.
+ */
+export function stateIntervalsOf(
+  events: readonly TraceEvent[],
+  site: PodSiteSnapshot,
+  nowMs: number,
+): StateInterval[] {
+  const intervals: { state: SiteState; fromMs: number; toMs: number }[] = [];
+  const hasRoleEvent = events.some((event) => event.kind === "role" && event.site === site.id);
+  let known: TrackedState = { role: hasRoleEvent ? "replica" : site.role, status: "alive" };
+  for (const event of events) {
+    const next = applyEvent(event, site.id, known);
+    if (next === null) continue;
+    if (intervals.length === 0 && next.status !== "alive")
+      intervals.push({ state: siteStateOf(known), fromMs: 0, toMs: nowMs });
+    known = next;
+    const state = siteStateOf(known);
+    const last = intervals.at(-1);
+    if (last?.state === state) continue;
+    if (last !== undefined) last.toMs = event.atMs;
+    intervals.push({ state, fromMs: event.atMs, toMs: nowMs });
+  }
+  const present = siteStateOf(site);
+  if (intervals.length > 0 || present === "empty") return intervals;
+  return [{ state: present, fromMs: 0, toMs: nowMs }];
+}
+
+/** When each epoch began. */
+export function epochsOf(events: readonly TraceEvent[]): EpochStart[] {
+  const starts: EpochStart[] = [];
+  for (const event of events) {
+    if (event.kind === "view" && event.epoch > (starts.at(-1)?.epoch ?? 0)) {
+      starts.push({ atMs: event.atMs, epoch: event.epoch });
+    }
+  }
+  return starts;
+}
+
+type CutPeriod = { readonly fromMs: number; readonly toMs: number };
+
+/** Periods in which at least one link was cut or pulled. An ongoing period ends at `nowMs`. */
+export function cutPeriodsOf(
+  events: readonly TraceEvent[],
+  sites: readonly SiteId[],
+  nowMs: number,
+): readonly CutPeriod[] {
+  const faultEvents = events.filter((event) => event.kind === "fault");
+  const times: { fromMs: number; toMs: number }[] = [];
+  for (const { isCut, fromMs, toMs } of faultIntervalsOf(faultEvents, sites)) {
+    if (!isCut) continue;
+    const open = times.at(-1);
+    const endMs = toMs ?? nowMs;
+    if (open === undefined || open.toMs < fromMs) times.push({ fromMs, toMs: endMs });
+    else open.toMs = Math.max(open.toMs, endMs);
+  }
+  return times;
+}

@@ -1,0 +1,282 @@
+import { type ReactNode, useState } from "react";
+import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { FaultToggle, siteFaultActions } from "@/app/_shared/fault-controls/fault-menus";
+import { transportLabels } from "@/app/_shared/site/display-text";
+import { SiteIcon } from "@/app/_shared/site/site-mark";
+import { describeSiteStatus, siteStateOf } from "@/app/_shared/site/site-state";
+import { Button } from "@/app/_shared/ui/button";
+import { ConfirmButton } from "@/app/_shared/ui/confirm";
+import { TextField } from "@/app/_shared/ui/field";
+import { isSevered } from "@/lib/protocol/faults";
+import type { Command } from "@/lib/protocol/lab/command";
+import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+
+/** Every site with its status and fault controls. Also serves as the accessible alternative to the map. */
+export function SiteList({
+  pod,
+  run,
+  chosen,
+}: {
+  readonly pod: PodSnapshot;
+  readonly run: RunCommands;
+  readonly chosen: string | null;
+}) {
+  const ordered = [...pod.sites].sort((a, b) => Number(b.id === chosen) - Number(a.id === chosen));
+  return (
+    <div className="grid items-start gap-3 md:grid-cols-2 2xl:grid-cols-3">
+      {ordered.map((site) => (
+        <SiteGroup
+          key={site.id}
+          site={site}
+          className={`min-w-0 rounded-2xl border bg-surface p-4 ${site.id === chosen ? "border-text" : "border-line"}`}
+        >
+          <SiteFacts pod={pod} site={site} />
+          <SiteActions pod={pod} site={site} run={run} />
+        </SiteGroup>
+      ))}
+    </div>
+  );
+}
+
+function SiteFacts({ pod, site }: { readonly pod: PodSnapshot; readonly site: PodSiteSnapshot }) {
+  if (site.status === "empty") return null;
+  const facts = [
+    `log position ${site.position.epoch}:${site.position.lsn}`,
+    site.via !== null && transportLabels[site.via],
+    site.hidden && "tab in the background",
+    ...siteNotes(pod, site),
+  ].filter((fact) => typeof fact === "string");
+  return (
+    <div className="mt-1 pl-9 text-caption text-muted">
+      <p>{facts.join(" · ")}</p>
+      {site.cannotWrite !== null && <p className="text-text">Cannot write: {site.cannotWrite}</p>}
+    </div>
+  );
+}
+
+type ActionProps = { readonly pod: PodSnapshot; readonly site: PodSiteSnapshot; readonly run: RunCommands };
+
+/** The common fault toggles, with the other controls collapsed below them. */
+function SiteActions({ pod, site, run }: ActionProps) {
+  if (site.status === "empty") return null;
+  return (
+    <>
+      <div className="mt-2 grid grid-cols-[repeat(auto-fill,minmax(8rem,1fr))] gap-1.5">
+        {siteFaultActions.map(({ name, isDone, commands, told }) => (
+          <FaultToggle
+            key={name}
+            isDone={isDone(pod, site)}
+            act={(done) => run(`${site.city} ${told[done ? 1 : 0]}`, ...commands(pod, site, done))}
+          >
+            {name}
+          </FaultToggle>
+        ))}
+      </div>
+      <details className="mt-2">
+        <summary className="w-fit text-note text-muted">More for {site.city}</summary>
+        <div className="mt-2 space-y-3">
+          <AdvancedActions pod={pod} site={site} run={run} />
+          <ConditionForms pod={pod} site={site} run={run} />
+        </div>
+      </details>
+    </>
+  );
+}
+
+/** Each entry is a button label, a status message and a command. */
+function advancedActions(
+  pod: PodSnapshot,
+  { id: site, city, role }: PodSiteSnapshot,
+): readonly (readonly [string, string, Command])[] {
+  const isCut = isSevered(pod.faults, site, "coordinator");
+  const isReplica = role !== "primary" && pod.view.cluster.mode === "active-passive";
+  return [
+    ["Crash and lose the disk", `${city} has crashed and lost its disk`, { do: "crash", site, disk: "lost" }],
+    isCut
+      ? [
+          "Reconnect to the coordinator",
+          `${city} is reconnected to the coordinator`,
+          { do: "mend", from: site, to: "coordinator" },
+        ]
+      : [
+          "Disconnect from the coordinator",
+          `${city} is disconnected from the coordinator`,
+          { do: "cut", from: site, to: "coordinator" },
+        ],
+    ...(isReplica
+      ? ([
+          ["Promote", `Promoting ${city}`, { do: "promote", site }],
+          ["Fail back", `Failing back to ${city}`, { do: "failback", site }],
+          ["Rejoin as a replica", `${city} is rejoining as a replica`, { do: "rejoin", site }],
+        ] as const)
+      : []),
+  ];
+}
+
+function AdvancedActions({ pod, site, run }: ActionProps) {
+  return (
+    <div className="flex flex-wrap gap-1.5">
+      {advancedActions(pod, site).map(([words, text, command]) => (
+        <Button key={words} size="small" onClick={() => void run(text, command)}>
+          {words}
+        </Button>
+      ))}
+      <ConfirmButton
+        size="small"
+        text="Remove student"
+        label={`Remove student from ${site.city}`}
+        question={`Remove the student from ${site.city}?`}
+        explain="The student is notified, the city’s data is deleted, and someone else can take the city."
+        confirm="Remove"
+        onConfirm={() => void run(`The student was removed from ${site.city}`, { do: "kick", site: site.id })}
+      />
+    </div>
+  );
+}
+
+type ConditionProps = {
+  readonly pod: PodSnapshot;
+  readonly site: PodSiteSnapshot;
+  readonly run: RunCommands;
+};
+
+/** Faults that degrade a running site: clock skew, disk latency and a limited apply rate. */
+function ConditionForms({ pod, site, run }: ConditionProps) {
+  const condition = pod.faults.sites.find((entry) => entry.site === site.id)?.condition;
+  const { id, city } = site;
+  return (
+    <>
+      <NumberForm
+        label="Clock skew (s)"
+        submit="Set clock"
+        range={[-86_400, 86_400]}
+        present={(condition?.skewMs ?? 0) / 1000}
+        onSubmit={(seconds) =>
+          run(`${city}'s clock skew is ${signedSeconds(Math.round(seconds * 1000))}`, {
+            do: "clock",
+            site: id,
+            skewMs: Math.round(seconds * 1000),
+          })
+        }
+      />
+      <NumberForm
+        label="Disk latency (ms)"
+        submit="Set latency"
+        range={[0, 60_000]}
+        present={condition?.diskDelayMs ?? 0}
+        onSubmit={(delayMs) =>
+          run(`${city}'s disk takes ${delayMs} ms per write`, { do: "disk", site: id, delayMs })
+        }
+      />
+      <NumberForm
+        label="Writes applied per second (0 for no limit)"
+        submit="Set limit"
+        range={[0, 100_000]}
+        present={condition?.applyPerSec ?? 0}
+        onSubmit={(perSec) => {
+          const words = perSec === 0 ? "writes at full speed" : `at most ${perSec} writes per second`;
+          return run(`${city} applies ${words}`, {
+            do: "apply",
+            site: id,
+            opsPerSec: perSec === 0 ? null : perSec,
+          });
+        }}
+      />
+    </>
+  );
+}
+
+function NumberForm({
+  label,
+  submit,
+  range: [min, max],
+  present,
+  onSubmit,
+}: {
+  readonly label: string;
+  readonly submit: string;
+  readonly range: readonly [number, number];
+  readonly present: number;
+  readonly onSubmit: (value: number) => Promise<boolean>;
+}) {
+  const [text, setText] = useState(String(present));
+  return (
+    <form
+      className="flex items-end gap-1.5"
+      onSubmit={(event) => {
+        event.preventDefault();
+        void onSubmit(Number(text));
+      }}
+    >
+      <TextField
+        label={label}
+        type="number"
+        step="any"
+        min={min}
+        max={max}
+        required
+        className="w-40"
+        value={text}
+        onChange={(event) => setText(event.target.value)}
+      />
+      <Button type="submit">{submit}</Button>
+    </form>
+  );
+}
+
+/** An ARIA group named after the city and headed by the site's role and status. */
+function SiteGroup({
+  site,
+  children,
+  className,
+}: {
+  readonly site: PodSiteSnapshot;
+  readonly children?: ReactNode;
+  readonly className?: string;
+}) {
+  return (
+    // biome-ignore lint/a11y/useSemanticElements: the group describes a site, not a set of form fields.
+    <div role="group" aria-label={site.city} className={className}>
+      <div className="flex min-w-0 items-center gap-2">
+        <SiteIcon state={siteStateOf(site)} />
+        <p className="min-w-0 leading-tight">
+          <span className="font-medium">{site.city}</span>
+          <span className="text-caption text-muted">, {describeSiteStatus(site)}</span>
+        </p>
+      </div>
+      {children}
+    </div>
+  );
+}
+
+/** Under traffic a healthy replica is always a write or two behind. */
+const minReportedLag = 3;
+
+/** Describes a site's active faults and replication lag. */
+function siteNotes(pod: PodSnapshot, site: PodSiteSnapshot): string[] {
+  if (site.status === "empty") return [];
+  const condition = pod.faults.sites.find((entry) => entry.site === site.id)?.condition;
+  const cutFrom = (outsider: string) =>
+    pod.faults.links.some(
+      ({ from, to, condition: link }) =>
+        (link.cut || link.pulled) &&
+        ((from === site.id && to === outsider) || (from === outsider && to === site.id)),
+    );
+  const notes = [
+    condition?.paused === true && "paused",
+    cutFrom("coordinator") && "cut off from the coordinator",
+    cutFrom("edge") && "cut off from clients",
+    condition !== undefined && condition.skewMs !== 0 && `clock ${signedSeconds(condition.skewMs)}`,
+    condition !== undefined && condition.driftPpm !== 0 && "clock drifts",
+    condition !== undefined && condition.diskDelayMs > 0 && `disk latency ${condition.diskDelayMs} ms`,
+    condition !== undefined &&
+      condition.applyPerSec !== null &&
+      `applies at most ${condition.applyPerSec} writes per second`,
+    site.lagOps !== null && site.lagOps >= minReportedLag && `${site.lagOps} writes behind`,
+  ];
+  return notes.filter((note) => typeof note === "string");
+}
+
+function signedSeconds(ms: number): string {
+  return `${ms < 0 ? "−" : "+"}${Math.abs(ms) / 1000} s`;
+}

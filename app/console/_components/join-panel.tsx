@@ -1,0 +1,115 @@
+"use client";
+import { useState } from "react";
+import { joinOrigin, useJoinOrigins } from "@/app/_shared/join/join-origins";
+import { displayUrl, isLoopback, originOf } from "@/app/_shared/join/join-url";
+import { Address, QrCode } from "@/app/_shared/join/qr-code";
+import { copyText } from "@/app/_shared/ui/clipboard";
+import { SelectField, TextField } from "@/app/_shared/ui/field";
+
+const otherAddress = "other";
+
+/** State of the picker for the server address that students use. */
+export type JoinAddress = {
+  /** Origin for the QR code and join links. */
+  readonly origin: string;
+  /** The teacher has not chosen an address, so `origin` follows the network. */
+  readonly isAutomatic: boolean;
+  readonly known: readonly string[];
+  readonly picked: string;
+  readonly typed: string;
+  readonly pick: (choice: string) => void;
+  readonly type: (address: string) => void;
+};
+
+/**
+ * Lists the server's addresses, most likely first, and tracks the teacher's choice. On `localhost` it defaults to the
+ * first address that other devices can reach.
+ */
+export function useJoinAddress(code: string): JoinAddress {
+  const origins = useJoinOrigins(code);
+  const [choice, setChoice] = useState<string | null>(null);
+  const [typed, setTyped] = useState("");
+  const best = joinOrigin(origins, null);
+  const known = [...new Set([best, ...origins.current, location.origin])];
+  const picked = choice === otherAddress ? choice : joinOrigin(origins, choice);
+  const typedOrigin = originOf(typed.includes("://") ? typed : `http://${typed}`);
+  return {
+    origin: picked === otherAddress ? (typedOrigin ?? best) : picked,
+    isAutomatic: picked !== choice,
+    known,
+    picked,
+    typed,
+    pick: setChoice,
+    type: setTyped,
+  };
+}
+
+/** The lab code, join link and QR code, with an address picker. */
+export function JoinPanel({ code, address }: { readonly code: string; readonly address: JoinAddress }) {
+  const joinUrl = `${address.origin}/lab/${code}`;
+  return (
+    <section aria-label="How to join" className="w-full max-w-[27rem]">
+      <div className="flex items-center gap-4">
+        <QrCode text={joinUrl} className="size-29 shrink-0 rounded-xl border border-line" />
+        <div className="min-w-0">
+          <p translate="no" className="font-mono text-section font-strong tracking-[0.05em]">
+            {code}
+          </p>
+          <Address url={joinUrl} className="mt-1 text-note text-muted" />
+          <CopyButton key={joinUrl} text={joinUrl} />
+        </div>
+      </div>
+      {isLoopback(address.origin) && (
+        <p className="mt-3 text-note">
+          This address only works on this computer. Choose one that students can reach.
+        </p>
+      )}
+      <details className="mt-3" open={isLoopback(address.origin)}>
+        <summary className="w-fit text-note text-muted">Use another address</summary>
+        <div className="mt-2 grid gap-3">
+          <SelectField
+            label="Address for students"
+            value={address.picked}
+            onChange={(event) => address.pick(event.target.value)}
+            options={[
+              ...address.known.map((value) => ({ value, text: addressText(value) })),
+              { value: otherAddress, text: "another address…" },
+            ]}
+          />
+          {address.picked === otherAddress && (
+            <TextField
+              label="Address students can reach"
+              mono
+              placeholder="192.168.1.20:3000"
+              value={address.typed}
+              onChange={(event) => address.type(event.target.value)}
+            />
+          )}
+          <p className="text-caption text-muted">
+            If phones cannot open the link, check that they are on the same network and that this computer's
+            firewall allows Node.js. Docker and VPN addresses will not work.{" "}
+            <a href="/check" target="_blank" rel="noreferrer" className="text-text underline">
+              Run the room check
+            </a>
+          </p>
+        </div>
+      </details>
+    </section>
+  );
+}
+
+function addressText(origin: string): string {
+  return isLoopback(origin) ? `${displayUrl(origin)} (this computer only)` : displayUrl(origin);
+}
+
+function CopyButton({ text }: { readonly text: string }) {
+  const [label, setLabel] = useState("Copy link");
+  async function copy(): Promise<void> {
+    setLabel((await copyText(text)) ? "Copied" : "Copy the address above by hand");
+  }
+  return (
+    <button type="button" className="mt-1 text-note font-city underline" onClick={() => void copy()}>
+      <span aria-live="polite">{label}</span>
+    </button>
+  );
+}

@@ -1,0 +1,59 @@
+"use client";
+import { type FormEvent, useState } from "react";
+import { consolePath } from "@/app/_shared/lab/remembered-labs";
+import { Button, buttonClass } from "@/app/_shared/ui/button";
+import { TextField } from "@/app/_shared/ui/field";
+import { MessagePage } from "@/app/_shared/ui/message-page";
+import { parseConsoleLink } from "./console-link";
+
+/** Asks for the console link when the address has no key, or one that the server has rejected. */
+export function KeyPage({ code, rejectedKey }: { readonly code: string; readonly rejectedKey?: string }) {
+  const [pasted, setPasted] = useState("");
+  const [problem, setProblem] = useState("");
+
+  function open(event: FormEvent): void {
+    event.preventDefault();
+    const link = parseConsoleLink(pasted, code);
+    if (link === null) setProblem("That link has no key. A console link contains #key= followed by the key.");
+    else if (link.code === code && link.key === rejectedKey)
+      setProblem("That is the same key. Check that you copied the whole link.");
+    else location.assign(consolePath(link.code, link.key));
+  }
+
+  return (
+    <MessagePage
+      title={rejectedKey === undefined ? "This console needs its key" : "That is not this lab's key"}
+    >
+      <p>
+        {rejectedKey === undefined
+          ? "Paste the console link that you got when you created the lab."
+          : "The link may have been cut short. Paste the whole console link."}
+      </p>
+      <p>If you have opened this console in this browser before, it is listed on the home page.</p>
+      <form className="grid gap-3" onSubmit={open}>
+        <TextField
+          label="Console link"
+          mono
+          required
+          autoFocus
+          autoComplete="off"
+          autoCapitalize="off"
+          spellCheck={false}
+          value={pasted}
+          onChange={(event) => setPasted(event.target.value)}
+        />
+        <p role="alert" className="text-text">
+          {problem}
+        </p>
+        <div className="flex flex-wrap gap-3">
+          <Button type="submit" tone="main">
+            Open the console
+          </Button>
+          <a href="/" className={buttonClass("plain", "normal")}>
+            Go to the home page
+          </a>
+        </div>
+      </form>
+    </MessagePage>
+  );
+}

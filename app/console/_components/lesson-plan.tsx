@@ -1,0 +1,342 @@
+import { useEffect, useRef, useState } from "react";
+import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
+import type { NameOf } from "@/app/_shared/site/names";
+import { Button } from "@/app/_shared/ui/button";
+import { seconds } from "@/app/_shared/ui/format";
+import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { classResultOf } from "@/lib/lesson/class-result";
+import { capitalise } from "@/lib/protocol/format";
+import {
+  type ActSnapshot,
+  actSteps,
+  type LessonSnapshot,
+  type TeacherSnapshot,
+} from "@/lib/protocol/lab/lesson";
+import { MergeFunctionPicker } from "./class-functions";
+import type { RunLessonCommand } from "./rerun-warning";
+
+/** Longer texts get a smaller or wider layout, so that the predictions stay in view. */
+const longTitleChars = 40;
+const longScriptChars = 140;
+const longAnswerChars = 36;
+
+type Jump = (act: ActSnapshot) => void;
+
+/** The sidebar: finished acts with their results, the current act with its script and controls, and upcoming acts. */
+export function LessonPlan({
+  lesson,
+  teacher,
+  here,
+  code,
+  nameOf,
+  run,
+  lead,
+  back,
+}: {
+  readonly lesson: LessonSnapshot;
+  readonly teacher: TeacherSnapshot | null;
+  /** Number of connected cities, including bots. */
+  readonly here: number;
+  readonly code: string;
+  readonly nameOf: NameOf;
+  readonly run: RunCommands;
+  readonly lead: RunLessonCommand;
+  readonly back: (() => void) | null;
+}) {
+  const { acts, act } = lesson;
+  const stalled = teacher?.stalled;
+  const langProps = useLessonTextAttributes();
+  const onJump: Jump = ({ id }) => void lead("", { do: "act", id });
+  const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
+  const current = useScrollToAct(currentIndex);
+  const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
+  return (
+    <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
+      <div className="max-lg:hidden">
+        <ActList acts={acts} from={0} to={currentIndex} onJump={onJump} label="Earlier acts" />
+      </div>
+      <section
+        ref={current}
+        aria-label="Now"
+        className={currentIndex > 0 ? "-mx-2 px-2 lg:mt-3 lg:border-t-2 lg:border-text lg:pt-4" : ""}
+      >
+        <h1
+          className={`${title.length > longTitleChars ? "text-xl" : "text-[1.875rem]"} leading-[1.1] font-strong tracking-[-0.035em]`}
+        >
+          {lesson.isOver ? (
+            "The lesson is over"
+          ) : act !== null ? (
+            <>
+              {act.index + 1} <AuthoredText>{title}</AuthoredText>
+            </>
+          ) : (
+            <AuthoredText>{title}</AuthoredText>
+          )}
+        </h1>
+        {act !== null && act.task.do !== "merge" && <Steps now={act.step} />}
+        {teacher !== null && teacher.say !== "" && (
+          <p
+            {...langProps}
+            className={`mt-4.5 ${teacher.say.length > longScriptChars ? "text-base" : "text-lead"} leading-[1.3] font-medium tracking-[-0.02em] text-pretty`}
+          >
+            “{quotable(teacher.say)}”
+          </p>
+        )}
+        {act?.waitingFor && (
+          <p role="status" className="mt-3 text-muted">
+            {act.waitingFor}
+          </p>
+        )}
+        {act !== null && teacher?.meantFor !== undefined && (
+          <RestartAct
+            act={act.id}
+            bots={teacher.meantFor - here}
+            run={run}
+            lead={lead}
+            why={`This act is designed for ${teacher.meantFor} cities.`}
+            label={
+              teacher.meantFor > here
+                ? `Add ${formatCount(teacher.meantFor - here, "bot")}`
+                : "Restart with everyone"
+            }
+          />
+        )}
+        {act !== null && stalled !== undefined && (
+          <RestartAct
+            act={act.id}
+            bots={stalled.botsNeeded}
+            run={run}
+            // Ask before discarding a result, but not before discarding a stalled run.
+            lead={act.step === "explain" ? lead : run}
+            why={`Nobody can write: ${describeUnreachable(stalled.missing.map(nameOf))}, and too few sites are left.`}
+            label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${formatCount(stalled.botsNeeded, "bot")}`}`}
+          />
+        )}
+        {act?.question && teacher !== null && (
+          <PredictionCounts
+            answers={act.question.answers}
+            counts={teacher.counts}
+            className={act.step === "predict" ? "" : "max-lg:hidden"}
+          />
+        )}
+        {teacher?.functions !== undefined && act !== null && (
+          <MergeFunctionPicker functions={teacher.functions} isLive={act.task.do !== "merge"} lead={lead} />
+        )}
+        {lesson.isOver && lesson.reportToken !== undefined && (
+          <a
+            href={`/report/${code}#${lesson.reportToken}`}
+            target="_blank"
+            rel="noreferrer"
+            className="mt-4 inline-block text-words font-city underline"
+          >
+            Open the class report
+          </a>
+        )}
+        <ActControls act={act} teacher={teacher} lead={lead} back={back} className="max-lg:hidden" />
+      </section>
+      <div className="mt-auto pt-6 max-lg:hidden">
+        <ActList acts={acts} from={currentIndex + 1} to={acts.length} onJump={onJump} label="Upcoming acts" />
+      </div>
+      <details className="mt-4 lg:hidden">
+        <summary className="w-fit text-muted">All acts</summary>
+        <ActControls act={act} teacher={teacher} lead={lead} back={back} />
+        <ActList acts={acts} from={0} to={acts.length} onJump={onJump} label="All acts" />
+      </details>
+    </div>
+  );
+}
+
+/** In a long lesson the list of finished acts would push the current one out of the sidebar. */
+function useScrollToAct(index: number) {
+  const section = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if (index >= 0) section.current?.scrollIntoView({ block: "nearest" });
+  }, [index]);
+  return section;
+}
+
+/** Offers to add `bots` bots and restart an act that has too few sites. */
+function RestartAct({
+  act,
+  bots,
+  why,
+  label,
+  run,
+  lead,
+}: {
+  readonly act: string;
+  readonly bots: number;
+  readonly why: string;
+  readonly label: string;
+  readonly run: RunCommands;
+  readonly lead: RunLessonCommand;
+}) {
+  const [isRestarting, setRestarting] = useState(false);
+  async function restart(): Promise<void> {
+    setRestarting(true);
+    if (bots <= 0 || (await run("", { do: "addBots", count: bots }))) await lead("", { do: "act", id: act });
+    setRestarting(false);
+  }
+  return (
+    <div className="mt-3 flex flex-wrap items-center justify-between gap-3">
+      <p role="status" className="text-muted">
+        {why}
+      </p>
+      <Button disabled={isRestarting} onClick={() => void restart()}>
+        {label}
+      </Button>
+    </div>
+  );
+}
+
+function ActList({
+  acts,
+  from,
+  to,
+  onJump,
+  label,
+}: {
+  readonly acts: readonly ActSnapshot[];
+  readonly from: number;
+  readonly to: number;
+  readonly onJump: Jump;
+  readonly label: string;
+}) {
+  if (from >= to) return null;
+  return (
+    <ol aria-label={label} start={from + 1}>
+      {acts.slice(from, to).map((act, i) => (
+        <li key={act.id}>
+          <button
+            type="button"
+            title={`Go to “${act.title}”`}
+            className="-mx-2 flex min-h-8 w-[calc(100%+1rem)] items-center gap-2.5 rounded-lg px-2 text-left hover:bg-sunken"
+            onClick={() => onJump(act)}
+          >
+            <span className="min-w-4 shrink-0 font-medium text-muted">{from + i + 1}</span>
+            <span className="min-w-0 truncate">
+              <AuthoredText>{act.title}</AuthoredText>
+            </span>
+            <span className="ml-auto text-note whitespace-nowrap text-muted">{summariseResult(act)}</span>
+          </button>
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Rarely used controls. On a phone they go under "All acts", so that the map is visible without scrolling. */
+function ActControls({
+  act,
+  teacher,
+  lead,
+  back,
+  className = "",
+}: {
+  readonly act: LessonSnapshot["act"];
+  readonly teacher: TeacherSnapshot | null;
+  readonly lead: RunLessonCommand;
+  readonly back: (() => void) | null;
+  readonly className?: string;
+}) {
+  return (
+    <div
+      className={`mt-4 flex flex-wrap gap-x-4 text-note text-muted [&>button]:min-h-8 [&>button:hover]:text-text ${className}`}
+    >
+      {back !== null && (
+        <button type="button" title="Page Up or Left Arrow" onClick={back}>
+          Back
+        </button>
+      )}
+      {act !== null && teacher !== null && (
+        <>
+          <button type="button" onClick={() => void lead("", { do: "act", id: act.id })}>
+            Restart act
+          </button>
+          <button type="button" onClick={() => void lead("", { do: "skip" })}>
+            Skip act
+          </button>
+          <button
+            type="button"
+            aria-pressed={teacher.isStopped}
+            className="aria-pressed:font-strong aria-pressed:text-text"
+            onClick={() =>
+              void (teacher.isStopped
+                ? lead("The act's timer has resumed", { do: "go" })
+                : lead("The act's timer is paused", { do: "stop" }))
+            }
+          >
+            Pause timer
+          </button>
+        </>
+      )}
+    </div>
+  );
+}
+
+function Steps({ now }: { readonly now: (typeof actSteps)[number] }) {
+  const at = actSteps.indexOf(now);
+  return (
+    <ol aria-label="Steps of this act" className="mt-3.5 grid grid-cols-4 gap-1 text-note">
+      {actSteps.map((step, i) => (
+        <li
+          key={step}
+          aria-current={step === now ? "step" : undefined}
+          className={`border-t-[5px] pt-1.5 ${i <= at ? "border-text" : "border-line"} ${step === now ? "font-strong" : "text-muted"}`}
+        >
+          {capitalise(step)}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Live prediction counts, which the projector does not show. */
+function PredictionCounts({
+  answers,
+  counts,
+  className,
+}: {
+  readonly answers: readonly string[];
+  readonly counts: readonly number[];
+  readonly className: string;
+}) {
+  const maxCount = Math.max(1, ...counts);
+  const isLong = answers.some(({ length }) => length > longAnswerChars);
+  const layout = isLong ? "grid-cols-[minmax(0,1fr)_4rem] py-1 text-note" : "grid-cols-[9rem_1fr] py-0.5";
+  return (
+    <div className={`mt-5.5 ${className}`}>
+      <p className="text-muted">Predictions (only you can see these)</p>
+      <dl>
+        {answers.map((answer, i) => (
+          <div key={answer} className={`grid min-h-7 items-center gap-x-2 ${layout}`}>
+            <dt className="leading-tight">
+              <AuthoredText>{answer}</AuthoredText>
+            </dt>
+            <dd className="flex items-center gap-2 font-semibold whitespace-nowrap">
+              <span
+                aria-hidden="true"
+                className="h-3.5 rounded bg-outline"
+                style={{ width: `${((counts[i] ?? 0) / maxCount) * (isLong ? 2 : 6.5)}rem` }}
+              />
+              {counts[i] ?? 0}
+            </dd>
+          </div>
+        ))}
+      </dl>
+    </div>
+  );
+}
+
+/** A short summary such as "3 lost", "21.0 s down" or "nothing lost". */
+function summariseResult(act: ActSnapshot): string | null {
+  if (act.result === null) return null;
+  const result = classResultOf(act.result, act.does);
+  if (result.missing !== undefined) return `${result.lostWrites} lost so far`;
+  if (result.lostWrites > 0) return `${result.lostWrites} lost`;
+  if (result.backgroundLost > 0) return `${result.backgroundLost} lost (background)`;
+  if (result.unknownWrites !== undefined) return `${result.unknownWrites} unknown`;
+  // Without a failover, the main result is the downtime until somebody intervened.
+  return result.phases === null && result.downMs > 0 ? `${seconds(result.downMs)} down` : "nothing lost";
+}

@@ -1,0 +1,142 @@
+"use client";
+import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react";
+import { useTicking } from "@/app/_shared/ui/use-store";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+
+/** Advances the lesson. Pinned to the bottom of the screen on a phone. */
+export function NextButton({
+  step,
+  children,
+}: {
+  readonly step: Step | null;
+  /** Rendered below the step's label. */
+  readonly children?: ReactNode;
+}) {
+  return (
+    <div className="flex max-lg:fixed max-lg:right-4 max-lg:bottom-4 max-lg:left-32 max-lg:z-20 lg:mt-3">
+      <button
+        type="button"
+        disabled={step === null}
+        aria-disabled={step?.isGuarded}
+        className="aria-disabled:opacity-70 flex min-h-18 min-w-0 flex-1 items-center justify-between gap-4 rounded-[1.625rem] bg-text px-5 text-left text-[2.125rem] lg:px-6 font-strong tracking-[-0.03em] text-canvas disabled:bg-sunken disabled:text-muted lg:min-h-24"
+        onClick={() => void step?.go()}
+      >
+        <span className="shrink-0 leading-none">
+          Next
+          {step !== null && (
+            <span
+              aria-hidden="true"
+              className="mt-1.5 block text-note font-medium tracking-normal opacity-70 max-lg:hidden"
+            >
+              Space
+            </span>
+          )}
+        </span>
+        <span className="min-w-0 text-right text-base leading-tight font-medium tracking-normal text-balance">
+          <span className="line-clamp-3 wrap-anywhere">{step?.words}</span>
+          {children}
+        </span>
+      </button>
+    </div>
+  );
+}
+
+/** Time left until the lesson advances automatically. */
+export function AutoAdvanceCountdown({ pod, atMs }: { readonly pod: PodSnapshot; readonly atMs: number }) {
+  const leftMs = atMs - useTicking(pod.nowMs, true);
+  if (leftMs <= 0) return null;
+  return (
+    <span className="block font-normal opacity-70">{`automatically in ${Math.ceil(leftMs / 1000)} s`}</span>
+  );
+}
+
+/** The label and handler of the Next button. */
+export type Step = {
+  readonly words: string;
+  readonly go: () => Promise<unknown>;
+  /** Presses are ignored for the moment. */
+  readonly isGuarded?: boolean;
+};
+
+/** Longer than a double click, and as long as the server ignores a Next after an automatic step. */
+const guardMs = 700;
+
+/**
+ * Ignores Next while a press is in flight, and briefly after it has finished or the lesson's `position` has changed:
+ * such a press was meant for the previous step.
+ */
+export function useGuardedStep(step: Step | null, position: string): Step | null {
+  const [inFlight, setInFlight] = useState<{ readonly words: string; readonly position: string } | null>(
+    null,
+  );
+  const [presses, setPresses] = useState(0);
+  const moment = `${presses} ${position}`;
+  const [settled, setSettled] = useState(moment);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(moment), guardMs);
+    return () => clearTimeout(timer);
+  }, [moment]);
+  if (step === null) return null;
+  const isGuarded = inFlight !== null || settled !== moment;
+  return {
+    words: inFlight?.position === position ? `${inFlight.words}…` : step.words,
+    isGuarded,
+    async go() {
+      if (isGuarded) return;
+      setInFlight({ words: step.words, position });
+      await step.go();
+      setInFlight(null);
+      setPresses((count) => count + 1);
+    },
+  };
+}
+
+/** For `onClickCapture`: drops the second click of a double click, however slow the system's setting for it is. */
+export function ignoreRepeatedClick(event: UIEvent): void {
+  if (event.detail < 2) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+
+const textInputSelector = "input, select, textarea, [contenteditable]";
+const controlSelector = `${textInputSelector}, button, a, summary, [role=button]`;
+
+/**
+ * Binds Space and a presenter clicker's keys to Next and Back. A control with keyboard focus keeps Space. A clicked
+ * control is blurred, so that Space after crashing a city advances the lesson instead of restarting the city.
+ */
+export function usePresenterKeys(next: Step | null, back: (() => void) | null): void {
+  const steps = useRef({ next, back });
+  steps.current = { next, back };
+  useEffect(() => {
+    function onKey(event: KeyboardEvent): void {
+      const target = event.target instanceof Element ? event.target : null;
+      // The partition line handles arrow keys itself.
+      if (event.defaultPrevented) return;
+      if (event.altKey || event.ctrlKey || event.metaKey || target?.closest(textInputSelector)) return;
+      // Holding Enter would click the focused button again and again.
+      if (event.repeat && event.key === "Enter") event.preventDefault();
+      if (target?.closest("dialog") || document.querySelector("dialog[open]")) return;
+      const isForward = event.key === "PageDown" || event.key === "ArrowRight";
+      const isBack = event.key === "PageUp" || event.key === "ArrowLeft";
+      const isSpace = event.key === " " && target?.closest(controlSelector) === null;
+      if (!isForward && !isBack && !isSpace) return;
+      event.preventDefault();
+      if (event.repeat) return;
+      if (isBack) steps.current.back?.();
+      else void steps.current.next?.go();
+    }
+    function blurClickedControl(event: MouseEvent): void {
+      const clicked =
+        event.target instanceof Element ? event.target.closest("button, summary, [role=button]") : null;
+      if (event.detail > 0 && clicked !== null && clicked === document.activeElement)
+        (clicked as HTMLElement | SVGElement).blur();
+    }
+    addEventListener("keydown", onKey);
+    addEventListener("click", blurClickedControl);
+    return () => {
+      removeEventListener("keydown", onKey);
+      removeEventListener("click", blurClickedControl);
+    };
+  }, []);
+}

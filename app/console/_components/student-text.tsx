@@ -1,0 +1,151 @@
+"use client";
+import { useEffect, useState } from "react";
+import { readStudentText } from "@/app/_shared/lab/api";
+import { Button } from "@/app/_shared/ui/button";
+import { TextField } from "@/app/_shared/ui/field";
+import type { StudentText, StudentTextEntry } from "@/lib/protocol/lab/student-text";
+import type { LabClient } from "@/lib/session/view-model";
+import { Modal } from "./modal";
+import { ignoreRepeatedClick } from "./next";
+
+type Props = {
+  readonly code: string;
+  readonly labKey: string;
+  readonly removedIds: readonly string[];
+  readonly command: LabClient["command"];
+};
+
+const pollMs = 2_000;
+
+/** Opens the list of what students have typed, where the teacher can remove a line. */
+export function StudentTextButton(props: Props) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button type="button" className="min-h-10 font-city" onClick={() => setOpen(true)}>
+        Student text
+      </button>
+      {isOpen && (
+        <Modal title="What students typed" onClose={() => setOpen(false)}>
+          <p className="mt-1 text-muted">
+            Removing a line hides it on phones, on the projector and in the report. It still counts as a
+            write, so the results do not change.
+          </p>
+          <StudentTextList {...props} />
+          <form method="dialog" className="mt-3 text-right">
+            <Button type="submit">Close</Button>
+          </form>
+        </Modal>
+      )}
+    </>
+  );
+}
+
+function StudentTextList({ code, labKey, removedIds, command }: Props) {
+  const [query, setQuery] = useState("");
+  const [commandError, setCommandError] = useState<string | null>(null);
+  const { found, loadError } = useStudentText(code, labKey, query.trim());
+  // New lines arrive at the top. The rows hold still under the mouse, or a click would remove the wrong one.
+  const [held, setHeld] = useState<StudentText | null>(null);
+
+  async function toggle(id: string): Promise<void> {
+    const answer = await command({ do: removedIds.includes(id) ? "restoreText" : "removeText", id });
+    setCommandError(answer.ok ? null : answer.error.message);
+  }
+
+  return (
+    <>
+      <TextField
+        label="Search by text or city"
+        className="mt-3"
+        maxLength={100}
+        value={query}
+        onChange={(event) => {
+          setQuery(event.target.value);
+          setHeld(null);
+        }}
+      />
+      <p role="alert" className="mt-2 font-medium">
+        {commandError ?? loadError}
+      </p>
+      <p className="text-note text-muted">{summaryOf(found, query)}</p>
+      <ul className="-mx-1 mt-1 h-[40dvh] overflow-y-auto px-1">
+        {(held ?? found)?.entries.map((entry) => (
+          <Row
+            key={entry.id}
+            entry={{ ...entry, isRemoved: removedIds.includes(entry.id) }}
+            onAim={(isAimedAt) => setHeld(isAimedAt ? found : null)}
+            onToggle={() => void toggle(entry.id)}
+          />
+        ))}
+      </ul>
+    </>
+  );
+}
+
+function summaryOf(found: StudentText | null, query: string): string {
+  if (found === null) return "Loading…";
+  if (found.total === 0) return query === "" ? "Nobody has typed anything yet." : "Nothing matches.";
+  return found.total > found.entries.length
+    ? `Showing the newest ${found.entries.length} of ${found.total}. Search to find older ones.`
+    : "Newest first";
+}
+
+function Row({
+  entry: { id, text, authors, isRemoved },
+  onAim,
+  onToggle,
+}: {
+  readonly entry: StudentTextEntry;
+  readonly onAim: (isAimedAt: boolean) => void;
+  readonly onToggle: () => void;
+}) {
+  return (
+    <li className="flex items-start gap-3 border-t border-line py-2">
+      <div id={`text-${id}`} className="min-w-0 flex-1">
+        <p
+          dir="auto"
+          translate="no"
+          className={`whitespace-pre-wrap wrap-anywhere ${isRemoved ? "text-muted line-through" : ""}`}
+        >
+          {text}
+        </p>
+        <p className="truncate text-note text-muted">{authors.join(", ")}</p>
+      </div>
+      <Button
+        aria-describedby={`text-${id}`}
+        onPointerEnter={() => onAim(true)}
+        onPointerLeave={() => onAim(false)}
+        onClickCapture={ignoreRepeatedClick}
+        onClick={() => {
+          onAim(false);
+          onToggle();
+        }}
+      >
+        {isRemoved ? "Restore" : "Remove"}
+      </Button>
+    </li>
+  );
+}
+
+function useStudentText(code: string, labKey: string, query: string) {
+  const [found, setFound] = useState<StudentText | null>(null);
+  const [loadError, setLoadError] = useState<string | null>(null);
+  useEffect(() => {
+    let isCurrent = true;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    async function poll(): Promise<void> {
+      const answer = await readStudentText(code, labKey, query);
+      if (!isCurrent) return;
+      if (answer.ok) setFound(answer.value);
+      setLoadError(answer.ok ? null : answer.error.message);
+      timer = setTimeout(() => void poll(), pollMs);
+    }
+    void poll();
+    return () => {
+      isCurrent = false;
+      clearTimeout(timer);
+    };
+  }, [code, labKey, query]);
+  return { found, loadError };
+}

@@ -1,0 +1,25 @@
+import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { type Step, useGuardedStep } from "./next";
+import { useRerunWarning } from "./rerun-warning";
+
+/** What Next and Back do now. A partition that is drawn on the map but not yet applied takes over both. */
+export function useLessonSteps(
+  { lesson, teacher }: LabSnapshot,
+  run: RunCommands,
+  partition: (Step & { readonly cancel: () => void }) | null,
+) {
+  const { lead, warning } = useRerunWarning(lesson, run);
+  const act = lesson?.act ?? null;
+  const forward: Step = {
+    words: teacher?.next ?? "",
+    go: () => lead("", teacher?.isTakeawayNext ? { do: "takeaway", show: true } : { do: "next" }),
+  };
+  const backward = () => void lead("", act?.showsTakeaway ? { do: "takeaway", show: false } : { do: "back" });
+  const next = useGuardedStep(
+    partition ?? (lesson === null || lesson.isOver ? null : forward),
+    `${act?.id} ${act?.step} ${teacher?.next}`,
+  );
+  const back = partition?.cancel ?? (act !== null || lesson?.isOver ? backward : null);
+  return { next, back, lead, warning };
+}

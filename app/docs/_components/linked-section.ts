@@ -1,0 +1,19 @@
+import { trimLink } from "@/app/_shared/ui/trim-link";
+
+/**
+ * Handles the URL fragments that the browser cannot: a section that has moved to another page, or an anchor with
+ * trailing punctuation. Returns an unsubscribe function.
+ */
+export function followSectionLinks(): () => void {
+  showLinkedSection();
+  addEventListener("hashchange", showLinkedSection);
+  return () => removeEventListener("hashchange", showLinkedSection);
+}
+
+function showLinkedSection(): void {
+  const fragment = location.hash.slice(1);
+  const target = document.getElementById(trimLink(fragment));
+  if (target === null) return;
+  if (target instanceof HTMLAnchorElement && target.hasAttribute("data-moved")) location.replace(target.href);
+  else if (target.id !== fragment) target.scrollIntoView();
+}

@@ -1,0 +1,41 @@
+import type { ReactNode } from "react";
+import { SiteIcon } from "@/app/_shared/site/site-mark";
+import type { SiteState } from "@/app/_shared/site/site-state";
+import { isLearner } from "@/lib/protocol/deciders";
+import type { RunningSeat } from "@/lib/session/view-model";
+
+/** Header of a student's page: a role icon, the city's name and an optional note such as its side. */
+export function CityHeader({
+  city,
+  mark,
+  note,
+}: {
+  readonly city: ReactNode;
+  /** Null hides the icon, for example when the page's colour already shows the role. */
+  readonly mark: SiteState | null;
+  readonly note?: ReactNode;
+}) {
+  return (
+    <>
+      {mark !== null && <SiteIcon state={mark} className="size-8.5 shrink-0" />}
+      <b className="min-w-0 text-lead font-[650] tracking-[-0.02em]">{city}</b>
+      {note !== undefined && <span className="ml-auto shrink-0 font-normal text-muted">{note}</span>}
+    </>
+  );
+}
+
+/** The icon for the student's own city, matching the map. The red `diverged` icon is used only if writes were lost. */
+export function ownMarkOf(view: RunningSeat): "primary" | "replica" | "learner" | "diverged" | "customer" {
+  if (view.part === "customer") return "customer";
+  const ownSite = view.podPicture?.sites.find(({ id }) => id === view.site);
+  const hasLost = (view.podPicture?.figures.lostWrites ?? 0) > 0;
+  if (ownSite?.status === "diverged" && hasLost) return "diverged";
+  if (view.part === "site" && view.engine.role === "primary") return "primary";
+  // With a single server, the other sites are its clients and not cluster members.
+  if (view.podPicture?.view.members.includes(view.site) === false) return "customer";
+  return isNonVoting(view) ? "learner" : "replica";
+}
+
+function isNonVoting({ podPicture, site }: Pick<RunningSeat, "podPicture" | "site">): boolean {
+  return podPicture !== null && isLearner(site, podPicture.view);
+}

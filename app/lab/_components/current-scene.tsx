@@ -1,0 +1,280 @@
+"use client";
+import { useState } from "react";
+import { FooterButton, MainButton } from "@/app/_shared/phone/buttons";
+import { Frame, Headline } from "@/app/_shared/phone/frame";
+import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
+import { useSettled } from "@/app/_shared/ui/use-settled";
+import { unreachable } from "@/lib/kernel/assert";
+import { sideNameMidSentence } from "@/lib/protocol/format";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { CityHeader, ownMarkOf } from "./city-header";
+import { CrashedScene, LessonOver, Lobby, PausedScene } from "./idle-scenes";
+import { PromptScene } from "./prompt-scene";
+import { Answers, QuestionHeadline } from "./question-scene";
+import { type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
+import { useSeatHistory } from "./seat-history";
+import { sideOf } from "./situation";
+import { FreePlayScene, TaskScene } from "./task-scene";
+import { usePreload } from "./use-preload";
+
+/** Loaded lazily so that a phone can make its first write sooner; nothing can be lost before then. */
+const LostScene = lazyComponent(async () => (await import("./preloaded-views")).LostScene);
+const MissedActScene = lazyComponent(async () => (await import("./preloaded-views")).MissedActScene);
+const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
+/** Loaded lazily, because only merge lessons need the exercise runner. */
+const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
+
+/** Renders the student's current scene and tracks which losses they have dismissed. */
+export function CurrentScene({
+  seat,
+  view,
+  nameOf,
+  crashedByHand = false,
+  onDetails,
+}: {
+  readonly crashedByHand?: boolean;
+  readonly seat: Seat;
+  readonly view: RunningSeat;
+  readonly nameOf: NameOf;
+  /** Opens Details. With a key, compares that key across merge rules. */
+  readonly onDetails: (key?: string) => void;
+}) {
+  const [seen, setSeen] = useState<Seen>(new Set());
+  const scene = sceneOf(view, seen);
+  const past = useSeatHistory(view);
+  const settled = useSettled(scene);
+  const markSeen = (names: readonly string[]) => setSeen(new Set([...seen, ...names]));
+  const footer = <FooterButton onClick={() => onDetails()}>Details</FooterButton>;
+  const losses = unseenLosses(view, seen);
+  const dismissLosses = () => markSeen(losses.map(({ op }) => op));
+  usePreload(LostScene);
+  usePreload(TakeawayScene, view.act?.step === "explain");
+
+  switch (scene) {
+    case "close-tab":
+    case "go-offline":
+      return <PromptScene prompt={scene} view={view} footer={footer} onAssist={seat.assist} />;
+    case "missed-act":
+      return (
+        view.missedAct && (
+          <MissedActScene
+            view={view}
+            act={view.missedAct}
+            nameOf={nameOf}
+            settled={settled}
+            onContinue={seat.dismissMissedAct}
+          />
+        )
+      );
+    case "down":
+      return (
+        <CrashedScene
+          view={view}
+          byHand={crashedByHand}
+          settled={settled}
+          footer={footer}
+          onRestart={() => void seat.restart()}
+        />
+      );
+    case "paused":
+    case "frozen":
+      return <PausedScene city={view.city} all={scene === "frozen"} footer={footer} />;
+    case "takeaway":
+      return <TakeawayScene view={view} nameOf={nameOf} footer={footer} />;
+    case "lobby":
+      return <Lobby view={view} />;
+    case "lesson-over":
+      return <LessonOver view={view} />;
+    case "question": {
+      const question = view.act?.question;
+      if (question === null || question === undefined) return null;
+      const primary = view.podPicture?.view.primary ?? null;
+      const primaryText =
+        primary &&
+        `${primary === view.site ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podPicture)}`;
+      return (
+        <Frame
+          grows
+          tone={primary === view.site ? "leads" : "plain"}
+          header={<CityHeader city={view.city} mark={primary === view.site ? null : ownMarkOf(view)} />}
+          top={<QuestionHeadline question={question} leader={primaryText} />}
+          footer={footer}
+        >
+          <Answers
+            question={question}
+            answer={view.act?.answer ?? null}
+            isAway={view.server === "away"}
+            onAnswer={seat.answer}
+          />
+        </Frame>
+      );
+    }
+    case "booked-twice": {
+      const booking = unseenDoubleBooking(view, seen);
+      if (booking === null) return null;
+      const other = nameOf(booking.other);
+      return (
+        <Frame
+          header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
+          top={
+            <Headline size="lines" className="mt-[min(2.125rem,4dvh)]">
+              {`Seat ${booking.place} is yours.\nAnd ${other}’s.`}
+            </Headline>
+          }
+          middle={
+            <TornSeat
+              place={booking.place}
+              other={other}
+              sides={[sideOf(past.sides, booking.other), sideOf(past.sides, view.site)]}
+            />
+          }
+          footer={footer}
+        >
+          <p className="mt-auto text-xl leading-[1.3] font-[550]">
+            The partition has healed.
+            <br />
+            The seat is double-booked.
+          </p>
+          <MainButton
+            size="plain"
+            disabled={!settled}
+            onClick={() => markSeen([booking.place, ...losses.map(({ op }) => op)])}
+          >
+            Pick another seat
+          </MainButton>
+        </Frame>
+      );
+    }
+    case "lost":
+      return (
+        <LostScene
+          view={view}
+          nameOf={nameOf}
+          losses={losses}
+          settled={settled}
+          footer={footer}
+          onContinue={dismissLosses}
+          onCompare={() => {
+            dismissLosses();
+            onDetails(losses[0]?.what.key);
+          }}
+        />
+      );
+    case "task": {
+      const lossesButton = losses.length > 0 && view.act === null && (
+        <FooterButton onClick={() => setSeen(new Set())}>{`${losses.length} lost. Why?`}</FooterButton>
+      );
+      const taskFooter = (
+        <>
+          {footer}
+          {lossesButton}
+        </>
+      );
+      const { act } = view;
+      if (act?.task.do === "merge")
+        return (
+          <MergeScene
+            key={act.id}
+            seat={seat}
+            act={act}
+            seatId={view.seatId}
+            city={view.city}
+            isConnected={view.server === "connected"}
+            onDetails={() => onDetails()}
+          />
+        );
+      return act === null ? (
+        <FreePlayScene seat={seat} view={view} past={past} nameOf={nameOf} footer={taskFooter} />
+      ) : (
+        <TaskScene seat={seat} view={view} past={past} nameOf={nameOf} task={act.task} footer={taskFooter} />
+      );
+    }
+    default:
+      return unreachable(scene);
+  }
+}
+
+const crack = "L308 128 292 152 236 162 214 150 196 186 152 178 140 158 92 166 74 150 58 182-10 176Z";
+
+/** A double-booked seat, drawn torn in two with one owner on each half. */
+function TornSeat({
+  place,
+  other,
+  sides: [above, below],
+}: {
+  readonly place: string;
+  readonly other: string;
+  /** The side on which each booking was made, the other city's first; null if unknown. */
+  readonly sides: readonly [string | null, string | null];
+}) {
+  const size = place.length <= 2 ? 232 : place.length === 3 ? 176 : 400 / place.length;
+  const number = (
+    <text
+      x="171"
+      y="222"
+      textAnchor="middle"
+      fontSize={size}
+      letterSpacing={-size * 0.06}
+      className="fill-text font-[650]"
+    >
+      {place}
+    </text>
+  );
+  return (
+    <svg
+      viewBox="-12 -2 366 334"
+      role="img"
+      aria-label={`Seat ${place} was booked by both you and ${other}.`}
+      className="mx-[-0.75rem] mt-[min(2.125rem,3.4dvh)] min-h-40 shrink basis-82"
+    >
+      <defs>
+        <clipPath id="torn-up">
+          <path d={`M-10-20H360V136${crack}`} />
+        </clipPath>
+        <clipPath id="torn-down">
+          <path d={`M-10 360H360V136${crack}`} />
+        </clipPath>
+      </defs>
+      <g transform="translate(9 26)">
+        <g clipPath="url(#torn-down)">
+          <rect width="342" height="304" rx="44" fill="var(--sand-land)" />
+          {number}
+        </g>
+        <text x="28" y="276" fontSize="21" className="fill-text font-[650]">
+          You
+        </text>
+        <SavedIn side={below} y={276} />
+      </g>
+      <g transform="translate(-9 0)">
+        <rect
+          x="0.5"
+          y="9"
+          width="341"
+          height="304"
+          rx="44"
+          fill="var(--ice-cliff)"
+          clipPath="url(#torn-up)"
+          transform="translate(0 9)"
+        />
+        <g clipPath="url(#torn-up)">
+          <rect width="342" height="304" rx="44" fill="var(--ice-land)" />
+          {number}
+        </g>
+        <text x="28" y="42" fontSize="21" className="fill-text font-[650]">
+          {other}
+        </text>
+        <SavedIn side={above} y={42} />
+      </g>
+    </svg>
+  );
+}
+
+function SavedIn({ side, y }: { readonly side: string | null; readonly y: number }) {
+  if (side === null) return null;
+  return (
+    <text x="314" y={y} textAnchor="end" fontSize="17" className="fill-text">
+      saved in {sideNameMidSentence(side)}
+    </text>
+  );
+}

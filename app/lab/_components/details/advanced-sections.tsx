@@ -1,0 +1,183 @@
+"use client";
+import { VersionsKept } from "@/app/_shared/results/versions-kept";
+import { linkStatusLabels, transportLabels } from "@/app/_shared/site/display-text";
+import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import { seconds } from "@/app/_shared/ui/format";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
+import { FoldedSection } from "@/app/_shared/ui/section";
+import type { EngineSnapshot } from "@/lib/engine/types";
+import type { LinkInfo } from "@/lib/net/link";
+import type { Seat, SiteSeat } from "@/lib/session/view-model";
+import { OperationForm } from "../keys/operation-form";
+import { OperationLog, OperationResult } from "../keys/operation-log";
+import { LazyTerms } from "../lazy-terms";
+import { SharedPage } from "../shared-page/shared-page";
+
+import { ClusterLine } from "./details-frame";
+
+/** Not preloaded, since it needs the catalogue of presets. */
+const Feed = lazyComponent(
+  async () => (await import("@/app/_shared/timeline/feed")).Feed,
+  <p>Waiting for the lab server…</p>,
+);
+
+/** The less commonly used sections of Details, collapsed on a phone. */
+export function AdvancedSections({
+  seat,
+  view,
+  nameOf,
+}: {
+  readonly seat: Seat;
+  readonly view: SiteSeat;
+  readonly nameOf: NameOf;
+}) {
+  const { engine } = view;
+  return (
+    <div className="mt-8 grid items-start gap-x-12 wide:mt-10 wide:grid-cols-2 wide:gap-y-8">
+      <div className="min-w-0 wide:space-y-8">
+        <FoldedSection title="Run an operation">
+          <OperationForm onRun={(op) => void seat.run(op)} knownKeys={Object.keys(engine.keys)} />
+          <OperationResult line={view.ops[0]} nameOf={nameOf} />
+          <p className="mt-3 text-label text-muted">
+            To run operations from a script, use{" "}
+            <a
+              className="underline underline-offset-4"
+              translate="no"
+              href="/docs/scripting"
+              target="_blank"
+              rel="noopener"
+            >
+              window.faultline
+            </a>
+          </p>
+        </FoldedSection>
+        <OperationLog ops={view.ops} nameOf={nameOf} />
+        <FoldedSection title="Event log">
+          <Feed events={view.story} nameOf={nameOf} />
+        </FoldedSection>
+      </div>
+      <div className="min-w-0 wide:space-y-8">
+        <EngineStatus view={view} nameOf={nameOf} />
+        {engine.monitor !== null && view.state !== "crashed" && (
+          <Monitor monitor={engine.monitor} nameOf={nameOf} />
+        )}
+        <Links links={view.links} nameOf={nameOf} />
+      </div>
+      {view.state === "running" && (
+        <div className="wide:col-span-2">
+          <SharedPage seat={seat} page={view.page} isFrozen={view.lab.frozen} />
+        </div>
+      )}
+      {view.podPicture !== null && <ClusterLine pod={view.podPicture} />}
+    </div>
+  );
+}
+
+/** The engine's role, epoch, log position and other internal state. */
+function EngineStatus({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
+  const { engine, clock } = view;
+  const role = engine.role === "primary" ? primaryTerm(view.podPicture) : engine.role;
+  const facts: readonly (readonly [string, string])[] = [
+    ["Role", view.state === "crashed" ? "down" : role],
+    ["Epoch", String(engine.epoch)],
+    ["Log position", `${engine.position.epoch}:${engine.position.lsn}`],
+    [
+      engine.view?.cluster.mode === "consensus" ? "Leader" : "Primary",
+      engine.primary === null ? "none" : nameOf(engine.primary),
+    ],
+    ["Pending operations", String(engine.pendingOps)],
+    ["Clock skew", describeClock(clock)],
+    ["Tombstones", String(engine.tombstones)],
+  ];
+  return (
+    <FoldedSection title="Status">
+      <dl className="grid grid-cols-2 gap-x-6 gap-y-2 text-label sm:grid-cols-4">
+        {facts.map(([name, value]) => (
+          <div key={name} className="min-w-0">
+            <dt className="text-caption text-muted">
+              <LazyTerms text={name} />
+            </dt>
+            <dd className="truncate font-medium">{value}</dd>
+          </div>
+        ))}
+      </dl>
+      <p className="mt-3 text-label">
+        <LazyTerms
+          text={
+            view.cannotWrite === null
+              ? "This city is accepting writes."
+              : `You cannot write right now. ${view.cannotWrite}`
+          }
+        />
+      </p>
+      <VersionsKept versions={engine.versions} nameOf={nameOf} />
+    </FoldedSection>
+  );
+}
+
+/** The injected skew, if any, and the clock estimate's error bound, by which the checkers widen intervals. */
+function describeClock({ errMs, skewMs }: SiteSeat["clock"]): string {
+  const error = `± ${Math.max(1, Math.round(errMs))} ms`;
+  return skewMs === 0 ? error : `${skewMs > 0 ? "+" : "−"}${Math.abs(skewMs) / 1000} s, ${error}`;
+}
+
+/** The transport, status and round-trip time of each link to another site. */
+function Links({ links, nameOf }: { readonly links: readonly LinkInfo[]; readonly nameOf: NameOf }) {
+  return (
+    <FoldedSection title="Network links">
+      {links.length === 0 ? (
+        <p className="text-muted">No other city has joined yet.</p>
+      ) : (
+        <ul className="text-note">
+          {links.map((link) => (
+            <li key={link.to} className="border-t border-line py-1.5 first:border-t-0">
+              <p className="flex items-baseline gap-2">
+                <span className="font-medium">{nameOf(link.to)}</span>
+                <span className="min-w-0 flex-1 text-muted">{transportLabels[link.via]}</span>
+                <span>{linkStatusLabels[link.status]}</span>
+                <span className="w-14 text-right font-mono text-caption">
+                  {link.rttMs === null ? "…" : `${Math.round(link.rttMs)} ms`}
+                </span>
+              </p>
+              {link.relayReason !== null && <p className="text-caption text-muted">{link.relayReason}</p>}
+            </li>
+          ))}
+        </ul>
+      )}
+    </FoldedSection>
+  );
+}
+
+type MonitorState = NonNullable<EngineSnapshot["monitor"]>;
+
+const peerStateLabels = {
+  up: "up",
+  down: "suspected down",
+  "agreed-down": "agreed down",
+} as const;
+
+/** This site's failure detector state, in clusters whose sites monitor each other. */
+function Monitor({ monitor, nameOf }: { readonly monitor: MonitorState; readonly nameOf: NameOf }) {
+  const { vote, tilted, opinions, doing } = monitor;
+  return (
+    <FoldedSection title="Failure detector">
+      <ul className="text-note">
+        {opinions.map(({ site, state, silentMs }) => (
+          <li key={site} className="flex items-baseline gap-2 border-t border-line py-1.5 first:border-t-0">
+            <span className="min-w-0 flex-1 font-medium">{nameOf(site)}</span>
+            <span className={state === "up" ? "text-muted" : "font-medium"}>{peerStateLabels[state]}</span>
+            <span className="w-14 text-right font-mono text-caption">
+              {silentMs === null ? "…" : seconds(silentMs)}
+            </span>
+          </li>
+        ))}
+      </ul>
+      <p className="mt-2 text-caption text-muted">
+        <LazyTerms text="Times are since each city’s last heartbeat." />
+        {vote !== null && ` This city last voted for ${nameOf(vote.leader)}, in epoch ${vote.epoch}.`}
+        {tilted && " This city’s clock stalled, so it is ignoring its own timeouts for a while."}
+      </p>
+      {doing !== null && <p className="mt-2 text-note">{doing}</p>}
+    </FoldedSection>
+  );
+}

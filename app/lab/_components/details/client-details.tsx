@@ -1,0 +1,31 @@
+"use client";
+import type { NameOf } from "@/app/_shared/site/names";
+import type { ClientSeat } from "@/lib/session/view-model";
+import { OperationLog } from "../keys/operation-log";
+import { ClusterLine, DetailsHead, DetailsTitle, detailsPageClass, VendorError } from "./details-frame";
+
+/** Details for a client-only seat. It stores no data, so this is mainly its operation log. */
+export function CustomerDetails({
+  view,
+  nameOf,
+  onClose,
+}: {
+  readonly view: ClientSeat;
+  readonly nameOf: NameOf;
+  readonly onClose: () => void;
+}) {
+  const { city, servedBy, podPicture, ops } = view;
+  return (
+    <main className={detailsPageClass}>
+      <DetailsHead city={city} mark="customer" onClose={onClose} />
+      <DetailsTitle>
+        {servedBy === null ? "Client, stores no data" : `Client of ${nameOf(servedBy)}, stores no data`}
+      </DetailsTitle>
+      <VendorError view={view} />
+      <div className="mt-6 space-y-4 wide:max-w-[35rem]">
+        <OperationLog ops={ops} nameOf={nameOf} />
+        {podPicture !== null && <ClusterLine pod={podPicture} />}
+      </div>
+    </main>
+  );
+}

@@ -1,0 +1,215 @@
+import type { FeedbackLine } from "@/app/_shared/phone/feedback";
+import { joinWithAnd, type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import { shortValue } from "@/app/_shared/ui/format";
+import type { ErrorCode } from "@/lib/protocol/error-code";
+import { sideNameMidSentence } from "@/lib/protocol/format";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
+import type { Operation, Outcome } from "@/lib/protocol/operation";
+import type { OpLine, RunningSeat } from "@/lib/session/view-model";
+import { type SeatPartition, sideOf, singleServerOf } from "./situation";
+import { lineOf } from "./tasks/lines";
+import { isTooEarly } from "./tasks/too-early";
+
+type FeedbackOptions = {
+  readonly nameOf: NameOf;
+  readonly cut: SeatPartition | null;
+  /** When the partition began, on the same clock as `OpLine.startedAt`. */
+  readonly cutSince: number | null;
+};
+
+/**
+ * Feedback on the student's latest write, or the latest two during a partition. Starts with a notice if the lab
+ * server is unreachable.
+ */
+export function feedbackLines(
+  view: RunningSeat,
+  { nameOf, cut, cutSince }: FeedbackOptions,
+): readonly FeedbackLine[] {
+  // Once the site is running, hide writes that failed while it was switching acts: "is down" would be misleading.
+  const isUp = view.part === "site" && view.state === "running" && view.act?.task.by !== "route";
+  const writes = view.ops.filter(
+    ({ op, outcome }) =>
+      op.f !== "get" && !(isUp && outcome?.status === "fail" && outcome.error === "SITE_DOWN"),
+  );
+  const isAway = view.server === "away" && view.offline === null;
+  // The booking and cart grids leave space for only one line, and show earlier results themselves.
+  const isGrid = view.act?.task.do === "book" || view.act?.task.do === "cart";
+  const recentWrites = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
+  const lines = recentWrites.map((line, i) => {
+    const isDuringPartition = cut !== null && cutSince !== null && line.startedAt >= cutSince;
+    const more = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
+    const only = singleServerOf(view.podPicture);
+    const feedback = describeOutcome(line, {
+      me: view.site,
+      nameOf,
+      only,
+      more,
+      primary: primaryTerm(view.podPicture),
+      task: view.act?.task ?? null,
+    });
+    return i < recentWrites.length - 1 ? { ...feedback, isEarlier: true } : feedback;
+  });
+  if (isAway) return [serverUnreachableLine, ...lines];
+  return isTooEarly(view) ? [startingLine] : lines;
+}
+
+/** Names the sides that are cut off from the acknowledging site, which need not be on the student's side. */
+function describeUnreachedSides({ outcome }: OpLine, { sides }: SeatPartition): string | null {
+  if (outcome?.status !== "ok") return null;
+  const servingSide = sideOf(sides, outcome.servedBy);
+  const names = sides.map(({ name }) => name).filter((name) => name !== servingSide);
+  return `Not yet replicated to ${joinWithAnd(names.map(sideNameMidSentence))}`;
+}
+
+const startingLine: FeedbackLine = {
+  look: "waiting",
+  text: "One moment",
+  more: "The cluster is starting.",
+};
+
+const serverUnreachableLine: FeedbackLine = {
+  look: "unknown",
+  text: "The lab server is unreachable",
+  more: "This page will reconnect automatically.",
+};
+
+/** "Your 3rd vote"; null once the operation log has been truncated. */
+function describeVoteCount(line: OpLine, { ops, hasAllOps }: RunningSeat): string | null {
+  if (line.op.f !== "increment" || !hasAllOps) return null;
+  const { key } = line.op;
+  const saved = ops
+    .slice(ops.indexOf(line))
+    .filter(({ op, outcome }) => op.f === "increment" && op.key === key && outcome?.status === "ok");
+  return `Your ${ordinal(saved.length)} vote`;
+}
+
+/** Short reasons for a rejected write. Other codes use the outcome's own message. Vendor error text is in Details. */
+const rejectionReasons = (primary: string): Partial<Readonly<Record<ErrorCode, string>>> => ({
+  NOT_PRIMARY: "your city is a replica",
+  NO_PRIMARY: `there is no ${primary}`,
+  NO_LEASE: `the ${primary}’s lease expired`,
+  FENCED: `there is a new ${primary}`,
+  NO_REPLICAS: "too few replicas respond",
+  DRAINING: "the cluster is reconfiguring",
+  REBUILDING: "the replica is rebuilding",
+  FROZEN: "the class is paused",
+  UNREACHABLE: `the ${primary} is unreachable`,
+  UNAVAILABLE: "no quorum",
+  RIGHTS_EXHAUSTED: "none left in this city",
+  CAS_MISMATCH: "someone got there first",
+  CERTIFICATION_FAILED: "someone got there first",
+  REVISION_CONFLICT: "someone changed it first",
+  STALE: "this replica is too far behind",
+  TOO_BUSY: "too many requests",
+  CLOCK_AHEAD: "the clock is too far ahead",
+});
+
+type OutcomeContext = {
+  readonly me: string;
+  /** What this cluster calls its primary: "leader" under consensus. */
+  readonly primary: string;
+  readonly nameOf: NameOf;
+  /** The server's site id in single-server mode. */
+  readonly only: string | null;
+  /** Second line for an acknowledged write. */
+  readonly more: string | null;
+  /** Null without a lesson. */
+  readonly task: ActTask | null;
+};
+
+/** Describes one operation's outcome to the student. */
+function describeOutcome(
+  { op, outcome, tookMs }: OpLine,
+  { me, nameOf, only, more, task, primary }: OutcomeContext,
+): FeedbackLine {
+  if (outcome === null) return { look: "waiting", text: "Sending…", more: null };
+  const took = tookMs === null ? "" : ` in ${formatDuration(tookMs)}`;
+  switch (outcome.status) {
+    case "ok": {
+      const by = outcome.servedBy === me ? "here" : `by ${nameOf(outcome.servedBy)}`;
+      if (op.f === "get")
+        return { look: "saved", text: `${shortValue(outcome.value, 60)}`, more: `Read ${by}${took}` };
+      return { look: "saved", text: describeAcknowledged(taskWriteOf(op, task), `${by}${took}`), more };
+    }
+    case "fail":
+      return describeFailure(op, outcome, { me, nameOf, only, task, primary });
+    case "unknown":
+      return { look: "unknown", text: `Not acknowledged${took}`, more: "It may or may not have been saved." };
+  }
+}
+
+/** Names a write as the subject of a sentence: "“Torches”", "Seat 12", "Your vote". */
+export function nameOfWrite(op: Operation, task: ActTask | null): string {
+  const write = taskWriteOf(op, task);
+  if (write?.is === "seat") return `Seat ${write.name}`;
+  if (write?.is === "line" || write?.is === "in") return `“${truncate(write.name)}”`;
+  return op.f === "increment" ? "Your vote" : "Your write";
+}
+
+/** Describes a write that a site rejected, or that failed because it was routed to a site that is down. */
+function describeFailure(
+  op: Operation,
+  { error, why, servedBy }: Exclude<Outcome, { status: "ok" }>,
+  { me, nameOf, only, task, primary }: Omit<OutcomeContext, "more">,
+): FeedbackLine {
+  const consequence = describeConsequence(op, task);
+  const isGone = error === "NO_PRIMARY" || error === "SITE_DOWN";
+  if (isGone && only !== null) {
+    const who = only === me ? "your city" : nameOf(only);
+    return { look: "refused", text: `Failed: ${who} is not responding`, more: consequence };
+  }
+  if (error === "SITE_DOWN") return { look: "refused", text: "Failed: the data centre is down", more: why };
+  if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)
+    return { look: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, more: consequence };
+  const reason = rejectionReasons(primary)[error];
+  return reason === undefined
+    ? { look: "refused", text: "Rejected", more: why }
+    : { look: "refused", text: `Rejected: ${reason}`, more: consequence };
+}
+
+/** An operation in the task's terms: a line written, a seat booked, or an item put in or taken out of the cart. */
+type TaskWrite = { readonly is: "line" | "seat" | "in" | "out"; readonly name: string } | null;
+
+function taskWriteOf(op: Operation, task: ActTask | null): TaskWrite {
+  if (task === null || !op.key.startsWith(task.key)) return null;
+  if (task.do === "book" && op.f === "cas") return { is: "seat", name: op.key.slice(task.key.length + 1) };
+  if (op.f !== "add" && op.f !== "remove") return null;
+  if (task.do === "write") return { is: "line", name: lineOf(op.value).text };
+  return task.do === "cart" ? { is: op.f === "add" ? "in" : "out", name: String(op.value) } : null;
+}
+
+/** Uses the past tense, because the write may have been lost since. */
+function describeAcknowledged(write: TaskWrite, how: string): string {
+  switch (write?.is) {
+    case "line":
+      return `“${truncate(write.name)}” was saved ${how}`;
+    case "seat":
+      return `You booked seat ${write.name}. Saved ${how}`;
+    case "in":
+      return `${write.name} added. Saved ${how}`;
+    case "out":
+      return `${write.name} removed. Saved ${how}`;
+    default:
+      return `Saved ${how}`;
+  }
+}
+
+/** What a failed write means for the student. */
+function describeConsequence(op: Operation, task: ActTask | null): string {
+  const write = taskWriteOf(op, task);
+  if (write?.is === "seat") return `Seat ${write.name} was not booked.`;
+  return op.f === "increment" ? "This vote was not counted." : "It was not saved.";
+}
+
+function truncate(line: string): string {
+  return line.length <= 24 ? line : `${line.slice(0, 22).trimEnd()}…`;
+}
+
+function formatDuration(ms: number): string {
+  return ms < 1_000 ? `${Math.max(1, Math.round(ms))} ms` : `${(ms / 1000).toFixed(1)} s`;
+}
+
+function ordinal(n: number): string {
+  const teen = n % 100 >= 11 && n % 100 <= 13;
+  return `${n}${teen ? "th" : (["th", "st", "nd", "rd"][n % 10] ?? "th")}`;
+}

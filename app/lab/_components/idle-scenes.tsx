@@ -1,0 +1,134 @@
+import type { ReactNode } from "react";
+import { MainButton, MainLink } from "@/app/_shared/phone/buttons";
+import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
+import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { CityHeader } from "./city-header";
+import { singleServerOf } from "./situation";
+
+/**
+ * Shown while the site is crashed. If the act crashed it, the student cannot restart it early and spoil the result.
+ */
+export function CrashedScene({
+  view,
+  byHand,
+  settled,
+  footer,
+  onRestart,
+}: {
+  readonly view: RunningSeat;
+  /** The student crashed the site. */
+  readonly byHand: boolean;
+  readonly settled: boolean;
+  readonly footer: ReactNode;
+  readonly onRestart: () => void;
+}) {
+  const mustWaitForAct =
+    !byHand && view.act?.prompt !== "reconnect" && (view.act?.step === "break" || view.act?.step === "see");
+  return (
+    <Frame
+      header={<CityHeader city={view.city} mark="dead" />}
+      top={
+        <>
+          <Headline>Your city is down.</Headline>
+          <Subtext>
+            {singleServerOf(view.podPicture) === null
+              ? "Watch how the cluster copes without it. "
+              : "It held all the data, and there is no replica. "}
+            {!mustWaitForAct && "It will restart with the data on its disk."}
+          </Subtext>
+        </>
+      }
+      footer={footer}
+    >
+      {!mustWaitForAct && (
+        <MainButton size="plain" disabled={!settled} onClick={onRestart}>
+          Restart my city
+        </MainButton>
+      )}
+    </Frame>
+  );
+}
+
+/** Shown while the whole class (`all`) or just this site is paused. */
+export function PausedScene({
+  city,
+  all,
+  footer,
+}: {
+  readonly city: string;
+  readonly all: boolean;
+  readonly footer: ReactNode;
+}) {
+  return (
+    <Frame
+      header={<CityHeader city={city} mark={all ? "replica" : "suspect"} />}
+      top={
+        <>
+          <Headline>{all ? "The class is paused." : "Your city is paused."}</Headline>
+          <Subtext>
+            {all
+              ? "The teacher has paused every city. No data is lost."
+              : "It cannot tell that it is paused. To the other cities, it looks like a crash."}
+          </Subtext>
+        </>
+      }
+      footer={footer}
+    />
+  );
+}
+
+/** Tells the student their city while they wait for the first act. */
+export function Lobby({ view }: { readonly view: RunningSeat }) {
+  const present = view.picture?.cities.filter(({ isHere }) => isHere) ?? [];
+  const presentCount = Math.max(1, present.length);
+  const bots = present.filter(({ isBot }) => isBot).length;
+  return (
+    <Frame
+      header={<CityHeader city={<AuthoredText>{view.lab.title || "Faultline"}</AuthoredText>} mark={null} />}
+      top={
+        <>
+          <svg
+            viewBox="-14 -14 28 28"
+            aria-hidden="true"
+            className="mt-[min(3rem,5dvh)] size-[min(11rem,22dvh)]"
+          >
+            <circle r="12" className="pulse-once fill-replica" />
+          </svg>
+          <Headline size="huge" className="mt-[min(2.25rem,4dvh)]">{`You are ${view.city}.`}</Headline>
+          <Subtext className="text-[1.3125rem]">
+            This tab is now a city on the projector’s map. Keep this page open.
+          </Subtext>
+        </>
+      }
+    >
+      <p className="text-xl leading-tight font-[550]">
+        {presentCount === 1
+          ? "You are the first one here."
+          : `${presentCount} cities have joined${bots === 0 ? "" : `, ${bots} of them bots`}.`}
+        <small className="block text-base font-normal text-muted">The lesson will start soon.</small>
+      </p>
+    </Frame>
+  );
+}
+
+/** Links to the class report after the last act. */
+export function LessonOver({ view }: { readonly view: RunningSeat }) {
+  return (
+    <Frame
+      header={<CityHeader city={view.city} mark="replica" />}
+      top={
+        <>
+          <Headline>Lesson complete.</Headline>
+          <Subtext>See what you broke, what it cost, and what happened to your writes.</Subtext>
+        </>
+      }
+    >
+      <MainLink
+        href={`/report/${view.lab.code}#${view.picture?.lesson?.reportToken ?? ""}&city=${view.site}`}
+      >
+        Open the report
+      </MainLink>
+    </Frame>
+  );
+}

@@ -1,0 +1,293 @@
+import type { ReactNode } from "react";
+import { ClockDiagram } from "@/app/_shared/results/clock-diagram";
+import type { NameOf } from "@/app/_shared/site/names";
+import { seconds } from "@/app/_shared/ui/format";
+import { unreachable } from "@/lib/kernel/assert";
+import { sideNameMidSentence } from "@/lib/protocol/format";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { LostWrite } from "@/lib/protocol/lab/seat";
+
+type LossExplanation = { readonly title: string; readonly picture: ReactNode; readonly text: string };
+
+/** Smaller differences in time are not worth showing to a student. */
+const negligibleMs = 100;
+
+/** Explains a lost write to its author. `me` is addressed as "you"; `leader` is the current primary, if known. */
+export function explainLostWrite(
+  { why, savedBy }: LostWrite,
+  {
+    me,
+    leader: currentPrimary,
+    nameOf,
+  }: { readonly me: SiteId; readonly leader: SiteId | null; readonly nameOf: NameOf },
+): LossExplanation {
+  const who = (site: SiteId) => (site === me ? "You" : nameOf(site));
+  switch (why.kind) {
+    case "not-copied": {
+      const oldPrimary = who(why.leader);
+      const by = why.by ?? (currentPrimary === why.leader ? null : currentPrimary);
+      const next = by === null ? null : nameOf(by);
+      const failoverText =
+        by === null ? "The cluster carried on" : `In the failover, ${by === me ? "you" : next} took over`;
+      const [title, holdersText, replicationText] =
+        why.copies === undefined
+          ? ["had not replicated it", `${oldPrimary} had the only copy`, "before any replica had it"]
+          : [
+              "reached too few replicas",
+              `Only ${why.copies + 1} cities had it`,
+              `but it reached only ${why.copies === 1 ? "one replica" : `${why.copies} replicas`}`,
+            ];
+      return {
+        title: `${oldPrimary} ${title}`,
+        picture: (
+          <LogDiagram old={oldPrimary} next={next} aloud={`${holdersText}. ${failoverText} without it.`} />
+        ),
+        text: `${oldPrimary} acknowledged your write ${replicationText}. ${failoverText} without it.`,
+      };
+    }
+    case "overwritten":
+      // Never "you": the student's own site may have written on behalf of another client.
+      return explainOverwrite(why, nameOf(why.by));
+    case "other-side": {
+      const by = who(why.by);
+      return {
+        title: `${why.side} wrote later`,
+        picture: (
+          <SidesDiagram
+            lost={{ side: "your side", who: "You" }}
+            kept={{ side: why.side, who: by }}
+            aloud={`Both sides accepted writes. Those from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
+          />
+        ),
+        text: `Both sides of the partition accepted writes. Last-write-wins kept the version from ${sideNameMidSentence(why.side)}.`,
+      };
+    }
+    case "rule":
+      return explainRuleChoice(why.by === null ? "Another city" : nameOf(why.by));
+    case "stranded":
+      return {
+        title: "It was never replicated",
+        picture: null,
+        text: "It was saved on one device only, and the act ended before that device reconnected.",
+      };
+    case "disk-lost":
+      return {
+        title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
+        picture: <DiskDiagram owner={who(why.site)} aloud="Your write was on a disk that was lost." />,
+        text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no replica had it" : "the copies on its replicas were lost too"}.`,
+      };
+    default:
+      return unreachable(why);
+  }
+}
+
+/** A merge rule chose the other of two concurrent writes, for a reason unrelated to clocks. */
+function explainRuleChoice(by: string): LossExplanation {
+  return {
+    title: `${by}’s write was kept`,
+    picture: (
+      <SameKeyDiagram by={by} aloud={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />
+    ),
+    text: "These were concurrent writes: neither had seen the other. The merge rule kept only one.",
+  };
+}
+
+type Overwritten = Extract<LostWrite["why"], { kind: "overwritten" }>;
+
+function explainOverwrite({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): LossExplanation {
+  const lost = { who: "You", what: "lost", atMs: mineMs };
+  const isOlder = theirsMs < mineMs;
+  if (!isOlder || aheadMs < negligibleMs) {
+    const apart = seconds(Math.abs(theirsMs - mineMs));
+    const isSimultaneous = isOlder || theirsMs - mineMs < negligibleMs;
+    return {
+      title: `${by} wrote ${isSimultaneous ? "at the same time" : `${apart} later`}`,
+      picture: (
+        <ClockDiagram
+          moments={[lost, { who: by, what: "kept", atMs: Math.max(theirsMs, mineMs) }]}
+          ahead={null}
+          aloud={`You and ${by} wrote ${apart} apart.`}
+        />
+      ),
+      text: `${by} had not seen your write. Last-write-wins kept ${isSimultaneous ? "one of the two" : "the later one"}.`,
+    };
+  }
+  const fast = seconds(aheadMs).replace(".0 s", " s");
+  return {
+    title: `${by}’s clock is ${fast} ahead of yours`,
+    picture: (
+      <ClockDiagram
+        moments={[
+          { who: by, what: "real time", atMs: theirsMs, hollow: true },
+          lost,
+          { who: by, what: "timestamp", atMs: theirsMs + aheadMs },
+        ]}
+        ahead={`+${fast}`}
+        aloud={`${by} wrote before you. Its clock is ${fast} ahead of yours, so its write looked newer.`}
+      />
+    ),
+    text: "Clock skew made its older write look newer than yours, so last-write-wins kept it.",
+  };
+}
+
+/** Two logs with a common prefix. The old primary's ends with the write that the new one lacks. */
+function LogDiagram({
+  old,
+  next,
+  aloud,
+}: {
+  readonly old: string;
+  /** The new primary's name, if known. */
+  readonly next: string | null;
+  readonly aloud: string;
+}) {
+  const cell = (i: number) => 2 + i * 34;
+  return (
+    <svg viewBox="0 0 306 148" role="img" aria-label={aloud} className="mt-4 w-full">
+      <text x="0" y="16" fontSize="17" className="fill-text font-semibold">
+        {old}
+      </text>
+      {[0, 1, 2, 3, 4].map((i) => (
+        <rect key={i} x={cell(i)} y="26" width="28" height="28" rx="5" className="fill-dead opacity-45" />
+      ))}
+      <LostMark x={cell(5)} y={26} />
+      <text x={cell(6) + 4} y="45" fontSize="17" className="fill-text font-semibold">
+        yours
+      </text>
+      <path d="M171 62v54" className="stroke-text" strokeWidth="2.5" />
+      {[0, 1, 2, 3, 4].map((i) => (
+        <rect key={i} x={cell(i)} y="84" width="28" height="28" rx="5" className="fill-replica opacity-45" />
+      ))}
+      {next !== null &&
+        [5, 6, 7].map((i) => (
+          <rect key={i} x={cell(i) + 4} y="84" width="28" height="28" rx="5" className="fill-replica" />
+        ))}
+      <text x="306" y="136" textAnchor="end" fontSize="17" className="fill-text font-semibold">
+        {next === null ? "replicas" : `${next} took over`}
+      </text>
+    </svg>
+  );
+}
+
+/** Two sides of a partition, only one of whose writes were kept. */
+function SidesDiagram({
+  lost,
+  kept,
+  aloud,
+}: {
+  readonly lost: { readonly side: string; readonly who: string };
+  readonly kept: { readonly side: string; readonly who: string };
+  readonly aloud: string;
+}) {
+  return (
+    <svg viewBox="0 0 306 150" role="img" aria-label={aloud} className="mt-4 w-full">
+      <path
+        d="M0 12Q0 0 12 0H294Q306 0 306 12V58L262 52 250 68 204 60 192 76 130 66 118 52 60 60 46 74 0 68Z"
+        fill="var(--ice-land)"
+      />
+      <path
+        d="M0 86 46 92 60 78 118 70 130 84 192 94 204 78 250 86 262 70 306 76V138Q306 150 294 150H12Q0 150 0 138Z"
+        fill="var(--sand-land)"
+      />
+      <g fontSize="17">
+        <text x="16" y="32" className="fill-text font-semibold line-through">
+          {lost.who}
+        </text>
+        <text x="290" y="32" textAnchor="end" className="fill-text">
+          {lost.side}, lost
+        </text>
+        <text x="16" y="130" className="fill-text font-semibold">
+          {kept.who}
+        </text>
+        <text x="290" y="130" textAnchor="end" className="fill-text">
+          {kept.side}, kept
+        </text>
+      </g>
+    </svg>
+  );
+}
+
+/** Two writes to the same key, and the one that was kept. */
+function SameKeyDiagram({ by, aloud }: { readonly by: string; readonly aloud: string }) {
+  return (
+    <svg viewBox="0 0 306 132" role="img" aria-label={aloud} className="mt-4 w-full">
+      <path
+        d="M45 49 112 92"
+        className="stroke-outline"
+        strokeWidth="2.5"
+        strokeDasharray="1 7"
+        strokeLinecap="round"
+      />
+      <path d="M261 49 194 92" className="stroke-text" strokeWidth="2.5" />
+      <LostMark x={1.5} y={21.5} />
+      <rect x="276" y="21" width="29" height="29" rx="5" className="fill-replica" />
+      <rect
+        x="126"
+        y="77"
+        width="54"
+        height="54"
+        rx="10"
+        className="fill-none stroke-text"
+        strokeWidth="2.5"
+      />
+      <rect x="138.5" y="89.5" width="29" height="29" rx="5" className="fill-replica" />
+      <g fontSize="17" className="fill-text font-semibold">
+        <text x="40" y="41">
+          You
+        </text>
+        <text x="266" y="41" textAnchor="end">
+          {by}
+        </text>
+      </g>
+    </svg>
+  );
+}
+
+/** A lost disk that held the write, beside two surviving disks that do not. */
+function DiskDiagram({ owner, aloud }: { readonly owner: string; readonly aloud: string }) {
+  return (
+    <svg viewBox="0 0 306 124" role="img" aria-label={aloud} className="mt-4 w-full">
+      <g className="fill-none stroke-diverged" strokeWidth="2.5" strokeDasharray="5 3.6">
+        <Disk x={4} />
+      </g>
+      <LostMark x={30} y={44} />
+      <g className="fill-replica/45 stroke-replica" strokeWidth="2.5">
+        <Disk x={122} />
+        <Disk x={214} />
+      </g>
+      <g fontSize="17" className="fill-text font-semibold">
+        <text x="4" y="119">
+          {owner}
+        </text>
+        <text x="122" y="119">
+          other cities
+        </text>
+      </g>
+    </svg>
+  );
+}
+
+function Disk({ x }: { readonly x: number }) {
+  return (
+    <g transform={`translate(${x} 2)`}>
+      <path d="M0 13V80C0 87 18 93 40 93S80 87 80 80V13" />
+      <ellipse cx="40" cy="13" rx="40" ry="12" />
+    </g>
+  );
+}
+
+/** The symbol for the lost write in these diagrams. */
+function LostMark({ x, y }: { readonly x: number; readonly y: number }) {
+  return (
+    <rect
+      x={x}
+      y={y}
+      width="28"
+      height="28"
+      rx="5"
+      className="fill-none stroke-diverged"
+      strokeWidth="2.5"
+      strokeDasharray="5 3.6"
+    />
+  );
+}

@@ -1,0 +1,170 @@
+import type { ReactNode } from "react";
+import { MainButton } from "@/app/_shared/phone/buttons";
+import { FeedbackIcon } from "@/app/_shared/phone/feedback";
+import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
+import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
+import type { NameOf } from "@/app/_shared/site/names";
+import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import type { LostWrite, MissedAct } from "@/lib/protocol/lab/seat";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { CityHeader, ownMarkOf } from "../city-header";
+import { nameOfWrite } from "../feedback-lines";
+import { LazyTerms } from "../lazy-terms";
+import { comparisonOf, describeVoteMerge } from "../offline";
+import { explainLostWrite } from "./loss-explanation";
+
+/** Tells a student how many of their acknowledged writes were lost, and why. */
+export function LostScene({
+  view,
+  losses,
+  nameOf,
+  settled,
+  footer,
+  onContinue,
+  onCompare,
+}: {
+  readonly view: RunningSeat;
+  readonly losses: readonly LostWrite[];
+  readonly nameOf: NameOf;
+  readonly settled: boolean;
+  readonly footer: ReactNode;
+  readonly onContinue: () => void;
+  /** Shows the same writes under every merge rule. */
+  readonly onCompare?: () => void;
+}) {
+  const [newest] = losses;
+  if (newest === undefined) return null;
+  const { title, picture, text } = explainLostWrite(newest, {
+    me: view.site,
+    leader: view.podPicture?.view.primary ?? null,
+    nameOf,
+  });
+  const others = losses.filter((loss) => loss !== newest && loss.why.kind === newest.why.kind).length;
+  /** The lesson made this write on the city's behalf. */
+  const isScriptedWrite = view.act?.task.do === "none";
+  /** A counter under last-write-wins: one side's total replaced the other's. */
+  const isSharedTotal =
+    newest.what.f === "increment" && (newest.why.kind === "other-side" || newest.why.kind === "overwritten");
+  // In an act the projector shows the total, so the phone does too, even if it has shown some of them before.
+  const count = view.act === null ? losses.length : view.lostCount;
+  const comparison = comparisonOf(view, newest.what.key, view.act === null);
+  const canCompare = onCompare !== undefined && view.part === "site" && view.engine.merges.crdt !== undefined;
+  return (
+    <Frame
+      header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
+      top={
+        <Headline className="mt-[min(1.875rem,3.4dvh)]">
+          {count === 1
+            ? `${isScriptedWrite ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, then lost.`
+            : `${formatCount(count, unitOfTask(view.act?.task.do))} were saved, then lost.`}
+        </Headline>
+      }
+      middle={
+        <Receipt title={title} picture={picture}>
+          {[
+            text,
+            others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
+            isSharedTotal && "Storing each vote in its own row would have kept them all.",
+            comparison,
+          ]
+            .filter(Boolean)
+            .join(" ")}
+        </Receipt>
+      }
+      footer={footer}
+    >
+      <MainButton size="plain" disabled={!settled} onClick={canCompare ? onCompare : onContinue}>
+        {canCompare ? "See what a CRDT keeps" : "Continue"}
+      </MainButton>
+    </Frame>
+  );
+}
+
+/** Reports on a student's writes in an act that ended while they were away. */
+export function MissedActScene({
+  view,
+  act,
+  nameOf,
+  settled,
+  onContinue,
+}: {
+  readonly view: RunningSeat;
+  readonly act: MissedAct;
+  readonly nameOf: NameOf;
+  readonly settled: boolean;
+  readonly onContinue: () => void;
+}) {
+  const why = act.latestLoss && explainLostWrite(act.latestLoss, { me: view.site, leader: null, nameOf });
+  const saved = formatCount(act.saved, `saved ${unitOfTask(act.does)}`);
+  return (
+    <Frame
+      header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
+      top={
+        <>
+          <Headline>
+            {act.lost === 0 ? `Your ${saved} survived.` : `You lost ${act.lost} of ${saved}.`}
+          </Headline>
+          <Subtext>
+            “<AuthoredText>{act.title}</AuthoredText>” ended while you were away.{" "}
+            {act.merges !== null && describeVoteMerge(act.merges)}
+          </Subtext>
+        </>
+      }
+      middle={
+        why === null ? undefined : (
+          <Receipt title={why.title} picture={why.picture}>
+            {why.text}
+          </Receipt>
+        )
+      }
+    >
+      <MainButton size="plain" disabled={!settled} onClick={onContinue}>
+        Continue
+      </MainButton>
+    </Frame>
+  );
+}
+
+/** Explains a lost write with a diagram and text, styled as a paper receipt. */
+function Receipt({
+  title,
+  picture,
+  children,
+}: {
+  readonly title: string;
+  readonly picture: ReactNode;
+  readonly children: string;
+}) {
+  return (
+    <div
+      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on small screens, so it must be focusable.
+      tabIndex={0}
+      className="-mx-6 min-h-32 flex-1 overflow-y-auto px-6 pb-7"
+    >
+      <section
+        aria-label="Why it was lost"
+        className="relative mx-[-0.25rem] mt-[min(1.625rem,2.6dvh)] shrink-0 rounded-t-md bg-surface px-5.5 pt-[min(1.5rem,2.6dvh)] pb-4 drop-shadow-receipt wide:max-w-120"
+      >
+        <h2 className="flex items-center gap-3 text-[min(1.375rem,5.6vw)] leading-tight font-[650] tracking-[-0.03em]">
+          <FeedbackIcon look="lost" className="size-7 shrink-0" />
+          {title}
+        </h2>
+        <div className="short:mx-auto short:max-w-52">{picture}</div>
+        <p className="mt-3.5 border-t border-line pt-3.5 text-lg short:mt-2 short:pt-2 short:text-base leading-[1.4]">
+          <LazyTerms text={children} />
+        </p>
+        <svg
+          viewBox="0 0 350 22"
+          preserveAspectRatio="none"
+          aria-hidden="true"
+          className="absolute top-full left-0 h-5.5 w-full"
+        >
+          <path
+            d="M0 0H350V9L322 8 314 17 304 10 290 14 252 12 244 4 236 12 205 16 168 14 160 20 149 11 132 15 92 12 84 5 74 13 40 17 12 14 0 18Z"
+            className="fill-surface"
+          />
+        </svg>
+      </section>
+    </div>
+  );
+}

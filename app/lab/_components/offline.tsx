@@ -1,0 +1,96 @@
+import { useState } from "react";
+import { AssistButton } from "@/app/_shared/phone/buttons";
+import { Headline, Subtext } from "@/app/_shared/phone/frame";
+import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
+import { cx } from "@/app/_shared/ui/cx";
+import { clockTime } from "@/app/_shared/ui/format";
+import { useTicking } from "@/app/_shared/ui/use-store";
+import type { ActResult, ActTask } from "@/lib/protocol/lab/lesson";
+import type { RunningSeat } from "@/lib/session/view-model";
+
+type Offline = NonNullable<RunningSeat["offline"]>;
+
+/** Whether this device can acknowledge the task's writes without a network. */
+export function acceptsWritesOffline(view: RunningSeat, task: ActTask): boolean {
+  return (
+    view.part === "site" && task.by === "site" && view.cannotWrite === null && view.engine.role === "primary"
+  );
+}
+
+export function OfflineFor({ sinceMs }: Pick<Offline, "sinceMs">) {
+  const [shownAtMs] = useState(() => performance.now());
+  return `Offline for ${clockTime(useTicking(shownAtMs, true) - sinceMs)}`;
+}
+
+/** Replaces the task's headline while the phone is offline. */
+export function OfflineHeadline({
+  view,
+  task,
+  onAssist,
+}: {
+  readonly view: RunningSeat;
+  readonly task: ActTask;
+  readonly onAssist: () => void;
+}) {
+  if (view.act?.prompt === "reconnect")
+    return (
+      <>
+        <Headline size="lines">{"You’re offline.\nReconnect now."}</Headline>
+        {view.server === "connected" ? (
+          <AssistButton onClick={onAssist}>Reconnect me</AssistButton>
+        ) : (
+          <Subtext>Turn Wi-Fi back on, and keep this page open.</Subtext>
+        )}
+      </>
+    );
+  const canSave = acceptsWritesOffline(view, task);
+  const isPartOfLesson = view.picture?.lesson?.act?.offlineForMs !== undefined;
+  return (
+    <>
+      <Headline size="lines">{`You’re offline.${canSave ? `\nKeep ${task.do === "vote" ? "voting" : "writing"}.` : ""}`}</Headline>
+      <Subtext>
+        {canSave
+          ? "Your data centre still accepts writes."
+          : "This system needs a connection to accept writes."}{" "}
+        {isPartOfLesson
+          ? "Keep this page open, and reconnect when the projector says so."
+          : "Keep this page open: it reconnects as soon as it can reach the lab server."}
+      </Subtext>
+    </>
+  );
+}
+
+export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readonly task: ActTask }) {
+  return (
+    <p role="status" className="shrink-0 text-xl leading-tight font-[550]">
+      <b
+        className={cx(
+          "font-[650]",
+          task.do === "vote" &&
+            "block text-[min(6rem,11dvh)] leading-none tracking-[-0.045em] short:inline short:text-xl",
+        )}
+      >
+        {saved}
+      </b>{" "}
+      {unitOfTask(task.do)}
+      {saved === 1 ? "" : "s"} saved on this device only
+    </p>
+  );
+}
+
+/** Compares last-write-wins and a CRDT on the votes cast during a partition, using the projector's figures. */
+export function describeVoteMerge({ cast, lww, crdt }: NonNullable<ActResult["merges"]>): string {
+  return `Of ${formatCount(cast, "vote")} cast during the partition, last-write-wins keeps ${lww} and a CRDT keeps ${crdt}.`;
+}
+
+/** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
+export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): string | null {
+  const { shows, result } = view.picture?.lesson?.acts.find(({ id }) => id === view.act?.id) ?? {};
+  if (shows === "merge" && result?.merges != null)
+    return `${describeVoteMerge(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
+  if (!wasOffline || view.part !== "site") return null;
+  const [lww, crdt] = [view.engine.merges.lww?.[key], view.engine.merges.crdt?.[key]];
+  return typeof lww === "number" && typeof crdt === "number"
+    ? `After merging, last-write-wins counts ${lww} and a CRDT counts ${crdt}.`
+    : null;
+}

@@ -1,0 +1,134 @@
+"use client";
+import { useEffect, useState } from "react";
+import { Headline, Subtext } from "@/app/_shared/phone/frame";
+import { cx } from "@/app/_shared/ui/cx";
+import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import type { ActQuestion } from "@/lib/protocol/lab/lesson";
+
+/** The prediction question, asked before the fault is injected. */
+export function QuestionHeadline({
+  question,
+  leader,
+}: {
+  readonly question: ActQuestion;
+  /** "Mumbai is the primary"; null if there is none. */
+  readonly leader: string | null;
+}) {
+  return (
+    <>
+      <Headline isOwn>{question.ask}</Headline>
+      <Subtext className="short:mt-2 short:text-base short:leading-tight">
+        {leader !== null && `${leader}. `}
+        {question.soon}
+      </Subtext>
+    </>
+  );
+}
+
+const letters = ["A", "B", "C", "D"];
+
+/**
+ * Two to four answer buttons. A choice is shown optimistically and can be changed until the fault is injected. If the
+ * server does not receive it, it is reverted with a message.
+ */
+export function Answers({
+  question,
+  answer,
+  isAway,
+  onAnswer,
+}: {
+  readonly question: ActQuestion;
+  /** The answer that the server has recorded. */
+  readonly answer: number | null;
+  /** The lab server is unreachable, so the question may already have closed. */
+  readonly isAway: boolean;
+  readonly onAnswer: (index: number) => Promise<boolean>;
+}) {
+  const [chosen, setChosen] = useState(answer);
+  const [isDelivered, setDelivered] = useState(true);
+  const isLong = question.answers.some((text) => text.length > 40);
+  useEffect(() => setChosen(answer), [answer]);
+
+  async function choose(index: number): Promise<void> {
+    setChosen(index);
+    const delivered = await onAnswer(index);
+    setDelivered(delivered);
+    if (!delivered) setChosen(answer);
+  }
+
+  return (
+    <div className="flex shrink-0 grow-1000 flex-col justify-end gap-3 short:gap-2">
+      <p role="status" className="min-h-12 shrink-0 text-xl leading-tight font-[550]">
+        {isDelivered
+          ? chosen === null
+            ? `Choose one of ${question.answers.length} answers.`
+            : `You predict ${letters[chosen]}.`
+          : "Your answer was not received."}
+        <small className="block text-base font-normal text-muted">
+          {isAway
+            ? "No connection to the lab. Reconnecting…"
+            : isDelivered
+              ? "You can change it until we start."
+              : "Try again."}
+        </small>
+      </p>
+      {question.answers.map((text, index) => (
+        <AnswerButton
+          key={letters[index]}
+          letter={letters[index] ?? ""}
+          text={text}
+          isLong={isLong}
+          isChosen={chosen === index}
+          onClick={() => void choose(index)}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** Grows into spare room, and is never shorter than its text. */
+function AnswerButton({
+  letter,
+  text,
+  isLong,
+  isChosen,
+  onClick,
+}: {
+  readonly letter: string;
+  readonly text: string;
+  /** Applies to all answers of a question, so that size favours none of them. */
+  readonly isLong: boolean;
+  readonly isChosen: boolean;
+  readonly onClick: () => void;
+}) {
+  const langProps = useLessonTextAttributes();
+  return (
+    <button
+      type="button"
+      // Without it Firefox joins the two: "AYes".
+      aria-label={`${letter}: ${text}`}
+      aria-pressed={isChosen}
+      onClick={onClick}
+      {...langProps}
+      className={cx(
+        "flex w-full shrink-0 items-center border-2 text-start",
+        isLong
+          ? "gap-3 rounded-[1.25rem] px-3 py-2.5 text-lg leading-[1.2] font-medium short:py-1.5 short:text-base wide:text-xl"
+          : "max-h-28 min-h-min grow gap-4.5 rounded-[1.75rem] px-5.5 py-1 text-[min(1.5625rem,6.4vw)] leading-tight font-semibold tracking-[-0.02em] short:text-[min(1.3125rem,5.4vw)] short:leading-[1.1]",
+        isChosen ? "border-text bg-text text-canvas" : "border-outline bg-surface",
+      )}
+    >
+      <b
+        translate="no"
+        className={cx(
+          "grid shrink-0 place-items-center border-[2.5px] font-[650]",
+          isLong ? "size-9 rounded-[0.625rem] text-xl" : "size-13 rounded-[0.875rem] text-deed short:size-10",
+          isChosen ? "border-canvas bg-canvas text-text" : "border-text",
+        )}
+      >
+        {letter}
+      </b>
+      <span className="min-w-0">{text}</span>
+    </button>
+  );
+}

@@ -1,0 +1,73 @@
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LostWrite } from "@/lib/protocol/lab/seat";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { type DoubleBooking, findDoubleBooking } from "./tasks/bookings";
+
+/** The screen that a student's page shows. */
+export type Scene =
+  | "missed-act"
+  | "close-tab"
+  | "go-offline"
+  | "down"
+  | "paused"
+  | "frozen"
+  | "lobby"
+  | "question"
+  | "takeaway"
+  | "lesson-over"
+  | "booked-twice"
+  | "lost"
+  | "task";
+
+/** The lost operation ids and double-booked places that the student has dismissed. */
+export type Seen = ReadonlySet<string>;
+
+/**
+ * Chooses the highest-priority screen. Lost writes wait until the act's fault is over and the network has healed, so
+ * that they do not distract from it.
+ */
+export function sceneOf(view: RunningSeat, seen: Seen): Scene {
+  // The student whose city the act crashed needs the takeaway too.
+  if (actInTakeaway(view) !== undefined) return "takeaway";
+  if (view.part === "site" && view.state === "crashed") return "down";
+  if (view.part === "site" && view.state === "paused") return "paused";
+  if (view.lab.frozen) return "frozen";
+  const prompt = view.act?.prompt;
+  if (prompt === "close-tab" || prompt === "go-offline") return prompt;
+  if (view.missedAct !== null) return "missed-act";
+  if (view.picture?.lesson?.isOver === true) return "lesson-over";
+  if (view.part === "waiting") return "lobby";
+  const { act } = view;
+  if (act !== null && act.step === "predict" && act.question !== null) return "question";
+  if (view.offline !== null || !isFaultOver(view)) return "task";
+  if (unseenDoubleBooking(view, seen) !== null) return "booked-twice";
+  return shownLosses(view, seen).length > 0 ? "lost" : "task";
+}
+
+/** The act whose takeaway the class is reading, unless this student must first reconnect or catch up. */
+export function actInTakeaway({ picture, act, offline, missedAct }: RunningSeat): ActSnapshot | undefined {
+  if (!picture?.lesson?.act?.showsTakeaway || act?.prompt || offline !== null || missedAct !== null)
+    return undefined;
+  return picture.lesson.acts.find(({ id, takeaway }) => id === act?.id && takeaway !== undefined);
+}
+
+export function unseenLosses({ lost }: RunningSeat, seen: Seen): readonly LostWrite[] {
+  return lost.filter(({ op }) => !seen.has(op));
+}
+
+/** A double booking that the student has not yet dismissed. */
+export function unseenDoubleBooking(view: RunningSeat, seen: Seen): DoubleBooking | null {
+  const booking = view.act?.task.do === "book" ? findDoubleBooking(view, view.act.task.key) : null;
+  return booking === null || seen.has(booking.place) ? null : booking;
+}
+
+/** Losses that get a full screen. Without a lesson only the first ones do; later ones get a link in the footer. */
+function shownLosses(view: RunningSeat, seen: Seen): readonly LostWrite[] {
+  return view.act === null && seen.size > 0 ? [] : unseenLosses(view, seen);
+}
+
+/** There is no partition, and any act is past its `break` step. */
+function isFaultOver({ act, podPicture }: RunningSeat): boolean {
+  const isConnected = podPicture === null || podPicture.sides.length === 0;
+  return isConnected && (act === null || act.step === "see" || act.step === "explain");
+}

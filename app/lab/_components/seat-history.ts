@@ -1,0 +1,70 @@
+import { useEffect, useRef, useState } from "react";
+import type { NameOf } from "@/app/_shared/site/names";
+import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import { isSiteRunning } from "@/lib/protocol/view";
+import type { RunningSeat } from "@/lib/session/view-model";
+
+/** What a seat remembers about the current act, because server snapshots describe only the present. */
+export type SeatHistory = {
+  /** The act and pod ids. The history resets when they change. */
+  readonly of: string;
+  readonly leader: string | null;
+  /** The previous primary, if known. */
+  readonly before: string | null;
+  /** The sides of the latest partition, retained after it heals. */
+  readonly sides: readonly SeatSide[];
+  readonly wasOffline: boolean;
+};
+
+/** Returns the same object if nothing has changed. */
+export function updateSeatHistory(
+  past: SeatHistory | null,
+  { act, podPicture, offline }: RunningSeat,
+): SeatHistory {
+  const of = `${act?.id} ${podPicture?.id}`;
+  const known = past?.of === of ? past : { of, leader: null, before: null, sides: [], wasOffline: false };
+  const wasOffline = known.wasOffline || offline !== null;
+  const leader = podPicture?.view.primary ?? known.leader;
+  const sides = podPicture === null || podPicture.sides.length === 0 ? known.sides : podPicture.sides;
+  if (leader === known.leader && sides === known.sides && wasOffline === known.wasOffline) return known;
+  return { of, leader, before: leader === known.leader ? known.before : known.leader, sides, wasOffline };
+}
+
+/**
+ * Says what happened to the previous primary. It has not necessarily failed: with `failback: preempt`, a site takes
+ * over from a healthy one.
+ */
+export function describePreviousPrimary(
+  { before }: Pick<SeatHistory, "before">,
+  pod: Pick<SeatPod, "sites"> | null,
+  nameOf: NameOf,
+): string | null {
+  if (before === null) return null;
+  const isAlive = pod?.sites.some((site) => site.id === before && isSiteRunning(site)) === true;
+  return isAlive ? `You took over from ${nameOf(before)}.` : `${nameOf(before)} stopped responding.`;
+}
+
+/** Accumulates the act's history across scene changes. */
+export function useSeatHistory(view: RunningSeat): SeatHistory {
+  const [past, setPast] = useState<SeatHistory | null>(null);
+  const now = updateSeatHistory(past, view);
+  if (now !== past) setPast(now);
+  return now;
+}
+
+/** The `performance.now()` at which the condition became true; null while it is false. */
+export function useSince(condition: boolean): number | null {
+  const [since, setSince] = useState<number | null>(null);
+  useEffect(() => setSince(condition ? performance.now() : null), [condition]);
+  return since;
+}
+
+/** Vibrates once when this site becomes primary, but not if it already is when the page opens. */
+export function useVibrateOnPromotion(isPrimary: boolean): void {
+  const wasPrimary = useRef(isPrimary);
+  useEffect(() => {
+    // Browsers block vibration and log a warning until the user has interacted with the page.
+    if (isPrimary && !wasPrimary.current && navigator.userActivation?.hasBeenActive) navigator.vibrate?.(180);
+    wasPrimary.current = isPrimary;
+  }, [isPrimary]);
+}

@@ -1,0 +1,226 @@
+"use client";
+import { useCallback, useEffect, useMemo, useRef, useState } from "react";
+import { openOnce } from "@/app/_shared/lab/open-once";
+import { RefusedPage } from "@/app/_shared/lab/refused-page";
+import { MainLink } from "@/app/_shared/phone/buttons";
+import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
+import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
+import { trimLink } from "@/app/_shared/ui/trim-link";
+import { useStore } from "@/app/_shared/ui/use-store";
+import { Wordmark } from "@/app/_shared/ui/wordmark";
+import { unreachable } from "@/lib/kernel/assert";
+import type { ApiError } from "@/lib/protocol/lab/wire";
+import { installSeatScript } from "@/lib/session/scripting";
+import { createSeat } from "@/lib/session/seat/seat";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { CurrentScene } from "./current-scene";
+import { cancelLoadWatchdog } from "./load-watchdog";
+import { usePreload } from "./use-preload";
+import { useRedacted } from "./use-redacted";
+
+/** Takes the seat that the URL asks for. The fragment may name a seat to resume. */
+const openSeat = openOnce((code): Seat => {
+  const asked = new URLSearchParams(trimLink(location.search));
+  const site = asked.get("site");
+  const pod = asked.get("pod");
+  const preference = { ...(site === null ? {} : { site }), ...(pod === null ? {} : { pod }) };
+  const seat = createSeat({ code, wish: preference });
+  installSeatScript(seat);
+  return seat;
+});
+
+/** Entry point of a student's page. Joins the lab on mount. */
+export function SeatEntry({ code }: { readonly code: string }) {
+  const [seat, setSeat] = useState<Seat | null>(null);
+  useEffect(() => {
+    cancelLoadWatchdog();
+    setSeat(openSeat(code));
+  }, [code]);
+  return seat === null ? <Joining code={code} /> : <SeatPage seat={seat} code={code} />;
+}
+
+/** Renders the running seat, or a status page while it is joining, refused or over. */
+function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }) {
+  const view = useRedacted(useStore(seat.store));
+  const title = view.phase === "running" ? `${view.city}, ${roleOf(view)}` : "Joining";
+  useEffect(() => {
+    document.title = `${title} · Faultline`;
+  }, [title]);
+  switch (view.phase) {
+    case "joining":
+      return <Joining code={code} trouble={view.trouble} />;
+    case "refused":
+      return <RefusedPage error={view.error} code={code} page="lab" />;
+    case "over":
+      return <OverPage why={view.why} code={code} />;
+    case "running":
+      return (
+        <LessonLanguage lang={view.picture?.lesson?.lang}>
+          <SeatView seat={seat} view={view} />
+        </LessonLanguage>
+      );
+    default:
+      return unreachable(view);
+  }
+}
+
+function roleOf(view: RunningSeat): string {
+  if (view.part !== "site") return view.part === "customer" ? "client" : "waiting";
+  return view.state === "crashed" ? "down" : view.engine.role;
+}
+
+/** Shown while joining, including while the server is unreachable. */
+function Joining({ code, trouble = null }: { readonly code: string; readonly trouble?: ApiError | null }) {
+  return (
+    <Frame
+      header={<Wordmark className="text-words" />}
+      top={
+        <>
+          <Headline
+            markup={
+              <>
+                Joining <span translate="no">{code}</span>
+              </>
+            }
+          >{`Joining ${code}`}</Headline>
+          <Subtext>{trouble?.message ?? "You are about to become a city. This takes a few seconds."}</Subtext>
+        </>
+      }
+    />
+  );
+}
+
+const endMessages = {
+  kicked: {
+    title: "The teacher has removed you from the lab",
+    text: "Your city is now free for someone else. Ask the teacher whether you should join again.",
+  },
+  superseded: {
+    title: "Your city is open in another tab",
+    text: "A city runs in one tab at a time. Continue in the other tab, or join as a new city here.",
+  },
+  "lab-ended": {
+    title: "This lab has ended",
+    text: "It expired, or the teacher deleted it. Its data has been removed from this device.",
+  },
+} as const;
+
+function OverPage({ why, code }: { readonly why: keyof typeof endMessages; readonly code: string }) {
+  const { title, text } = endMessages[why];
+  return (
+    <Frame
+      header={<Wordmark className="text-words" />}
+      top={
+        <>
+          <Headline>{title}</Headline>
+          <Subtext>{text}</Subtext>
+        </>
+      }
+      footer={why !== "lab-ended" && <a href="/">Go to the home page</a>}
+    >
+      <MainLink
+        // A full page load, so that a new seat is claimed.
+        href={why === "lab-ended" ? "/" : `/lab/${code}`}
+      >
+        {why === "lab-ended" ? "Go to the home page" : "Join as a new city"}
+      </MainLink>
+    </Frame>
+  );
+}
+
+const Details = lazyComponent(async () => (await import("./preloaded-views")).Details);
+const CustomerDetails = lazyComponent(async () => (await import("./preloaded-views")).CustomerDetails);
+
+/** A running seat. The current scene stays mounted but hidden while Details is open. */
+function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
+  const details = useDetails();
+  usePreload(Details);
+  usePreload(CustomerDetails);
+  const [crashedByHand, setCrashedByHand] = useState(false);
+  const seatTrackingCrashes = useMemo<Seat>(
+    () => ({
+      ...seat,
+      crash(disk) {
+        setCrashedByHand(true);
+        return seat.crash(disk);
+      },
+    }),
+    [seat],
+  );
+  const isDown = view.part === "site" && view.state === "crashed";
+  useEffect(() => {
+    if (!isDown) setCrashedByHand(false);
+  }, [isDown]);
+  const nameOf = namesOfClass(view.picture);
+  const hasDetails = details.isOpen && view.part !== "waiting";
+  const request = requestOf(view);
+  const lastRequest = useRef(request);
+  const { close } = details;
+  useEffect(() => {
+    if (request !== null && request !== lastRequest.current && hasDetails) close();
+    lastRequest.current = request;
+  }, [request, hasDetails, close]);
+  return (
+    <>
+      {hasDetails && view.part === "site" && (
+        <Details
+          seat={seatTrackingCrashes}
+          view={view}
+          nameOf={nameOf}
+          asked={details.asked}
+          onClose={close}
+        />
+      )}
+      {hasDetails && view.part === "customer" && (
+        <CustomerDetails view={view} nameOf={nameOf} onClose={close} />
+      )}
+      <div hidden={hasDetails}>
+        <CurrentScene
+          crashedByHand={crashedByHand}
+          seat={seat}
+          view={view}
+          nameOf={nameOf}
+          onDetails={details.open}
+        />
+      </div>
+    </>
+  );
+}
+
+/** Identifies a prompt that needs the student's attention. A new one closes Details. */
+function requestOf({ act, picture }: RunningSeat): string | null {
+  if (act?.step === "predict" && act.question !== null) return "question";
+  return act?.prompt ?? (picture?.lesson?.act?.showsTakeaway ? "takeaway" : null);
+}
+
+type Details = {
+  readonly isOpen: boolean;
+  /** The key that Details was opened to compare, if any. */
+  readonly asked: string | null;
+  readonly open: (key?: string) => void;
+  readonly close: () => void;
+};
+
+/** Opening Details pushes a history entry, so that a phone's Back button closes it instead of leaving the lab. */
+function useDetails(): Details {
+  const [isOpen, setOpen] = useState(false);
+  const [asked, setAsked] = useState<string | null>(null);
+  useEffect(() => {
+    const onBack = () => setOpen(false);
+    window.addEventListener("popstate", onBack);
+    return () => window.removeEventListener("popstate", onBack);
+  }, []);
+  return {
+    isOpen,
+    asked,
+    open: useCallback((key) => {
+      setAsked(key ?? null);
+      history.pushState(null, "");
+      setOpen(true);
+      scrollTo(0, 0);
+    }, []),
+    close: useCallback(() => history.back(), []),
+  };
+}

@@ -1,0 +1,128 @@
+import { Headline, Subtext } from "@/app/_shared/phone/frame";
+import { SideBanner } from "@/app/_shared/phone/side-banner";
+import { partitionHeadline } from "@/app/_shared/results/result-text";
+import { joinWithAnd, type NameOf } from "@/app/_shared/site/names";
+import { SiteMark } from "@/app/_shared/site/site-mark";
+import { isServedAcross } from "@/lib/protocol/deciders";
+import { sideNameMidSentence } from "@/lib/protocol/format";
+import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./situation";
+
+/** Banner naming the sides that this city cannot reach. */
+export function PartitionBanner({ standing }: { readonly standing: CitySituation }) {
+  const cut = seatPartitionOf(standing);
+  if (cut === null) return null;
+  const [first] = cut.others;
+  if (first === undefined) return null;
+  const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);
+  return (
+    <SideBanner name={joinWithAnd(cut.others.map(({ name }) => name))} tone={toneOfSide(cut.sides, first)}>
+      {`${count} ${count === 1 ? "city" : "cities"} unreachable`}
+    </SideBanner>
+  );
+}
+
+/** Headline for a city that is primary, partitioned or in an outage. Otherwise null, and the task provides one. */
+export function SituationHeadline({
+  standing,
+  primary,
+  before,
+  isTight,
+  nameOf,
+}: {
+  readonly standing: CitySituation;
+  /** What this cluster calls its primary: "leader" under consensus. */
+  readonly primary: string;
+  /** A sentence about the previous primary, if one is known. */
+  readonly before: string | null;
+  /** Omits the large hexagon, because the task's controls need the space. */
+  readonly isTight: boolean;
+  readonly nameOf: NameOf;
+}) {
+  switch (standing.is) {
+    case "plain":
+      return null;
+    case "leads": {
+      if (standing.cut !== null) {
+        const { cities, name, canWrite } = standing.cut.mine;
+        // A side with one site is named after that city, however many clients it has.
+        const isAlone = cities.some((city) => nameOf(city) === name);
+        return (
+          <>
+            <Headline className="mt-4">
+              {isAlone
+                ? `You are an isolated ${primary}.`
+                : `You are ${primary} for ${sideNameMidSentence(name)}.`}
+            </Headline>
+            {isAlone && (
+              <Subtext>
+                {canWrite
+                  ? "Your writes are not being replicated."
+                  : "You cannot acknowledge writes while you are cut off."}
+              </Subtext>
+            )}
+          </>
+        );
+      }
+      return (
+        <div className="text-center wide:text-left">
+          {!isTight && (
+            <svg
+              viewBox="-14 -14 28 28"
+              aria-hidden="true"
+              className="mx-auto mt-[min(2.125rem,3.5dvh)] h-[min(13rem,24dvh)] short:h-[17dvh] [--primary-ink:#00549a] [--primary:#ffffff] wide:mx-0 wide:h-[min(16rem,34dvh)]"
+            >
+              <SiteMark state="primary" />
+            </svg>
+          )}
+          <Headline className="mt-[min(1.625rem,2.6dvh)]">
+            {standing.alone ? "You are the server." : `You are the ${primary}.`}
+          </Headline>
+          <Subtext className="text-[1.3125rem]">
+            {standing.alone
+              ? "You hold all the data. There is no replica."
+              : `${before === null ? "" : `${before} `}Every write now goes through you.`}
+          </Subtext>
+        </div>
+      );
+    }
+    case "cut": {
+      const { sides, mine, others } = standing.cut;
+      if (isServedAcross(mine)) return <Headline className="mt-4">{partitionHeadline(sides)}</Headline>;
+      const otherSides = joinWithAnd(others.map(({ name }) => sideNameMidSentence(name)));
+      return (
+        <>
+          <Headline className="mt-4">{`You are cut off from ${otherSides}.`}</Headline>
+          {!mine.canWrite && <Subtext>{describeBlockedSide(standing.cut)}</Subtext>}
+        </>
+      );
+    }
+    case "dark":
+      return (
+        <>
+          <Headline size="huge">Nobody can write.</Headline>
+          <Subtext>{`Keep trying. ${describeOutage(standing, primary, nameOf)}`}</Subtext>
+        </>
+      );
+  }
+}
+
+/** Why this side cannot write. A client-only seat may still be routed to a side that can. */
+function describeBlockedSide({ mine, others, hasSite }: SeatPartition): string {
+  const serving = others.find(({ canWrite }) => canWrite);
+  if (!hasSite && serving !== undefined)
+    return `This side cannot accept writes. Yours may be routed to ${sideNameMidSentence(serving.name)}.`;
+  return `Nobody here can write.${mine.why === null ? "" : ` ${mine.why}.`}`;
+}
+
+/** Explains why nobody can write. */
+function describeOutage(
+  { only, next, noMajority }: Extract<CitySituation, { is: "dark" }>,
+  primary: string,
+  nameOf: NameOf,
+): string {
+  if (only !== null) return `${nameOf(only)} held all the data, and there is no standby.`;
+  if (noMajority !== null) return noMajority;
+  return next === null
+    ? `The cluster needs a working ${primary}.`
+    : `${nameOf(next)} is the ${primary}, but clients have not reached it yet.`;
+}

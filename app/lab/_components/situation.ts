@@ -1,0 +1,99 @@
+import type { Tone } from "@/app/_shared/phone/tone";
+import { describeNoMajority } from "@/app/_shared/site/majority";
+import { isServedAcross } from "@/lib/protocol/deciders";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+
+/** A network partition from one city's point of view. */
+export type SeatPartition = {
+  readonly sides: readonly SeatSide[];
+  readonly mine: SeatSide;
+  readonly others: readonly SeatSide[];
+  /** A city with a site is limited to that site's links. A client-only city may be routed to any side. */
+  readonly hasSite: boolean;
+};
+
+/** A city's situation in its cluster, which determines the phone's colour and headline. */
+export type CitySituation =
+  | { readonly is: "plain" }
+  /** This site is primary. `alone`: it is a single server with no replicas. */
+  | { readonly is: "leads"; readonly alone: boolean; readonly cut: SeatPartition | null }
+  | { readonly is: "cut"; readonly cut: SeatPartition }
+  /**
+   * No site can write, on any side.
+   * `only`: the server, in single-server mode.
+   * `next`: a new primary that clients have not reached yet.
+   * `noMajority`: why no leader can be elected, in the projector's wording.
+   */
+  | {
+      readonly is: "dark";
+      readonly only: string | null;
+      readonly next: string | null;
+      readonly noMajority: string | null;
+    };
+
+/** The server's site id in single-server mode, otherwise null. */
+export function singleServerOf(pod: SeatPod | null): string | null {
+  return pod?.view.cluster.mode === "single" ? (pod.view.members[0] ?? null) : null;
+}
+
+/** `isPrimary` comes from this tab's engine, which learns of a promotion before the server's snapshot does. */
+export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolean): CitySituation {
+  if (pod === null) return { is: "plain" };
+  const { mode } = pod.view.cluster;
+  const cut = partitionSeenFrom(pod, city);
+  // The primary role means nothing when every site accepts writes.
+  if (isPrimary && mode !== "active-active" && mode !== "quorum")
+    return { is: "leads", alone: mode === "single", cut };
+  // The projector reports the same outage.
+  if (pod.outage !== null && pod.outage.firstOkMs === null) {
+    const next =
+      cut === null ? pod.sites.find(({ id, status }) => id === pod.view.primary && status === "alive") : null;
+    return {
+      is: "dark",
+      only: singleServerOf(pod),
+      next: next?.id ?? null,
+      noMajority: describeNoMajority(pod),
+    };
+  }
+  return cut === null ? { is: "plain" } : { is: "cut", cut };
+}
+
+function partitionSeenFrom({ sides, sites }: SeatPod, city: SiteId): SeatPartition | null {
+  const side = sides.find(({ cities }) => cities.includes(city));
+  if (side === undefined) return null;
+  const hasSite = sites.some(({ id }) => id === city);
+  const mine = hasSite && isServedAcross(side) ? { ...side, canWrite: false } : side;
+  return { sides, mine, others: sides.filter((other) => other !== side), hasSite };
+}
+
+/** Null without a partition, and during a total outage. */
+export function seatPartitionOf(situation: CitySituation): SeatPartition | null {
+  return situation.is === "cut" || situation.is === "leads" ? situation.cut : null;
+}
+
+/** The phone's colour: dark if this city's side cannot write. */
+export function toneOf(situation: CitySituation): Tone {
+  switch (situation.is) {
+    case "plain":
+      return "plain";
+    case "leads":
+      return "leads";
+    case "cut":
+      return situation.cut.mine.canWrite ? toneOfSide(situation.cut.sides, situation.cut.mine) : "dark";
+    case "dark":
+      return "dark";
+  }
+}
+
+/** The name of a city's side, if it is on one. */
+export function sideOf(sides: readonly SeatSide[], city: string): string | null {
+  return sides.find(({ cities }) => cities.some((each) => each === city))?.name ?? null;
+}
+
+const tints: readonly Tone[] = ["ice", "sand", "heath"];
+
+/** A side's colour, matching the projector's map. */
+export function toneOfSide(sides: readonly SeatSide[], side: SeatSide): Tone {
+  return tints[sides.indexOf(side) % tints.length] ?? "heath";
+}

@@ -1,0 +1,97 @@
+"use client";
+import { type ReactNode, useState } from "react";
+import { WithTerms } from "@/app/_shared/glossary/term";
+import { FeedbackIcon } from "@/app/_shared/phone/feedback";
+import { Frame, Headline } from "@/app/_shared/phone/frame";
+import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
+import { type TakeawayFigures, takeawayFigures } from "@/app/_shared/results/takeaway-figures";
+import type { NameOf } from "@/app/_shared/site/names";
+import { cx } from "@/app/_shared/ui/cx";
+import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import type { RunningSeat } from "@/lib/session/view-model";
+import { CityHeader, ownMarkOf } from "./city-header";
+import { LostScene } from "./lost/lost-scene";
+import { actInTakeaway } from "./scene";
+
+/** The concept that the act taught, with the class's figures. The student's own lost writes stay one tap away. */
+export function TakeawayScene({
+  view,
+  nameOf,
+  footer,
+}: {
+  readonly view: RunningSeat;
+  readonly nameOf: NameOf;
+  readonly footer: ReactNode;
+}) {
+  const [showsReceipt, setShowsReceipt] = useState(false);
+  const langProps = useLessonTextAttributes();
+  const act = actInTakeaway(view);
+  if (act?.takeaway === undefined) return null;
+  const hasLosses = view.lost.length > 0;
+  if (showsReceipt && hasLosses)
+    return (
+      <LostScene
+        view={view}
+        losses={view.lost}
+        nameOf={nameOf}
+        settled
+        footer={footer}
+        onContinue={() => setShowsReceipt(false)}
+      />
+    );
+  const { term, text } = act.takeaway;
+  const measured = takeawayFigures(act);
+  const isDown = view.part === "site" && view.state === "crashed";
+  return (
+    <Frame
+      grows
+      header={<CityHeader city={view.city} mark={isDown ? "dead" : ownMarkOf(view)} note="Takeaway" />}
+      top={
+        <>
+          <Headline isOwn markup={<WithTerms text={term} />} className="mt-[min(3.25rem,3dvh)]">
+            {term}
+          </Headline>
+          <p {...langProps} className="mt-3 text-aside leading-[1.35] wide:mt-6 wide:text-section">
+            <WithTerms text={text} />
+          </p>
+          {hasLosses && (
+            <button
+              type="button"
+              onClick={() => setShowsReceipt(true)}
+              className="mt-4 flex min-h-12 items-center gap-3 rounded-2xl border-2 border-text px-4 text-start text-words font-semibold wide:mt-8 wide:w-fit"
+            >
+              <FeedbackIcon look="lost" className="size-6 shrink-0" />
+              {`You lost ${formatCount(view.lostCount, unitOfTask(view.act?.task.do))}. Why?`}
+            </button>
+          )}
+        </>
+      }
+      middle={measured && <ClassFigures measured={measured} />}
+      footer={footer}
+    />
+  );
+}
+
+function ClassFigures({ measured: { figures, conclusion, caveat } }: { readonly measured: TakeawayFigures }) {
+  return (
+    <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
+      <h2 className="font-medium text-muted">Your class’s results</h2>
+      {figures.map(({ value, caption, term = "", isLoss }) => (
+        <p key={caption}>
+          <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>
+            {value}
+          </b>
+          <span className="text-muted">
+            <WithTerms text={`${caption} ${term}`} />
+          </span>
+        </p>
+      ))}
+      {conclusion !== null && (
+        <p>
+          <WithTerms text={conclusion} />
+        </p>
+      )}
+      {caveat !== null && <p className="text-muted">{caveat}</p>}
+    </section>
+  );
+}

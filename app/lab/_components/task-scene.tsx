@@ -1,0 +1,224 @@
+"use client";
+import { type ReactNode, useState } from "react";
+import { FooterButton, MainButton } from "@/app/_shared/phone/buttons";
+import { Feedback } from "@/app/_shared/phone/feedback";
+import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
+import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { CityHeader, ownMarkOf } from "./city-header";
+import { feedbackLines } from "./feedback-lines";
+import { acceptsWritesOffline, comparisonOf, OfflineFor, OfflineHeadline, SavedHereOnly } from "./offline";
+import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
+import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
+import { PartitionBanner, SituationHeadline } from "./situation-headline";
+import { KeyValueForm, TaskControl } from "./tasks/task-control";
+import { describeLocalTotal, taskParts, useTaskValue } from "./tasks/task-parts";
+import { isTooEarly } from "./tasks/too-early";
+
+/**
+ * The student's task below a headline on the city's situation. The control stays in place when the headline changes.
+ */
+export function TaskScene({
+  seat,
+  view,
+  task,
+  control,
+  past,
+  nameOf,
+  footer,
+}: {
+  readonly seat: Seat;
+  readonly view: RunningSeat;
+  readonly past: SeatHistory;
+  readonly task: ActTask;
+  /** Replaces the task's default control. */
+  readonly control?: ReactNode;
+  readonly nameOf: NameOf;
+  readonly footer: ReactNode;
+}) {
+  const isPrimary = view.part === "site" && view.engine.role === "primary";
+  const isStarting = view.offline === null && isTooEarly(view);
+  const situation = displayedSituation(view, isPrimary, isStarting);
+  const cut = seatPartitionOf(situation);
+  const cutSince = useSince(cut !== null);
+  const shown = useTaskValue(seat, view, task);
+  useVibrateOnPromotion(situation.is === "leads");
+  const { say, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
+  const predictionText = predictionFeedback(view);
+  const { offline } = view;
+  const comparison = comparisonOf(view, task.key, past.wasOffline);
+  // Lets students on different sides of a partition compare their totals.
+  const totalText =
+    situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
+      ? describeLocalTotal(shown.value)
+      : null;
+  return (
+    <Frame
+      tone={offline === null ? toneOf(situation) : "sand"}
+      banner={<PartitionBanner standing={situation} />}
+      header={
+        <CityHeader
+          city={view.city}
+          mark={situation.is === "leads" || offline !== null ? null : ownMarkOf(view)}
+          note={
+            offline === null ? (
+              (podName(view) ?? (cut?.mine.cities.length === 1 ? undefined : cut?.mine.name))
+            ) : (
+              <OfflineFor sinceMs={offline.sinceMs} />
+            )
+          }
+        />
+      }
+      top={
+        offline !== null ? (
+          <OfflineHeadline view={view} task={task} onAssist={seat.assist} />
+        ) : situation.is === "plain" ? (
+          <>
+            <Headline isOwn={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
+              {task.ask || "Watch the projector."}
+            </Headline>
+            {predictionText === null ? (
+              say !== null && !isStarting && <Subtext>{say}</Subtext>
+            ) : (
+              <Subtext>{predictionText}</Subtext>
+            )}
+            {comparison !== null && (
+              <Subtext className={predictionText === null ? "" : "short:hidden"}>{comparison}</Subtext>
+            )}
+          </>
+        ) : (
+          <>
+            <SituationHeadline
+              standing={situation}
+              nameOf={nameOf}
+              primary={primaryTerm(view.podPicture)}
+              before={describePreviousPrimary(past, view.podPicture, nameOf)}
+              isTight={task.do !== "vote"}
+            />
+            {totalText !== null && <Subtext>{totalText}</Subtext>}
+            {(predictionText !== null || needsPrompt(task, situation)) && (
+              <Subtext className={seatPartitionOf(situation) === null ? "text-center wide:text-left" : ""}>
+                {predictionText ?? <AuthoredText>{task.ask}</AuthoredText>}
+              </Subtext>
+            )}
+          </>
+        )
+      }
+      middle={middle}
+      beside={situation.is === "leads" ? undefined : beside}
+      footer={footer}
+    >
+      {offline !== null && acceptsWritesOffline(view, task) ? (
+        <SavedHereOnly saved={offline.saved} task={task} />
+      ) : (
+        <Feedback lines={feedbackLines(view, { nameOf, cut, cutSince })} />
+      )}
+      <fieldset disabled={isStarting} className="contents">
+        {control ?? (
+          <TaskControl
+            view={view}
+            task={task}
+            nameOf={nameOf}
+            value={shown.value}
+            onDo={(action) => void seat.perform(action)}
+          />
+        )}
+      </fieldset>
+    </Frame>
+  );
+}
+
+/** With several pods, city names repeat, so show the pod id that the projector uses. */
+function podName({ act, picture, podPicture }: RunningSeat): string | undefined {
+  const isOneOfSeveral = (picture?.cities.length ?? 0) > (podPicture?.sites.length ?? 0);
+  return act === null && isOneOfSeveral ? podPicture?.id : undefined;
+}
+
+/** Feedback on the student's prediction once the result is revealed; null if there is none. */
+function predictionFeedback({ act, picture }: RunningSeat): ReactNode {
+  const actSnapshot = picture?.lesson?.acts.find(({ id }) => id === act?.id);
+  if (act === null || act.answer === null || actSnapshot == null || actSnapshot.expected === null)
+    return null;
+  if (act.answer === actSnapshot.result?.truth) return "Your prediction was right.";
+  const why = actSnapshot.whyNot?.[act.answer] ?? "";
+  if (why === "") return null;
+  return (
+    <>
+      You predicted “<AuthoredText>{quotable(act.question?.answers[act.answer] ?? "")}</AuthoredText>”.{" "}
+      <AuthoredText>{why}</AuthoredText>
+    </>
+  );
+}
+
+/** Having no primary while an act's cluster is starting does not count as an outage. */
+function displayedSituation(
+  { podPicture, site, offline }: RunningSeat,
+  isPrimary: boolean,
+  isStarting: boolean,
+): CitySituation {
+  // An offline phone's last snapshot is stale.
+  if (offline !== null) return { is: "plain" };
+  const situation = situationOf(podPicture, site, isPrimary);
+  return isStarting && situation.is === "dark" ? { is: "plain" } : situation;
+}
+
+/**
+ * Whether to repeat the prompt when the city's situation has replaced it. Booking and cart grids are unclear without
+ * it.
+ */
+function needsPrompt({ do: action, ask }: ActTask, situation: CitySituation): boolean {
+  const canWrite = situation.is === "leads" || (situation.is === "cut" && situation.cut.mine.canWrite);
+  return canWrite && ask !== "" && (action === "book" || action === "cart");
+}
+
+const voteTask: ActTask = { do: "vote", ask: "Vote, and see which city saves it.", key: "votes", by: "site" };
+const writeTask: ActTask = { do: "none", ask: "Write, and see which city saves it.", key: "", by: "site" };
+
+/** The task screen of a lab without a lesson: vote on a shared counter, or write any key. */
+export function FreePlayScene({
+  seat,
+  view,
+  past,
+  nameOf,
+  footer,
+}: {
+  readonly seat: Seat;
+  readonly view: RunningSeat;
+  readonly past: SeatHistory;
+  readonly nameOf: NameOf;
+  readonly footer: ReactNode;
+}) {
+  const [task, setTask] = useState(voteTask);
+  const isVote = task === voteTask;
+  return (
+    <TaskScene
+      seat={seat}
+      view={view}
+      past={past}
+      task={task}
+      nameOf={nameOf}
+      control={
+        isVote ? (
+          <MainButton
+            size="thumb"
+            onClick={() => void seat.run({ f: "increment", key: voteTask.key, by: 1 })}
+          >
+            Vote
+          </MainButton>
+        ) : (
+          <KeyValueForm onRun={(op) => void seat.run(op)} />
+        )
+      }
+      footer={
+        <>
+          {footer}
+          <FooterButton onClick={() => setTask(isVote ? writeTask : voteTask)}>
+            {isVote ? "Write a key" : "Vote"}
+          </FooterButton>
+        </>
+      }
+    />
+  );
+}

@@ -1,0 +1,163 @@
+import { type ReactNode, useEffect, useRef, useState } from "react";
+import { longHeadlineChars } from "@/app/_shared/phone/frame";
+import { spellCount } from "@/app/_shared/results/result-text";
+import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
+import type { Json } from "@/lib/kernel/json";
+import { bookableSeats } from "@/lib/lesson/task-actions";
+import { votersOf } from "@/lib/protocol/deciders";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
+import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { useRedactor } from "../use-redacted";
+import { bookedBy } from "./bookings";
+import { createArrivalOrder, linesOf, linesOfOthers, linesUnderBothRules, withOwnLinesLast } from "./lines";
+import { PageSheet, PageSheets } from "./page-sheets";
+
+/** A task's supporting text (`say`) and its content for the `middle` and `beside` slots of `Frame`. */
+type TaskParts = { readonly say: string | null; readonly middle?: ReactNode; readonly beside?: ReactNode };
+
+function describeBookings(view: RunningSeat, key: string): string {
+  const owners = bookableSeats.map((place) => bookedBy(view, `${key}-${place}`));
+  const mine = owners.filter((owner) => owner === view.site).length;
+  if (owners.includes(null)) return mine === 0 ? "Tap a free seat. Be quick." : "Some seats are still free.";
+  return mine === 0
+    ? "All seats are taken. You were too late."
+    : `All seats are taken, ${spellCount(mine).toLowerCase()} of them by you.`;
+}
+
+/** Tells a client-only seat which cities store the data. */
+function describeClientRole({ podPicture }: RunningSeat, nameOf: NameOf): string {
+  const [first, ...others] = podPicture?.view.members ?? [];
+  if (first === undefined) return "Vote as often as you like.";
+  const keepers =
+    others.length === 0 ? `${nameOf(first)} stores` : `${spellCount(others.length + 1)} other cities store`;
+  return `${keepers} the votes. You are a client.`;
+}
+
+/** If only some members vote, says whether this site is one of them. */
+function describeVoterRole({ podPicture, site }: RunningSeat): string {
+  if (podPicture === null) return "";
+  const voters = votersOf(podPicture.view);
+  if (voters.length === podPicture.view.members.length) return "";
+  const voterCount = spellCount(voters.length).toLowerCase();
+  return voters.includes(site)
+    ? `You are one of ${voterCount} voting members. `
+    : `You are a learner: you replicate from the ${voterCount} voting members. `;
+}
+
+/** The local replica's vote total, if it has one. */
+export function describeLocalTotal(value: Json): string | null {
+  return typeof value === "number" ? `Your city’s total: ${value}.` : null;
+}
+
+export function taskParts(
+  view: RunningSeat,
+  task: ActTask,
+  { value, isFresh, inOrder }: TaskValue,
+  /** The sides of the current or most recent partition. */
+  sides: readonly SeatSide[],
+  nameOf: NameOf,
+): TaskParts {
+  switch (task.do) {
+    case "merge":
+    case "none":
+      return { say: null, middle: <LocalKeys view={view} nameOf={nameOf} /> };
+    case "vote":
+      if (view.part === "customer") return { say: describeClientRole(view, nameOf) };
+      return {
+        say: `${describeVoterRole(view)}${describeLocalTotal(value) ?? "Vote as often as you like."}`,
+      };
+    case "book":
+      return { say: describeBookings(view, task.key) };
+    case "cart":
+      return { say: "Tap an item to add or remove it." };
+    case "write": {
+      const both = linesUnderBothRules(view, task.key);
+      const shown = inOrder(both ?? [...linesOfOthers(view, task.key), ...linesOf(value)]);
+      const lines = withOwnLinesLast(shown, view, task.key, isFresh);
+      return {
+        say: lines.length === 0 ? "The page is empty." : null,
+        middle:
+          lines.length === 0 ? undefined : (
+            <PageSheet
+              lines={lines}
+              nameOf={nameOf}
+              onPhone={both !== null}
+              keepsHeight={task.ask.length > longHeadlineChars}
+            />
+          ),
+        beside: both === null ? undefined : <PageSheets lines={shown} nameOf={nameOf} sides={sides} />,
+      };
+    }
+  }
+}
+
+/**
+ * Up to three local keys, for acts without a task, so that each side of a partition sees its own values. Entries that
+ * do not fit are hidden entirely.
+ */
+function LocalKeys({ view, nameOf }: { readonly view: RunningSeat; readonly nameOf: NameOf }) {
+  const held = view.part === "site" ? Object.entries(view.engine.keys).slice(0, 3) : [];
+  return (
+    <div className="flex min-h-0 flex-1 flex-col flex-wrap content-start justify-center gap-5 overflow-hidden py-4">
+      {held.map(([key, { value }]) => (
+        <p key={key} className="w-full">
+          <span className="block truncate text-aside text-muted">
+            Your city’s <span translate="no">{key}</span>
+          </span>
+          <b
+            translate="no"
+            className="block text-[min(2.5rem,10vw)] leading-[1.1] font-[650] tracking-[-0.03em] break-words"
+          >
+            {formatValueForDisplay(value, nameOf, 60)}
+          </b>
+        </p>
+      ))}
+    </div>
+  );
+}
+
+/** If reads are not served locally, the value is polled, as a web application would do. */
+const pollIntervalMs = 5_000;
+
+type TaskValue = {
+  readonly value: Json;
+  /** The value was read after this seat's last write completed. */
+  readonly isFresh: boolean;
+  readonly inOrder: ReturnType<typeof createArrivalOrder>;
+};
+
+/** The task key's value as this city sees it: from the local replica or the last remote read. Null until known. */
+export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key }: ActTask): TaskValue {
+  const polls = (taskKind === "write" || taskKind === "cart") && readsRemotely(view);
+  const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
+  const lastWriteOutcome = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
+  const redactor = useRedactor(view.picture);
+  const latest = useRef(0);
+  const [inOrder] = useState(createArrivalOrder);
+  // Also reads immediately after each write.
+  useEffect(() => {
+    if (!polls) return;
+    async function poll(): Promise<void> {
+      latest.current += 1;
+      const mine = latest.current;
+      const outcome = await seat.run({ f: "get", key });
+      if (mine === latest.current && outcome.status === "ok")
+        setRead({ value: outcome.value, after: lastWriteOutcome });
+    }
+    void poll();
+    const timer = setInterval(() => void poll(), pollIntervalMs);
+    return () => clearInterval(timer);
+  }, [seat, key, polls, lastWriteOutcome]);
+  const localValue = view.part === "site" ? (view.engine.keys[key]?.value ?? null) : null;
+  return polls && read !== null
+    ? { value: redactor?.value(read.value) ?? read.value, isFresh: read.after === lastWriteOutcome, inOrder }
+    : { value: localValue, isFresh: !polls, inOrder };
+}
+
+/** True for a client-only seat, and when reads go to the primary or a quorum. */
+function readsRemotely({ part, podPicture }: RunningSeat): boolean {
+  if (part !== "site" || podPicture === null) return part === "customer";
+  const { mode, readFrom } = podPicture.view.cluster;
+  return mode === "quorum" || (mode !== "active-active" && readFrom !== "local");
+}

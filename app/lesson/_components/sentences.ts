@@ -1,0 +1,242 @@
+import { groupsBy, whoWrites } from "@/app/_shared/presets/grouping";
+import type { Act } from "@/lib/lesson/schema";
+import { minSitesFor } from "@/lib/lesson/sizes";
+import { actSystemLabel } from "@/lib/lesson/system-label";
+import { capitalise } from "@/lib/protocol/format";
+import { limits } from "@/lib/protocol/limits";
+import { faultSentence } from "./fault-sentence";
+import { customiseAct, maxTextChars, maxTitleChars, type Option, type Phrase, type Sentence } from "./phrase";
+import { questionSentence, type Runs } from "./question";
+import { takeawaySentence } from "./takeaway";
+
+/** Describes a whole act as editable sentences. */
+export function sentencesOf(act: Act, runs: Runs): readonly Sentence[] {
+  return [
+    systemSentence(act),
+    taskSentence(act),
+    questionSentence(act, runs),
+    faultSentence(act),
+    ["You say: ", sayPhrase(act)],
+    ...endSentences(act),
+  ];
+}
+
+const numbers = ["", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
+const commonCityCounts = [2, 3, 4, 5, 6, 8, 12];
+
+function systemSentence(act: Act): Sentence {
+  const system: Phrase = {
+    ask: "Which system?",
+    words: actSystemLabel(act.cluster),
+    controls: groupsBy(whoWrites).map(({ label, presets }) => ({
+      kind: "one",
+      label,
+      options: presets.map(({ name }): Option => {
+        const text = actSystemLabel({ preset: name });
+        const minSites = minSitesFor({ preset: name }) ?? 1;
+        const cities = act.cities === undefined ? undefined : Math.max(act.cities, minSites);
+        return {
+          text,
+          isOn: text === actSystemLabel(act.cluster),
+          act: customiseAct(act, { cluster: { preset: name }, cities }),
+        };
+      }),
+    })),
+  };
+  if (act.cluster.preset === "single") return ["One city stores all the data: ", system, "."];
+  const least = minSitesFor(act.cluster) ?? 1;
+  const cityCountLabel = (count: number | undefined) =>
+    count === undefined ? "everybody" : `${numbers[count] ?? count} cities`;
+  const cities: Phrase = {
+    ask: "How many cities store the data?",
+    words: capitalise(cityCountLabel(act.cities)),
+    controls: [
+      {
+        kind: "one",
+        label: "The rest of the class are clients",
+        options: [undefined, ...new Set([...commonCityCounts, act.cities ?? 2])].map((count): Option => {
+          const option = { text: capitalise(cityCountLabel(count)), isOn: count === act.cities };
+          return (count ?? least) < least
+            ? { ...option, act: null, why: `This system needs at least ${least}.` }
+            : { ...option, act: customiseAct(act, { cities: count }) };
+        }),
+      },
+    ],
+  };
+  return [cities, act.cities === undefined ? " runs " : " run ", system, "."];
+}
+
+const tasks: Readonly<Record<Act["task"]["do"], string>> = {
+  vote: "votes",
+  write: "writes",
+  book: "books a seat",
+  cart: "fills a cart",
+  merge: "writes a merge function",
+  none: "watches",
+};
+const routingLabels = { route: "Wherever the application routes them", site: "In their own city" } as const;
+
+function taskSentence(act: Act): Sentence {
+  const { task } = act;
+  const action: Phrase = {
+    ask: "What does everybody do?",
+    words: tasks[task.do],
+    controls: [
+      {
+        kind: "one",
+        label: "Everybody",
+        options: Object.entries(tasks)
+          // A `merge` task names its exercise, which this menu cannot choose.
+          .filter(([kind]) => kind !== "merge" || task.do === "merge")
+          .map(([kind, text]) => ({
+            text,
+            isOn: kind === task.do,
+            act: customiseAct(act, { task: { ...task, do: kind as Act["task"]["do"] } }),
+          })),
+      },
+      {
+        kind: "one",
+        label: "Where?",
+        options: (["route", "site"] as const).map((by) => ({
+          text: routingLabels[by],
+          isOn: by === task.by,
+          act: customiseAct(act, { task: { ...task, by } }),
+        })),
+      },
+    ],
+  };
+  if (task.do === "none") return ["Everybody ", action, "."];
+  const ask: Phrase = {
+    ask: "What is the prompt?",
+    words: task.ask === "" ? "add a prompt" : task.ask,
+    isOwn: true,
+    controls: [
+      {
+        kind: "text",
+        label: "Prompt on students’ phones",
+        value: task.ask,
+        most: maxTextChars,
+        mayBeEmpty: true,
+        change: (text) => ({ ...act, task: { ...task, ask: text } }),
+      },
+    ],
+  };
+  return ["Everybody ", action, ": ", ask];
+}
+
+const speakerNoteLabels = {
+  predict: "During the prediction",
+  break: "When the fault starts",
+  see: "While the class watches",
+  explain: "With the result",
+} as const;
+
+function sayPhrase(act: Act): Phrase {
+  return {
+    ask: "What do you say?",
+    words: `“${act.say.break}”`,
+    isOwn: true,
+    controls: (["predict", "break", "see", "explain"] as const).map((step) => ({
+      kind: "text",
+      label: speakerNoteLabels[step],
+      value: act.say[step],
+      most: maxTextChars,
+      change: (text) => ({ ...act, say: { ...act.say, [step]: text } }),
+    })),
+  };
+}
+
+const results: Readonly<Record<Act["result"], string>> = {
+  failover: "the failover timeline",
+  merge: "how the writes were merged",
+  systems: "a comparison of systems",
+};
+
+function endSentences(act: Act): readonly Sentence[] {
+  const pause: Phrase = {
+    ask: "How long does the class watch?",
+    words: `${act.seeMs / 1000} s`,
+    controls: [
+      {
+        kind: "number",
+        label: "Observation time",
+        unit: "s",
+        value: act.seeMs / 1000,
+        range: [0, 600],
+        change: (value) => customiseAct(act, { seeMs: value * 1000 }),
+      },
+    ],
+  };
+  const heals = [
+    [true, "all faults are healed"],
+    [false, "the faults remain"],
+  ] as const;
+  const heal: Phrase = {
+    ask: "Are the faults healed?",
+    words: heals.find(([value]) => value === act.heal)?.[1] ?? "",
+    controls: [
+      {
+        kind: "one",
+        label: "Then",
+        options: heals.map(([value, text]) => ({
+          text,
+          isOn: value === act.heal,
+          act: customiseAct(act, { heal: value }),
+        })),
+      },
+    ],
+  };
+  const result: Phrase = {
+    ask: "What does the projector show?",
+    words: results[act.result],
+    controls: [
+      {
+        kind: "one",
+        label: "The projector shows",
+        options: Object.entries(results).map(([shown, text]) => ({
+          text,
+          isOn: shown === act.result,
+          act: { ...act, result: shown as Act["result"] },
+        })),
+      },
+    ],
+  };
+  const minutes: Phrase = {
+    ask: "How long does the act take?",
+    words: `${act.minutes} minutes`,
+    controls: [
+      {
+        kind: "number",
+        label: "Duration in class",
+        unit: "min",
+        value: act.minutes,
+        range: [1, 180],
+        change: (value) => ({ ...act, minutes: value }),
+      },
+    ],
+  };
+  const title: Phrase = {
+    ask: "What is the act called?",
+    words: act.title,
+    isOwn: true,
+    controls: [
+      {
+        kind: "text",
+        label: "Name of the act",
+        value: act.title,
+        most: maxTitleChars,
+        change: (text) => ({ ...act, title: text }),
+      },
+    ],
+  };
+  return [
+    ["After ", pause, " ", heal, ", and the projector shows ", result, "."],
+    takeawaySentence(act),
+    ["“", title, "” takes ", minutes, "."],
+  ];
+}
+
+/** The number of bots that simulate an act: enough for its cluster, but few enough to run quickly. */
+export function botsFor({ cities, cluster }: Act): number {
+  return Math.min(limits.sitesPerPod, Math.max(5, cities ?? 0, minSitesFor(cluster) ?? 0));
+}

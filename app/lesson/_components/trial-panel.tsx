@@ -1,0 +1,242 @@
+"use client";
+import { type ReactNode, useMemo } from "react";
+import { mapModelOf } from "@/app/_shared/map/map-model";
+import { WorldMap } from "@/app/_shared/map/world-map";
+import { AvailabilityStrip, availabilityLabel } from "@/app/_shared/player/availability-strip";
+import { seconds } from "@/app/_shared/ui/format";
+import { quotable } from "@/app/_shared/ui/lesson-language";
+import type { Act } from "@/lib/lesson/schema";
+import { resolveSizes } from "@/lib/lesson/sizes";
+import { resolveCluster } from "@/lib/scenario/cluster";
+import { customiseAct } from "./phrase";
+import { countCorrectAnswers, predictionMetrics, type Runs } from "./question";
+import { botsFor } from "./sentences";
+import { runsPerTrial, type Trial } from "./use-trial";
+
+const padding = { top: 1, right: 1, bottom: 1, left: 1 };
+
+/** Shows the act's simulation results, so that the author can check the experiment before class. */
+export function TrialPanel({
+  act,
+  trial: { runs, shown, problem },
+  lang,
+  onChange,
+  onWatch,
+  children,
+}: {
+  readonly act: Act;
+  readonly trial: Trial;
+  readonly lang: string;
+  readonly onChange: (act: Act) => void;
+  /** Opens a full rehearsal. */
+  readonly onWatch: () => void;
+  /** Action buttons for the lesson. */
+  readonly children: ReactNode;
+}) {
+  const facts = useMemo(() => (shown === null ? null : mapModelOf([], shown.picture)), [shown]);
+  return (
+    <aside
+      aria-label="Simulation results"
+      className="flex flex-col gap-7 border-line bg-surface px-6 pt-7 pb-6 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:px-8 lg:pt-9"
+    >
+      {problem !== null ? (
+        <section role="alert">
+          <h2 className="text-lead font-strong tracking-[-0.03em]">This act cannot run</h2>
+          <p className="mt-2 text-words text-muted">{problem}</p>
+        </section>
+      ) : (
+        <RunSummary act={act} runs={runs} lang={lang} onChange={onChange} />
+      )}
+      {shown !== null && facts !== null && problem === null && (
+        <section>
+          <h2 className="mb-3.5 text-lead font-strong tracking-[-0.03em]">What the class sees</h2>
+          <AvailabilityStrip served={shown.served} className="h-11.5 w-full" />
+          <p className="mt-1 text-caption text-muted">{availabilityLabel}</p>
+          <p className="mt-3 text-words text-muted">
+            {shown.downMs < 100 ? (
+              "No downtime"
+            ) : (
+              <>
+                <b className="font-strong text-text">{seconds(shown.downMs)}</b> of downtime
+              </>
+            )}
+            <button
+              type="button"
+              className="float-right font-city text-text underline decoration-outline underline-offset-4"
+              onClick={onWatch}
+            >
+              Watch a run
+            </button>
+          </p>
+          <div className="mt-3 h-42 overflow-hidden rounded-2xl bg-canvas text-note">
+            <WorldMap {...facts} room={padding} mark={0.6} />
+          </div>
+        </section>
+      )}
+      <div className="sticky bottom-0 mt-auto bg-surface pt-2">{children}</div>
+    </aside>
+  );
+}
+
+function RunSummary({
+  act,
+  runs,
+  lang,
+  onChange,
+}: Pick<Parameters<typeof TrialPanel>[0], "act" | "lang" | "onChange"> & { readonly runs: Runs }) {
+  const metricInfo = predictionMetrics[act.predict?.truth.metric ?? "lostShare"];
+  const metric = act.predict?.truth.metric ?? "lostShare";
+  const seen = runs.map(({ measures }) => metricInfo.isSeen(measures[metric] ?? 0));
+  const count = seen.filter(Boolean).length;
+  const advice = runs.length === runsPerTrial ? adviceFor(act, count) : null;
+  const isOver = runs.length === runsPerTrial;
+  // If no run showed the effect, the headline counts the runs without it.
+  const headlineCount = count === 0 ? runs.length : count;
+  return (
+    <section aria-busy={!isOver}>
+      <h2 className="text-lead font-strong tracking-[-0.03em]">
+        {isOver ? `Simulated ${runsPerTrial} times with bots` : "Simulating with bots…"}
+      </h2>
+      <p
+        className="mt-2.5 mb-3 text-2xl leading-tight font-semibold tracking-[-0.02em]"
+        aria-live={isOver ? "polite" : "off"}
+      >
+        <strong className="mr-1.5 text-[4rem] leading-none font-strong tracking-[-0.05em]">
+          {runs.length === 0 ? "…" : headlineCount}
+        </strong>
+        {runs.length > 0 &&
+          `${headlineCount === 1 ? "run" : "runs"} in which ${count === 0 ? metricInfo.unseen : metricInfo.seen}`}
+      </p>
+      <Marks seen={seen} isLoss={metricInfo.isLoss} />
+      {runs.length > 0 && <CorrectAnswers act={act} runs={runs} lang={lang} />}
+      {advice !== null && (
+        <p className="mt-3 text-words">
+          {advice.why}{" "}
+          <button
+            type="button"
+            className="font-strong underline underline-offset-4"
+            onClick={() => onChange(advice.act)}
+          >
+            {advice.cure}
+          </button>
+        </p>
+      )}
+      <FailedExpectations runs={runs} />
+    </section>
+  );
+}
+
+/** One mark per run, highlighted if the run showed the effect in question. */
+function Marks({ seen, isLoss }: { readonly seen: readonly boolean[]; readonly isLoss: boolean }) {
+  const look = isLoss ? "rotate-45 bg-diverged" : "rounded-[2px] bg-text";
+  const marks = [...seen].sort((a, b) => Number(b) - Number(a));
+  return (
+    <div aria-hidden="true" className="grid grid-cols-25 gap-y-1.5">
+      {Array.from({ length: runsPerTrial }, (_, i) => (
+        // biome-ignore lint/suspicious/noArrayIndexKey: marks have no identity.
+        <span key={i} className="grid h-2.5 place-items-center">
+          <i
+            className={
+              marks[i] === undefined
+                ? "size-1.5 rounded-full bg-line"
+                : marks[i]
+                  ? `size-2 ${look}`
+                  : "size-2 rounded-full bg-replica"
+            }
+          />
+        </span>
+      ))}
+    </div>
+  );
+}
+
+/** Reports which answers were correct, and in how many runs. */
+function CorrectAnswers({
+  act,
+  runs,
+  lang,
+}: {
+  readonly act: Act;
+  readonly runs: Runs;
+  readonly lang: string;
+}) {
+  const { predict } = act;
+  if (predict === null) return null;
+  const { answers, none } = countCorrectAnswers(act, runs);
+  const right = answers.flatMap((count, i) =>
+    count > 0 ? [{ count, answer: predict.answers[i] ?? "" }] : [],
+  );
+  const [only, ...others] = right.sort((a, b) => b.count - a.count);
+  const quoted = (answer: string) => (
+    <b lang={lang} dir="auto" className="font-semibold">
+      “{quotable(answer)}”
+    </b>
+  );
+  return (
+    <p className="mt-3 text-words text-pretty text-muted">
+      {only === undefined ? (
+        <b className="font-semibold text-text">None of your answers is right.</b>
+      ) : others.length === 0 && none === 0 ? (
+        <>So {quoted(only.answer)} is right.</>
+      ) : (
+        <>
+          {right.map(({ count, answer }, i) => (
+            <span key={answer}>
+              {i > 0 && ", "}
+              {quoted(answer)} is right in {count} of the runs
+            </span>
+          ))}
+          {none > 0 && `, and no answer is right in ${none}`}.
+        </>
+      )}
+    </p>
+  );
+}
+
+/** Reports the first of the act's expectations that failed in any run. */
+function FailedExpectations({ runs }: { readonly runs: Runs }) {
+  const broken = runs.filter((run) => run.broken.length > 0);
+  const [first] = broken.flatMap((run) => run.broken);
+  if (first === undefined) return null;
+  return (
+    <p className="mt-3 text-words">
+      In {broken.length} of {runs.length} runs this expectation in the lesson file fails:{" "}
+      <code translate="no" className="text-note">
+        {JSON.stringify(first)}
+      </code>
+    </p>
+  );
+}
+
+type Advice = { readonly why: string; readonly cure: string; readonly act: Act };
+
+/**
+ * Suggests a fix if a question about lost writes shows no loss in at least half the runs; otherwise null. An
+ * asynchronous primary that simply crashes has nearly always replicated its last writes, so it must be partitioned
+ * first.
+ */
+export function adviceFor(act: Act, seen: number): Advice | null {
+  if (act.predict?.truth.metric !== "lostShare" || seen > runsPerTrial / 2) return null;
+  const at = act.break.findIndex((line) => line.do === "crash" && line.site === "$leader");
+  const crash = act.break[at];
+  const hasNoEarlierPartition = act.break
+    .slice(0, at)
+    .every((line) => line.do !== "partition" && line.do !== "isolate");
+  if (crash === undefined || !hasNoEarlierPartition || !replicatesAsynchronously(act)) return null;
+  const { afterMs, when } = crash;
+  const partition = { do: "partition", groups: [["$leader"]], afterMs, when } as const;
+  const lines = act.break.map((line) => (line === crash ? { ...line, afterMs: 5000 } : line));
+  return {
+    why:
+      seen === 0
+        ? "Every write is replicated before the crash."
+        : `Only ${seen} of ${runsPerTrial} runs lose a write.`,
+    cure: "Cut off the primary first",
+    act: customiseAct(act, { break: [...lines.slice(0, at), partition, ...lines.slice(at)] as Act["break"] }),
+  };
+}
+
+function replicatesAsynchronously(act: Act): boolean {
+  const cluster = resolveCluster(resolveSizes(act.cluster, botsFor(act)));
+  return cluster.ok && cluster.value.mode === "active-passive" && cluster.value.ack === "async";
+}

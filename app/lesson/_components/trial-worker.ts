@@ -1,0 +1,43 @@
+import { loadRuntimeForAct } from "@/app/_shared/replay/act-runtime";
+import type { Lesson } from "@/lib/lesson/schema";
+import { type ActTrial, tryAct } from "@/lib/solo/rehearsal/play";
+import { type ActPreviewData, previewAct } from "@/lib/solo/rehearsal/trial";
+
+export type TrialRequest = {
+  readonly lesson: Lesson;
+  readonly at: number;
+  readonly students: number;
+  readonly seeds: readonly number[];
+  /** Also produce the one detailed run that the panel draws. */
+  readonly isShown: boolean;
+};
+export type TrialResponse =
+  | { readonly shown: ActPreviewData }
+  | { readonly runs: readonly ActTrial[] }
+  /** Why the act cannot run. */
+  | { readonly problem: string };
+
+/** Results are posted at most this often: progress stays visible, without a message for each run. */
+const postIntervalMs = 100;
+const post = (answer: TrialResponse) => self.postMessage(answer);
+
+self.onmessage = async ({ data }: MessageEvent<TrialRequest>) => {
+  const { lesson, at, students, seeds, isShown } = data;
+  await loadRuntimeForAct(lesson.acts[at]);
+  if (isShown) {
+    const shown = previewAct(lesson, at, { seed: 1, students });
+    if (!shown.ok) return post({ problem: shown.error });
+    post({ shown: shown.value });
+  }
+  let runs: ActTrial[] = [];
+  let postedAt = performance.now();
+  for (const seed of seeds) {
+    const result = tryAct(lesson, at, { seed, students });
+    if (!result.ok) return post({ problem: result.error });
+    runs.push(result.value);
+    if (performance.now() - postedAt < postIntervalMs && seed !== seeds.at(-1)) continue;
+    postedAt = performance.now();
+    post({ runs });
+    runs = [];
+  }
+};

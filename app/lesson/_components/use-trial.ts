@@ -1,0 +1,105 @@
+"use client";
+import { useEffect, useRef, useState } from "react";
+import { createLatestOnlyWorker, workerPoolSize } from "@/app/_shared/ui/worker-requests";
+import { must } from "@/lib/kernel/assert";
+import { canonicalJson, type Json } from "@/lib/kernel/json";
+import type { Act, Lesson } from "@/lib/lesson/schema";
+import type { ActPreviewData } from "@/lib/solo/rehearsal/trial";
+import type { Runs } from "./question";
+import { botsFor } from "./sentences";
+import type { TrialRequest, TrialResponse } from "./trial-worker";
+
+/** Enough runs to reveal outcomes that occur only occasionally. */
+export const runsPerTrial = 100;
+/** Avoids simulating a half-typed number. */
+const debounceMs = 150;
+
+export type Trial = {
+  readonly shown: ActPreviewData | null;
+  readonly runs: Runs;
+  readonly problem: string | null;
+};
+const emptyTrial: Trial = { shown: null, runs: [], problem: null };
+
+const createWorker = () => new Worker(new URL("./trial-worker.ts", import.meta.url), { type: "module" });
+const createPool = () =>
+  Array.from({ length: workerPoolSize() }, () =>
+    createLatestOnlyWorker<TrialRequest, TrialResponse>(createWorker),
+  );
+
+/** Simulates the selected act in a Worker pool whenever a field that affects the outcome changes. */
+export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial {
+  const act = must(lesson.acts[at], "an act of this lesson");
+  const [trials, setTrials] = useState<Trials>(new Map());
+  const poolRef = useRef<ReturnType<typeof createPool> | null>(null);
+  const cacheKey = cacheKeyOf(act);
+  const isCached = trials.get(cacheKey)?.runs.length === runsPerTrial;
+  useEffect(
+    () => () => {
+      for (const worker of poolRef.current ?? []) worker.leave();
+      poolRef.current = null;
+    },
+    [],
+  );
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the cache key covers every input of a run.
+  useEffect(() => {
+    if (isCached || !isEnabled) return;
+    poolRef.current ??= createPool();
+    const pool = poolRef.current;
+    function onAnswer(answer: TrialResponse): void {
+      setTrials((cache) => withTrial(cache, cacheKey, withAnswer(cache.get(cacheKey) ?? emptyTrial, answer)));
+    }
+    const timer = setTimeout(() => {
+      setTrials((cache) => withTrial(cache, cacheKey, emptyTrial));
+      for (const [n, worker] of pool.entries()) {
+        const seeds = Array.from({ length: runsPerTrial }, (_, i) => i + 1).filter(
+          (seed) => seed % pool.length === n,
+        );
+        let left = seeds.length;
+        worker.ask({ lesson, at, students: botsFor(act), seeds, isShown: n === 0 }, onAnswer, (answer) => {
+          if ("runs" in answer) left -= answer.runs.length;
+          return left === 0 || "problem" in answer;
+        });
+      }
+    }, debounceMs);
+    return () => clearTimeout(timer);
+  }, [cacheKey, isEnabled]);
+  return trials.get(cacheKey) ?? emptyTrial;
+}
+
+/** Results are cached so that Undo shows them immediately. */
+const maxCachedTrials = 20;
+
+type Trials = ReadonlyMap<string, Trial>;
+
+function withTrial(cache: Trials, cacheKey: string, trial: Trial): Trials {
+  const others = [...cache].filter(([each]) => each !== cacheKey).slice(1 - maxCachedTrials);
+  return new Map([...others, [cacheKey, trial]]);
+}
+
+function withAnswer(trial: Trial, answer: TrialResponse): Trial {
+  if ("shown" in answer) return { ...trial, shown: answer.shown };
+  if ("problem" in answer) return { ...trial, problem: answer.problem };
+  return { ...trial, runs: [...trial.runs, ...answer.runs] };
+}
+
+/** Covers only the fields that affect a run, so editing text or the question triggers no simulation. */
+function cacheKeyOf({
+  cluster,
+  cities,
+  leader,
+  task,
+  runs,
+  traffic,
+  break: lines,
+  seeMs,
+  heal,
+  expect,
+}: Act): string {
+  const { do: deed, by } = task;
+  return canonicalJson(
+    JSON.parse(
+      JSON.stringify({ cluster, cities, leader, deed, by, runs, traffic, lines, seeMs, heal, expect }),
+    ) as Json,
+  );
+}

@@ -1,0 +1,7 @@
+import type { Act } from "@/lib/lesson/schema";
+import { actSystemLabel } from "@/lib/lesson/system-label";
+
+/** The system that an act runs. While students write a merge function, the cluster plays no part. */
+export function systemOf({ task, cluster, runs }: Act): string {
+  return task.do === "merge" ? "JavaScript exercise" : actSystemLabel(cluster, runs);
+}

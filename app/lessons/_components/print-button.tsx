@@ -1,0 +1,12 @@
+"use client";
+import { Button } from "@/app/_shared/ui/button";
+import { useHydrated } from "@/app/_shared/ui/use-hydrated";
+
+export function PrintButton() {
+  const isHydrated = useHydrated();
+  return (
+    <Button tone="strong" disabled={!isHydrated} onClick={() => print()}>
+      Print
+    </Button>
+  );
+}

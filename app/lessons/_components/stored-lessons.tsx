@@ -1,0 +1,13 @@
+"use client";
+import { useEffect, useState } from "react";
+import { hasStoredLessons } from "@/app/_shared/lesson-drafts/has-stored-lessons";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
+
+const StoredLessonList = lazyComponent(async () => (await import("./stored-lesson-list")).StoredLessonList);
+
+/** The lessons stored in this browser. The list's code is loaded only if there are any. */
+export function StoredLessons() {
+  const [isShown, setShown] = useState(false);
+  useEffect(() => setShown(hasStoredLessons()), []);
+  return isShown && <StoredLessonList />;
+}

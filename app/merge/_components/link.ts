@@ -1,0 +1,35 @@
+import * as z from "zod/mini";
+import { fromFragment, toFragment } from "@/app/_shared/ui/fragment";
+import { pageHref } from "@/app/_shared/ui/page-links";
+import { exercises } from "@/lib/exercise/exercises";
+import { err, ok, type Result } from "@/lib/kernel/result";
+import { limits } from "@/lib/protocol/limits";
+
+export const solutionSchema = z.object({
+  exercise: z.string(),
+  code: z.string().check(z.maxLength(limits.codeChars)),
+});
+export type Solution = z.infer<typeof solutionSchema>;
+
+/** The first character of the fragment. */
+const formatVersion = "1";
+const maxBytes = 8 * limits.codeChars;
+const tooNew = "This link was made by a newer version of Faultline.";
+
+export async function linkOf({ exercise, code }: Solution): Promise<string> {
+  const link = new URL(pageHref("merge"), location.href);
+  link.hash = `${formatVersion}${await toFragment({ exercise, code })}`;
+  return link.href;
+}
+
+/** Null if the fragment is not a shared solution. Errors are user-facing messages. */
+export async function solutionInLink(fragment: string): Promise<Result<Solution | null, string>> {
+  if (!/^\d/.test(fragment)) return ok(null);
+  if (!fragment.startsWith(formatVersion)) return err(tooNew);
+  try {
+    const solution = solutionSchema.parse(await fromFragment(fragment.slice(1), maxBytes));
+    return exercises.some(({ id }) => id === solution.exercise) ? ok(solution) : err(tooNew);
+  } catch {
+    return err("This link is incomplete. Ask for it again, and copy all of it.");
+  }
+}

@@ -1,0 +1,170 @@
+"use client";
+import { useEffect, useRef, useState } from "react";
+import { readReport } from "@/app/_shared/lab/api";
+import { RefusedPage } from "@/app/_shared/lab/refused-page";
+import { Button, buttonClass } from "@/app/_shared/ui/button";
+import { download } from "@/app/_shared/ui/download";
+import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
+import { MessagePage } from "@/app/_shared/ui/message-page";
+import { trimLink } from "@/app/_shared/ui/trim-link";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import type { ApiError } from "@/lib/protocol/lab/wire";
+import { ReportSheet } from "./report-sheet";
+import { csvOf } from "./report-text";
+
+/** Loads and shows the class report. The URL fragment holds the access token and, optionally, the reader's city. */
+export function ReportEntry({ code }: { readonly code: string }) {
+  const [report, setReport] = useState<ClassReport | ApiError | null>(null);
+  const [ownSite, setOwnSite] = useState<SiteId | null>(null);
+  const [token, setToken] = useState("");
+  const sheet = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    const [linkToken = "", rest] = trimLink(location.hash).slice(1).split("&", 2);
+    setToken(linkToken);
+    const city = new URLSearchParams(rest).get("city");
+    if (city !== null) setOwnSite(city as SiteId);
+    void readReport(code, linkToken).then((read) => setReport(read.ok ? read.value : read.error));
+  }, [code]);
+
+  useEffect(() => {
+    const fit = () => {
+      const paper = sheet.current?.querySelector<HTMLElement>(".paper");
+      if (paper != null) fitOnPaper(paper);
+    };
+    addEventListener("beforeprint", fit);
+    return () => removeEventListener("beforeprint", fit);
+  }, []);
+
+  if (report === null) {
+    return (
+      <MessagePage title="What your class broke">
+        <p role="status">Loading the report…</p>
+      </MessagePage>
+    );
+  }
+  if ("message" in report) return <ReportError error={report} code={code} />;
+
+  const save = () => {
+    if (sheet.current !== null)
+      download(
+        `faultline-${code}.html`,
+        toStandaloneHtml(sheet.current, "What your class broke"),
+        "text/html",
+      );
+  };
+  return (
+    <div ref={sheet}>
+      <LessonLanguage lang={report.lang}>
+        <ReportSheet
+          report={report}
+          mine={ownSite}
+          onSelectCity={setOwnSite}
+          actions={
+            <div data-live className="flex flex-wrap gap-2 print:hidden">
+              <a
+                href={`/replay/${code}#${token}`}
+                className={`basis-full sheet:basis-auto ${buttonClass("plain", "normal")}`}
+              >
+                Watch the replay
+              </a>
+              <Button onClick={() => print()}>Print</Button>
+              <Button onClick={save}>Save</Button>
+              <Button onClick={() => download(`faultline-${code}.csv`, csvOf(report), "text/csv")}>
+                CSV
+              </Button>
+            </div>
+          }
+        />
+      </LessonLanguage>
+    </div>
+  );
+}
+
+/** A missing token and a wrong one get the same message, because the remedy is the same. */
+function ReportError({ error, code }: { readonly error: ApiError; readonly code: string }) {
+  if (error.code === "LAB_NOT_FOUND") return <RefusedPage error={error} code={code} page="lab" />;
+  const isBadLink = ["UNAUTHORIZED", "FORBIDDEN", "NOT_FOUND"].includes(error.code);
+  return (
+    <MessagePage
+      title={isBadLink ? "There is no report at this address" : "The report could not be loaded"}
+      actions={
+        <>
+          <Button tone="main" onClick={() => location.reload()}>
+            Try again
+          </Button>
+          <a href="/" className={buttonClass("plain", "normal")}>
+            Go to the home page
+          </a>
+        </>
+      }
+    >
+      <p>
+        {isBadLink
+          ? "Scan the QR code on the projector again, or ask your teacher for the full link."
+          : "The lab server is not responding. Are you still on the same network?"}
+      </p>
+    </MessagePage>
+  );
+}
+
+/** Serialises the report as a standalone HTML file with inline styles and no scripts. */
+function toStandaloneHtml(sheet: HTMLElement, title: string): string {
+  const copy = sheet.cloneNode(true) as HTMLElement;
+  for (const control of copy.querySelectorAll("[data-live]")) control.remove();
+  // Glossary terms need scripts, so they become plain text.
+  for (const term of copy.querySelectorAll("button")) term.replaceWith(...term.childNodes);
+  const styles = [...document.styleSheets].flatMap((sheet) => rulesOf(sheet)).join("\n");
+  const page = document.implementation.createHTMLDocument(title);
+  page.documentElement.lang = "en";
+  const meta = page.createElement("meta");
+  meta.setAttribute("charset", "utf-8");
+  const width = page.createElement("meta");
+  width.name = "viewport";
+  width.content = "width=device-width, initial-scale=1";
+  const style = page.createElement("style");
+  style.textContent = styles;
+  page.head.prepend(meta, width);
+  page.head.append(style);
+  page.body.className = document.body.className;
+  page.body.append(page.importNode(copy, true));
+  return `<!doctype html>\n${page.documentElement.outerHTML}`;
+}
+
+/** Omits web fonts to keep the file small; system fonts will do. */
+function rulesOf(sheet: CSSStyleSheet): readonly string[] {
+  try {
+    return [...sheet.cssRules]
+      .filter((rule) => !(rule instanceof CSSFontFaceRule))
+      .map(({ cssText }) => cssText);
+  } catch {
+    // Style sheets injected by browser extensions cannot be read.
+    return [];
+  }
+}
+
+/** Height of an A4 page in px, less an allowance for printer rounding. */
+const paperHeight = 1115;
+/** The rem size at which the desktop layout fills the page's width. */
+const maxPrintRemPx = 9.2;
+/** A report that would need a smaller rem than this is printed on several pages instead. */
+const minPrintRemPx = 7.5;
+
+/**
+ * Scales the printed report to fit on one page if it can. The measurement needs the desktop layout, so this does
+ * nothing in a narrow window.
+ */
+function fitOnPaper(sheet: HTMLElement): void {
+  const root = document.documentElement;
+  const rem = Number.parseFloat(getComputedStyle(root).fontSize);
+  if (innerWidth < 56 * rem) return;
+  const { width } = sheet.style;
+  sheet.style.width = "85.4rem";
+  const rems = sheet.scrollHeight / rem;
+  sheet.style.width = width;
+  const onOnePage = Math.min(maxPrintRemPx, paperHeight / rems);
+  root.style.setProperty(
+    "--on-paper",
+    `${(onOnePage < minPrintRemPx ? maxPrintRemPx : onOnePage).toFixed(2)}px`,
+  );
+}

@@ -1,0 +1,226 @@
+import { Fragment, type ReactNode } from "react";
+import { FeedbackIcon } from "@/app/_shared/phone/feedback";
+import { RiftEdge } from "@/app/_shared/phone/side-banner";
+import { formatCount } from "@/app/_shared/results/result-text";
+import { cx } from "@/app/_shared/ui/cx";
+import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import { Wordmark } from "@/app/_shared/ui/wordmark";
+import { measuredClaims } from "@/lib/lesson/claims";
+import { classResultOf } from "@/lib/lesson/class-result";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { closingQuestions, isPlayed, ownWriteTallies, unitOf } from "./report-text";
+import { ActsTable, LostWritesByCity, MergeFunctionList, SystemsTable } from "./tables";
+import { hasTakeaway, Takeaways } from "./takeaways";
+
+/**
+ * The class report, for screen and print: losses, the reader's own city, each act's result and a system comparison.
+ */
+export function ReportSheet({
+  report,
+  mine,
+  onSelectCity,
+  actions,
+}: {
+  readonly report: ClassReport;
+  /** The reader's own city; null until chosen. */
+  readonly mine: SiteId | null;
+  readonly onSelectCity: (site: SiteId) => void;
+  /** Toolbar, hidden in print. */
+  readonly actions: ReactNode;
+}) {
+  const acts = report.acts.filter(isPlayed);
+  const lost = acts.reduce((sum, { result, does }) => sum + classResultOf(result, does).lostWrites, 0);
+  const unit = unitOf(acts);
+  const claims = measuredClaims(acts);
+  return (
+    <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
+      <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5 print:-mt-12">
+        {/* On a phone the headline comes first, followed by the date and the toolbar. */}
+        <header className="contents items-center gap-x-5 text-words sheet:flex">
+          <div className="hidden shrink-0 print:block">
+            <Wordmark className="text-words" />
+          </div>
+          <p className="order-last mt-5 min-w-0 flex-1 text-muted sheet:order-none sheet:mt-0 print:text-right">
+            <AuthoredText>{withFullStop(report.title || report.lesson)}</AuthoredText> {report.students}{" "}
+            {report.students === 1 ? "student" : "students"}
+            {report.bots > 0 && ` and ${formatCount(report.bots, "bot")}`}, {formatDate(report.beganAt)}.
+          </p>
+          <div className="order-last mt-3 sheet:order-none sheet:mt-0">{actions}</div>
+        </header>
+        {/* The headline's second line is short, which leaves space for the reader's city. */}
+        <div className="paper:grid paper:*:col-start-1 paper:*:row-start-1">
+          <h1 className="mt-5.5 text-[min(6.5rem,14vw)] leading-[0.94] font-strong tracking-[-0.055em] print:text-[6.5rem]">
+            {lost === 0
+              ? acts.some(({ result }) => result.lostWrites > 0)
+                ? `You lost no ${unit}s.`
+                : "Nothing was lost."
+              : `You lost ${formatCount(lost, unit)}.`}
+            <br />
+            {lost === 0 ? "You tried." : "On purpose."}
+          </h1>
+          <OwnCitySummary report={report} mine={mine} onSelectCity={onSelectCity} />
+        </div>
+      </div>
+      <RiftEdge className="-mx-6 h-29 w-[calc(100%+3rem)] sheet:-mx-[6.4rem] sheet:w-[calc(100%+12.8rem)]" />
+      {acts.length === 0 && (
+        <p className="text-xl">No act has finished yet. Come back after the first one.</p>
+      )}
+      {acts.length > 0 && (
+        <>
+          <ReportSection title="What you predicted, and what happened" aside="who was right">
+            <ActsTable acts={report.acts} cities={report.cities} />
+          </ReportSection>
+          <ReportSection title="What each system cost">
+            <SystemsTable acts={report.acts} />
+          </ReportSection>
+        </>
+      )}
+      {acts.some(hasTakeaway) && (
+        <ReportSection title="Takeaways">
+          <Takeaways acts={report.acts} />
+        </ReportSection>
+      )}
+      {lost > 0 && (
+        <ReportSection title={`Whose ${unit}s were lost`}>
+          <LostWritesByCity acts={acts} cities={report.cities} mine={mine} />
+        </ReportSection>
+      )}
+      {report.written !== undefined && report.written.length > 0 && (
+        <ReportSection title="Your merge functions">
+          <MergeFunctionList written={report.written} />
+        </ReportSection>
+      )}
+      {claims.length > 0 && (
+        <ReportSection title="What the textbook says, and what you measured">
+          <ul>
+            {claims.map(({ says, measured }) => (
+              <li
+                key={says}
+                className="grid gap-x-4 border-t border-line py-2 text-xl first:border-t-0 sheet:grid-cols-2"
+              >
+                <span className="text-muted">{says}</span>
+                <b className="font-strong tracking-[-0.02em]">{measured}</b>
+              </li>
+            ))}
+          </ul>
+        </ReportSection>
+      )}
+      <ReportSection title="Before you go">
+        <ol className="grid gap-x-9 gap-y-8 sheet:grid-cols-3">
+          {closingQuestions.map((question) => (
+            <li key={question} className="text-field leading-tight font-semibold tracking-[-0.025em]">
+              <span className="block sheet:min-h-[2.5em]">{question}</span>
+              {/* Ruled lines for answers on the printed page. */}
+              <span aria-hidden="true" className="mt-10 hidden border-b border-outline sheet:block" />
+              <span aria-hidden="true" className="mt-10 hidden border-b border-outline sheet:block" />
+            </li>
+          ))}
+        </ol>
+      </ReportSection>
+      <p className="mt-10 text-muted">
+        This page is kept until {formatDate(report.expiresAt)}. Then the lab and everything in it are deleted.
+      </p>
+    </main>
+  );
+}
+
+function formatDate(iso: string): string {
+  return new Date(iso).toLocaleDateString("en-GB", { day: "numeric", month: "long", year: "numeric" });
+}
+
+function ReportSection({
+  title,
+  aside,
+  children,
+}: {
+  readonly title: string;
+  readonly aside?: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section className="mt-9.5 break-inside-avoid">
+      <h2 className="flex items-baseline justify-between border-b-3 border-text pb-2.5 text-[min(2rem,6.6vw)] leading-[1.1] font-strong tracking-[-0.04em] print:text-[2rem]">
+        {title}
+        {aside !== undefined && (
+          <small className="hidden text-words font-normal tracking-normal text-muted sheet:block">
+            {aside}
+          </small>
+        )}
+      </h2>
+      <div className="pt-2">{children}</div>
+    </section>
+  );
+}
+
+/** The reader's own results. The report identifies cities and not students, so anyone may select any city. */
+function OwnCitySummary({
+  report,
+  mine,
+  onSelectCity,
+}: {
+  readonly report: ClassReport;
+  readonly mine: SiteId | null;
+  readonly onSelectCity: (site: SiteId) => void;
+}) {
+  const city = report.cities.find(({ site }) => site === mine);
+  const tallies = ownWriteTallies(city?.deeds ?? [], report.acts);
+  const saved = tallies.reduce((sum, tally) => sum + tally.saved, 0);
+  const lost = tallies.reduce((sum, tally) => sum + tally.lost, 0);
+  const backgroundLost = (city?.deeds.reduce((sum, tally) => sum + tally.lost, 0) ?? 0) - lost;
+  const names = new Map(report.acts.map(({ id, title }) => [id, title]));
+  const unit = unitOf(report.acts);
+  const losses = tallies.filter((tally) => tally.lost > 0);
+  const where = losses.map((tally, i) => (
+    <Fragment key={tally.act}>
+      {losses.length > 1 && `${i === 0 ? ":" : ","} ${tally.lost}`} in{" "}
+      <AuthoredText>“{names.get(tally.act)}”</AuthoredText>
+    </Fragment>
+  ));
+  return (
+    <div className="mt-6 flex items-center gap-4 text-[min(1.4375rem,5vw)] leading-snug tracking-[-0.015em] paper:mt-32 paper:w-[35.5rem] paper:self-end paper:justify-self-end print:text-field">
+      {saved > 0 && <FeedbackIcon look={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
+      <p className="min-w-0">
+        <label className="font-strong">
+          You were{" "}
+          <select
+            value={mine ?? ""}
+            onChange={(event) => onSelectCity(event.target.value as SiteId)}
+            className="cursor-pointer appearance-none bg-transparent [field-sizing:content] font-strong underline decoration-1 underline-offset-4 print:no-underline"
+          >
+            <option value="" disabled>
+              which city?
+            </option>
+            {report.cities.map(({ site, city: name }) => (
+              <option key={site} value={site}>
+                {name}
+              </option>
+            ))}
+          </select>
+          {city !== undefined && "."}
+        </label>
+        <span className={cx(city === undefined && "hidden")}>
+          {saved === 0 ? (
+            ` None of your ${unit}s was saved.`
+          ) : (
+            <>
+              {saved === 1 ? ` One of your ${unit}s was saved.` : ` ${saved} of your ${unit}s were saved.`}
+              <br />
+              {lost === 0 ? (
+                "None were lost."
+              ) : (
+                <>
+                  {lost} {lost === 1 ? "was" : "were"} later lost{where}.
+                </>
+              )}
+            </>
+          )}
+          {backgroundLost > 0 && ` Background traffic in your city lost ${backgroundLost}.`}
+        </span>
+      </p>
+    </div>
+  );
+}
+
+/** Adds a full stop unless the text already ends in sentence punctuation. */
+const withFullStop = (name: string) => (/[.?!؟।。？！…]$/.test(name) ? name : `${name}.`);

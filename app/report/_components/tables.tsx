@@ -1,0 +1,259 @@
+import { FeedbackIcon } from "@/app/_shared/phone/feedback";
+import { describeUnreachable, totalWaitMs, waitColumnLabel } from "@/app/_shared/results/result-text";
+import { cx } from "@/app/_shared/ui/cx";
+import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
+import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { mergeTestCount } from "@/lib/protocol/lab/lesson";
+import {
+  describeActOutcome,
+  isPlayed,
+  lostVotesToSharedTotal,
+  type PlayedAct,
+  topPredictionOf,
+} from "./report-text";
+
+/** For each act: the most common prediction, the outcome and how many students were right. */
+export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">) {
+  const names = new Map<string, string>(cities.map(({ site, city }) => [site, city]));
+  const nameOf = (site: string) => names.get(site) ?? site;
+  return (
+    <ol>
+      {acts.map((act, i) => {
+        if (!isPlayed(act)) return null;
+        const { id, title, expected, result } = act;
+        const all = expected?.reduce((sum, n) => sum + n, 0) ?? 0;
+        const right = result.truth === null ? null : (expected?.[result.truth] ?? null);
+        return (
+          <li
+            key={id}
+            className="grid grid-cols-1 gap-x-4 border-t border-line py-2.5 text-xl leading-tight tracking-[-0.01em] first:border-t-0 sheet:grid-cols-[1.5rem_13rem_minmax(0,1fr)_minmax(0,1.3fr)_14rem] sheet:items-baseline"
+          >
+            <span className="hidden whitespace-nowrap text-muted sheet:block">{i + 1}</span>
+            <span>
+              <AuthoredText>{title}</AuthoredText>
+            </span>
+            <TopPrediction act={act} />
+            <span>
+              <b className="font-strong tracking-[-0.02em]">{describeActOutcome(act, nameOf)}</b>
+              {result.missing && (
+                <span className="text-muted">
+                  {" "}
+                  Provisional: {describeUnreachable(result.missing.map(nameOf))}.
+                </span>
+              )}
+              <span className="text-muted"> {describeBackgroundLoss(classResultOf(result, act.does))}</span>
+              {result.isTooShort && <span className="text-muted"> Stopped early.</span>}
+              {lostVotesToSharedTotal(act) && (
+                <span className="text-muted">
+                  {" "}
+                  Storing each vote in its own row would have kept them all.
+                </span>
+              )}
+            </span>
+            {right !== null && all > 0 && <CorrectCount right={right} all={all} />}
+          </li>
+        );
+      })}
+    </ol>
+  );
+}
+
+/** The most common prediction. Expands to show the question and why each wrong answer is wrong. */
+function TopPrediction({ act: { question, expected, whyNot = [] } }: { readonly act: PlayedAct }) {
+  const answers = question?.answers ?? [];
+  const topAnswer = topPredictionOf(expected, answers);
+  const wrong = answers.flatMap((answer, i) => (whyNot[i] ? [{ answer, why: whyNot[i] }] : []));
+  const quote = topAnswer !== null && <AuthoredText>“{quotable(topAnswer)}”</AuthoredText>;
+  if (wrong.length === 0) return <span className="text-muted">{quote}</span>;
+  return (
+    <details className="text-muted">
+      <summary className="cursor-pointer list-none underline decoration-1 underline-offset-4 print:no-underline">
+        {quote || "Nobody answered"}
+      </summary>
+      <p className="mt-2 text-words text-text">
+        <AuthoredText>{question?.ask}</AuthoredText>
+      </p>
+      <ul className="mb-2 text-words leading-snug">
+        {wrong.map(({ answer, why }) => (
+          <li key={answer} className="mt-2">
+            <AuthoredText>“{quotable(answer)}”?</AuthoredText> <AuthoredText>{why}</AuthoredText>
+          </li>
+        ))}
+      </ul>
+    </details>
+  );
+}
+
+/** One box per student, narrowed into a bar for a large class. A phone shows only the text. */
+function CorrectCount({ right, all }: { readonly right: number; readonly all: number }) {
+  return (
+    <span className="text-base text-muted sheet:flex sheet:items-center sheet:justify-end sheet:gap-2 sheet:text-xl sheet:text-text">
+      <b className="font-strong">{right}</b>{" "}
+      <span className="sheet:sr-only">
+        of {all} {right === 1 ? "was" : "were"} right
+      </span>
+      <span aria-hidden="true" className={cx("hidden sheet:flex", all <= 16 ? "gap-[0.1875rem]" : "gap-px")}>
+        {Array.from({ length: all }, (_, i) => (
+          <span
+            // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
+            key={i}
+            className={cx(
+              "h-4.5 rounded-[0.1875rem] border-[1.5px] print:print-exact",
+              all <= 16 ? "w-[0.6875rem]" : "w-1",
+              i < right ? "border-text bg-text" : "border-outline",
+            )}
+          />
+        ))}
+      </span>
+    </span>
+  );
+}
+
+const columns = ["longest wait (s)", "writes lost", "stale reads", "conflicts"] as const;
+
+const secondsOf = (ms: number) => (ms < 100 ? 0 : (ms / 1000).toFixed(1));
+
+/** Compares the downtime, lost writes, stale reads and conflicts of the systems that the class ran. */
+export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
+  return (
+    <table className="w-full text-left tracking-[-0.01em]">
+      <thead>
+        <tr className="align-bottom text-caption text-muted sheet:text-words">
+          <th scope="col" className="font-normal">
+            <span className="sr-only">System</span>
+          </th>
+          {[waitColumnLabel(acts), ...columns].map((name) => (
+            <th key={name} scope="col" className="w-[14%] py-1 pl-2 text-right font-normal sheet:w-36">
+              {name}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {acts.map((act, nth) => {
+          if (!isPlayed(act)) return null;
+          const { id, system, title, result } = act;
+          // Acts that ran the same system are distinguished by title.
+          const isShared = acts.some((other) => other !== act && other.system === system);
+          const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts } = result;
+          const waited = downMs < 100 ? 0 : totalWaitMs(result);
+          const worst = Math.max(waited, worstMs);
+          const values = [secondsOf(waited), secondsOf(worst), lostWrites, staleReads, conflicts];
+          return (
+            <tr key={id} className="border-t border-line">
+              <th scope="row" className="py-1.5 text-base font-semibold tracking-[-0.02em] sheet:text-xl">
+                <span className="hidden w-9.5 font-normal text-muted sheet:inline-block">{nth + 1}</span>
+                {system}
+                {isShared && (
+                  <span className="ml-3 font-normal wrap-anywhere text-muted max-sm:ml-0 max-sm:block">
+                    <AuthoredText>{title}</AuthoredText>
+                  </span>
+                )}
+              </th>
+              {values.map((value, i) => (
+                <td
+                  // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
+                  key={i}
+                  className={cx(
+                    "pl-2 text-right text-lg tracking-[-0.03em] sheet:text-deed",
+                    Number(value) === 0 ? "text-muted" : "font-strong",
+                  )}
+                >
+                  {i === 2 && lostWrites > 0 && (
+                    <FeedbackIcon look="lost" className="mr-2 inline size-5 align-[-0.125em] max-sm:hidden" />
+                  )}
+                  {value}
+                </td>
+              ))}
+            </tr>
+          );
+        })}
+      </tbody>
+    </table>
+  );
+}
+
+/** Larger counts are also shown as a number. */
+const maxBoxes = 12;
+
+/** Lost writes for each act: the total, the cause and a breakdown by city. The reader's own are highlighted. */
+export function LostWritesByCity({
+  acts,
+  cities,
+  mine,
+}: {
+  readonly acts: readonly PlayedAct[];
+  readonly cities: ClassReport["cities"];
+  readonly mine: SiteId | null;
+}) {
+  const names = new Map(cities.map(({ site, city }) => [site, city]));
+  return (
+    <div className="grid grid-cols-1 gap-x-10 gap-y-6 sheet:grid-cols-2">
+      {acts
+        .map((act) => ({ ...act, result: classResultOf(act.result, act.does) }))
+        .filter(({ result }) => result.lostWrites > 0)
+        .map(({ id, title, result }) => (
+          <section key={id} aria-label={title} className="break-inside-avoid">
+            <p className="text-[4.125rem] leading-none font-strong tracking-[-0.05em] text-diverged">
+              {result.lostWrites}
+            </p>
+            <p className="text-xl tracking-[-0.01em]">{(result.cause ?? title).replace(/[^.]$/, "$&.")}</p>
+            <ul className="mt-3 flex flex-wrap gap-x-5 gap-y-2 text-words">
+              {result.lostBy.map(({ site, count }) => (
+                <li key={site} className={cx(site === mine && "font-strong")}>
+                  <span aria-hidden="true" className="mb-1 flex h-6.5 items-center gap-1">
+                    {Array.from({ length: Math.min(count, maxBoxes) }, (_, i) => (
+                      <span
+                        // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
+                        key={i}
+                        className={cx(
+                          "h-full w-[0.6875rem] rounded-[0.1875rem] border-2 border-diverged print:print-exact",
+                          site === mine ? "bg-diverged" : "border-dashed",
+                        )}
+                      />
+                    ))}
+                  </span>
+                  {names.get(site) ?? site}
+                  <span className={cx(count <= maxBoxes && "sr-only")}> {count}</span>
+                </li>
+              ))}
+            </ul>
+          </section>
+        ))}
+    </div>
+  );
+}
+
+/** Per exercise. Functions further down the list are usually one student's each. */
+const maxListedFunctions = 4;
+
+/** The class's merge functions by exercise, shown anonymously. Marks the one that ran in every city. */
+export function MergeFunctionList({ written }: { readonly written: NonNullable<ClassReport["written"]> }) {
+  return written.map(({ act, ask, tried, solved, functions }) => (
+    <section key={act} className="border-t border-line py-4 first:border-t-0">
+      <h3 className="text-xl font-strong tracking-[-0.02em]">{ask}</h3>
+      <p className="text-words text-muted">
+        {tried} {tried === 1 ? "city" : "cities"} tried, and {solved} passed all {mergeTestCount} tests.
+      </p>
+      <ul className="mt-3 grid grid-cols-1 gap-4 sheet:grid-cols-2">
+        {functions.slice(0, maxListedFunctions).map(({ code, cities, wrong, isChosen }) => (
+          <li key={code} className="break-inside-avoid">
+            <pre
+              translate="no"
+              className="overflow-hidden rounded-xl bg-sunken p-4 font-mono text-note whitespace-pre-wrap"
+            >
+              {code}
+            </pre>
+            <p className="mt-1.5 text-words">
+              <b className="font-strong">{cities === 1 ? "1 city" : `${cities} cities`}.</b>{" "}
+              {wrong === 0 ? "Passes every test." : `Fails ${wrong} of ${mergeTestCount} tests.`}
+              {isChosen && " It ran in every city."}
+            </p>
+          </li>
+        ))}
+      </ul>
+    </section>
+  ));
+}

@@ -1,0 +1,64 @@
+import { WithTerms } from "@/app/_shared/glossary/term";
+import { takeawayFigures } from "@/app/_shared/results/takeaway-figures";
+
+import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import type { ClassReport } from "@/lib/protocol/lab/class-report";
+
+type Act = ClassReport["acts"][number];
+
+/** An act without its own takeaway is still listed if its metrics support a conclusion about RTO, RPO or CAP. */
+export function hasTakeaway(act: Act): boolean {
+  return act.takeaway !== undefined || takeawayFigures(act)?.conclusion != null;
+}
+
+/** Each act's key concept beside the class's measurements. */
+export function Takeaways({ acts }: Pick<ClassReport, "acts">) {
+  return (
+    <>
+      <ol>{acts.map((act, i) => hasTakeaway(act) && <Takeaway key={act.id} act={act} nth={i + 1} />)}</ol>
+      {acts.some((act) => takeawayFigures(act)?.kind === "recovery") && (
+        <p className="border-t border-line pt-3 text-muted">
+          Your recovery point objective (RPO) is how much recent data you may lose. Your recovery time
+          objective (RTO) is how long you may be down.
+        </p>
+      )}
+    </>
+  );
+}
+
+function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
+  const own = useLessonTextAttributes();
+  const summary = takeawayFigures(act);
+  return (
+    <li className="grid break-inside-avoid grid-cols-1 gap-x-4 gap-y-2 border-t border-line py-3 text-words first:border-t-0 sheet:grid-cols-[1.5rem_minmax(0,1fr)_minmax(0,1fr)] sheet:items-baseline">
+      <span className="hidden text-xl whitespace-nowrap text-muted sheet:block">{nth}</span>
+      <div {...own} className="sheet:pr-6">
+        <h3 className="text-xl font-strong tracking-[-0.02em]">
+          <WithTerms
+            text={act.takeaway?.term ?? (summary?.kind === "partition" ? "CAP theorem" : "RPO and RTO")}
+          />
+        </h3>
+        {act.takeaway !== undefined && (
+          <p>
+            <WithTerms text={act.takeaway.text} />
+          </p>
+        )}
+      </div>
+      {summary !== null && (
+        <div>
+          <p>
+            {summary.figures.map(({ value, caption, term }) => (
+              <span key={caption}>
+                <b className="font-strong">{value}</b>
+                {term === undefined && ` (${caption})`}.{" "}
+              </span>
+            ))}
+          </p>
+          <p className="text-muted">
+            {summary.conclusion !== null && <WithTerms text={summary.conclusion} />} {summary.caveat}
+          </p>
+        </div>
+      )}
+    </li>
+  );
+}

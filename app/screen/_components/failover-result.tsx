@@ -1,0 +1,155 @@
+import { isAboutWriteLatency, resultHeadline } from "@/app/_shared/results/result-headline";
+import { reroutingDelayMs, unitOf, unitWithTraffic } from "@/app/_shared/results/result-text";
+import { type NameOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
+import { SiteIcon } from "@/app/_shared/site/site-mark";
+import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
+import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { explanationOf, voterSplitOf } from "./explanation";
+import { FailoverTimes, failoversToShow } from "./failover-times";
+import { primaryCityNameOf } from "./live-map";
+import { commonMistake, Mistake, Predictions } from "./predictions";
+import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
+import { ShrinkToFit } from "./shrink-to-fit";
+
+const maxListedCities = 3;
+
+/**
+ * An act's default result screen: the headline, a breakdown of the downtime, lost writes and the class's predictions.
+ */
+export function FailoverResult({
+  lab,
+  act,
+  pod,
+}: {
+  readonly lab: LabSnapshot;
+  readonly act: ActSnapshot;
+  readonly pod: PodSnapshot | null;
+}) {
+  if (act.result === null) return null;
+  const classResult = classResultOf(act.result, act.does);
+  // Client rerouting time is shown only in acts that ask about it.
+  const result = act.asks === "customersWaitMs" ? classResult : { ...classResult, customersWaitMs: null };
+  const unit = unitOf(lab);
+  const nameOf = namesOfClass(lab);
+  const isQuorum = pod?.view.cluster.mode === "quorum";
+  const headline = resultHeadline(act, result, { unit, unitOfAll: unitWithTraffic(lab), nameOf, isQuorum });
+  const failovers = failoversToShow(lab, act);
+  const voterSplit = voterSplitOf(result, pod);
+  const hasNoMajority = voterSplit?.parts.every(({ canDecide }) => !canDecide) === true;
+  const explanation = explanationOf(act, result, pod, nameOf);
+  const primaryName = pod === null ? null : primaryCityNameOf(pod);
+  const spans = isAboutWriteLatency(act.asks, result, isQuorum)
+    ? []
+    : downtimeSpansOf(result, unitWithTraffic(lab), nameOf);
+  const answers = lab.lesson?.act?.question?.answers ?? [];
+  return (
+    <ProjectorFrame isLong>
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-8 portrait:px-10">
+        <ShrinkToFit className="flex flex-col justify-between gap-6">
+          {/* Each sentence must fit on one line, or the predictions would be pushed off the screen. */}
+          <h1
+            style={{ fontSize: fitFontSize(headline, commonMistake(act) === null ? 9.25 : 8.5) }}
+            className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
+          >
+            <StaggeredLines lines={headline} />
+          </h1>
+          {failovers.length > 0 ? (
+            <FailoverTimes failovers={failovers} nameOf={nameOf} />
+          ) : (
+            <DowntimeBar
+              spans={hasNoMajority ? [{ ms: result.downMs, words: "without a majority" }] : spans}
+            />
+          )}
+          <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
+            {explanation ?? (result.lostBy.length > 0 && <LostWrites nameOf={nameOf} result={result} />)}
+            <Predictions
+              answers={answers}
+              act={act}
+              isWide={explanation === null && result.lostBy.length === 0}
+            />
+          </div>
+          <Mistake act={act} answers={answers} />
+        </ShrinkToFit>
+      </main>
+      <ActFooter
+        lab={lab}
+        right={
+          [
+            describeBackgroundLoss(result),
+            pod && primaryName && `${primaryName} is now the ${primaryTerm(pod)}`,
+          ]
+            .filter(Boolean)
+            .join(" ") || undefined
+        }
+      />
+    </ProjectorFrame>
+  );
+}
+
+const tones = ["border-outage", "border-muted/75", "border-outline/70", "border-outline/40"] as const;
+
+type Span = { readonly ms: number; readonly words: string };
+
+/** Splits the downtime into failover phases, or returns a single span if there was no failover. */
+function downtimeSpansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
+  const { downMs, phases } = result;
+  if (downMs < 100) return [];
+  if (result.isStillDown) return [{ ms: downMs, words: "and nobody can write yet" }];
+  if (phases === null) {
+    const [gone, ...others] = result.gone ?? [];
+    const isBack =
+      gone !== undefined &&
+      others.length === 0 &&
+      result.leaderChanges === 0 &&
+      !result.missing?.includes(gone);
+    return [{ ms: downMs, words: isBack ? `until ${nameOf(gone)} was back` : "until writes resumed" }];
+  }
+  const reroutingMs = reroutingDelayMs(result);
+  return [
+    { ms: phases.noticedMs, words: "detection" },
+    { ms: phases.decidedMs, words: "promotion" },
+    { ms: phases.savedMs, words: `first ${unit} saved` },
+    ...(reroutingMs === null ? [] : [{ ms: reroutingMs, words: "rerouting clients" }]),
+  ];
+}
+
+/** Each segment's width is proportional to its duration, but never narrower than its label. */
+function DowntimeBar({ spans }: { readonly spans: readonly Span[] }) {
+  if (spans.length === 0) return null;
+  return (
+    <ol className="in-turn flex gap-3 portrait:flex-wrap portrait:gap-y-8" style={staggerDelay(2)}>
+      {spans.map(({ ms, words }, i) => (
+        <li
+          key={words}
+          style={{ flexGrow: Math.max(1, ms) }}
+          className={`min-w-max basis-0 border-t-[3.25rem] pt-4 whitespace-nowrap not-last:pr-6 ${tones[i]}`}
+        >
+          <b className="block font-strong text-[4.125rem] leading-[1.02] tracking-[-0.04em]">
+            {(ms / 1000).toFixed(1)} s
+          </b>
+          {words}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+/** Lost writes by city, under a heading that gives the cause. */
+function LostWrites({ nameOf, result }: { readonly nameOf: NameOf; readonly result: ActResult }) {
+  const rest = result.lostBy.length - maxListedCities;
+  return (
+    <section className="min-w-0 flex-1">
+      <h2 className="mb-4 text-muted">{result.cause}</h2>
+      <ul className="font-semibold text-[3.5rem] leading-[1.25] tracking-[-0.02em]">
+        {result.lostBy.slice(0, rest === 1 ? maxListedCities + 1 : maxListedCities).map(({ site, count }) => (
+          <li key={site} className="flex items-center gap-5.5">
+            <SiteIcon state="diverged" className="size-15 shrink-0" />
+            {nameOf(site)} lost {count}
+          </li>
+        ))}
+      </ul>
+      {rest > 1 && <p className="mt-1 pl-20.5">and {rest} other cities</p>}
+    </section>
+  );
+}

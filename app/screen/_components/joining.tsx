@@ -1,0 +1,36 @@
+import { createContext, useContext } from "react";
+import { displayUrl } from "@/app/_shared/join/join-url";
+import { Address, QrCode } from "@/app/_shared/join/qr-code";
+
+/** The origin at which phones reach this server, and the lab code. */
+export const JoinContext = createContext({ origin: "", code: "" });
+
+/** The QR code, lab code and address. Sized in em: at 1 rem it fills the projector's height. */
+export function HowToJoin({ className }: { readonly className: string }) {
+  const { origin, code } = useContext(JoinContext);
+  return (
+    <section aria-label="How to join" className={`w-[35em] shrink-0 ${className}`}>
+      <QrCode text={`${origin}/lab/${code}`} quiet={2} className="-m-[2.375em] size-[39.75em]" />
+      <p
+        translate="no"
+        className="mt-[0.32em] -ml-[0.04em] font-mono text-[10.25em] leading-none font-strong tracking-tight whitespace-nowrap"
+      >
+        {code}
+      </p>
+      <Address url={origin} className="mt-[0.33em] font-sans text-[max(3em,2.25rem)] leading-[1.2]" />
+    </section>
+  );
+}
+
+/** One-line joining instructions for latecomers. */
+export function JoinHint() {
+  const { origin, code } = useContext(JoinContext);
+  return (
+    <span className="wrap-anywhere">
+      Join <span translate="no">{displayUrl(origin)}</span> with{" "}
+      <b translate="no" className="ml-3 font-mono font-strong tracking-[0.06em]">
+        {code}
+      </b>
+    </span>
+  );
+}

@@ -1,0 +1,164 @@
+import { currentPrimariesOf, mapModelOf } from "@/app/_shared/map/map-model";
+import { ScreenReaderCities } from "@/app/_shared/map/marks";
+import { WorldMap } from "@/app/_shared/map/world-map";
+import {
+  describeUnreachable,
+  partitionHeadline,
+  spellCount,
+  unitWithTraffic,
+} from "@/app/_shared/results/result-text";
+import { describeSideVoters } from "@/app/_shared/site/majority";
+import { namesOf, primaryTerm } from "@/app/_shared/site/names";
+import { clockTime } from "@/app/_shared/ui/format";
+import { useLandscape } from "@/app/_shared/ui/use-size";
+import { useTicking } from "@/app/_shared/ui/use-store";
+import { votersOf } from "@/lib/protocol/deciders";
+import { linkCondition } from "@/lib/protocol/faults";
+import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { isSiteRunning } from "@/lib/protocol/view";
+import { HowToJoin } from "./joining";
+import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
+import { isAwaitingStudents } from "./scene";
+
+const mapMargins = { top: 5.6, right: 2.6, bottom: 3, left: 2.6 };
+/** Left margin that makes space for the QR code, in label heights. */
+const joinPanelMargin = 16;
+type LiveProps = { readonly lab: LabSnapshot; readonly pod: PodSnapshot };
+
+/**
+ * The projector's live view of the cluster. The connected and partitioned states share one component, so that the map
+ * can animate between them.
+ */
+export function LiveMap({ lab, pod }: LiveProps) {
+  const { cities, links } = mapModelOf(lab.cities, pod);
+  const parts = pod.sides;
+  const isPartitioned = parts.length > 0;
+  const now = useTicking(pod.nowMs, isPartitioned);
+  const unit = unitWithTraffic(lab);
+  const sides = parts.map((side) => ({ ...side, figure: sideFigure(side, unit, pod) }));
+  const durationText =
+    isPartitioned && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";
+  const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
+  const footerNote = describeLiveLosses(lab, pod) ?? (isPartitioned || showsJoinPanel ? "" : undefined);
+  return (
+    <ProjectorFrame>
+      <main className="min-h-0 flex-1 text-wall-city">
+        <WorldMap
+          cities={cities}
+          links={links}
+          sides={sides}
+          room={{
+            ...mapMargins,
+            ...(isPartitioned && { top: 6.3 }),
+            ...(showsJoinPanel && { left: joinPanelMargin }),
+          }}
+          head={
+            <Headline>
+              {isPartitioned ? partitionHeadline(parts) : connectedHeadline(pod, lab.cities)}
+            </Headline>
+          }
+          foot={
+            <ActFooter
+              lab={lab}
+              more={durationText}
+              right={(!isPartitioned && pod.conflicts[0]?.plain) || footerNote}
+            />
+          }
+        />
+        {showsJoinPanel && <HowToJoin className="absolute top-60 left-24 text-[0.74rem]" />}
+        <ScreenReaderCities cities={cities} />
+      </main>
+    </ProjectorFrame>
+  );
+}
+
+/** A running count of lost writes for labs without a lesson, which have no result screen. Otherwise null. */
+export function describeLiveLosses(
+  { lesson }: LabSnapshot,
+  { figures: { lostWrites }, sites }: PodSnapshot,
+): string | null {
+  if (lesson !== null || lostWrites === 0) return null;
+  const soFar = sites.some(({ isUnreachable }) => isUnreachable) ? " (provisional)" : "";
+  return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} gone${soFar}.`;
+}
+
+/** The headline while there is no partition or outage: the most notable fault, or else who accepts writes. */
+export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"] = []): string {
+  const primary = primaryCityNameOf(pod);
+  const skewed = pod.faults.sites.find(({ condition }) => Math.abs(condition.skewMs) >= 1000);
+  // Clock skew comes first, because nothing else on the projector reveals it.
+  if (skewed !== undefined) {
+    const skewSeconds = Math.round(skewed.condition.skewMs / 1000);
+    return `${namesOf(pod)(skewed.site)}’s clock is ${Math.abs(skewSeconds)} s ${skewSeconds > 0 ? "fast" : "slow"}.`;
+  }
+  const unreachable = pod.sites.filter(({ isUnreachable }) => isUnreachable).map(({ city }) => city);
+  if (primary === null && unreachable.length > 0) return `${describeUnreachable(unreachable)}.`;
+  if (primary !== null) {
+    if (pod.view.cluster.mode === "single") return `Everything is in ${primary}.`;
+    if (isPrimaryCutFromCoordinator(pod)) return `The coordinator cannot hear ${primary}.`;
+    if (hasSlowReplicas(pod)) return `${primary}’s replicas are slow.`;
+    const voters = votersOf(pod.view);
+    const voterText =
+      voters.length < pod.view.members.length
+        ? ` ${spellCount(voters.length)} ${voters.length === 1 ? "voter" : "voters"}.`
+        : "";
+    return `${primary} is the ${primaryTerm(pod)}.${voterText}`;
+  }
+  const writers = currentPrimariesOf(pod);
+  if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
+  const latencyMs = injectedLatencyOf(pod);
+  if (latencyMs >= noticeableDelayMs) return `Network latency is ${(latencyMs / 1000).toFixed(1)} s.`;
+  const downSites = pod.sites.filter((site) => writers.includes(site.id) && !isSiteRunning(site));
+  if (downSites.length > 0) return describeDownSites(downSites, writers.length);
+  const hasClients = cities.some((city) => city.part === "customer" && city.isHere);
+  return hasClients ? `${spellCount(writers.length)} cities take writes.` : "Every city takes writes.";
+}
+
+/** Without a single primary a crash causes no outage or failover, so the headline has to report it. */
+function describeDownSites([first, ...more]: readonly PodSiteSnapshot[], writers: number): string {
+  if (1 + more.length === writers) return "Every city is down.";
+  const who = more.length === 0 ? `${first?.city} is` : `${spellCount(1 + more.length)} cities are`;
+  return `${who} down. The rest carry on.`;
+}
+
+/** A delay that students notice, and that therefore deserves the headline. */
+const noticeableDelayMs = 200;
+
+/** The smallest injected delay among the site-to-site links that have a fault; 0 if there are none. */
+function injectedLatencyOf({ faults, view }: PodSnapshot): number {
+  const isCity = (node: string) => view.members.some((site) => site === node);
+  const between = faults.links.filter(({ from, to }) => isCity(from) && isCity(to));
+  return between.length === 0 ? 0 : Math.min(...between.map(({ condition }) => condition.delayMs));
+}
+
+function hasSlowReplicas({ view, faults }: PodSnapshot): boolean {
+  return faults.sites.some(
+    ({ site, condition }) => site !== view.primary && condition.diskDelayMs >= noticeableDelayMs,
+  );
+}
+
+function isPrimaryCutFromCoordinator({ view, faults }: PodSnapshot): boolean {
+  return view.primary !== null && linkCondition(faults, view.primary, "coordinator").cut;
+}
+
+/** Null unless there is exactly one primary and it is reachable. */
+export function primaryCityNameOf(pod: PodSnapshot): string | null {
+  const [primary, ...others] = currentPrimariesOf(pod);
+  return others.length > 0
+    ? null
+    : (pod.sites.find(({ id, isUnreachable }) => id === primary && !isUnreachable)?.city ?? null);
+}
+
+/** The figure shown on a side: its voter count, the count that stops it writing, or its acknowledged writes. */
+export function sideFigure(
+  side: SideSnapshot,
+  unit: string,
+  pod: PodSnapshot,
+): { value: string; unit: string } {
+  const { canWrite, why, saved } = side;
+  const reason = describeSideVoters(side, pod) ?? (canWrite ? null : why);
+  const [, value, rest] = /^(\d+) (.+)$/.exec(reason ?? "") ?? [];
+  if (value !== undefined && rest !== undefined) return { value, unit: rest };
+  return { value: String(saved), unit: saved === 1 ? unit : `${unit}s` };
+}

@@ -1,0 +1,82 @@
+import { ForkAndJoin } from "@/app/_shared/exercise/fork-and-join";
+import { exercises } from "@/lib/exercise/exercises";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Merge } from "@/lib/solo/exercise-judge";
+import firstStories from "../../../lib/exercise/first-stories.json" with { type: "json" };
+import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
+
+type Example = { readonly played: { readonly merges: readonly Merge[]; readonly wrong: string | null } };
+const examples = firstStories as unknown as Readonly<Record<string, Example>>;
+
+/**
+ * The projector during a merge exercise: an example conflict and an anonymous count of students who have solved it.
+ * The explain step shows the underlying principle instead of the example.
+ */
+export function Merging({
+  lab,
+  act,
+}: {
+  readonly lab: LabSnapshot;
+  readonly act: NonNullable<LessonSnapshot["act"]>;
+}) {
+  const exercise = exercises.find(({ id }) => id === act.task.exercise);
+  if (exercise === undefined) return null;
+  const { title, principle } = exercise;
+  const example = examples[exercise.id]?.played;
+  const merge = example?.merges.at(-1);
+  const isExplaining = act.step === "explain";
+  const studentCount = lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
+  const solved = Math.min(studentCount, act.solved ?? 0);
+  return (
+    <ProjectorFrame isLong>
+      <main className="flex min-h-0 flex-1 flex-col gap-10 px-24 pt-12 pb-8 portrait:px-10">
+        {isExplaining ? (
+          <>
+            <h1 className="-ml-1 font-strong text-[7.5rem] leading-[1.04] tracking-[-0.045em] text-balance">
+              {principle.text}
+            </h1>
+            <p className="text-wall-answer">
+              {principle.called} <b className="font-strong">{principle.name}</b>.
+            </p>
+          </>
+        ) : (
+          <>
+            <h1
+              className="-ml-1 font-strong leading-[1.02] tracking-[-0.045em]"
+              style={{ fontSize: fitFontSize([title], 8.5) }}
+            >
+              {title}
+            </h1>
+            {merge !== undefined && (
+              <div className="min-h-0 flex-1">
+                <ForkAndJoin merge={merge} wrong={example?.wrong ?? null} isWall />
+              </div>
+            )}
+          </>
+        )}
+        {studentCount > 0 && (
+          <div className="mt-auto flex items-center justify-between gap-16 portrait:flex-col portrait:items-start">
+            <p className="shrink-0 text-wall-says">
+              <strong className="text-wall-answer font-strong">{solved}</strong> of {studentCount}{" "}
+              {studentCount === 1 ? "city has solved it" : "cities have solved it"}
+            </p>
+            <span
+              aria-hidden="true"
+              className="flex w-full max-w-232 justify-end gap-[max(0.1rem,min(0.6rem,20%))]"
+            >
+              {Array.from({ length: studentCount }, (_, i) => (
+                <span
+                  // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
+                  key={i}
+                  className={`h-11 min-w-0 max-w-14 flex-1 rounded-xl border-4 ${i < solved ? "border-text bg-text" : "border-outline"}`}
+                />
+              ))}
+            </span>
+          </div>
+        )}
+      </main>
+      <ActFooter lab={lab} />
+    </ProjectorFrame>
+  );
+}

@@ -1,0 +1,172 @@
+import { useEffect, useRef, useState } from "react";
+import { mapModelOf } from "@/app/_shared/map/map-model";
+import { ScreenReaderCities } from "@/app/_shared/map/marks";
+import type { MapCity, MapLink } from "@/app/_shared/map/types";
+import { WorldMap } from "@/app/_shared/map/world-map";
+import { describeNoMajority } from "@/app/_shared/site/majority";
+import { primaryTerm } from "@/app/_shared/site/names";
+import { useTicking } from "@/app/_shared/ui/use-store";
+import type { Cluster } from "@/lib/protocol/cluster";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { describeSeedWait } from "@/lib/snapshot/hints";
+import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
+
+/** Status text for clusters without automatic failover. */
+const noAutoFailoverText: Partial<Readonly<Record<Cluster["failover"], string>>> = {
+  manual: "Waiting for a manual failover.",
+  none: "Failover is turned off.",
+};
+
+type OutageProps = {
+  readonly lab: LabSnapshot;
+  readonly pod: PodSnapshot;
+  readonly outage: NonNullable<PodSnapshot["outage"]>;
+};
+
+/** Formats the time since the last acknowledged write. Stops counting at the next one. */
+function useDowntime({ pod, outage }: OutageProps): { readonly value: string; readonly unit: string } {
+  const now = useTicking(pod.nowMs, outage.firstOkMs === null);
+  const ms = Math.max(0, (outage.firstOkMs ?? now) - outage.lastOkMs);
+  if (ms < 100_000) return { value: (Math.floor(ms / 100) / 10).toFixed(1), unit: "s" };
+  const whole = Math.floor(ms / 1000);
+  return { value: `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`, unit: "" };
+}
+
+/** How long the failure took to detect; null unless this page saw the detection happen. */
+function useDetectionMs(isGone: boolean, { pod, outage }: OutageProps): number | null {
+  const sawUndetected = useRef(false);
+  const [detectionMs, setDetectionMs] = useState<number | null>(null);
+  useEffect(() => {
+    if (!isGone) sawUndetected.current = true;
+    else if (sawUndetected.current && detectionMs === null) setDetectionMs(pod.nowMs - outage.lastOkMs);
+  }, [isGone, detectionMs, pod.nowMs, outage.lastOkMs]);
+  return detectionMs;
+}
+
+/** The "Nobody can write" screen: a large downtime counter above a map that follows the failover. */
+export function Outage(props: OutageProps) {
+  const { lab, pod, outage } = props;
+  const { value, unit } = useDowntime(props);
+  const { cities } = mapModelOf(lab.cities, pod);
+  // Captured on mount, because the primary may change before the outage ends.
+  const [oldPrimaryId] = useState(() => lastPrimaryOf(pod));
+  const oldPrimary = cities.find(({ id }) => id === oldPrimaryId);
+  const isOver = outage.firstOkMs !== null;
+  const newPrimary = cities.find(
+    ({ id, state }) => id === pod.view.primary && state !== "dead" && (isOver || id !== oldPrimaryId),
+  );
+  const isGone = pod.sites.some(
+    ({ id, status }) => id === oldPrimaryId && (status === "dead" || status === "asleep"),
+  );
+  const isUnreachable = pod.sites.some((site) => site.id === oldPrimaryId && site.isUnreachable);
+  const detectionMs = useDetectionMs(isGone, props);
+  const detectionText = detectionMs === null ? "" : `Detected after ${(detectionMs / 1000).toFixed(1)} s. `;
+  const term = primaryTerm(pod);
+  const noMajority = describeNoMajority(pod);
+  // If a partition leaves no majority, the leader has not failed: its own side can still reach it.
+  const isSplitWithoutMajority = noMajority !== null && pod.sides.length > 0;
+  const shown = cities.map(({ label: _, ...city }): MapCity => {
+    if (city.id === newPrimary?.id) return { ...city, label: `${city.name} (${term})`, isNews: true };
+    if (city.id !== oldPrimary?.id || newPrimary !== undefined || isSplitWithoutMajority) return city;
+    return {
+      ...city,
+      state: "dead",
+      label: `${city.name} ${isUnreachable ? "is unreachable" : isGone ? "is down" : "is silent"}`,
+      isNews: true,
+    };
+  });
+  const links = cities.flatMap(({ id, state }): MapLink | [] =>
+    oldPrimary === undefined ||
+    newPrimary !== undefined ||
+    isSplitWithoutMajority ||
+    id === oldPrimary.id ||
+    state === "dead"
+      ? []
+      : { from: id, to: oldPrimary.id, look: "waits" },
+  );
+  const failoverText =
+    noAutoFailoverText[pod.view.cluster.failover] ??
+    (term === "leader" ? "Electing a new leader." : "Promoting a replica.");
+  const waiting = isGone ? `${detectionText}${failoverText}` : "No failure detected yet.";
+  const statusText =
+    newPrimary === undefined
+      ? (noMajority ?? waiting)
+      : `${newPrimary.name} ${newPrimary.id === oldPrimaryId ? "is back" : `is the new ${term}`}.`;
+  return (
+    <ProjectorFrame>
+      <main className="flex min-h-0 flex-1 flex-col">
+        <div
+          role="timer"
+          aria-label="Nobody can write"
+          className="flex h-108 shrink-0 items-center justify-between gap-8 overflow-hidden bg-outage pr-23 pl-22 text-outage-ink portrait:h-auto portrait:flex-col portrait:items-start portrait:px-10 portrait:py-10"
+        >
+          <h1 className="text-wall-question leading-[0.92] font-strong whitespace-nowrap uppercase">
+            Nobody
+            <br />
+            can write
+          </h1>
+          <strong
+            className={`leading-none font-strong tracking-[-0.045em] whitespace-nowrap ${value.length > 3 ? "text-[17.5rem]" : "text-[25.875rem]"}`}
+          >
+            {value}
+            <small className="ml-[0.1em] text-[0.46em] tracking-normal">{unit}</small>
+          </strong>
+        </div>
+        <div className="min-h-0 flex-1 text-wall-foot">
+          <WorldMap
+            cities={shown}
+            links={links}
+            room={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
+            foot={
+              <ActFooter
+                lab={lab}
+                right={describeSeedWait(pod) ?? (oldPrimary === undefined ? "" : statusText)}
+              />
+            }
+          />
+          <ScreenReaderCities cities={cities} />
+        </div>
+      </main>
+    </ProjectorFrame>
+  );
+}
+
+/**
+ * The current or most recent primary. A crashed primary keeps its role until it is replaced, unless it lost its disk;
+ * then it is identified as the only dead site.
+ */
+function lastPrimaryOf({ view, sites }: PodSnapshot): string | null {
+  const primaries = sites.filter(({ role }) => role === "primary");
+  const [one, ...others] = primaries.length > 0 ? primaries : sites.filter(({ status }) => status === "dead");
+  return view.primary ?? (others.length > 0 ? null : (one?.id ?? null));
+}
+
+/** The outage screen for a single server: every client's link ends at a marker that counts the downtime. */
+export function SingleServerOutage(props: OutageProps) {
+  const { lab, pod } = props;
+  const { value, unit } = useDowntime(props);
+  const { cities, links } = mapModelOf(lab.cities, pod);
+  const server = pod.sites.find(({ status }) => status !== "empty");
+  const clientCount = cities.filter(({ state }) => state === "customer").length;
+  return (
+    <ProjectorFrame>
+      <main className="min-h-0 flex-1 text-wall-city">
+        <WorldMap
+          cities={cities}
+          links={links}
+          room={{ top: 5.6, right: 2.7, bottom: 3, left: 2.7 }}
+          mark={0.36}
+          hole={{ city: server?.id ?? "", value, unit, words: "nobody can write" }}
+          head={<Headline>{`Everything was in ${server?.city}.`}</Headline>}
+          foot={
+            <ActFooter
+              lab={lab}
+              right={`${clientCount === 1 ? "1 client" : `${clientCount} clients`}, no replica`}
+            />
+          }
+        />
+        <ScreenReaderCities cities={cities} />
+      </main>
+    </ProjectorFrame>
+  );
+}

@@ -1,0 +1,139 @@
+import { textWidth } from "@/app/_shared/map/labels";
+import { cx } from "@/app/_shared/ui/cx";
+import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { staggerDelay } from "./projector-frame";
+
+type Props = { readonly act: ActSnapshot; readonly answers: readonly string[] };
+
+export const answerLetters = "ABCD";
+
+/** If an answer is wider than this, in em, a lettered list replaces the bar chart. */
+const maxShortWidth = 28;
+const areLong = (answers: readonly string[]) => answers.some((answer) => textWidth(answer) > maxShortWidth);
+
+/** The index of the most popular wrong answer for which the lesson has an explanation. */
+export function commonMistake({ expected, whyNot = [] }: ActSnapshot): number | null {
+  const counts = whyNot.map((why, i) => (why === "" ? 0 : (expected?.[i] ?? 0)));
+  const maxCount = Math.max(0, ...counts);
+  return maxCount === 0 ? null : counts.indexOf(maxCount);
+}
+
+/** Explains the class's most common wrong prediction. */
+export function Mistake({ act, answers }: Props) {
+  const langProps = useLessonTextAttributes();
+  const index = commonMistake(act) ?? -1;
+  const answer = answers[index];
+  if (answer === undefined) return null;
+  return (
+    <p {...langProps} className="in-turn text-wall-foot leading-tight" style={staggerDelay(4)}>
+      {areLong(answers) ? <b translate="no">{answerLetters[index]}?</b> : `“${quotable(answer)}”?`}{" "}
+      <span className="text-muted">{act.whyNot?.[index]}</span>
+    </p>
+  );
+}
+
+/** How many students chose each answer, with the right one in bold. `isWide`: nothing is shown beside it. */
+export function Predictions({ act, answers, isWide }: Props & { readonly isWide: boolean }) {
+  const { expected, result } = act;
+  if (result?.isTooShort === true)
+    return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
+  if (expected === null || answers.length === 0) return null;
+  if (expected.every((count) => count === 0)) return <RightAnswer answer={answers[result?.truth ?? -1]} />;
+  const rows = answers.map((answer, i) => ({
+    letter: answerLetters.charAt(i),
+    answer,
+    count: expected[i] ?? 0,
+    isRight: i === result?.truth,
+  }));
+  const isLong = areLong(answers);
+  return (
+    <section className={cx("min-w-0", isLong ? "landscape:flex-2" : "flex-1")}>
+      <h2 className="mb-4 text-muted">What you predicted</h2>
+      {isLong ? <LetteredList rows={rows} /> : <BarChart rows={rows} isWide={isWide} />}
+    </section>
+  );
+}
+
+type Row = {
+  readonly letter: string;
+  readonly answer: string;
+  readonly count: number;
+  readonly isRight: boolean;
+};
+
+function Count({ row: { count, isRight } }: { readonly row: Row }) {
+  return (
+    <em className="font-strong leading-none whitespace-nowrap not-italic">
+      {count}
+      {isRight && (count === 1 ? " was right" : " were right")}
+    </em>
+  );
+}
+
+function LetteredList({ rows }: { readonly rows: readonly Row[] }) {
+  return (
+    <ul className="grid grid-cols-[max-content_minmax(0,1fr)_max-content] items-baseline gap-x-6 gap-y-3 text-wall-foot">
+      {rows.map((row) => (
+        <li key={row.letter} className={cx("contents", row.isRight && "font-strong")}>
+          <b translate="no">{row.letter}</b>
+          <span>
+            <AuthoredText>{row.answer}</AuthoredText>
+          </span>
+          <Count row={row} />
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly isWide: boolean }) {
+  const largest = Math.max(...rows.map(({ count }) => count));
+  const isFull = rows.length > 3;
+  const classes = isWide
+    ? {
+        list: `grid grid-cols-[fit-content(60%)_minmax(0,1fr)] items-center gap-x-14 ${isFull ? "gap-y-3.5 text-[3rem]" : "gap-y-6 text-[3.5rem]"} portrait:grid-cols-1`,
+        row: "contents",
+        bar: isFull ? "h-10 rounded-xl" : "h-13 rounded-xl",
+      }
+    : { list: "text-wall-foot", row: "mb-1.5 block", bar: "h-7 rounded-lg" };
+  return (
+    <ul className={classes.list}>
+      {rows.map((row) => (
+        <li key={row.letter} className={cx(classes.row, row.isRight && "font-strong")}>
+          <span className="block leading-[1.1] wrap-anywhere">
+            <AuthoredText>{row.answer}</AuthoredText>
+          </span>
+          <span className="flex items-center gap-4.5">
+            {row.count > 0 && (
+              <i
+                aria-hidden="true"
+                // The longest bar leaves room for "40 were right".
+                style={{ width: `calc(min(62%, 100% - 7em) * ${row.count / largest})` }}
+                className={cx(
+                  "border-4",
+                  classes.bar,
+                  row.isRight ? "border-text bg-text" : "border-outline",
+                )}
+              />
+            )}
+            <Count row={row} />
+          </span>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** Shown instead of the counts if nobody answered, as in a rehearsal with bots. */
+function RightAnswer({ answer }: { readonly answer: string | undefined }) {
+  if (answer === undefined) return null;
+  return (
+    <section className="min-w-0 flex-1">
+      <h2 className="mb-4 text-muted">The answer</h2>
+      <p className="text-[3.5rem] leading-[1.1] font-strong">
+        <AuthoredText>{answer}</AuthoredText>
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,96 @@
+import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+
+type CurrentAct = NonNullable<LessonSnapshot["act"]>;
+
+/** The screen that the projector shows, with the data that it needs. */
+export type Scene =
+  | { readonly show: "lobby" }
+  /** Students are writing merge functions. */
+  | { readonly show: "merging"; readonly act: CurrentAct }
+  /** The result of running the class's merge function. */
+  | { readonly show: "own-merge"; readonly act: ActSnapshot; readonly merged: Merged }
+  | { readonly show: "question"; readonly act: CurrentAct; readonly pod: PodSnapshot | null }
+  /** Waiting for students to cause or repair a fault. */
+  | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodSnapshot }
+  /** No write succeeds anywhere. */
+  | { readonly show: "outage"; readonly pod: PodSnapshot; readonly outage: Outage }
+  /** An outage of a single server that has clients. */
+  | { readonly show: "customers"; readonly pod: PodSnapshot; readonly outage: Outage }
+  | { readonly show: "rift"; readonly pod: PodSnapshot }
+  | { readonly show: "calm"; readonly pod: PodSnapshot }
+  | { readonly show: "failover" | "merge"; readonly act: ActSnapshot; readonly pod: PodSnapshot | null }
+  | { readonly show: "takeaway"; readonly act: ActSnapshot; readonly takeaway: Takeaway }
+  | { readonly show: "systems"; readonly acts: readonly ActSnapshot[] }
+  /** Several pods side by side. */
+  | { readonly show: "pods"; readonly pods: readonly PodSnapshot[] };
+
+type Merged = NonNullable<ActResult["merged"]>;
+type Outage = NonNullable<PodSnapshot["outage"]>;
+
+/** How long a finished outage stays on screen, so that the class can read its duration. */
+const lingerMs = 1500;
+/** Shorter gaps between writes are normal, and showing them as outages would flicker. */
+const noticeableMs = 500;
+
+/** Chooses the projector's screen. A pure function of the lab snapshot. */
+export function sceneOf(lab: LabSnapshot): Scene {
+  const { lesson, pods } = lab;
+  const occupiedPods = pods.filter(({ sites }) => sites.some(({ status }) => status !== "empty"));
+  const [pod = null, second] = occupiedPods;
+  if (lesson === null) {
+    if (pod === null) return { show: "lobby" };
+    return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: occupiedPods };
+  }
+  if (lesson.isOver) return { show: "systems", acts: playedActsOf(lesson) };
+  if (lesson.act === null) return { show: "lobby" };
+  const { index, step, question, task, showsTakeaway } = lesson.act;
+  const act = lesson.acts[index];
+  if (showsTakeaway && act?.takeaway !== undefined) return { show: "takeaway", act, takeaway: act.takeaway };
+  if (task.do === "merge") return { show: "merging", act: lesson.act };
+  if (step === "predict" && question !== null) return { show: "question", act: lesson.act, pod };
+  if (step === "explain" && act?.result != null) return resultScene(act, lesson, pod);
+  if (pod === null) return { show: "lobby" };
+  if (second !== undefined) return { show: "pods", pods: occupiedPods };
+  const live = liveScene(pod, lab);
+  const { byHand } = lesson.act;
+  // A primary that goes offline stops the writes before the lab has noticed that the step is done.
+  const isOutage = "outage" in live && byHand?.do === "isolate";
+  return byHand === undefined || isOutage ? live : { show: "by-hand", step: byHand, pod };
+}
+
+/**
+ * Whether to keep showing joining instructions in a lab without a lesson, which has no Next to end its lobby. True
+ * until the lab is locked or something breaks.
+ */
+export function isAwaitingStudents({ lesson, locked, pods }: LabSnapshot): boolean {
+  return lesson === null && !locked && pods.every(isUntouched);
+}
+
+function isUntouched({ faults, figures, sides }: PodSnapshot): boolean {
+  const faultCount = faults.links.length + faults.sites.length + faults.isolated.length + sides.length;
+  return faultCount + figures.failovers === 0;
+}
+
+function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
+  const { outage, nowMs } = pod;
+  const isShown =
+    outage !== null &&
+    (outage.firstOkMs ?? nowMs) - outage.lastOkMs >= noticeableMs &&
+    (outage.firstOkMs === null || nowMs - outage.firstOkMs < lingerMs);
+  if (isShown) {
+    const isOneServer = pod.sites.filter(({ status }) => status !== "empty").length === 1;
+    const hasClients = cities.some(({ part, isHere }) => part === "customer" && isHere);
+    return { show: isOneServer && hasClients ? "customers" : "outage", pod, outage };
+  }
+  return { show: pod.sides.length > 0 ? "rift" : "calm", pod };
+}
+
+function resultScene(act: ActSnapshot, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {
+  if (act.result?.merged !== undefined) return { show: "own-merge", act, merged: act.result.merged };
+  if (act.shows === "systems") return { show: "systems", acts: playedActsOf(lesson) };
+  // The merge comparison needs votes from several sides. Otherwise show downtime and loss.
+  return { show: act.shows === "merge" && act.result?.merges != null ? "merge" : "failover", act, pod };
+}
+
+const playedActsOf = ({ acts }: LessonSnapshot) => acts.filter(({ result }) => result !== null);

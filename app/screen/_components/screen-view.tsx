@@ -1,0 +1,118 @@
+"use client";
+import { partitionHeadline, systemsHeadline } from "@/app/_shared/results/result-text";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
+import { Narrator } from "@/app/_shared/ui/narrator";
+import { unreachable } from "@/lib/kernel/assert";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { FailoverResult } from "./failover-result";
+import { JoinContext } from "./joining";
+import { connectedHeadline, LiveMap } from "./live-map";
+import { Lobby } from "./lobby";
+import { ManualStep, requestLines } from "./manual-step";
+import { CustomMergeResult, MergeResult } from "./merge-result";
+import { Outage, SingleServerOutage } from "./outage";
+import { Pods } from "./pods";
+import { Question } from "./question";
+import { Provisional, RejoinBar } from "./rejoin";
+import { type Scene, sceneOf } from "./scene";
+import { Systems } from "./systems";
+import { TakeawayScreen } from "./takeaway";
+
+/** Loaded lazily, because only merge lessons need the exercises. */
+const Merging = lazyComponent(async () => (await import("./merging")).Merging);
+
+type ScreenProps = {
+  readonly lab: LabSnapshot;
+  readonly server: "connected" | "away";
+  /** The origin at which phones reach this server. */
+  readonly origin: string;
+};
+
+/** The read-only projector view: the current scene, connection notices and screen-reader announcements. */
+export function ScreenView({ lab, server, origin }: ScreenProps) {
+  const scene = sceneOf(lab);
+  const missing = missingFrom(scene).map(namesOfClass(lab));
+  return (
+    <JoinContext.Provider value={{ origin, code: lab.code }}>
+      {missing.length === 0 && scene.show !== "by-hand" && <RejoinBar lab={lab} />}
+      <Provisional missing={missing}>
+        <SceneView scene={scene} lab={lab} origin={origin} />
+      </Provisional>
+      {(server === "away" || lab.frozen) && (
+        <p
+          role="status"
+          className="fixed inset-x-0 bottom-0 bg-text py-3 text-center font-strong text-wall-says text-canvas"
+        >
+          {server === "away"
+            ? "Cannot reach the lab server. Cities can still talk to each other."
+            : "Paused by the teacher"}
+        </p>
+      )}
+      <Narrator sentences={[announcementOf(scene, lab)]} />
+    </JoinContext.Provider>
+  );
+}
+
+/** Sites whose traces are still missing from the displayed results. */
+function missingFrom(scene: Scene): readonly string[] {
+  if (scene.show === "systems")
+    return [...new Set(scene.acts.flatMap(({ result }) => result?.missing ?? []))];
+  return "act" in scene && "result" in scene.act ? (scene.act.result?.missing ?? []) : [];
+}
+
+function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<ScreenProps, "lab" | "origin">) {
+  switch (scene.show) {
+    case "lobby":
+      return <Lobby lab={lab} />;
+    case "question":
+      return <Question lab={lab} act={scene.act} pod={scene.pod} />;
+    case "by-hand":
+      return <ManualStep lab={lab} step={scene.step} pod={scene.pod} />;
+    case "merging":
+      return <Merging lab={lab} act={scene.act} />;
+    case "own-merge":
+      return <CustomMergeResult lab={lab} act={scene.act} merged={scene.merged} />;
+    case "outage":
+      return <Outage lab={lab} pod={scene.pod} outage={scene.outage} />;
+    case "customers":
+      return <SingleServerOutage lab={lab} pod={scene.pod} outage={scene.outage} />;
+    case "rift":
+    case "calm":
+      return <LiveMap lab={lab} pod={scene.pod} />;
+    case "failover":
+      return <FailoverResult lab={lab} act={scene.act} pod={scene.pod} />;
+    case "merge":
+      return <MergeResult lab={lab} act={scene.act} />;
+    case "systems":
+      return <Systems lab={lab} acts={scene.acts} origin={origin} />;
+    case "takeaway":
+      return <TakeawayScreen lab={lab} act={scene.act} takeaway={scene.takeaway} />;
+    case "pods":
+      return <Pods lab={lab} pods={scene.pods} />;
+    default:
+      return unreachable(scene);
+  }
+}
+
+/** The screen-reader announcement for a scene. Act results have none, because they are ordinary text on the page. */
+function announcementOf(scene: Scene, lab: LabSnapshot): string {
+  switch (scene.show) {
+    case "by-hand":
+      return requestLines(scene.step, namesOfClass(lab)).join(" ");
+    case "outage":
+    case "customers":
+      return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
+    case "rift":
+      return partitionHeadline(scene.pod.sides);
+    case "calm":
+      return connectedHeadline(scene.pod, lab.cities);
+    case "systems":
+      return systemsHeadline(scene.acts);
+    case "takeaway":
+      return `${scene.takeaway.term}: ${scene.takeaway.text}`;
+    default:
+      // Clears the previous announcement, which is out of date.
+      return "";
+  }
+}

@@ -1,0 +1,82 @@
+import { formatCount } from "@/app/_shared/results/result-text";
+import { minDowntimeMs, wasUnavailable } from "@/app/_shared/results/takeaway-figures";
+import { LossMark } from "@/app/_shared/site/site-mark";
+import { cx } from "@/app/_shared/ui/cx";
+import type { ClassResult } from "@/lib/lesson/class-result";
+
+const maxLossMarks = 8;
+
+/** The textbook diagram, not to scale: lost writes lie before the failure, and downtime after it. */
+export function RecoveryTimeline({ result }: { readonly result: ClassResult }) {
+  const { lostWrites, backgroundLost, downMs, isStillDown, leaderChanges = 0, gone = [] } = result;
+  const hasLoss = lostWrites + backgroundLost > 0;
+  const wasDown = downMs >= minDowntimeMs;
+  const [lastSafe, failure, recovery] =
+    leaderChanges > 0
+      ? [
+          "last replicated write",
+          gone.length > 0 ? "primary fails" : "primary is cut off",
+          "failover complete",
+        ]
+      : ["last surviving write", "failure", wasDown ? "writes resume" : "writes continue"];
+  return (
+    <div
+      aria-hidden="true"
+      className="mb-12 grid grid-cols-[6%_44%_44%_6%] gap-y-16 text-[2.5rem] portrait:hidden"
+    >
+      <span className="col-start-2">{hasLoss && lastSafe}</span>
+      <span className="flex justify-between gap-8">
+        <span>{failure}</span>
+        <span>{isStillDown ? "no recovery yet" : recovery}</span>
+      </span>
+      <span className="col-start-1 h-20 bg-replica" />
+      <span className={cx("relative flex items-center justify-evenly", hasLoss ? "bg-sunken" : "bg-replica")}>
+        {hasLoss && <Tick />}
+        {Array.from({ length: Math.min(lostWrites, maxLossMarks) }, (_, i) => (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the marks are identical.
+          <LossMark key={i} className="size-19" />
+        ))}
+        {lostWrites > maxLossMarks && <b className="text-diverged">…</b>}
+      </span>
+      <span className={cx("relative", wasDown ? "bg-outage" : "bg-replica")}>
+        <Tick />
+      </span>
+      <span className={cx("relative", isStillDown ? "bg-outage" : "bg-replica")}>
+        {wasDown && !isStillDown && <Tick />}
+      </span>
+    </div>
+  );
+}
+
+function Tick() {
+  return <i className="absolute -top-13 -bottom-5 left-0 w-1.25 bg-text" />;
+}
+
+const sideColours = ["bg-ice", "bg-sand", "bg-heath"] as const;
+
+/** The sides of the partition. Each offline phone is a side, so there may be too many to draw. */
+export function PartitionSides({ result }: { readonly result: ClassResult }) {
+  const { sides = [] } = result;
+  if (sides.length > sideColours.length) return null;
+  // Otherwise a side without writes may only have been idle.
+  const isKnown = sides.every(({ canSave }) => canSave) || wasUnavailable(result);
+  return (
+    <ul className="flex min-w-0 flex-1 gap-6">
+      {sides.map(({ name, sites, canSave }, i) => (
+        <li
+          key={name}
+          className={cx(
+            "flex min-w-0 flex-1 flex-col p-7 text-[2.5rem]",
+            isKnown && !canSave ? "bg-outage text-outage-ink" : sideColours[i],
+          )}
+        >
+          <b className="font-strong text-wall-says tracking-[-0.03em]">{name}</b>{" "}
+          {formatCount(sites.length, "city", "cities")}
+          {isKnown && (
+            <span className="mt-auto pt-4"> {canSave ? "accepted writes" : "stopped writing"}</span>
+          )}
+        </li>
+      ))}
+    </ul>
+  );
+}

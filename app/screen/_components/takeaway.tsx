@@ -1,0 +1,102 @@
+import { formatCount } from "@/app/_shared/results/result-text";
+import { type Figure, takeawayFigures } from "@/app/_shared/results/takeaway-figures";
+import { cx } from "@/app/_shared/ui/cx";
+import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { classResultOf } from "@/lib/lesson/class-result";
+import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./projector-frame";
+import { ShrinkToFit } from "./shrink-to-fit";
+import { PartitionSides, RecoveryTimeline } from "./takeaway-diagrams";
+
+/** The last screen of an act: the concept's name and definition over the class's own figures. */
+export function TakeawayScreen({
+  lab,
+  act,
+  takeaway: { term, text },
+}: {
+  readonly lab: LabSnapshot;
+  readonly act: ActSnapshot;
+  readonly takeaway: Takeaway;
+}) {
+  const langProps = useLessonTextAttributes();
+  return (
+    <ProjectorFrame isLong>
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-16 pb-10 portrait:px-10">
+        <ShrinkToFit className="flex flex-col">
+          <h1
+            {...langProps}
+            style={{ fontSize: fitFontSize([term], 8.5) }}
+            className="font-strong leading-[1.08] tracking-[-0.045em]"
+          >
+            {term}
+          </h1>
+          <p
+            {...langProps}
+            className="mt-4 text-[3.5rem] leading-[1.15] tracking-[-0.02em] text-pretty text-muted"
+          >
+            {text}
+          </p>
+          <div className="in-turn my-auto pt-10" style={staggerDelay(1)}>
+            {act.does === "merge" ? <SolvedCount lab={lab} /> : <Measurements act={act} />}
+          </div>
+        </ShrinkToFit>
+      </main>
+      <ActFooter lab={lab} right={act.does === "merge" ? undefined : act.system} />
+    </ProjectorFrame>
+  );
+}
+
+const figureLayouts = {
+  // Lines the figures up with the timeline above them.
+  recovery: "flex-1 grid-cols-[44fr_50fr] landscape:pl-[6%]",
+  partition: "shrink-0",
+  other: "flex-1 grid-cols-2 gap-x-12",
+} as const;
+
+function Measurements({ act }: { readonly act: ActSnapshot }) {
+  const summary = takeawayFigures(act);
+  if (act.result === null || summary === null) return null;
+  const { kind, figures, conclusion, caveat } = summary;
+  const result = classResultOf(act.result, act.does);
+  return (
+    <>
+      {kind === "recovery" && <RecoveryTimeline result={result} />}
+      <div className="flex gap-x-16 gap-y-8 portrait:flex-col">
+        {kind === "partition" && <PartitionSides result={result} />}
+        <div className={cx("grid gap-y-6 portrait:grid-cols-1", figureLayouts[kind])}>
+          {figures.map((figure) => (
+            <BigFigure key={figure.caption} figure={figure} hasRule={kind === "other"} />
+          ))}
+        </div>
+      </div>
+      <p className="mt-10 text-[2.5rem] text-pretty">
+        {conclusion} <span className="text-muted">{caveat}</span>
+      </p>
+    </>
+  );
+}
+
+function SolvedCount({ lab: { cities, lesson } }: { readonly lab: LabSnapshot }) {
+  const students = cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
+  if (students === 0) return null;
+  const value = `${Math.min(students, lesson?.act?.solved ?? 0)} of ${formatCount(students, "student")}`;
+  return <BigFigure figure={{ value, caption: "wrote a merge function that passes every test" }} hasRule />;
+}
+
+function BigFigure({ figure, hasRule }: { readonly figure: Figure; readonly hasRule: boolean }) {
+  return (
+    <p className={cx("min-w-0 text-[2.5rem] leading-[1.3]", hasRule && "border-t-[0.5rem] border-text pt-8")}>
+      <strong
+        className={cx(
+          "mb-3 block font-strong text-[5.5rem] leading-[1.05] tracking-[-0.035em]",
+          figure.isLoss && "text-diverged",
+        )}
+      >
+        {figure.value}
+      </strong>{" "}
+      <span className="text-muted">{figure.caption}</span>{" "}
+      {figure.term !== undefined && <b className="block font-strong">{figure.term}</b>}
+    </p>
+  );
+}

@@ -1,0 +1,128 @@
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { constants, gunzipSync } from "node:zlib";
+import { parseLessonYaml } from "../formats/lesson/lesson-yaml";
+import { readValueOf } from "../formats/parse/document";
+import { isGzip, maxDecompressedBytes, textOf } from "../formats/parse/text";
+import { err, ok, type Result } from "../kernel/result";
+import { bundledLessons, lessonNamed } from "../lesson/bundled/all";
+import { lessonOf } from "../lesson/read";
+import type { Lesson } from "../lesson/schema";
+import { unknownCities } from "../lesson/unknown-cities";
+import { type Plan, planOf, planSizeProblem } from "../scenario/plan";
+import type { Problem } from "../scenario/problem";
+import type { ScenarioInput } from "../scenario/schema";
+
+/** Resolves a path against the caller's directory (INIT_CWD), since npm runs scripts in the project root. */
+export function pathOf(file: string): string {
+  return resolve(process.env.INIT_CWD ?? ".", file);
+}
+
+/** Reads a text file, decompressing gzip even if it is truncated. Errors are user-facing. */
+export function readText(file: string): Result<string, string> {
+  try {
+    const bytes = readFileSync(pathOf(file));
+    const allowTruncated = { maxOutputLength: maxDecompressedBytes, finishFlush: constants.Z_SYNC_FLUSH };
+    return textOf(isGzip(bytes) ? gunzipSync(bytes, allowTruncated) : bytes);
+  } catch (thrown) {
+    const code = thrown instanceof Error && "code" in thrown ? String(thrown.code) : String(thrown);
+    if (code === "ERR_BUFFER_TOO_LARGE")
+      return err(`expected at most ${maxDecompressedBytes / 1e6} MB after decompression`);
+    return err(`expected a readable file (${code})`);
+  }
+}
+
+/** An inclusive range of seeds. */
+export type Seeds = { readonly from: number; readonly to: number };
+
+/** Parses `--seed N` or `--seeds A..B`; null if neither is given. */
+export function seedsOf(one: string | undefined, range: string | undefined): Result<Seeds | null, string> {
+  if (one !== undefined && range !== undefined) {
+    return err("command line: expected either --seed or --seeds");
+  }
+  if (one !== undefined) {
+    const seed = seedOf(one);
+    return seed === null
+      ? err("--seed: expected a whole number from 0 to 4294967295")
+      : ok({ from: seed, to: seed });
+  }
+  if (range === undefined) return ok(null);
+  const [from, to, more] = range.split("..").map(seedOf);
+  return from == null || to == null || more !== undefined || to < from
+    ? err("--seeds: expected A..B, two whole numbers from 0 to 4294967295 with A <= B")
+    : ok({ from, to });
+}
+
+function seedOf(text: string): number | null {
+  if (!/^[0-9]{1,10}$/.test(text)) return null;
+  const seed = Number(text);
+  return seed < 2 ** 32 ? seed : null;
+}
+
+/** Reads a scenario from a JSON or YAML file; an error is one line with the file, the path and what was expected. */
+export function readScenario(file: string): Result<Plan, string> {
+  const read = loadScenarioFile(file);
+  return read.ok ? ok(read.value.plan) : read;
+}
+
+/** Validates a scenario file and returns it as written, without defaults. */
+export function readScenarioInput(file: string): Result<ScenarioInput, string> {
+  const read = loadScenarioFile(file);
+  return read.ok ? ok(read.value.input) : read;
+}
+
+function loadScenarioFile(
+  file: string,
+): Result<{ readonly plan: Plan; readonly input: ScenarioInput }, string> {
+  const value = parseFile(file);
+  if (!value.ok) return value;
+  const toError = ({ path, expected }: Problem) => err(`${file}: ${path}: ${oneLine(expected)}`);
+  const plan = planOf(value.value);
+  if (!plan.ok) return toError(plan.error);
+  const problem = planSizeProblem(plan.value);
+  // Safe cast: `planOf` has validated the value.
+  return problem === null ? ok({ plan: plan.value, input: value.value as ScenarioInput }) : toError(problem);
+}
+
+const isJsonFile = (file: string) => /\.json(\.gz)?$/i.test(file);
+
+/** Reads JSON or YAML; an error is one line with the file and what was expected. */
+export function parseFile(file: string): Result<unknown, string> {
+  const text = readText(file);
+  const value = text.ok ? readValueOf(text.value, isJsonFile(file)) : text;
+  return value.ok ? value : err(`${file}: $: ${oneLine(value.error)}`);
+}
+
+export function oneLine(text: string): string {
+  return text.replace(/\s+/g, " ").slice(0, 500);
+}
+
+/** A bundled lesson by its id, or one from a JSON or YAML file; an error is one line. */
+export function readLesson(name: string, onWarning?: (line: string) => void): Result<Lesson, string> {
+  const bundled = lessonNamed(name);
+  if (bundled !== null) return ok(bundled);
+  if (!/[./]/.test(name)) {
+    const known = bundledLessons.map(({ id }) => id).join(", ");
+    return err(`--lesson ${name}: expected a file, or one of ${known}`);
+  }
+  const parsed = parseLessonFile(name);
+  if (!parsed.ok) return parsed;
+  const lineOf = ({ path, expected }: Problem) => `${name}: ${path}: ${oneLine(expected)}`;
+  const lesson = lessonOf(parsed.value.value);
+  if (!lesson.ok) return err(lineOf(lesson.error));
+  for (const warning of [...parsed.value.warnings, ...unknownCities(lesson.value)])
+    onWarning?.(lineOf(warning));
+  return lesson;
+}
+
+function parseLessonFile(
+  file: string,
+): Result<{ readonly value: unknown; readonly warnings: readonly Problem[] }, string> {
+  if (isJsonFile(file)) {
+    const json = parseFile(file);
+    return json.ok ? ok({ value: json.value, warnings: [] }) : json;
+  }
+  const text = readText(file);
+  const yaml = text.ok ? parseLessonYaml(text.value) : text;
+  return yaml.ok ? yaml : err(`${file}: $: ${oneLine(yaml.error)}`);
+}

@@ -1,0 +1,197 @@
+import { writeFileSync } from "node:fs";
+import * as z from "zod/mini";
+import { replayOf } from "../history/writes/replay";
+import { err, ok, type Result } from "../kernel/result";
+import { bundledLessons } from "../lesson/bundled/all";
+import { lessonSchema } from "../lesson/schema";
+import { type FullReport, reportSchema } from "../protocol/report";
+import { traceEventSchema } from "../protocol/trace";
+import { loadSandboxIfNeeded, openMergeCalls } from "../sandbox/for-rules";
+import { bundledScenarios, findBundledScenario } from "../scenario/bundled/all";
+import { scenarioTitle } from "../scenario/bundled/titles";
+import { type Plan, planOf } from "../scenario/plan";
+import { presets } from "../scenario/presets/all";
+import { scenarioSchema } from "../scenario/schema";
+import { type Run, runPlan } from "../sim/run";
+import { playAct } from "../solo/rehearsal/play";
+import { type Script, underPreset } from "../solo/scripts";
+import { whatIf } from "../solo/what-if";
+import { withoutFaults } from "../solo/workload";
+import { brokenExpectation, shrink } from "../verify/shrink";
+import { pathOf, readLesson, readScenario, readScenarioInput } from "./command-line";
+import { checkOutputs } from "./output-files";
+import { print, reportInputError, warn } from "./print";
+import { type CliArgs, readArgs, usage } from "./sim-args";
+
+type RunArgs = Extract<CliArgs, { action: "run" }>;
+
+/** Exit status when an expectation or the determinism check fails. */
+const exitFailed = 1;
+
+function main(argv: readonly string[]): number | Promise<number> {
+  const args = readArgs(argv);
+  if (!args.ok) return reportInputError(args.error);
+  switch (args.value.action) {
+    case "help":
+      print(usage);
+      return 0;
+    case "list":
+      print(listing());
+      return 0;
+    case "schema":
+      print(`${JSON.stringify(schemas())}\n`);
+      return 0;
+    case "shrink":
+      return shrinkFile(args.value);
+    case "lesson":
+      return playLesson(args.value);
+    case "compare":
+      return compare(args.value);
+    case "run":
+      return runAll(args.value);
+  }
+}
+
+/** Validates every scenario before running any, so that invalid input leaves stdout empty. */
+async function runAll(args: RunArgs): Promise<number> {
+  const plans = plansOf(args);
+  if (!plans.ok) return reportInputError(plans.error);
+  const problem = checkOutputs({ report: args.reportFile, trace: args.traceFile });
+  if (problem !== null) return reportInputError(problem);
+  await loadSandboxIfNeeded(plans.value.flatMap(({ cluster }) => cluster.app.rules));
+  let status = 0;
+  for (const plan of plans.value) {
+    for (const seed of args.seeds ?? [plan.seed]) {
+      status = Math.max(status, runOne({ ...plan, seed }, args));
+    }
+  }
+  return status;
+}
+
+/** Prints one row of metrics per scenario and preset. Incompatible presets are reported on stderr and skipped. */
+function compare({ files, bundled, presets: names }: Extract<CliArgs, { action: "compare" }>): number {
+  const scripts: Script[] = [];
+  for (const read of [...files.map(readScenarioInput), ...bundled.map(bundledInput)]) {
+    if (!read.ok) return reportInputError(read.error);
+    scripts.push(read.value as Script);
+  }
+  for (const script of scripts) {
+    for (const name of names) {
+      const variant = underPreset(script, name);
+      const row = whatIf(variant, name);
+      if (row.ok) {
+        const { served: _, ...metrics } = row.value;
+        const control = whatIf(withoutFaults(variant), name);
+        const lostWithoutFaults = control.ok ? control.value.lostWrites : null;
+        print(`${JSON.stringify({ scenario: script.name, ...metrics, lostWithoutFaults })}\n`);
+      } else process.stderr.write(`${name}: ${row.error}\n`);
+    }
+  }
+  return 0;
+}
+
+function bundledInput(name: string): Result<unknown, string> {
+  const plan = bundledPlan(name);
+  return plan.ok ? ok(findBundledScenario(name)?.scenario) : plan;
+}
+
+/** Prints the smallest scenario found that fails the same expectation in the same way. */
+function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): number {
+  const read = readScenarioInput(file);
+  if (!read.ok) return reportInputError(read.error);
+  const scenario = seed === null ? read.value : { ...read.value, seed };
+  const shrunk = shrink(scenario, brokenExpectation);
+  if (shrunk === null) return reportInputError(`${file}: $.expect: expected a failing expectation to shrink`);
+  print(`${JSON.stringify(shrunk.scenario, null, 2)}\n`);
+  return 0;
+}
+
+/**
+ * Plays each act with bots, which get only the instructions a real class would, and prints a report per act and seed.
+ */
+async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise<number> {
+  const { lesson: name, students, seeds } = args;
+  const read = readLesson(name, warn);
+  if (!read.ok) return reportInputError(read.error);
+  await openMergeCalls();
+  let status = 0;
+  for (const index of read.value.acts.keys()) {
+    for (const seed of seeds) {
+      const played = playAct(read.value, index, { seed, students });
+      if (!played.ok) return reportInputError(`${name}: $.acts[${index}]: ${played.error}`);
+      const { report, events } = played.value;
+      const line = { ...report, ...replayOf(events, report.config) };
+      print(`${JSON.stringify(line)}\n`);
+      if (!report.expect.every((each) => each.ok)) status = exitFailed;
+    }
+  }
+  return status;
+}
+
+function plansOf({ files, bundled }: RunArgs): Result<readonly Plan[], string> {
+  const plans: Plan[] = [];
+  for (const read of [...files.map(readScenario), ...bundled.map(bundledPlan)]) {
+    if (!read.ok) return read;
+    plans.push(read.value);
+  }
+  return ok(plans);
+}
+
+function bundledPlan(name: string): Result<Plan, string> {
+  const scenario = findBundledScenario(name);
+  if (scenario === undefined) {
+    const known = bundledScenarios.map((each) => each.id).join(", ");
+    return err(`--scenario ${name}: expected one of ${known}`);
+  }
+  const plan = planOf(scenario.scenario);
+  return plan.ok ? plan : err(`${name}: ${plan.error.path}: ${plan.error.expected}`);
+}
+
+function runOne(plan: Plan, args: RunArgs): number {
+  const run = runPlan(plan);
+  const report: FullReport = { ...run.report, ...replayOf(run.events, run.report.config) };
+  print(`${JSON.stringify(report)}\n`);
+  if (args.reportFile !== null) writeFileSync(pathOf(args.reportFile), `${JSON.stringify(report)}\n`);
+  if (args.traceFile !== null) writeFileSync(pathOf(args.traceFile), traceText(run));
+  const isDeterministic = !args.checkDeterminism || verifyDeterminism(plan, report.digest);
+  return isDeterministic && report.expect.every((each) => each.ok) ? 0 : exitFailed;
+}
+
+function verifyDeterminism(plan: Plan, digest: string): boolean {
+  const again = runPlan(plan).report.digest;
+  if (again === digest) return true;
+  process.stderr.write(
+    `${plan.name}, seed ${plan.seed}: determinism check failed: two runs produced digests ${digest} and ${again}\n`,
+  );
+  return false;
+}
+
+function traceText({ header, events }: Run): string {
+  return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join("");
+}
+
+function listing(): string {
+  const rows = [
+    ...presets.map(({ name, title }) => `preset    ${name.padEnd(28)} ${title}`),
+    ...bundledLessons.map(({ id, lesson }) => `lesson    ${id.padEnd(28)} ${lesson.name}`),
+    ...bundledScenarios.map(
+      ({ id, scenario }) => `scenario  ${id.padEnd(28)} ${scenarioTitle(scenario.name)}`,
+    ),
+  ];
+  return `${rows.join("\n")}\n`;
+}
+
+/** The input side of each schema: what a file, a report or a line of a trace must look like. */
+function schemas() {
+  const options = { io: "input", unrepresentable: "any" } as const;
+  return {
+    scenario: z.toJSONSchema(scenarioSchema, options),
+    lesson: z.toJSONSchema(lessonSchema, options),
+    report: z.toJSONSchema(reportSchema, options),
+    trace: z.toJSONSchema(traceEventSchema, options),
+  };
+}
+
+void Promise.resolve(main(process.argv.slice(2))).then((status) => {
+  process.exitCode = status;
+});

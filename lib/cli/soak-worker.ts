@@ -1,0 +1,10 @@
+import { parentPort } from "node:worker_threads";
+import { must } from "../kernel/assert";
+import { guaranteeRows } from "../verify/guarantees";
+import { soakBatch } from "./soak-batch";
+import type { Batch } from "./soak-pool";
+
+/** Soak worker thread: runs each batch it receives and posts back the violations. */
+parentPort?.on("message", ({ row, seeds, shrinks }: Batch) => {
+  parentPort?.postMessage(soakBatch(must(guaranteeRows[row], "a row of the table"), seeds, shrinks));
+});

@@ -1,0 +1,83 @@
+import type { Cluster } from "../protocol/cluster";
+import { cityOf, listOf } from "../protocol/format";
+import type { SiteId } from "../protocol/ids";
+import { type Finding, suspectAfterMs } from "./detector";
+import { type Member, type PodState, viewMembers } from "./pod";
+
+/** The other sites' verdict on a site: failed, alive, or no witnesses. */
+export type WitnessVerdict =
+  | { readonly verdict: "gone"; readonly finding: Finding }
+  | { readonly verdict: "there"; readonly why: string }
+  | { readonly verdict: "none" };
+
+/** True where a silent site counts as dead only if other sites confirm it. */
+export function needsWitnesses({ detector, failover }: Cluster): boolean {
+  const { kind } = detector;
+  return kind === "topology" || kind === "swim" || kind === "monitors" || failover === "topology";
+}
+
+/**
+ * Consults live sites about `member`. SWIM and monitors count failure reports; other detectors ask its replicas, once
+ * `silence` shows it unreachable from the coordinator.
+ */
+export function witnessVerdictOf(
+  pod: PodState,
+  member: Member,
+  now: number,
+  silence: Finding | null,
+): WitnessVerdict {
+  const { detector, monitors } = pod.view.cluster;
+  if (detector.kind === "swim") return byPeerReports(pod, member, now, 1);
+  if (detector.kind === "monitors") return byPeerReports(pod, member, now, monitors.quorum);
+  const isUnreachable = silence !== null && silence.state !== "suspect";
+  return isUnreachable ? byReplicas(pod, member) : { verdict: "none" };
+}
+
+/** The sites that stream from `site`, as the view has it. */
+export function childrenOf({ view }: PodState, site: SiteId): readonly SiteId[] {
+  return view.members.filter((child) => {
+    const upstream = view.cluster.upstream[child] ?? view.primary;
+    return child !== site && child !== view.primary && upstream === site;
+  });
+}
+
+/**
+ * Replicas as witnesses (orchestrator's DeadMaster): an unreachable site is dead only if all its reachable replicas
+ * report broken replication. If none is reachable, nothing is concluded.
+ */
+function byReplicas(pod: PodState, { site }: Member): WitnessVerdict {
+  const children = childrenOf(pod, site);
+  if (children.length === 0) return { verdict: "none" };
+  const reachable = viewMembers(pod).filter((one) => children.includes(one.site) && one.status === "alive");
+  const fine = reachable.filter(({ report }) => report?.upstream?.site === site && report.upstream.ok);
+  const broken = reachable.filter(({ report }) => report?.upstream?.site === site && !report.upstream.ok);
+  if (fine.length > 0)
+    return { verdict: "there", why: `${cities(fine)} still stream${verbSuffix(fine)} from it, so it lives` };
+  if (broken.length === 0 || broken.length < reachable.length)
+    return { verdict: "there", why: "no replica of it says that replication is broken" };
+  const evidence = `Unreachable from here, and all its replicas that can be asked (${cities(broken)}) say that replication is broken.`;
+  return { verdict: "gone", finding: { state: "dead", evidence } };
+}
+
+/** A site is dead if enough peers report it dead and its heartbeat is overdue here too. */
+function byPeerReports(pod: PodState, member: Member, now: number, enough: number): WitnessVerdict {
+  const others = viewMembers(pod).filter(({ site }) => site !== member.site);
+  if (others.length === 0) return { verdict: "none" };
+  const accusers = others.filter(
+    ({ status, report }) =>
+      status === "alive" && report?.peers.some(({ site, state }) => site === member.site && state === "dead"),
+  );
+  const isOverdue = now - member.countedFrom >= suspectAfterMs(pod.view.cluster.detector);
+  const count = `${accusers.length} of the ${enough} that it takes`;
+  if (accusers.length < enough || !isOverdue) return { verdict: "there", why: `only ${count} accuse it` };
+  const evidence = `Overdue here, and ${cities(accusers)} ${accusers.length === 1 ? "has" : "have"} found it dead: ${count}.`;
+  return { verdict: "gone", finding: { state: "dead", evidence } };
+}
+
+function cities(members: readonly Member[]): string {
+  return listOf(members.map(({ site }) => cityOf(site)));
+}
+
+function verbSuffix(members: readonly Member[]): string {
+  return members.length === 1 ? "s" : "";
+}

@@ -1,0 +1,138 @@
+import { covers } from "../../clock/vector";
+import type { UpdateRefusal } from "../../merge/rules/crdt-guard";
+import type { Refusal } from "../../merge/typed-value";
+import { cityOf, seconds } from "../../protocol/format";
+import type { SiteId } from "../../protocol/ids";
+import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-full-sync";
+import type { FullSync } from "../../protocol/site/message";
+import { noteCopied, notReceived, notSettled, versionsIn } from "../journal";
+import { note, peersOf, persist, record, type Site } from "../site";
+import type { DiscardedWrite } from "../types";
+import type { ReplicaState } from "./state";
+import { expiresTombstonesByAge, type Stamps } from "./tombstone-gc";
+
+/**
+ * Blocks requests after a lost disk until the site has caught up with one peer, since peers may have purged
+ * tombstones it once held (like a replaced Redis Active-Active instance).
+ */
+export type CatchUpGate = {
+  /** Null once the site may serve. */
+  readonly refusal: () => Refusal | null;
+  /** Checks whether the site has caught up. */
+  readonly look: () => void;
+};
+
+export function createCatchUpGate(site: Site, held: ReplicaState, stamps: Stamps): CatchUpGate {
+  return {
+    refusal() {
+      if (!held.isNew) return null;
+      const why = `${cityOf(site.identity.site)} has lost its disk: it serves nobody until another site has told it what was deleted.`;
+      return { error: "REBUILDING", why };
+    },
+    look() {
+      if (!held.isNew) return;
+      const digests = peersOf(site).map((peer) => held.told.get(peer));
+      const source = digests.find((one) => one?.isNew === false && covers(held.store.seen(), one.seen));
+      // If every site lost its disk, there is nothing to catch up with.
+      if (source === undefined && !digests.every((one) => one?.isNew)) return;
+      held.isNew = false;
+      persist(site, [{ type: "life", incarnation: held.life }]);
+      if (source?.stampsFrom != null) stamps.raise(source.stampsFrom);
+      note(site, "Caught up with what was written and deleted before its disk was lost, and serves again.");
+    },
+  };
+}
+
+/** Siblings that are lost on switching to a single-value mode. */
+export function lostSiblingsOf(
+  site: Site,
+  { store, rule }: ReplicaState,
+  isLost: (write: Write) => boolean = () => true,
+): readonly DiscardedWrite[] {
+  const left = store.droppedSiblings(rule).filter(({ write }) => isLost(write));
+  return left.map(({ key, value, write }) => ({
+    opId: write.opId,
+    op: { f: "put", key, value: value.value },
+    position: { epoch: site.leadership.epoch, lsn: write.seq },
+    acknowledged: true,
+    why: notSettled,
+  }));
+}
+
+/** This site's own writes that the incoming snapshot lacks. */
+export function lostTo(site: Site, held: ReplicaState, copy: FullSync): readonly DiscardedWrite[] {
+  const me = site.identity.site;
+  const { epoch } = site.leadership;
+  const missing = held.store.missingFor(copy.kind === "merge" ? copy.seen : copy.shadow);
+  const unreceived = (missing === "copy" ? [] : missing)
+    .filter(({ op }) => op.origin === me)
+    .map(({ op: { opId, op, seq } }) => ({
+      opId,
+      op,
+      position: { epoch, lsn: seq },
+      acknowledged: true,
+      why: notReceived,
+    }));
+  const known = new Set<string>([...unreceived.map(({ opId }) => opId), ...versionsIn(copy)]);
+  const isLost = (write: Write) => write.site === me && !known.has(write.opId);
+  return [...unreceived, ...lostSiblingsOf(site, held, isLost)];
+}
+
+/** Merges a snapshot and traces its writes. If tombstones expire by age, this can resurrect deleted values. */
+export function mergeSnapshot(
+  site: Site,
+  held: ReplicaState,
+  from: SiteId,
+  copy: MergeFullSync,
+): UpdateRefusal | null {
+  const forgets = expiresTombstonesByAge(site);
+  const resurrected = forgets ? held.store.returning(copy) : [];
+  const seen = held.store.seen();
+  const shown = (key: string) => held.store.version(held.rule, key);
+  const incoming = held.store.writesIn(held.rule, copy).map((each) => ({ each, before: shown(each.key) }));
+  const refusal = held.store.install(copy, site.now.wall, forgets);
+  if (refusal !== null) return refusal;
+  for (const each of resurrected) noteResurrection(site, held, from, each);
+  for (const { each, before } of incoming) {
+    const { opId, stream, seq } = each.write;
+    const isShownNow = before !== opId && shown(each.key) === opId;
+    if (isShownNow || seq > (seen[stream] ?? 0)) trace(site, held, each, before);
+  }
+  noteCopied(site, from, copy);
+  return null;
+}
+
+function noteResurrection(site: Site, held: ReplicaState, from: SiteId, { key, write }: StampedKey): void {
+  const over = held.forgotten.get(key) ?? null;
+  const graceMs = Number(site.view?.cluster.repair.tombstoneMs);
+  const here = cityOf(site.identity.site);
+  note(
+    site,
+    `"${key}" is back as ${write.opId} wrote it: ${over ?? "somebody"} had deleted it, ${here} forgot that after ${seconds(graceMs)}, and ${cityOf(from)} was away for longer.`,
+  );
+}
+
+/** Snapshots hold values, so this traces a put or delete. The origin's trace has the real operation. */
+function trace(
+  site: Site,
+  held: ReplicaState,
+  { key, value, write }: StampedKey,
+  before: string | null,
+): void {
+  const { opId: op, stream, seq, shadow, wallMs } = write;
+  const { epoch } = site.leadership;
+  record(site, {
+    kind: "apply",
+    op,
+    key,
+    shadow,
+    stream,
+    epoch,
+    wallMs,
+    over: before ?? held.forgotten.get(key) ?? null,
+    position: { epoch, lsn: seq },
+    f: value === null ? "delete" : "put",
+    arg: value?.value ?? null,
+    shows: held.store.version(held.rule, key),
+  });
+}

@@ -1,0 +1,154 @@
+import type { ApplyRefusal } from "../../merge/store";
+import { actorOf, streamOf } from "../../merge/write";
+import { cityOf } from "../../protocol/format";
+import type { SiteId } from "../../protocol/ids";
+import type { ReplicatedOp } from "../../protocol/site/replicated-op";
+import { note, persist, type Site } from "../site";
+import type { ClockOffsetGuard } from "./offset";
+import type { Repair } from "./repair";
+import { type ReplicaState, withWriteTrace } from "./state";
+
+/** Receives replicated writes into the store. */
+export type Intake = {
+  readonly receive: (from: SiteId, ops: readonly ReplicatedOp[]) => void;
+  /** True while writes wait for others of their stream. */
+  readonly hasGaps: () => boolean;
+  /** Applies writes that were waiting for the local clock. */
+  readonly tick: () => void;
+};
+
+/** Maximum number of (origin, reason) counters. */
+const maxRefusalCounters = 100;
+
+/** Takes writes in, each stream in order, journals them and asks for those that are missing. */
+export function createIntake(
+  site: Site,
+  held: ReplicaState,
+  repair: Repair,
+  offset: ClockOffsetGuard,
+): Intake {
+  const inbox = createInbox((op) => held.store.isDue(op) && offset.isNear(op.hlc));
+  const refused = new Map<string, number>();
+
+  /** Traces the first refusal and every hundredth, so that bad writes cannot flood the trace. */
+  function countRefusal(op: ReplicatedOp, refusal: ApplyRefusal): void {
+    const name = `${op.origin} ${refusal}`;
+    const count = (refused.get(name) ?? 0) + 1;
+    // A hostile site can invent unlimited origins.
+    if (refused.size >= maxRefusalCounters) refused.clear();
+    refused.set(name, count);
+    if (count % 100 === 1)
+      note(site, `Refused ${op.opId} from ${describeRefusal(op.origin, refusal)}; ${count} so far.`);
+  }
+
+  /** Tries to apply a write. `early`: it must wait. `done`: a duplicate, or refused. */
+  function tryApply(op: ReplicatedOp): "applied" | "early" | "done" {
+    // Fast path: a third of anti-entropy writes are duplicates.
+    if ((held.store.seen()[streamOf(op.origin, op.actor)] ?? 0) >= op.seq) return "done";
+    let outcome: "applied" | "early" | "done" = "done";
+    if (!offset.isNear(op.hlc)) {
+      offset.holdBack(op);
+      return "early";
+    }
+    withWriteTrace(site, held, "apply", op.op, () => {
+      const applied = held.store.apply(op, site.now.wall);
+      if (applied.kind === "early") outcome = "early";
+      if (applied.kind === "refused") countRefusal(op, applied.refusal);
+      if (applied.kind !== "applied") return null;
+      if (applied.refusal !== null) countRefusal(op, applied.refusal);
+      outcome = "applied";
+      return { op };
+    });
+    return outcome;
+  }
+
+  /** Applies a write, then any that it unblocks. */
+  function applyInOrder(first: ReplicatedOp): ReplicatedOp[] {
+    const outcome = tryApply(first);
+    if (outcome === "early") inbox.hold(streamOf(first.origin, first.actor), first);
+    if (outcome !== "applied") return [];
+    return [first, ...applyUnblocked()];
+  }
+
+  function applyUnblocked(): ReplicatedOp[] {
+    const taken: ReplicatedOp[] = [];
+    for (let op = inbox.next(); op !== null; op = inbox.next())
+      if (tryApply(op) === "applied") taken.push(op);
+    return taken;
+  }
+
+  function journal(taken: readonly ReplicatedOp[]): void {
+    if (taken.length === 0) return;
+    persist(
+      site,
+      taken.map((op) => ({ type: "op", op })),
+    );
+  }
+
+  /** True for a write that claims to be from this incarnation of this site, which has never made it. */
+  function isForged(op: ReplicatedOp): boolean {
+    const { site: id, index } = site.identity;
+    if (op.origin !== id || op.actor !== actorOf(index, held.life)) return false;
+    return op.seq > (held.store.seen()[streamOf(op.origin, op.actor)] ?? 0);
+  }
+
+  return {
+    receive(from, ops) {
+      const taken: ReplicatedOp[] = [];
+      if (ops.some(({ origin }) => origin !== from)) repair.onAnswer();
+      for (const op of ops) {
+        if (isForged(op)) countRefusal(op, "ACTOR_FORGED");
+        else taken.push(...applyInOrder(op));
+      }
+      journal(taken);
+      if (!inbox.isEmpty()) repair.ask(from);
+    },
+    hasGaps: () => !inbox.isEmpty(),
+    tick: () => journal(applyUnblocked()),
+  };
+}
+
+/** A bounded buffer for writes that arrived before their predecessors or dependencies. */
+type Inbox = {
+  readonly hold: (stream: string, op: ReplicatedOp) => void;
+  /** Takes out a write that need not wait any longer, if there is one. */
+  readonly next: () => ReplicatedOp | null;
+  readonly isEmpty: () => boolean;
+};
+
+/** What does not fit is dropped: anti-entropy brings it again. */
+const maxBufferedOps = 256;
+
+/** An empty inbox; `isDue` says that a write has nothing left to wait for. */
+function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {
+  const held = new Map<string, ReplicatedOp>();
+  return {
+    hold(stream, op) {
+      if (held.size < maxBufferedOps) held.set(`${stream} ${op.seq}`, op);
+    },
+    next() {
+      for (const [name, op] of held) {
+        if (!isDue(op)) continue;
+        held.delete(name);
+        return op;
+      }
+      return null;
+    },
+    isEmpty: () => held.size === 0,
+  };
+}
+
+/** User-facing text for each refusal code. */
+const refusalText: Readonly<Record<ApplyRefusal, string>> = {
+  UPDATE_UNREADABLE: "Yjs cannot read it",
+  UPDATE_FORGED: "it edits under another site's Yjs client id",
+  UPDATE_OUT_OF_TURN: "it does not go on where its site's last edit ended",
+  UPDATE_FOREIGN: "it holds what no site of ours writes",
+  ACTOR_FORGED: "it is written in the name of another site",
+  TOO_MANY_KEYS: "no more keys fit here",
+};
+
+/** "Pune: it is written in the name of another site (ACTOR_FORGED)". */
+export function describeRefusal(site: SiteId, refusal: ApplyRefusal): string {
+  return `${cityOf(site)}: ${refusalText[refusal]} (${refusal})`;
+}

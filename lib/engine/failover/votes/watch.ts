@@ -1,0 +1,100 @@
+import { cityOf, seconds } from "../../../protocol/format";
+import type { SiteId } from "../../../protocol/ids";
+import type { Position } from "../../../protocol/position";
+import type { SiteMessageOf } from "../../../protocol/site/message";
+import { leads } from "../../heartbeat";
+import type { Shell } from "../../shell";
+import { peersOf, record, send } from "../../site";
+import { isReady } from "../adopt-leadership";
+import type { PauseGuard } from "../pause-guard";
+
+/** A site's reply to a ping. */
+export type PingReport = Omit<SiteMessageOf<"pong">, "type">;
+
+/** What one monitor knows of one site. */
+export type Watched = {
+  readonly site: SiteId;
+  /** When it last answered; the start of the watch before the first answer. */
+  heardMono: number;
+  /** What it said then; null before the first answer. */
+  account: PingReport | null;
+  /** Subjectively down: this monitor has had no answer for too long. */
+  down: boolean;
+  /** Since when it has been leading although another configuration is in force; null while it is not. */
+  strayMono: number | null;
+};
+
+/** Pings every site for one monitor and tracks the replies. */
+export type Watch = {
+  readonly of: (site: SiteId) => Watched;
+  readonly all: () => readonly Watched[];
+  /** Restarts a site's silence timer. */
+  readonly forget: (site: SiteId) => void;
+  readonly ping: () => void;
+  readonly onPong: (from: SiteId, account: PingReport) => void;
+  /** Marks timed-out sites as subjectively down. */
+  readonly judge: () => void;
+  readonly silentMs: (watched: Watched) => number;
+};
+
+/** How this site would answer a ping now. */
+export function pingReportOf(shell: Shell): PingReport {
+  const { site, mode } = shell;
+  const { epoch, primary } = site.leadership;
+  return { epoch, primary, leads: leads(site), ready: isReady(shell), position: mode.position() };
+}
+
+/** The site's last reported durable position. */
+export function reportedPositionOf({ account }: Watched): Position {
+  return account?.position ?? { epoch: 0, lsn: 0 };
+}
+
+export function createWatch(shell: Shell, doubt: PauseGuard): Watch {
+  const { site } = shell;
+  const table = new Map<SiteId, Watched>();
+
+  function of(name: SiteId): Watched {
+    const known = table.get(name);
+    if (known !== undefined) return known;
+    const fresh = { site: name, heardMono: site.now.mono, account: null, down: false, strayMono: null };
+    table.set(name, fresh);
+    return fresh;
+  }
+
+  function silentMs({ heardMono }: Watched): number {
+    return site.now.mono - Math.max(heardMono, doubt.countsFromMono());
+  }
+
+  function setDown(watched: Watched, down: boolean, evidence: string): void {
+    if (watched.down === down) return;
+    watched.down = down;
+    record(site, { kind: "detect", target: watched.site, state: down ? "suspect" : "alive", evidence });
+  }
+
+  return {
+    of,
+    silentMs,
+    all: () => peersOf(site).map(of),
+    forget: (name) => void table.delete(name),
+    ping() {
+      for (const peer of peersOf(site)) send(site, peer, { type: "ping" }, "replication");
+    },
+    onPong(from, account) {
+      const watched = of(from);
+      setDown(watched, false, `It answers the monitor of ${cityOf(site.identity.site)} again.`);
+      watched.heardMono = site.now.mono;
+      watched.account = account;
+    },
+    judge() {
+      const limitMs = site.view?.cluster.detector.timeoutMs ?? 0;
+      for (const watched of peersOf(site).map(of)) {
+        const silent = silentMs(watched);
+        if (silent < limitMs) continue;
+        const city = cityOf(site.identity.site);
+        const evidence = `The monitor of ${city} has had no answer for ${seconds(silent)}, its limit is ${seconds(limitMs)}: subjectively down.`;
+        setDown(watched, true, evidence);
+        watched.strayMono = null;
+      }
+    },
+  };
+}

@@ -1,0 +1,149 @@
+import type { Refusal } from "../../merge/typed-value";
+import { cityOf, describeLogPosition, listOf, seconds } from "../../protocol/format";
+import type { SiteId } from "../../protocol/ids";
+import { limits } from "../../protocol/limits";
+import type { Position } from "../../protocol/position";
+import { isNamedPrimary, mayAct } from "../heartbeat";
+import { endOf } from "../log/log";
+import type { RoleStatus } from "../mode";
+import { peersOf, type Site } from "../site";
+import type { PrimaryReplica } from "./state";
+import { acknowledgedLsn, aloneForMs, pendingAcksOf } from "./sync-set";
+
+/** Admission control: why the primary refuses a write before logging it, or null. */
+export function whyNotAccepting(writer: PrimaryReplica): Refusal | null {
+  return whyGuarded(writer) ?? whyFull(writer);
+}
+
+/**
+ * Redis's `min-replicas-to-write`. A partitioned primary stops accepting writes after `maxLagMs`; one whose replicas
+ * crash stops at once.
+ */
+function whyGuarded({ site, replicas }: PrimaryReplica): Refusal | null {
+  const cluster = site.view?.cluster;
+  if (cluster?.mode !== "active-passive" || cluster.guard.replicas === 0) return null;
+  const { replicas: wanted, maxLagMs } = cluster.guard;
+  const liveReplicas = peersOf(site).filter((peer) => {
+    // A closed connection does not count, however recent its last message.
+    if (site.linkUp.get(peer) === false) return false;
+    const heardMono = replicas.get(peer)?.heardMono ?? Number.NEGATIVE_INFINITY;
+    return site.now.mono - heardMono <= maxLagMs;
+  });
+  if (liveReplicas.length >= wanted) return null;
+  const me = cityOf(site.identity.site);
+  const why = `${me} has heard from ${liveReplicas.length} of the ${wanted} replicas it needs within ${seconds(maxLagMs)}.`;
+  return { error: "NO_REPLICAS", why };
+}
+
+/** Unacknowledged entries cannot be compacted, so their number is bounded. */
+function whyFull({ log }: PrimaryReplica): Refusal | null {
+  if (endOf(log).lsn - log.shownLsn < limits.logEntries / 2) return null;
+  return { error: "TOO_BUSY", why: `${limits.logEntries / 2} writes already wait to be acknowledged.` };
+}
+
+/** Why the site that is named primary may not act as one now. */
+export function whyNotActing(site: Site): string {
+  const me = cityOf(site.identity.site);
+  const { beats, leadership, now } = site;
+  if (beats.challengedBy !== null) {
+    return `Another site knows epoch ${beats.challengedBy}, so ${me} stops until the coordinator has confirmed epoch ${leadership.epoch}.`;
+  }
+  if (isOfEarlierIncarnation(site)) return `${me} was primary before it restarted and waits for a new epoch.`;
+  if (site.preparing !== null) return site.preparing;
+  if (!beats.granted) return `${me} has just been made primary and waits for the coordinator to confirm it.`;
+  if (site.view?.cluster.fencing.includes("majority"))
+    return `${me} hears too few monitors, so it stops: they may have chosen another primary.`;
+  const since = beats.leaseUntil === null ? "" : ` ${seconds(now.mono - beats.leaseUntil)} ago`;
+  return `The lease of ${me} ran out${since} because the coordinator does not answer.`;
+}
+
+/** What PostgreSQL writes into a standby's log when its timeline left the primary's. */
+export function describeDivergence({ site, log }: PrimaryReplica, from: SiteId, fork: Position): string {
+  const [me, upstream] = [cityOf(site.identity.site), cityOf(from)];
+  const start = `REFUSE DIVERGED: the requested starting point, ${describeLogPosition(endOf(log))}, is not in this server's history`;
+  return `${start}: ${me} left the history of ${upstream} after ${describeLogPosition(fork)}.`;
+}
+
+/** Why this replica is detached (diverged or resyncing), or null. */
+export function whyDetached(writer: PrimaryReplica): Refusal | null {
+  const { out } = writer;
+  if (out === null) return null;
+  if (out.kind === "diverged") {
+    return { error: "STALE", why: describeDivergence(writer, out.from, out.message.fork) };
+  }
+  return { error: "REBUILDING", why: `This site is copying its data from ${cityOf(out.from)}.` };
+}
+
+/** True if the epoch belongs to an earlier incarnation of this site. */
+function isOfEarlierIncarnation({ leadership, beats, epochAtStart }: Site): boolean {
+  return leadership.epoch <= epochAtStart && !beats.granted;
+}
+
+/** The site's role and the reason for it. */
+export function standing(writer: PrimaryReplica): RoleStatus {
+  const { site, out } = writer;
+  const { leadership, beats } = site;
+  if (!isNamedPrimary(site)) {
+    const role = out?.kind === "copying" ? "rebuilding" : "replica";
+    return { role, reason: whyDetached(writer)?.why ?? leadership.reason };
+  }
+  if (mayAct(site)) return { role: "primary", reason: leadership.reason };
+  const isNew =
+    (!beats.granted || site.preparing !== null) &&
+    beats.challengedBy === null &&
+    !isOfEarlierIncarnation(site);
+  return { role: isNew ? "candidate" : "fenced", reason: whyNotActing(site) };
+}
+
+/** Why a write here would not be acknowledged now; null when it would. */
+export function cannotWrite(writer: PrimaryReplica): string | null {
+  const { site } = writer;
+  const { primary, reason } = site.leadership;
+  if (site.view === null) return null;
+  if (primary === null) return `No site is primary at the moment. ${reason}`;
+  return isNamedPrimary(site) ? whyPrimaryCannot(writer) : whyReplicaCannot(writer, primary);
+}
+
+function whyPrimaryCannot(writer: PrimaryReplica): string | null {
+  const { site } = writer;
+  if (!mayAct(site)) return whyNotActing(site);
+  const alone = aloneForMs(writer);
+  if (alone !== null) {
+    return `${cityOf(site.identity.site)} acknowledges nothing without a standby, and has had none for ${seconds(alone)}.`;
+  }
+  const guarded = whyGuarded(writer);
+  if (guarded !== null) return guarded.why;
+  if (acknowledgedLsn(writer) === null)
+    return "The coordinator has not yet recorded which standby holds a copy.";
+  const oldest = writer.waiting.at(0);
+  if (oldest === undefined || oldest.lsn > writer.log.flushed.lsn) return null;
+  return whyWaiting(writer, oldest.lsn);
+}
+
+/** Whom the oldest unacknowledged write waits for, and for what. */
+function whyWaiting(writer: PrimaryReplica, lsn: number): string | null {
+  const ack = writer.site.view?.cluster.ack;
+  if (ack === "semi" && acknowledgedLsn(writer) !== null && writer.semi.degradedLsn === null) {
+    return "Writes wait until one replica has received them.";
+  }
+  const { sites, needed } = pendingAcksOf(writer, lsn);
+  if (sites.length === 0) return null;
+  const some = listOf(sites.map(cityOf));
+  const whom = needed < sites.length ? `${needed} of ${some}` : some;
+  if (ack === "remote-write") return `Writes wait until ${whom} received them.`;
+  if (ack === "remote-apply") return `Writes wait until readers at ${whom} see them.`;
+  return `Writes wait until they are on the disk of ${whom}.`;
+}
+
+function whyReplicaCannot({ site, upstream }: PrimaryReplica, primary: SiteId): string | null {
+  const me = `${cityOf(site.identity.site)} is a replica`;
+  const writeAt = site.view?.cluster.writeAt;
+  if (writeAt !== "forward") return `${me} and takes no writes: send them to the primary ${cityOf(primary)}.`;
+  if (site.linkUp.get(primary) === false)
+    return `${me} and has no connection to the primary ${cityOf(primary)}.`;
+  const timeoutMs = site.view?.cluster.detector.timeoutMs ?? 0;
+  const silentMs = upstream.heardMono === null ? null : site.now.mono - upstream.heardMono;
+  if (silentMs === null) return `${me} and has not yet heard from the primary ${cityOf(primary)}.`;
+  if (silentMs < timeoutMs) return null;
+  return `${me} and the primary ${cityOf(primary)} has not been heard for ${seconds(silentMs)}.`;
+}

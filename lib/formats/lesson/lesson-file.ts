@@ -1,0 +1,60 @@
+import { stringify, visit } from "yaml";
+import { err, type Result } from "../../kernel/result";
+import { type RepairedLesson, repairLesson } from "../../lesson/lesson-repair";
+import { lessonVersion, plainLesson } from "../../lesson/read";
+import type { Lesson } from "../../lesson/schema";
+import { limits } from "../../protocol/limits";
+import type { Problem } from "../../scenario/problem";
+import { textOf } from "../parse/text";
+import { parseLessonYaml } from "./lesson-yaml";
+import { isSameData, patchNode } from "./yaml-patch";
+
+/** Serialises a lesson as a YAML file. */
+export function lessonToYaml(lesson: Lesson): string {
+  return stringify({ version: lessonVersion, ...plainLesson(lesson) }, { lineWidth: 100 });
+}
+
+export const lessonTooLargeText = `This file is too large: a lesson can be at most ${limits.lessonBytes / 1024} KB.`;
+
+/** Parses a JSON or YAML lesson and repairs invalid fields. Errors are user-facing messages. */
+export function parseLessonFile(bytes: Uint8Array): Result<RepairedLesson, string> {
+  if (bytes.length > limits.lessonBytes) return err(lessonTooLargeText);
+  const text = textOf(bytes);
+  const parsed = text.ok ? parseLessonYaml(text.value) : text;
+  return parsed.ok ? repairLesson(parsed.value.value) : parsed;
+}
+
+export const readSource = (source: string) => parseLessonFile(new TextEncoder().encode(source));
+
+export const hasSyntaxError = (source: string) => !parseLessonYaml(source).ok;
+
+/** Writes an edit made outside the file view into the author's YAML, keeping its comments. */
+export function updateSource(source: string, before: Lesson, after: Lesson): string {
+  const parsed = parseLessonYaml(source);
+  if (!parsed.ok) return lessonToYaml(after);
+  const { document } = parsed.value;
+  const unlimited = { maxAliasCount: -1 };
+  // Aliases are expanded so that editing or removing one act cannot change another.
+  visit(document, {
+    Alias: (_, alias) =>
+      Object.assign(document.createNode(alias.toJS(document, unlimited), { aliasDuplicateObjects: false }), {
+        comment: alias.comment ?? null,
+        commentBefore: alias.commentBefore ?? null,
+      }),
+  });
+  function patch(from: unknown, to: unknown): string {
+    patchNode(document, document.contents, from, to);
+    return document.toString({ lineWidth: 100 });
+  }
+  // Patching only what changed leaves invalid fields in the text for the author to correct.
+  const minimal = patch(plainLesson(before), plainLesson(after));
+  const read = readSource(minimal);
+  if (read.ok && isSameData(read.value.lesson, after)) return minimal;
+  // A repair has shifted the edited field, so the repairs have to be written too.
+  return patch(document.toJS(unlimited), { version: lessonVersion, ...plainLesson(after) });
+}
+
+export function sourceWarnings(source: string): readonly Problem[] {
+  const parsed = parseLessonYaml(source);
+  return parsed.ok ? parsed.value.warnings : [];
+}

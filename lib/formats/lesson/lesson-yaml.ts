@@ -1,0 +1,39 @@
+import { type Document, isMap, isScalar, isSeq, type Scalar } from "yaml";
+import { ok, type Result } from "../../kernel/result";
+import { jsonPath, type Problem } from "../../scenario/problem";
+import { parseYaml } from "../parse/document";
+
+type LessonYaml = {
+  readonly document: Document;
+  readonly value: unknown;
+  readonly warnings: readonly Problem[];
+};
+
+const textField =
+  /^\$\.(name|(topics|objectives)\[\d+\]|acts\[\d+\]\.(title|(say|takeaway)\.\w+|(task|predict)\.ask|predict\.(answers|whyNot)\[\d+\]))$/i;
+
+/** Parses a lesson's YAML. Text fields keep their spelling: the answers `True` and `1.50` are not `true` and `1.5`. */
+export function parseLessonYaml(text: string): Result<LessonYaml, string> {
+  const parsed = parseYaml(text);
+  if (!parsed.ok) return parsed;
+  const { document } = parsed.value;
+  const warnings: Problem[] = [];
+  for (const [path, scalar] of scalarsIn(document.contents, [])) {
+    if (scalar.type !== "PLAIN" || !textField.test(path)) continue;
+    if (scalar.source) scalar.value = scalar.source;
+    // A deliberate comment usually has a space after its #.
+    if (/^\S/.test(scalar.comment ?? ""))
+      warnings.push({
+        path,
+        expected: `YAML reads "#${scalar.comment}" as a comment. Put the whole text in quotes to keep it.`,
+      });
+  }
+  // `parseYaml` has already limited the size of expanded aliases.
+  return ok({ document, value: document.toJS({ maxAliasCount: -1 }), warnings });
+}
+
+function* scalarsIn(node: unknown, path: readonly PropertyKey[]): Generator<readonly [string, Scalar]> {
+  if (isScalar(node)) yield [jsonPath(path), node];
+  if (isSeq(node)) for (const [i, item] of node.items.entries()) yield* scalarsIn(item, [...path, i]);
+  if (isMap(node)) for (const { key, value } of node.items) yield* scalarsIn(value, [...path, String(key)]);
+}

@@ -1,0 +1,159 @@
+import type { SiteId } from "../../protocol/ids";
+import type { ActResult, TimedFailover } from "../../protocol/lab/lesson";
+import type { Measures } from "../../protocol/lab/measures";
+import type { CityLoss } from "../../protocol/lab/seat";
+import type { Outage } from "../../protocol/lab/snapshot";
+import type { City } from "../../scenario/cities";
+import { quantilesOf } from "../outages/latencies";
+import { lengthOf } from "../outages/outages";
+import type { PartitionTracker } from "../outages/partitions";
+import { type Wait, worstDowntimeOf } from "../outages/waits";
+import type { StaleReads } from "../reads/stale-reads";
+import type { Tally } from "../tally";
+import type { Judge, UnreportedWrites } from "../writes/judge";
+import type { WinnerOver } from "../writes/winners";
+import type { CityCounts } from "./by-city";
+import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
+import { causeOf, slowClockLosers } from "./causes";
+import { concurrentWritesOf } from "./concurrent-writes";
+import { fastClockOf } from "./fast-clock";
+import type { FailoverPhases } from "./phases";
+import { type Service, shareOf } from "./service";
+import type { VotesUnderLww } from "./votes";
+
+/** The results of an act so far. */
+export type ActMetrics = {
+  /** Omits the correct answer to the prediction, which the lesson derives from `measures`. */
+  readonly result: Omit<ActResult, "truth">;
+  readonly measures: Measures;
+  /** Elements that clients deliberately removed from the shared set. */
+  readonly takenOut: readonly string[];
+};
+
+/** Everything tracked during the act. */
+type ActEvidence = {
+  /** The sites of its pod, in pod order. */
+  readonly cities: readonly City[];
+  readonly judge: Judge;
+  readonly tally: Tally;
+  readonly service: Service;
+  readonly steps: FailoverPhases;
+  readonly cuts: PartitionTracker;
+  readonly votes: VotesUnderLww;
+  readonly staleReads: StaleReads;
+  readonly unreported: UnreportedWrites;
+  readonly saved: ReadonlyMap<string, AckedWrite>;
+  /** Lost acknowledged writes per city. */
+  readonly lostBy: CityCounts;
+  readonly lostByStudents: CityCounts;
+  readonly savedByStudents: CityCounts;
+  readonly failover: TimedFailover | null;
+  readonly losses: readonly CityLoss[];
+  /** The longest period without an acknowledged write. */
+  readonly outage: Outage | null;
+  /** The longest such period for the clients of a single city. */
+  readonly wait: Wait | null;
+  /** The merge rule. */
+  readonly rule: string;
+  readonly isByUpdates: boolean;
+  readonly winnerOver: WinnerOver;
+};
+
+/** Computes an act's result, which is provisional until the act ends. */
+export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
+  const { cities, judge, cuts, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
+  const { lostWrites, silentConflicts } = judge.counts();
+  const { failovers } = evidence.tally.read();
+  const lost = judge.lost();
+  const gone = new Set(lost.map(({ op }) => op));
+  const stranded = new Set(lost.flatMap(({ op, isStranded }) => (isStranded ? [op] : [])));
+  const { reads, isServing, refused, atOnce, ...served } = evidence.service.read(nowMs);
+  const staleReads = evidence.staleReads.count(nowMs);
+  const downMs = outage === null ? 0 : lengthOf(outage, nowMs);
+  const unknownWrites = evidence.unreported.count(nowMs);
+  const cut = cuts.latest();
+  const sides = partitionSidesOf(cut, nowMs);
+  const fast = [...cuts.fast().keys()];
+  const slow = slowClockLosers(cuts.slow(), evidence.losses);
+  const fastClock = fastClockOf({
+    fast: cuts.fast(),
+    losses: evidence.losses,
+    rule,
+    saved: saved.keys(),
+    write: judge.write,
+  });
+  const concurrent =
+    rule === "siblings" &&
+    lostWrites === 0 &&
+    concurrentWritesOf([...saved.keys()].flatMap((op) => judge.write(op) ?? []));
+  const savedAt = (op: string) => saved.get(op)?.servedBy ?? "";
+  const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
+  return {
+    result: {
+      downMs,
+      ...worstDowntimeOf(evidence.wait, downMs),
+      phases: evidence.steps.of(outage),
+      saved: served.saved,
+      lostWrites,
+      ...(unknownWrites > 0 && { unknownWrites }),
+      ...(outage?.firstOkMs === null && { isStillDown: true }),
+      ...(evidence.failover !== null && { failover: evidence.failover }),
+      leaderChanges: failovers,
+      customersWaitMs: served.customersWaitMs,
+      lostBy: rankLossesByCity(evidence),
+      cause: causeOf({ lost, winnerOver, savedAt, cut, rule, isByUpdates, fast, slow, nameOf }),
+      staleReads,
+      reads,
+      conflicts: silentConflicts,
+      writeP50Ms: served.writeP50Ms,
+      refused,
+      atOnce,
+      ...localityOf(saved),
+      sides,
+      gone: [...cuts.gone()],
+      ...(fastClock !== null && { fastClock }),
+      ...(concurrent && { concurrent }),
+      merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
+    },
+    measures: {
+      downMs,
+      failovers,
+      // A class is asked about its own writes. Background traffic counts only where it made none.
+      lostShare:
+        shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
+        shareOf(lostWrites, served.saved),
+      failoverMs: evidence.failover?.tookMs ?? null,
+      lostBySide: lostBySide(cut, lost, savedAt),
+      customersWaitMs: served.customersWaitMs,
+      sidesThatSaved: cut === null ? onlySide(isServing) : sides.filter(({ canSave }) => canSave).length,
+      staleShare: shareOf(staleReads, reads),
+      refusedShare: shareOf(refused, served.saved + refused),
+      answeredWithin1sShare: shareOf(atOnce.saved, atOnce.asked),
+    },
+    takenOut: removedElementsOf(cut, saved, judge.write),
+  };
+}
+
+const totalOf = (counts: CityCounts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
+
+/** An unpartitioned network counts as one side. Null if there was no fault. */
+const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
+
+function rankLossesByCity({ lostBy, lostByStudents }: ActEvidence): ActResult["lostBy"] {
+  return Object.entries(lostBy)
+    .map(([site, count]) => ({ site: site as SiteId, count, own: lostByStudents[site] ?? 0 }))
+    .sort((a, b) => b.count - a.count);
+}
+
+/** The number of sites that accepted writes, and the median latency of local and remote writes. */
+function localityOf(saved: ReadonlyMap<string, AckedWrite>): Pick<ActResult, "writers" | "nearMs" | "farMs"> {
+  const writes = [...saved.values()];
+  const took = (isNear: boolean) =>
+    quantilesOf(writes.flatMap(({ by, servedBy, tookMs }) => ((by === servedBy) === isNear ? [tookMs] : [])))
+      .p50;
+  return {
+    writers: new Set(writes.map(({ servedBy }) => servedBy)).size,
+    nearMs: took(true),
+    farMs: took(false),
+  };
+}

@@ -1,0 +1,182 @@
+import { faultsAfter } from "../../faults/intervals";
+import { reduceFaults } from "../../faults/reducer";
+import { type Side, sidesOf } from "../../faults/sides";
+import { type FaultState, injectedLatencyMs, noFaults } from "../../protocol/faults";
+import type { SiteId } from "../../protocol/ids";
+import type { TraceEvent } from "../../protocol/trace";
+import type { City } from "../../scenario/cities";
+import { type EventOf, siteOf } from "../outcomes";
+import type { Write } from "../writes/write";
+import { type Absence, type Absences, intendedFault } from "./absences";
+
+/** The writes that one side acknowledged during a partition. */
+export type SideWrites = Side & {
+  readonly saved: number;
+  /** The time of the last acknowledgement, if any. */
+  readonly lastMs: number | null;
+};
+
+/** One network partition. `healedMs` is null while it lasts. */
+export type PartitionPeriod = {
+  readonly sinceMs: number;
+  readonly healedMs: number | null;
+  readonly sides: readonly SideWrites[];
+};
+
+/** Tracks a pod's faults and the writes acknowledged on each side of a partition. */
+export type PartitionTracker = {
+  readonly add: (event: TraceEvent) => void;
+  /** Records an acknowledged write. */
+  readonly saved: (servedBy: string, atMs: number) => void;
+  /** The current partition, if any. */
+  readonly now: () => PartitionPeriod | null;
+  /** The current or last partition. A site that acknowledged writes while unreachable is a side of its own. */
+  readonly latest: () => PartitionPeriod | null;
+  /** Every site whose clock has been ahead, with its maximum skew in ms. */
+  readonly fast: () => ReadonlyMap<SiteId, number>;
+  /** Every site whose clock has been behind. */
+  readonly slow: () => ReadonlySet<SiteId>;
+  /** Every site that was crashed or frozen on purpose. */
+  readonly gone: () => readonly SiteId[];
+  /** The response time that injected delays may currently add. */
+  readonly slowedMs: () => number;
+};
+
+type AckCount = { readonly count: number; readonly lastMs: number };
+
+/** Periods closer than this belong to one partition: a class does not go offline all at once. */
+const sameIncidentMs = 30_000;
+const maxSavesPerSite = 5_000;
+
+export function createPartitionTracker(cities: readonly City[], absences: Absences["all"]): PartitionTracker {
+  const ids = cities.map(({ id }) => id);
+  let faults: FaultState = noFaults;
+  let isPartitioned = false;
+  let sinceMs: number | null = null;
+  let healedMs: number | null = null;
+  const fast = new Map<SiteId, number>();
+  const slow = new Set<SiteId>();
+  const gone = new Set<SiteId>();
+  let sides: readonly Side[] = [];
+  let savedAt = new Map<string, AckCount>();
+
+  /** The faults behind the last partition, before its sites began to reconnect one by one. */
+  let widest = { faults, sides };
+  /** Recent acknowledgement times per site. Stored because absences are detected only afterwards. */
+  const saveTimes = new Map<string, number[]>(ids.map((id) => [id, []]));
+
+  function follow(next: FaultState, { atMs, verb }: EventOf<"fault">): void {
+    if (next === faults) return;
+    faults = next;
+    for (const { site, condition } of faults.sites) {
+      if (condition.skewMs > 0) fast.set(site, Math.max(condition.skewMs, fast.get(site) ?? 0));
+      if (condition.skewMs < 0) slow.add(site);
+      if (condition.paused) gone.add(site);
+    }
+    const after = sidesOf(faults, cities);
+    const wasPartitioned = isPartitioned;
+    isPartitioned = after.length > 0;
+    if (isPartitioned) sides = after;
+    if (isPartitioned && verb !== "reconnect") widest = { faults, sides };
+    if (isPartitioned === wasPartitioned) return;
+    healedMs = isPartitioned ? null : atMs;
+    if (!isPartitioned) return;
+    sinceMs = atMs;
+    savedAt = new Map();
+  }
+
+  function savedBy(side: Side): SideWrites {
+    const each = side.sites.flatMap((site) => savedAt.get(site) ?? []);
+    const lastMs = each.length === 0 ? null : Math.max(...each.map((saved) => saved.lastMs));
+    return { ...side, saved: each.reduce((sum, { count }) => sum + count, 0), lastMs };
+  }
+
+  const injected = (of: readonly Side[]) =>
+    sinceMs === null ? null : { sinceMs, healedMs, sides: of.map(savedBy) };
+
+  function savesIn({ fromMs, toMs }: Period, site: SiteId): readonly number[] {
+    return (saveTimes.get(site) ?? []).filter((atMs) => atMs > fromMs && (toMs === null || atMs < toMs));
+  }
+
+  function latest(): PartitionPeriod | null {
+    const planned: Period[] = sinceMs === null ? [] : [{ fromMs: sinceMs, toMs: healedMs }];
+    const active = absences().filter((absence) => savesIn(absence, absence.site).length > 0);
+    const periods = lastIncident([...planned, ...active]);
+    const offline = active.filter((absence) => periods.includes(absence));
+    if (offline.length === 0 || ids.length < 2) return injected(widest.sides);
+    const whole = spanOf(periods);
+    const severed = offline.reduce(
+      (state, { site }) => reduceFaults(state, { do: "isolate", site }, ids),
+      periods.length > offline.length ? widest.faults : noFaults,
+    );
+    return {
+      sinceMs: whole.fromMs,
+      healedMs: whole.toMs,
+      sides: sidesOf(severed, cities).map((side) => {
+        const times = side.sites.flatMap((site) => savesIn(whole, site)).sort((a, b) => a - b);
+        return { ...side, saved: times.length, lastMs: times.at(-1) ?? null };
+      }),
+    };
+  }
+
+  return {
+    add(event) {
+      const intended = intendedFault(event);
+      if (intended?.verb === "crash") for (const id of ids) if (id === siteOf(intended.fields)) gone.add(id);
+      if (event.kind === "fault") follow(faultsAfter(faults, event, ids), event);
+    },
+    saved(servedBy, atMs) {
+      const times = saveTimes.get(servedBy) ?? [];
+      if (times.push(atMs) > maxSavesPerSite) times.shift();
+      // Use the timestamp, not arrival order: a live site's trace lags the faults by up to a second.
+      if (sinceMs === null || atMs < sinceMs || (healedMs !== null && atMs >= healedMs)) return;
+      const { count, lastMs } = savedAt.get(servedBy) ?? { count: 0, lastMs: atMs };
+      savedAt.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
+    },
+    now: () => (isPartitioned ? injected(sides) : null),
+    latest,
+    fast: () => fast,
+    slow: () => slow,
+    gone: () => [...gone],
+    slowedMs: () => injectedLatencyMs(faults),
+  };
+}
+
+type Period = Pick<Absence, "fromMs" | "toMs">;
+
+function spanOf(periods: readonly Period[]): Period {
+  const toMs = Math.max(...periods.map((period) => period.toMs ?? Number.POSITIVE_INFINITY));
+  return {
+    fromMs: Math.min(...periods.map(({ fromMs }) => fromMs)),
+    toMs: Number.isFinite(toMs) ? toMs : null,
+  };
+}
+
+/** The last run of periods that overlap or follow each other closely. */
+function lastIncident(periods: readonly Period[]): readonly Period[] {
+  let incident: Period[] = [];
+  let endMs = Number.NEGATIVE_INFINITY;
+  for (const period of periods.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    if (period.fromMs > endMs + sameIncidentMs) incident = [];
+    incident.push(period);
+    endMs = Math.max(endMs, period.toMs ?? Number.POSITIVE_INFINITY);
+  }
+  return incident;
+}
+
+/** The side that a site is on. */
+export function sideOf<On extends Side>(
+  cut: { readonly sides: readonly On[] } | null,
+  site: string,
+): On | undefined {
+  return cut?.sides.find(({ sites }) => sites.includes(site as SiteId));
+}
+
+type WriteOrigin = Pick<Write, "author" | "atMs">;
+
+/** True if two writes were made on different sides, and neither both before nor both after the partition. */
+export function areAcrossPartition(cut: PartitionPeriod | null, a: WriteOrigin, b: WriteOrigin): boolean {
+  const [here, there] = [sideOf(cut, a.author ?? ""), sideOf(cut, b.author ?? "")];
+  if (cut === null || here === undefined || there === undefined || here === there) return false;
+  return Math.max(a.atMs, b.atMs) >= cut.sinceMs && Math.min(a.atMs, b.atMs) < (cut.healedMs ?? Infinity);
+}

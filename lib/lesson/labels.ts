@@ -1,0 +1,209 @@
+import { faultOf, isDisruptive, isFault } from "../faults/all";
+import { unreachable } from "../kernel/assert";
+import type { HandStep } from "../protocol/lab/lesson";
+import { type Act, type BreakVerb, isByHand, type Lesson, type PlacedVerb } from "./schema";
+import type { ActRun, LessonState } from "./state";
+import { isTakeawayNext } from "./state";
+import { modeOf } from "./submissions";
+
+/** The label of the teacher's Next button. */
+export function nextButtonLabel(
+  lesson: Lesson,
+  { run, isOver }: Pick<LessonState, "run" | "isOver">,
+): string {
+  const act = lesson.acts[run?.index ?? -1];
+  if (run === null || act === undefined) return isOver ? "The lesson is over" : startActLabel(lesson, 0);
+  switch (run.step) {
+    case "predict":
+      if (act.task.do === "merge") return "Show the solution";
+      return act.predict === null ? "Start" : "Close predictions and start";
+    case "break":
+      if (run.asking !== null)
+        return isDisruptive(run.asking.do) ? "Do it for them" : "Stop waiting for them";
+      return breakStepLabel(act, run.done) ?? "Watch";
+    case "see":
+      return act.heal && act.break.length > 0 ? "Heal and show the result" : "Show the result";
+    case "explain":
+      return isTakeawayNext(act, run) ? "Show the takeaway" : startActLabel(lesson, run.index + 1);
+    default:
+      return unreachable(run.step);
+  }
+}
+
+function startActLabel({ acts }: Lesson, index: number): string {
+  const act = acts[index];
+  return act === undefined ? "End the lesson" : `Start act ${index + 1}: ${act.title}`;
+}
+
+function breakStepLabel(act: Act, from: number): string | null {
+  const line = act.break[from];
+  return line === undefined ? null : describeStep(line, act.cluster);
+}
+
+/** Announces the act's most severe fault. Shown with the prediction question. */
+export function describeUpcomingFault({ break: lines, cluster }: Act): string | null {
+  const mostSevere =
+    lines.find((line) => line.do === "crash") ??
+    lines.find((line) => line.do === "pause") ??
+    lines.find((line) => line.do !== "op");
+  return mostSevere === undefined ? null : inAMoment(mostSevere, cluster);
+}
+
+/** The teacher's script between the start of the task and the first fault. Null at any other time. */
+export function scriptBeforeFault(
+  { break: [first], task, cluster }: Act,
+  { step, done }: ActRun,
+): string | null {
+  if (step !== "break" || done > 0 || first === undefined) return null;
+  // An undelayed fault is about to be injected, and the bookings should come after it.
+  const isAtOnce = first.when === undefined && first.afterMs === 0;
+  return `${task.do === "book" && isAtOnce ? "Do not book yet." : taskPrompts[task.do]} ${inAMoment(first, cluster)}`;
+}
+
+const taskPrompts: Readonly<Record<Act["task"]["do"], string>> = {
+  vote: "Vote, and keep voting.",
+  write: "Write, and keep writing.",
+  book: "Book a seat.",
+  cart: "Fill your cart.",
+  merge: "Write your merge function.",
+  none: "Watch the projector.",
+};
+
+function inAMoment(line: BreakVerb, cluster: Act["cluster"]): string {
+  const words = describeStep(line, cluster);
+  return `In a moment we ${words.charAt(0).toLowerCase()}${words.slice(1)}.`;
+}
+
+const requests: Readonly<Record<HandStep["do"], string>> = {
+  crash: "close the tab",
+  restart: "reopen the tab",
+  isolate: "go offline",
+  heal: "reconnect",
+};
+
+function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
+  const primary = modeOf(cluster) === "consensus" ? "the leader" : "the primary";
+  const name = (place: string | undefined) => describePlaceholder(place, primary);
+  if (isByHand(line))
+    return `Ask ${"site" in line ? whoIsAsked(line.site, primary) : "everybody"} to ${requests[line.do]}`;
+  if (isFault(line)) return faultOf(line.do).ahead(line, name);
+  switch (line.do) {
+    case "promote":
+      return `Promote ${name(line.site)}`;
+    case "failback":
+      return `Fail back to ${name(line.site)}`;
+    case "rejoin":
+      return `Let ${name(line.site)} rejoin`;
+    case "resolve":
+    case "op":
+      return "Send a client request";
+    case "configure":
+      return "Reconfigure the cluster";
+    default:
+      return unreachable(line);
+  }
+}
+
+function whoIsAsked(place: string, primary: string): string {
+  return place === "$few" || place === "$many" ? "half the class" : describePlaceholder(place, primary);
+}
+
+/** A placeholder as a noun phrase. */
+function describePlaceholder(place: string | undefined, primary = "the primary"): string {
+  switch (place) {
+    case "$leader":
+      return primary;
+    case "$replicas":
+      return "the replicas";
+    case "$random":
+      return "one city";
+    case "$few":
+      return "the smaller side";
+    case "$many":
+      return "the larger side";
+    default:
+      return place ?? "a city";
+  }
+}
+
+/** A fault as the subject and predicate of a sentence. */
+type FaultPhrase = { readonly subject: string; readonly happens: string };
+
+/** For example, "the primary" and "crashes". */
+export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
+  switch (verb.do) {
+    case "partition": {
+      const [only, ...others] = verb.groups;
+      const isOne = others.length === 0 && only?.length === 1 && only[0] !== "$few" && only[0] !== "$many";
+      return isOne ? phrase(only[0], "is cut off") : { subject: "the network", happens: "is partitioned" };
+    }
+    case "isolate":
+      return phrase(verb.site, "goes offline");
+    case "reconnect":
+      return phrase(verb.site, "reconnects");
+    case "crash":
+      return phrase(verb.site, verb.disk === "lost" ? "crashes with disk loss" : "crashes");
+    case "restart":
+      return phrase(verb.site, "restarts");
+    case "pause":
+      return phrase(verb.site, "pauses");
+    case "resume":
+      return phrase(verb.site, "resumes");
+    case "cut":
+    case "pull":
+      return { subject: "a link", happens: "fails" };
+    case "mend":
+    case "plug":
+      return { subject: "a link", happens: "is restored" };
+    case "heal":
+      return { subject: "the network", happens: "heals" };
+    case "link":
+      return { subject: "the network", happens: "slows down" };
+    case "clock":
+      return phrase(verb.site, `gets ${Math.abs((verb.skewMs ?? 0) / 1000)} s of clock skew`);
+    case "disk":
+    case "apply":
+      return phrase(verb.site, "slows down");
+    case "promote":
+    case "failback":
+      return phrase(verb.site, "is promoted");
+    case "rejoin":
+      return phrase(verb.site, "rejoins");
+    case "op":
+    case "resolve":
+      return { subject: "a client", happens: "sends a request" };
+    case "configure":
+      return { subject: "the cluster", happens: "is reconfigured" };
+    default:
+      return unreachable(verb);
+  }
+}
+
+function phrase(place: string | undefined, happens: string): FaultPhrase {
+  return { subject: describePlaceholder(place), happens: place === "$replicas" ? plural(happens) : happens };
+}
+
+const plurals: Readonly<Record<string, string>> = { is: "are", crashes: "crash", goes: "go" };
+
+/** Makes a predicate plural: "is cut off" becomes "are cut off". */
+function plural(happens: string): string {
+  const [verb = "", ...rest] = happens.split(" ");
+  return [plurals[verb] ?? verb.replace(/s$/, ""), ...rest].join(" ");
+}
+
+/** The faults that the lesson editor offers. A lesson file can use any verb. */
+export const commonFaults: readonly PlacedVerb[] = [
+  { do: "partition", groups: [["$leader"]] },
+  { do: "crash", site: "$leader", disk: "kept" },
+  { do: "crash", site: "$leader", disk: "lost" },
+  { do: "pause", site: "$leader" },
+  { do: "restart", site: "$leader" },
+  { do: "resume", site: "$leader" },
+  { do: "partition", groups: [["$few"]] },
+  { do: "isolate", site: "$leader" },
+  { do: "isolate", site: "$few" },
+  { do: "crash", site: "$random", disk: "kept" },
+  { do: "clock", site: "$random", skewMs: 5000 },
+  { do: "disk", site: "$replicas", delayMs: 1500 },
+  { do: "heal" },
+];

@@ -1,0 +1,193 @@
+import type { SeatId } from "../protocol/ids";
+import type { ActSnapshot, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
+import { expectedAnswers } from "./answers";
+import { offlineForMs } from "./by-hand";
+import { citiesIn } from "./formation";
+import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
+import { type Act, type Gate, type Lesson, languageOf } from "./schema";
+import { type ActRun, isTakeawayNext, type LessonState, type Progress } from "./state";
+import { exerciseActFor, functionsIn, solvedBy, taskOf } from "./submissions";
+import { actSystemLabel } from "./system-label";
+import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./tick";
+
+/** The part of the lesson state that every page may see. `podBeganMs` uses the same clock as the events. */
+export function lessonSnapshot(
+  lesson: Lesson,
+  state: LessonState,
+  now: {
+    readonly podBeganMs: number;
+    readonly progress: Progress | null;
+    readonly isHere?: (seat: SeatId) => boolean;
+  },
+): LessonSnapshot {
+  const { run, isOver } = state;
+  const act = lesson.acts[run?.index ?? -1];
+  const lang = languageOf(lesson);
+  return {
+    name: lesson.name,
+    ...(lang !== undefined && { lang }),
+    minutes: lesson.minutes,
+    acts: lesson.acts.map((each) => actSnapshot(each, state, each === act)),
+    act:
+      run === null || act === undefined
+        ? null
+        : {
+            index: run.index,
+            id: act.id,
+            step: run.step,
+            sinceMs: Math.max(0, run.sinceMs - now.podBeganMs),
+            ...(run.showsTakeaway && { showsTakeaway: true }),
+            task: taskOf(act),
+            question: act.predict && {
+              ask: act.predict.ask,
+              answers: [...act.predict.answers],
+              soon: describeUpcomingFault(act),
+            },
+            answered: Object.keys(state.answers[act.id] ?? {}).length,
+            ...(act.task.do === "merge" && {
+              solved: solvedBy(state, act.id).filter((seat) => now.isHere?.(seat) ?? true).length,
+            }),
+            goesOnMs: goesOnMs(act, state, now),
+            isForming: isForming(run, now.progress),
+            waitingFor: waitingFor(act, run, now.progress),
+            ...handsOn(act, run),
+          },
+    isOver,
+  };
+}
+
+function handsOn(act: Act, { asking }: ActRun) {
+  const forMs = offlineForMs(act);
+  return {
+    ...(asking !== null && { byHand: { do: asking.do, sites: asking.sites, done: asking.done } }),
+    ...(forMs !== null && { offlineForMs: forMs }),
+  };
+}
+
+function goesOnMs(
+  act: Act,
+  { run, stoppedAtMs }: LessonState,
+  { podBeganMs, progress }: Parameters<typeof lessonSnapshot>[2],
+): number | null {
+  if (run === null || progress === null || stoppedAtMs !== null) return null;
+  const atMs = nextTransitionAt(act, run, progress);
+  return atMs === null ? null : atMs - podBeganMs;
+}
+
+/**
+ * The teacher-only state. It includes the prediction counts, which the class sees only after the result. The caller
+ * adds the inactive students.
+ */
+export function teacherSnapshot(lesson: Lesson, state: LessonState): Omit<TeacherSnapshot, "quiet"> {
+  const { run, isOver } = state;
+  const act = lesson.acts[run?.index ?? -1];
+  const source = exerciseActFor(lesson, act);
+  const lobbyScript = isOver
+    ? "That is all for today. You can open the report from your phone."
+    : "Open the address on the projector. Your phone becomes a city.";
+  return {
+    say: run === null || act === undefined ? lobbyScript : teacherScript(act, run, state),
+    next: nextButtonLabel(lesson, state),
+    ...(run !== null && act !== undefined && isTakeawayNext(act, run) && { isTakeawayNext: true }),
+    counts: act === undefined ? [] : countsOf(act, state),
+    ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
+    ...(run?.step === "predict" && citiesIn(run.formation) < (act?.cities ?? 0) && { meantFor: act?.cities }),
+    isStopped: state.stoppedAtMs !== null,
+  };
+}
+
+const requests: Readonly<Record<HandStep["do"], string>> = {
+  crash: "If your phone tells you to close the tab, close it now. Everybody else, keep going.",
+  isolate: "If your phone tells you to go offline, turn off Wi-Fi and mobile data. Keep the page open.",
+  restart: "If you closed your tab, scan the code again. You get the same city and the same disk.",
+  heal: "If you are offline, reconnect now.",
+};
+
+function teacherScript(act: Act, run: ActRun, { results }: LessonState): string {
+  if (run.showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
+  const measured = results[act.id];
+  const result = run.step === "explain" && measured?.round === run.round ? measured.result : null;
+  if (result?.isTooShort === true) return "That was too short to tell who was right. Shall we run it again?";
+  // The script's explanation describes the planned outcome, and must not be read out over another one.
+  if (result?.isStillDown === true && result.missing !== undefined)
+    return "Nobody can write yet: we are still waiting for a site to come back.";
+  if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
+    return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
+  if (run.asking !== null) return requests[run.asking.do];
+  return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
+}
+
+/**
+ * The step whose script applies. The `see` script assumes that every fault has been injected, so the `break` script
+ * stays until then, even if the teacher has moved on.
+ */
+function scriptStepOf({ break: lines }: Act, { step, done }: ActRun): ActRun["step"] {
+  return step === "see" && done < lines.length ? "break" : step;
+}
+
+function actSnapshot(act: Act, state: LessonState, isCurrent: boolean): ActSnapshot {
+  const measured = state.results[act.id];
+  // Hide the previous result while the act is being replayed, but show it if the teacher goes back to review it.
+  const isPlaying = isCurrent && (state.run?.step !== "explain" || state.played[act.id] === state.run.round);
+  const isShown = measured !== undefined && (!isPlaying || measured.round === state.run?.round);
+  const isRevealed =
+    isShown && measured.result.truth !== null && (!isCurrent || state.run?.step === "explain");
+  const whyNot = isRevealed ? reasonsIn(act, measured.result.truth) : null;
+  const isExplained = isCurrent ? state.run?.step === "explain" : isShown;
+  return {
+    id: act.id,
+    title: act.title,
+    minutes: act.minutes,
+    system: (isShown ? measured.result.system?.words : undefined) ?? actSystemLabel(act.cluster, act.runs),
+    shows: act.result,
+    asks: act.predict?.truth.metric ?? null,
+    does: act.task.do,
+    ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
+    result: isShown ? measured.result : null,
+    expected: isRevealed ? countsOf(act, state) : null,
+    ...(whyNot !== null && { whyNot }),
+    ...(isExplained && act.takeaway !== undefined && { takeaway: act.takeaway }),
+  };
+}
+
+/**
+ * Explanations of the wrong answers. Null if there are none, or if the author expected a different outcome (as when
+ * the class picks its own system), since they would then describe a different run.
+ */
+function reasonsIn({ predict }: Act, truth: number | null): string[] | null {
+  const { whyNot } = predict ?? {};
+  if (whyNot === undefined || truth === null) return null;
+  if (whyNot[truth] && whyNot.includes("")) return null;
+  return whyNot.map((why, answer) => (answer === truth ? "" : why));
+}
+
+export function countsOf({ id, predict }: Act, { answers }: LessonState): number[] {
+  const given = Object.values(answers[id] ?? {});
+  return (predict?.answers ?? []).map((_, index) => given.filter((each) => each === index).length);
+}
+
+function isForming({ pod }: ActRun, progress: Progress | null): boolean {
+  return pod !== "at-work" && progress?.isReady !== true;
+}
+
+/** Tells the class what the next fault is waiting for. */
+function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | null {
+  if (progress === null || run.step === "predict" || run.step === "explain") return null;
+  if (isForming(run, progress)) return "The cluster is starting up.";
+  if (run.asking !== null) return `${run.asking.done.length} of ${run.asking.sites.length} done.`;
+  const gate = act.break[run.done]?.when;
+  return gate === undefined || isGateUnreachable(gate, run)
+    ? null
+    : describeGate(gate, writesSinceLastStep(run, progress));
+}
+
+function describeGate(
+  gate: Gate,
+  { saved, fromCities }: ReturnType<typeof writesSinceLastStep>,
+): string | null {
+  const more = gate.saved - saved;
+  if (more > 0) return more === 1 ? "Waiting for 1 more write." : `Waiting for ${more} more writes.`;
+  const cities = gate.fromCities - fromCities;
+  if (cities <= 0) return null;
+  return cities === 1 ? "Waiting for 1 more city to write." : `Waiting for ${cities} more cities to write.`;
+}

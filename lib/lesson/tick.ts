@@ -1,0 +1,146 @@
+import {
+  deadlineOf,
+  failsPrimary,
+  pollManualStep,
+  type RunTurn,
+  startManualStep,
+  trackPrimary,
+} from "./by-hand";
+import { citiesIn } from "./formation";
+import { expandStep, resolvePlaceholders } from "./placeholders";
+import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
+import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
+
+/** How long the break step waits for the pod to become ready before it proceeds anyway. */
+const readyTimeoutMs = 20_000;
+
+/**
+ * Advances the lesson in time: injects the faults that are due, moves to `see` after the last, and after `seeMs`
+ * heals the cluster and shows the result.
+ */
+export function applyTick(
+  lesson: Lesson,
+  state: LessonState,
+  { atMs, progress }: LessonEventOf<"tick">,
+): LessonTurn {
+  const { run: before, stoppedAtMs } = state;
+  const act = lesson.acts[before?.index ?? -1];
+  const idle = { state, commands: [] };
+  if (before === null || act === undefined || stoppedAtMs !== null) return idle;
+  if (before.step === "explain") return idle;
+  const tracked = trackPrimary(act, before, progress);
+  const run = before.step === "predict" ? tracked : trackPodReadiness(tracked, atMs, progress);
+  if (run.pod !== "at-work") return run === before ? idle : { state: { ...state, run }, commands: [] };
+  const broken = runDueSteps(act, run, atMs, progress);
+  const isBreakComplete = broken.run.done === act.break.length;
+  const isPlayed =
+    state.played[act.id] === run.round ||
+    (!isBreakComplete && broken.run.done === 0 && broken.run.asking === null);
+  const played = isPlayed ? state.played : { ...state.played, [act.id]: run.round };
+  const to = (step: ActRun["step"]): LessonState => ({
+    ...state,
+    played,
+    run: { ...broken.run, step, sinceMs: atMs, turnedAtMs: atMs },
+  });
+  if (isBreakComplete && run.step === "break") return { state: to("see"), commands: broken.commands };
+  if (isBreakComplete && run.step === "see" && atMs - Math.max(run.sinceMs, broken.run.lastMs) >= act.seeMs) {
+    return {
+      state: to("explain"),
+      commands: act.heal ? [...broken.commands, { do: "heal" }] : broken.commands,
+    };
+  }
+  return broken.run === before && isPlayed
+    ? idle
+    : { state: { ...state, played, run: broken.run }, commands: broken.commands };
+}
+
+/** Starts the act's timers once the pod accepts writes, so that start-up time does not count. */
+function trackPodReadiness(run: ActRun, atMs: number, { isReady }: Progress): ActRun {
+  if (run.pod === "at-work") return run;
+  if (isReady || run.hasLeaderFailed || atMs - run.lastMs >= readyTimeoutMs)
+    return { ...run, pod: "at-work", lastMs: run.pod === "awaited" ? atMs : run.lastMs };
+  return run.pod === "awaited" ? run : { ...run, pod: "awaited" };
+}
+
+/** Runs every step that is due, stopping at one that waits for students. */
+function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress): RunTurn {
+  let run = start;
+  const commands: LessonCommand[] = [];
+  function take(turn: RunTurn): void {
+    run = turn.run;
+    commands.push(...turn.commands);
+  }
+  for (const line of act.break.slice(start.done)) {
+    if (run.asking === null) {
+      if (run.done !== run.hurried && !isDoneEarly(line, run) && !isDue(line, run, atMs, progress)) break;
+      take(beginStep(act, line, { ...run, lastMs: atMs }, progress));
+    }
+    take(pollManualStep(line, run, atMs, progress));
+    if (run.asking !== null) break;
+    run = { ...run, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy };
+  }
+  return { run, commands };
+}
+
+/** A student cannot lose a disk by closing a tab, so that step is still performed. */
+function isDoneEarly(line: BreakVerb, { hasLeaderFailed }: ActRun): boolean {
+  return hasLeaderFailed && failsPrimary(line) && !(line.do === "crash" && line.disk === "lost");
+}
+
+function beginStep(act: Act, line: BreakVerb, before: ActRun, progress: Progress): RunTurn {
+  const places =
+    before.places ??
+    resolvePlaceholders(before.sites, {
+      leader: before.leader ?? progress.leader,
+      leaderIn: act.leader,
+      cluster: before.formation.cluster,
+      chance: `${act.id} ${before.round}`,
+    });
+  const run = { ...before, places, hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(line) };
+  if (isDoneEarly(line, before)) {
+    const verb = line.do === "isolate" ? "isolate" : "crash";
+    return {
+      run: { ...run, sentAway: [...run.sentAway, ...places.$leader] },
+      commands: places.$leader.map((site) => ({ do: "note", verb, site })),
+    };
+  }
+  if (isByHand(line)) return startManualStep(line, run, places, progress);
+  return { run, commands: expandStep(line, places).map((verb) => ({ do: "perform", verb })) };
+}
+
+function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
+  const waitedMs = atMs - run.lastMs;
+  if (waitedMs < afterMs) return false;
+  if (when === undefined || waitedMs >= when.byMs) return true;
+  const { saved, fromCities } = writesSinceLastStep(run, progress);
+  return saved >= when.saved && fromCities >= when.fromCities;
+}
+
+/** When the act will advance to its next fault or its result. Null if that depends on more than time. */
+export function nextTransitionAt(act: Act, run: ActRun, progress: Progress): number | null {
+  if (run.step === "predict" || run.step === "explain" || run.pod !== "at-work") return null;
+  const line = act.break[run.done];
+  if (line === undefined) return Math.max(run.sinceMs, run.lastMs) + act.seeMs;
+  if (run.asking !== null) return deadlineOf(line, run);
+  const { afterMs, when } = line;
+  const waitMs = when !== undefined && isGateUnreachable(when, run) ? Math.max(afterMs, when.byMs) : afterMs;
+  const atMs = run.lastMs + waitMs;
+  return isDue(line, run, atMs, progress) ? atMs : null;
+}
+
+/** True if the gate needs more cities than the class has, so that only its timeout can open it. */
+export function isGateUnreachable({ fromCities }: Gate, { formation }: ActRun): boolean {
+  return fromCities > citiesIn(formation);
+}
+
+/** The writes acknowledged since the last step, and the number of cities that made them. */
+export function writesSinceLastStep(
+  { savedBefore }: Pick<ActRun, "savedBefore">,
+  { savedBy }: Progress,
+): { readonly saved: number; readonly fromCities: number } {
+  const deltas = Object.entries(savedBy).map(([site, saved]) => saved - (savedBefore[site] ?? 0));
+  return {
+    saved: deltas.reduce((sum, each) => sum + each, 0),
+    fromCities: deltas.filter((each) => each > 0).length,
+  };
+}

@@ -1,0 +1,257 @@
+import { createRouter, type Router } from "../coordinator/router";
+import type { RoutingEnvironment } from "../coordinator/routes/environment";
+import { type ErrorCode, isTransientError } from "../protocol/error-code";
+import { cityOf } from "../protocol/format";
+import type { SiteId } from "../protocol/ids";
+import { unserved } from "../protocol/operation";
+import type { TraceBody } from "../protocol/trace";
+import type { View } from "../protocol/view";
+import { deduplicatesRetries, driverOf } from "../scenario/drivers";
+import type { Driver } from "../scenario/presets/preset";
+import { type Clients, type ClientsOptions, createClients, type RetryPolicy } from "./clients";
+
+/**
+ * Clients outside the sites, grouped by home city. Each group has its own router, which knows only what is observable
+ * from there.
+ */
+export type EdgeClients = {
+  /** A city's clients, created on first use. Null selects the clients without a home city. */
+  readonly of: (home: SiteId | null) => EdgeHost;
+  readonly cities: () => Iterable<readonly [home: SiteId, people: EdgeHost]>;
+  /** Sends a view to each city that the coordinator can reach now. The others get it later. */
+  readonly tell: (view: View) => void;
+  readonly open: () => number;
+  readonly giveUp: () => void;
+  readonly close: () => void;
+};
+
+export function createEdgeClients(options: {
+  /** Ports for a city's clients, or with null for those without a home city. */
+  readonly portsOf: (home: SiteId | null) => EdgePorts;
+  /** Whether the coordinator can currently reach a city. */
+  readonly hears: (home: SiteId) => boolean;
+}): EdgeClients {
+  const unlocated = createEdgeHost(options.portsOf(null));
+  const cities = new Map<SiteId, { readonly people: EdgeHost; heard: View | null }>();
+  let newest: View | null = null;
+
+  const allGroups = () => [unlocated, ...[...cities.values()].map(({ people }) => people)];
+
+  function addCity(home: SiteId): EdgeHost {
+    const ports = options.portsOf(home);
+    const record = (body: TraceBody) => ports.record(body.kind === "invoke" ? { ...body, home } : body);
+    const people = createEdgeHost({ ...ports, record });
+    cities.set(home, { people, heard: newest });
+    // Treat the clients as pre-existing, so they start with the current view.
+    if (newest !== null) people.setView(newest);
+    return people;
+  }
+
+  return {
+    of: (home) => (home === null ? unlocated : (cities.get(home)?.people ?? addCity(home))),
+    *cities() {
+      for (const [home, { people }] of cities) yield [home, people];
+    },
+    tell(view) {
+      newest = view;
+      for (const [home, city] of cities) {
+        if (city.heard?.number === view.number || !options.hears(home)) continue;
+        city.heard = view;
+        city.people.setView(view);
+      }
+    },
+    open: () => allGroups().reduce((sum, clients) => sum + clients.open(), 0),
+    giveUp() {
+      for (const clients of allGroups()) clients.giveUp();
+    },
+    close() {
+      for (const clients of allGroups()) clients.close();
+    },
+  };
+}
+
+/** The I/O that edge clients need. `around` is what they can observe of the sites. */
+type EdgePorts = Omit<ClientsOptions, "route" | "admit" | "followsRedirects" | "driver" | "tried"> & {
+  readonly around: RoutingEnvironment;
+};
+
+/** A group of edge clients with its own router and links. */
+type EdgeHost = Clients & {
+  readonly setView: (view: View) => void;
+  /** Delivers a new primary's announcement. */
+  readonly announce: (site: SiteId) => void;
+  readonly close: () => void;
+};
+
+/** The system's client driver, with the view and retry policy derived from it. */
+type DriverState = { readonly view: View; readonly driver: Driver; readonly trying: RetryPolicy };
+
+/**
+ * Creates a group of edge clients with no view yet. Those with `around.home` use the system's driver. The others have
+ * no driver and know immediately which sites are up.
+ */
+function createEdgeHost(ports: EdgePorts): EdgeHost {
+  const { timing, timeoutMs, retry, tokens, record, carry, around } = ports;
+  const hasDriver = around.home !== undefined;
+  let driverState: DriverState | null = null;
+  const health = createSiteHealthTracker({
+    around,
+    now: timing.now,
+    driver: () => driverState?.driver ?? null,
+    members: () => driverState?.view.members ?? [],
+  });
+  const router = createRouter(hasDriver ? { ...around, isWell: health.isWell } : around);
+  const checks = createCheckTimer(router, timing.after);
+  const clients = createClients({
+    timing,
+    timeoutMs,
+    retry,
+    tokens,
+    record,
+    carry(site, request) {
+      if (!hasDriver || around.isConnected(site)) carry(site, request);
+      else clients.answer(request.opId, connectionRefused(site));
+    },
+    followsRedirects: true,
+    route: (session) => router.route(session, timing.now()),
+    admit({ session, op }, outcome) {
+      router.ended(session, outcome.status === "ok" ? null : outcome.error);
+      return router.admit(outcome, op.f === "get");
+    },
+    driver: () => driverState?.trying ?? null,
+    tried: health.tried,
+  });
+
+  return {
+    run: clients.run,
+    answer: clients.answer,
+    open: clients.open,
+    giveUp: clients.giveUp,
+    setView(view) {
+      driverState = hasDriver ? driverStateOf(view) : null;
+      checks.setView(driverState?.view ?? view);
+    },
+    announce: router.announce,
+    lost(site) {
+      router.lost(site);
+      clients.lost(site);
+    },
+    close() {
+      checks.stop();
+      clients.giveUp();
+    },
+  };
+}
+
+/** The driver may override the cluster's routing. */
+function driverStateOf(view: View): DriverState {
+  const { cluster } = view;
+  const driver = driverOf(cluster);
+  const trying = { ...driver, untilServed: true, repeats: deduplicatesRetries(cluster) };
+  return { view: { ...view, cluster: { ...cluster, route: driver.route ?? cluster.route } }, driver, trying };
+}
+
+function connectionRefused(site: SiteId) {
+  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: nothing listens there.`);
+}
+
+/** Tracks the sites that a city's clients avoid after failed attempts. */
+type SiteHealthTracker = {
+  /** Records an attempt's result. A null error means success. */
+  readonly tried: (site: SiteId, error: ErrorCode | null) => void;
+  readonly isWell: (site: SiteId) => boolean;
+};
+
+type FailureRecord = {
+  /** Consecutive failures. */
+  count: number;
+  /** When it started passing health checks again, or null while it fails them. */
+  wellMs: number | null;
+  /** The highest write count in the pod when it recovered, which is its catch-up target. */
+  needed: number;
+};
+
+/** All sites start healthy. `members` returns the pod's sites. */
+export function createSiteHealthTracker(options: {
+  readonly around: Pick<RoutingEnvironment, "ask">;
+  readonly now: () => number;
+  readonly driver: () => Driver | null;
+  readonly members: () => readonly SiteId[];
+}): SiteHealthTracker {
+  const { around, now, members } = options;
+  const sites = new Map<SiteId, FailureRecord>();
+
+  /** Health check, run whenever the router considers the site. */
+  function hasRecovered(
+    site: SiteId,
+    failed: FailureRecord,
+    { backAfterMs, needsCaughtUp }: Driver,
+  ): boolean {
+    const report = around.ask(site);
+    if (report === null) {
+      failed.wellMs = null;
+      return false;
+    }
+    if (failed.wellMs === null) {
+      failed.wellMs = now();
+      failed.needed = Math.max(0, ...members().map((member) => around.ask(member)?.writes ?? 0));
+    }
+    const isCaughtUp = !needsCaughtUp || (report.writes ?? 0) >= failed.needed;
+    return isCaughtUp && now() - failed.wellMs >= backAfterMs;
+  }
+
+  return {
+    tried(site, error) {
+      if (error === null) sites.delete(site);
+      else if (isTransientError(error)) {
+        const failed = sites.get(site) ?? { count: 0, wellMs: null, needed: 0 };
+        const updated = { count: failed.count + 1, wellMs: null, needed: failed.needed };
+        sites.set(site, updated);
+        // When every site has failed, all but the last one are tried again.
+        const fall = options.driver()?.fall ?? 1;
+        if (members().every((member) => (sites.get(member)?.count ?? 0) >= fall)) {
+          sites.clear();
+          sites.set(site, updated);
+        }
+      }
+    },
+    isWell(site) {
+      const failed = sites.get(site);
+      const driver = options.driver();
+      if (failed === undefined || driver === null || failed.count < driver.fall) return true;
+      if (!hasRecovered(site, failed, driver)) return false;
+      sites.delete(site);
+      return true;
+    },
+  };
+}
+
+/** Passes views to a router and runs its health checks at the interval it asks for. */
+type CheckTimer = {
+  readonly setView: (view: View) => void;
+  readonly stop: () => void;
+};
+
+/** `after` schedules a callback in ms and returns a cancel function. */
+function createCheckTimer(router: Router, after: (ms: number, run: () => void) => () => void): CheckTimer {
+  let cancel: (() => void) | null = null;
+
+  function scheduleCheck(): void {
+    cancel?.();
+    const everyMs = router.checkEveryMs();
+    if (everyMs === null) return;
+    cancel = after(everyMs, () => {
+      router.check();
+      scheduleCheck();
+    });
+  }
+
+  return {
+    setView(view) {
+      const everyMs = router.checkEveryMs();
+      router.setView(view);
+      if (router.checkEveryMs() !== everyMs) scheduleCheck();
+    },
+    stop: () => cancel?.(),
+  };
+}

@@ -1,0 +1,173 @@
+import { unreachable } from "../../kernel/assert";
+import { err, ok, type Result } from "../../kernel/result";
+import type { SessionId } from "../../protocol/ids";
+import type { SeatAssignment } from "../../protocol/lab/seat";
+import type { ClaimReply, SeatCommand } from "../../protocol/lab/wire";
+import type { Outcome } from "../../protocol/operation";
+import type { Recorder } from "../../runtime/recorder";
+import type { SiteProcess } from "../../site/site-process";
+import type { SiteClaim } from "../disk/claim";
+import type { ConnectionEvents } from "../server/connection";
+import type { SeatConnection } from "../server/seat-connection";
+import type { SeatFeed } from "./feed";
+import { createSeatOperations, type SeatOperations } from "./operations";
+import { createSeatSite, type SeatSite, type SeatSiteOptions } from "./site";
+import type { TabSite } from "./tab-site";
+
+/** A seat in one assignment: running a site, acting as a client, or waiting in the lobby. */
+export type AssignedSeat = {
+  readonly place: SeatAssignment;
+  readonly hears: Pick<
+    ConnectionEvents,
+    "onPeers" | "onFaults" | "onSignal" | "onInspect" | "onCoordination" | "onEdge" | "onOperate"
+  >;
+  readonly operations: SeatOperations;
+  /** Null where the seat runs no site. */
+  readonly site: (SeatSite & { readonly claim: SiteClaim; readonly orders: SiteControls }) | null;
+  readonly leave: () => void;
+};
+
+export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLost"> & {
+  readonly seat: ClaimReply;
+  readonly place: SeatAssignment;
+};
+
+/** Created afresh for each assignment, so that no state leaks between acts. */
+export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
+  const { seat, place, news, connection, onChange } = options;
+  const operations = createSeatOperations({
+    session: `${seat.site}.${connection.auth().incarnation}` as SessionId,
+    timing: connection.timing,
+    runtime: () => site?.process()?.running()?.runtime ?? null,
+    isFrozen: news.isFrozen,
+    flushTrace: async (): Promise<void> => site?.flushTrace(),
+    runOutside: (op) => (place.part !== "site" || isRouted(news, op.key) ? connection.run : null),
+    onChange,
+  });
+  const site = place.part === "site" ? startSite(options, { ...seat, ...place }, operations) : null;
+
+  return {
+    place,
+    operations,
+    site,
+    hears: {
+      ...(site?.hears ?? noSiteHandlers),
+      onEdge: ({ session, opId, op, token }, answer) =>
+        void operations.runFor(session, opId, op, token).then(answer),
+      onOperate: (command, done) => void site?.orders.obey(command).then(done),
+    },
+    leave: () => site?.leave(),
+  };
+}
+
+function startSite(
+  options: AssignedSeatOptions,
+  claim: SiteClaim,
+  operations: SeatOperations,
+): NonNullable<AssignedSeat["site"]> {
+  const { connection, news, openDisk, onOver, onCalm, onChange } = options;
+  const site = createSeatSite({
+    claim,
+    connection,
+    news,
+    openDisk,
+    onOver,
+    onCalm,
+    onChange,
+    reportDiskLost: () => orders.reportDiskLost(),
+  });
+  const { process, recorder } = site;
+  const orders = createSiteControls({ claim, connection, operations, site: process, recorder });
+  return { ...site, claim, orders };
+}
+
+/** True if the act sends operations on this key through client routing rather than to the local site. */
+function isRouted(news: SeatFeed, key: string): boolean {
+  const task = news.picture()?.lesson?.act?.task;
+  return task?.by === "route" && (key === task.key || key.startsWith(`${task.key}-`));
+}
+
+/** With no site to apply faults to, the seat confirms them immediately. */
+const noSiteHandlers: SeatSite["hears"] = {
+  onPeers: () => {},
+  onFaults: (_, confirm) => confirm(),
+  onSignal: () => {},
+  onInspect: () => null,
+  onCoordination: () => {},
+};
+
+/** Lifecycle controls for the site, used by its student and by the console. */
+type SiteControls = {
+  readonly crash: (disk: "kept" | "lost") => Promise<void>;
+  readonly restart: () => Promise<void>;
+  /** Runs a command from the server, and resolves on completion. */
+  readonly obey: (command: SeatCommand) => Promise<Result<Outcome | null, string>>;
+  /** Resolves once the coordinator no longer relies on the disk's contents. */
+  readonly reportDiskLost: () => Promise<void>;
+};
+
+type SiteControlsOptions = {
+  readonly claim: SiteClaim;
+  readonly connection: SeatConnection;
+  readonly operations: Pick<SeatOperations, "runFor">;
+  readonly site: () => SiteProcess<TabSite> | null;
+  readonly recorder: () => Recorder | null;
+};
+
+function createSiteControls(options: SiteControlsOptions): SiteControls {
+  const { connection, operations } = options;
+  const { untilAnswered } = connection;
+  /**
+   * Resolves once the coordinator knows of a lost disk. Restarting earlier would let the site count as holding writes
+   * that it has lost.
+   */
+  let diskLossReported: Promise<void> = Promise.resolve();
+
+  async function reportDiskLost(): Promise<void> {
+    await untilAnswered(connection.reportDiskLost);
+  }
+
+  async function startAs(incarnation: number): Promise<void> {
+    connection.setIncarnation(incarnation);
+    await options.site()?.start(incarnation);
+  }
+
+  /** The server records what the console does; what the student does is recorded here. */
+  function record(verb: string, fields: { readonly disk?: string }): void {
+    const site = options.claim.site;
+    options.recorder()?.record({ kind: "fault", verb, fields: { site, ...fields }, cause: "planned" });
+  }
+
+  async function crash(disk: "kept" | "lost"): Promise<void> {
+    record("crash", { disk });
+    await options.site()?.crash(disk);
+    if (disk === "lost") diskLossReported = reportDiskLost();
+  }
+
+  async function restart(): Promise<void> {
+    if (options.site()?.running() !== null) return;
+    await diskLossReported;
+    const incarnation = await untilAnswered(connection.incarnate);
+    record("restart", {});
+    await startAs(incarnation);
+  }
+
+  async function obey(command: SeatCommand): Promise<Result<Outcome | null, string>> {
+    switch (command.do) {
+      case "crash":
+        if (command.graceful === true) options.site()?.running()?.runtime.leave();
+        await options.site()?.crash(command.disk);
+        return ok(null);
+      case "restart":
+        if (options.site()?.running() !== null) return err("The site is running.");
+        await startAs(command.incarnation);
+        return ok(null);
+      case "op":
+        return ok(await operations.runFor(command.session, command.opId, command.op, command.token));
+      default:
+        return unreachable(command);
+    }
+  }
+
+  return { crash, restart, obey, reportDiskLost };
+}

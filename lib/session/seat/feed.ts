@@ -1,0 +1,108 @@
+import type { PrivateSeatState } from "../../protocol/lab/seat";
+import type { SeatSnapshot } from "../../protocol/lab/seat-snapshot";
+import type { TraceEvent, TraceKind } from "../../protocol/trace";
+import type { ConnectionEvents } from "../server/connection";
+import type { SiteSeat } from "../view-model";
+
+/** Collects the server updates and local notices that a seat's page displays. */
+export type SeatFeed = {
+  /** Connection event handlers. */
+  readonly hears: Pick<ConnectionEvents, "onServer" | "onPicture" | "onTimeline" | "onWord" | "onBad">;
+  readonly shown: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
+  /** The timeline of the seat's current pod. */
+  readonly story: () => SiteSeat["story"];
+  /** Called when the seat is reassigned. */
+  readonly clearTimeline: () => void;
+  readonly picture: () => SeatSnapshot | null;
+  /** The seat's latest private state from the server. */
+  readonly word: () => PrivateSeatState;
+  readonly isFrozen: () => boolean;
+  /** Shows a message to the student. */
+  readonly notice: (text: string) => void;
+  /** Adds an event from this site's own trace to the timeline. */
+  readonly tell: (event: TraceEvent) => void;
+  /** Counts a dropped message under an error name. */
+  readonly count: (name: string) => void;
+};
+
+const maxNotices = 10;
+
+export function createSeatFeed(onChange: () => void): SeatFeed {
+  let timeline = createTimeline();
+  const dropped: Record<string, number> = {};
+  let snapshot: SeatSnapshot | null = null;
+  let server: SiteSeat["server"] = "connecting";
+  let awaySince: number | null = null;
+  let notices: readonly string[] = [];
+  let privateState: PrivateSeatState = { answer: null, lost: [] };
+
+  function count(name: string): void {
+    dropped[name] = (dropped[name] ?? 0) + 1;
+  }
+
+  return {
+    hears: {
+      onServer(connected, sinceMs) {
+        server = connected ? "connected" : "away";
+        awaySince = connected ? null : sinceMs;
+        onChange();
+      },
+      onPicture(next) {
+        snapshot = next;
+        onChange();
+      },
+      // The server sends only the pod's faults. Each site adds its other events itself.
+      onTimeline(events) {
+        for (const event of events) timeline.add(event);
+        onChange();
+      },
+      onWord(next) {
+        privateState = next;
+        onChange();
+      },
+      onBad: count,
+    },
+    shown: () => ({
+      server,
+      serverAwaySince: awaySince,
+      notices,
+      dropped: { ...dropped },
+    }),
+    story: () => timeline.events(),
+    clearTimeline() {
+      timeline = createTimeline();
+    },
+    picture: () => snapshot,
+    word: () => privateState,
+    isFrozen: () => snapshot?.frozen ?? false,
+    notice(text) {
+      if (!notices.includes(text)) notices = [...notices, text].slice(-maxNotices);
+      onChange();
+    },
+    tell: (event) => timeline.add(event),
+    count,
+  };
+}
+
+const maxEvents = 200;
+const timelineKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
+
+/** A site's notable events, newest first, without operations or messages. */
+type Timeline = {
+  readonly events: () => readonly TraceEvent[];
+  /** Ignores kinds that are not in `timelineKinds`. */
+  readonly add: (event: TraceEvent) => void;
+};
+
+function createTimeline(): Timeline {
+  let events: readonly TraceEvent[] = [];
+  return {
+    events: () => events,
+    add: (event) => {
+      if (!timelineKinds.includes(event.kind)) return;
+      const later = events.findIndex((known) => known.atMs <= event.atMs);
+      const at = later < 0 ? events.length : later;
+      events = [...events.slice(0, at), event, ...events.slice(at)].slice(0, maxEvents);
+    },
+  };
+}

@@ -1,0 +1,188 @@
+import type { RecordedPod } from "../formats/histories/read-histories";
+import { inCausalOrder } from "../history/causal-order";
+import { checksOf } from "../history/checks/checks";
+import { operationsOf, recordedOperation } from "../history/operations";
+import { withAbsencesResolved } from "../history/outages/absences";
+import { type Stops, stopsOf } from "../history/space-time/losses";
+import { createSpaceTime, type SpaceTime } from "../history/space-time/space-time";
+import { must } from "../kernel/assert";
+import type { PodId, SessionId, SiteId } from "../protocol/ids";
+import type { PodSnapshot } from "../protocol/lab/snapshot";
+import { checkNames, type Report } from "../protocol/report";
+import type { TraceEvent } from "../protocol/trace";
+import { verbSchema } from "../protocol/verb";
+import { type City, cities } from "../scenario/cities";
+import { createPodPlayback } from "../snapshot/recorded";
+import type { Script, TimedAction } from "./scripts";
+import type { LossMarker } from "./solo";
+import { servedSteps, stripMs } from "./time";
+import type { WhatIfRow } from "./what-if";
+
+/** Snapshots of a recorded pod at regular intervals. */
+export type Replay = {
+  readonly name: string;
+  readonly endMs: number;
+  readonly everyMs: number;
+  readonly pictures: readonly PodSnapshot[];
+  readonly deeds: readonly TimedAction[];
+  readonly mishaps: readonly LossMarker[];
+  readonly result: Omit<WhatIfRow, "preset">;
+};
+
+/** The data needed to present a run's consistency checks. */
+export type CheckedRun = Pick<Report, "checks" | "config" | "ops">;
+
+/** A recording with the same queries as a solo run, computed lazily. */
+export type RecordedRun = {
+  readonly recording: RecordedPod;
+  readonly replay: Replay;
+  readonly stops: () => Stops;
+  readonly spaceTime: () => SpaceTime;
+  readonly checked: () => CheckedRun;
+  /** The recorded operations and faults as a scenario, to run under other presets. */
+  readonly again: () => Script;
+};
+
+/** Bounds memory regardless of the recording's length. */
+const maxSnapshots = 1200;
+
+/** Plays a recording once and stores its snapshots. */
+export function createRecordedRun(recording: RecordedPod): RecordedRun {
+  const { header } = recording;
+  const events = withAbsencesResolved(trimFinalDisconnects(inCausalOrder(recording.events)));
+  const places = header.sites.map(cityNamed);
+  const endMs = Math.max(1, lastMsOf(events));
+  const everyMs = Math.ceil(endMs / maxSnapshots / stripMs) * stripMs;
+  const pod = createPodPlayback(header.pod as PodId, places, header.config);
+  const snapshots: PodSnapshot[] = [];
+  const mishaps: LossMarker[] = [];
+  let read = 0;
+  for (let atMs = 0; atMs < endMs + everyMs; atMs += everyMs) {
+    for (; (events[read]?.atMs ?? Number.POSITIVE_INFINITY) <= atMs; read += 1)
+      pod.add(must(events[read], "an event of the trace"));
+    const snapshot = pod.picture(atMs);
+    const lost = snapshot.figures.lostWrites - (snapshots.at(-1)?.figures.lostWrites ?? 0);
+    if (lost > 0) mishaps.push({ atMs, lost });
+    snapshots.push(snapshot);
+  }
+  const { downMs, worstMs = downMs, worstCity = null, ...measured } = pod.watch.act(endMs).result;
+  const { lostWrites, staleReads, conflicts, writeP50Ms } = measured;
+  const unknownOps = pod.watch.figures().writesUnknown;
+  const served = pod.watch.served(servedSteps, endMs);
+  const result = {
+    downMs,
+    worstMs,
+    worstCity,
+    served,
+    lostWrites,
+    staleReads,
+    conflicts,
+    unknownOps,
+    writeP50Ms,
+  };
+  const spaceTime = once(() => {
+    const diagram = createSpaceTime(places);
+    for (const event of events) diagram.add(event);
+    return diagram;
+  });
+  return {
+    recording,
+    replay: {
+      name: header.lab ?? "A recorded run",
+      endMs,
+      everyMs,
+      pictures: snapshots,
+      mishaps,
+      deeds: actionsOf(events),
+      result: { ...result, sites: places.length },
+    },
+    spaceTime,
+    stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),
+    checked: once(() => {
+      const run = { events, sites: [], config: header.config, authority: null, isProvisional: true };
+      const ops = [...operationsOf(events)];
+      return { config: header.config, ops, checks: checksOf(run, ops, traceOnlyChecks) };
+    }),
+    again: () => scenarioFromTrace(header, events),
+  };
+}
+
+/** Disconnects this close to the end are the class moving to the next act, not crashes. */
+const leavingMs = 1500;
+
+function trimFinalDisconnects(events: readonly TraceEvent[]): readonly TraceEvent[] {
+  const sinceMs = lastMsOf(events) - leavingMs;
+  const first = events.findIndex(
+    (event) =>
+      event.atMs > sinceMs && event.kind === "fault" && event.cause === "accident" && event.verb === "crash",
+  );
+  return first === -1 ? events : events.slice(0, first);
+}
+
+function lastMsOf(events: readonly TraceEvent[]): number {
+  return events.reduce((last, { atMs }) => Math.max(last, atMs), 0);
+}
+
+/** Excludes the checks that need the sites' final state, which a trace lacks. */
+const traceOnlyChecks = checkNames.filter((name) => name !== "convergence" && name !== "lost-update");
+
+/** Unknown sites are spread along the equator. */
+function cityNamed(id: string, i: number): City {
+  return cities.find((city) => city.id === id) ?? { id: id as SiteId, city: id, lat: 0, lon: 24 * i - 120 };
+}
+
+function once<Value>(make: () => Value): () => Value {
+  let made: { readonly value: Value } | null = null;
+  return () => {
+    made ??= { value: make() };
+    return made.value;
+  };
+}
+
+/** Bounds simulation time. The last operations are retained, since they cover the faults. */
+const maxOperations = 4000;
+/** Idle time before the first operation. */
+const leadInMs = 1000;
+/** Typical message delay within a classroom. */
+const lanDelayMs = 5;
+
+/** The injected and accidental faults of a recording, excluding the system's own reactions. */
+function actionsOf(events: readonly TraceEvent[]): readonly TimedAction[] {
+  return events.flatMap((event): readonly TimedAction[] => {
+    if (event.kind !== "fault" || event.cause === "reaction") return [];
+    const { reason: _, ...fields } = event.fields as { readonly reason?: unknown };
+    const verb = verbSchema.safeParse({ do: event.verb, ...fields });
+    return verb.success ? [{ ...verb.data, atMs: event.atMs }] : [];
+  });
+}
+
+/** Converts the recorded operations and faults into a scenario that any preset can run. */
+function scenarioFromTrace(header: RecordedPod["header"], events: readonly TraceEvent[]): Script {
+  const seen = new Set<string>();
+  const operations = events.flatMap((event): readonly TimedAction[] => {
+    if (event.kind !== "invoke" || seen.has(event.id)) return [];
+    // Both the client and the serving site trace the invocation. The first is the client's.
+    seen.add(event.id);
+    const op = recordedOperation(event);
+    if (op === null) return [];
+    const at = { atMs: event.atMs, do: "op", session: event.session as SessionId, op } as const;
+    if (event.site !== "edge") return [{ ...at, site: event.site as SiteId }];
+    // Older recordings have no `home`.
+    return [{ ...at, site: "route", ...(event.home !== undefined && { home: event.home }) }];
+  });
+  const played = operations.slice(-maxOperations);
+  const startMs = Math.max(0, (played[0]?.atMs ?? 0) - leadInMs);
+  const endMs = lastMsOf(events);
+  const timeline = [...actionsOf(events), ...played]
+    .map((action) => ({ ...action, atMs: Math.max(0, action.atMs - startMs) }))
+    .sort((a, b) => a.atMs - b.atMs);
+  return {
+    name: header.lab ?? "A recorded run",
+    seed: header.seed ?? 1,
+    durationMs: Math.max(1, endMs - startMs),
+    sites: [...header.sites] as SiteId[],
+    cluster: {},
+    network: { delayMs: lanDelayMs },
+    timeline,
+  };
+}

@@ -1,0 +1,317 @@
+import { repairsOf } from "../../faults/reducer";
+import { connectedComponents } from "../../faults/sides";
+import type { Recording } from "../../formats/export/formats";
+import type { ActMetrics } from "../../history/act/act-metrics";
+import { mergedOf } from "../../history/act/merged";
+import { createPodWatch, type PodWatch } from "../../history/pod-watch";
+import { must } from "../../kernel/assert";
+import { randomStream } from "../../kernel/random";
+import { err, ok, type Result } from "../../kernel/result";
+import { correctAnswerOf } from "../../lesson/answers";
+import { offlineForMs } from "../../lesson/by-hand";
+import { conduct } from "../../lesson/conductor";
+import type { Formation } from "../../lesson/formation";
+import type { Act, Lesson, MeasureExpectation } from "../../lesson/schema";
+import {
+  type LessonCommand,
+  type LessonEvent,
+  type LessonState,
+  lobby,
+  type Progress,
+} from "../../lesson/state";
+import { taskOf } from "../../lesson/submissions";
+import { backgroundOperation, botOperation, exclusiveItemOf, hasActions } from "../../lesson/task-actions";
+import type { SessionId, SiteId } from "../../protocol/ids";
+import type { ActTask } from "../../protocol/lab/lesson";
+import { type MeasureName, type Measures, measureNames } from "../../protocol/lab/measures";
+import type { PodSnapshot } from "../../protocol/lab/snapshot";
+import type { Report } from "../../protocol/report";
+import { inspectionOf } from "../../runtime/site-inspection";
+import { type City, cities } from "../../scenario/cities";
+import { evaluateExpectations } from "../../scenario/expect";
+import { type Plan, planOf } from "../../scenario/plan";
+import { reportOfRun } from "../../sim/run";
+import { settle } from "../../sim/settle";
+import { createWorld, type World } from "../../sim/world";
+import { simulatedPodSnapshot } from "../snapshot";
+
+/** The pod's report for a simulated act, plus the result that the class would see. */
+export type ActReport = Report & {
+  readonly act: string;
+  readonly title: string;
+  readonly measures: ActMetrics["measures"];
+  readonly result: ActMetrics["result"] & { readonly truth: number | null };
+};
+
+const tickMs = 100;
+/** Simulated time spent in the predict and explain steps. */
+const predictMs = 2000;
+const explainMs = 3000;
+/** The longest interval at which a live server refreshes its metrics. */
+const metricsIntervalMs = 1000;
+const maxDurationMs = 600_000;
+
+type PlayedAct = Recording & { readonly report: ActReport };
+
+type ClassOptions = {
+  readonly seed: number;
+  readonly students: number;
+  readonly isBrief?: boolean;
+  /** The students' cities. Defaults to the first built-in ones. */
+  readonly from?: readonly City[];
+  /** Observes the act on every tick, from the prediction to the result. */
+  readonly look?: (state: LessonState, picture: () => PodSnapshot) => void;
+};
+
+/** Deterministically simulates one act with a class of bots. `isBrief` runs only the checks that the act expects. */
+export function playAct(
+  lesson: Lesson,
+  index: number,
+  classOptions: ClassOptions,
+): Result<PlayedAct, string> {
+  const act = must(lesson.acts[index], "an act of this lesson");
+  const simulation = simulateAct(lesson, index, classOptions);
+  if (!simulation.ok) return simulation;
+  const { world, plan, figures } = simulation.value;
+  const { result, measures } = figures;
+  const truth = act.predict && correctAnswerOf(act.predict, measures);
+  const checks = classOptions.isBrief === true ? checksIn(act) : undefined;
+  const report = reportOfRun(plan, world, checks);
+  const merged =
+    act.runs === undefined
+      ? undefined
+      : mergedOf(
+          world.hosts.map((host) => inspectionOf(host.snapshot())),
+          taskOf(act).key,
+          figures.takenOut,
+        );
+  const actFields = {
+    act: act.id,
+    title: act.title,
+    measures,
+    result: { ...result, ...(merged && { merged: merged.value }), truth },
+  };
+  return ok({
+    report: { ...report, ...actFields, expect: judgeAct(act, () => report, measures) },
+    header: world.header,
+    events: world.trace.events(),
+  });
+}
+
+/** A trial run's metrics, and the expectations that it failed. */
+export type ActTrial = {
+  readonly measures: Measures;
+  readonly broken: readonly Act["expect"][number][];
+};
+
+/** A minimal `playAct`, fast enough for the lesson editor to run a hundred times interactively. */
+export function tryAct(
+  lesson: Lesson,
+  index: number,
+  classOptions: Omit<ClassOptions, "isBrief">,
+): Result<ActTrial, string> {
+  const act = must(lesson.acts[index], "an act of this lesson");
+  const simulation = simulateAct(lesson, index, { ...classOptions, isBrief: true });
+  if (!simulation.ok) return simulation;
+  const { world, plan, figures } = simulation.value;
+  const verdicts = judgeAct(act, () => reportOfRun(plan, world, checksIn(act)), figures.measures);
+  const broken = act.expect.filter((_, i) => verdicts[i]?.ok === false);
+  return ok({ measures: figures.measures, broken });
+}
+
+const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each ? [each.check] : []));
+
+/** Runs an act from its prediction step until the pod has settled. */
+function simulateAct(
+  lesson: Lesson,
+  index: number,
+  { seed, students, isBrief = false, from = cities, look }: ClassOptions,
+): Result<{ readonly world: World; readonly plan: Plan; readonly figures: ActMetrics }, string> {
+  const act = must(lesson.acts[index], "an act of this lesson");
+  const here = from.slice(0, students).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: true }));
+  const first = conduct(lesson, lobby, { type: "act", atMs: 0, here, id: act.id, step: "predict" });
+  if (!first.ok) return first;
+  const formation = must(first.value.state.run, "an act has begun").formation;
+  const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed);
+  if (!plan.ok) return plan;
+  const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
+  const room = createSimClass(world, formation, seed);
+  const watch = createWatch(world, plan.value);
+  let state: LessonState = first.value.state;
+
+  function dispatch(event: LessonEvent): void {
+    const turn = conduct(lesson, state, event);
+    if (!turn.ok) return;
+    state = turn.value.state;
+    for (const command of turn.value.commands) runCommand(world, room, command);
+  }
+
+  const atMs = () => world.schedule.nowMs();
+  const use = {
+    customers: new Map(formation.customers.map(({ site, servedBy }) => [site, servedBy])),
+    isRouted: act.task.by === "route",
+    isHandsOn: offlineForMs(act) !== null,
+  };
+  const picture = () => simulatedPodSnapshot(world, plan.value.sites, watch.read(), use);
+  world.schedule.runUntil(predictMs);
+  look?.(state, picture);
+  room.begin(taskOf(act));
+  dispatch({ type: "next", atMs: atMs(), here });
+  while (state.run?.step !== "explain" && atMs() < maxDurationMs) {
+    dispatch({ type: "tick", atMs: atMs(), progress: watch.progress() });
+    world.schedule.runUntil(atMs() + tickMs);
+    look?.(state, picture);
+  }
+  world.schedule.runUntil(atMs() + explainMs);
+  room.stop();
+  settle(plan.value, world);
+  world.clients.giveUp();
+  return ok({ world, plan: plan.value, figures: watch.read().act(atMs()) });
+}
+
+/** The limit on scenario names, which the lesson and act titles together can exceed. */
+const maxNameChars = 200;
+
+/** Uses classroom LAN latency rather than geographic distance. */
+function planFor(name: string, { cluster, sites }: Formation, seed: number): Result<Plan, string> {
+  const network = { delayMs: 2, jitterMs: 1 };
+  const plan = planOf({
+    name: name.slice(0, maxNameChars),
+    seed,
+    durationMs: maxDurationMs,
+    settleMs: 30_000,
+    sites,
+    cluster,
+    network,
+  });
+  return plan.ok ? plan : err(`${plan.error.path}: ${plan.error.expected}`);
+}
+
+function runCommand(world: World, room: SimClass, command: LessonCommand): void {
+  if (command.do === "perform") world.perform(command.verb);
+  else if (command.do === "traffic") room.order(command.ratePerSec, command.keys);
+  else if (command.do === "heal") {
+    const down = world.hosts.filter((host) => !host.isUp()).map(({ site }) => site);
+    for (const verb of repairsOf({ faults: world.faults(), isWhole: false, down })) world.perform(verb);
+  }
+}
+
+/** Reads the trace as it grows, as a server does. */
+function createWatch(world: World, plan: Plan): { progress: () => Progress; read: () => PodWatch } {
+  const watch = createPodWatch(plan.sites);
+  let seen = 0;
+  let nextMetricsAtMs = 0;
+  function read(): PodWatch {
+    const events = world.trace.events();
+    for (; seen < events.length; seen += 1) watch.add(must(events[seen], "an event"));
+    return watch;
+  }
+  return {
+    read,
+    progress() {
+      const { primary, phase } = world.coordinator.view();
+      // Refresh the metrics periodically, as a server does: whether a read counts as stale depends on the losses
+      // known at the time.
+      if (world.schedule.nowMs() >= nextMetricsAtMs) {
+        read().figures();
+        nextMetricsAtMs += metricsIntervalMs;
+      }
+      return { leader: primary, isReady: phase === "serving", savedBy: read().savedBy() };
+    },
+  };
+}
+
+/** The simulated students and background traffic of an act. */
+type SimClass = {
+  /** Starts every bot on the task, at about one operation a second. */
+  readonly begin: (task: ActTask) => void;
+  readonly order: (ratePerSec: number, keys: readonly string[]) => void;
+  readonly stop: () => void;
+};
+
+/** Creates an idle class whose timing is determined by the seed. */
+function createSimClass(world: World, { sites, customers }: Formation, seed: number): SimClass {
+  const { schedule, clients } = world;
+  let isOver = false;
+
+  /** Runs `act` after each `pauseMs()` until the class stops. */
+  function repeat(pauseMs: () => number, act: () => void): void {
+    schedule.after(pauseMs(), () => {
+      if (isOver) return;
+      act();
+      repeat(pauseMs, act);
+    });
+  }
+
+  function student(site: SiteId, isSite: boolean, task: ActTask): void {
+    const random = randomStream(seed, `student ${site}`);
+    // A client-only city has no replica, so its operations are always routed.
+    const at = isSite && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
+    if (!hasActions(task)) return;
+    const find = () =>
+      task.do === "cart" ? exclusiveItemOf(connectedComponents(world.faults(), sites), site) : null;
+    const next = (n: number) =>
+      must(botOperation(task, site, { n, draw: random.unit, find: find() }), "a task");
+    repeat(
+      () => 700 + random.below(600),
+      () => clients.invoke(`${site}.1` as SessionId, at, next),
+    );
+  }
+
+  return {
+    begin(task) {
+      for (const site of sites) student(site, true, task);
+      for (const { site } of customers) student(site, false, task);
+    },
+    order(ratePerSec, keys) {
+      const random = randomStream(seed, "orders");
+      const traffic = { mix: { put: 50, get: 50 }, keys };
+      let turn = 0;
+      repeat(
+        () => 1000 / ratePerSec,
+        () => {
+          const client = (turn % sites.length) + 1;
+          turn += 1;
+          const options = { client, clients: sites.length, draw: random.unit };
+          const session = `edge-${client}`;
+          const make = (n: number) => backgroundOperation(traffic, { ...options, value: `${session}-${n}` });
+          clients.invoke(session as SessionId, { site: "route", home: sites[client - 1] }, make);
+        },
+      );
+    },
+    stop() {
+      isOver = true;
+    },
+  };
+}
+
+type Verdict = Report["expect"][number];
+
+/**
+ * Checks the act's expectations. Act measures take precedence over report metrics of the same name, and `report` is
+ * built only if needed.
+ */
+function judgeAct({ expect }: Act, report: () => Report, measures: Measures): Verdict[] {
+  return expect.map((expectation) => {
+    if (isMeasure(expectation)) return { expectation, ...judgeMeasure(expectation, measures) };
+    const [verdict] = evaluateExpectations([expectation], report());
+    return verdict ?? { expectation, ok: false, actual: null };
+  }) as Verdict[];
+}
+
+function isMeasure(expectation: Act["expect"][number]): expectation is MeasureExpectation {
+  return "metric" in expectation && measureNames.some((name) => name === expectation.metric);
+}
+
+function judgeMeasure(
+  { metric, atMost, atLeast, equals }: MeasureExpectation,
+  measures: Measures,
+): Pick<Verdict, "ok" | "actual"> {
+  const actual = measures[metric as MeasureName];
+  const ok =
+    actual !== null &&
+    (atMost === undefined || actual <= atMost) &&
+    (atLeast === undefined || actual >= atLeast) &&
+    (equals === undefined || actual === equals);
+  return { ok, actual };
+}

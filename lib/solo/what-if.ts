@@ -1,0 +1,77 @@
+import { createPodWatch } from "../history/pod-watch";
+import { err, ok, type Result } from "../kernel/result";
+import type { SiteId } from "../protocol/ids";
+import { type Plan, planOf } from "../scenario/plan";
+import type { Machines } from "../sim/pod";
+import { settle } from "../sim/settle";
+import { startTraffic } from "../sim/workload";
+import { createWorld, startTimeline } from "../sim/world";
+import { machinesFor } from "./one-rule";
+import type { Script } from "./scripts";
+import { servedSteps } from "./time";
+
+/** The results of the same scenario under another configuration. */
+export type WhatIfRow = {
+  /** The preset, or a label for the one setting that differs. */
+  readonly preset: string;
+  /** The longest cluster-wide write outage. */
+  readonly downMs: number;
+  /** The longest write outage for a single city, `worstCity`. */
+  readonly worstMs: number;
+  readonly worstCity: SiteId | null;
+  readonly lostWrites: number;
+  readonly staleReads: number;
+  readonly conflicts: number;
+  readonly unknownOps: number;
+  readonly writeP50Ms: number | null;
+  /** Write availability at equal intervals across the run. */
+  readonly served: readonly number[];
+  readonly sites: number;
+};
+
+/** The longest time that a system has to settle after the repair, in ms of virtual time. */
+const maxSettleMs = 20_000;
+
+/** Runs a scenario to its end and until everything is healed; an error says why it cannot be run. */
+export function whatIf(scenario: Script, preset: string): Result<WhatIfRow, string> {
+  const read = planOf(scenario);
+  if (!read.ok) return err(read.error.expected);
+  return ok(rowOf(read.value, preset, machinesFor(read.value)));
+}
+
+/** Runs a plan and measures it. Optimised `machines` must give the same result as the default ones. */
+export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow {
+  const world = createWorld(plan, { detail: "outline", machines });
+  startTimeline(plan, world);
+  startTraffic(plan, world.schedule, world.clients);
+  world.schedule.runUntil(plan.durationMs);
+  const watch = createPodWatch(plan.sites);
+  let seen = 0;
+  const catchUp = () => {
+    const events = world.trace.events();
+    for (const event of events.slice(seen)) watch.add(event);
+    seen = events.length;
+  };
+  catchUp();
+  const { downMs, worstMs = downMs, worstCity = null } = watch.act(plan.durationMs).result;
+  const served = watch.served(servedSteps, plan.durationMs);
+  settle({ ...plan, settleMs: Math.min(plan.settleMs, maxSettleMs) }, world);
+  world.clients.giveUp();
+  catchUp();
+  const { result } = watch.act(world.schedule.nowMs());
+  const { lostWrites, staleReads, conflicts, writeP50Ms } = result;
+  const unknownOps = watch.figures().writesUnknown;
+  return {
+    preset,
+    downMs,
+    worstMs,
+    worstCity,
+    served,
+    lostWrites,
+    staleReads,
+    conflicts,
+    unknownOps,
+    writeP50Ms,
+    sites: plan.sites.length,
+  };
+}

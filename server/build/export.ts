@@ -1,0 +1,166 @@
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { basename, dirname, join, posix, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { build, type Metafile } from "esbuild";
+import { outages } from "../../lib/lesson/outages/all";
+import { browserCheckScript } from "../../lib/protocol/browser-support";
+import { initialSoloState } from "../../lib/solo/initial-state";
+import { outageStrips } from "../../lib/solo/outage-strips";
+import { bundlePages, chunksFor, commonBuildOptions, definesFor, root, styles, writeFonts } from "./bundle";
+import { replaceExport } from "./export-folder";
+import { buildSingleFilePage } from "./one-file";
+import { writePreviewImages } from "./preview-images";
+
+const usage = `npm run export -- [FOLDER] [ADDRESS]
+
+Writes the pages that need no server (/solo, /news, /merge, /replay for files, the docs) as static files to FOLDER, by default
+\`exported\`. Any web server can host them, under any path. Give the ADDRESS at which they will be
+published so that shared links to outages show a preview image.
+`;
+
+/** Builds in a temporary folder first, so that a failed build or a conflict leaves `folder` untouched. */
+export async function exportTo(folder: string, address = ""): Promise<void> {
+  const staging = mkdtempSync(join(tmpdir(), "faultline-export-"));
+  try {
+    await writeSite(staging, address);
+    replaceExport(staging, folder);
+  } finally {
+    rmSync(staging, { recursive: true });
+  }
+}
+
+async function writeSite(folder: string, address: string): Promise<void> {
+  const files = join(folder, "files");
+  mkdirSync(files, { recursive: true });
+  const code = await bundlePages(files, {
+    names: ["solo", "replay", "merge", "news", "docs-links"],
+    define: definesFor("../"),
+  });
+  const pageOf = createBodyRenderer(code);
+  await writeFonts(files);
+  writeFileSync(join(files, "style.css"), await styles());
+  writePage(folder, "solo", {
+    title: "Sandbox",
+    body: pageOf("solo", ` data-first='${JSON.stringify(initialSoloState()).replaceAll("'", "&#39;")}'`),
+  });
+  writePage(folder, "replay", { title: "Replay a run", body: pageOf("replay") });
+  writePage(folder, "merge", { title: "Write your own merge", body: pageOf("merge") });
+  await writeNews(folder, address === "" ? "" : `${address.replace(/\/$/, "")}/news/`, pageOf);
+  const { home, docs } = await staticPages();
+  for (const { path, title, body } of docs) {
+    const head = `<script type="module" src="${rootFrom(path)}files/docs-links.js"></script>\n`;
+    writePage(folder, path, { title, body, head });
+  }
+  copyFileSync(join(root, "public", "old-browser.html"), join(files, "old-browser.html"));
+  writeFileSync(join(folder, "solo", "one-file.html"), await buildSingleFilePage());
+  writePage(folder, "", { title: "Every tab is a data centre", body: home });
+}
+
+/**
+ * Returns a renderer for page bodies. Each body preloads its own chunks, so the docs load none. `facts` holds data
+ * attributes for the root element.
+ */
+const createBodyRenderer =
+  (code: Metafile) =>
+  (name: string, facts = "") => {
+    const [, ...others] = chunksFor(code, [`app/_build/static/${name}.tsx`]).map((path) => basename(path));
+    const links = others.map((file) => `<link rel="modulepreload" href="../files/${file}">`);
+    const check = `<script>${browserCheckScript("../files/old-browser.html")}</script>`;
+    return `${check}${links.join("")}<div id="page"${facts}></div><script type="module" src="../files/${name}.js"></script>`;
+  };
+
+/** Writes the outage list, and a shareable page with a preview image for each outage. */
+async function writeNews(
+  folder: string,
+  address: string,
+  pageOf: ReturnType<typeof createBodyRenderer>,
+): Promise<void> {
+  const strips = outageStrips();
+  const list = pageOf("news", ` data-strips='${JSON.stringify(strips)}'`);
+  writePage(folder, "news", { title: "Real outages", body: list });
+  for (const { id, who, title, facts } of outages) {
+    const openGraph = {
+      title: `${who}: ${title}`,
+      description: facts.map(({ says }) => says).join(" "),
+      type: "article",
+      image: `${address}${id}.png`,
+    };
+    const head = Object.entries(openGraph).map(
+      ([name, text]) => `<meta property="og:${name}" content="${text.replaceAll('"', "&quot;")}">\n`,
+    );
+    const page = {
+      title: openGraph.title,
+      body: pageOf("news", ` data-outage="${id}"`),
+      head: head.join(""),
+    };
+    writePage(folder, "news", page, `${id}.html`);
+  }
+  await writePreviewImages(join(folder, "news"), strips);
+}
+
+/** The pages that are plain HTML. */
+type StaticPages = { readonly home: string; readonly docs: readonly (Page & { readonly path: string })[] };
+
+async function staticPages(): Promise<StaticPages> {
+  const outfile = join(root, "node_modules", ".cache", "faultline-docs.mjs");
+  await build({
+    ...commonBuildOptions,
+    entryPoints: ["app/_build/static/docs.tsx"],
+    outfile,
+    write: true,
+    format: "esm",
+    platform: "node",
+    packages: "external",
+    define: definesFor("/"),
+  });
+  return (await import(pathToFileURL(outfile).href)) as StaticPages;
+}
+
+const rootFrom = (name: string) => (name === "" ? "./" : "../".repeat(name.split("/").length));
+
+type Page = { readonly title: string; readonly body: string; readonly head?: string };
+
+function writePage(
+  folder: string,
+  name: string,
+  { title, body, head = "" }: Page,
+  inFolder = "index.html",
+): void {
+  const toRoot = rootFrom(name);
+  const file = join(folder, name, inFolder);
+  // Rewrite root-relative links as relative file links.
+  const linked = body.replaceAll(
+    /href="\/([a-z0-9/.-]*)(?=[?#"])/g,
+    (_, path: string) => `href="${toRoot}${path.endsWith(".html") ? path : posix.join(path, "index.html")}`,
+  );
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(
+    file,
+    `<!doctype html>
+<html lang="en">
+<meta charset="utf-8">
+<meta name="viewport" content="width=device-width, initial-scale=1">
+<title>${title} · Faultline</title>
+${head}<link rel="icon" href="data:,">
+<link rel="stylesheet" href="${toRoot}files/fonts.css">
+<link rel="stylesheet" href="${toRoot}files/style.css">
+<body class="min-h-dvh font-sans antialiased">
+${linked}
+</html>
+`,
+  );
+}
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  const [folder = "exported", address = ""] = process.argv.slice(2);
+  if (folder === "--help") process.stdout.write(usage);
+  else {
+    const to = resolve(process.env.INIT_CWD ?? ".", folder);
+    await exportTo(to, address).catch((error: Error) => {
+      process.stderr.write(`Export failed: ${error.message}\n`);
+      process.exit(2);
+    });
+    process.stdout.write(`The pages are in ${to}. Any web server can host them.\n`);
+  }
+}

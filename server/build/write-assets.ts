@@ -1,0 +1,11 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { outageStrips } from "../../lib/solo/outage-strips";
+import { oneFilePath } from "../http/one-file";
+import { previewImagesFolder } from "../http/preview-images";
+import { buildSingleFilePage } from "./one-file";
+import { writePreviewImages } from "./preview-images";
+
+// A build step, run by `build.ts`: the link previews and the template for "save as one page".
+mkdirSync(previewImagesFolder, { recursive: true });
+await writePreviewImages(previewImagesFolder, outageStrips());
+writeFileSync(oneFilePath, await buildSingleFilePage());

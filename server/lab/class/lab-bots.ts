@@ -1,0 +1,105 @@
+import { lessonSnapshot } from "../../../lib/lesson/snapshot";
+import type { SeatId } from "../../../lib/protocol/ids";
+import type { ActTask } from "../../../lib/protocol/lab/lesson";
+import type { Bots } from "../../bots/bots";
+import type { ServerClock } from "../../clock";
+import type { ClaimedSeat, Seating } from "../seating";
+import type { LabLog, LabState, SeatState } from "../state";
+
+/** The bots of one lab. They have cities of their own, and never run an absent student's site. */
+export type LabBots = {
+  /** Resolves to null if all joined, or to the reason why not. */
+  readonly add: (count: number) => Promise<string | null>;
+  /** Sends the bots the act's task if it has changed. */
+  readonly changed: () => void;
+  readonly close: () => void;
+};
+
+/** How often to check for missing bots. After a server restart, all of them must be restarted. */
+const checkEveryMs = 1_000;
+/** Allows for the bot thread's start-up time. */
+const botAwayMs = 10_000;
+
+export function createLabBots(options: {
+  readonly log: LabLog;
+  readonly seating: Seating;
+  readonly bots: Bots;
+  readonly clock: ServerClock;
+  readonly onError: (error: unknown) => void;
+}): LabBots {
+  const { log, seating, bots, clock } = options;
+  const { code } = log.state();
+  const awaySince = new Map<SeatId, number>();
+  let lastSentTask = "null";
+  let known: LabState | null = null;
+  let cancel = clock.after(0, restartMissing);
+
+  function restartMissing(): void {
+    cancel = clock.after(checkEveryMs, restartMissing);
+    for (const seat of log.state().seats) {
+      const { seatId } = seat;
+      if (!seat.isBot || seating.isHere(seatId)) awaySince.delete(seatId);
+      else if (isAwayTooLong(seat)) void restartBot(seat).catch(options.onError);
+    }
+  }
+
+  function isAwayTooLong({ seatId }: SeatState): boolean {
+    const since = awaySince.get(seatId) ?? clock.now();
+    const isTooLong = clock.now() - since >= botAwayMs;
+    awaySince.set(seatId, isTooLong ? clock.now() : since);
+    return isTooLong;
+  }
+
+  /** Also sends the task, since this join may have started the thread. */
+  function join(claim: ClaimedSeat): void {
+    bots.tell({ do: "join", claim });
+    bots.tell({ do: "task", lab: code, task: taskOf(log.state()) });
+  }
+
+  /** A new bot has an empty disk, so the coordinator must forget what the site held. */
+  async function restartBot(seat: SeatState): Promise<void> {
+    const claim = await seating.reclaimForBot(seat.seatId, bots.secret);
+    if (claim === null) return;
+    await seating.podOf(seat.seatId)?.coordinator.forget(seat.site);
+    join(claim);
+  }
+
+  return {
+    async add(count) {
+      for (let n = 0; n < count; n += 1) {
+        const claimed = await seating.claim({}, true);
+        if (!claimed.ok)
+          return n === 0 ? claimed.error.message : `${n} bots have joined; there are no more free cities.`;
+        awaySince.set(claimed.value.seatId, clock.now());
+        join(claimed.value);
+      }
+      return null;
+    },
+    changed() {
+      // Hot path: called for every report and trace batch.
+      if (known === log.state()) return;
+      known = log.state();
+      const task = taskOf(known);
+      const text = JSON.stringify(task);
+      if (text === lastSentTask) return;
+      lastSentTask = text;
+      bots.tell({ do: "task", lab: code, task });
+    },
+    close() {
+      cancel();
+      for (const { seatId, isBot } of log.state().seats) if (isBot) bots.tell({ do: "leave", seat: seatId });
+    },
+  };
+}
+
+/**
+ * The bots' task. They idle while the lab is frozen, during a prediction, before booking opens and while the result
+ * is shown.
+ */
+function taskOf({ class: running, frozen }: LabState): ActTask | null {
+  if (running === null || frozen) return null;
+  const { act } = lessonSnapshot(running.lesson, running.way, { podBeganMs: 0, progress: null });
+  const isPredicting = act?.step === "predict" && act.question !== null;
+  const isTooEarly = act?.isForming === true && act.task.do === "book";
+  return act === null || isPredicting || isTooEarly || act.step === "explain" ? null : act.task;
+}

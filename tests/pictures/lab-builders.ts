@@ -1,0 +1,209 @@
+import { noFaults } from "@/lib/protocol/faults";
+import type { LabCode, PodId, SiteId } from "@/lib/protocol/ids";
+import type {
+  ActResult,
+  ActSnapshot,
+  CitySnapshot,
+  LessonSnapshot,
+  SideSnapshot,
+} from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { origin } from "@/lib/protocol/position";
+import { cities } from "@/lib/scenario/cities";
+import { resolveCluster } from "@/lib/scenario/cluster";
+
+/** Builders of lab snapshots for tests and screenshots. */
+const ids =
+  "mumbai london helsinki istanbul almaty beijing tokyo montreal lima sao-paulo lagos nairobi singapore sydney";
+export const fourteenSites = ids.split(" ") as SiteId[];
+
+const placeOf = (id: SiteId) => {
+  const place = cities.find((city) => city.id === id);
+  if (place === undefined) throw new Error(`no city ${id}`);
+  return place;
+};
+
+export function aCity(id: SiteId, overrides: Partial<CitySnapshot> = {}): CitySnapshot {
+  const { city, lat, lon } = placeOf(id);
+  return {
+    site: id,
+    city,
+    lat,
+    lon,
+    part: "site",
+    servedBy: null,
+    isHere: true,
+    isBot: false,
+    joinedMs: 0,
+    ...overrides,
+  };
+}
+
+export function aSite(id: SiteId, overrides: Partial<PodSiteSnapshot> = {}): PodSiteSnapshot {
+  const { city, lat, lon } = placeOf(id);
+  return {
+    id,
+    city,
+    lat,
+    lon,
+    role: "replica",
+    status: "alive",
+    epoch: 1,
+    position: origin,
+    via: "direct",
+    incarnation: 1,
+    hidden: false,
+    lagOps: 0,
+    cannotWrite: null,
+    ...overrides,
+  };
+}
+
+/** A serving pod. Its primary is the first site with that role. */
+export function aPod(
+  sites: readonly PodSiteSnapshot[],
+  overrides: Partial<PodSnapshot> = {},
+  preset = "postgres-async",
+): PodSnapshot {
+  const cluster = resolveCluster({ preset });
+  if (!cluster.ok) throw new Error(cluster.error.expected);
+  const leader = sites.find(({ role }) => role === "primary");
+  return {
+    id: "pod-1" as PodId,
+    preset,
+    view: {
+      number: 1,
+      epoch: 1,
+      primary: leader?.id ?? null,
+      members: sites.map(({ id }) => id),
+      cluster: cluster.value,
+      generation: 0,
+      seed: null,
+      phase: "serving",
+      change: null,
+      reason: "",
+    },
+    sites: [...sites],
+    links: [],
+    faults: noFaults,
+    waitingFor: null,
+    hints: [],
+    trafficPerSec: 0,
+    outage: null,
+    figures: {
+      writesOk: 0,
+      writesFailed: 0,
+      writesUnknown: 0,
+      readsOk: 0,
+      readsFailed: 0,
+      lostWrites: 0,
+      silentConflicts: 0,
+      failovers: 0,
+      availabilityPct: null,
+    },
+    conflicts: [],
+    sides: [],
+    cutSinceMs: null,
+    nowMs: 60_000,
+    ...overrides,
+  };
+}
+
+export function aSide(
+  name: string,
+  own: readonly SiteId[],
+  overrides: Partial<SideSnapshot> = {},
+): SideSnapshot {
+  return {
+    name,
+    cities: [...own],
+    leaders: own.slice(0, 1),
+    canWrite: true,
+    why: null,
+    saved: 0,
+    ...overrides,
+  };
+}
+
+export function aResult(overrides: Partial<ActResult> = {}): ActResult {
+  return {
+    downMs: 0,
+    phases: null,
+    saved: 100,
+    lostWrites: 0,
+    lostBy: [],
+    cause: null,
+    staleReads: 0,
+    conflicts: 0,
+    writeP50Ms: 40,
+    merges: null,
+    truth: null,
+    ...overrides,
+  };
+}
+
+const act = (id: string, title: string, system: string, shows: ActSnapshot["shows"]): ActSnapshot => ({
+  id,
+  title,
+  minutes: 8,
+  system,
+  shows,
+  asks: null,
+  result: null,
+  expected: null,
+});
+const acts = [
+  act("one-server", "One server", "Single server, no replica", "failover"),
+  act("leader-dies", "The leader dies", "PostgreSQL, asynchronous", "failover"),
+  act("copy-first", "Copy first", "PostgreSQL, synchronous", "failover"),
+  act("room-splits", "The room splits", "Active-active, last-write-wins", "merge"),
+  act("crdt", "The same, with a CRDT", "Active-active, CRDT", "merge"),
+  act("own", "Your own system", "etcd", "systems"),
+];
+
+/** A lesson at the act with this index, or in the lobby for null. `results` overrides the acts in order. */
+export function aLesson(
+  index: number | null,
+  now: Partial<NonNullable<LessonSnapshot["act"]>> = {},
+  results: readonly Partial<ActSnapshot>[] = [],
+): LessonSnapshot {
+  const played = acts.map((each, i) => ({ ...each, ...results[i] }));
+  const present = index === null ? undefined : played[index];
+  return {
+    name: "One leader or two?",
+    minutes: 50,
+    isOver: false,
+    acts: played,
+    act:
+      index === null || present === undefined
+        ? null
+        : {
+            index,
+            id: present.id,
+            step: "see",
+            sinceMs: 0,
+            answered: 0,
+            isForming: false,
+            waitingFor: null,
+            question: null,
+            task: { do: "vote", ask: "Pizza on Friday?", key: "votes", by: "route" },
+            ...now,
+          },
+  };
+}
+
+export function aLab(overrides: Partial<LabSnapshot> = {}): LabSnapshot {
+  return {
+    code: "VEMGCC" as LabCode,
+    title: "",
+    phase: "open",
+    locked: false,
+    frozen: false,
+    expiresAt: "2030-01-01T00:00:00Z",
+    cities: fourteenSites.map((id) => aCity(id)),
+    lesson: null,
+    teacher: null,
+    pods: [],
+    ...overrides,
+  };
+}

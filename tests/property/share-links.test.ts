@@ -1,0 +1,165 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { decodeRunLink } from "@/app/_shared/player/decode-run-link";
+import { describeVersionMismatch, encodeRunLink, sharedWriteCountsOf } from "@/app/_shared/player/run-link";
+import type { SessionId, SiteId } from "@/lib/protocol/ids";
+import type { Verb } from "@/lib/protocol/verb";
+import { findBundledScenario } from "@/lib/scenario/bundled/all";
+import { planOf } from "@/lib/scenario/plan";
+import { createSoloController, type SoloCommand, type SoloController } from "@/lib/solo/controller";
+import { firstRun } from "@/lib/solo/first-run";
+import { type Script, underPreset } from "@/lib/solo/scripts";
+import { createSoloRun } from "@/lib/solo/solo";
+import { whatIf } from "@/lib/solo/what-if";
+
+const numRuns = process.env.FAULTLINE_SEEDS === undefined ? 60 : Number(process.env.FAULTLINE_SEEDS);
+
+/** The default solo run, and bundled scenarios whose timelines are still pending when opened. */
+const initialScenarioIds = ["", "a1-acknowledged-write-lost", "a2-split-brain", "cart-by-rules"] as const;
+const initialScenario = (id: string) => (findBundledScenario(id)?.scenario ?? firstRun) as Script;
+
+/** User actions on one or two cities. Some are invalid and must be rejected with a message. */
+const userActions: readonly ((site: SiteId, other: SiteId) => Verb)[] = [
+  (site) => ({ do: "crash", site, disk: "kept" }),
+  (site) => ({ do: "restart", site }),
+  (site) => ({ do: "isolate", site }),
+  (site) => ({ do: "partition", groups: [[site]] }),
+  (from, to) => ({ do: "cut", from, to, oneWay: false }),
+  (site) => ({ do: "pause", site, forMs: 700 }),
+  () => ({ do: "heal" }),
+  () => ({ do: "configure", cluster: { preset: "postgres-sync" } }),
+  () => ({ do: "configure", cluster: { sync: { rule: "any", count: 3 } } }),
+  (site) => ({ do: "op", session: "ann" as SessionId, site, op: { f: "put", key: "k", value: "v" } }),
+  () => ({ do: "crash", site: "atlantis" as SiteId, disk: "kept" }),
+];
+
+type Act =
+  | { readonly act: "wait"; readonly ms: number }
+  | { readonly act: "deed"; readonly deed: number; readonly sites: readonly [number, number] }
+  | { readonly act: "go"; readonly part: number }
+  | { readonly act: "system"; readonly preset: string }
+  | { readonly act: "undo" | "return" | "step" | "reopen" };
+
+const act: fc.Arbitrary<Act> = fc.oneof(
+  {
+    weight: 5,
+    arbitrary: fc.record({
+      act: fc.constant("wait" as const),
+      ms: fc.double({ min: 0, max: 4000, noNaN: true }),
+    }),
+  },
+  {
+    weight: 6,
+    arbitrary: fc.record({
+      act: fc.constant("deed" as const),
+      deed: fc.nat(userActions.length - 1),
+      sites: fc.tuple(fc.nat(4), fc.nat(4)),
+    }),
+  },
+  {
+    weight: 3,
+    arbitrary: fc.record({
+      act: fc.constant("go" as const),
+      part: fc.double({ min: 0, max: 1, noNaN: true }),
+    }),
+  },
+  {
+    weight: 1,
+    arbitrary: fc.record({
+      act: fc.constant("system" as const),
+      preset: fc.constantFrom("postgres-sync", "etcd-raft", "yjs"),
+    }),
+  },
+  {
+    weight: 2,
+    arbitrary: fc.record({
+      act: fc.constantFrom("undo" as const, "return" as const, "step" as const, "reopen" as const),
+    }),
+  },
+);
+
+function commandOf(each: Act, desk: SoloController): SoloCommand | null {
+  const { headMs, picture } = desk.state();
+  switch (each.act) {
+    case "wait":
+    case "reopen":
+      return null;
+    case "deed": {
+      const [site, other] = each.sites.map((i) => picture.sites[i % picture.sites.length]?.id as SiteId);
+      const verb = userActions[each.deed]?.(site as SiteId, other as SiteId);
+      return verb === undefined ? null : { do: "perform", verbs: [verb] };
+    }
+    case "go":
+      return { do: "go", atMs: headMs * each.part };
+    case "system":
+      return { do: "open", scenario: underPreset(desk.run().scenario(), each.preset), atMs: 0 };
+    case "return":
+      return { do: "return", run: 0 };
+    default:
+      return { do: each.act };
+  }
+}
+
+/** Round-trips the current run through a share link. */
+async function roundTripLink(desk: SoloController) {
+  const { atMs, picture } = desk.state();
+  const place = await decodeRunLink(
+    await encodeRunLink({
+      scenario: desk.run().scenario(),
+      atMs,
+      seen: sharedWriteCountsOf(picture.figures),
+    }),
+  );
+  if (!place.ok) throw new Error(place.error);
+  return place.value;
+}
+
+const linesOf = (run: ReturnType<typeof createSoloRun>, untilMs: number) =>
+  run.events().flatMap((event) => (event.atMs < untilMs ? [JSON.stringify(event)] : []));
+
+const timeoutMs = 60_000 + numRuns * 1000;
+
+test(
+  "a run shared after any actions reopens with the same trace and supports what-if comparison",
+  async () => {
+    const testCase = fc.tuple(
+      fc.constantFrom(...initialScenarioIds),
+      fc.array(act, { minLength: 1, maxLength: 10 }),
+    );
+    await fc.assert(
+      fc.asyncProperty(testCase, async ([id, acts]) => {
+        let desk = createSoloController(initialScenario(id));
+        for (const each of acts) {
+          const command = commandOf(each, desk);
+          if (each.act === "wait") desk.tick(each.ms);
+          else if (each.act === "reopen") {
+            const { scenario, atMs } = await roundTripLink(desk);
+            desk = createSoloController(scenario, atMs);
+          } else if (command !== null) {
+            try {
+              desk.perform(command);
+            } catch (refused) {
+              expect(String(refused)).toMatch(/expected /);
+            }
+            if (command.do === "open" || command.do === "go") desk.perform({ do: "play", speed: 1 });
+          }
+        }
+        const { scenario, atMs, seen } = await roundTripLink(desk);
+        const again = createSoloRun(scenario, atMs);
+        const metrics = again.moments().at(-1)?.picture.figures;
+        expect(metrics && seen && describeVersionMismatch(seen, metrics)).toBeNull();
+        const headMs = desk.run().nowMs();
+        again.advance(headMs);
+        const [theirs, own] = [linesOf(again, headMs), linesOf(desk.run(), headMs)];
+        const firstDifference = own.findIndex((line, i) => line !== theirs[i]);
+        expect([own[firstDifference], own.length]).toEqual([theirs[firstDifference], theirs.length]);
+        // Saved scenarios must be valid as they are, because files are not repaired on load.
+        for (const run of [desk.run(), again]) expect(planOf(run.scenario()).ok).toBe(true);
+        expect(whatIf(underPreset(scenario, "etcd-raft"), "etcd-raft").ok).toBe(true);
+        expect(desk.run().report().scenario).toBe(scenario.name);
+      }),
+      { numRuns },
+    );
+  },
+  timeoutMs,
+);

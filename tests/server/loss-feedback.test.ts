@@ -1,0 +1,39 @@
+import { expect, test } from "vitest";
+import type { SeatId, SiteId } from "../../lib/protocol/ids";
+import type { CityLoss, LossReason } from "../../lib/protocol/lab/seat";
+import type { ServerClock } from "../../server/clock";
+import { createFeedbackTracker } from "../../server/lab/class/snapshot";
+import type { LabState } from "../../server/lab/state";
+import type { Pod } from "../../server/pod/pod";
+
+const city = "lima" as SiteId;
+
+test("a seat is notified of a lost write at once, and again when the winning write is known", () => {
+  let why: LossReason = { kind: "rule", by: null, rule: "lww" };
+  const loss = () =>
+    ({ city, op: "lima.1:1", what: { f: "increment", key: "x", by: 1 }, savedBy: city, why }) as CityLoss;
+  const pod = { id: "p", connections: { all: () => [{}] }, losses: () => [loss()] } as unknown as Pod;
+  const seat = { seatId: "s" as SeatId, site: city, pod: "p" };
+  const state = { seats: [seat], pods: [], class: null } as unknown as LabState;
+  let poll = () => {};
+  const clock = {
+    after(_ms: number, run: () => void) {
+      poll = run;
+      return () => {};
+    },
+  } as unknown as ServerClock;
+  const notified: SeatId[] = [];
+  const feedback = createFeedbackTracker({
+    state: () => state,
+    pods: () => [pod],
+    clock,
+    tell: (id) => notified.push(id),
+  });
+  poll();
+  poll();
+  expect(notified).toHaveLength(1);
+  why = { kind: "other-side", by: "tokyo" as SiteId, side: "North", mineMs: 1, theirsMs: 2 };
+  poll();
+  expect(notified).toHaveLength(2);
+  expect(feedback.of(state.seats[0] as LabState["seats"][number]).lost).toMatchObject([{ why }]);
+});

@@ -1,0 +1,45 @@
+import { expect, test } from "vitest";
+import { isDecidedBySites } from "../../lib/protocol/deciders";
+import type { SiteId } from "../../lib/protocol/ids";
+import type { TraceEvent } from "../../lib/protocol/trace";
+import { bundledScenarios } from "../../lib/scenario/bundled/all";
+import { planOf } from "../../lib/scenario/plan";
+import { runPlan } from "../../lib/sim/run";
+import { createTraceValidator } from "../../server/pod/trace-validation";
+
+/** This sample covers primary-replica and active-active modes, failovers, resets and live reconfiguration. */
+const sample = bundledScenarios.filter((_, index) => index % 8 === 0);
+
+test("validation never rejects an honest site's events", () => {
+  const refused = sample.flatMap(({ id, scenario }) => {
+    const plan = planOf(scenario);
+    if (!plan.ok) throw new Error(id);
+    const { cluster, sites } = plan.value;
+    let now = { ...cluster, epoch: 0, primary: null as SiteId | null };
+    const validator = createTraceValidator({
+      knowsSinceMs: 0,
+      sites: sites.map((site) => site.id),
+      reign: () => (now.mode === "active-passive" && !isDecidedBySites(now) ? now : null),
+    });
+    const { events } = runPlan(plan.value, { checks: [] });
+    return events.flatMap((event) => {
+      if (event.kind === "view")
+        now = { ...now, mode: event.mode as typeof now.mode, epoch: event.epoch, primary: event.primary };
+      if (event.site === "coordinator" || event.site === "edge") validator.know(event);
+      else return contradictions(id, event, validator.hear(event.site, [event]));
+      return [];
+    });
+  });
+  expect(refused.slice(0, 10)).toEqual([]);
+});
+
+/** Ignores faults: the simulator records them at the site, whereas in a live lab the server does. */
+function contradictions(
+  id: string,
+  reported: TraceEvent,
+  accepted: readonly TraceEvent[],
+): readonly string[] {
+  return reported.kind === "fault" || accepted[0] === reported
+    ? []
+    : [`${id}: ${JSON.stringify([reported, accepted[0]])}`];
+}

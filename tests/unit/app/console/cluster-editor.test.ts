@@ -1,0 +1,125 @@
+import { expect, test } from "vitest";
+import {
+  isChosen,
+  type Phrase,
+  type Sentence,
+  selectedTextsOf,
+  tryClusterPatch,
+} from "@/app/_shared/cluster-settings/phrase";
+import { clusterSentencesOf } from "@/app/_shared/cluster-settings/sentences";
+import { guaranteeLinesOf } from "@/app/console/_components/cluster-editor/cost-panel";
+import { systemName } from "@/app/console/_components/cluster-editor/systems";
+import { type Cluster, type ClusterPatch, clusterSchema } from "@/lib/protocol/cluster";
+import { cities } from "@/lib/scenario/cities";
+import { modeDefaults, resolveCluster } from "@/lib/scenario/cluster";
+import { presets } from "@/lib/scenario/presets/all";
+
+const sites = cities.slice(0, 5);
+const phrasesOf = (cluster: Cluster): readonly Phrase[] => {
+  const { main, finePrint } = clusterSentencesOf({ cluster, sites });
+  return [...main, ...finePrint].flat().filter((part): part is Phrase => typeof part !== "string");
+};
+const render = (cluster: Cluster, sentence: Sentence) =>
+  sentence
+    .map((part) => (typeof part === "string" ? part : selectedTextsOf(cluster, part).join(" and ")))
+    .join("");
+
+/** The paths that a patch sets: `sync.count`, `mode`. */
+function pathsOf(patch: ClusterPatch): readonly string[] {
+  return Object.entries(patch).flatMap(([axis, value]) =>
+    typeof value === "object" && value !== null && !Array.isArray(value) && axis !== "upstream"
+      ? Object.keys(value).map((field) => `${axis}.${field}`)
+      : [axis],
+  );
+}
+
+function patchesOf(phrase: Phrase): readonly ClusterPatch[] {
+  switch (phrase.kind) {
+    case "one":
+      return phrase.answers.map(({ patch }) => patch);
+    case "several":
+      return [phrase.patch(phrase.options.map(({ value }) => value))];
+    case "amount":
+      return [phrase.patch(phrase.range[0])];
+    case "rules":
+      return [{ app: { rules: [] } }];
+  }
+}
+
+test("every cluster setting is editable in some sentence", () => {
+  const clusters = [
+    ...presets.flatMap(({ name }) => {
+      const cluster = resolveCluster({ preset: name });
+      return cluster.ok ? [cluster.value] : [];
+    }),
+    ...(["votes", "lease"] as const).map((failover) => ({ ...modeDefaults["active-passive"], failover })),
+    { ...modeDefaults["active-passive"], ack: "sync" as const, guard: { replicas: 1, maxLagMs: 3000 } },
+    { ...modeDefaults["active-active"], merge: "lww-hlc" as const },
+    { ...modeDefaults["active-active"], merge: "app" as const },
+  ];
+  const reached = new Set(clusters.flatMap((each) => phrasesOf(each).flatMap(patchesOf).flatMap(pathsOf)));
+  const axes = Object.entries(modeDefaults.single).flatMap(([axis, value]) =>
+    typeof value === "object" && !Array.isArray(value) && axis !== "upstream"
+      ? Object.keys(value).map((field) => `${axis}.${field}`)
+      : [axis],
+  );
+  // The mode is chosen with the system, in the title.
+  expect(axes.filter((axis) => axis !== "mode" && !reached.has(axis))).toEqual([]);
+});
+
+test("every preset renders as full sentences, and each option gives a valid cluster or a reason", () => {
+  for (const { name, title } of presets) {
+    const cluster = resolveCluster({ preset: name });
+    if (!cluster.ok) throw new Error(name);
+    expect(systemName(cluster.value)).toBe(title);
+    const { main, finePrint } = clusterSentencesOf({ cluster: cluster.value, sites });
+    for (const sentence of [...main, ...finePrint]) {
+      expect(render(cluster.value, sentence), name).toMatch(/^[A-Z0-9].*\.$/);
+      expect(render(cluster.value, sentence), name).not.toContain("a custom setting");
+    }
+    for (const patch of phrasesOf(cluster.value).flatMap(patchesOf)) {
+      const result = tryClusterPatch({ cluster: cluster.value, sites }, patch);
+      if (result.ok) expect(clusterSchema.safeParse(result.value).success, JSON.stringify(patch)).toBe(true);
+      else expect(result.error).toMatch(/\w+ \w+/);
+    }
+  }
+});
+
+test("the selected option appears in the sentence", () => {
+  const start = modeDefaults["active-passive"];
+  const ack = phrasesOf(start)[0];
+  if (ack?.kind !== "one") throw new Error("the first sentence is about writes");
+  for (const answer of ack.answers) {
+    const result = tryClusterPatch({ cluster: start, sites }, answer.patch);
+    if (!result.ok) throw new Error(result.error);
+    expect(isChosen(result.value, answer)).toBe(true);
+    expect(selectedTextsOf(result.value, phrasesOf(result.value)[0] ?? ack)).toEqual([answer.text]);
+  }
+});
+
+test("the durability guarantee matches the system, including conflict losses under last-write-wins", () => {
+  const first = (preset: string) => {
+    const cluster = resolveCluster({ preset });
+    return cluster.ok ? guaranteeLinesOf(cluster.value)[0] : null;
+  };
+  expect(first("dynamodb-global-tables")).toEqual({
+    text: "Conflicting writes are lost",
+    isKept: false,
+  });
+  expect(first("postgres-async")?.text).toBe("Acknowledged writes can be lost");
+  // Yjs acknowledges a write on one disk; etcd waits for a majority.
+  expect(first("yjs")).toEqual({ text: "Writes survive if their city does", isKept: true });
+  expect(first("etcd-raft")?.text).toBe("Acknowledged writes survive");
+});
+
+test("a merge function forces causal delivery", () => {
+  const rules = [{ key: "*", rule: "code", code: "function merge(a) { return a; }" }] as const;
+  const advancedText = (merge: Cluster["merge"]) => {
+    const cluster = { ...modeDefaults["active-active"], merge, app: { rules: [...rules] } };
+    return clusterSentencesOf({ cluster, sites })
+      .finePrint.map((sentence) => render(cluster, sentence))
+      .join(" ");
+  };
+  expect(advancedText("app")).toContain("applied in causal order");
+  expect(advancedText("lww")).toContain("applied on arrival");
+});

@@ -1,0 +1,72 @@
+import { expect, test } from "vitest";
+import { mapModelOf } from "@/app/_shared/map/map-model";
+import type { SiteId } from "@/lib/protocol/ids";
+import { aCity, aPod, aSide, aSite } from "../../../../pictures/lab-builders";
+
+const [mumbai, london, lima] = ["mumbai", "london", "lima"] as SiteId[];
+const sites = [aSite(mumbai as SiteId, { role: "primary" }), aSite(london as SiteId), aSite(lima as SiteId)];
+const labelsOf = (pod: ReturnType<typeof aPod>) =>
+  mapModelOf([], pod).cities.map(({ label }) => label ?? null);
+
+test("labels the primary, but not in active-active mode, even while roles are still changing", () => {
+  expect(labelsOf(aPod(sites))).toEqual(["Mumbai (primary)", null, null]);
+  expect(labelsOf(aPod(sites, {}, "dynamodb-global-tables"))).toEqual([null, null, null]);
+});
+
+test("a diverged primary is still shown as primary", () => {
+  const pod = aPod([aSite(mumbai as SiteId, { role: "primary", status: "diverged" }), ...sites.slice(1)]);
+  expect(mapModelOf([], pod).cities[0]).toMatchObject({ state: "primary", label: "Mumbai (primary)" });
+});
+
+test("no primary is shown on a side that cannot write, even if a site still claims the role", () => {
+  const alone = aSide("Mumbai", [mumbai as SiteId], { canWrite: false, why: "It waits for its copies" });
+  const rest = aSide("The rest", [london, lima] as SiteId[], { leaders: [], canWrite: false });
+  expect(labelsOf(aPod(sites, { sides: [alone, rest] }))).toEqual([null, null, null]);
+  expect(labelsOf(aPod(sites, { sides: [{ ...alone, canWrite: true }, rest] }))).toEqual([
+    "Mumbai (primary)",
+    null,
+    null,
+  ]);
+});
+
+test("a split brain shows both primaries", () => {
+  const two = [mumbai, london].map((id) => aSite(id as SiteId, { role: "primary" }));
+  const sides = [mumbai, london].map((id) => aSide(String(id), [id as SiteId], { leaders: [id as SiteId] }));
+  expect(labelsOf(aPod(two, { sides }))).toEqual(["Mumbai (primary)", "London (primary)"]);
+});
+
+test("with a single server, the other cities are clients, not replicas", () => {
+  const { view, ...pod } = aPod(sites, {}, "single");
+  const { cities } = mapModelOf([], { ...pod, view: { ...view, members: [mumbai as SiteId] } });
+  expect(cities.map(({ state, says }) => [state, says])).toEqual([
+    ["primary", "Mumbai, primary, epoch 1"],
+    ["customer", "London, client"],
+    ["customer", "Lima, client"],
+  ]);
+});
+
+test("voters and learners have different markers", () => {
+  const { view, ...pod } = aPod(sites, {}, "etcd-raft");
+  const { cluster } = view;
+  const twoVote = { ...view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 2 } } };
+  const { cities } = mapModelOf([], { ...pod, view: twoVote });
+  expect(cities.map(({ state }) => state)).toEqual(["primary", "replica", "learner"]);
+  expect(cities[2]?.says).toBe("Lima, replica, epoch 1, non-voting");
+});
+
+test("a client's link leaves a dead primary only after failover", () => {
+  const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
+  const dead = aPod([aSite(mumbai as SiteId, { role: "primary", status: "dead" }), ...sites.slice(1)]);
+  const servers = (primary: SiteId | undefined) =>
+    mapModelOf([pune], { ...dead, view: { ...dead.view, primary: primary ?? null } })
+      .links.filter(({ look }) => look === "serves")
+      .map(({ to }) => to);
+  expect([servers(mumbai), servers(london)]).toEqual([["mumbai"], ["london"]]);
+});
+
+test("in active-active mode, a dead site's client moves to the nearest live site", () => {
+  const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
+  const pod = aPod([aSite(mumbai as SiteId, { status: "dead" }), ...sites.slice(1)], {}, "yjs");
+  const { links } = mapModelOf([pune], { ...pod, view: { ...pod.view, primary: null } });
+  expect(links.filter(({ look }) => look === "serves").map(({ to }) => to)).toEqual(["london"]);
+});

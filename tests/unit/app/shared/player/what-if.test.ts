@@ -1,0 +1,113 @@
+import { expect, test } from "vitest";
+import {
+  fewestLostLabel,
+  filterAndGroupRows,
+  similarFirstLabel,
+} from "@/app/_shared/player/what-if/what-if-groups";
+import { headlineOf } from "@/app/_shared/player/what-if/what-if-text";
+import { allSystemsLabel, comparisonAxesOf } from "@/app/_shared/player/what-if/what-if-variants";
+import type { ClusterPatch } from "@/lib/protocol/cluster";
+import type { SiteId } from "@/lib/protocol/ids";
+import { firstRun } from "@/lib/solo/first-run";
+import type { Script } from "@/lib/solo/scripts";
+import type { WhatIfRow } from "@/lib/solo/what-if";
+
+const mumbai = "mumbai" as SiteId;
+const row = (preset: string, lostWrites: number, downMs: number): WhatIfRow => ({
+  preset,
+  lostWrites,
+  downMs,
+  staleReads: 0,
+  conflicts: 0,
+  unknownOps: 0,
+  writeP50Ms: 1,
+  worstMs: downMs,
+  worstCity: downMs === 0 ? null : mumbai,
+  served: [],
+  sites: 5,
+});
+const changes = comparisonAxesOf(firstRun, "postgres-async");
+const withVariants = (ask: string, rows: readonly WhatIfRow[]) => {
+  const variants = changes.find((change) => change.ask === ask)?.variants ?? [];
+  return rows.flatMap((each) => {
+    const variant = variants.find(({ id }) => id === each.preset);
+    return variant === undefined ? [] : [{ row: each, variant, lostWithoutFaults: null }];
+  });
+};
+
+test("variants change the system or one setting, and the original is first or marked", () => {
+  const [systems, ...answers] = changes;
+  expect(systems?.variants.slice(0, 2).map(({ id }) => id)).toEqual(["postgres-async", "etcd-raft"]);
+  const confirmed = answers.find(({ ask }) => ask === "When is a write acknowledged?");
+  expect(confirmed?.variants.length).toBeGreaterThan(3);
+  expect(confirmed?.variants.filter(({ isMine }) => isMine).map(({ name }) => name)).toEqual([
+    "The primary has it (async)",
+  ]);
+});
+
+test("rows can be searched and grouped; similar systems come first, and the original is never hidden", () => {
+  const rows = withVariants(
+    allSystemsLabel,
+    ["yjs", "etcd-raft", "redis-cluster", "postgres-async", "kafka"].map((name) => row(name, 0, 0)),
+  );
+  const shown = (typed: string, ask: string) =>
+    filterAndGroupRows(rows, { typed, ask }, "postgres-async").map((group) => [
+      group.label,
+      ...group.rows.map(({ variant }) => variant.id),
+    ]);
+  expect(shown("", similarFirstLabel)).toEqual([
+    [null, "postgres-async"],
+    ["Similar to yours", "redis-cluster"],
+    ["Other systems", "yjs", "etcd-raft", "kafka"],
+  ]);
+  expect(shown("", "Who accepts writes?")).toEqual([
+    ["Active-passive: one primary", "redis-cluster", "postgres-async", "kafka"],
+    ["Consensus: a majority commits", "etcd-raft"],
+    ["Active-active: every city", "yjs"],
+  ]);
+  // Valkey is named in the title alone.
+  expect(shown("VALK", fewestLostLabel)).toEqual([[null, "redis-cluster", "postgres-async"]]);
+  expect(shown("no such system", fewestLostLabel)).toEqual([[null, "postgres-async"]]);
+});
+
+test("a run with a custom merge function gets its own row", () => {
+  const code = "function merge(a, b) { return b; }";
+  const app: ClusterPatch["app"] = { rules: [{ key: "cart", rule: "code", code }] };
+  const cluster: ClusterPatch = { mode: "active-active", merge: "app", app };
+  const fromTheStart: Script = { ...firstRun, cluster };
+  const later: Script = { ...firstRun, timeline: [{ atMs: 1000, do: "configure", cluster }] };
+  for (const scenario of [fromTheStart, later]) {
+    const [systems] = comparisonAxesOf(scenario, null);
+    const [own, ...others] = systems?.variants ?? [];
+    expect(own).toMatchObject({ name: "Your merge", isMine: true, script: scenario });
+    expect(others.length).toBeGreaterThan(20);
+    expect(others.filter(({ isMine }) => isMine)).toEqual([]);
+  }
+});
+
+test("the headline gives the run's cost, and names another system only if it loses less", () => {
+  const nameOf = (site: string) => site.toUpperCase();
+  const headline = (rows: readonly WhatIfRow[], whose: "mine" | "class") =>
+    headlineOf(withVariants(allSystemsLabel, rows), true, whose, nameOf);
+  const rows = [row("postgres-async", 26, 2600), row("yjs", 0, 0), row("etcd-raft", 0, 4600)];
+  expect(headline(rows, "mine")).toEqual([
+    "Your system lost 26 writes and left MUMBAI waiting for 2.6 s.",
+    "etcd would have lost none and left MUMBAI waiting for 4.6 s.",
+  ]);
+  expect(headline(rows.slice(0, 2), "class")).toEqual([
+    "Your class lost 26 writes and left MUMBAI waiting for 2.6 s.",
+    "Yjs would have lost none and kept nobody waiting.",
+  ]);
+  const same = [row("postgres-async", 0, 2600), row("etcd-raft", 0, 4600)];
+  expect(headline(same, "mine")).toEqual(["Your system lost nothing and left MUMBAI waiting for 2.6 s."]);
+});
+
+test("the headline says how many writes are lost even with no fault", () => {
+  const rows = withVariants(allSystemsLabel, [row("postgres-async", 119, 0)]).map((each) => ({
+    ...each,
+    lostWithoutFaults: 103,
+  }));
+  expect(headlineOf(rows, true, "mine", String)).toEqual([
+    "Your system lost 119 writes (103 with no fault) and kept nobody waiting.",
+  ]);
+});

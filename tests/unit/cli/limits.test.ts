@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import { printable } from "@/lib/cli/print";
+import { readYaml } from "@/lib/formats/parse/document";
+import { readEdn } from "@/lib/formats/parse/edn";
+import { planOf, planSizeProblem } from "@/lib/scenario/plan";
+
+test("YAML: repeated aliases are accepted, but cyclic or exponential ones are rejected", () => {
+  const rows = Array.from({ length: 300 }, () => "- keys: *k").join("\n");
+  expect(readYaml(`- &k [a, b]\n${rows}`)).toMatchObject({ ok: true, value: { length: 301 } });
+  const tooMuch = { error: expect.stringContaining("expected at most 1 million values") };
+  expect(readYaml("a: &v [*v]")).toMatchObject(tooMuch);
+  const laughs = Array.from({ length: 12 }, (_, i) => `- &n${i + 1} [${`*n${i},`.repeat(9)}]`).join("\n");
+  expect(readYaml(`- &n0 lol\n${laughs}`)).toMatchObject(tooMuch);
+});
+
+test("YAML: accepts 30,000 keys, reports a duplicate key's line and rejects oversized input", () => {
+  const names = Array.from({ length: 30_000 }, (_, i) => `k${i}: 1`);
+  expect(readYaml(names.join("\n"))).toMatchObject({ ok: true });
+  expect(readYaml([...names.slice(0, 9), "k3: 2"].join("\n"))).toMatchObject({
+    error: 'line 10: expected unique keys, found "k3" twice',
+  });
+  expect(readYaml(`name: ${"x".repeat(5_000_000)}`)).toMatchObject({
+    error: expect.stringContaining("at most 2 MB"),
+  });
+});
+
+test("EDN: accepts very long strings and trailing whitespace", () => {
+  const line = `{:process 0, :note "${"x".repeat(3_000_000)}"}`;
+  expect(readEdn(`${line}${"\n ".repeat(100_000)}`)).toMatchObject({ value: { values: { length: 1 } } });
+});
+
+test("scenarios over the operation count or rate limit are rejected with the limit", () => {
+  const busy = (everyMs: number) =>
+    planOf({
+      name: "busy",
+      durationMs: 60_000,
+      sites: ["mumbai", "pune"],
+      traffic: Array.from({ length: 100 }, (_, i) => ({
+        session: `c${i}`,
+        site: "pune",
+        everyMs,
+        keys: ["x"],
+      })),
+    });
+  const [calm, long] = [busy(100), busy(50)];
+  if (!calm.ok || !long.ok) throw new Error("both can be played");
+  expect(planSizeProblem(calm.value)).toBeNull();
+  expect(planSizeProblem(long.value)).toMatchObject({
+    path: "$.traffic",
+    expected: expect.stringContaining("at most 62500 operations with 2 sites, found 120000"),
+  });
+  expect(busy(10)).toMatchObject({
+    error: { path: "$.traffic", expected: expect.stringContaining("at most 5000 operations per second") },
+  });
+});
+
+test("terminal control characters are escaped, and JSON output stays valid", () => {
+  const value = { name: "\u001b[31mred \u009b31m \u202ekcab", text: "a\nb 👩‍🏫" };
+  const shown = printable(`${JSON.stringify(value)}\n`);
+  const controlCharacters = [...shown.trimEnd()].filter((sign) => /\p{Cc}|\u202e/u.test(sign));
+  expect(controlCharacters).toEqual([]);
+  expect(JSON.parse(shown)).toEqual(value);
+});

@@ -1,0 +1,25 @@
+import { expect, test } from "vitest";
+import type { SiteId } from "../../../lib/protocol/ids";
+import { createSiteHealthTracker } from "../../../lib/runtime/edge-clients";
+import { resolveCluster } from "../../../lib/scenario/cluster";
+import { driverOf } from "../../../lib/scenario/drivers";
+
+test("once every site has failed, clients cycle through them again", () => {
+  const cluster = resolveCluster({ preset: "galera" });
+  if (!cluster.ok) throw new Error("galera does not resolve");
+  const driver = driverOf(cluster.value);
+  const sites = ["lima", "pune", "tokyo"] as readonly string[] as readonly SiteId[];
+  const health = createSiteHealthTracker({
+    around: { ask: () => null },
+    now: () => 0,
+    driver: () => driver,
+    members: () => sites,
+  });
+  const next = () => sites.find(health.isWell);
+  const tried = Array.from({ length: 5 }, () => {
+    const site = next();
+    if (site !== undefined) for (let n = 0; n < driver.fall; n += 1) health.tried(site, "UNAVAILABLE");
+    return site;
+  });
+  expect(tried).toEqual(["lima", "pune", "tokyo", "lima", "pune"]);
+});

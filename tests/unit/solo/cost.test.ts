@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { cities } from "@/lib/scenario/cities";
+import { resolveCluster } from "@/lib/scenario/cluster";
+import { priceOf } from "@/lib/solo/cost";
+
+function price(preset: string) {
+  const cluster = resolveCluster({ preset });
+  return cluster.ok ? priceOf(cluster.value, cities.slice(0, 5)) : null;
+}
+
+test("synchronous replication adds latency and loses nothing, while asynchronous loses votes in a failover", () => {
+  const [asynchronous, synchronous] = [price("postgres-async"), price("postgres-sync")];
+  expect(asynchronous?.lost).toBeGreaterThan(2);
+  expect(synchronous?.lost).toBe(0);
+  expect(synchronous?.voteMs).toBeGreaterThan(1.5 * (asynchronous?.voteMs ?? 0));
+  expect(synchronous?.downMs).toBeGreaterThan(asynchronous?.downMs ?? 0);
+});
+
+test("a single server stays down after a crash, while active-active has no downtime", () => {
+  expect(price("single")).toMatchObject({ downMs: null, lost: 0 });
+  expect(price("yjs")).toMatchObject({ downMs: 0, lost: 0 });
+});
+
+test("clients follow a replica's redirect to the primary", () => {
+  expect(price("kafka")?.voteMs).toBeGreaterThan(price("postgres-async")?.voteMs ?? 0);
+});
+
+test.each([
+  ["redis-sentinel", "postgres-async"],
+  ["sql-server-always-on", "postgres-sync"],
+  ["mysql-group-replication", "etcd-raft"],
+])(
+  "%s replicas reject writes, so the driver finds the primary and latency is at least that of %s",
+  (preset, baseline) => {
+    expect(price(preset)?.voteMs).toBeGreaterThanOrEqual(price(baseline)?.voteMs ?? Number.NaN);
+  },
+);
