@@ -60,6 +60,8 @@ export function createConductor(options: ConductorOptions): Conductor {
   let isClosed = false;
   /** Serialises command execution. */
   let commandQueue: Promise<void> = Promise.resolve();
+  /** The round whose pod is open. It trails the lesson's round while the previous act's pod is being replaced. */
+  let openRound = running().way.run?.round;
   let cancel = clock.after(tickMs, tick);
   const results = createResults({
     ...options,
@@ -97,6 +99,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     switch (command.do) {
       case "form":
         await replacePod(command);
+        openRound = command.round;
         return;
       case "disband":
         if (pod !== undefined) await options.closePod(pod.id);
@@ -143,6 +146,7 @@ export function createConductor(options: ConductorOptions): Conductor {
     // After a restart of the server the act waits until its whole trace has been read again: its next step may depend
     // on it.
     if (way.run === null || pod === undefined || !pod.isComplete()) return;
+    if (way.run.round !== openRound) return;
     dispatch({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
     results.refresh();
   }
