@@ -87,7 +87,7 @@ function filesUnder(folder: string): string[] {
 const sources = ["lib", "server", "app", "tests"].flatMap(filesUnder).filter((file) => /\.tsx?$/.test(file));
 const text = new Map(sources.map((file) => [file, readFileSync(join(root, file), "utf8")]));
 
-/** A file's static and dynamic imports, as root-relative paths or package names. */
+/** A file's imports, as root-relative paths or package names. Read as text: TypeScript 7 has no compiler API. */
 function importsOf(file: string): string[] {
   const found = (text.get(file) ?? "").matchAll(/(?:from\s+|import\s*\(\s*|import\s+)"([^"]+)"/g);
   return [...found].map(([, name = ""]) => {

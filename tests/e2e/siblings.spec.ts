@@ -76,7 +76,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
   await rule.getByLabel("1. Key or prefix*").fill("cart*");
   await rule.getByLabel("Merge strategy").selectOption("union");
   await applySettings(console);
-  await expect(first.page.getByText("Application rules").first()).toBeVisible();
+  await expect(first.page.getByText('merge rule "Application rules"')).toBeVisible();
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
   expect((await run(first, "put", "cart:9", ["tea"])).status).toBe("ok");
   expect((await run(second, "put", "cart:9", ["rice"])).status).toBe("ok");

@@ -19,6 +19,8 @@ test("WebKit: a student joins, predicts and votes, and the vote reaches Chromium
   await command(server, lab, { do: "next" });
   await webkit.click("Certainly");
   await command(server, lab, { do: "next" });
+  // Until the cluster has started, the button can be disabled between finding and clicking it.
+  await expect.poll(() => webkit.evaluate("faultline.state().act.step"), { timeout: 60_000 }).toBe("see");
   await webkit.click("Vote");
   await webkit.shows("Saved");
   const key = await webkit.evaluate("faultline.state().act.task.key");
