@@ -62,7 +62,7 @@ export type Config = {
   readonly publicUrl: URL | null;
   readonly allowedHosts: readonly string[];
   readonly trustProxy: number;
-  readonly iceServers: IceValidation["taken"];
+  readonly iceServers: IceValidation["valid"];
   readonly turn: TurnServer | null;
   /** Messages about non-fatal configuration problems. */
   readonly warnings: readonly string[];
@@ -107,11 +107,11 @@ export function readConfig(env: Readonly<Record<string, string | undefined>>): R
     publicUrl: values.PUBLIC_URL === undefined ? null : new URL(values.PUBLIC_URL),
     allowedHosts: values.ALLOWED_HOSTS,
     trustProxy: values.TRUST_PROXY,
-    iceServers: ice.taken,
+    iceServers: ice.valid,
     turn:
       values.TURN_SECRET === undefined
         ? null
-        : { urls: turn.taken.map(({ urls }) => urls), secret: values.TURN_SECRET },
+        : { urls: turn.valid.map(({ urls }) => urls), secret: values.TURN_SECRET },
     warnings: [...ice.refused, ...turn.refused],
     labTtlMs: values.LAB_TTL_HOURS * 3_600_000,
     labsPerHour: values.LABS_PER_HOUR,
@@ -133,7 +133,7 @@ export function settingProblem(name: SettingName, value: string): string | null 
 
 type IceServer = ClaimReply["iceServers"][number];
 /** The valid ICE servers, and a warning for each invalid one. */
-type IceValidation = { readonly taken: readonly IceServer[]; readonly refused: readonly string[] };
+type IceValidation = { readonly valid: readonly IceServer[]; readonly refused: readonly string[] };
 
 const entrySchema = z.object({
   urls: z.union([z.string(), z.array(z.string()).min(1)]),
@@ -155,7 +155,7 @@ const usernameMax = 509;
  * names the source in warnings.
  */
 export function validateIceServers(setting: string, entries: readonly unknown[]): IceValidation {
-  const taken: IceServer[] = [];
+  const valid: IceServer[] = [];
   const refused: string[] = [];
   for (const [i, entry] of entries.entries()) {
     const parsed = entrySchema.safeParse(entry);
@@ -168,11 +168,11 @@ export function validateIceServers(setting: string, entries: readonly unknown[])
     const { urls: given, ...credentials } = parsed.data;
     for (const urls of [given].flat().map((url) => url.trim())) {
       const why = problemOf(urls, credentials);
-      if (why === null) taken.push({ urls, ...credentials });
+      if (why === null) valid.push({ urls, ...credentials });
       else refuse(` (${urls})`, why);
     }
   }
-  return { taken, refused };
+  return { valid, refused };
 }
 
 /** Why a browser would reject this server, or null. */

@@ -13,11 +13,11 @@ export type RateLimits = {
   /** Whether this address may look up the code. */
   readonly mayLookUp: (address: string, code: LabCode | null) => Promise<boolean>;
   /** Records a correct code, which exempts that lab from the address's guess limit. */
-  readonly right: (address: string, code: LabCode) => void;
+  readonly recordSuccess: (address: string, code: LabCode) => void;
   /** Counts a wrong code, secret or key. */
-  readonly wrong: (address: string) => Promise<void>;
+  readonly recordFailure: (address: string) => Promise<void>;
   /** Records that a seat has flooded the server. */
-  readonly flooded: (seat: string) => void;
+  readonly recordFlood: (seat: string) => void;
   /** False for a while after a seat has flooded. */
   readonly mayConnect: (seat: string) => boolean;
 };
@@ -42,11 +42,11 @@ export function createRateLimits(labsPerHour: number): RateLimits {
       const found = await guesses.get(address);
       return found === null || found.consumedPoints < wrongPerMinute;
     },
-    right: (address, code) => knownLabs.set(`${address} ${code}`, true),
-    async wrong(address) {
+    recordSuccess: (address, code) => knownLabs.set(`${address} ${code}`, true),
+    async recordFailure(address) {
       await take(guesses, address);
     },
-    flooded: (seat) => floods.set(seat, performance.now()),
+    recordFlood: (seat) => floods.set(seat, performance.now()),
     mayConnect: (seat) => performance.now() - (floods.get(seat) ?? Number.NEGATIVE_INFINITY) > floodPauseMs,
   };
 }

@@ -104,11 +104,11 @@ export async function openStore({
   redisUrl,
   dataDir,
 }: Config): Promise<Pick<LabServerOptions, "store" | "join">> {
-  const onOlder = (copy: string) =>
+  const onMigrate = (copy: string) =>
     process.stdout.write(
       `The labs in ${dataDir} are from an older Faultline and are being migrated. A backup is in ${copy}.\n`,
     );
-  if (redisUrl === null) return { store: await createSqliteStore(dataDir, { onOlder }) };
+  if (redisUrl === null) return { store: await createSqliteStore(dataDir, { onMigrate }) };
   const { openPeers } = await import("./peers/peers");
   return openPeers(redisUrl);
 }

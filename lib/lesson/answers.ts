@@ -32,11 +32,11 @@ export function expectedAnswers({ predict, expect }: Pick<Act, "predict" | "expe
  */
 export function verdictOf(
   act: Pick<Act, "predict" | "expect">,
-  { step, hurried, isOffScript }: Pick<ActRun, "step" | "hurried" | "isOffScript">,
+  { step, fastForwardedStep, isOffScript }: Pick<ActRun, "step" | "fastForwardedStep" | "isOffScript">,
   measures: Measures,
 ): Pick<ActResult, "truth" | "isTooShort"> {
   const truth = act.predict && correctAnswerOf(act.predict, measures);
-  const ranAsPlanned = step === "explain" && hurried === null && !isOffScript;
+  const ranAsPlanned = step === "explain" && fastForwardedStep === null && !isOffScript;
   const isConclusive = truth === null || ranAsPlanned || expectedAnswers(act).includes(truth);
   return isConclusive ? { truth } : { truth: null, isTooShort: true };
 }

@@ -33,7 +33,7 @@ export function failsPrimary(line: BreakVerb): boolean {
 
 /** Keeps `$leader` on a primary that fails early, so that the script does not go on to fail its successor too. */
 export function trackPrimary(act: Act, run: ActRun, progress: Progress): ActRun {
-  if (progress.failed === undefined || run.hasLeaderFailed || run.asking !== null) return run;
+  if (progress.failed === undefined || run.hasLeaderFailed || run.manualStep !== null) return run;
   if (act.break.findIndex(failsPrimary) < run.done) return run;
   if (run.leader !== null && isDown(run.leader, progress))
     return run.step === "predict" ? run : { ...run, hasLeaderFailed: true, isOffScript: true };
@@ -62,8 +62,8 @@ export function startManualStep(
   return {
     run: {
       ...run,
-      asking: { do: line.do, sites: students, done: [], isOverdue: false },
-      sentAway: isDisruptive(line.do) ? [...run.sentAway, ...sites] : run.sentAway,
+      manualStep: { do: line.do, sites: students, done: [], isOverdue: false },
+      scriptedAbsences: isDisruptive(line.do) ? [...run.scriptedAbsences, ...sites] : run.scriptedAbsences,
       isOffScript:
         run.isOffScript || (line.do === "restart" && students.some((site) => !isDown(site, progress))),
     },
@@ -71,25 +71,28 @@ export function startManualStep(
   };
 }
 
-/** Notices who has done the step. `asking` becomes null once all have, or the lab has done it for the rest. */
+/** Notices who has done the step. `manualStep` becomes null once all have, or the lab has done it for the rest. */
 export function pollManualStep(line: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
-  const { asking } = run;
-  if (asking === null) return { run, commands: [] };
-  const pending = pendingIn(asking);
-  const noticed = pending.filter((site) => hasHappened[asking.do](site, progress));
-  const notes = noticed.map((site): LessonCommand => ({ do: "note", verb: asking.do, site }));
+  const { manualStep } = run;
+  if (manualStep === null) return { run, commands: [] };
+  const pending = pendingIn(manualStep);
+  const noticed = pending.filter((site) => hasHappened[manualStep.do](site, progress));
+  const notes = noticed.map((site): LessonCommand => ({ do: "note", verb: manualStep.do, site }));
   const rest = pending.filter((site) => !noticed.includes(site));
-  if (rest.length > 0 && !asking.isOverdue && atMs < deadlineOf(line, run)) {
-    const done = [...asking.done, ...noticed];
-    return { run: noticed.length === 0 ? run : { ...run, asking: { ...asking, done } }, commands: notes };
+  if (rest.length > 0 && !manualStep.isOverdue && atMs < deadlineOf(line, run)) {
+    const done = [...manualStep.done, ...noticed];
+    return {
+      run: noticed.length === 0 ? run : { ...run, manualStep: { ...manualStep, done } },
+      commands: notes,
+    };
   }
   const injected: readonly LessonCommand[] =
-    asking.do === "heal"
+    manualStep.do === "heal"
       ? [{ do: "perform", verb: { do: "heal" } }]
       : rest.map((site) => injection(line, site));
-  const isLeftDown = asking.do === "restart" && rest.some((site) => isOffline(site, progress));
+  const isLeftDown = manualStep.do === "restart" && rest.some((site) => isOffline(site, progress));
   return {
-    run: { ...run, asking: null, isOffScript: run.isOffScript || isLeftDown },
+    run: { ...run, manualStep: null, isOffScript: run.isOffScript || isLeftDown },
     commands: [...notes, ...injected],
   };
 }
@@ -102,10 +105,14 @@ export function assistStudent(
 ): LessonTurn {
   const { run } = state;
   const line = lesson.acts[run?.index ?? -1]?.break[run?.done ?? -1];
-  if (line === undefined || run?.asking?.do !== event.do || !pendingIn(run.asking).includes(event.site))
+  if (
+    line === undefined ||
+    run?.manualStep?.do !== event.do ||
+    !pendingIn(run.manualStep).includes(event.site)
+  )
     return { state, commands: [] };
-  const asking = { ...run.asking, done: [...run.asking.done, event.site] };
-  return { state: { ...state, run: { ...run, asking } }, commands: [injection(line, event.site)] };
+  const manualStep = { ...run.manualStep, done: [...run.manualStep.done, event.site] };
+  return { state: { ...state, run: { ...run, manualStep } }, commands: [injection(line, event.site)] };
 }
 
 export function deadlineOf({ byHand }: BreakVerb, { lastMs }: ActRun): number {

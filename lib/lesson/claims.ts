@@ -188,8 +188,8 @@ export function measuredClaims(
 ): readonly { readonly says: string; readonly measured: string }[] {
   return claims.flatMap(({ says, acts: ids, measured }) => {
     const results = ids.flatMap((id) => acts.find((act) => act.id === id)?.result ?? []);
-    const words = results.map(measured).find((found) => found !== null);
-    return words === undefined ? [] : [{ says, measured: words }];
+    const text = results.map(measured).find((found) => found !== null);
+    return text === undefined ? [] : [{ says, measured: text }];
   });
 }
 

@@ -82,11 +82,11 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
   const { run } = state;
   if (run === null)
     return state.isOver ? ok(withoutCommands(state)) : begin(lesson, state, event, 0, "predict");
-  if (run.turnedAtMs !== null && event.atMs - run.turnedAtMs < nextDebounceMs)
+  if (run.autoAdvancedAtMs !== null && event.atMs - run.autoAdvancedAtMs < nextDebounceMs)
     return ok(withoutCommands(state));
   const to = (step: ActStep, change: Partial<ActRun> = {}) => ({
     ...state,
-    run: { ...run, step, sinceMs: event.atMs, turnedAtMs: null, ...change },
+    run: { ...run, step, sinceMs: event.atMs, autoAdvancedAtMs: null, ...change },
   });
   switch (run.step) {
     case "predict":
@@ -94,17 +94,20 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
       if (lesson.acts[run.index]?.task.do === "merge") return ok(withoutCommands(to("explain")));
       return ok({ state: to("break", { lastMs: event.atMs }), commands: trafficOf(lesson, run.index) });
     case "break":
-      if ((run.done > 0 || run.asking !== null) && event.atMs - run.lastMs < nextDebounceMs)
+      if ((run.done > 0 || run.manualStep !== null) && event.atMs - run.lastMs < nextDebounceMs)
         return ok(withoutCommands(state));
       return ok(
         withoutCommands(
-          to("see", { hurried: run.done, asking: run.asking && { ...run.asking, isOverdue: true } }),
+          to("see", {
+            fastForwardedStep: run.done,
+            manualStep: run.manualStep && { ...run.manualStep, isOverdue: true },
+          }),
         ),
       );
     case "see": {
       const isHealed = lesson.acts[run.index]?.heal === true;
       return ok({
-        state: to("explain", { hurried: run.done, asking: null }),
+        state: to("explain", { fastForwardedStep: run.done, manualStep: null }),
         commands: isHealed ? [{ do: "heal" }] : [],
       });
     }
@@ -163,18 +166,18 @@ function begin(
     step,
     sinceMs: atMs,
     formation,
-    pod: "unseen",
+    pod: "unchecked",
     places: null,
     sites: formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
     done: 0,
     lastMs: atMs,
     savedBefore: {},
-    turnedAtMs: null,
-    hurried: step === "see" ? 0 : null,
-    asking: null,
+    autoAdvancedAtMs: null,
+    fastForwardedStep: step === "see" ? 0 : null,
+    manualStep: null,
     leader: null,
     hasLeaderFailed: false,
-    sentAway: [],
+    scriptedAbsences: [],
     isOffScript: false,
     showsTakeaway: false,
   };

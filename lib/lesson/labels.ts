@@ -18,8 +18,8 @@ export function nextButtonLabel(
       if (act.task.do === "merge") return "Show the solution";
       return act.predict === null ? "Start" : "Close predictions and start";
     case "break":
-      if (run.asking !== null)
-        return isDisruptive(run.asking.do) ? "Do it for them" : "Stop waiting for them";
+      if (run.manualStep !== null)
+        return isDisruptive(run.manualStep.do) ? "Do it for them" : "Stop waiting for them";
       return breakStepLabel(act, run.done) ?? "Watch";
     case "see":
       return act.heal && act.break.length > 0 ? "Heal and show the result" : "Show the result";
@@ -70,8 +70,8 @@ const taskPrompts: Readonly<Record<Act["task"]["do"], string>> = {
 };
 
 function inAMoment(line: BreakVerb, cluster: Act["cluster"]): string {
-  const words = describeStep(line, cluster);
-  return `In a moment we ${words.charAt(0).toLowerCase()}${words.slice(1)}.`;
+  const text = describeStep(line, cluster);
+  return `In a moment we ${text.charAt(0).toLowerCase()}${text.slice(1)}.`;
 }
 
 const requests: Readonly<Record<HandStep["do"], string>> = {

@@ -56,10 +56,12 @@ export function lessonSnapshot(
   };
 }
 
-function handsOn(act: Act, { asking }: ActRun) {
+function handsOn(act: Act, { manualStep }: ActRun) {
   const forMs = offlineForMs(act);
   return {
-    ...(asking !== null && { byHand: { do: asking.do, sites: asking.sites, done: asking.done } }),
+    ...(manualStep !== null && {
+      byHand: { do: manualStep.do, sites: manualStep.sites, done: manualStep.done },
+    }),
     ...(forMs !== null && { offlineForMs: forMs }),
   };
 }
@@ -113,7 +115,7 @@ function teacherScript(act: Act, run: ActRun, { results }: LessonState): string 
     return "Nobody can write yet: we are still waiting for a site to come back.";
   if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
     return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
-  if (run.asking !== null) return requests[run.asking.do];
+  if (run.manualStep !== null) return requests[run.manualStep.do];
   return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
 }
 
@@ -167,14 +169,14 @@ export function countsOf({ id, predict }: Act, { answers }: LessonState): number
 }
 
 function isForming({ pod }: ActRun, progress: Progress | null): boolean {
-  return pod !== "at-work" && progress?.isReady !== true;
+  return pod !== "ready" && progress?.isReady !== true;
 }
 
 /** Tells the class what the next fault is waiting for. */
 function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | null {
   if (progress === null || run.step === "predict" || run.step === "explain") return null;
   if (isForming(run, progress)) return "The cluster is starting up.";
-  if (run.asking !== null) return `${run.asking.done.length} of ${run.asking.sites.length} done.`;
+  if (run.manualStep !== null) return `${run.manualStep.done.length} of ${run.manualStep.sites.length} done.`;
   const gate = act.break[run.done]?.when;
   return gate === undefined || isGateUnreachable(gate, run)
     ? null

@@ -86,27 +86,27 @@ export type ActRun = {
   readonly sinceMs: number;
   readonly formation: Formation;
   readonly sites: readonly PlacedSite[];
-  /** Faults and timers wait until the pod has been ready once (`at-work`). */
-  readonly pod: "unseen" | "awaited" | "at-work";
+  /** Faults and timers wait until the pod has been ready once (`ready`). */
+  readonly pod: "unchecked" | "starting" | "ready";
   /** Null until the first verb of the act needs them. */
   readonly places: ResolvedPlaceholders | null;
   /** The number of completed break steps. `lastMs` is the time of the latest, or of the start of the break. */
   readonly done: number;
   readonly lastMs: number;
   /** Index of the step that the teacher fast-forwarded, which is due at once. Null if there is none. */
-  readonly hurried: number | null;
+  readonly fastForwardedStep: number | null;
   /** Acknowledged writes per city when the last break step completed. */
   readonly savedBefore: Readonly<Record<string, number>>;
   /** When this step started, if it did so automatically. Used to debounce Next. */
-  readonly turnedAtMs: number | null;
+  readonly autoAdvancedAtMs: number | null;
   /** The step that students are being asked to carry out, since `lastMs`. */
-  readonly asking: (HandStep & { readonly isOverdue: boolean }) | null;
+  readonly manualStep: (HandStep & { readonly isOverdue: boolean }) | null;
   /** The site that `$leader` will name. It follows failovers, but stays with a primary that fails before its turn. */
   readonly leader: SiteId | null;
   /** That primary has failed already, which counts as the step that would have failed it. */
   readonly hasLeaderFailed: boolean;
   /** Sites that are away because the act asked for it. */
-  readonly sentAway: readonly SiteId[];
+  readonly scriptedAbsences: readonly SiteId[];
   /** Students failed or restored a site at another time than the act planned. */
   readonly isOffScript: boolean;
 };

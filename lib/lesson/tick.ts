@@ -30,36 +30,40 @@ export function applyTick(
   if (before.step === "explain") return idle;
   const tracked = trackPrimary(act, before, progress);
   const run = before.step === "predict" ? tracked : trackPodReadiness(tracked, atMs, progress);
-  if (run.pod !== "at-work") return run === before ? idle : { state: { ...state, run }, commands: [] };
-  const broken = runDueSteps(act, run, atMs, progress);
-  const isBreakComplete = broken.run.done === act.break.length;
+  if (run.pod !== "ready") return run === before ? idle : { state: { ...state, run }, commands: [] };
+  const afterSteps = runDueSteps(act, run, atMs, progress);
+  const isBreakComplete = afterSteps.run.done === act.break.length;
   const isPlayed =
     state.played[act.id] === run.round ||
-    (!isBreakComplete && broken.run.done === 0 && broken.run.asking === null);
+    (!isBreakComplete && afterSteps.run.done === 0 && afterSteps.run.manualStep === null);
   const played = isPlayed ? state.played : { ...state.played, [act.id]: run.round };
   const to = (step: ActRun["step"]): LessonState => ({
     ...state,
     played,
-    run: { ...broken.run, step, sinceMs: atMs, turnedAtMs: atMs },
+    run: { ...afterSteps.run, step, sinceMs: atMs, autoAdvancedAtMs: atMs },
   });
-  if (isBreakComplete && run.step === "break") return { state: to("see"), commands: broken.commands };
-  if (isBreakComplete && run.step === "see" && atMs - Math.max(run.sinceMs, broken.run.lastMs) >= act.seeMs) {
+  if (isBreakComplete && run.step === "break") return { state: to("see"), commands: afterSteps.commands };
+  if (
+    isBreakComplete &&
+    run.step === "see" &&
+    atMs - Math.max(run.sinceMs, afterSteps.run.lastMs) >= act.seeMs
+  ) {
     return {
       state: to("explain"),
-      commands: act.heal ? [...broken.commands, { do: "heal" }] : broken.commands,
+      commands: act.heal ? [...afterSteps.commands, { do: "heal" }] : afterSteps.commands,
     };
   }
-  return broken.run === before && isPlayed
+  return afterSteps.run === before && isPlayed
     ? idle
-    : { state: { ...state, played, run: broken.run }, commands: broken.commands };
+    : { state: { ...state, played, run: afterSteps.run }, commands: afterSteps.commands };
 }
 
 /** Starts the act's timers once the pod accepts writes, so that start-up time does not count. */
 function trackPodReadiness(run: ActRun, atMs: number, { isReady }: Progress): ActRun {
-  if (run.pod === "at-work") return run;
+  if (run.pod === "ready") return run;
   if (isReady || run.hasLeaderFailed || atMs - run.lastMs >= readyTimeoutMs)
-    return { ...run, pod: "at-work", lastMs: run.pod === "awaited" ? atMs : run.lastMs };
-  return run.pod === "awaited" ? run : { ...run, pod: "awaited" };
+    return { ...run, pod: "ready", lastMs: run.pod === "starting" ? atMs : run.lastMs };
+  return run.pod === "starting" ? run : { ...run, pod: "starting" };
 }
 
 /** Runs every step that is due, stopping at one that waits for students. */
@@ -71,12 +75,13 @@ function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress):
     commands.push(...turn.commands);
   }
   for (const line of act.break.slice(start.done)) {
-    if (run.asking === null) {
-      if (run.done !== run.hurried && !isDoneEarly(line, run) && !isDue(line, run, atMs, progress)) break;
+    if (run.manualStep === null) {
+      if (run.done !== run.fastForwardedStep && !isDoneEarly(line, run) && !isDue(line, run, atMs, progress))
+        break;
       take(beginStep(act, line, { ...run, lastMs: atMs }, progress));
     }
     take(pollManualStep(line, run, atMs, progress));
-    if (run.asking !== null) break;
+    if (run.manualStep !== null) break;
     run = { ...run, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy };
   }
   return { run, commands };
@@ -100,7 +105,7 @@ function beginStep(act: Act, line: BreakVerb, before: ActRun, progress: Progress
   if (isDoneEarly(line, before)) {
     const verb = line.do === "isolate" ? "isolate" : "crash";
     return {
-      run: { ...run, sentAway: [...run.sentAway, ...places.$leader] },
+      run: { ...run, scriptedAbsences: [...run.scriptedAbsences, ...places.$leader] },
       commands: places.$leader.map((site) => ({ do: "note", verb, site })),
     };
   }
@@ -118,10 +123,10 @@ function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress
 
 /** When the act will advance to its next fault or its result. Null if that depends on more than time. */
 export function nextTransitionAt(act: Act, run: ActRun, progress: Progress): number | null {
-  if (run.step === "predict" || run.step === "explain" || run.pod !== "at-work") return null;
+  if (run.step === "predict" || run.step === "explain" || run.pod !== "ready") return null;
   const line = act.break[run.done];
   if (line === undefined) return Math.max(run.sinceMs, run.lastMs) + act.seeMs;
-  if (run.asking !== null) return deadlineOf(line, run);
+  if (run.manualStep !== null) return deadlineOf(line, run);
   const { afterMs, when } = line;
   const waitMs = when !== undefined && isGateUnreachable(when, run) ? Math.max(afterMs, when.byMs) : afterMs;
   const atMs = run.lastMs + waitMs;

@@ -39,7 +39,7 @@ export type Carrier = {
    */
   readonly beat: (isLate: boolean) => void;
   /** True if a frame arrived from the peer recently. */
-  readonly isHeard: () => boolean;
+  readonly isAlive: () => boolean;
   readonly path: () => { readonly via: LinkVia; readonly relayReason: string | null };
   readonly waitingBytes: () => number;
   readonly close: () => void;
@@ -49,7 +49,7 @@ type CarrierEvents = {
   readonly onMessage: (lane: Lane, port: FramePort, payload: Uint8Array) => void;
   /** The peer's carrier has restarted, so both streams begin again. What was in flight is lost. */
   readonly onLost: () => void;
-  /** `isHeard()` or `path()` may have changed. */
+  /** `isAlive()` or `path()` may have changed. */
   readonly onChange: () => void;
 };
 
@@ -96,7 +96,7 @@ export function createCarrier(
   });
   const monitor = createPathMonitor({
     timing,
-    ask: () => sendAck(true),
+    sendProbe: () => sendAck(true),
     onQuietChange() {
       if (usesDirect()) sender.pump();
       else resendViaRelay();
@@ -114,7 +114,7 @@ export function createCarrier(
     onClosed() {
       // The peer may have died with the path. Unless the relay carries the traffic already, it counts as down until
       // it answers there.
-      if (!monitor.isQuiet()) presence.forget();
+      if (!monitor.isQuiet()) presence.markDown();
       monitor.end();
       sendAck(true);
       resendViaRelay();
@@ -122,7 +122,7 @@ export function createCarrier(
     },
     onFrame(bytes) {
       unconfirmed = [];
-      monitor.heard();
+      monitor.recordFrame();
       receive(bytes);
     },
     onDrain: () => sender.pump(),
@@ -136,9 +136,10 @@ export function createCarrier(
   function transmit(lane: Lane, frame: Frame): boolean {
     const bytes = encodeFrame(frame);
     if (!usesDirect()) return relay.send(peer, lane, bytes);
-    const isTaken = direct?.send(lane, bytes) === true;
-    if (isTaken && frame.kind === "datagram" && unconfirmed.length < maxUnconfirmed) unconfirmed.push(bytes);
-    return isTaken;
+    const isAccepted = direct?.send(lane, bytes) === true;
+    if (isAccepted && frame.kind === "datagram" && unconfirmed.length < maxUnconfirmed)
+      unconfirmed.push(bytes);
+    return isAccepted;
   }
 
   /** Where the relay cannot be reached either, a silent direct path is better than none. */
@@ -156,12 +157,12 @@ export function createCarrier(
   /** Probes a silent direct path, so that the other end learns when it works again. */
   function probeDirect(): void {
     if (!monitor.isQuiet() || !direct?.isOpen()) return;
-    direct.send("stream", encodeFrame({ kind: "ack", ...head(), ...receiver.progress(), asks: true }));
+    direct.send("stream", encodeFrame({ kind: "ack", ...head(), ...receiver.progress(), wantsReply: true }));
   }
 
   function sendAck(wantsReply: boolean): void {
-    ack.settled();
-    if (!isClosed) transmit("stream", { kind: "ack", ...head(), ...receiver.progress(), asks: wantsReply });
+    ack.clear();
+    if (!isClosed) transmit("stream", { kind: "ack", ...head(), ...receiver.progress(), wantsReply });
   }
 
   function receive(bytes: Uint8Array): void {
@@ -171,21 +172,21 @@ export function createCarrier(
       return;
     }
     if (isClosed) return;
-    const instanceAge = presence.meet(decoded.value.instance);
+    const instanceAge = presence.checkInstance(decoded.value.instance);
     if (instanceAge === "old") return;
-    if (instanceAge === "anew") {
+    if (instanceAge === "restarted") {
       events.onLost();
       abandon();
     }
-    const wasAlive = presence.isHeard();
-    presence.heard();
+    const wasAlive = presence.isAlive();
+    presence.recordFrame();
     if (!wasAlive) events.onChange();
     handle(decoded.value);
   }
 
   function abandon(): void {
     sender.reset();
-    presence.forget();
+    presence.markDown();
     events.onChange();
   }
 
@@ -193,7 +194,7 @@ export function createCarrier(
     switch (frame.kind) {
       case "ack":
         sender.acknowledged(frame.epoch, frame.next);
-        if (frame.asks) sendAck(false);
+        if (frame.wantsReply) sendAck(false);
         return;
       case "datagram":
         if (!options.isDead(frame.stamp)) events.onMessage("replication", frame.port, frame.payload);
@@ -201,7 +202,7 @@ export function createCarrier(
       case "stream":
         if (options.isDead(frame.stamp)) return;
         receiver.receive(frame);
-        ack.owe();
+        ack.schedule();
         return;
       default:
         unreachable(frame);
@@ -236,7 +237,7 @@ export function createCarrier(
       probeDirect();
       if (!isLate && isDead) direct?.rebuild("the direct connection timed out");
     },
-    isHeard: presence.isHeard,
+    isAlive: presence.isAlive,
     path() {
       if (direct === undefined)
         return { via: "relay", relayReason: peer.relayed ?? "WebRTC is not available in this browser" };
@@ -250,7 +251,7 @@ export function createCarrier(
     close() {
       isClosed = true;
       monitor.end();
-      ack.settled();
+      ack.clear();
       sender.reset();
       direct?.stop();
     },
@@ -263,21 +264,21 @@ const ackEvery = 16;
 
 type DelayedAck = {
   /** Records a received fragment. */
-  readonly owe: () => void;
+  readonly schedule: () => void;
   /** Clears the pending acknowledgement once it is sent or abandoned. */
-  readonly settled: () => void;
+  readonly clear: () => void;
 };
 
 function createDelayedAck(timing: Timing, send: () => void): DelayedAck {
   let unacked = 0;
   let cancel: (() => void) | null = null;
   return {
-    owe() {
+    schedule() {
       unacked += 1;
       if (unacked >= ackEvery) send();
       else cancel ??= timing.after(ackDelayMs, send);
     },
-    settled() {
+    clear() {
       cancel?.();
       cancel = null;
       unacked = 0;
@@ -295,13 +296,13 @@ const relayedSilenceMs = 70_000;
 
 /** Tracks the liveness and instance number of the peer's carrier. */
 type Presence = {
-  /** Classifies a frame's instance: `old` is ignored, and `anew` means the peer restarted both streams. */
-  readonly meet: (instance: number) => "old" | "known" | "anew";
-  readonly heard: () => void;
+  /** Classifies a frame's instance: `old` is ignored, and `restarted` means the peer restarted both streams. */
+  readonly checkInstance: (instance: number) => "old" | "known" | "restarted";
+  readonly recordFrame: () => void;
   /** True if a frame arrived within the timeout. */
-  readonly isHeard: () => boolean;
+  readonly isAlive: () => boolean;
   /** Marks the peer as down until its next frame. */
-  readonly forget: () => void;
+  readonly markDown: () => void;
 };
 
 function createPresence(timing: Timing, timeoutMs: number): Presence {
@@ -309,17 +310,17 @@ function createPresence(timing: Timing, timeoutMs: number): Presence {
   let peerInstance = 0;
   let lastFrameAt = Number.NEGATIVE_INFINITY;
   return {
-    meet(instance) {
+    checkInstance(instance) {
       if (instance < peerInstance) return "old";
       const hasRestarted = peerInstance !== 0 && instance > peerInstance;
       peerInstance = instance;
-      return hasRestarted ? "anew" : "known";
+      return hasRestarted ? "restarted" : "known";
     },
-    heard() {
+    recordFrame() {
       lastFrameAt = timing.now();
     },
-    isHeard: () => timing.now() - lastFrameAt < timeoutMs,
-    forget() {
+    isAlive: () => timing.now() - lastFrameAt < timeoutMs,
+    markDown() {
       lastFrameAt = Number.NEGATIVE_INFINITY;
     },
   };

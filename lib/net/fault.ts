@@ -48,7 +48,7 @@ const draws = { loss: 0, duplicate: 1, reorder: 2, transit: 3, secondTransit: 4,
 
 /** Mutable state of one direction. */
 type Direction = {
-  readonly chance: KeyedRandom;
+  readonly random: KeyedRandom;
   condition: LinkCondition;
   isHealthy: boolean;
   generation: number;
@@ -60,7 +60,7 @@ type Direction = {
 /** Creates the model of a healthy direction. `seed` and `name` key its random draws. */
 export function createFaultModel(seed: number, name: string): FaultModel {
   const link: Direction = {
-    chance: keyedRandom(seed, name),
+    random: keyedRandom(seed, name),
     condition: healthyLink,
     isHealthy: true,
     generation: 0,
@@ -119,15 +119,15 @@ function consumeBandwidth(link: Direction, departAt: number): void {
   if (bandwidthOps !== null) link.freeAt = departAt + 1000 / bandwidthOps;
 }
 
-function happens({ chance, offered }: Direction, pct: number, draw: number): boolean {
-  return pct > 0 && chance.unit(offered, draw) * 100 < pct;
+function happens({ random, offered }: Direction, pct: number, draw: number): boolean {
+  return pct > 0 && random.unit(offered, draw) * 100 < pct;
 }
 
 /** Samples a transit time, with uniform jitter on both sides of the delay. */
-function transitMs({ chance, condition, offered }: Direction, draw: number): number {
+function transitMs({ random, condition, offered }: Direction, draw: number): number {
   const { delayMs, jitterMs } = condition;
   if (jitterMs === 0) return delayMs;
-  return Math.max(0, delayMs + jitterMs * (2 * chance.unit(offered, draw) - 1));
+  return Math.max(0, delayMs + jitterMs * (2 * random.unit(offered, draw) - 1));
 }
 
 /** Delays, drops and duplicates one direction's messages according to a `FaultModel`. */

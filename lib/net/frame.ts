@@ -22,14 +22,14 @@ export type Frame =
       readonly payload: Uint8Array;
     })
   /**
-   * Heartbeat and cumulative acknowledgement of the fragments before `next` in stream `epoch`. `asks` requests a
+   * Heartbeat and cumulative acknowledgement of the fragments before `next` in stream `epoch`. `wantsReply` requests a
    * reply.
    */
   | (FrameHeader & {
       readonly kind: "ack";
       readonly epoch: number;
       readonly next: number;
-      readonly asks: boolean;
+      readonly wantsReply: boolean;
     });
 type FrameHeader = { readonly instance: number; readonly stamp: number };
 
@@ -62,7 +62,7 @@ export function encodeFrame(frame: Frame): Uint8Array<ArrayBuffer> {
     view.setUint32(16, frame.seq);
   }
   if (frame.kind === "ack") {
-    view.setUint8(3, frame.asks ? flagBit : 0);
+    view.setUint8(3, frame.wantsReply ? flagBit : 0);
     view.setUint32(12, frame.epoch);
     view.setUint32(16, frame.next);
   }
@@ -90,6 +90,6 @@ export function decodeFrame(bytes: Uint8Array): Result<Frame, FrameError> {
     case "stream":
       return ok({ ...head, kind, port, epoch, seq: number, last: flag, payload });
     case "ack":
-      return ok({ ...head, kind, epoch, next: number, asks: flag });
+      return ok({ ...head, kind, epoch, next: number, wantsReply: flag });
   }
 }

@@ -59,27 +59,30 @@ export function createManager(
 /** A WebSocket with a timeout for its opening and for the first packet. */
 function webSocketWithTimeout(network: Network) {
   return class extends NodeWebSocket {
-    #silence: ReturnType<typeof setTimeout> | null = null;
+    #timer: ReturnType<typeof setTimeout> | null = null;
 
     override doOpen() {
       // With a session id this is an upgrade of a connection that works, so there is no hurry.
-      this.#listen(this.query.sid === undefined ? connectTicks : upgradeTicks);
+      this.#startTimer(this.query.sid === undefined ? connectTicks : upgradeTicks);
       return super.doOpen();
     }
 
     override onPacket(packet: Parameters<NodeWebSocket["onPacket"]>[0]) {
-      if (this.#silence !== null) network.swallowsWebSockets = false;
-      this.#endSilence();
+      if (this.#timer !== null) network.swallowsWebSockets = false;
+      this.#clearTimer();
       super.onPacket(packet);
     }
 
     override doClose() {
-      this.#endSilence();
+      this.#clearTimer();
       super.doClose();
     }
 
-    #listen(left: number) {
-      this.#silence = setTimeout(() => (left > 1 ? this.#listen(left - 1) : this.#giveUp()), tickMs);
+    #startTimer(ticksLeft: number) {
+      this.#timer = setTimeout(
+        () => (ticksLeft > 1 ? this.#startTimer(ticksLeft - 1) : this.#giveUp()),
+        tickMs,
+      );
     }
 
     #giveUp() {
@@ -89,9 +92,9 @@ function webSocketWithTimeout(network: Network) {
       this.onError("websocket silent", null);
     }
 
-    #endSilence() {
-      if (this.#silence !== null) clearTimeout(this.#silence);
-      this.#silence = null;
+    #clearTimer() {
+      if (this.#timer !== null) clearTimeout(this.#timer);
+      this.#timer = null;
     }
   };
 }

@@ -18,7 +18,7 @@ type OutboundLink = { readonly to: Peer; readonly pipe: FaultPipe<Message> };
 type Member = {
   readonly self: Peer;
   readonly events: MeshEvents;
-  readonly roads: Map<SiteId, OutboundLink>;
+  readonly outboundLinks: Map<SiteId, OutboundLink>;
   readonly report: () => void;
 };
 
@@ -43,7 +43,7 @@ export function createMemoryNetwork(options: {
   /** The peer's member, if it also has a link to this incarnation. */
   function otherEnd(member: Member, to: Peer): Member | null {
     const other = members.get(to.site);
-    const inbound = other?.roads.get(member.self.site);
+    const inbound = other?.outboundLinks.get(member.self.site);
     const isMutual =
       other?.self.incarnation === to.incarnation && inbound?.to.incarnation === member.self.incarnation;
     return isMutual ? other : null;
@@ -87,9 +87,9 @@ export function createMemoryNetwork(options: {
     const member: Member = {
       self,
       events,
-      roads: new Map(),
+      outboundLinks: new Map(),
       report() {
-        for (const { to } of member.roads.values()) {
+        for (const { to } of member.outboundLinks.values()) {
           const info = infoOf(member, to);
           const signature = `${to.incarnation} ${info.status}`;
           if (reported.get(to.site) === signature) continue;
@@ -106,21 +106,21 @@ export function createMemoryNetwork(options: {
   }
 
   function setPeers(member: Member, peers: readonly Peer[]): void {
-    for (const [site, { to, pipe }] of member.roads) {
+    for (const [site, { to, pipe }] of member.outboundLinks) {
       if (peers.some((peer) => peer.site === site && peer.incarnation === to.incarnation)) continue;
       pipe.clear();
-      member.roads.delete(site);
+      member.outboundLinks.delete(site);
     }
     for (const peer of peers) {
-      if (peer.site === member.self.site || member.roads.has(peer.site)) continue;
-      member.roads.set(peer.site, createOutboundLink(member, peer));
+      if (peer.site === member.self.site || member.outboundLinks.has(peer.site)) continue;
+      member.outboundLinks.set(peer.site, createOutboundLink(member, peer));
     }
     reportAll();
   }
 
   function leave(member: Member): void {
-    for (const { pipe } of member.roads.values()) pipe.clear();
-    member.roads.clear();
+    for (const { pipe } of member.outboundLinks.values()) pipe.clear();
+    member.outboundLinks.clear();
     if (members.get(member.self.site) === member) members.delete(member.self.site);
     reportAll();
   }
@@ -135,17 +135,18 @@ export function createMemoryNetwork(options: {
           if (payload.length > limits.streamMessageBytes) return;
           const isLarge = payload.length > limits.frameBytes;
           const message = { lane: isLarge ? ("stream" as const) : lane, port, payload };
-          member.roads.get(to)?.pipe.offer(message.lane, payload.length, message);
+          member.outboundLinks.get(to)?.pipe.offer(message.lane, payload.length, message);
         },
-        links: () => [...member.roads.values()].map(({ to }) => infoOf(member, to)),
+        links: () => [...member.outboundLinks.values()].map(({ to }) => infoOf(member, to)),
         close: () => leave(member),
       };
     },
     setFaults(next) {
       if (next.version < faults.version) return;
       faults = next;
-      for (const { self, roads } of members.values()) {
-        for (const { to, pipe } of roads.values()) pipe.set(linkCondition(faults, self.site, to.site));
+      for (const { self, outboundLinks } of members.values()) {
+        for (const { to, pipe } of outboundLinks.values())
+          pipe.set(linkCondition(faults, self.site, to.site));
       }
       reportAll();
     },

@@ -12,19 +12,19 @@ export type PathMonitor = {
   /** Starts monitoring a newly opened path. */
   readonly begin: () => void;
   /** Records a received frame. */
-  readonly heard: () => void;
+  readonly recordFrame: () => void;
   readonly end: () => void;
   readonly isQuiet: () => boolean;
   readonly silentMs: () => number;
 };
 
-/** `ask` sends a probe over the path. `onQuietChange` is called whenever `isQuiet()` changes. */
+/** `sendProbe` sends a probe over the path. `onQuietChange` is called whenever `isQuiet()` changes. */
 export function createPathMonitor(options: {
   readonly timing: Timing;
-  readonly ask: () => void;
+  readonly sendProbe: () => void;
   readonly onQuietChange: () => void;
 }): PathMonitor {
-  const { timing, ask, onQuietChange } = options;
+  const { timing, sendProbe, onQuietChange } = options;
   let lastFrameAt = Number.NEGATIVE_INFINITY;
   let isQuiet = false;
   let cancel: (() => void) | null = null;
@@ -36,7 +36,7 @@ export function createPathMonitor(options: {
       return;
     }
     const probedAt = timing.now();
-    ask();
+    sendProbe();
     cancel = timing.after(probeTimeoutMs, () => onProbeTimeout(probedAt));
   }
 
@@ -67,7 +67,7 @@ export function createPathMonitor(options: {
       lastFrameAt = timing.now();
       watch();
     },
-    heard() {
+    recordFrame() {
       lastFrameAt = timing.now();
       if (!isQuiet) return;
       setQuiet(false);

@@ -68,7 +68,7 @@ export function createAttempt(
     isClosed = true;
     pc.onicecandidate = null;
     pc.onconnectionstatechange = null;
-    channels.mute();
+    channels.removeHandlers();
     pc.close();
   }
 
@@ -103,13 +103,13 @@ export function createAttempt(
     number,
     offer: () => failOnError(sendDescription("offer")),
     accept(signal) {
-      const answers = signal.type === "offer" && !remote.isDescribed();
+      const answers = signal.type === "offer" && !remote.hasDescription();
       failOnError(remote.accept(signal).then(() => (answers ? sendDescription("answer") : undefined)));
     },
     repeat() {
       for (const signal of sent) events.onSignal(signal);
     },
-    isAnswered: remote.isDescribed,
+    isAnswered: remote.hasDescription,
     send: (lane, frame) => !isClosed && channels.send(lane, frame),
     bufferedBytes: channels.bufferedBytes,
     isThroughTurn: () => isThroughTurn(pc),
@@ -150,17 +150,17 @@ type Remote = {
   /** Ignores a repeated description. Rejects if the browser refuses it. */
   readonly accept: (signal: Exclude<Signal, { type: "want" }>) => Promise<void>;
   /** True once the remote description has arrived. */
-  readonly isDescribed: () => boolean;
+  readonly hasDescription: () => boolean;
 };
 
 function createRemote(pc: RTCPeerConnection, isClosed: () => boolean): Remote {
-  let isDescribed = false;
+  let hasDescription = false;
   let isSet = false;
   let early: RTCIceCandidateInit[] = [];
 
   async function setDescription(type: "offer" | "answer", sdp: string): Promise<void> {
-    if (isDescribed) return;
-    isDescribed = true;
+    if (hasDescription) return;
+    hasDescription = true;
     await pc.setRemoteDescription({ type, sdp });
     isSet = true;
     const waiting = early;
@@ -191,7 +191,7 @@ function createRemote(pc: RTCPeerConnection, isClosed: () => boolean): Remote {
           unreachable(signal);
       }
     },
-    isDescribed: () => isDescribed,
+    hasDescription: () => hasDescription,
   };
 }
 
@@ -204,7 +204,7 @@ type Channels = {
   readonly send: (lane: Lane, frame: Uint8Array<ArrayBuffer>) => boolean;
   readonly bufferedBytes: () => number;
   /** Removes all event handlers. */
-  readonly mute: () => void;
+  readonly removeHandlers: () => void;
 };
 
 /** Opens pre-negotiated channels, so neither side waits for an in-band announcement. */
@@ -262,7 +262,7 @@ function openChannels(
       }
     },
     bufferedBytes: () => channels.stream.bufferedAmount + channels.replication.bufferedAmount,
-    mute() {
+    removeHandlers() {
       for (const channel of both) {
         channel.onopen = null;
         channel.onclose = null;

@@ -85,7 +85,7 @@ export type Path = {
   /** The highest attempt seen; signals of older ones are dropped. */
   lastAttempt: number;
   /** The latest offer and its candidates, buffered while waiting for a permit. */
-  held: Exclude<Signal, { type: "want" }>[];
+  bufferedSignals: Exclude<Signal, { type: "want" }>[];
   isTurn: boolean;
   reason: string;
 };
@@ -97,7 +97,7 @@ export function createPath(options: DirectPathOptions): Path {
     state: { name: "stopped" },
     failures: 0,
     lastAttempt: 0,
-    held: [],
+    bufferedSignals: [],
     isTurn: false,
     reason,
   };
@@ -147,8 +147,8 @@ export function sendOffer(path: Path): void {
 export function answerOffer(path: Path): void {
   const attempt = build(path, () => path.lastAttempt, answerOffer);
   if (attempt === null) return;
-  const signals = path.held;
-  path.held = [];
+  const signals = path.bufferedSignals;
+  path.bufferedSignals = [];
   for (const signal of signals) attempt.accept(signal);
 }
 

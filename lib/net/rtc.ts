@@ -46,7 +46,7 @@ export function createDirectPath(options: DirectPathOptions): DirectPath {
     },
     stop() {
       stopPath(path);
-      path.held = [];
+      path.bufferedSignals = [];
     },
     rebuild(why) {
       if (path.state.name === "open") fail(path, why);
@@ -100,13 +100,14 @@ function handleOffer(path: Path, signal: Extract<Signal, { type: "offer" }>): vo
   const isStaleOrRepeated = signal.attempt <= path.lastAttempt;
   if (isStaleOrRepeated) return;
   path.lastAttempt = signal.attempt;
-  path.held = [signal];
+  path.bufferedSignals = [signal];
   answerOffer(path);
 }
 
 function forwardToAttempt(path: Path, signal: Extract<Signal, { type: "answer" | "candidate" }>): void {
-  const { state, held } = path;
+  const { state, bufferedSignals } = path;
   if (signal.attempt !== path.lastAttempt) return;
   if (state.name === "building" || state.name === "open") state.attempt.accept(signal);
-  else if (held.length > 0 && held.length < maxBufferedSignals) held.push(signal);
+  else if (bufferedSignals.length > 0 && bufferedSignals.length < maxBufferedSignals)
+    bufferedSignals.push(signal);
 }

@@ -81,7 +81,7 @@ export function createSiteLink(
   function status(): LinkStatus {
     if (outbound.pulled || inbound.pulled) return "pulled";
     if (isSilent(outbound) || isSilent(inbound)) return "cut";
-    return carrier.isHeard() ? "up" : "connecting";
+    return carrier.isAlive() ? "up" : "connecting";
   }
 
   function info(): LinkInfo {
@@ -101,8 +101,8 @@ export function createSiteLink(
     const same = (["status", "via", "relayReason"] as const).every((name) => before?.[name] === now[name]);
     if (same) return;
     reported = now;
-    if (now.status !== "up") probe.forget();
-    else if (before?.status !== "up") probe.ask();
+    if (now.status !== "up") probe.reset();
+    else if (before?.status !== "up") probe.ping();
     events.onChange(now);
   }
 
@@ -144,8 +144,8 @@ export function createSiteLink(
       if (wasCut) carrier.beat(true);
       // The round trip has changed, and on a relayed link the next probe may be far off.
       if (!(isSameCondition(outbound, before[0]) && isSameCondition(inbound, before[1]))) {
-        probe.forget();
-        probe.ask();
+        probe.reset();
+        probe.ping();
       }
       report();
     },
@@ -155,10 +155,10 @@ export function createSiteLink(
     },
     beat(isLate) {
       beats += 1;
-      const isThrottled = peer.relayed !== undefined && !isLate && carrier.isHeard();
+      const isThrottled = peer.relayed !== undefined && !isLate && carrier.isAlive();
       // On a relayed link that works the rare probe is the heartbeat, too.
       if (!isThrottled) carrier.beat(isLate);
-      if (!isThrottled || beats % relayedBeats === 0) probe.ask();
+      if (!isThrottled || beats % relayedBeats === 0) probe.ping();
       report();
     },
     close() {
@@ -176,12 +176,12 @@ const probeBytes = 9;
 /** Measures round-trip time through the fault layers, so it includes injected latency. */
 type Probe = {
   /** Sends a ping. */
-  readonly ask: () => void;
+  readonly ping: () => void;
   /** Handles a ping or pong. Returns false if it is invalid. */
   readonly receive: (payload: Uint8Array) => boolean;
   /** Smoothed ms, null before the first answer. */
   readonly rttMs: () => number | null;
-  readonly forget: () => void;
+  readonly reset: () => void;
 };
 
 /** The payload is 9 bytes: ping (0) or pong (1), then the ping's send time. */
@@ -192,7 +192,7 @@ function createProbe(options: {
   const { timing, send } = options;
   let rttMs: number | null = null;
   return {
-    ask() {
+    ping() {
       const payload = new Uint8Array(probeBytes);
       new DataView(payload.buffer).setFloat64(1, timing.now());
       send(payload);
@@ -212,7 +212,7 @@ function createProbe(options: {
       return true;
     },
     rttMs: () => rttMs,
-    forget() {
+    reset() {
       rttMs = null;
     },
   };

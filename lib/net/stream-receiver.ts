@@ -19,7 +19,7 @@ export type StreamReceiver = {
   readonly progress: () => { readonly epoch: number; readonly next: number };
 };
 
-type Assembly = { readonly port: FramePort; readonly parts: Uint8Array[]; bytes: number; spoilt: boolean };
+type Assembly = { readonly port: FramePort; readonly parts: Uint8Array[]; bytes: number; isInvalid: boolean };
 
 /** Memory use is bounded for any input. */
 export function createStreamReceiver(options: {
@@ -54,17 +54,17 @@ export function createStreamReceiver(options: {
 
   function consume(fragment: Fragment): void {
     next += 1;
-    const message = assembly ?? { port: fragment.port, parts: [], bytes: 0, spoilt: false };
+    const message = assembly ?? { port: fragment.port, parts: [], bytes: 0, isInvalid: false };
     assembly = message;
     add(message, fragment);
     if (!fragment.last) return;
     assembly = null;
-    if (!message.spoilt) options.deliver(message.port, concatParts(message));
+    if (!message.isInvalid) options.deliver(message.port, concatParts(message));
   }
 
-  /** An invalid (`spoilt`) message is skipped to its last fragment so that the stream can continue. */
+  /** An invalid (`isInvalid`) message is skipped to its last fragment so that the stream can continue. */
   function add(message: Assembly, fragment: Fragment): void {
-    if (message.spoilt) return;
+    if (message.isInvalid) return;
     message.bytes += fragment.payload.length;
     const tooLarge = message.bytes > limits.streamMessageBytes;
     const wrongPort = message.port !== fragment.port;
@@ -74,7 +74,7 @@ export function createStreamReceiver(options: {
       );
       return;
     }
-    message.spoilt = true;
+    message.isInvalid = true;
     message.parts.length = 0;
     options.count(tooLarge ? "stream-message-too-large" : "stream-port-changed");
   }

@@ -33,7 +33,7 @@ export type StreamSender = {
   /** Bytes not yet handed to the path. */
   readonly waitingBytes: () => number;
   /** Unsent plus unacknowledged bytes. */
-  readonly heldBytes: () => number;
+  readonly retainedBytes: () => number;
 };
 
 /**
@@ -53,7 +53,7 @@ export function createStreamSender(options: {
   /** Index in `fragments` of the next one to transmit. */
   let cursor = 0;
   let inFlightBytes = 0;
-  let heldBytes = 0;
+  let retainedBytes = 0;
   let timeoutMs = resendMs;
   let cancelTimer: (() => void) | null = null;
 
@@ -94,7 +94,7 @@ export function createStreamSender(options: {
         const part = payload.subarray(from, from + framePayloadBytes);
         const last = from + framePayloadBytes >= payload.length;
         fragments.push({ epoch, seq: base + fragments.length, port, last, payload: part });
-        heldBytes += part.length;
+        retainedBytes += part.length;
       }
       pump();
     },
@@ -104,7 +104,7 @@ export function createStreamSender(options: {
       for (const fragment of fragments.slice(0, Math.min(arrived, cursor))) {
         inFlightBytes -= fragment.payload.length;
       }
-      for (const fragment of fragments.splice(0, arrived)) heldBytes -= fragment.payload.length;
+      for (const fragment of fragments.splice(0, arrived)) retainedBytes -= fragment.payload.length;
       base = next;
       cursor = Math.max(0, cursor - arrived);
       timeoutMs = resendMs;
@@ -119,11 +119,11 @@ export function createStreamSender(options: {
       base = 0;
       cursor = 0;
       inFlightBytes = 0;
-      heldBytes = 0;
+      retainedBytes = 0;
       timeoutMs = resendMs;
       restartTimer();
     },
-    waitingBytes: () => heldBytes - inFlightBytes,
-    heldBytes: () => heldBytes,
+    waitingBytes: () => retainedBytes - inFlightBytes,
+    retainedBytes: () => retainedBytes,
   };
 }

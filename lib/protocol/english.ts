@@ -16,8 +16,8 @@ function describeBound(issue: Issue): string | null {
   const isUpperBound = issue.code === "too_big";
   if (!isUpperBound && issue.code !== "too_small") return null;
   const [within, beyond] = isUpperBound ? ["at most", "less than"] : ["at least", "more than"];
-  const words = issue.exact === true ? "exactly" : issue.inclusive === true ? within : beyond;
+  const text = issue.exact === true ? "exactly" : issue.inclusive === true ? within : beyond;
   const bound = Number(isUpperBound ? issue.maximum : issue.minimum);
   const unit = units[issue.origin];
-  return `expected ${words} ${bound}${unit ?? ""}${unit !== undefined && bound !== 1 ? "s" : ""}`;
+  return `expected ${text} ${bound}${unit ?? ""}${unit !== undefined && bound !== 1 ? "s" : ""}`;
 }

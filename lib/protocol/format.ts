@@ -7,8 +7,8 @@ export function cityOf(site: SiteId): string {
   return site.includes("-") ? site.split("-").map(capitalise).join(" ") : capitalise(site);
 }
 
-export function capitalise(words: string): string {
-  return words.slice(0, 1).toUpperCase() + words.slice(1);
+export function capitalise(text: string): string {
+  return text.slice(0, 1).toUpperCase() + text.slice(1);
 }
 
 /** Formats 1540 as "1.5 s". */

@@ -16,7 +16,7 @@ export const limits = {
   /** More WebRTC connections would overload a tab. The remaining links are relayed. */
   directPathsPerTab: 12,
   /** Snapshots list every link up to this pod size, and above it only those that are not plainly up. */
-  sitesWithAllLinksTold: 12,
+  maxSitesWithAllLinks: 12,
   /** One frame on any wire. Larger `stream` messages travel as fragments of this size. */
   frameBytes: 48 * 1024,
   /** Anything longer than this arriving in one piece is dropped unread. */

@@ -51,18 +51,18 @@ export type ClientsOptions = {
   /** The retry policy of the client driver, if there is one. */
   readonly driver?: () => RetryPolicy | null;
   /** Reports the result of each attempt. */
-  readonly tried?: (site: SiteId, error: ErrorCode | null) => void;
+  readonly recordAttempt?: (site: SiteId, error: ErrorCode | null) => void;
 };
 
 export type RetryPolicy = Pick<Driver, "attemptMs" | "attempts" | "pauseMs" | "longestPauseMs"> & {
   /** Refused operations are retried, too, until the operation's deadline. */
-  readonly untilServed: boolean;
+  readonly retriesRefusals: boolean;
   /** An operation whose outcome is unknown may be retried: the system recognises a repeat by its id. */
-  readonly repeats: boolean;
+  readonly retriesUnknown: boolean;
 };
 
 type PendingOperation = {
-  readonly wish: ClientOperation;
+  readonly operation: ClientOperation;
   readonly done: (outcome: Outcome) => void;
   /** Target of the current attempt, or null between attempts. */
   site: SiteId | null;
@@ -89,13 +89,13 @@ export function createClients(options: ClientsOptions): Clients {
     attempts: options.retry ? 3 : 1,
     pauseMs: 500,
     longestPauseMs: 500,
-    untilServed: false,
-    repeats: true,
+    retriesRefusals: false,
+    retriesUnknown: true,
   };
   const retryPolicy = () => options.driver?.() ?? defaultPolicy;
 
   function attempt(entry: PendingOperation): void {
-    const choice = options.route(entry.wish.session);
+    const choice = options.route(entry.operation.session);
     if (choice.site === null) {
       endAttempt(entry, unserved("fail", choice.error, choice.why));
       return;
@@ -108,7 +108,7 @@ export function createClients(options: ClientsOptions): Clients {
 
   function send(entry: PendingOperation, site: SiteId): void {
     entry.site = site;
-    const { opId, session, op, context } = entry.wish;
+    const { opId, session, op, context } = entry.operation;
     const seen = tokens.of(session, op.key);
     const token = context === undefined ? seen : { ...seen, context };
     options.carry(site, { opId, session, op, token });
@@ -117,7 +117,8 @@ export function createClients(options: ClientsOptions): Clients {
   /** Ends an attempt, then retries or finishes the operation. */
   function endAttempt(entry: PendingOperation, outcome: Outcome): void {
     entry.cancelTimer();
-    if (entry.site !== null) options.tried?.(entry.site, outcome.status === "ok" ? null : outcome.error);
+    if (entry.site !== null)
+      options.recordAttempt?.(entry.site, outcome.status === "ok" ? null : outcome.error);
     entry.site = null;
     entry.isInDoubt ||= outcome.status === "unknown";
     const pauseMs = outcome.status === "ok" ? null : retryDelayMs(entry, outcome.error);
@@ -137,13 +138,13 @@ export function createClients(options: ClientsOptions): Clients {
     { attempt: attemptsMade, isInDoubt, untilMs }: PendingOperation,
     error: ErrorCode,
   ): number | null {
-    const { attempts, pauseMs, longestPauseMs, untilServed, repeats } = retryPolicy();
-    const isRetryable = isInDoubt ? repeats : untilServed && isTransientError(error);
+    const { attempts, pauseMs, longestPauseMs, retriesRefusals, retriesUnknown } = retryPolicy();
+    const isRetryable = isInDoubt ? retriesUnknown : retriesRefusals && isTransientError(error);
     const nextMs = Math.min(longestPauseMs, pauseMs * 2 ** (attemptsMade - 1));
     return isRetryable && attemptsMade < attempts && timing.now() + nextMs < untilMs ? nextMs : null;
   }
 
-  function finish({ wish: operation, done }: PendingOperation, outcome: Outcome): void {
+  function finish({ operation, done }: PendingOperation, outcome: Outcome): void {
     open.delete(operation.opId);
     tokens.learn(operation.session, operation.op, outcome);
     options.record(completion(operation, outcome));
@@ -151,18 +152,18 @@ export function createClients(options: ClientsOptions): Clients {
   }
 
   function endAsUnknown(entry: PendingOperation, error: ErrorCode): void {
-    endAttempt(entry, options.admit(entry.wish, unserved("unknown", error)));
+    endAttempt(entry, options.admit(entry.operation, unserved("unknown", error)));
   }
 
   return {
     run(operation, done = noop) {
       options.record(invocation(operation));
       const entry: PendingOperation = {
-        wish: operation,
+        operation,
         done,
         site: null,
         attempt: 1,
-        untilMs: retryPolicy().untilServed ? timing.now() + timeoutMs : Number.POSITIVE_INFINITY,
+        untilMs: retryPolicy().retriesRefusals ? timing.now() + timeoutMs : Number.POSITIVE_INFINITY,
         isRedirected: false,
         isInDoubt: false,
         cancelTimer: noop,
@@ -174,12 +175,12 @@ export function createClients(options: ClientsOptions): Clients {
       const entry = open.get(opId);
       if (entry === undefined) return;
       // Ignore a late refusal from an attempt that has already ended.
-      if (entry.site === null && outcome.status !== "ok" && retryPolicy().untilServed) return;
+      if (entry.site === null && outcome.status !== "ok" && retryPolicy().retriesRefusals) return;
       const next = outcome.status === "ok" || !options.followsRedirects ? undefined : outcome.redirectTo;
       if (next !== undefined && entry.site !== null && !entry.isRedirected) {
         entry.isRedirected = true;
         send(entry, next);
-      } else endAttempt(entry, options.admit(entry.wish, outcome));
+      } else endAttempt(entry, options.admit(entry.operation, outcome));
     },
     lost(site) {
       for (const entry of [...open.values()]) if (entry.site === site) endAsUnknown(entry, "CONNECTION_LOST");
@@ -188,7 +189,7 @@ export function createClients(options: ClientsOptions): Clients {
     giveUp() {
       for (const entry of [...open.values()]) {
         entry.cancelTimer();
-        finish(entry, options.admit(entry.wish, unserved("unknown", "TIMEOUT")));
+        finish(entry, options.admit(entry.operation, unserved("unknown", "TIMEOUT")));
       }
     },
   };

@@ -39,7 +39,7 @@ type CoordinatorHostOptions = {
    * Suppresses ticks while sites are still reconnecting, as after a server restart, so that they are not declared
    * dead.
    */
-  readonly isDeaf?: (() => boolean) | undefined;
+  readonly isAwaitingReconnects?: (() => boolean) | undefined;
   /** Overrides the state machine, so that tests can inject a faulty one. */
   readonly create?: (() => Coordinator) | undefined;
 };
@@ -65,21 +65,21 @@ const failureWindowMs = 60_000;
 
 /** Starts the coordinator of one pod. */
 export function createCoordinatorHost(
-  task: CoordinatorHostOptions,
+  options: CoordinatorHostOptions,
   ports: CoordinatorPorts,
 ): CoordinatorHost {
   const { timing } = ports;
-  const create = task.create ?? createCoordinator;
+  const create = options.create ?? createCoordinator;
   let coordinator = create();
   let isClosed = false;
   let failedAt: readonly number[] = [];
   /** Why restarts were abandoned, or null while it is running. */
   let fatalReason: string | null = null;
   const queue = createOutputQueue({
-    memory: task.memory,
+    memory: options.memory,
     after: timing.after,
     remember: ports.remember,
-    carryOut,
+    execute,
     onPersisted: ({ view }) => ports.onView(view),
   });
 
@@ -90,12 +90,12 @@ export function createCoordinatorHost(
       return;
     }
     try {
-      queue.undertake(coordinator.step(make(timing.now())), answer);
+      queue.enqueue(coordinator.step(make(timing.now())), answer);
     } catch (error) {
       recover(error);
       answer(fatalReason ?? "The coordinator failed at that and has begun again from its memory.");
     }
-    queue.carryOn();
+    queue.drain();
   }
 
   /**
@@ -128,12 +128,12 @@ export function createCoordinatorHost(
 
   function begin(): void {
     const memory = queue.memory();
-    const { cluster } = memory?.view ?? task;
-    const start = { type: "start", mono: timing.now(), members: task.sites, cluster, memory } as const;
-    queue.undertake(coordinator.step(start), ignoreReply);
+    const { cluster } = memory?.view ?? options;
+    const start = { type: "start", mono: timing.now(), members: options.sites, cluster, memory } as const;
+    queue.enqueue(coordinator.step(start), ignoreReply);
   }
 
-  function carryOut(effect: Effect, answer: CommandReply): void {
+  function execute(effect: Effect, answer: CommandReply): void {
     switch (effect.type) {
       case "send":
         ports.send(effect.to, effect.message);
@@ -155,9 +155,9 @@ export function createCoordinatorHost(
   }
 
   begin();
-  queue.carryOn();
+  queue.drain();
   const stopTicking = every(timing, tickMs, () => {
-    if (task.isDeaf?.() !== true) input((mono) => ({ type: "tick", mono }));
+    if (options.isAwaitingReconnects?.() !== true) input((mono) => ({ type: "tick", mono }));
   });
   return {
     input,
@@ -183,9 +183,9 @@ type Persist = (memory: CoordinatorMemory, done: (isDurable: boolean) => void) =
 /** Coordinator outputs awaiting execution. */
 type OutputQueue = {
   /** Queues outputs. A `persist` completes before any later output is executed. */
-  readonly undertake: (outputs: readonly CoordinatorOutput[], answer: CommandReply) => void;
+  readonly enqueue: (outputs: readonly CoordinatorOutput[], answer: CommandReply) => void;
   /** Drains the queue, unless it is already being drained. */
-  readonly carryOn: () => void;
+  readonly drain: () => void;
   /** Calls `done` once all queued outputs have been executed. */
   readonly whenDone: (done: () => void) => void;
   /** The latest queued state, durable or not. */
@@ -206,14 +206,14 @@ function createOutputQueue(options: {
   readonly after: Timing["after"];
   readonly remember: Persist;
   readonly onPersisted: (memory: CoordinatorMemory) => void;
-  readonly carryOut: (effect: Effect, answer: CommandReply) => void;
+  readonly execute: (effect: Effect, answer: CommandReply) => void;
 }): OutputQueue {
   let { memory } = options;
   const queue: QueueItem[] = [];
   let isDraining = false;
   let isClosed = false;
 
-  function carryOn(): void {
+  function drain(): void {
     if (isDraining || isClosed) return;
     isDraining = true;
     for (let item = queue.shift(); item !== undefined; item = queue.shift()) {
@@ -221,7 +221,7 @@ function createOutputQueue(options: {
       else if (item.output.type === "persist") {
         persist(item.output.memory);
         return;
-      } else options.carryOut(item.output, item.answer);
+      } else options.execute(item.output, item.answer);
       if (isClosed) return;
     }
     isDraining = false;
@@ -237,21 +237,21 @@ function createOutputQueue(options: {
       }
       options.onPersisted(next);
       isDraining = false;
-      carryOn();
+      drain();
     });
   }
 
   return {
-    undertake(outputs, answer) {
+    enqueue(outputs, answer) {
       for (const output of outputs) {
         if (output.type === "persist") memory = output.memory;
         queue.push({ output, answer });
       }
     },
-    carryOn,
+    drain,
     whenDone(done) {
       queue.push({ output: null, done });
-      carryOn();
+      drain();
     },
     memory: () => memory,
     close() {

@@ -48,8 +48,8 @@ export function createMemoryDisk(after: Timing["after"]): MemoryDisk {
 
 /** Handles inputs one at a time. Inputs submitted meanwhile are queued, so the handler is never re-entered. */
 type SerialQueue<Input> = {
-  /** Returns false after `stop`, or if the inbox is full and `need` is "may". */
-  readonly submit: (input: Input, bytes: number, need: "must" | "may") => boolean;
+  /** Returns false after `stop`, or if the inbox is full and `priority` is "may". */
+  readonly submit: (input: Input, bytes: number, priority: "required" | "droppable") => boolean;
   /** Inputs queue up until `resume`. */
   readonly pause: () => void;
   readonly resume: () => void;
@@ -87,10 +87,10 @@ export function createSerialQueue<Input>(calls: {
   }
 
   return {
-    submit(input, bytes, need) {
+    submit(input, bytes, priority) {
       if (stopped) return false;
       // The inbox is empty unless handling or paused, so bypassing it preserves order.
-      if (handling || paused) return inbox.push(input, bytes, need);
+      if (handling || paused) return inbox.push(input, bytes, priority);
       drain(input);
       return true;
     },
@@ -112,7 +112,7 @@ export function createSerialQueue<Input>(calls: {
 /** A bounded queue of a site's unhandled inputs. */
 type Inbox<T> = {
   /** When full, drops a "may" item and returns false. "must" items are always queued. */
-  readonly push: (item: T, bytes: number, need: "must" | "may") => boolean;
+  readonly push: (item: T, bytes: number, priority: "required" | "droppable") => boolean;
   readonly shift: () => T | undefined;
   readonly clear: () => void;
 };
@@ -133,9 +133,9 @@ function createInbox<T>(maxItems = defaultMaxItems): Inbox<T> {
   }
 
   return {
-    push: (item, bytes, need) => {
+    push: (item, bytes, priority) => {
       const full = items.length - head >= maxItems || held + bytes > maxBytes;
-      if (full && need === "may") return false;
+      if (full && priority === "droppable") return false;
       items.push({ item, bytes });
       held += bytes;
       return true;

@@ -17,9 +17,9 @@ import { type Clients, type ClientsOptions, createClients, type RetryPolicy } fr
 export type EdgeClients = {
   /** A city's clients, created on first use. Null selects the clients without a home city. */
   readonly of: (home: SiteId | null) => EdgeHost;
-  readonly cities: () => Iterable<readonly [home: SiteId, people: EdgeHost]>;
+  readonly cities: () => Iterable<readonly [home: SiteId, clients: EdgeHost]>;
   /** Sends a view to each city that the coordinator can reach now. The others get it later. */
-  readonly tell: (view: View) => void;
+  readonly publishView: (view: View) => void;
   readonly open: () => number;
   readonly giveUp: () => void;
   readonly close: () => void;
@@ -29,35 +29,35 @@ export function createEdgeClients(options: {
   /** Ports for a city's clients, or with null for those without a home city. */
   readonly portsOf: (home: SiteId | null) => EdgePorts;
   /** Whether the coordinator can currently reach a city. */
-  readonly hears: (home: SiteId) => boolean;
+  readonly canReachCity: (home: SiteId) => boolean;
 }): EdgeClients {
   const unlocated = createEdgeHost(options.portsOf(null));
-  const cities = new Map<SiteId, { readonly people: EdgeHost; heard: View | null }>();
+  const cities = new Map<SiteId, { readonly clients: EdgeHost; knownView: View | null }>();
   let newest: View | null = null;
 
-  const allGroups = () => [unlocated, ...[...cities.values()].map(({ people }) => people)];
+  const allGroups = () => [unlocated, ...[...cities.values()].map(({ clients }) => clients)];
 
   function addCity(home: SiteId): EdgeHost {
     const ports = options.portsOf(home);
     const record = (body: TraceBody) => ports.record(body.kind === "invoke" ? { ...body, home } : body);
-    const people = createEdgeHost({ ...ports, record });
-    cities.set(home, { people, heard: newest });
+    const clients = createEdgeHost({ ...ports, record });
+    cities.set(home, { clients, knownView: newest });
     // Treat the clients as pre-existing, so they start with the current view.
-    if (newest !== null) people.setView(newest);
-    return people;
+    if (newest !== null) clients.setView(newest);
+    return clients;
   }
 
   return {
-    of: (home) => (home === null ? unlocated : (cities.get(home)?.people ?? addCity(home))),
+    of: (home) => (home === null ? unlocated : (cities.get(home)?.clients ?? addCity(home))),
     *cities() {
-      for (const [home, { people }] of cities) yield [home, people];
+      for (const [home, { clients }] of cities) yield [home, clients];
     },
-    tell(view) {
+    publishView(view) {
       newest = view;
       for (const [home, city] of cities) {
-        if (city.heard?.number === view.number || !options.hears(home)) continue;
-        city.heard = view;
-        city.people.setView(view);
+        if (city.knownView?.number === view.number || !options.canReachCity(home)) continue;
+        city.knownView = view;
+        city.clients.setView(view);
       }
     },
     open: () => allGroups().reduce((sum, clients) => sum + clients.open(), 0),
@@ -71,7 +71,7 @@ export function createEdgeClients(options: {
 }
 
 /** The I/O that edge clients need. `around` is what they can observe of the sites. */
-type EdgePorts = Omit<ClientsOptions, "route" | "admit" | "followsRedirects" | "driver" | "tried"> & {
+type EdgePorts = Omit<ClientsOptions, "route" | "admit" | "followsRedirects" | "driver" | "recordAttempt"> & {
   readonly around: RoutingEnvironment;
 };
 
@@ -84,7 +84,7 @@ type EdgeHost = Clients & {
 };
 
 /** The system's client driver, with the view and retry policy derived from it. */
-type DriverState = { readonly view: View; readonly driver: Driver; readonly trying: RetryPolicy };
+type DriverState = { readonly view: View; readonly driver: Driver; readonly retryPolicy: RetryPolicy };
 
 /**
  * Creates a group of edge clients with no view yet. Those with `around.home` use the system's driver. The others have
@@ -118,8 +118,8 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
       router.ended(session, outcome.status === "ok" ? null : outcome.error);
       return router.admit(outcome, op.f === "get");
     },
-    driver: () => driverState?.trying ?? null,
-    tried: health.tried,
+    driver: () => driverState?.retryPolicy ?? null,
+    recordAttempt: health.recordAttempt,
   });
 
   return {
@@ -147,8 +147,12 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
 function driverStateOf(view: View): DriverState {
   const { cluster } = view;
   const driver = driverOf(cluster);
-  const trying = { ...driver, untilServed: true, repeats: deduplicatesRetries(cluster) };
-  return { view: { ...view, cluster: { ...cluster, route: driver.route ?? cluster.route } }, driver, trying };
+  const retryPolicy = { ...driver, retriesRefusals: true, retriesUnknown: deduplicatesRetries(cluster) };
+  return {
+    view: { ...view, cluster: { ...cluster, route: driver.route ?? cluster.route } },
+    driver,
+    retryPolicy,
+  };
 }
 
 function connectionRefused(site: SiteId) {
@@ -158,7 +162,7 @@ function connectionRefused(site: SiteId) {
 /** Tracks the sites that a city's clients avoid after failed attempts. */
 type SiteHealthTracker = {
   /** Records an attempt's result. A null error means success. */
-  readonly tried: (site: SiteId, error: ErrorCode | null) => void;
+  readonly recordAttempt: (site: SiteId, error: ErrorCode | null) => void;
   readonly isWell: (site: SiteId) => boolean;
 };
 
@@ -166,9 +170,9 @@ type FailureRecord = {
   /** Consecutive failures. */
   count: number;
   /** When it started passing health checks again, or null while it fails them. */
-  wellMs: number | null;
+  healthySinceMs: number | null;
   /** The highest write count in the pod when it recovered, which is its catch-up target. */
-  needed: number;
+  catchUpTarget: number;
 };
 
 /** All sites start healthy. `members` returns the pod's sites. */
@@ -189,23 +193,27 @@ export function createSiteHealthTracker(options: {
   ): boolean {
     const report = around.ask(site);
     if (report === null) {
-      failed.wellMs = null;
+      failed.healthySinceMs = null;
       return false;
     }
-    if (failed.wellMs === null) {
-      failed.wellMs = now();
-      failed.needed = Math.max(0, ...members().map((member) => around.ask(member)?.writes ?? 0));
+    if (failed.healthySinceMs === null) {
+      failed.healthySinceMs = now();
+      failed.catchUpTarget = Math.max(0, ...members().map((member) => around.ask(member)?.writes ?? 0));
     }
-    const isCaughtUp = !needsCaughtUp || (report.writes ?? 0) >= failed.needed;
-    return isCaughtUp && now() - failed.wellMs >= backAfterMs;
+    const isCaughtUp = !needsCaughtUp || (report.writes ?? 0) >= failed.catchUpTarget;
+    return isCaughtUp && now() - failed.healthySinceMs >= backAfterMs;
   }
 
   return {
-    tried(site, error) {
+    recordAttempt(site, error) {
       if (error === null) sites.delete(site);
       else if (isTransientError(error)) {
-        const failed = sites.get(site) ?? { count: 0, wellMs: null, needed: 0 };
-        const updated = { count: failed.count + 1, wellMs: null, needed: failed.needed };
+        const failed = sites.get(site) ?? { count: 0, healthySinceMs: null, catchUpTarget: 0 };
+        const updated = {
+          count: failed.count + 1,
+          healthySinceMs: null,
+          catchUpTarget: failed.catchUpTarget,
+        };
         sites.set(site, updated);
         // When every site has failed, all but the last one are tried again.
         const fall = options.driver()?.fall ?? 1;

@@ -93,7 +93,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
     rowText ??= String(row);
     shipping.add(event, rowText);
     options.onEvent(event, rowText);
-    if (isCompletion(event) && event.id.startsWith(`${site}.`)) shipping.hurry();
+    if (isCompletion(event) && event.id.startsWith(`${site}.`)) shipping.shipSoon();
   }
 
   function linkEvent(

@@ -12,7 +12,7 @@ export type Shipping = {
   /** `row` is the event's encoded vector clock. */
   readonly add: (event: TraceEvent, row: string) => void;
   /** Ships the latest event without waiting for the next tick. */
-  readonly hurry: () => void;
+  readonly shipSoon: () => void;
   /** Acknowledges that the server has stored all events up to `upTo`. */
   readonly stored: (upTo: number) => void;
   /** Ships unsent events without waiting for an acknowledgement, on page unload. */
@@ -105,7 +105,7 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     );
   }
 
-  function hurry(): void {
+  function shipSoon(): void {
     urgentCount += 1;
     if (isUrgentScheduled || urgentCount > maxUrgentPerTick || isFlooded || line() === null) return;
     isUrgentScheduled = true;
@@ -140,7 +140,7 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
       sinceTick += 1;
       backlog.push({ event, row });
     },
-    hurry,
+    shipSoon,
     stored,
     flush: () => shipFrom(shippedUpTo + 1),
     close: stop,

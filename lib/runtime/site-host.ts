@@ -119,12 +119,12 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
   });
 
   function enqueue(pending: PendingInput): void {
-    inputs.submit(pending, 0, "must");
+    inputs.submit(pending, 0, "required");
   }
 
   /** Dropped when the inbox is full, as a full socket buffer would. */
   function tryEnqueue(pending: PendingInput, bytes: number): boolean {
-    const isTaken = inputs.submit(pending, bytes, "may");
+    const isTaken = inputs.submit(pending, bytes, "droppable");
     if (!isTaken && !inputs.isStopped()) ports.onDropped("INBOX_FULL");
     return isTaken;
   }

@@ -40,7 +40,7 @@ export function createSessions(options: {
   /** What clients can observe from a city, or with null from the edge. */
   readonly around: (home: SiteId | null) => RoutingEnvironment;
   /** Whether the coordinator can reach a city. */
-  readonly hears: (home: SiteId) => boolean;
+  readonly canReachCity: (home: SiteId) => boolean;
   readonly carry: (from: NodeId, site: SiteId, request: ClientRequest, home?: SiteId) => void;
 }): Sessions {
   const { schedule, trace, timeoutMs, retry } = options;
@@ -60,7 +60,7 @@ export function createSessions(options: {
       carry: (site, request) => options.carry("edge", site, request, home ?? undefined),
       around: options.around(home),
     }),
-    hears: options.hears,
+    canReachCity: options.canReachCity,
   });
   const localClients = new Map(options.hosts.map((host) => [host.site, createLocalClients(host)]));
   const allGroups = [world, ...localClients.values()];

@@ -174,14 +174,14 @@ export function createPod(
       if (observer.reaches(site, home)) group.announce(site);
   }
   /** Whether the coordinator can reach a city, through its site if it has one and otherwise through the edge. */
-  function hears(home: SiteId): boolean {
+  function canReachCity(home: SiteId): boolean {
     const node = host(home)?.site ?? "edge";
     const { cut, pulled } = transport.network.condition("coordinator", node);
     return !cut && !pulled;
   }
   function sendViewToEdge(): void {
     const view = coordinator.view();
-    clients.world.tell(view);
+    clients.world.publishView(view);
     if (connections.between("coordinator", "edge").number() === null) return;
     if (transport.edgeView()?.number !== view.number) transport.sendViewToEdge(view);
   }
@@ -193,7 +193,7 @@ export function createPod(
     retry: plan.retry,
     carry: transport.request,
     around: observer.from,
-    hears,
+    canReachCity,
   });
   const ends: Recipients = { host, coordinator, clients };
   return {

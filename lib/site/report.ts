@@ -34,7 +34,7 @@ export function createReporter(send: (report: SeatReport) => void): (to: string,
 }
 
 function reportOf({ engine, links, rates, cannotWrite }: ReportInput): SeatReport {
-  const isLarge = links.length >= limits.sitesWithAllLinksTold;
+  const isLarge = links.length >= limits.maxSitesWithAllLinks;
   return {
     links: (isLarge ? notableLinks(links) : links).map(({ to, status, via, rttMs, relayReason }) => ({
       to,

@@ -33,7 +33,7 @@ export type BotHost = {
   readonly setFaults: (faults: FaultState) => void;
   readonly setPeers: (peers: readonly Peer[]) => void;
   readonly run: (request: BotRequest) => Promise<Outcome | null>;
-  readonly operate: (order: Exclude<SeatCommand, { do: "op" }>) => Promise<void>;
+  readonly operate: (command: Exclude<SeatCommand, { do: "op" }>) => Promise<void>;
   readonly inspect: () => SiteInspection;
   readonly leave: () => void;
 };
@@ -71,10 +71,10 @@ export function createBotHost(options: BotHostOptions): BotHost {
   const sendReport = createReporter((payload) => control.emit("report", payload));
   const stopReports = every(time, reportEveryMs, report);
   const process = createSiteProcess<BotSite>({
-    async prepare(incarnation, isOvertaken) {
+    async prepare(incarnation, isSuperseded) {
       while (recorder === null) {
         const stored = await storedEvents();
-        if (isOvertaken()) return null;
+        if (isSuperseded()) return null;
         if (stored !== null) recorder ??= createTrace(stored);
       }
       const trace = recorder;
@@ -199,11 +199,11 @@ export function createBotHost(options: BotHostOptions): BotHost {
       process.running()?.setPeers(next);
     },
     run,
-    async operate(order) {
-      if (order.do === "restart") await process.start(order.incarnation);
+    async operate(command) {
+      if (command.do === "restart") await process.start(command.incarnation);
       else {
-        if (order.graceful === true) process.running()?.runtime.leave();
-        await process.crash(order.disk);
+        if (command.graceful === true) process.running()?.runtime.leave();
+        await process.crash(command.disk);
       }
     },
     inspect: () => inspectionOf(process.running()?.snapshot() ?? null),

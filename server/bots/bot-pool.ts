@@ -21,7 +21,7 @@ export async function startBotPool(
 function createBotPool(
   { origin, clock }: BotThreadData,
   onError: (error: unknown) => void,
-): { readonly handle: (order: BotCommand) => void } {
+): { readonly handle: (command: BotCommand) => void } {
   const time = createBotTime(clock);
   const bots = new Map<SeatId, { readonly lab: LabCode; readonly bot: Bot }>();
   const hubs = new Map<LabCode, BotHub>();
@@ -34,10 +34,10 @@ function createBotPool(
   }
 
   return {
-    handle(order) {
-      switch (order.do) {
+    handle(command) {
+      switch (command.do) {
         case "join": {
-          const { claim } = order;
+          const { claim } = command;
           const lab = claim.code;
           bots.get(claim.seatId)?.bot.leave();
           const bot = createBot({ claim, origin, time, hub: hubOf(lab), onError });
@@ -46,15 +46,15 @@ function createBotPool(
           return;
         }
         case "leave":
-          bots.get(order.seat)?.bot.leave();
-          bots.delete(order.seat);
+          bots.get(command.seat)?.bot.leave();
+          bots.delete(command.seat);
           return;
         case "task":
-          tasks.set(order.lab, order.task);
-          for (const { lab, bot } of bots.values()) if (lab === order.lab) bot.setTask(order.task);
+          tasks.set(command.lab, command.task);
+          for (const { lab, bot } of bots.values()) if (lab === command.lab) bot.setTask(command.task);
           return;
         default:
-          unreachable(order);
+          unreachable(command);
       }
     },
   };

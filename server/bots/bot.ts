@@ -83,14 +83,16 @@ export function createBot(options: BotOptions): Bot {
   control.on("probe", (alive: () => void) => alive());
   control.on("over", leave);
   control.on("connect_error", (error) => void (error.message === "SEAT_TAKEN" && leave()));
-  control.on("operate", (order: SeatCommand, done: (result: unknown) => void) => {
-    execute(order).then(done, onError);
+  control.on("operate", (command: SeatCommand, done: (result: unknown) => void) => {
+    execute(command).then(done, onError);
   });
 
-  async function execute(order: SeatCommand): Promise<{ readonly ok: true; readonly value: Outcome | null }> {
-    if (order.do === "op") return { ok: true, value: (await host?.run(order)) ?? null };
-    if (order.do === "restart") incarnation = order.incarnation;
-    await host?.operate(order);
+  async function execute(
+    command: SeatCommand,
+  ): Promise<{ readonly ok: true; readonly value: Outcome | null }> {
+    if (command.do === "op") return { ok: true, value: (await host?.run(command)) ?? null };
+    if (command.do === "restart") incarnation = command.incarnation;
+    await host?.operate(command);
     return { ok: true, value: null };
   }
 

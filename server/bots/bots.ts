@@ -9,7 +9,7 @@ import { type ClockReading, sharedMs } from "./bot-clock";
 
 /** Handle to the bot worker thread, which starts on first use. */
 export type Bots = {
-  readonly tell: (order: BotCommand) => void;
+  readonly send: (command: BotCommand) => void;
   /** Authenticates any bot seat. Generated at start-up and never leaves the process. */
   readonly secret: string;
   readonly close: () => Promise<void>;
@@ -42,8 +42,8 @@ export function createBots(options: {
   }
 
   return {
-    tell(order) {
-      if (thread !== null || order.do === "join") ensureThread().postMessage(order);
+    send(command) {
+      if (thread !== null || command.do === "join") ensureThread().postMessage(command);
     },
     secret: newSecret(),
     async close() {

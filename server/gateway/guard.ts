@@ -85,7 +85,7 @@ export type Guard = {
     handle: (payload: z.infer<Schema>, answer: (...reply: unknown[]) => void) => void | Promise<void>,
   ) => void;
   /** Registers a disconnect handler. */
-  readonly closed: (handle: (reason: string) => void) => void;
+  readonly onClose: (handle: (reason: string) => void) => void;
   readonly drop: Drop;
   /** Charges one more item of a batch to the rate limit. Returns false, and counts a drop, if over the limit. */
   readonly admits: () => boolean;
@@ -159,7 +159,7 @@ export function guardSocket(
         });
       });
     },
-    closed: (handle) =>
+    onClose: (handle) =>
       void socket.on("disconnect", (reason: unknown) => attempt(() => handle(String(reason)))),
   };
 }

@@ -44,14 +44,14 @@ const screensPerAddress = 12;
 /** Serves the four Socket.IO namespaces. Every connection is authenticated and every message validated. */
 export function servePlanes(io: Server, options: GatewayOptions): void {
   const { labs, metrics } = options;
-  openPlane(io, "control", options, (socket, binding, guard) =>
-    serveControl(socket as ControlSocket, binding, guard, options),
+  openPlane(io, "control", options, (socket, identity, guard) =>
+    serveControl(socket as ControlSocket, identity, guard, options),
   );
   const forSeat = (plane: Plane, serve: (socket: Socket, seat: SeatOnPlane) => void) =>
-    openPlane(io, plane, options, (socket, binding, guard) => {
-      const pod = binding.as === "seat" ? binding.lab.seating.podOf(binding.seat.seatId) : null;
-      if (binding.as !== "seat" || pod === null) return void socket.disconnect();
-      serve(socket, { lab: binding.lab, pod, seat: binding.seat, guard });
+    openPlane(io, plane, options, (socket, identity, guard) => {
+      const pod = identity.as === "seat" ? identity.lab.seating.podOf(identity.seat.seatId) : null;
+      if (identity.as !== "seat" || pod === null) return void socket.disconnect();
+      serve(socket, { lab: identity.lab, pod, seat: identity.seat, guard });
     });
   forSeat("coordination", (socket, seat) => serveCoordination(socket as PlaneSocket<"coordination">, seat));
   forSeat("edge", (socket, seat) => serveEdge(socket as PlaneSocket<"edge">, seat));
@@ -64,7 +64,7 @@ export function servePlanes(io: Server, options: GatewayOptions): void {
   );
 }
 
-type Serve = (socket: Socket, binding: SocketIdentity, guard: Guard) => void;
+type Serve = (socket: Socket, identity: SocketIdentity, guard: Guard) => void;
 
 function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Serve): void {
   const namespace = io.of(planes[plane]);
@@ -77,21 +77,21 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
   });
   namespace.on("connection", (socket) => {
     // Authenticate again: a newer incarnation may have taken the seat since the handshake.
-    const binding = authenticate(options.labs, socket.handshake.auth);
-    if (!binding.ok) return void socket.disconnect();
-    const name = binding.value.as === "seat" ? binding.value.seat.seatId : null;
-    const onError = (error: unknown) => options.onError(error, binding.value.lab.code);
+    const identity = authenticate(options.labs, socket.handshake.auth);
+    if (!identity.ok) return void socket.disconnect();
+    const name = identity.value.as === "seat" ? identity.value.seat.seatId : null;
+    const onError = (error: unknown) => options.onError(error, identity.value.lab.code);
     const onFlood = (): void => {
-      if (name !== null) options.rateLimits.flooded(name);
+      if (name !== null) options.rateLimits.recordFlood(name);
       socket.disconnect(true);
     };
     try {
       serve(
         socket,
-        binding.value,
+        identity.value,
         guardSocket(socket, { ...options, ...planeRateLimits[plane], plane, onFlood, onError }),
       );
-      const limit = connectionLimitOf(options, socket, binding.value);
+      const limit = connectionLimitOf(options, socket, identity.value);
       if (limit !== null) limiter.take(...limit, socket);
     } catch (error) {
       // One seat's failure must not affect the others.
@@ -108,11 +108,11 @@ function openPlane(io: Server, plane: Plane, options: GatewayOptions, serve: Ser
 function connectionLimitOf(
   options: GatewayOptions,
   socket: Socket,
-  binding: SocketIdentity,
-): [name: string, most: number] | null {
-  if (binding.as === "seat") return [binding.seat.seatId, 1];
-  if (binding.as === "console") return null;
-  return [`${binding.lab.code} ${addressOf(options, socket)}`, screensPerAddress];
+  identity: SocketIdentity,
+): [name: string, max: number] | null {
+  if (identity.as === "seat") return [identity.seat.seatId, 1];
+  if (identity.as === "console") return null;
+  return [`${identity.lab.code} ${addressOf(options, socket)}`, screensPerAddress];
 }
 
 function addressOf({ config }: GatewayOptions, { handshake, conn }: Socket): string {
@@ -122,25 +122,25 @@ function addressOf({ config }: GatewayOptions, { handshake, conn }: Socket): str
 async function admit(socket: Socket, plane: Plane, options: GatewayOptions): Promise<Result<null, ApiError>> {
   const { labs, rateLimits } = options;
   const address = addressOf(options, socket);
-  const binding = authenticate(labs, socket.handshake.auth);
-  if (!binding.ok) {
-    const { isGuess, seatIn, ...refusal } = binding.error;
+  const identity = authenticate(labs, socket.handshake.auth);
+  if (!identity.ok) {
+    const { isGuess, seatIn, ...refusal } = identity.error;
     const error = seatIn === undefined ? refusal : await labs.missing(seatIn, true);
     if (!isGuess) return err(error);
     const isLimited = !(await rateLimits.mayLookUp(address, null));
-    await rateLimits.wrong(address);
+    await rateLimits.recordFailure(address);
     return err(isLimited ? apiError("TOO_MANY_REQUESTS") : error);
   }
-  const { as, lab } = binding.value;
+  const { as, lab } = identity.value;
   // Only lab codes are guessable, so a valid key or seat secret bypasses the guess limit.
   if (as === "screen" && !(await rateLimits.mayLookUp(address, lab.code)))
     return err(apiError("TOO_MANY_REQUESTS"));
-  if (as === "seat" && !rateLimits.mayConnect(binding.value.seat.seatId))
+  if (as === "seat" && !rateLimits.mayConnect(identity.value.seat.seatId))
     return err(apiError("TOO_MANY_REQUESTS"));
-  rateLimits.right(address, lab.code);
+  rateLimits.recordSuccess(address, lab.code);
   if (plane === "control") return ok(null);
-  if (binding.value.as !== "seat") return err(apiError("FORBIDDEN"));
-  return binding.value.isCurrent ? ok(null) : err(apiError("SEAT_TAKEN"));
+  if (identity.value.as !== "seat") return err(apiError("FORBIDDEN"));
+  return identity.value.isCurrent ? ok(null) : err(apiError("SEAT_TAKEN"));
 }
 
 /** The page reads `data` of the connection error: the same shape as every error of the HTTP API. */
@@ -185,14 +185,14 @@ type SeatOnPlane = {
 function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, guard }: SeatOnPlane): void {
   const { site, incarnation } = seat;
   pod.attendance.attach("coordination", seat, socket);
-  guard.closed((reason) => pod.attendance.detach("coordination", site, socket.id, reason));
+  guard.onClose((reason) => pod.attendance.detach("coordination", site, socket.id, reason));
   if (isFirstReleaseClient(socket)) {
     const view = () => pod.coordinator.snapshot().view;
     scheduleReload(socket, view().members.indexOf(site), view);
   }
   guard.on("message", siteMessage, ([message]) => {
     if (message.incarnation !== incarnation) return guard.drop("WRONG_PEER");
-    pod.reachability.heard(site);
+    pod.reachability.recordContact(site);
     pod.coordinator.receive(site, message);
   });
 }
@@ -200,7 +200,7 @@ function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, gua
 /** Carries client requests to this site. The page only sends replies. */
 function serveEdge(socket: PlaneSocket<"edge">, { pod, seat, guard }: SeatOnPlane): void {
   pod.attendance.attach("edge", seat, socket);
-  guard.closed((reason) => pod.attendance.detach("edge", seat.site, socket.id, reason));
+  guard.onClose((reason) => pod.attendance.detach("edge", seat.site, socket.id, reason));
 }
 
 const framesMessage = z.compile(
@@ -221,7 +221,7 @@ function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPl
     createBundler((frames) => socket.emit("frames", frames), setImmediate),
   );
   pod.attendance.attach("relay", seat, socket);
-  guard.closed((reason) => pod.attendance.detach("relay", site, socket.id, reason));
+  guard.onClose((reason) => pod.attendance.detach("relay", site, socket.id, reason));
 
   function forwardFrame({ site: to, incarnation: toIncarnation, bytes }: RelayedFrame): void {
     const open = () => {

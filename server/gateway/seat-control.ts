@@ -28,9 +28,9 @@ function serveSeat(
 ): void {
   const { seatId, site } = seat;
   lab.seating.enter(seatId, socket);
-  guard.closed((reason) => lab.seating.leave(seatId, socket.id, reason));
+  guard.onClose((reason) => lab.seating.leave(seatId, socket.id, reason));
   // Bots need no snapshots.
-  if (!seat.isBot) lab.welcome(socket, { seatIn: seat.pod });
+  if (!seat.isBot) lab.subscribe(socket, { seatIn: seat.pod });
   serveClass(lab, seat, guard);
 
   /** The pod of this tab's site. Null if there is none, or another tab has taken the seat. */
@@ -115,20 +115,20 @@ const commandMessage = z.tuple([z.unknown()]);
 /** Serves one page on the control plane, according to its authenticated role. */
 export function serveControl(
   socket: ControlSocket,
-  binding: SocketIdentity,
+  identity: SocketIdentity,
   guard: Guard,
   { version, wallMs }: { readonly version: string; readonly wallMs: () => number },
 ): void {
-  const { lab } = binding;
+  const { lab } = identity;
   socket.emit("version", version);
   guard.on("clock", noArguments, (_, answer) => answer(wallMs()));
   guard.on("command", commandMessage, async ([body], answer) => {
     // Commands require the lab key.
-    if (binding.as === "console") answer(await runCommand(lab, body).catch(toStorageError));
+    if (identity.as === "console") answer(await runCommand(lab, body).catch(toStorageError));
     else guard.drop("NOT_ALLOWED");
   });
-  if (binding.as === "seat") serveSeat(socket, lab, binding, guard);
-  else lab.welcome(socket, binding.as);
+  if (identity.as === "seat") serveSeat(socket, lab, identity, guard);
+  else lab.subscribe(socket, identity.as);
 }
 
 /** Reports storage errors to the teacher. Anything else is a bug and is rethrown for the log. */

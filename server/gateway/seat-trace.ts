@@ -50,7 +50,7 @@ export function serveTrace(lab: Lab, site: SiteId, guard: Guard, currentPod: () 
     const [id, events] = batch;
     const pod = currentPod();
     if (pod === null || (id !== null && pod.id !== id)) return;
-    if (events.length > 0) pod.reachability.heard(site);
+    if (events.length > 0) pod.reachability.recordContact(site);
     return store(pod.trace, batch, stored);
   });
   guard.on("late-trace", traceMessage, async (batch, stored) => {

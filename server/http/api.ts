@@ -74,7 +74,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       const key = bearerTokenOf(exchange);
       if (key === null) return sendError(response, apiError("UNAUTHORIZED"));
       if (matchesHash(key, lab.state().keyHash)) return handle(lab, exchange);
-      await rateLimits.wrong(visitor.address);
+      await rateLimits.recordFailure(visitor.address);
       sendError(response, apiError("FORBIDDEN"));
     });
   }
@@ -85,7 +85,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       const secret = bearerTokenOf(exchange);
       if (secret === null) return sendError(exchange.response, apiError("UNAUTHORIZED"));
       if (canReadRecordings(lab.state(), secret)) return handle(lab, exchange);
-      await rateLimits.wrong(exchange.visitor.address);
+      await rateLimits.recordFailure(exchange.visitor.address);
       sendError(exchange.response, apiError("FORBIDDEN"));
     });
   }
@@ -99,8 +99,8 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     if (lab !== null && key !== null && matchesHash(key, lab.state().keyHash)) return ok(lab);
     if (code !== null && labs.whyClosed(code) !== null) return err(await labs.missing(code, hasSeat));
     if (!(await rateLimits.mayLookUp(address, code))) return err(apiError("TOO_MANY_REQUESTS"));
-    if (lab === null) await rateLimits.wrong(address);
-    else rateLimits.right(address, lab.code);
+    if (lab === null) await rateLimits.recordFailure(address);
+    else rateLimits.recordSuccess(address, lab.code);
     if (lab !== null) return ok(lab);
     return err(code === null ? apiError("LAB_NOT_FOUND") : await labs.missing(code, hasSeat));
   }
@@ -112,7 +112,7 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
       path: "/api/labs/:code",
       handle: withLab((lab, { response, visitor }) => {
         const urls = joinUrls(options.config, visitor, lab.code);
-        sendJson(response, 200, { ...publicState(lab.picture()), joinUrls: urls });
+        sendJson(response, 200, { ...publicState(lab.snapshot()), joinUrls: urls });
       }),
     },
     {
@@ -188,7 +188,7 @@ async function createLab(options: ApiOptions, exchange: Exchange): Promise<void>
   const title = parsed.data.title || (plan.value.lesson?.name ?? parsed.data.scenario ?? "");
   const { code, key, replayToken } = await labs.create({ ...plan.value, title });
   metrics.count("faultline_labs_created_total");
-  rateLimits.right(visitor.address, code);
+  rateLimits.recordSuccess(visitor.address, code);
   const urls = labUrls(config, visitor, code, key);
   sendJson(response, 201, { code, key, replayToken, ...urls });
 }
@@ -238,10 +238,10 @@ async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: 
   const token = bearerTokenOf(exchange);
   if (token === null) return sendError(response, apiError("UNAUTHORIZED", "The report's token is missing."));
   if (!matchesHash(token, hashSecret(reportTokenOf(lab.state())))) {
-    await rateLimits.wrong(visitor.address);
+    await rateLimits.recordFailure(visitor.address);
     return sendError(response, apiError("FORBIDDEN", "That is not this report's token."));
   }
-  await Promise.all(lab.pods().map((pod) => pod.recall()));
+  await Promise.all(lab.pods().map((pod) => pod.loadStoredTrace()));
   const report = classReportOf(lab.state(), lab.pods());
   if (report === null) sendError(response, apiError("NOT_FOUND", "This lab has no lesson."));
   else sendJson(response, 200, redactReport(report, lab.state().removedText));
@@ -315,11 +315,11 @@ function canReadRecordings(lab: LabState, secret: string): boolean {
 }
 
 /** All recorded runs, oldest first, including finished acts. */
-function recordingsOf({ title, code, pods, class: running }: LabState): Recordings {
-  const acts = new Map(running?.lesson.acts.map((act) => [act.id, act.title]));
-  const lang = running === null ? undefined : languageOf(running.lesson);
+function recordingsOf({ title, code, pods, class: classState }: LabState): Recordings {
+  const acts = new Map(classState?.lesson.acts.map((act) => [act.id, act.title]));
+  const lang = classState === null ? undefined : languageOf(classState.lesson);
   return {
-    title: title || running?.lesson.name || code,
+    title: title || classState?.lesson.name || code,
     ...(lang !== undefined && { lang }),
     runs: pods.map(({ id, act, openedAtMs, isClosed }) => ({
       pod: id,

@@ -139,13 +139,13 @@ export class WebServer extends Server {
 
   override emit(event: string, ...args: unknown[]): boolean {
     const [request, socket, head] = args as [IncomingMessage, Duplex, Buffer];
-    if (event !== "upgrade" || this.#speaks(request)) return super.emit(event, ...args);
+    if (event !== "upgrade" || this.#isSupportedUpgrade(request)) return super.emit(event, ...args);
     // Start the connection over, with the same request but without its `Upgrade` header.
     socket.unshift(Buffer.concat([Buffer.from(withoutUpgrade(request), "latin1"), head]));
     return super.emit("connection", socket);
   }
 
-  #speaks({ headers, url }: IncomingMessage): boolean {
+  #isSupportedUpgrade({ headers, url }: IncomingMessage): boolean {
     const isServed = this.isDev || url?.startsWith(`${socketPath}/`) === true;
     return isServed && headers.upgrade?.toLowerCase() === "websocket";
   }

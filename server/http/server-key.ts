@@ -24,6 +24,6 @@ export async function checkServerKey(
   const { address } = exchange.visitor;
   if (!(await rateLimits.mayLookUp(address, null))) return apiError("TOO_MANY_REQUESTS");
   if (matchesHash(given, hashSecret(key))) return null;
-  await rateLimits.wrong(address);
+  await rateLimits.recordFailure(address);
   return apiError("FORBIDDEN", "That is not this server's key.");
 }

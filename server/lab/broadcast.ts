@@ -20,23 +20,23 @@ type Subscriber = "console" | "screen" | { readonly seatIn: PodId | null };
 /** Keeps every page of a lab up to date. */
 export type Broadcast = {
   /** Subscribes a page and sends it the current state. */
-  readonly welcome: (socket: ControlSocket, subscriber: Subscriber) => void;
+  readonly subscribe: (socket: ControlSocket, subscriber: Subscriber) => void;
   /**
    * Signals a state change. Consoles and projectors are updated at once if the throttle allows; seats in their next
    * slot.
    */
   readonly changed: () => void;
   /** Signals a routine change in metrics. Every page is updated in its next slot. */
-  readonly drifted: () => void;
+  readonly metricsChanged: () => void;
   /** Sends a snapshot immediately, bypassing the throttle. */
   readonly now: () => void;
   readonly close: () => void;
 };
 
 /** The projector does not back off under load: students watch it for their votes. */
-const operatorInterval: ThrottleInterval = { soonestMs: 200, mostMs: 200 };
+const operatorInterval: ThrottleInterval = { minMs: 200, maxMs: 200 };
 /** Seats are updated less often. At the projector's rate, their snapshots would cost more than all their requests. */
-const seatInterval: ThrottleInterval = { soonestMs: 500, mostMs: 800 };
+const seatInterval: ThrottleInterval = { minMs: 500, maxMs: 800 };
 
 /** Strips teacher-only data, which would give the answer away. */
 function withoutTeacherData(snapshot: LabSnapshot): LabSnapshot {
@@ -52,7 +52,7 @@ function withPod(snapshot: LabSnapshot, pod: PodId | null): LabSnapshot {
 
 /** Omits healthy links from a large pod's snapshot. */
 export function pruneHealthyLinks(pod: PodSnapshot): PodSnapshot {
-  if (pod.sites.length <= limits.sitesWithAllLinksTold) return pod;
+  if (pod.sites.length <= limits.maxSitesWithAllLinks) return pod;
   return { ...pod, links: pod.links.filter(({ status }) => status !== "up") };
 }
 
@@ -62,7 +62,7 @@ export function createBroadcast(options: {
   readonly control: ControlPlane;
   readonly isClass: boolean;
   readonly pods: () => readonly Pod[];
-  readonly picture: () => LabSnapshot;
+  readonly snapshot: () => LabSnapshot;
   readonly onError: (error: unknown) => void;
 }): Broadcast {
   const { lab, control, isClass, onError } = options;
@@ -87,7 +87,7 @@ export function createBroadcast(options: {
   function show(rooms: readonly SubscriberGroup[]): void {
     const present = rooms.filter((room) => room.hasSubscribers());
     if (present.length === 0) return;
-    const snapshot = options.picture();
+    const snapshot = options.snapshot();
     for (const room of present) room.show(snapshot);
   }
 
@@ -110,10 +110,10 @@ export function createBroadcast(options: {
     }
   }
 
-  function welcome(socket: ControlSocket, subscriber: Subscriber): void {
+  function subscribe(socket: ControlSocket, subscriber: Subscriber): void {
     const isSeat = typeof subscriber === "object";
     const room = isSeat ? seatsIn(subscriber.seatIn) : subscriber === "console" ? consoles : screens;
-    room.enter(socket, options.picture());
+    room.enter(socket, options.snapshot());
     const isSubscribed = (pod: PodId) => !isSeat || subscriber.seatIn === null || subscriber.seatIn === pod;
     for (const { id, timeline } of options.pods().filter((pod) => isSubscribed(pod.id))) {
       const events = timeline.recent(isSeat ? "seats" : "operators");
@@ -125,13 +125,13 @@ export function createBroadcast(options: {
   const seatThrottle = createBroadcastThrottle(seatInterval, updateSeats, onError);
   const throttles = [operatorThrottle, seatThrottle];
   return {
-    welcome,
+    subscribe,
     changed() {
-      operatorThrottle.tell("early");
-      seatThrottle.tell("in turn");
+      operatorThrottle.schedule("early");
+      seatThrottle.schedule("next-slot");
     },
-    drifted() {
-      for (const throttle of throttles) throttle.tell("in turn");
+    metricsChanged() {
+      for (const throttle of throttles) throttle.schedule("next-slot");
     },
     now() {
       for (const throttle of throttles) throttle.now();
@@ -184,8 +184,8 @@ function createSubscriberGroup(
   };
 }
 
-/** Interval between broadcasts: `soonestMs`, growing to `mostMs` under load. */
-type ThrottleInterval = { readonly soonestMs: number; readonly mostMs: number };
+/** Interval between broadcasts: `minMs`, growing to `maxMs` under load. */
+type ThrottleInterval = { readonly minMs: number; readonly maxMs: number };
 
 /** Limits broadcasts to one per time slot. */
 type BroadcastThrottle = {
@@ -193,7 +193,7 @@ type BroadcastThrottle = {
    * Schedules a broadcast. `early` borrows the next slot to send at once, which keeps the average rate. If that slot
    * is already used, it waits.
    */
-  readonly tell: (when: "early" | "in turn") => void;
+  readonly schedule: (when: "early" | "next-slot") => void;
   /** Broadcasts immediately. */
   readonly now: () => void;
   readonly close: () => void;
@@ -206,14 +206,14 @@ const backoffFactor = 20;
 
 /** Throttles calls to `send` until closed. */
 export function createBroadcastThrottle(
-  { soonestMs, mostMs }: ThrottleInterval,
+  { minMs, maxMs }: ThrottleInterval,
   send: () => void,
   onError: (error: unknown) => void,
 ): BroadcastThrottle {
   let nextSlotAt = 0;
   let timer: NodeJS.Timeout | null = null;
   let dueAt = 0;
-  let intervalMs = soonestMs;
+  let intervalMs = minMs;
   const refreshing = setInterval(tryNow, refreshEveryMs);
 
   function now(): void {
@@ -238,12 +238,12 @@ export function createBroadcastThrottle(
   function onTime(): void {
     const lateMs = performance.now() - dueAt;
     // Random jitter: labs that are updated in the same moment delay every heartbeat, and would stay in step.
-    intervalMs = Math.min(mostMs, soonestMs + backoffFactor * lateMs) * (1 + Math.random() / 4);
+    intervalMs = Math.min(maxMs, minMs + backoffFactor * lateMs) * (1 + Math.random() / 4);
     tryNow();
   }
 
   return {
-    tell(when) {
+    schedule(when) {
       const at = performance.now();
       const due = Math.max(at, when === "early" ? nextSlotAt - intervalMs : nextSlotAt);
       if (timer !== null && dueAt <= due) return;

@@ -30,13 +30,13 @@ export async function runCommand(lab: Lab, body: unknown): Promise<Result<Comman
   const { verb, pods } = parsed.value;
   const answer = pods === null ? await runForClass(lab, verb) : await runForPods(lab, pods, verb);
   if (!answer.ok) return answer;
-  lab.show();
+  lab.broadcastNow();
   const follows =
     pods === null
       ? null
       : consequenceOf(
           verb,
-          pods.map((pod) => pod.picture()),
+          pods.map((pod) => pod.snapshot()),
           answer.value.unreached.length === 0,
           pods.flatMap((pod) => disconnectedSites(lab, pod)),
         );
@@ -128,7 +128,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       return broadcastAndConfirm(lab);
     }
     case "addBots": {
-      const refused = await lab.crowd.add(verb.count);
+      const refused = await lab.labBots.add(verb.count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }
     case "next":
@@ -141,8 +141,8 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "go": {
       if (lab.conductor === null) return refuse("This lab has no lesson.");
       const { do: type, ...fields } = verb;
-      const refused = await lab.conductor.lead({ type, ...fields } as Parameters<
-        typeof lab.conductor.lead
+      const refused = await lab.conductor.run({ type, ...fields } as Parameters<
+        typeof lab.conductor.run
       >[0]);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }
@@ -153,7 +153,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
 
 /** Socket.IO preserves order, so a tab that confirms the faults has also received the preceding snapshot. */
 async function broadcastAndConfirm(lab: Lab): Promise<VerbAnswer> {
-  lab.show();
+  lab.broadcastNow();
   const unreached = await Promise.all(
     lab.pods().map((pod) => pushFaults(pod.connections.all(), podOf(lab.state(), pod.id).faults)),
   );

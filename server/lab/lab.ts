@@ -29,14 +29,14 @@ export type Lab = {
   readonly seating: Seating;
   /** Leads the class through its lesson; null in a lab without one. */
   readonly conductor: Conductor | null;
-  readonly crowd: LabBots;
+  readonly labBots: LabBots;
   readonly pastActs: PastActs;
   readonly studentText: StudentTextIndex;
-  readonly picture: () => LabSnapshot;
+  readonly snapshot: () => LabSnapshot;
   /** Subscribes a page to snapshots. */
-  readonly welcome: Broadcast["welcome"];
+  readonly subscribe: Broadcast["subscribe"];
   /** Broadcasts a snapshot immediately. */
-  readonly show: () => void;
+  readonly broadcastNow: () => void;
   /** Stops everything; `ended` tells the pages that the lab is over for good. */
   readonly close: (ended: boolean) => Promise<void>;
 };
@@ -63,14 +63,14 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   const pods = new Map<PodId, Pod>();
   const allPods = () => [...pods.values()];
   const { onError } = options;
-  const broadcast = createBroadcast({ lab: code, control, isClass, pods: allPods, picture, onError });
+  const broadcast = createBroadcast({ lab: code, control, isClass, pods: allPods, snapshot, onError });
   function onChange(): void {
     broadcast.changed();
-    crowd.changed();
+    labBots.changed();
   }
-  function onDrift(): void {
-    broadcast.drifted();
-    crowd.changed();
+  function onMetricsChange(): void {
+    broadcast.metricsChanged();
+    labBots.changed();
   }
   const seating = createSeating({
     log,
@@ -83,13 +83,13 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     feedbackFor: (seat) => feedback.of(seat),
   });
 
-  const crowd = createLabBots({ ...options, seating });
+  const labBots = createLabBots({ ...options, seating });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
-  const feedback = createFeedbackTracker({ state, clock, pods: allPods, tell: seating.sendFeedback });
+  const feedback = createFeedbackTracker({ state, clock, pods: allPods, notify: seating.sendFeedback });
 
   function startPod(id: PodId, summary: TraceSummary): void {
-    pods.set(id, createPod({ ...options, id, summary, onChange, onDrift }));
+    pods.set(id, createPod({ ...options, id, summary, onChange, onMetricsChange }));
   }
 
   function openPod(
@@ -130,7 +130,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     return isClass && pod !== undefined ? progressOf(pod, state()) : null;
   }
 
-  function picture(): LabSnapshot {
+  function snapshot(): LabSnapshot {
     const { title, phase, locked, frozen, expiresAtMs, removedText } = state();
     const expiresAt = new Date(expiresAtMs).toISOString();
     const original = {
@@ -141,7 +141,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
       frozen,
       expiresAt,
       ...classSnapshot(state(), seating, progress(), allPods()[0]),
-      pods: allPods().map((pod) => pruneHealthyLinks(pod.picture())),
+      pods: allPods().map((pod) => pruneHealthyLinks(pod.snapshot())),
     };
     return redactSnapshot(original, removedText);
   }
@@ -159,7 +159,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
         closePod,
         pods: allPods,
         onChange,
-        show: broadcast.now,
+        broadcastNow: broadcast.now,
       })
     : null;
 
@@ -169,17 +169,17 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     state,
     seating,
     conductor,
-    crowd,
+    labBots,
     pastActs,
     studentText: createStudentTextIndex(store, state),
-    picture,
+    snapshot,
     pods: allPods,
     pod: (id) => pods.get(id) ?? null,
-    welcome: broadcast.welcome,
-    show: broadcast.now,
+    subscribe: broadcast.subscribe,
+    broadcastNow: broadcast.now,
     async close(ended) {
       conductor?.close();
-      crowd.close();
+      labBots.close();
       feedback.close();
       broadcast.close();
       const operators = [consolesRoom(code), screensRoom(code)];

@@ -49,7 +49,7 @@ export type LabsOptions = {
   readonly control: ControlPlane;
   readonly onError: (error: unknown, lab?: LabCode) => void;
   /** Lifecycle events, for logging. */
-  readonly onLifecycle: (news: "created" | "erased", lab: LabCode) => void;
+  readonly onLifecycle: (event: "created" | "erased", lab: LabCode) => void;
   readonly metrics: Metrics;
   readonly bots: Bots;
   readonly isSettling: LabOptions["isSettling"];
@@ -97,8 +97,8 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
 
   function sweep(): void {
     for (const lab of labs.values()) if (isExpired(lab)) void erase(lab).catch(errorsOf(lab.code));
-    for (const [code, endsAtMs] of unreadable) {
-      if (endsAtMs > Date.now()) continue;
+    for (const [code, expiryMs] of unreadable) {
+      if (expiryMs > Date.now()) continue;
       unreadable.delete(code);
       store.erase(code).catch(errorsOf(code));
     }
@@ -153,8 +153,8 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
       labs.set(code, await openLab({ ...options, onError: errorsOf(code), isSettling, log }));
     } catch (error) {
       onError(error, code);
-      const endsAtMs = await store.endOf(code).catch(() => null);
-      unreadable.set(code, endsAtMs ?? Date.now() + config.labTtlMs);
+      const expiryMs = await store.endOf(code).catch(() => null);
+      unreadable.set(code, expiryMs ?? Date.now() + config.labTtlMs);
     }
   }
 
@@ -169,9 +169,9 @@ export async function openLabs(given: LabsOptions): Promise<Labs> {
   }
 
   function whyClosed(code: LabCode): string | null {
-    const endsAtMs = unreadable.get(code);
-    if (endsAtMs === undefined) return null;
-    const end = new Date(endsAtMs).toUTCString();
+    const expiryMs = unreadable.get(code);
+    if (expiryMs === undefined) return null;
+    const end = new Date(expiryMs).toUTCString();
     return `This lab cannot be read: its data is damaged or from another version of Faultline. Please create a new one. The remaining data will be deleted on ${end}.`;
   }
 

@@ -101,16 +101,16 @@ async function runOp(pod: Pod, verb: VerbOf<"op">, context?: "held"): Promise<Ve
     return ok({ unreached: [], outcome: await pod.edge.run({ opId, session, op }, home ?? null) });
   const { sessions } = pod.edge;
   const token = { ...sessions.of(session, op.key), ...(context && { context }) };
-  const order = { do: "op", session, opId, op, token } as const;
-  const reply = await operate(pod, site, order, clientTimeoutMs);
-  if (reply.came === "outcome" && reply.outcome !== null) sessions.learn(session, op, reply.outcome);
-  switch (reply.came) {
-    case "nobody":
+  const command = { do: "op", session, opId, op, token } as const;
+  const reply = await operate(pod, site, command, clientTimeoutMs);
+  if (reply.kind === "outcome" && reply.outcome !== null) sessions.learn(session, op, reply.outcome);
+  switch (reply.kind) {
+    case "disconnected":
       return ok({
         unreached: [site],
         outcome: unserved("fail", "SITE_DOWN", `${site} is down: no tab is running it.`),
       });
-    case "nothing":
+    case "no-reply":
       return ok({
         unreached: [site],
         outcome: unserved("unknown", "TIMEOUT", `${site} timed out.`),
@@ -135,7 +135,7 @@ async function restart(lab: VerbContext, pod: Pod, site: SiteId): Promise<VerbAn
   if (incarnation === null) return ok({ unreached: [site] });
   const reply = await operate(pod, site, { do: "restart", incarnation });
   // The site still runs under its old incarnation, which is no longer accepted, so send the tab the new one.
-  if (reply.came !== "outcome") lab.seating.sendPlacement(seat.seatId);
+  if (reply.kind !== "outcome") lab.seating.sendPlacement(seat.seatId);
   return answerFromReply(site, reply);
 }
 
@@ -188,11 +188,11 @@ async function endFaults(lab: VerbContext, pod: Pod): Promise<VerbAnswer> {
   });
 }
 
-/** A seat's reply to a command. `nobody`: no tab is connected. `nothing`: a timeout or a malformed reply. */
+/** A seat's reply to a command. `disconnected`: no tab is connected. `no-reply`: a timeout or a malformed reply. */
 type Reply =
-  | { readonly came: "nobody" | "nothing" }
-  | { readonly came: "refusal"; readonly why: string }
-  | { readonly came: "outcome"; readonly outcome: Outcome | null };
+  | { readonly kind: "disconnected" | "no-reply" }
+  | { readonly kind: "refusal"; readonly why: string }
+  | { readonly kind: "outcome"; readonly outcome: Outcome | null };
 
 const replySchema = z.discriminatedUnion("ok", [
   z.object({ ok: z.literal(true), value: z.nullable(outcomeSchema) }),
@@ -200,23 +200,23 @@ const replySchema = z.discriminatedUnion("ok", [
 ]);
 
 /** Sends a command to a seat and waits for its acknowledgement. */
-async function operate(pod: Pod, site: SiteId, order: SeatCommand, extraMs = 0): Promise<Reply> {
+async function operate(pod: Pod, site: SiteId, command: SeatCommand, extraMs = 0): Promise<Reply> {
   const socket = pod.connections.at(site)?.sockets.control;
-  if (socket === undefined) return { came: "nobody" };
+  if (socket === undefined) return { kind: "disconnected" };
   const raw: unknown = await socket
     .timeout(confirmWithinMs + extraMs)
-    .emitWithAck("operate", order)
+    .emitWithAck("operate", command)
     .catch(() => null);
   const reply = replySchema.safeParse(raw);
-  if (!reply.success) return { came: "nothing" };
+  if (!reply.success) return { kind: "no-reply" };
   return reply.data.ok
-    ? { came: "outcome", outcome: reply.data.value }
-    : { came: "refusal", why: reply.data.error };
+    ? { kind: "outcome", outcome: reply.data.value }
+    : { kind: "refusal", why: reply.data.error };
 }
 
 function answerFromReply(site: SiteId, reply: Reply): VerbAnswer {
-  if (reply.came === "refusal") return refuse(reply.why);
-  return ok({ unreached: reply.came === "outcome" ? [] : [site] });
+  if (reply.kind === "refusal") return refuse(reply.why);
+  return ok({ unreached: reply.kind === "outcome" ? [] : [site] });
 }
 
 function answerFromRefusal(refused: string | null): VerbAnswer {

@@ -62,8 +62,8 @@ export type LabPod = {
   readonly missing: readonly SiteId[];
 };
 
-/** A lesson and the class's progress through it (`way`). */
-export type ClassState = { readonly lesson: Lesson; readonly way: LessonState };
+/** A lesson and the class's progress through it (`lessonState`). */
+export type ClassState = { readonly lesson: Lesson; readonly lessonState: LessonState };
 
 /** Everything durable about one lab. */
 export type LabState = {
@@ -111,7 +111,7 @@ export function initialLabState(event: LabEventOf<"created">): LabState {
     seats: [],
     incarnations: {},
     removedText: [],
-    class: lesson === null ? null : { lesson, way: lobby },
+    class: lesson === null ? null : { lesson, lessonState: lobby },
   };
 }
 
@@ -260,10 +260,10 @@ function initialPodState(lab: LabState, event: LabEventOf<"pod-opened">): LabPod
 }
 
 /** Applies a lesson event and ignores its commands, which the conductor runs once. */
-function applyLessonEvent(running: ClassState | null, event: LessonEvent): ClassState | null {
-  if (running === null) return null;
-  const turn = conduct(running.lesson, running.way, event);
-  return turn.ok ? { ...running, way: turn.value.state } : running;
+function applyLessonEvent(classState: ClassState | null, event: LessonEvent): ClassState | null {
+  if (classState === null) return null;
+  const turn = conduct(classState.lesson, classState.lessonState, event);
+  return turn.ok ? { ...classState, lessonState: turn.value.state } : classState;
 }
 
 /** Key into `incarnations`. */

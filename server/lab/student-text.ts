@@ -97,15 +97,15 @@ function typedInTrace(lines: string, { sites, seats }: LabState): readonly Typed
 }
 
 /** The report prints the functions, and the projector shows whatever the chosen one returns. */
-function typedInFunctions({ class: running, seats }: LabState): readonly Typed[] {
-  if (running === null) return [];
-  const functions = Object.values(running.way.written).flatMap((bySeat) =>
+function typedInFunctions({ class: classState, seats }: LabState): readonly Typed[] {
+  if (classState === null) return [];
+  const functions = Object.values(classState.lessonState.written).flatMap((bySeat) =>
     Object.entries(bySeat).map(([id, { code }]) => {
       const seat = seats.find(({ seatId }) => seatId === id);
       return { text: code, author: seat === undefined ? "A student who left" : cityOf(seat.site).city };
     }),
   );
-  const invented = Object.values(running.way.results).flatMap(({ result: { merged } }) => {
+  const invented = Object.values(classState.lessonState.results).flatMap(({ result: { merged } }) => {
     const written = stringsIn(merged?.crdt);
     return stringsIn(merged?.own).filter((text) => !written.includes(text));
   });

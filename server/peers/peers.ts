@@ -79,11 +79,11 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
 
   async function join({ config, port, onLost, ...options }: JoinOptions): Promise<Membership> {
     /** Authenticates proxied requests. Peers read it from Redis, along with this server's URL. */
-    const pass = newSecret();
+    const peerSecret = newSecret();
     const member = await createOwnership({
       ...options,
       redis,
-      url: `${ownOrigin(config, port)}#${pass}`,
+      url: `${ownOrigin(config, port)}#${peerSecret}`,
       resume: store.restore,
       onLost(lab) {
         store.forget(lab);
@@ -106,7 +106,7 @@ export async function openPeers(redisUrl: string): Promise<Peers> {
             if (where.at === "here" && code.success) await open(code.data);
             return where;
           },
-          pass,
+          peerSecret,
           visitorOf: ({ headers, socket }) => visitorOf(config, headers, socket.remoteAddress),
           onForwarded: (kind) => metrics.count("faultline_forwarded_total", { kind }),
         });
@@ -128,12 +128,12 @@ type ForwardingOptions = {
   /** Finds who serves a lab. Where that is this server, the lab is open when this resolves. */
   readonly find: (lab: string) => Promise<LabLocation>;
   /** A request with this secret comes from a peer server, so its forwarding headers are trusted. */
-  readonly pass: string;
+  readonly peerSecret: string;
   readonly visitorOf: (request: IncomingMessage) => Visitor;
   readonly onForwarded: (kind: "request" | "socket") => void;
 };
 
-const passHeader = "x-faultline-pass";
+const peerSecretHeader = "x-faultline-pass";
 /** A frozen server accepts connections but never responds. */
 const handshakeMs = 1_500;
 /** Longer than a command may take. */
@@ -160,7 +160,7 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
 
   /** Finds who should handle a request. It is proxied at most once. */
   async function whereIs(request: IncomingMessage): Promise<LabLocation> {
-    const isForwarded = request.headers[passHeader] === options.pass;
+    const isForwarded = request.headers[peerSecretHeader] === options.peerSecret;
     if (isForwarded) trustForwarded(request.headers);
     const lab = labCodeInUrl(request.url);
     if (lab === null) return { at: "here" };
@@ -173,7 +173,7 @@ function forwardToOwners(http: Server, options: ForwardingOptions): void {
     const { address, isSecure } = options.visitorOf(request);
     const { origin, hash } = new URL(url);
     const headers = {
-      [passHeader]: hash.slice(1),
+      [peerSecretHeader]: hash.slice(1),
       "x-forwarded-for": address,
       "x-forwarded-proto": isSecure ? "https" : "http",
     };

@@ -41,7 +41,7 @@ export type CoordinatorHostOptions = {
   /** Fences a site's incarnation. Resolves to true once it is known to have stopped. */
   readonly fence: (site: SiteId, incarnation: number) => Promise<boolean>;
   readonly onError: (error: unknown) => void;
-  readonly isDeaf?: () => boolean;
+  readonly isAwaitingReconnects?: () => boolean;
   /** Lets tests substitute the state machine. */
   readonly create?: () => Coordinator;
 };
@@ -54,7 +54,7 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
     timing,
     send: options.send,
     receive: (from, message) => host.input((mono) => ({ type: "message", mono, from, message })),
-    tell: (site, incarnation) =>
+    onConnection: (site, incarnation) =>
       host.input((mono) =>
         incarnation === null
           ? { type: "disconnected", mono, site }
@@ -77,7 +77,7 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
       }, onError),
     onFailed(error) {
       onError(error);
-      paths.tellAll();
+      paths.reportAll();
     },
   });
   const submit = (make: Parameters<typeof host.input>[0]) =>
@@ -115,7 +115,7 @@ type CoordinatorPaths = {
   readonly up: (site: SiteId, message: SiteToCoordinator) => void;
   readonly down: (site: SiteId, message: CoordinatorToSite) => void;
   /** Reports all connections again after the coordinator has restarted. */
-  readonly tellAll: () => void;
+  readonly reportAll: () => void;
   readonly close: () => void;
 };
 
@@ -124,7 +124,7 @@ type Path = {
   readonly down: FaultPipe<CoordinatorToSite>;
   connected: number | null;
   /** The incarnation last reported to the coordinator. */
-  told: number | null;
+  reported: number | null;
 };
 
 function createCoordinatorPaths(options: {
@@ -133,7 +133,7 @@ function createCoordinatorPaths(options: {
   readonly receive: (from: SiteId, message: SiteToCoordinator) => void;
   readonly send: (to: SiteId, message: CoordinatorToSite) => void;
   /** Reports a connection, or a disconnection (`null`), to the coordinator. */
-  readonly tell: (site: SiteId, incarnation: number | null) => void;
+  readonly onConnection: (site: SiteId, incarnation: number | null) => void;
 }): CoordinatorPaths {
   const { timing } = options;
   const paths = new Map(options.sites.map((site) => [site, createPath(site)]));
@@ -151,7 +151,7 @@ function createCoordinatorPaths(options: {
       name: `coordinator>${site}`,
       deliver: (message) => options.send(site, message),
     });
-    return { up, down, connected: null, told: null };
+    return { up, down, connected: null, reported: null };
   }
 
   /** A cut link hides connection changes from the coordinator. A pulled cable appears as an immediate disconnect. */
@@ -160,9 +160,9 @@ function createCoordinatorPaths(options: {
     const isPulled = conditions.some(({ pulled }) => pulled);
     if (!isPulled && conditions.some(({ cut }) => cut)) return;
     const visible = isPulled ? null : path.connected;
-    if (visible === path.told) return;
-    path.told = visible;
-    options.tell(site, visible);
+    if (visible === path.reported) return;
+    path.reported = visible;
+    options.onConnection(site, visible);
   }
 
   return {
@@ -182,8 +182,8 @@ function createCoordinatorPaths(options: {
     },
     up: (site, message) => void paths.get(site)?.up.offer("replication", 0, message),
     down: (site, message) => void paths.get(site)?.down.offer("replication", 0, message),
-    tellAll() {
-      for (const path of paths.values()) path.told = null;
+    reportAll() {
+      for (const path of paths.values()) path.reported = null;
       for (const [site, path] of paths) reportConnection(site, path);
     },
     close() {

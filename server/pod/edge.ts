@@ -78,7 +78,7 @@ export function createEdge(options: EdgeOptions): Edge {
       },
     }),
     // Clients in a site's city share its link to the coordinator. All others use the edge's.
-    hears: (home) => !isSevered(faults, "coordinator", sites.includes(home) ? home : "edge"),
+    canReachCity: (home) => !isSevered(faults, "coordinator", sites.includes(home) ? home : "edge"),
   });
 
   function surroundingsOf(home: SiteId | null): RoutingEnvironment {
@@ -104,7 +104,7 @@ export function createEdge(options: EdgeOptions): Edge {
 
   function propagateView(): void {
     if (newestView === null) return;
-    clientPools.tell(newestView);
+    clientPools.publishView(newestView);
     if (isSevered(faults, "coordinator", "edge")) return;
     reached = new Set();
     clientPools.of(null).setView(newestView);

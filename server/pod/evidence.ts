@@ -31,7 +31,7 @@ export type PodEvidence = {
   readonly trace: PodTrace;
   readonly timeline: Timeline;
   /** Replays the trace from before a server restart, once. It runs on demand, so an abandoned lab costs nothing. */
-  readonly recall: () => Promise<void>;
+  readonly loadStoredTrace: () => Promise<void>;
   /** Whether the metrics cover the whole run. */
   readonly isComplete: () => boolean;
   readonly read: () => {
@@ -39,7 +39,7 @@ export type PodEvidence = {
     readonly meetings: readonly WriteConflict[];
     readonly outage: Outage | null;
   };
-  /** What can be read without `recall`. */
+  /** What can be read without `loadStoredTrace`. */
   readonly now: () => {
     readonly lastSavedMs: number | null;
     readonly cut: PartitionPeriod | null;
@@ -68,7 +68,7 @@ export function createPodEvidence(
     /** A site has become primary. */
     readonly onPrimary: (site: SiteId) => void;
     readonly onChange: () => void;
-    readonly onDrift: () => void;
+    readonly onMetricsChange: () => void;
   },
 ): PodEvidence {
   const timeline = createTimeline();
@@ -88,14 +88,14 @@ export function createPodEvidence(
   const latest = new Map<string, { readonly atMs: number; readonly arrivedMs: number }>();
 
   function withVerdictCache<T>(evaluate: () => T): () => T {
-    let last: { readonly found: T; readonly atMs: number; readonly turns: number } | null = null;
+    let last: { readonly value: T; readonly atMs: number; readonly version: number } | null = null;
     return () => {
       const atMs = trace.nowMs();
       const { writesOk } = watch.tally();
       const lastsMs = Math.min(writesOk, maxVerdictAgeMs);
-      if (writesOk < manyWrites || last?.turns !== cacheVersion || atMs - last.atMs >= lastsMs)
-        last = { found: evaluate(), atMs, turns: cacheVersion };
-      return last.found;
+      if (writesOk < manyWrites || last?.version !== cacheVersion || atMs - last.atMs >= lastsMs)
+        last = { value: evaluate(), atMs, version: cacheVersion };
+      return last.value;
     };
   }
   const verdicts = withVerdictCache(() => ({
@@ -118,7 +118,7 @@ export function createPodEvidence(
     }
     // An acknowledged write triggers one urgent update, although every replica traces it.
     if (hasKeyEvent || watch.lastSavedMs() !== savedMs) options.onChange();
-    else options.onDrift();
+    else options.onMetricsChange();
   }
 
   /** Edge operations that were in flight when the server died end as `unknown`. */
@@ -140,7 +140,7 @@ export function createPodEvidence(
 
   let isClosed = false;
   let replaying: Promise<void> | null = buffered === null ? Promise.resolve() : null;
-  function recall(): Promise<void> {
+  function loadStoredTrace(): Promise<void> {
     replaying ??= replayStoredTrace(options, watch.add, () => isClosed)
       .catch(options.onError)
       .then(() => (isClosed ? undefined : catchUp()));
@@ -150,10 +150,10 @@ export function createPodEvidence(
   return {
     trace,
     timeline,
-    recall,
+    loadStoredTrace,
     isComplete: () => buffered === null,
     read() {
-      void recall();
+      void loadStoredTrace();
       const { figures, meetings } = verdicts();
       return { figures: { ...figures, ...watch.tally() }, meetings, outage: watch.outage(trace.nowMs()) };
     },

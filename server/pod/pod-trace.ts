@@ -28,7 +28,7 @@ export type PodTrace = {
   readonly close: () => Promise<void>;
 };
 
-export type PodTraceOptions = Omit<TraceValidatorOptions, "knowsSinceMs"> & {
+export type PodTraceOptions = Omit<TraceValidatorOptions, "startedAtMs"> & {
   readonly store: LabStore;
   readonly lab: LabCode;
   readonly pod: PodId;
@@ -60,7 +60,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   const { store, lab, pod, clock } = options;
   const keep = options.keep ?? limits.traceEventsPerPod;
   const nowMs = () => clock.wall() - options.openedAtMs;
-  const validator = createTraceValidator({ ...options, knowsSinceMs: nowMs() });
+  const validator = createTraceValidator({ ...options, startedAtMs: nowMs() });
   /** Each site's highest event number received (`lastE`) and stored (`storedE`). */
   const lastE = new Map(Object.entries(options.summary.lastE));
   const storedE = new Map(lastE);
@@ -90,7 +90,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     const wallMs = clock.wall();
     const hlc: TraceEvent["hlc"] = [Math.floor(wallMs), 0];
     const event: TraceEvent = { site, e, vc: { [site]: e }, atMs: nowMs(), errMs: 0, wallMs, hlc, ...body };
-    validator.know(event);
+    validator.recordTrusted(event);
     add([event]);
   }
 
@@ -111,7 +111,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   function flush(): Promise<void> {
     const thisFlush = nextFlush;
     nextFlush = createDeferred();
-    written = written.then(write).catch(options.onError).then(thisFlush.come);
+    written = written.then(write).catch(options.onError).then(thisFlush.complete);
     return written;
   }
 
@@ -156,7 +156,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
       if (eventsWaiting < maxBufferedEvents && isContiguous(site, events, last)) {
         reportingSites.add(site);
         const firstE = events[0]?.e ?? 0;
-        const accepted = validator.hear(site, strictlyIncreasing(events, last));
+        const accepted = validator.validate(site, strictlyIncreasing(events, last));
         const whole = withoutDittos(rows);
         add(
           accepted,
@@ -165,7 +165,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
       }
       // An empty batch asks for the last number received, stored or not: the seat's next event gets the one after it.
       if (events.length === 0) return Promise.resolve(last);
-      return nextFlush.came.then(() => storedE.get(site) ?? 0);
+      return nextFlush.promise.then(() => storedE.get(site) ?? 0);
     },
     nowMs,
     flush,
@@ -196,11 +196,11 @@ function strictlyIncreasing(events: readonly TraceEvent[], last: number): readon
   });
 }
 
-/** A promise (`came`) and its resolver (`come`). */
-function createDeferred(): { readonly came: Promise<void>; readonly come: () => void } {
-  let come = (): void => {};
-  const came = new Promise<void>((resolve) => {
-    come = resolve;
+/** A promise (`promise`) and its resolver (`complete`). */
+function createDeferred(): { readonly promise: Promise<void>; readonly complete: () => void } {
+  let complete = (): void => {};
+  const promise = new Promise<void>((resolve) => {
+    complete = resolve;
   });
-  return { came, come: () => come() };
+  return { promise, complete: () => complete() };
 }

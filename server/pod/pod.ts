@@ -51,21 +51,21 @@ export type Pod = {
   readonly trace: PodTrace;
   readonly timeline: Timeline;
   readonly traffic: TrafficSource;
-  readonly recall: PodEvidence["recall"];
+  readonly loadStoredTrace: PodEvidence["loadStoredTrace"];
   readonly isComplete: PodEvidence["isComplete"];
   readonly nextOpId: ReturnType<typeof createOpIdGenerator>;
   /** Stores a seat's latest status report; `null` once its tab is gone. */
   readonly setReport: (site: SiteId, report: SeatReport | null) => void;
   readonly faults: Pick<FaultControl, "inject" | "clear">;
-  readonly picture: () => PodSnapshot;
+  readonly snapshot: () => PodSnapshot;
   /** Whether every site is running and writes can succeed. */
-  readonly isAtWork: () => boolean;
+  readonly isOperational: () => boolean;
   /** How long writes have been unavailable; 0 while they are available. */
   readonly downForMs: () => number;
   /** Sites whose record is incomplete: they are unreachable, or have only just returned. */
   readonly missing: () => readonly SiteId[];
   /** The running sites, including any declared dead while busy merging. */
-  readonly awake: () => readonly SiteId[];
+  readonly runningSites: () => readonly SiteId[];
   /** Whether every running site has reported all writes up to this wall-clock time. */
   readonly hasCaughtUp: (wallMs: number) => boolean;
   /** Acknowledged writes that were lost, each with its cause. */
@@ -88,7 +88,7 @@ export type PodOptions = {
   /** Called on a change that pages should show promptly. */
   readonly onChange: () => void;
   /** Called on a routine change in metrics, which can wait for the next broadcast. */
-  readonly onDrift: () => void;
+  readonly onMetricsChange: () => void;
   readonly onError: (error: unknown) => void;
   readonly metrics: Metrics;
   /** True just after start-up, while pages are still reconnecting. */
@@ -104,8 +104,16 @@ export function createPod(options: PodOptions): Pod {
   const reports = new Map<SiteId, SeatReport>();
   const lab = log.state().code;
   const onPrimary = (site: SiteId) => edge.announce(site);
-  const reign = () => assignedTenure(state());
-  const evidence = createPodEvidence({ ...options, lab, pod: id, openedAtMs, sites, reign, onPrimary });
+  const currentTenure = () => assignedTenure(state());
+  const evidence = createPodEvidence({
+    ...options,
+    lab,
+    pod: id,
+    openedAtMs,
+    sites,
+    currentTenure,
+    onPrimary,
+  });
   const { trace, timeline } = evidence;
   const edge: Edge = createEdge({
     sites,
@@ -124,7 +132,7 @@ export function createPod(options: PodOptions): Pod {
     timing: clock,
     firstNumber,
     run: edge.run,
-    isDeserted: createIdleCheck(connections, clock.now),
+    isIdle: createIdleCheck(connections, clock.now),
   });
   const carriers = [coordinator, edge, relay];
   const faults = createFaultControl({ id, log, clock, trace, connections, carriers, onChange, onError });
@@ -132,7 +140,7 @@ export function createPod(options: PodOptions): Pod {
   function setReport(site: SiteId, report: SeatReport | null): void {
     if (report === null) reports.delete(site);
     else reports.set(site, report);
-    options.onDrift();
+    options.onMetricsChange();
   }
 
   /** Prefers the role in the site's own trace, since the coordinator may be partitioned from it. */
@@ -145,7 +153,7 @@ export function createPod(options: PodOptions): Pod {
       : { ...belief, role, writes: belief.position.lsn };
   }
 
-  function awake(): readonly SiteId[] {
+  function runningSites(): readonly SiteId[] {
     return coordinator
       .snapshot()
       .sites.filter(
@@ -229,20 +237,20 @@ export function createPod(options: PodOptions): Pod {
     faults,
     nextOpId: createOpIdGenerator(ageMs),
     setReport,
-    recall: evidence.recall,
+    loadStoredTrace: evidence.loadStoredTrace,
     isComplete: evidence.isComplete,
     savedBy: evidence.savedBy,
     savedByStudents: evidence.savedByStudents,
     losses: evidence.losses,
     lostWrites: () => evidence.read().figures.lostWrites,
     act: evidence.act,
-    isAtWork: () => isPodOperational(sources()),
+    isOperational: () => isPodOperational(sources()),
     reachability,
     downForMs: availability.downForMs,
     missing: () => [...new Set([...reachability.unreachable(), ...evidence.uploading()])],
-    awake,
-    hasCaughtUp: (wallMs) => evidence.hasCaughtUp(awake(), wallMs - openedAtMs),
-    picture() {
+    runningSites,
+    hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
+    snapshot() {
       const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
       const old = hintsAboutOldTabs(connections.all());
       return old.length === 0 ? snapshot : { ...snapshot, hints: [...old, ...snapshot.hints] };
@@ -281,7 +289,7 @@ function startCoordinator(
   const record = (body: TraceBody) => trace.record("coordinator", body);
   const isBack = ({ site }: SeatState) => connections.at(site)?.sockets.coordination !== undefined;
   const coordinator: CoordinatorHost = createCoordinatorHost({
-    isDeaf: () => memory !== null && isSettling() && !seatsOf(log.state(), id).every(isBack),
+    isAwaitingReconnects: () => memory !== null && isSettling() && !seatsOf(log.state(), id).every(isBack),
     sites,
     cluster,
     memory,

@@ -8,7 +8,7 @@ import type { PodTrace } from "./pod-trace";
 /** Tracks which tabs the server can really reach, regardless of injected faults, and traces each absence. */
 export type Reachability = {
   /** A heartbeat or a trace batch arrived from the site. */
-  readonly heard: (site: SiteId) => void;
+  readonly recordContact: (site: SiteId) => void;
   readonly connected: (site: SiteId) => void;
   /** `reason` is Socket.IO's. */
   readonly disconnected: (site: SiteId, reason: string) => void;
@@ -106,7 +106,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   }
 
   return {
-    heard(site) {
+    recordContact(site) {
       lastContact.set(site, { atMs: trace.nowMs(), ticks: 0 });
       markReachable(site);
     },

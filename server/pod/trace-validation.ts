@@ -11,9 +11,9 @@ import type { View } from "../../lib/protocol/view";
  */
 type TraceValidator = {
   /** Registers a trusted event that the server recorded itself. */
-  readonly know: (event: TraceEvent) => void;
+  readonly recordTrusted: (event: TraceEvent) => void;
   /** Returns a seat's valid events, plus one note in place of any rejected ones. */
-  readonly hear: (site: SiteId, events: readonly TraceEvent[]) => readonly TraceEvent[];
+  readonly validate: (site: SiteId, events: readonly TraceEvent[]) => readonly TraceEvent[];
 };
 
 type OperationEvent = Extract<TraceEvent, { readonly id: string }>;
@@ -26,9 +26,9 @@ const maxTextChars = 500;
 export type TraceValidatorOptions = {
   readonly sites: readonly SiteId[];
   /** The epoch and primary assigned by the coordinator. Null if it does not choose the primary. */
-  readonly reign: () => Pick<View, "epoch" | "primary"> | null;
+  readonly currentTenure: () => Pick<View, "epoch" | "primary"> | null;
   /** When this server process started, in pod time. Earlier events may be unknown to it. */
-  readonly knowsSinceMs: number;
+  readonly startedAtMs: number;
 };
 
 export function createTraceValidator(options: TraceValidatorOptions): TraceValidator {
@@ -83,7 +83,7 @@ export function createTraceValidator(options: TraceValidatorOptions): TraceValid
   }
 
   function checkEpoch(site: string, epoch: number): string | null {
-    const tenure = options.reign();
+    const tenure = options.currentTenure();
     if (tenure === null) return null;
     if (epoch > tenure.epoch) return `the coordinator has not given epoch ${epoch} to anybody`;
     const primary = epoch === tenure.epoch ? tenure.primary : (primaryByEpoch.get(epoch) ?? site);
@@ -98,14 +98,14 @@ export function createTraceValidator(options: TraceValidatorOptions): TraceValid
     if (last !== undefined) return numberOf(id) > last ? "no client requested that operation" : null;
     const [client = ""] = session.split(".");
     const isOfOther = client !== site && options.sites.some((other) => other === client);
-    return isOfOther && atMs > options.knowsSinceMs ? "it reported another student's operation" : null;
+    return isOfOther && atMs > options.startedAtMs ? "it reported another student's operation" : null;
   }
 
   return {
-    know(event) {
+    recordTrusted(event) {
       if (event.kind === "view") {
         // In active-active mode, or when the sites elect, an epoch can legitimately have two primaries.
-        if (event.primary !== null && options.reign() !== null)
+        if (event.primary !== null && options.currentTenure() !== null)
           primaryByEpoch.set(event.epoch, event.primary);
         else primaryByEpoch.forget(event.epoch);
       } else if (event.kind === "invoke") {
@@ -113,7 +113,7 @@ export function createTraceValidator(options: TraceValidatorOptions): TraceValid
         lastInvoked.set(event.session, Math.max(numberOf(event.id), lastInvoked.get(event.session) ?? 0));
       }
     },
-    hear(site, events) {
+    validate(site, events) {
       const refused: TraceEvent[] = [];
       const why = new Set<string>();
       const accepted = events.filter((event) => {

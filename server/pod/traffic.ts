@@ -15,7 +15,7 @@ export type TrafficSource = {
 
 /** Maximum operations in flight. More would only measure the queue. */
 const openOpsMax = 1000;
-const desertedCheckMs = 1_000;
+const idleCheckMs = 1_000;
 
 /**
  * Runs one client session in each site's city. `firstNumber` must exceed all operation numbers from before a server
@@ -27,7 +27,7 @@ export function createTraffic(options: {
   readonly firstNumber: number;
   readonly run: (operation: ClientOperation, home: SiteId | null) => Promise<unknown>;
   /** Traffic stops while this is true, since no seats are connected. */
-  readonly isDeserted: () => boolean;
+  readonly isIdle: () => boolean;
 }): TrafficSource {
   let traffic: Traffic | null = null;
   let frozen = false;
@@ -42,9 +42,9 @@ export function createTraffic(options: {
     const everyMs = 1000 / traffic.ratePerSec;
     let dueAt = options.timing.now();
     const tick = (): void => {
-      if (options.isDeserted()) {
-        dueAt = options.timing.now() + desertedCheckMs;
-        cancel = options.timing.after(desertedCheckMs, tick);
+      if (options.isIdle()) {
+        dueAt = options.timing.now() + idleCheckMs;
+        cancel = options.timing.after(idleCheckMs, tick);
         return;
       }
       for (; dueAt <= options.timing.now(); dueAt += everyMs) issue();

@@ -9,11 +9,11 @@ import { canonicalJson } from "../../lib/kernel/json";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { loadSandboxIfNeeded } from "../../lib/sandbox/for-rules";
 
-/** Report inputs other than the trace. `more` is copied into the report unchanged. */
+/** Report inputs other than the trace. `extraFields` is copied into the report unchanged. */
 export type RunMetadata = Omit<RunEvidence, "events" | "digest" | "isProvisional"> & {
   /** Connected sites, which may still have events to upload. */
   readonly running: readonly string[];
-  readonly more: object;
+  readonly extraFields: object;
 };
 
 /** Reads a trace in chunks and builds its report. Runs in the report worker. */
@@ -26,7 +26,7 @@ export function createReportBuilder() {
     /** Loads the sandbox if the class uses custom merge functions. Call it before `report`. */
     prepare: ({ config }: RunMetadata) => loadSandboxIfNeeded(config.app.rules),
     /** The report, written as JSON here so that the server's own thread has nothing to serialise. */
-    report({ running, more, ...known }: RunMetadata): string {
+    report({ running, extraFields, ...known }: RunMetadata): string {
       const settled = dropUnsettledCompletions(events, running, known.virtualMs);
       const digest = createDigest();
       for (const event of settled) digest.update(canonicalJson(event));
@@ -37,7 +37,7 @@ export function createReportBuilder() {
         isProvisional: true,
       };
       const analysis = { ...reportOf(evidence), ...replayOf(evidence.events, known.config) };
-      return JSON.stringify({ ...analysis, expect: [], ...more });
+      return JSON.stringify({ ...analysis, expect: [], ...extraFields });
     },
   };
 }

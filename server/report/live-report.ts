@@ -8,8 +8,8 @@ import type { Pod } from "../pod/pod";
 import { type LabStore, traceLines } from "../store/lab-store";
 import type { RunMetadata } from "./judge";
 
-/** Builds a pod's report as JSON, with `more` merged in. */
-type LiveReports = (lab: Lab, pod: Pod, more: object) => Promise<Uint8Array>;
+/** Builds a pod's report as JSON, with `extraFields` merged in. */
+type LiveReports = (lab: Lab, pod: Pod, extraFields: object) => Promise<Uint8Array>;
 
 /** Worker heap limit, ample for the longest trace. Exceeding it fails only that report. */
 const maxHeapMb = 1_500;
@@ -20,14 +20,14 @@ const maxHeapMb = 1_500;
  */
 export function createLiveReports(store: LabStore): LiveReports {
   let last: Promise<unknown> = Promise.resolve();
-  return (lab, pod, more) => {
-    const report = last.then(() => makeReport(store, lab, pod, more));
+  return (lab, pod, extraFields) => {
+    const report = last.then(() => makeReport(store, lab, pod, extraFields));
     last = report.catch(() => undefined);
     return report;
   };
 }
 
-async function makeReport(store: LabStore, lab: Lab, pod: Pod, more: object): Promise<Uint8Array> {
+async function makeReport(store: LabStore, lab: Lab, pod: Pod, extraFields: object): Promise<Uint8Array> {
   await pod.trace.flush();
   const worker = new Worker(new URL("./report-worker.js", import.meta.url), {
     execArgv: [],
@@ -45,11 +45,11 @@ async function makeReport(store: LabStore, lab: Lab, pod: Pod, more: object): Pr
     const members = podOf(lab.state(), pod.id).sites;
     const sites = await inspectSites(pod, members);
     for await (const lines of traceLines(store, lab.code, pod.id, members)) worker.postMessage(lines);
-    worker.postMessage(metadataOf(lab, pod, sites, more));
+    worker.postMessage(metadataOf(lab, pod, sites, extraFields));
   }
 }
 
-function metadataOf(lab: Lab, pod: Pod, sites: readonly SiteAtEnd[], more: object): RunMetadata {
+function metadataOf(lab: Lab, pod: Pod, sites: readonly SiteAtEnd[], extraFields: object): RunMetadata {
   const { view } = pod.coordinator.snapshot();
   const running = pod.connections.all().filter(({ sockets }) => sockets.coordination !== undefined);
   return {
@@ -60,6 +60,6 @@ function metadataOf(lab: Lab, pod: Pod, sites: readonly SiteAtEnd[], more: objec
     sites,
     authority: view.primary ?? sites[0]?.site ?? null,
     running: running.map(({ site }) => site),
-    more,
+    extraFields,
   };
 }

@@ -50,13 +50,13 @@ const sql = {
 export async function createSqliteStore(
   dataDir: string,
   {
-    onOlder = () => {},
+    onMigrate = () => {},
     ...limits
-  }: Pick<SqliteOptions, "maxPages"> & { readonly onOlder?: (copy: string) => void } = {},
+  }: Pick<SqliteOptions, "maxPages"> & { readonly onMigrate?: (copy: string) => void } = {},
 ): Promise<LabStore> {
   const thread = startSqliteThread({ dataDir, ...limits });
   try {
-    await migrate(thread, dataDir, onOlder);
+    await migrate(thread, dataDir, onMigrate);
   } catch (error) {
     await thread.close().catch(() => undefined);
     throw error;
@@ -161,13 +161,13 @@ const oldLine = z.object({ lab: z.string(), pod: z.string(), row: z.int(), json:
 const findTables = "SELECT name FROM sqlite_master WHERE name IN ('events', 'ended')";
 
 /**
- * Backs up the database and migrates it to the current format. A newer database is rejected untouched. `onOlder` is
+ * Backs up the database and migrates it to the current format. A newer database is rejected untouched. `onMigrate` is
  * called first, with the backup's path, because migrating a long trace delays start-up.
  */
 async function migrate(
   thread: SqliteThread,
   dataDir: string,
-  onOlder: (copy: string) => void,
+  onMigrate: (copy: string) => void,
 ): Promise<void> {
   const [read, known] = await thread.run("durable", step("PRAGMA user_version"), step(findTables));
   const [{ user_version: present }] = versionSchema.parse(read);
@@ -175,7 +175,7 @@ async function migrate(
   if (present === storeVersion) return;
   const copy = migrationBackupPath(dataDir, present);
   const tablesKnown = found.parse(known).length;
-  if (tablesKnown > 0) onOlder(copy);
+  if (tablesKnown > 0) onMigrate(copy);
   if (tablesKnown === 1) {
     rmSync(copy, { force: true });
     backUp(dataDir, copy);

@@ -22,7 +22,7 @@ import { benchWifi } from "./wifi";
 type Bench = {
   readonly run: () => Promise<void>;
   /** Needs a production build. */
-  readonly isPacked?: true;
+  readonly needsBuild?: true;
   /** An external program that must be installed. */
   readonly program?: string;
 };
@@ -30,21 +30,21 @@ type Bench = {
 /** Each benchmark measures the product and its baseline side by side, in the same run. */
 const benches: Readonly<Record<string, Bench>> = {
   mesh: { run: benchMesh },
-  replicate: { run: benchReplicate, isPacked: true },
-  failover: { run: benchFailover, isPacked: true },
-  page: { run: benchPage, isPacked: true },
+  replicate: { run: benchReplicate, needsBuild: true },
+  failover: { run: benchFailover, needsBuild: true },
+  page: { run: benchPage, needsBuild: true },
   sim: { run: benchSim },
   engine: { run: benchEngine },
   wifi: { run: benchWifi },
   memory: { run: benchMemory },
   merge: { run: benchMerge },
   growth: { run: benchGrowth },
-  server: { run: benchServer, isPacked: true },
-  school: { run: benchSchool, isPacked: true },
-  cut: { run: benchCutClass, isPacked: true },
-  long: { run: benchLong, isPacked: true },
+  server: { run: benchServer, needsBuild: true },
+  school: { run: benchSchool, needsBuild: true },
+  cut: { run: benchCutClass, needsBuild: true },
+  long: { run: benchLong, needsBuild: true },
   servers: { run: benchServers, program: "redis-server" },
-  class: { run: benchClass, isPacked: true },
+  class: { run: benchClass, needsBuild: true },
   solo: { run: benchSolo },
   screen: { run: benchScreen },
 };
@@ -64,7 +64,7 @@ async function main(): Promise<number> {
     process.stderr.write(`${name} is left out: it needs ${program}, which is not installed.\n`);
     return false;
   });
-  if (runnable.some(([, { isPacked }]) => isPacked === true)) {
+  if (runnable.some(([, { needsBuild }]) => needsBuild === true)) {
     // Build output goes to stderr: stdout carries only JSON results.
     const { status } = spawnSync("npm", ["run", "build"], { stdio: ["ignore", process.stderr, "inherit"] });
     if (status !== 0) return 2;

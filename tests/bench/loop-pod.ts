@@ -80,7 +80,7 @@ export function createLoopPod(
       after,
       codec,
       disk: createMemoryDisk(after),
-      send: (to, _lane, letter) => wire(site, to, letter.m, () => hostAt(to).receive(site, letter)),
+      send: (to, _lane, envelope) => wire(site, to, envelope.m, () => hostAt(to).receive(site, envelope)),
       coordinate: (message) =>
         after(0, () => coordinator.input((mono) => ({ type: "message", mono, from: site, message }))),
       trace: {

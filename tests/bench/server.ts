@@ -128,11 +128,11 @@ export async function populateLabs(
 }
 
 async function loadBare(tickets: readonly Ticket[], like: Load): Promise<Load> {
-  const news = [
-    like.news / like.seconds / tickets.length,
-    Math.round(like.newsBytes / Math.max(1, like.news)),
+  const updates = [
+    like.updates / like.seconds / tickets.length,
+    Math.round(like.updateBytes / Math.max(1, like.updates)),
   ];
-  const bare = spawn(process.execPath, [nodeOptions, "--import", "tsx", bareScript, ...news.map(String)], {
+  const bare = spawn(process.execPath, [nodeOptions, "--import", "tsx", bareScript, ...updates.map(String)], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const [port] = await once(bare.stdout, "data");

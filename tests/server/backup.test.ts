@@ -71,6 +71,6 @@ test("a live backup contains all earlier acknowledged writes, and a new server r
   for (const write of before) expect(restored).toContain(write);
   const { seatId, secret } = seat.claim;
   expect(await claimSeat(second, lab.code, { seatId, secret })).toMatchObject({ resumed: true });
-  expect(second.complaints()).toBe("");
+  expect(second.stderr()).toBe("");
   await second.kill();
 });

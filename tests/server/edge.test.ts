@@ -16,7 +16,7 @@ function serveClients(seat: FakeSeat): EdgeRequest[] {
       value: null,
       version: request.opId,
       servedBy: site,
-      epoch: seat.heard.view?.epoch ?? 0,
+      epoch: seat.received.view?.epoch ?? 0,
     });
   });
   return requests;
@@ -37,7 +37,7 @@ test("a routed operation goes to the primary and returns its outcome", async () 
   const [requestsA, requestsB] = [serveClients(a), serveClients(b)];
   a.keepBeating();
   b.keepBeating();
-  await until("mumbai is primary", () => a.heard.view?.primary === "mumbai");
+  await until("mumbai is primary", () => a.received.view?.primary === "mumbai");
   const { body } = await command(server, lab, op);
   expect(body).toMatchObject({
     ok: true,
@@ -86,7 +86,7 @@ test("background traffic writes unique values, pauses while frozen and stops at 
   const requests = serveClients(a);
   const watch = await openConsole(server, lab);
   a.keepBeating();
-  await until("a primary", () => a.heard.view?.primary === "mumbai");
+  await until("a primary", () => a.received.view?.primary === "mumbai");
   const traffic = { do: "traffic", ratePerSec: 100, mix: { put: 1, get: 0 }, keys: ["k"] };
   await command(server, lab, traffic);
   await until("operations flow", () => requests.length > 20);
@@ -114,7 +114,7 @@ test("cutting the primary from the edge starts an outage that lasts until the li
   const watch = await openConsole(server, lab);
   const outage = () => watch.picture?.pods[0]?.outage ?? null;
   a.keepBeating();
-  await until("a primary", () => a.heard.view?.primary === "mumbai");
+  await until("a primary", () => a.received.view?.primary === "mumbai");
   await command(server, lab, { do: "traffic", ratePerSec: 50, mix: { put: 1, get: 0 } });
   await until("writes succeed", () => (watch.picture?.pods[0]?.figures.writesOk ?? 0) > 5);
   const nowMs = () => watch.picture?.pods[0]?.nowMs ?? 0;
@@ -141,7 +141,7 @@ test("an isolated site serves only clients in its own city", async () => {
   const a = await join(server, lab.code);
   const requests = serveClients(a);
   a.keepBeating();
-  await until("a primary", () => a.heard.view?.primary === "mumbai");
+  await until("a primary", () => a.received.view?.primary === "mumbai");
   await command(server, lab, { do: "isolate", site: "mumbai" });
   const from = (home: string) =>
     command(server, lab, { do: "op", session: "alice", site: "route", home, op: put });

@@ -22,15 +22,15 @@ function restartable(keep: number, clock = createServerClock()) {
       clock,
       keep,
       sites: ["mumbai", "pune"] as SiteId[],
-      reign: () => null,
+      currentTenure: () => null,
       metrics: createMetrics(),
       summary: await store.traceSummary(lab, pod),
       onPrimary: () => {},
       onChange: () => {},
-      onDrift: () => {},
+      onMetricsChange: () => {},
       onError: (error) => expect(error).toBeNull(),
     });
-    await evidence.recall();
+    await evidence.loadStoredTrace();
     return evidence;
   };
   return { start, size: async () => (await store.traceSummary(lab, pod)).events };

@@ -48,7 +48,7 @@ async function openClass(): Promise<typeof school> {
   const lab = await createLab(balancer, { title: "Our own failover" });
   const seats: WritingSeat[] = [];
   for (let n = 0; n < 3; n += 1)
-    seats.push(await openWritingSeat({ ...balancer, isPatient: true }, lab.code));
+    seats.push(await openWritingSeat({ ...balancer, usesPageDelays: true }, lab.code));
   const saved = new Set<string>();
   const savedAt: number[] = [];
   let count = 0;

@@ -7,7 +7,7 @@ import type { View } from "../../lib/protocol/view";
 import { claimSeat, connect, type ServerAddress } from "./harness";
 
 /**
- * A seat without an engine. It opens the sockets, acknowledges commands and sends heartbeats on demand. `heard`
+ * A seat without an engine. It opens the sockets, acknowledges commands and sends heartbeats on demand. `received`
  * records what it received.
  */
 export type FakeSeat = {
@@ -16,7 +16,7 @@ export type FakeSeat = {
   readonly coordination: Socket;
   readonly relay: Socket;
   readonly edge: Socket;
-  readonly heard: {
+  readonly received: {
     faults: FaultState | null;
     view: View | null;
     granted: number;
@@ -46,7 +46,7 @@ export async function join(server: ServerAddress, code: string, body: unknown = 
 /** Opens all four planes for a claim. */
 export async function open(server: ServerAddress, claim: ClaimReply): Promise<FakeSeat> {
   const auth = authOf(claim);
-  const heard: FakeSeat["heard"] = {
+  const received: FakeSeat["received"] = {
     faults: null,
     view: null,
     granted: 0,
@@ -57,7 +57,7 @@ export async function open(server: ServerAddress, claim: ClaimReply): Promise<Fa
     frames: [],
     refused: null,
   };
-  const early = (socket: Socket) => recordMessages(socket, heard);
+  const early = (socket: Socket) => recordMessages(socket, received);
   const sockets: Socket[] = [];
   async function enter(plane: Parameters<typeof connect>[1]): Promise<Socket> {
     const socket = await connect(server, plane, auth, early).catch((error) => {
@@ -77,7 +77,7 @@ export async function open(server: ServerAddress, claim: ClaimReply): Promise<Fa
 
   function beat(change: Partial<Heartbeat> = {}): void {
     beats += 1;
-    const { view } = heard;
+    const { view } = received;
     coordination.emit("message", {
       type: "heartbeat",
       incarnation: claim.incarnation,
@@ -109,7 +109,7 @@ export async function open(server: ServerAddress, claim: ClaimReply): Promise<Fa
     coordination,
     relay,
     edge,
-    heard,
+    received,
     beat,
     keepBeating() {
       stopBeating();
@@ -125,31 +125,31 @@ export async function open(server: ServerAddress, claim: ClaimReply): Promise<Fa
 }
 
 /** Call before the socket connects, so that the first messages are not missed. */
-function recordMessages(socket: Socket, heard: FakeSeat["heard"]): void {
+function recordMessages(socket: Socket, received: FakeSeat["received"]): void {
   socket.on("faults", (faults: FaultState, confirm: (version: number) => void) => {
-    heard.faults = faults;
+    received.faults = faults;
     confirm(faults.version);
   });
   socket.on("peers", (peers) => {
-    heard.peers = peers;
+    received.peers = peers;
   });
   socket.on("over", (why: string) => {
-    heard.over = why;
+    received.over = why;
   });
   socket.on("probe", (alive: () => void) => alive());
-  socket.on("signal", (signal: SignalFrom) => heard.signals.push(signal));
+  socket.on("signal", (signal: SignalFrom) => received.signals.push(signal));
   socket.on("operate", (order: SeatCommand, done: (result: unknown) => void) => {
-    heard.orders.push(order);
+    received.orders.push(order);
     done({ ok: true, value: null });
   });
   socket.on("frames", (frames: readonly RelayedFrame[]) =>
-    heard.frames.push(...frames.map(({ site, bytes }) => ({ from: site, bytes: bytes.byteLength }))),
+    received.frames.push(...frames.map(({ site, bytes }) => ({ from: site, bytes: bytes.byteLength }))),
   );
   socket.on("message", (message: CoordinatorToSite) => {
-    if (message.type === "view") heard.view = message.view;
-    else if (message.type === "beat-reply" && message.granted) heard.granted += 1;
+    if (message.type === "view") received.view = message.view;
+    else if (message.type === "beat-reply" && message.granted) received.granted += 1;
   });
   socket.on("connect_error", (error: Error) => {
-    heard.refused = error.message;
+    received.refused = error.message;
   });
 }

@@ -48,12 +48,12 @@ function offer(from: FakeSeat, to: FakeSeat): void {
 }
 
 test("a fault is applied in every tab before the command returns", async () => {
-  const before = a.heard.faults?.version ?? 0;
+  const before = a.received.faults?.version ?? 0;
   const { body } = await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt", oneWay: true });
   expect(body).toMatchObject({ ok: true, unreached: [] });
-  for (const { heard } of [a, b]) {
-    expect(heard.faults?.version).toBe(before + 1);
-    expect(heard.faults && linkCondition(heard.faults, mumbai, frankfurt).cut).toBe(true);
+  for (const { received } of [a, b]) {
+    expect(received.faults?.version).toBe(before + 1);
+    expect(received.faults && linkCondition(received.faults, mumbai, frankfurt).cut).toBe(true);
   }
   await command(server, lab, { do: "heal" });
 });
@@ -63,42 +63,45 @@ test("an unresponsive tab is reported after two seconds, and the others still ge
   const { body } = await command(server, lab, { do: "isolate", site: "frankfurt" });
   expect(body.unreached).toEqual(["frankfurt"]);
   expect(body.tookMs).toBeGreaterThanOrEqual(1900);
-  expect(a.heard.faults && linkCondition(a.heard.faults, frankfurt, "coordinator").cut).toBe(true);
+  expect(a.received.faults && linkCondition(a.received.faults, frankfurt, "coordinator").cut).toBe(true);
   b.close();
   b = await open(
     server,
     await claimSeat(server, lab.code, { seatId: b.claim.seatId, secret: b.claim.secret }),
   );
-  await until("the fault survives the refresh", () => b.heard.faults?.version === a.heard.faults?.version);
+  await until(
+    "the fault survives the refresh",
+    () => b.received.faults?.version === a.received.faults?.version,
+  );
   await command(server, lab, { do: "heal" });
 });
 
 test("the relay drops frames across a cut and resumes after a heal", async () => {
   sendFrame(a, b);
-  await until("it arrives", () => b.heard.frames.length === 1);
-  expect(b.heard.frames[0]).toEqual({ from: "mumbai", bytes: 100 });
+  await until("it arrives", () => b.received.frames.length === 1);
+  expect(b.received.frames[0]).toEqual({ from: "mumbai", bytes: 100 });
   await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt", oneWay: true });
   const before = await dropped("relay", "RELAY_CUT");
   sendFrame(a, b);
   await until("the server drops it", async () => (await dropped("relay", "RELAY_CUT")) === before + 1);
   sendFrame(b, a);
-  await until("the other direction is open", () => a.heard.frames.length === 1);
+  await until("the other direction is open", () => a.received.frames.length === 1);
   await command(server, lab, { do: "heal" });
   sendFrame(a, b, 48 * 1024);
-  await until("it flows again", () => b.heard.frames.length === 2);
+  await until("it flows again", () => b.received.frames.length === 2);
 });
 
 test("a pulled cable blocks WebRTC signalling; a cut does not", async () => {
   await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt" });
   offer(a, b);
-  await until("a cut lets signals pass", () => b.heard.signals.length === 1);
-  expect(b.heard.signals[0]).toMatchObject({ from: "mumbai", fromIncarnation: a.claim.incarnation });
+  await until("a cut lets signals pass", () => b.received.signals.length === 1);
+  expect(b.received.signals[0]).toMatchObject({ from: "mumbai", fromIncarnation: a.claim.incarnation });
   await command(server, lab, { do: "pull", from: "frankfurt", to: "mumbai" });
   offer(a, b);
   await until("refused", async () => (await dropped("control", "LINK_PULLED")) === 1);
   await command(server, lab, { do: "heal" });
   offer(a, b);
-  await until("allowed again", () => b.heard.signals.length === 2);
+  await until("allowed again", () => b.received.signals.length === 2);
 });
 
 test("a site cut from the coordinator shows as partitioned, and recovers when the link is mended", async () => {
@@ -108,10 +111,10 @@ test("a site cut from the coordinator shows as partitioned, and recovers when th
   b.keepBeating();
   await until("both live", () => status() === "alive");
   await command(server, lab, { do: "cut", from: "frankfurt", to: "coordinator" });
-  const granted = b.heard.granted;
+  const granted = b.received.granted;
   await until("the coordinator gives it up", () => status() === "partitioned");
   expect(b.coordination.connected).toBe(true);
-  expect(b.heard.granted).toBe(granted);
+  expect(b.received.granted).toBe(granted);
   await command(server, lab, { do: "mend", from: "frankfurt", to: "coordinator" });
   await until("it is alive again", () => status() === "alive");
   console.socket.close();
@@ -119,8 +122,8 @@ test("a site cut from the coordinator shows as partitioned, and recovers when th
 
 test("a timed pause ends automatically", async () => {
   await command(server, lab, { do: "pause", site: "mumbai", forMs: 800 });
-  expect(a.heard.faults?.sites[0]?.condition.paused).toBe(true);
-  await until("resumed", () => a.heard.faults?.sites.length === 0);
+  expect(a.received.faults?.sites[0]?.condition.paused).toBe(true);
+  await until("resumed", () => a.received.faults?.sites.length === 0);
 });
 
 test("crash and restart reach the tab, and restart carries a new incarnation", async () => {
@@ -128,7 +131,7 @@ test("crash and restart reach the tab, and restart carries a new incarnation", a
     [],
   );
   expect((await command(server, lab, { do: "restart", site: "mumbai" })).body.unreached).toEqual([]);
-  expect(a.heard.orders).toEqual([
+  expect(a.received.orders).toEqual([
     { do: "crash", disk: "lost" },
     { do: "restart", incarnation: a.claim.incarnation + 1 },
   ]);
@@ -138,7 +141,7 @@ test("crash and restart reach the tab, and restart carries a new incarnation", a
 });
 
 test("disk-lost is acknowledged after the coordinator has recorded it", async () => {
-  await new Promise<void>((heard) => b.control.emit("disk-lost", heard));
+  await new Promise<void>((received) => b.control.emit("disk-lost", received));
   const trace = await fetch(`${server.origin}/api/labs/${lab.code}/trace`, {
     headers: { Authorization: `Bearer ${lab.key}` },
   });
@@ -146,7 +149,7 @@ test("disk-lost is acknowledged after the coordinator has recorded it", async ()
 });
 
 test("invalid verbs and unknown sites are rejected with no effect", async () => {
-  const before = a.heard.faults?.version;
+  const before = a.received.faults?.version;
   for (const verb of [
     { do: "cut", from: "mumbai", to: "atlantis" },
     { do: "explode" },
@@ -159,15 +162,15 @@ test("invalid verbs and unknown sites are rejected with no effect", async () => 
     const { status, body } = await command(server, lab, verb);
     expect([status, body.error.code]).toEqual([400, "BAD_REQUEST"]);
   }
-  expect(a.heard.faults?.version).toBe(before);
+  expect(a.received.faults?.version).toBe(before);
 });
 
 test("reset clears faults and starts a new generation without disconnecting seats", async () => {
   await command(server, lab, { do: "clock", site: "frankfurt", skewMs: 5000 });
-  const generation = b.heard.view?.generation ?? 0;
+  const generation = b.received.view?.generation ?? 0;
   expect((await command(server, lab, { do: "reset" })).body.ok).toBe(true);
-  expect(b.heard.faults).toMatchObject({ links: [], sites: [] });
-  await until("a new generation", () => (b.heard.view?.generation ?? 0) > generation);
+  expect(b.received.faults).toMatchObject({ links: [], sites: [] });
+  await until("a new generation", () => (b.received.view?.generation ?? 0) > generation);
   expect(b.control.connected).toBe(true);
 });
 
@@ -183,7 +186,7 @@ test("repair clears faults in every pod, including pauses and clock skew", async
   await until("each has something to be healed", () => faulty() === 3);
   expect((await command(server, pods, { do: "repair" })).body).toMatchObject({ ok: true, unreached: [] });
   await until("nothing is left of it", () => faulty() === 0);
-  for (const { heard } of seats) expect(heard.faults?.sites).toEqual([]);
+  for (const { received } of seats) expect(received.faults?.sites).toEqual([]);
   console.socket.close();
   for (const seat of seats) seat.close();
 });

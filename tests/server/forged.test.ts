@@ -25,7 +25,7 @@ beforeAll(async () => {
   forger = await join(server, lab.code, { site: "frankfurt" });
   primary.keepBeating();
   forger.keepBeating();
-  await until("a primary reigns", () => forger.heard.view?.primary === "mumbai");
+  await until("a primary reigns", () => forger.received.view?.primary === "mumbai");
 });
 afterAll(async () => {
   primary.close();
@@ -79,7 +79,7 @@ test("forged events are flagged and count as neither failovers nor lost writes",
   watch.socket.on("timeline", ({ events }: TimelineUpdate) => {
     for (const event of events) if (event.kind === "note") noteTexts.push(event.text);
   });
-  const epoch = forger.heard.view?.epoch ?? 0;
+  const epoch = forger.received.view?.epoch ?? 0;
   const views = Array.from({ length: 38 }, (_, n) => ({
     kind: "view",
     number: 100 + n,

@@ -14,7 +14,7 @@ export type TestServer = LabServer & { readonly origin: string; readonly errors:
 /** The address of a server, in this process or another. */
 export type ServerAddress = Pick<TestServer, "origin"> & {
   /** Use a real page's reconnection delays instead of retrying at once. */
-  readonly isPatient?: boolean;
+  readonly usesPageDelays?: boolean;
 };
 
 export async function startServer(
@@ -91,7 +91,7 @@ export async function connect(
     auth,
     forceNew: true,
     ...(plane === "relay" ? { parser: relayParser } : {}),
-    ...(server.isPatient === true
+    ...(server.usesPageDelays === true
       ? { reconnectionDelay: 200, reconnectionDelayMax: 1_500, timeout: 5_000 }
       : { reconnectionDelay: 50, reconnectionDelayMax: 50 }),
   });

@@ -88,35 +88,35 @@ test("a message over 64 KB is dropped and counted, and the connection stays usab
   student.relay.emit("frames", [
     { site: "frankfurt", incarnation: victim.claim.incarnation, bytes: new Uint8Array(10) },
   ]);
-  await until("a small one arrives", () => victim.heard.frames.length === 1);
+  await until("a small one arrives", () => victim.received.frames.length === 1);
   const reading = await new Promise<number>((resolve) => student.control.emit("clock", resolve));
   expect(reading).toBeGreaterThan(0);
 });
 
 test("seats and projectors cannot issue commands", async () => {
   const screen = await connect(server, "control", { as: "screen", code: lab.code });
-  const before = victim.heard.faults?.version;
+  const before = victim.received.faults?.version;
   const heal = { do: "isolate", site: "frankfurt", key: lab.key };
   await expectDropped("control", "NOT_ALLOWED", () => student.control.emit("command", heal, () => {}));
   await expectDropped("control", "NOT_ALLOWED", () => screen.emit("command", heal, () => {}));
   await expectDropped("control", "UNKNOWN_EVENT", () =>
     screen.emit("trace", "pod-1", [note("mumbai", 1)], () => {}),
   );
-  expect(victim.heard.faults?.version).toBe(before);
+  expect(victim.received.faults?.version).toBe(before);
   screen.close();
 });
 
 test("forged epochs, views and positions change neither the epoch nor the primary", async () => {
   student.keepBeating();
   victim.keepBeating();
-  await until("a primary reigns", () => victim.heard.view?.primary === "mumbai");
-  const { epoch, number } = victim.heard.view ?? { epoch: 0, number: 0 };
+  await until("a primary reigns", () => victim.received.view?.primary === "mumbai");
+  const { epoch, number } = victim.received.view ?? { epoch: 0, number: 0 };
   victim.beat({ epoch: 999, role: "primary", viewNumber: 999, position: { epoch: 999, lsn: 1_000_000 } });
   await expectDropped("coordination", "WRONG_PEER", () => victim.beat({ incarnation: 7 }));
   const reply = await new Promise<unknown>((resolve) => victim.control.emit("clock", resolve));
   expect(reply).toBeGreaterThan(0);
-  expect(victim.heard.granted).toBe(0);
-  expect(victim.heard.view).toMatchObject({ primary: "mumbai", epoch, number });
+  expect(victim.received.granted).toBe(0);
+  expect(victim.received.view).toMatchObject({ primary: "mumbai", epoch, number });
 });
 
 test("rejects trace events for another site or from the future", async () => {
@@ -145,8 +145,8 @@ test("signals and frames reach only a present incarnation of the same pod", asyn
   await expectDropped("relay", "WRONG_PEER", () =>
     student.relay.emit("frames", [{ site: "virginia", incarnation: 1, bytes: new Uint8Array(3) }]),
   );
-  expect(foreigner.heard.signals).toEqual([]);
-  expect(foreigner.heard.frames).toEqual([]);
+  expect(foreigner.received.signals).toEqual([]);
+  expect(foreigner.received.frames).toEqual([]);
   foreigner.close();
 });
 
@@ -164,7 +164,7 @@ test("snapshots, timelines and peers do not leak between labs", async () => {
   await until("a picture of mine", () => mine.picture?.code === lab.code);
   expect(watch.picture?.code).toBe(other.code);
   expect(eventSites).not.toContain("mumbai");
-  expect(foreigner.heard.peers).toEqual([]);
+  expect(foreigner.received.peers).toEqual([]);
   for (const socket of [watch.socket, mine.socket]) socket.close();
   foreigner.close();
 });
@@ -208,7 +208,7 @@ test("an error while serving one seat does not affect the others", async () => {
   const [first, second] = [await join(guarded, mine.code), await join(guarded, mine.code)];
   const open = guarded.labs.get(mine.code as LabCode);
   if (open === null) throw new Error("no lab");
-  const { setReport, welcome } = { ...open.pods()[0], ...open };
+  const { setReport, subscribe } = { ...open.pods()[0], ...open };
   const failing = () => {
     throw new Error("a bug");
   };

@@ -15,9 +15,9 @@ test("accepts valid ICE servers, including entries with several URLs", () => {
     { urls: "turn:schüler.example", ...credentials },
     { urls: "turn::3478", ...credentials },
   ];
-  expect(validateIceServers("ICE_SERVERS", good)).toEqual({ taken: good, refused: [] });
+  expect(validateIceServers("ICE_SERVERS", good)).toEqual({ valid: good, refused: [] });
   const several = { urls: ["stun:192.0.2.7", "turn:192.0.2.7"], ...credentials };
-  expect(validateIceServers("ICE_SERVERS", [several]).taken.map(({ urls }) => urls)).toEqual(several.urls);
+  expect(validateIceServers("ICE_SERVERS", [several]).valid.map(({ urls }) => urls)).toEqual(several.urls);
 });
 
 test("explains why each invalid ICE server is rejected", () => {

@@ -15,7 +15,7 @@ test("background traffic stops in an empty lab and resumes when a tab returns", 
     run: async () => {
       requests += 1;
     },
-    isDeserted: createIdleCheck({ all: () => tabs }, timing.now),
+    isIdle: createIdleCheck({ all: () => tabs }, timing.now),
   });
   traffic.set({ ratePerSec: 10, mix: { put: 50, get: 50 }, keys: ["x"] });
   timing.advance(5_000);

@@ -28,7 +28,13 @@ async function start(env: Record<string, string> = {}): Promise<ServerProcess> {
 function takesWrites(seat: FakeSeat): void {
   const { site } = seat.claim;
   seat.edge.on("request", ({ opId }, answer) =>
-    answer({ status: "ok", value: null, version: opId, servedBy: site, epoch: seat.heard.view?.epoch ?? 0 }),
+    answer({
+      status: "ok",
+      value: null,
+      version: opId,
+      servedBy: site,
+      epoch: seat.received.view?.epoch ?? 0,
+    }),
   );
   seat.keepBeating();
 }
@@ -44,7 +50,7 @@ test("after SIGKILL during a write, writes resume within 5 s of the restart", as
   const seats = [await join(first, lab.code), await join(first, lab.code)];
   seats.forEach(takesWrites);
   await until("the class writes", async () => (await write(first, lab, "before")).body.status === "ok");
-  const epoch = seats[0]?.heard.view?.epoch ?? 0;
+  const epoch = seats[0]?.received.view?.epoch ?? 0;
   const cut = write(first, lab, "in flight").catch(() => "nobody answered");
   await first.kill();
   await cut;
@@ -53,11 +59,11 @@ test("after SIGKILL during a write, writes resume within 5 s of the restart", as
   const backAt = performance.now();
   await until("the class writes again", async () => (await write(second, lab, "after")).body.status === "ok");
   expect(performance.now() - backAt).toBeLessThan(5_000);
-  expect(seats[0]?.heard.view?.epoch).toBeGreaterThanOrEqual(epoch);
+  expect(seats[0]?.received.view?.epoch).toBeGreaterThanOrEqual(epoch);
   const headers = { Authorization: `Bearer ${lab.key}` };
   const trace = await (await fetch(`${second.origin}/api/labs/${lab.code}/trace`, { headers })).text();
   expect(trace).toContain('"arg":"after"');
-  expect(second.complaints()).toBe("");
+  expect(second.stderr()).toBe("");
   for (const seat of seats) seat.close();
   await second.kill();
 });

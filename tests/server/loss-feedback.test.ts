@@ -27,7 +27,7 @@ test("a seat is notified of a lost write at once, and again when the winning wri
     state: () => state,
     pods: () => [pod],
     clock,
-    tell: (id) => notified.push(id),
+    notify: (id) => notified.push(id),
   });
   poll();
   poll();

@@ -63,10 +63,10 @@ const headers = { Authorization: `Bearer ${old.key}` };
 
 test("a version 0 lab migrates with its seats, faults, trace and key", async () => {
   let wasNotified = false;
-  const onOlder = () => {
+  const onMigrate = () => {
     wasNotified = true;
   };
-  const store = await createSqliteStore(oldFolder("whole", 3_600_000), { onOlder });
+  const store = await createSqliteStore(oldFolder("whole", 3_600_000), { onMigrate });
   expect(wasNotified).toBe(true);
   const server = await startServer({ store });
   const lab = `${server.origin}/api/labs/${old.code}`;

@@ -103,7 +103,7 @@ test.skipIf(!hasRedis)(
     const phase = async (name: string) =>
       expect((await command(first, tuesday, { do: "phase", name })).body).toMatchObject({ ok: true });
     await phase("only the old one has heard this");
-    address.leadTo(after.port);
+    address.redirectTo(after.port);
     await old.replicaof("127.0.0.1", after.port);
     await phase("both halves write");
     await first.close();

@@ -10,7 +10,7 @@ export type ServerProcess = {
   readonly port: number;
   readonly process: ChildProcess;
   /** What it wrote to stderr so far. */
-  readonly complaints: () => string;
+  readonly stderr: () => string;
   /** Sends SIGKILL and waits for the exit. */
   readonly kill: () => Promise<void>;
 };
@@ -26,14 +26,14 @@ export async function startProcess(
     env: { ...process.env, PORT: String(await freePort()), HOST: "127.0.0.1", ...env },
     stdio: ["ignore", "pipe", "pipe"],
   });
-  let complaints = "";
+  let stderr = "";
   child.stderr.on("data", (text) => {
-    complaints += text;
+    stderr += text;
   });
   const [line] = await Promise.race([
     once(createInterface(child.stdout), "line"),
     once(child, "exit").then(() => {
-      throw new Error(`the server did not start: ${complaints}`);
+      throw new Error(`the server did not start: ${stderr}`);
     }),
   ]);
   const port = Number(line);
@@ -41,7 +41,7 @@ export async function startProcess(
     port,
     origin: `http://127.0.0.1:${port}`,
     process: child,
-    complaints: () => complaints,
+    stderr: () => stderr,
     async kill() {
       if (child.exitCode !== null || child.signalCode !== null) return;
       const gone = once(child, "exit");

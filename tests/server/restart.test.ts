@@ -19,12 +19,18 @@ test("a restart preserves labs, seats, faults and epochs, and promotes nobody be
   const [a, b] = [await join(first, lab.code), await join(first, lab.code)];
   a.keepBeating();
   b.keepBeating();
-  await until("the first primary reigns", () => a.heard.view?.primary === "mumbai" && a.heard.granted > 0);
+  await until(
+    "the first primary reigns",
+    () => a.received.view?.primary === "mumbai" && a.received.granted > 0,
+  );
   await command(first, lab, { do: "promote", site: "frankfurt" });
-  await until("the second one reigns", () => b.heard.view?.primary === "frankfurt" && b.heard.granted > 0);
+  await until(
+    "the second one reigns",
+    () => b.received.view?.primary === "frankfurt" && b.received.granted > 0,
+  );
   await command(first, lab, { do: "link", from: "mumbai", to: "frankfurt", delayMs: 80 });
   await command(first, lab, { do: "lock" });
-  const before = b.heard.view?.epoch ?? 0;
+  const before = b.received.view?.epoch ?? 0;
   expect(before).toBeGreaterThanOrEqual(2);
   a.close();
   b.close();
@@ -40,9 +46,9 @@ test("a restart preserves labs, seats, faults and epochs, and promotes nobody be
   // The tabs kept running, so they reconnect with their existing credentials and no new claim.
   const again = await open(second, a.claim);
   again.keepBeating();
-  await until("the replica alone is promoted at last", () => again.heard.view?.primary === "mumbai");
-  expect(performance.now() - restartedAt).toBeGreaterThan(a.heard.view?.cluster.detector.timeoutMs ?? 0);
-  expect(again.heard.view?.epoch).toBeGreaterThan(before);
+  await until("the replica alone is promoted at last", () => again.received.view?.primary === "mumbai");
+  expect(performance.now() - restartedAt).toBeGreaterThan(a.received.view?.cluster.detector.timeoutMs ?? 0);
+  expect(again.received.view?.epoch).toBeGreaterThan(before);
   // An incarnation is never given twice, not even by the restarted server.
   again.close();
   const resumed = await claimSeat(second, lab.code, { seatId: a.claim.seatId, secret: a.claim.secret });
@@ -59,8 +65,8 @@ test("a primary that reconnects slowly after a server restart stays primary", as
   const [leader, other] = [await join(first, lab.code), await join(first, lab.code)];
   leader.keepBeating();
   other.keepBeating();
-  await until("it leads", () => leader.heard.view?.primary === "mumbai" && leader.heard.granted > 0);
-  const { epoch, cluster } = leader.heard.view ?? {};
+  await until("it leads", () => leader.received.view?.primary === "mumbai" && leader.received.granted > 0);
+  const { epoch, cluster } = leader.received.view ?? {};
   leader.close();
   other.close();
   await first.close();
@@ -73,8 +79,8 @@ test("a primary that reconnects slowly after a server restart stays primary", as
   await until("longer than any silence may last", () => performance.now() - backAt > limitMs + 1_000);
   const slow = await open(second, leader.claim);
   slow.keepBeating();
-  await until("it is granted its lease", () => slow.heard.granted > 0);
-  expect(slow.heard.view).toMatchObject({ primary: "mumbai", epoch });
+  await until("it is granted its lease", () => slow.received.granted > 0);
+  expect(slow.received.view).toMatchObject({ primary: "mumbai", epoch });
   for (const each of [quick, slow]) each.close();
   await second.close();
 });
@@ -87,7 +93,7 @@ test("metrics and the current outage survive a restart; a reset clears them", as
     answer({ status: "ok", value: null, version: opId, servedBy: "mumbai", epoch: 1 }),
   );
   a.keepBeating();
-  await until("a primary", () => a.heard.view?.primary === "mumbai");
+  await until("a primary", () => a.received.view?.primary === "mumbai");
   const before = await openConsole(first, lab);
   const shown = (console: typeof before) => console.picture?.pods[0];
   await command(first, lab, { do: "traffic", ratePerSec: 50, mix: { put: 1, get: 0 } });
@@ -198,9 +204,9 @@ test("an epoch is not announced until it is durable", async () => {
   a.keepBeating();
   const watch = await openConsole(server, lab);
   await until("the coordinator has decided", () => watch.picture?.pods[0]?.view.epoch === 1);
-  const epochBeforeStore = a.heard.view?.epoch;
+  const epochBeforeStore = a.received.view?.epoch;
   release();
-  await until("now the primary hears of it", () => a.heard.view?.epoch === 1);
+  await until("now the primary hears of it", () => a.received.view?.epoch === 1);
   expect(epochBeforeStore).toBe(0);
   a.close();
   watch.socket.close();

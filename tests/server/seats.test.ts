@@ -83,7 +83,7 @@ test("a duplicated tab gets a new seat while the original answers probes", async
   expect(copy.resumed).toBe(false);
   expect(copy.seatId).not.toBe(original.claim.seatId);
   expect(copy.site).not.toBe(original.claim.site);
-  expect(original.heard.over).toBeNull();
+  expect(original.received.over).toBeNull();
 });
 
 test("an unresponsive tab is superseded by one that resumes its seat", async () => {
@@ -93,7 +93,7 @@ test("an unresponsive tab is superseded by one that resumes its seat", async () 
   const claim = await claimSeat(server, lab.code, credentialsOf(hung));
   expect(claim).toMatchObject({ resumed: true, site: hung.claim.site });
   tabs.push(await open(server, claim));
-  await until("the hung tab is told", () => hung.heard.over === "superseded");
+  await until("the hung tab is told", () => hung.received.over === "superseded");
   await until("its sockets are closed", () => !hung.coordination.connected && !hung.control.connected);
 });
 
@@ -183,7 +183,7 @@ test("a kick notifies the tab, revokes its seat and frees the site; incarnations
   const kicked = await joinSeat(lab.code);
   const done = await command(server, lab, { do: "kick", site: "mumbai" });
   expect(done.body).toMatchObject({ ok: true });
-  await until("it is told", () => kicked.heard.over === "kicked");
+  await until("it is told", () => kicked.received.over === "kicked");
   await expect(connect(server, "control", authOf(kicked.claim))).rejects.toThrow("SEAT_EXPIRED");
   const next = await claimSeat(server, lab.code, credentialsOf(kicked));
   expect(next).toMatchObject({ resumed: false, site: "mumbai", incarnation: 2 });
@@ -193,15 +193,15 @@ test("a kick notifies the tab, revokes its seat and frees the site; incarnations
 test("the peer list holds the other tabs of the same pod, with their incarnations", async () => {
   const lab = await createLab(server, { sites: 2 });
   const [a, b, c] = [await joinSeat(lab.code), await joinSeat(lab.code), await joinSeat(lab.code)];
-  await until("a hears of b", () => a.heard.peers.length === 1);
-  expect(a.heard.peers).toEqual([{ site: "frankfurt", incarnation: 1 }]);
-  expect(c.heard.peers).toEqual([]);
+  await until("a hears of b", () => a.received.peers.length === 1);
+  expect(a.received.peers).toEqual([{ site: "frankfurt", incarnation: 1 }]);
+  expect(c.received.peers).toEqual([]);
   const numbered = await new Promise<number>((resolve) => b.control.emit("incarnate", resolve));
   expect(numbered).toBe(2);
-  await until("b is not there while it starts again", () => a.heard.peers.length === 0);
+  await until("b is not there while it starts again", () => a.received.peers.length === 0);
   const again = await open(server, { ...b.claim, incarnation: numbered });
   tabs.push(again);
-  await until("a hears of its new start", () => a.heard.peers[0]?.incarnation === 2);
+  await until("a hears of its new start", () => a.received.peers[0]?.incarnation === 2);
 });
 
 test("a seat whose relay socket stalls loses its relayed peers until it reconnects", async () => {
@@ -210,8 +210,8 @@ test("a seat whose relay socket stalls loses its relayed peers until it reconnec
   for (let n = 0; n < 14; n += 1) seats.push(await joinSeat(lab.code));
   const [silent, neighbour] = seats as [FakeSeat, FakeSeat];
   const far = seats[7] as FakeSeat;
-  const hasPeer = (a: FakeSeat, b: FakeSeat) => a.heard.peers.some(({ site }) => site === b.claim.site);
-  await until("everybody knows everybody", () => seats.every(({ heard }) => heard.peers.length === 13));
+  const hasPeer = (a: FakeSeat, b: FakeSeat) => a.received.peers.some(({ site }) => site === b.claim.site);
+  await until("everybody knows everybody", () => seats.every(({ received }) => received.peers.length === 13));
   silent.relay.io.reconnection(false);
   // Stall the socket without closing it.
   const { ws } = silent.relay.io.engine.transport as unknown as { readonly ws: Duplex };
@@ -229,7 +229,7 @@ test("an expired lab notifies its seats and is erased", async () => {
   const brief = await startServer({ config: { labTtlMs: 6000 } });
   const lab = await createLab(brief);
   const tab = await join(brief, lab.code);
-  await until("the code is unknown", () => tab.heard.over === "lab-ended");
+  await until("the code is unknown", () => tab.received.over === "lab-ended");
   expect((await fetch(`${brief.origin}/api/labs/${lab.code}`)).status).toBe(404);
   tab.close();
   await brief.close();
@@ -248,7 +248,7 @@ test("a seat's timeline has faults but no client operations", async () => {
   seat.control.on("timeline", listen(onPhone));
   watch.socket.on("timeline", listen(onConsole));
   seat.keepBeating();
-  await until("mumbai leads", () => seat.heard.view?.primary === "mumbai");
+  await until("mumbai leads", () => seat.received.view?.primary === "mumbai");
   await command(server, lab, { do: "cut", from: "mumbai", to: "virginia" });
   await command(server, lab, { do: "op", session: "alice", site: "route", op: { f: "get", key: "x" } });
   await until("the wall shows what became of it", () =>

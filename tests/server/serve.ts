@@ -9,7 +9,7 @@ import { createSqliteStore } from "../../server/store/sqlite-store";
 // a garbage collection.
 const config = readConfig(process.env);
 if (!config.ok) throw new Error(config.error);
-const maxPages = Number(process.env.PAGES_MOST ?? 0);
+const maxPages = Number(process.env.MAX_PAGES ?? 0);
 const server = await startLabServer({
   config: config.value,
   ...(maxPages === 0

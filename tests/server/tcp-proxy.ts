@@ -8,7 +8,7 @@ export type TcpProxy = {
   readonly cut: () => void;
   readonly mend: () => void;
   /** Redirects new connections and keeps existing ones, like a DNS change. */
-  readonly leadTo: (port: number) => void;
+  readonly redirectTo: (port: number) => void;
   readonly close: () => void;
 };
 
@@ -43,7 +43,7 @@ export async function startTcpProxy(port: number): Promise<TcpProxy> {
       isCut = false;
       for (const end of ends) end.resume();
     },
-    leadTo(next) {
+    redirectTo(next) {
       to = next;
     },
     close() {

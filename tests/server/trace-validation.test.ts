@@ -17,16 +17,16 @@ test("validation never rejects an honest site's events", () => {
     const { cluster, sites } = plan.value;
     let now = { ...cluster, epoch: 0, primary: null as SiteId | null };
     const validator = createTraceValidator({
-      knowsSinceMs: 0,
+      startedAtMs: 0,
       sites: sites.map((site) => site.id),
-      reign: () => (now.mode === "active-passive" && !isDecidedBySites(now) ? now : null),
+      currentTenure: () => (now.mode === "active-passive" && !isDecidedBySites(now) ? now : null),
     });
     const { events } = runPlan(plan.value, { checks: [] });
     return events.flatMap((event) => {
       if (event.kind === "view")
         now = { ...now, mode: event.mode as typeof now.mode, epoch: event.epoch, primary: event.primary };
-      if (event.site === "coordinator" || event.site === "edge") validator.know(event);
-      else return contradictions(id, event, validator.hear(event.site, [event]));
+      if (event.site === "coordinator" || event.site === "edge") validator.recordTrusted(event);
+      else return contradictions(id, event, validator.validate(event.site, [event]));
       return [];
     });
   });

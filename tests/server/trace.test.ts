@@ -93,7 +93,7 @@ test("a full trace drops its oldest events and records a note", async () => {
     openedAtMs: 0,
     clock: createServerClock(),
     sites: [],
-    reign: () => null,
+    currentTenure: () => null,
   };
   const errors: unknown[] = [];
   const trace = createPodTrace({

@@ -32,7 +32,7 @@ export async function openWritingSeat(
   }
 
   seat.edge.on("request", ({ opId: id, session, op }: EdgeRequest, answer) => {
-    const epoch = seat.heard.view?.epoch ?? 0;
+    const epoch = seat.received.view?.epoch ?? 0;
     const call = { id, session, f: op.f, key: op.key, arg: "value" in op ? op.value : null };
     const result = { value: null, version: id, servedBy: site, epoch };
     record({ kind: "invoke", ...call });
@@ -40,7 +40,7 @@ export async function openWritingSeat(
     answer({ status: "ok", ...result });
   });
   seat.coordination.on("message", () => {
-    const epoch = seat.heard.view?.epoch ?? 0;
+    const epoch = seat.received.view?.epoch ?? 0;
     if (epoch !== disk.epochs.at(-1)) disk.epochs.push(epoch);
   });
   const uploadTimer = setInterval(() => {

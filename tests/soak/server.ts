@@ -31,9 +31,9 @@ async function openServer(dataDir: string) {
     now: () => server,
     async restart(maxPages = 0) {
       const { exitCode } = server.process;
-      if (exitCode !== null) throw new Error(`the server ended by itself: ${server.complaints()}`);
+      if (exitCode !== null) throw new Error(`the server ended by itself: ${server.stderr()}`);
       await server.kill();
-      const env = { PORT: String(server.port), PAGES_MOST: String(maxPages) };
+      const env = { PORT: String(server.port), MAX_PAGES: String(maxPages) };
       server = await startProcess({ DATA_DIR: dataDir, ...env });
     },
   };
@@ -81,7 +81,7 @@ async function main(): Promise<number> {
     const saved = classes.map((each) => each.saved.size);
     const ownDelayMs = Math.round(ownDelay.max / 1e6);
     process.stdout.write(`${JSON.stringify({ trouble, heapMb: await heapMb(now()), ownDelayMs, saved })}\n`);
-    if (now().complaints() !== "") process.stdout.write(`${now().complaints()}\n`);
+    if (now().stderr() !== "") process.stdout.write(`${now().stderr()}\n`);
   }
   isOver = true;
   await Promise.all(writers);

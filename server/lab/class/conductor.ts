@@ -22,7 +22,7 @@ type TeacherCommand =
 /** Leads a class through its lesson in real time, with real pods. */
 export type Conductor = {
   /** Resolves once the command's effects are complete: to null, or to the reason it was refused. */
-  readonly lead: (lead: TeacherCommand) => Promise<string | null>;
+  readonly run: (command: TeacherCommand) => Promise<string | null>;
   /** Returns whether the answer was accepted. */
   readonly answer: (seat: SeatId, act: string, index: number) => boolean;
   /** Records a seat's merge function attempt. Returns whether it was accepted. */
@@ -44,7 +44,7 @@ type ConductorOptions = {
   readonly closePod: (id: PodId) => Promise<void>;
   readonly onChange: () => void;
   /** Broadcasts immediately, so that the teacher sees the effect of Next. */
-  readonly show: () => void;
+  readonly broadcastNow: () => void;
   readonly onError: (error: unknown) => void;
 };
 
@@ -61,26 +61,26 @@ export function createConductor(options: ConductorOptions): Conductor {
   /** Serialises command execution. */
   let commandQueue: Promise<void> = Promise.resolve();
   /** The round whose pod is open. It trails the lesson's round while the previous act's pod is being replaced. */
-  let openRound = running().way.run?.round;
+  let openRound = classState().lessonState.run?.round;
   let cancel = clock.after(tickMs, tick);
   const results = createResults({
     ...options,
-    running,
+    classState,
     onMeasured: (event) => void (isClosed || dispatch(event)),
   });
 
-  function running(): ClassState {
-    const running = log.state().class;
-    if (running === null) throw new Error("a conductor without a lesson");
-    return running;
+  function classState(): ClassState {
+    const classState = log.state().class;
+    if (classState === null) throw new Error("a conductor without a lesson");
+    return classState;
   }
 
   function dispatch(event: LessonEvent): string | null {
-    const { lesson, way } = running();
-    const turn = conduct(lesson, way, event);
+    const { lesson, lessonState } = classState();
+    const turn = conduct(lesson, lessonState, event);
     if (!turn.ok) return turn.error;
     const { state, commands } = turn.value;
-    if (state === way && commands.length === 0) return null;
+    if (state === lessonState && commands.length === 0) return null;
     const durable = log.commit({ type: "lesson", event });
     commandQueue = commandQueue
       .then(() => durable)
@@ -141,12 +141,12 @@ export function createConductor(options: ConductorOptions): Conductor {
   function tick(): void {
     cancel = clock.after(tickMs, tick);
 
-    const { way } = running();
+    const { lessonState } = classState();
     const [pod] = options.pods();
     // After a restart of the server the act waits until its whole trace has been read again: its next step may depend
     // on it.
-    if (way.run === null || pod === undefined || !pod.isComplete()) return;
-    if (way.run.round !== openRound) return;
+    if (lessonState.run === null || pod === undefined || !pod.isComplete()) return;
+    if (lessonState.run.round !== openRound) return;
     dispatch({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
     results.refresh();
   }
@@ -166,19 +166,19 @@ export function createConductor(options: ConductorOptions): Conductor {
     });
   }
 
-  function eventOf(lead: TeacherCommand): LessonEvent {
+  function eventOf(command: TeacherCommand): LessonEvent {
     const atMs = clock.wall();
-    switch (lead.type) {
+    switch (command.type) {
       case "takeaway":
-        return lead;
+        return command;
       case "stop":
       case "go":
-        return { type: lead.type, atMs };
+        return { type: command.type, atMs };
       case "act":
       case "choose":
-        return { ...lead, atMs, here: here() };
+        return { ...command, atMs, here: here() };
       default:
-        return { type: lead.type, atMs, here: here() };
+        return { type: command.type, atMs, here: here() };
     }
   }
 
@@ -198,35 +198,35 @@ export function createConductor(options: ConductorOptions): Conductor {
 
   /** Whether the command forms a new pod from the students present. */
   function isForming({ type }: TeacherCommand): boolean {
-    const { way } = running();
-    const isBetween = way.run === null || way.run.step === "explain";
+    const { lessonState } = classState();
+    const isBetween = lessonState.run === null || lessonState.run.step === "explain";
     return type === "act" || type === "skip" || (type === "next" && isBetween);
   }
 
   return {
-    async lead(lead) {
-      if (isForming(lead)) await waitForArrivals();
-      await options.pods()[0]?.recall();
+    async run(command) {
+      if (isForming(command)) await waitForArrivals();
+      await options.pods()[0]?.loadStoredTrace();
       // Record the act's result before leaving it.
-      if (isForming(lead) || lead.type === "back" || lead.type === "choose") results.measure();
-      const round = running().way.run?.round;
-      const refused = dispatch(eventOf(lead));
-      if (running().way.run?.round === round) results.refresh();
-      if (refused === null) options.show();
+      if (isForming(command) || command.type === "back" || command.type === "choose") results.measure();
+      const round = classState().lessonState.run?.round;
+      const refused = dispatch(eventOf(command));
+      if (classState().lessonState.run?.round === round) results.refresh();
+      if (refused === null) options.broadcastNow();
       await commandQueue;
       return refused;
     },
     answer(seat, act, index) {
-      const { lesson, way } = running();
-      if (lesson.acts[way.run?.index ?? -1]?.id !== act) return false;
+      const { lesson, lessonState } = classState();
+      if (lesson.acts[lessonState.run?.index ?? -1]?.id !== act) return false;
       dispatch({ type: "answer", seat, index });
-      return running().way.answers[act]?.[seat] === index;
+      return classState().lessonState.answers[act]?.[seat] === index;
     },
     tried(seat, act, tried) {
-      const { lesson, way } = running();
-      if (lesson.acts[way.run?.index ?? -1]?.id !== act) return false;
+      const { lesson, lessonState } = classState();
+      if (lesson.acts[lessonState.run?.index ?? -1]?.id !== act) return false;
       dispatch({ type: "tried", seat, act, tried });
-      return running().way.written[act]?.[seat] !== undefined;
+      return classState().lessonState.written[act]?.[seat] !== undefined;
     },
     assist: (site, verb) => void dispatch({ type: "assist", site, do: verb }),
     close() {
@@ -244,5 +244,5 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
     crashed: [...pod.attendance.crashed()],
     isolated: podOf(lab, pod.id).faults.isolated,
   };
-  return { leader, isReady: pod.isAtWork(), savedBy: pod.savedBy(), failed };
+  return { leader, isReady: pod.isOperational(), savedBy: pod.savedBy(), failed };
 }

@@ -52,8 +52,8 @@ export function createLabBots(options: {
 
   /** Also sends the task, since this join may have started the thread. */
   function join(claim: ClaimedSeat): void {
-    bots.tell({ do: "join", claim });
-    bots.tell({ do: "task", lab: code, task: taskOf(log.state()) });
+    bots.send({ do: "join", claim });
+    bots.send({ do: "task", lab: code, task: taskOf(log.state()) });
   }
 
   /** A new bot has an empty disk, so the coordinator must forget what the site held. */
@@ -83,11 +83,11 @@ export function createLabBots(options: {
       const text = JSON.stringify(task);
       if (text === lastSentTask) return;
       lastSentTask = text;
-      bots.tell({ do: "task", lab: code, task });
+      bots.send({ do: "task", lab: code, task });
     },
     close() {
       cancel();
-      for (const { seatId, isBot } of log.state().seats) if (isBot) bots.tell({ do: "leave", seat: seatId });
+      for (const { seatId, isBot } of log.state().seats) if (isBot) bots.send({ do: "leave", seat: seatId });
     },
   };
 }
@@ -96,9 +96,12 @@ export function createLabBots(options: {
  * The bots' task. They idle while the lab is frozen, during a prediction, before booking opens and while the result
  * is shown.
  */
-function taskOf({ class: running, frozen }: LabState): ActTask | null {
-  if (running === null || frozen) return null;
-  const { act } = lessonSnapshot(running.lesson, running.way, { podBeganMs: 0, progress: null });
+function taskOf({ class: classState, frozen }: LabState): ActTask | null {
+  if (classState === null || frozen) return null;
+  const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
+    podBeganMs: 0,
+    progress: null,
+  });
   const isPredicting = act?.step === "predict" && act.question !== null;
   const isTooEarly = act?.isForming === true && act.task.do === "book";
   return act === null || isPredicting || isTooEarly || act.step === "explain" ? null : act.task;

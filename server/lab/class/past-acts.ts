@@ -59,11 +59,11 @@ export function createPastActs(options: PastActsOptions): PastActs {
       sites,
       openedAtMs,
       summary,
-      reign: () => assignedTenure(pod),
+      currentTenure: () => assignedTenure(pod),
       onPrimary: () => {},
-      onDrift: () => {},
+      onMetricsChange: () => {},
     });
-    await evidence.recall();
+    await evidence.loadStoredTrace();
     return evidence;
   }
 
@@ -75,8 +75,8 @@ export function createPastActs(options: PastActsOptions): PastActs {
   }
 
   async function correct(pod: LabPod, act: Act, site: SiteId, evidence: PodEvidence): Promise<void> {
-    const { pods, class: running } = log.state();
-    const measured = running?.way.results[act.id];
+    const { pods, class: classState } = log.state();
+    const measured = classState?.lessonState.results[act.id];
     evidence.trace.record("coordinator", {
       kind: "note",
       text: `${cityOf(site).city} returned after the act had ended.`,

@@ -16,9 +16,12 @@ export function reportTokenOf({ keyHash, code }: Pick<LabState, "keyHash" | "cod
 
 /** Predictions and results, act by act. Null in a lab without a lesson. */
 export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport | null {
-  const { class: running, code, title } = lab;
-  if (running === null) return null;
-  const { acts, name, lang } = lessonSnapshot(running.lesson, running.way, { podBeganMs: 0, progress: null });
+  const { class: classState, code, title } = lab;
+  if (classState === null) return null;
+  const { acts, name, lang } = lessonSnapshot(classState.lesson, classState.lessonState, {
+    podBeganMs: 0,
+    progress: null,
+  });
   const played = acts.filter(({ result }) => result !== null);
   const saved = new Map(played.map(({ id }) => [id, savedIn(id, lab, pods)]));
   return {
@@ -31,11 +34,11 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
     students: lab.seats.filter(({ isBot }) => !isBot).length,
     bots: lab.seats.filter(({ isBot }) => isBot).length,
     acts: played.map((act) => {
-      const { predict = null, task } = running.lesson.acts.find(({ id }) => id === act.id) ?? {};
+      const { predict = null, task } = classState.lesson.acts.find(({ id }) => id === act.id) ?? {};
       const question = predict && { ask: predict.ask, answers: [...predict.answers] };
-      return { ...act, expected: predictionsIn(running, act.id), does: task?.do ?? "none", question };
+      return { ...act, expected: predictionsIn(classState, act.id), does: task?.do ?? "none", question };
     }),
-    written: submissionsIn(running.lesson, running.way),
+    written: submissionsIn(classState.lesson, classState.lessonState),
     cities: lab.seats.map(({ site, isBot }) => {
       const { city, lat, lon } = cityOf(site);
       const deeds = played.map(({ id, result }) => {
@@ -54,9 +57,9 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
 }
 
 /** The report has every prediction, also for an act that ended before it could show which answer was right. */
-function predictionsIn({ lesson, way }: ClassState, id: string): number[] | null {
+function predictionsIn({ lesson, lessonState }: ClassState, id: string): number[] | null {
   const act = lesson.acts.find((each) => each.id === id);
-  return act?.predict ? countsOf(act, way) : null;
+  return act?.predict ? countsOf(act, lessonState) : null;
 }
 
 /** Acknowledged writes by city in the act's latest round. */
@@ -67,17 +70,17 @@ function savedIn(act: string, lab: LabState, pods: readonly Pod[]) {
 }
 
 /** One row of the lab report for each act played. */
-export function actRowsOf({ class: running }: LabState) {
-  if (running === null) return null;
-  const { lesson, way } = running;
-  const { acts } = lessonSnapshot(lesson, way, { podBeganMs: 0, progress: null });
+export function actRowsOf({ class: classState }: LabState) {
+  if (classState === null) return null;
+  const { lesson, lessonState } = classState;
+  const { acts } = lessonSnapshot(lesson, lessonState, { podBeganMs: 0, progress: null });
   return acts.flatMap(({ id, title, result }) => {
     if (result === null) return [];
     const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts, truth } = result;
     const { preset = null } = result.system ?? lesson.acts.find((act) => act.id === id)?.cluster ?? {};
     const { cast, lww, crdt, siblings } = result.merges ?? { cast: null };
     const merges = cast === null ? null : { cast, lww, crdt, siblings };
-    const predictions = { counts: predictionsIn(running, id) ?? [], truth };
+    const predictions = { counts: predictionsIn(classState, id) ?? [], truth };
     return [
       {
         id,

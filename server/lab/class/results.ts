@@ -24,7 +24,7 @@ type ResultsOptions = {
   readonly log: LabLog;
   readonly clock: ServerClock;
   readonly pods: () => readonly Pod[];
-  readonly running: () => ClassState;
+  readonly classState: () => ClassState;
   readonly onMeasured: (event: LessonEventOf<"measured">) => void;
   readonly onError: (error: unknown) => void;
 };
@@ -36,23 +36,23 @@ const settledMs = 10_000;
 const mergedByMs = 12_000;
 
 export function createResults(options: ResultsOptions): Results {
-  const { log, clock, running } = options;
+  const { log, clock, classState } = options;
   let measuredAt = Number.NEGATIVE_INFINITY;
   /** When a site that the result was missing last returned, on the wall clock. */
   let returnedAtMs = 0;
   /** The value that the sites report for the custom-merged key, and the round it belongs to. */
   let merged: {
     readonly round: number;
-    readonly told: ReturnType<typeof mergedOf>;
-    readonly stands: boolean;
+    readonly reported: ReturnType<typeof mergedOf>;
+    readonly isFinal: boolean;
   } | null = null;
 
   /** The act under way and its result so far; null if there is none, or if its result is final. */
   function unsettled() {
     const {
       lesson,
-      way: { run, results },
-    } = running();
+      lessonState: { run, results },
+    } = classState();
     const [pod] = options.pods();
     const act = lesson.acts[run?.index ?? -1];
     if (run === null || act === undefined || pod === undefined) return null;
@@ -72,14 +72,14 @@ export function createResults(options: ResultsOptions): Results {
     const { act, run, pod, known } = current;
     const result = {
       ...actResultOf(act, run, pod, podOf(log.state(), pod.id).cluster),
-      ...(merged?.round === run.round && merged.told !== null && { merged: merged.told.value }),
+      ...(merged?.round === run.round && merged.reported !== null && { merged: merged.reported.value }),
     };
     if (JSON.stringify(known) !== JSON.stringify(result))
       options.onMeasured({ type: "measured", act: act.id, round: run.round, result });
   }
 
   function refresh(): void {
-    if (running().way.run?.step !== "explain" || clock.now() - measuredAt < measureEveryMs) return;
+    if (classState().lessonState.run?.step !== "explain" || clock.now() - measuredAt < measureEveryMs) return;
     const current = unsettled();
     if (current === null) return;
     const { act, run, pod } = current;
@@ -91,18 +91,22 @@ export function createResults(options: ResultsOptions): Results {
     // The custom merge's output is the result, so wait for the sites to report it.
     else
       void queryMergedValue(act, pod, run.round)
-        .then(() => running().way.run?.round === run.round && measure())
+        .then(() => classState().lessonState.run?.round === run.round && measure())
         .catch(options.onError);
   }
 
   /** Queries the sites for the merged value. Once they all agree it is final, regardless of later writes. */
   async function queryMergedValue(act: Act, pod: Pod, round: number): Promise<void> {
-    const stands = () => merged?.round === round && merged.stands;
-    if (stands()) return;
+    const isFinal = () => merged?.round === round && merged.isFinal;
+    if (isFinal()) return;
     const found = await inspectSites(pod, podOf(log.state(), pod.id).sites);
-    if (stands()) return;
-    const told = mergedOf(found, taskOf(act).key, pod.act().takenOut);
-    merged = { round, told, stands: told?.isAgreed === true && found.length >= pod.awake().length };
+    if (isFinal()) return;
+    const reported = mergedOf(found, taskOf(act).key, pod.act().takenOut);
+    merged = {
+      round,
+      reported,
+      isFinal: reported?.isAgreed === true && found.length >= pod.runningSites().length,
+    };
   }
 
   return { refresh, measure };

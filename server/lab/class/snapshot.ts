@@ -22,16 +22,20 @@ export function classSnapshot(
   progress: Progress | null,
   pod: Pod | undefined,
 ): Pick<LabSnapshot, "cities" | "lesson" | "teacher"> {
-  const { class: running } = lab;
+  const { class: classState } = lab;
   const podBeganMs = actPod(lab)?.openedAtMs ?? 0;
   return {
     cities: lab.seats.map((seat) => citySnapshot(lab, seat, seating.isHere(seat.seatId))),
-    lesson: running && {
-      ...lessonSnapshot(running.lesson, running.way, { podBeganMs, progress, isHere: seating.isHere }),
-      ...(hasReport(running.way) && { reportToken: reportTokenOf(lab) }),
+    lesson: classState && {
+      ...lessonSnapshot(classState.lesson, classState.lessonState, {
+        podBeganMs,
+        progress,
+        isHere: seating.isHere,
+      }),
+      ...(hasReport(classState.lessonState) && { reportToken: reportTokenOf(lab) }),
     },
-    teacher: running && {
-      ...teacherSnapshot(running.lesson, running.way),
+    teacher: classState && {
+      ...teacherSnapshot(classState.lesson, classState.lessonState),
       quiet: inactiveStudents(lab, seating, pod?.savedByStudents() ?? {}),
       ...(pod && stallOf(lab, seating, pod)),
     },
@@ -43,15 +47,15 @@ const stalledAfterMs = 5_000;
 
 /** An act is stalled if writes are unavailable while sites are unreachable for reasons outside the lesson. */
 function stallOf(
-  { class: running, seats }: LabState,
+  { class: classState, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
   pod: Pod,
 ): Pick<TeacherSnapshot, "stalled"> {
-  const run = running?.way.run;
-  const act = running?.lesson.acts[run?.index ?? -1];
+  const run = classState?.lessonState.run;
+  const act = classState?.lesson.acts[run?.index ?? -1];
   if (run == null || act === undefined || pod.downForMs() < stalledAfterMs) return {};
   const unreachable = pod.reachability.unreachable();
-  const missing = unreachable.filter((site) => !run.sentAway.includes(site));
+  const missing = unreachable.filter((site) => !run.scriptedAbsences.includes(site));
   if (missing.length === 0) return {};
   const present = seats.filter(({ seatId, site }) => isHere(seatId) && !unreachable.includes(site));
   return { stalled: { missing, botsNeeded: Math.max(0, (minSitesFor(act.cluster) ?? 0) - present.length) } };
@@ -59,15 +63,15 @@ function stallOf(
 
 /** Connected students who have not yet answered or have no acknowledged write. */
 function inactiveStudents(
-  { class: running, seats }: LabState,
+  { class: classState, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
   savedByStudents: CityCounts,
 ): SiteId[] {
-  const run = running?.way.run ?? null;
-  const act = running?.lesson.acts[run?.index ?? -1];
+  const run = classState?.lessonState.run ?? null;
+  const act = classState?.lesson.acts[run?.index ?? -1];
   const isPredicting = run?.step === "predict" && act?.predict !== null;
-  const answers = (act && running?.way.answers[act.id]) ?? {};
-  const tried = act?.task.do === "merge" ? (running?.way.written[act.id] ?? {}) : null;
+  const answers = (act && classState?.lessonState.answers[act.id]) ?? {};
+  const tried = act?.task.do === "merge" ? (classState?.lessonState.written[act.id] ?? {}) : null;
   const isDone = ({ seatId, site }: SeatState) => {
     if (tried !== null) return tried[seatId] !== undefined;
     return isPredicting ? answers[seatId] !== undefined : (savedByStudents[site] ?? 0) > 0;
@@ -106,12 +110,12 @@ type FeedbackTracker = {
 
 const pollEveryMs = 1_000;
 
-/** Polls for lost writes and calls `tell` for each seat whose feedback has changed. */
+/** Polls for lost writes and calls `notify` for each seat whose feedback has changed. */
 export function createFeedbackTracker(options: {
   readonly state: () => LabState;
   readonly pods: () => readonly Pod[];
   readonly clock: ServerClock;
-  readonly tell: (seat: SeatId) => void;
+  readonly notify: (seat: SeatId) => void;
 }): FeedbackTracker {
   const { state, clock } = options;
   let lost: ReadonlyMap<SeatId, readonly LostWrite[]> = new Map();
@@ -122,7 +126,7 @@ export function createFeedbackTracker(options: {
     const before = lost;
     lost = new Map(options.pods().flatMap((pod) => lossesIn(pod)));
     for (const { seatId } of state().seats) {
-      if (lossesKey(before.get(seatId)) !== lossesKey(lost.get(seatId))) options.tell(seatId);
+      if (lossesKey(before.get(seatId)) !== lossesKey(lost.get(seatId))) options.notify(seatId);
     }
   }
 
@@ -138,13 +142,13 @@ export function createFeedbackTracker(options: {
   }
 
   function currentAct(): Act | undefined {
-    const running = state().class;
-    return running?.lesson.acts[running.way.run?.index ?? -1];
+    const classState = state().class;
+    return classState?.lesson.acts[classState.lessonState.run?.index ?? -1];
   }
 
   return {
     of({ seatId }) {
-      const { answers, written } = state().class?.way ?? lobby;
+      const { answers, written } = state().class?.lessonState ?? lobby;
       const act = currentAct()?.id ?? "";
       const tried = written[act]?.[seatId];
       const losses = lost.get(seatId) ?? [];

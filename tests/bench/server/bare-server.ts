@@ -7,7 +7,7 @@ import { planes, type RelayedFrame, socketPath } from "../../../lib/protocol/lab
 
 // Baseline Socket.IO server without application logic. It answers the same messages as the lab server, relays frames
 // and broadcasts updates at the given rate and size. It runs in its own process to isolate its CPU time.
-const [updatesPerSec = 0, newsBytes = 0] = process.argv.slice(2).map(Number);
+const [updatesPerSec = 0, updateBytes = 0] = process.argv.slice(2).map(Number);
 const delay = monitorEventLoopDelay({ resolution: 10 });
 delay.enable();
 const http = createServer((_, response) => {
@@ -59,7 +59,7 @@ io.of(planes.relay).on("connection", (socket) => {
   });
 });
 if (updatesPerSec > 0) {
-  const picture = "x".repeat(newsBytes);
+  const picture = "x".repeat(updateBytes);
   setInterval(() => {
     for (const lab of labs) control.to(lab).emit("picture", picture);
   }, 1000 / updatesPerSec);

@@ -12,7 +12,7 @@ export const writeEveryMs = 500;
 /** Generates the trace events of log replication without running an engine. */
 export type FakeReplication = Pick<Recorder, "stored" | "close"> & {
   /** Records the writes that are due. */
-  readonly goOn: (view: View) => void;
+  readonly advance: (view: View) => void;
 };
 
 const timing = createServerClock();
@@ -65,7 +65,7 @@ export function createFakeReplication(
   return {
     stored: recorder.stored,
     close: recorder.close,
-    goOn(view) {
+    advance(view) {
       while (lsn < dueLsn()) {
         lsn += 1;
         if (view.primary === site) recordAsPrimary(view.epoch);

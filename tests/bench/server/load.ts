@@ -73,8 +73,8 @@ export async function runLoadTest(
     longestMs: after.longestMs,
     ownDelayMs: Math.max(0, ownDelay.percentile(95) / 1e6 - sampleEveryMs),
     messages: tally.messages + others.messages,
-    news: tally.news + others.news,
-    newsBytes: tally.newsBytes + others.newsBytes,
+    updates: tally.updates + others.updates,
+    updateBytes: tally.updateBytes + others.updateBytes,
   };
 }
 

@@ -25,14 +25,14 @@ export type Tally = {
   /** Each frame counts as one, however many travel together. */
   messages: number;
   /** How many of the messages were snapshots or timelines. */
-  news: number;
-  newsBytes: number;
+  updates: number;
+  updateBytes: number;
   /** From sending a heartbeat to its answer. */
   repliesMs: number[];
 };
 
 export function emptyTally(): Tally {
-  return { messages: 0, news: 0, newsBytes: 0, repliesMs: [] };
+  return { messages: 0, updates: 0, updateBytes: 0, repliesMs: [] };
 }
 
 const encoder = new RelayEncoder();
@@ -86,9 +86,9 @@ export async function openTab(
   function onPacket(packet: Buffer): void {
     tally.messages += 1;
     const head = packet.toString("latin1", 0, 40);
-    if (news.test(head)) {
-      tally.news += 1;
-      tally.newsBytes += packet.length;
+    if (updates.test(head)) {
+      tally.updates += 1;
+      tally.updateBytes += packet.length;
     } else if (head.startsWith(`42${planes.coordination}`)) {
       const [, message] = JSON.parse(packet.toString().slice(planes.coordination.length + 3));
       onCoordinator(message);
@@ -162,7 +162,7 @@ export async function openTab(
 
   /** The primary sends its log to every replica, which acknowledges in `onFrame`. */
   function replicate(): void {
-    if (view !== null) replication?.goOn(view);
+    if (view !== null) replication?.advance(view);
     if (isPrimary()) for (const to of relayedPeers) sendViaRelay(to, entry);
   }
 
@@ -199,7 +199,7 @@ function staggeredInterval(run: () => void, everyMs: number): () => void {
   return () => clearTimeout(timer);
 }
 
-const news = new RegExp(`^42${planes.control},\\["(picture|timeline)"`);
+const updates = new RegExp(`^42${planes.control},\\["(picture|timeline)"`);
 const stored = `43${planes.control},1[`;
 
 /** The pod members that this tab reaches only through the relay. */

@@ -64,9 +64,9 @@ const crashed = [{ do: "crash", site: mumbai, disk: "kept" }];
 test("the act waits for the student, and injects nothing once the tab is closed", () => {
   const act = play([closeTab]);
   expect(act.tick(0)).toEqual([]);
-  expect(act.run().asking).toMatchObject({ do: "crash", sites: [mumbai], done: [] });
+  expect(act.run().manualStep).toMatchObject({ do: "crash", sites: [mumbai], done: [] });
   expect(act.tick(5_000, { unreachable: [mumbai] })).toEqual([]);
-  expect(act.run()).toMatchObject({ step: "see", asking: null, isOffScript: false });
+  expect(act.run()).toMatchObject({ step: "see", manualStep: null, isOffScript: false });
 });
 
 test("the lab injects the step at the timeout, which does not run while the clock is stopped", () => {
@@ -114,7 +114,7 @@ test("after a primary has merely reloaded during the question, its successor is 
   act.tick(2_000, {}, frankfurt);
   act.next(3_000);
   act.tick(3_100, {}, frankfurt);
-  expect(act.run().asking?.sites).toEqual([frankfurt]);
+  expect(act.run().manualStep?.sites).toEqual([frankfurt]);
 });
 
 test("each member of a group ends up alone, and all of them are asked to reconnect", () => {
@@ -123,12 +123,12 @@ test("each member of a group ends up alone, and all of them are asked to reconne
     { afterMs: 1_000, do: "heal", byHand },
   ]);
   act.tick(0);
-  const few = act.run().asking?.sites ?? [];
+  const few = act.run().manualStep?.sites ?? [];
   expect(few).toHaveLength(3);
   const [unreachable, isolated] = [few.slice(0, 1), few.slice(1)];
   expect(act.tick(20_000, { unreachable })).toEqual(isolated.map((site) => ({ do: "isolate", site })));
   act.tick(21_000, { unreachable, isolated });
-  expect(act.run().asking?.sites.toSorted()).toEqual(few.toSorted());
+  expect(act.run().manualStep?.sites.toSorted()).toEqual(few.toSorted());
   expect(act.tick(41_000, { isolated })).toEqual([{ do: "heal" }]);
 });
 

@@ -18,7 +18,13 @@ const anyFrame: fc.Arbitrary<Frame> = fc.oneof(
     last: fc.boolean(),
     payload,
   }),
-  fc.record({ ...head, kind: fc.constant("ack" as const), epoch: uint32, next: uint32, asks: fc.boolean() }),
+  fc.record({
+    ...head,
+    kind: fc.constant("ack" as const),
+    epoch: uint32,
+    next: uint32,
+    wantsReply: fc.boolean(),
+  }),
 );
 
 test("every frame round-trips, including from a view into a larger buffer", () => {

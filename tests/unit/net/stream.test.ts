@@ -68,7 +68,7 @@ test("messages arrive once and in order despite loss, delay, reordering and path
         expect(received.map(({ length }) => length)).toEqual(sizes);
         expect(received.every((bytes, i) => bytes.every((byte) => byte === i))).toBe(true);
         expect(errors).toEqual([]);
-        expect([sender.waitingBytes(), sender.heldBytes()]).toEqual([0, 0]);
+        expect([sender.waitingBytes(), sender.retainedBytes()]).toEqual([0, 0]);
       },
     ),
     { numRuns: 60 },

@@ -42,12 +42,12 @@ function createRig(patch: ClusterPatch) {
         delayMs: (from, to) => 10 * Math.abs(sites.indexOf(from) - sites.indexOf(to)),
       },
     }),
-    hears: () => true,
+    canReachCity: () => true,
   });
   const cluster = resolveCluster(patch);
   if (!cluster.ok) throw new Error(cluster.error.expected);
   const view = { ...firstView(sites, cluster.value), number: 1, primary: mumbai };
-  clients.tell(view);
+  clients.publishView(view);
   clients.of(null).setView(view);
   let n = 0;
   return {

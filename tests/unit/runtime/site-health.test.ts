@@ -16,10 +16,11 @@ test("once every site has failed, clients cycle through them again", () => {
     members: () => sites,
   });
   const next = () => sites.find(health.isWell);
-  const tried = Array.from({ length: 5 }, () => {
+  const recordAttempt = Array.from({ length: 5 }, () => {
     const site = next();
-    if (site !== undefined) for (let n = 0; n < driver.fall; n += 1) health.tried(site, "UNAVAILABLE");
+    if (site !== undefined)
+      for (let n = 0; n < driver.fall; n += 1) health.recordAttempt(site, "UNAVAILABLE");
     return site;
   });
-  expect(tried).toEqual(["lima", "pune", "tokyo", "lima", "pune"]);
+  expect(recordAttempt).toEqual(["lima", "pune", "tokyo", "lima", "pune"]);
 });
