@@ -219,10 +219,10 @@ test("an error while serving one seat does not affect the others", async () => {
   Object.assign(open.pods()[0] ?? {}, { setReport });
   expect(await new Promise<number>((resolve) => first.control.emit("clock", resolve))).toBeGreaterThan(0);
 
-  Object.assign(open, { welcome: failing });
+  Object.assign(open, { subscribe: failing });
   const again = await connect(guarded, "control", authOf(first.claim));
   await until("whoever cannot be served is let go", () => again.disconnected);
-  Object.assign(open, { welcome });
+  Object.assign(open, { subscribe });
   expect(await new Promise<number>((resolve) => second.control.emit("clock", resolve))).toBeGreaterThan(0);
   const back = await connect(guarded, "control", authOf(first.claim));
   expect(await new Promise<number>((resolve) => back.emit("clock", resolve))).toBeGreaterThan(0);
