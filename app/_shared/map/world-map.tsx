@@ -372,7 +372,7 @@ function CutHandle({
       onKeyDown={onKeyDown}
       className="sr-only focus:not-sr-only focus:absolute focus:inset-x-0 focus:bottom-20 focus:mx-auto focus:w-fit focus:rounded-lg focus:bg-surface focus:px-3 focus:py-2 focus:text-note"
     >
-      Arrow keys lay a line through the room. Escape takes it away.
+      Use the arrow keys to draw a partition line. Escape removes it.
     </div>
   );
 }

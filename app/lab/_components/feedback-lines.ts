@@ -1,6 +1,7 @@
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import { joinWithAnd, type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import { shortValue } from "@/app/_shared/ui/format";
+import { graphemeSpan } from "@/lib/kernel/characters";
 import type { ErrorCode } from "@/lib/protocol/error-code";
 import { sideNameMidSentence } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
@@ -202,7 +203,7 @@ function describeConsequence(op: Operation, task: ActTask | null): string {
 }
 
 function truncate(line: string): string {
-  return line.length <= 24 ? line : `${line.slice(0, 22).trimEnd()}…`;
+  return line.length <= 24 ? line : `${line.slice(0, graphemeSpan(line, 22, 1).from).trimEnd()}…`;
 }
 
 function formatDuration(ms: number): string {

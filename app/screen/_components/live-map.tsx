@@ -96,7 +96,7 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   if (primary === null && unreachable.length > 0) return `${describeUnreachable(unreachable)}.`;
   if (primary !== null) {
     if (pod.view.cluster.mode === "single") return `Everything is in ${primary}.`;
-    if (isPrimaryCutFromCoordinator(pod)) return `The coordinator cannot hear ${primary}.`;
+    if (isPrimaryCutFromCoordinator(pod)) return `The coordinator cannot reach ${primary}.`;
     if (hasSlowReplicas(pod)) return `${primary}’s replicas are slow.`;
     const voters = votersOf(pod.view);
     const voterText =

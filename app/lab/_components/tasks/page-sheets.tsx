@@ -22,7 +22,7 @@ export function PageSheets({ lines, ...writers }: { readonly lines: readonly Lin
     <div className="hidden gap-5 py-6 pr-7 wide:absolute wide:inset-y-0 wide:right-0 wide:left-100 wide:grid wide:grid-cols-2">
       <Sheet
         name="Merged by a CRDT"
-        verdict={lines.length === 1 ? "1 line kept" : `All ${lines.length} lines kept`}
+        verdict={describeKept(lines.length)}
         lines={lines.map((line) => ({ ...line, isLost: false }))}
         foot={lost === 0 ? null : "Both versions of the page were merged."}
         {...writers}
@@ -36,6 +36,11 @@ export function PageSheets({ lines, ...writers }: { readonly lines: readonly Lin
       />
     </div>
   );
+}
+
+function describeKept(count: number): string {
+  if (count === 0) return "No lines yet";
+  return count === 1 ? "1 line kept" : `All ${count} lines kept`;
 }
 
 /** The side whose version won. Known only if there are two sides and all lost lines came from one of them. */

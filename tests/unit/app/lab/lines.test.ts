@@ -1,10 +1,13 @@
+import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
+import { nameOfWrite } from "../../../../app/lab/_components/feedback-lines";
 import {
   createArrivalOrder,
   linesOf,
   linesOfOthers,
   withOwnLinesLast,
 } from "../../../../app/lab/_components/tasks/lines";
+import { PageSheets } from "../../../../app/lab/_components/tasks/page-sheets";
 import { lab, op, pod, siteSeat } from "../../../pictures/seat-fixtures";
 
 const page = (line: string, by: string) => ({ value: [{ line, by }], type: "set" as const, version: null });
@@ -49,4 +52,16 @@ test("lines are shown in arrival order, not the set's sort order", () => {
   expect(shown("Matches", "Torches")).toEqual(["Matches", "Torches"]);
   expect(shown("Apples", "Matches", "Torches")).toEqual(["Matches", "Torches", "Apples"]);
   expect(shown("Apples", "Bread", "Torches")).toEqual(["Torches", "Apples", "Bread"]);
+});
+
+test.each(["🍕", "🇮🇳", "👍🏽"])("shortening a long line does not split %s", (emoji) => {
+  const start = "a".repeat(21);
+  const write = { f: "add", key: "page", value: { line: `${start}${emoji} and more` } } as const;
+  expect(nameOfWrite(write, { do: "write", ask: "", key: "page", by: "site" })).toBe(`“${start}…”`);
+});
+
+test("an empty page says that it has no lines yet", () => {
+  expect(renderToStaticMarkup(PageSheets({ lines: [], nameOf: String, sides: [] }))).toContain(
+    "No lines yet",
+  );
 });

@@ -95,7 +95,7 @@ test("without faults, the headline names the primary or the single server", () =
 
 test("the headline reports a cut between the primary and the coordinator", () => {
   const faults = reduceFaults(noFaults, { do: "cut", from: mumbai, to: "coordinator", oneWay: false }, []);
-  expect(connectedHeadline(aPod(three, { faults }))).toBe("The coordinator cannot hear Mumbai.");
+  expect(connectedHeadline(aPod(three, { faults }))).toBe("The coordinator cannot reach Mumbai.");
 });
 
 test("the headline reports slow disks on replicas, but not on the primary", () => {
