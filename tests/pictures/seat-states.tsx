@@ -352,15 +352,7 @@ export const seatStates: readonly PageState[] = [
     "server-away",
     siteSeat("nairobi", healthy, { act: act(), server: "away", ops: [op(1, aVote, "mumbai")] }),
   ),
-  seatState(
-    "lesson-over",
-    siteSeat(
-      "nairobi",
-      lab([], { isOver: true }).pods.length === 0
-        ? { ...healthy, lesson: lab([], { isOver: true }).lesson }
-        : healthy,
-    ),
-  ),
+  seatState("lesson-over", siteSeat("nairobi", lab(healthy.pods, { isOver: true }))),
   seatState("free", siteSeat("nairobi", { ...healthy, lesson: null }, { engine: { keys: {} } })),
   details(
     "details",

@@ -1,14 +1,9 @@
 import { actSpecificAnswer } from "@/lib/lesson/answers";
-import { sideNameMidSentence } from "@/lib/protocol/format";
-import {
-  type ActResult,
-  type ActSnapshot,
-  type TimedFailover,
-  timeToPromotionMs,
-} from "@/lib/protocol/lab/lesson";
+import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
+import { type ActResult, type ActSnapshot, timeToPromotionMs } from "@/lib/protocol/lab/lesson";
 import type { NameOf } from "../site/names";
 import { joinWithAnd } from "../site/names";
-import { failoverHeadline, formatSpokenDuration } from "./result-text";
+import { failoverHeadline, formatShortDuration, formatSpokenDuration, minDowntimeMs } from "./result-text";
 
 type HeadlineOptions = {
   readonly unit: string;
@@ -38,14 +33,14 @@ export function resultHeadline(
     const clock = `${nameOf(fastClock.site)}’s clock was ${Math.round(fastClock.aheadMs / 1000)} s fast.`;
     return [clock, own ?? describeSkewLosses(result, unit) ?? lossText];
   }
-  if (own !== null) return result.downMs < 100 ? [own, lossText] : [downtimeText, own];
+  if (own !== null) return result.downMs < minDowntimeMs ? [own, lossText] : [downtimeText, own];
   const sidesText = sides.length === 0 ? null : describeWritableSides(sides);
   switch (asks) {
     case "failoverMs":
       return [
         result.failover === undefined
           ? "There was no failover."
-          : `Failover took ${formatFailoverTime(result.failover)}.`,
+          : `Failover took ${formatShortDuration(result.failover.tookMs)}.`,
         lossText,
       ];
     case "failovers":
@@ -75,10 +70,6 @@ export function isAboutWriteLatency(
   isQuorum: boolean,
 ): boolean {
   return asks === "answeredWithin1sShare" && (isQuorum || result.leaderChanges === 0);
-}
-
-export function formatFailoverTime({ tookMs }: TimedFailover): string {
-  return tookMs < 950 ? `${Math.max(1, Math.round(tookMs))} ms` : `${(tookMs / 1000).toFixed(1)} s`;
 }
 
 function describeWritableSides(sides: NonNullable<ActResult["sides"]>): string {
@@ -117,7 +108,7 @@ function describeRejectedWrites({ refused = 0, saved }: ActResult, unit: string)
 
 /** Time until a new primary was promoted; null without a failover. */
 function describePromotionTime({ phases }: ActResult): string | null {
-  return phases === null ? null : `Failover took ${(timeToPromotionMs(phases) / 1000).toFixed(1)} s.`;
+  return phases === null ? null : `Failover took ${seconds(timeToPromotionMs(phases))}.`;
 }
 
 /** Contrasts the total loss with that of the city with the fast clock, which loses few writes or none. */

@@ -1,8 +1,12 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
+import { seconds } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot, ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { joinWithAnd } from "../site/names";
+
+/** A shorter gap between two writes does not count as downtime. */
+export const minDowntimeMs = 100;
 
 const numberWords = ["No", "One", "Two", "Three", "Four", "Five"] as const;
 /** Spells out counts up to five, capitalised to start a sentence. */
@@ -30,6 +34,11 @@ export function unitWithTraffic(lab: LabSnapshot): string {
 /** "Lima is unreachable", "5 cities are unreachable". */
 export function describeUnreachable(names: readonly string[]): string {
   return `${names.length > 2 ? `${names.length} cities` : joinWithAnd(names)} ${names.length === 1 ? "is" : "are"} unreachable`;
+}
+
+/** "41 ms", "4.2 s". */
+export function formatShortDuration(ms: number): string {
+  return ms < 950 ? `${Math.max(1, Math.round(ms))} ms` : seconds(ms);
 }
 
 /** "4.2 seconds", or "1:05 minutes" from one minute up. */
@@ -92,7 +101,9 @@ export function reroutingDelayMs({
   customersWaitMs = null,
 }: ActResult): number | null {
   const reroutingMs = (customersWaitMs ?? 0) - downMs;
-  return leaderChanges <= 1 && downMs >= 100 && reroutingMs > minReportedReroutingMs ? reroutingMs : null;
+  return leaderChanges <= 1 && downMs >= minDowntimeMs && reroutingMs > minReportedReroutingMs
+    ? reroutingMs
+    : null;
 }
 
 /** Downtime plus client rerouting, as shown in the comparison tables. */
@@ -120,7 +131,7 @@ function describeDowntime(result: ActResult): string {
     return `Still down after ${formatSpokenDuration(downMs)}.`;
   if (leaderChanges > 1) return `${spellCount(leaderChanges)} failovers.`;
   // There was no cluster-wide outage, but one city's clients may still have waited.
-  if (downMs < 100)
+  if (downMs < minDowntimeMs)
     return worstMs < noticeableWaitMs
       ? "Nobody had to wait."
       : `One city waited ${formatSpokenDuration(worstMs)}.`;
@@ -145,7 +156,8 @@ const hadNoCost = (result: ActResult) => {
     sides = [],
   } = result;
   const anomalies = lostWrites + unknownWrites + staleReads + conflicts;
-  const isServed = downMs < 100 && worstMs < noticeableWaitMs && sides.every(({ canSave }) => canSave);
+  const isServed =
+    downMs < minDowntimeMs && worstMs < noticeableWaitMs && sides.every(({ canSave }) => canSave);
   return isServed && anomalies === 0 && !hasSlowWrites(result);
 };
 

@@ -1,7 +1,7 @@
 import { lostUnder } from "@/lib/history/act/merged";
 import { type ClassResult, classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
-import { formatCount, unitOfTask } from "./result-text";
+import { formatCount, formatShortDuration, minDowntimeMs, unitOfTask } from "./result-text";
 
 export type Figure = {
   /** The measurement: "3 votes lost". */
@@ -55,13 +55,9 @@ export function takeawayFigures(act: Act): TakeawayFigures | null {
   };
 }
 
-/** A shorter gap between two writes does not count as downtime. */
-export const minDowntimeMs = 100;
 /** A client that tries for this long without an acknowledgement has been denied service. */
 const deniedMs = 1000;
 
-const duration = (ms: number) =>
-  ms < 950 ? `${Math.max(1, Math.round(ms))} ms` : `${(ms / 1000).toFixed(1)} s`;
 const countOrNo = (count: number, unit: string) => (count === 0 ? `No ${unit}s` : formatCount(count, unit));
 const writingSides = ({ sides = [] }: ActResult) => sides.filter(({ canSave }) => canSave);
 
@@ -87,10 +83,13 @@ function lossFigure({ lostWrites, unknownWrites = 0, missing }: ActResult, unit:
 }
 
 function downtimeOf({ asks }: Act, { downMs, isStillDown, customersWaitMs }: ActResult) {
-  if (isStillDown) return { ms: downMs, value: `${duration(downMs)}, still down` };
+  if (isStillDown) return { ms: downMs, value: `${formatShortDuration(downMs)}, still down` };
   if (asks === "customersWaitMs" && customersWaitMs != null && customersWaitMs > downMs)
-    return { ms: customersWaitMs, value: `Clients waited ${duration(customersWaitMs)}` };
-  return { ms: downMs, value: downMs < minDowntimeMs ? "No downtime" : `${duration(downMs)} of downtime` };
+    return { ms: customersWaitMs, value: `Clients waited ${formatShortDuration(customersWaitMs)}` };
+  return {
+    ms: downMs,
+    value: downMs < minDowntimeMs ? "No downtime" : `${formatShortDuration(downMs)} of downtime`,
+  };
 }
 
 /** An RPO is a length of time, so a count of lost writes can only be compared with an RPO of zero. */
@@ -100,7 +99,7 @@ function objectivesSentence(result: ActResult, downMs: number): string {
   const verdicts = [
     lostWrites > 0 && "misses an RPO of zero",
     lostWrites === 0 && !isUncertain && "meets an RPO of zero",
-    isStillDown && `has already missed any RTO under ${duration(downMs)}`,
+    isStillDown && `has already missed any RTO under ${formatShortDuration(downMs)}`,
     !isStillDown && `meets an RTO of ${Math.max(1, Math.ceil(downMs / 1000))} s`,
   ];
   return `RPO and RTO are targets. This run ${verdicts.filter(Boolean).join(" and ")}.`;
@@ -166,7 +165,10 @@ function otherFigures({ asks }: Act, result: ActResult, loss: Figure): TakeawayF
   if (asks === "failovers")
     return [{ value: countOrNo(leaderChanges, "failover"), caption: "during this act" }, loss];
   if (fastClock !== undefined)
-    return [{ value: `${duration(fastClock.aheadMs)} fast`, caption: "clock skew in one city" }, loss];
+    return [
+      { value: `${formatShortDuration(fastClock.aheadMs)} fast`, caption: "clock skew in one city" },
+      loss,
+    ];
   return [result.conflicts > 0 ? conflictFigure(result) : latencyFigure(result), loss];
 }
 
@@ -188,7 +190,7 @@ function staleFigure({ staleReads, reads }: ActResult): Figure {
 function latencyFigure({ writeP50Ms }: ActResult): Figure {
   return writeP50Ms === null
     ? { value: "No writes", caption: "to measure latency from" }
-    : { value: `${duration(writeP50Ms)} per write`, caption: "median latency" };
+    : { value: `${formatShortDuration(writeP50Ms)} per write`, caption: "median latency" };
 }
 
 function failedFigure({ refused = 0, saved }: ActResult): Figure {

@@ -3,7 +3,7 @@ import { joinWithAnd, type NameOf, primaryTerm } from "@/app/_shared/site/names"
 import { shortValue } from "@/app/_shared/ui/format";
 import { graphemeSpan } from "@/lib/kernel/characters";
 import type { ErrorCode } from "@/lib/protocol/error-code";
-import { sideNameMidSentence } from "@/lib/protocol/format";
+import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
@@ -207,7 +207,7 @@ function truncate(line: string): string {
 }
 
 function formatDuration(ms: number): string {
-  return ms < 1_000 ? `${Math.max(1, Math.round(ms))} ms` : `${(ms / 1000).toFixed(1)} s`;
+  return ms < 1_000 ? `${Math.max(1, Math.round(ms))} ms` : seconds(ms);
 }
 
 function ordinal(n: number): string {

@@ -1,5 +1,5 @@
 import { resultHeadline } from "@/app/_shared/results/result-headline";
-import { formatCount, reroutingDelayMs } from "@/app/_shared/results/result-text";
+import { formatCount, minDowntimeMs, reroutingDelayMs } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { joinWithAnd } from "@/app/_shared/site/names";
 import { csvTable } from "@/lib/kernel/csv";
@@ -71,7 +71,7 @@ export function lostVotesToSharedTotal({ does, shows, result }: PlayedAct): bool
 function describeLosslessAct(act: PlayedAct): string {
   const { result, asks } = act;
   const { downMs, phases, leaderChanges = 0 } = result;
-  if (downMs < 100 || asks === "sidesThatSaved" || asks === "failovers" || asks === "failoverMs")
+  if (downMs < minDowntimeMs || asks === "sidesThatSaved" || asks === "failovers" || asks === "failoverMs")
     return resultHeadline(act, result, { unit: "write", nameOf: String, isQuorum: true })[0];
   if (result.isStillDown) return `Still down after ${formatDowntime(downMs)}.`;
   const laterMs = reroutingDelayMs(result);

@@ -1,5 +1,10 @@
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
-import { describeUnreachable, totalWaitMs, waitColumnLabel } from "@/app/_shared/results/result-text";
+import {
+  describeUnreachable,
+  minDowntimeMs,
+  totalWaitMs,
+  waitColumnLabel,
+} from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
 import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
@@ -113,7 +118,7 @@ function CorrectCount({ right, all }: { readonly right: number; readonly all: nu
 
 const columns = ["longest wait (s)", "writes lost", "stale reads", "conflicts"] as const;
 
-const secondsOf = (ms: number) => (ms < 100 ? 0 : (ms / 1000).toFixed(1));
+const secondsOf = (ms: number) => (ms < minDowntimeMs ? 0 : (ms / 1000).toFixed(1));
 
 /** Compares the downtime, lost writes, stale reads and conflicts of the systems that the class ran. */
 export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
@@ -138,7 +143,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
           // Acts that ran the same system are distinguished by title.
           const isShared = acts.some((other) => other !== act && other.system === system);
           const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts } = result;
-          const waited = downMs < 100 ? 0 : totalWaitMs(result);
+          const waited = downMs < minDowntimeMs ? 0 : totalWaitMs(result);
           const worst = Math.max(waited, worstMs);
           const values = [secondsOf(waited), secondsOf(worst), lostWrites, staleReads, conflicts];
           return (

@@ -1,8 +1,9 @@
 import { isAboutWriteLatency, resultHeadline } from "@/app/_shared/results/result-headline";
-import { reroutingDelayMs, unitOf, unitWithTraffic } from "@/app/_shared/results/result-text";
+import { minDowntimeMs, reroutingDelayMs, unitOf, unitWithTraffic } from "@/app/_shared/results/result-text";
 import { type NameOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
+import { seconds } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { explanationOf, voterSplitOf } from "./explanation";
@@ -94,7 +95,7 @@ type Span = { readonly ms: number; readonly words: string };
 /** Splits the downtime into failover phases, or returns a single span if there was no failover. */
 function downtimeSpansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
   const { downMs, phases } = result;
-  if (downMs < 100) return [];
+  if (downMs < minDowntimeMs) return [];
   if (result.isStillDown) return [{ ms: downMs, words: "and nobody can write yet" }];
   if (phases === null) {
     const [gone, ...others] = result.gone ?? [];
@@ -125,9 +126,7 @@ function DowntimeBar({ spans }: { readonly spans: readonly Span[] }) {
           style={{ flexGrow: Math.max(1, ms) }}
           className={`min-w-max basis-0 border-t-[3.25rem] pt-4 whitespace-nowrap not-last:pr-6 ${tones[i]}`}
         >
-          <b className="block font-strong text-[4.125rem] leading-[1.02] tracking-[-0.04em]">
-            {(ms / 1000).toFixed(1)} s
-          </b>
+          <b className="block font-strong text-[4.125rem] leading-[1.02] tracking-[-0.04em]">{seconds(ms)}</b>
           {words}
         </li>
       ))}

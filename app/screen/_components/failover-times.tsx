@@ -1,4 +1,4 @@
-import { formatFailoverTime } from "@/app/_shared/results/result-headline";
+import { formatShortDuration } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import type { ActSnapshot, TimedFailover } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -42,7 +42,7 @@ export function FailoverTimes({
               className="h-13 min-w-2 bg-outage"
             />
             <b className="font-strong text-[4.125rem] leading-none tracking-[-0.04em] whitespace-nowrap">
-              {formatFailoverTime(failover)}
+              {formatShortDuration(failover.tookMs)}
             </b>
           </span>
         </li>

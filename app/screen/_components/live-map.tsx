@@ -14,6 +14,7 @@ import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { votersOf } from "@/lib/protocol/deciders";
 import { linkCondition } from "@/lib/protocol/faults";
+import { seconds } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -108,7 +109,7 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   const writers = currentPrimariesOf(pod);
   if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
   const latencyMs = injectedLatencyOf(pod);
-  if (latencyMs >= noticeableDelayMs) return `Network latency is ${(latencyMs / 1000).toFixed(1)} s.`;
+  if (latencyMs >= noticeableDelayMs) return `Network latency is ${seconds(latencyMs)}.`;
   const downSites = pod.sites.filter((site) => writers.includes(site.id) && !isSiteRunning(site));
   if (downSites.length > 0) return describeDownSites(downSites, writers.length);
   const hasClients = cities.some((city) => city.part === "customer" && city.isHere);

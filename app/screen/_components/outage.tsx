@@ -5,8 +5,10 @@ import type { MapCity, MapLink } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { describeNoMajority } from "@/app/_shared/site/majority";
 import { primaryTerm } from "@/app/_shared/site/names";
+import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import type { Cluster } from "@/lib/protocol/cluster";
+import { seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeSeedWait } from "@/lib/snapshot/hints";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
@@ -28,8 +30,7 @@ function useDowntime({ pod, outage }: OutageProps): { readonly value: string; re
   const now = useTicking(pod.nowMs, outage.firstOkMs === null);
   const ms = Math.max(0, (outage.firstOkMs ?? now) - outage.lastOkMs);
   if (ms < 100_000) return { value: (Math.floor(ms / 100) / 10).toFixed(1), unit: "s" };
-  const whole = Math.floor(ms / 1000);
-  return { value: `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`, unit: "" };
+  return { value: clockTime(ms), unit: "" };
 }
 
 /** How long the failure took to detect; null unless this page saw the detection happen. */
@@ -60,7 +61,7 @@ export function Outage(props: OutageProps) {
   );
   const isUnreachable = pod.sites.some((site) => site.id === oldPrimaryId && site.isUnreachable);
   const detectionMs = useDetectionMs(isGone, props);
-  const detectionText = detectionMs === null ? "" : `Detected after ${(detectionMs / 1000).toFixed(1)} s. `;
+  const detectionText = detectionMs === null ? "" : `Detected after ${seconds(detectionMs)}. `;
   const term = primaryTerm(pod);
   const noMajority = describeNoMajority(pod);
   // If a partition leaves no majority, the leader has not failed: its own side can still reach it.

@@ -5,6 +5,7 @@ import { WorldMap } from "@/app/_shared/map/world-map";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
+import { seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { HowToJoin } from "./joining";
 import { connectedHeadline, describeLiveLosses } from "./live-map";
@@ -43,7 +44,7 @@ function PodPanel({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSn
   const isDown = outage !== null && outage.firstOkMs === null;
   const now = useTicking(pod.nowMs, isDown);
   const headline = isDown
-    ? `Nobody can write: ${((now - outage.lastOkMs) / 1000).toFixed(1)} s`
+    ? `Nobody can write: ${seconds(now - outage.lastOkMs)}`
     : sides.length > 1
       ? partitionHeadline(pod.sides)
       : connectedHeadline(pod);

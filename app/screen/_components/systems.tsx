@@ -1,6 +1,7 @@
 import { QrCode } from "@/app/_shared/join/qr-code";
 import {
   hasSlowWrites,
+  minDowntimeMs,
   rowNameOf,
   systemsHeadline,
   totalWaitMs,
@@ -131,7 +132,7 @@ function Row({
     !isNew
       ? "border-t-3 border-line"
       : `border-y-7 border-text ${place === "first" ? "rounded-l-3xl border-l-7 pl-[1.0625rem]" : place === "last" ? "rounded-r-3xl border-r-7 pr-[1.0625rem]" : ""}`;
-  const down = result.downMs < 100 ? 0 : totalWaitMs(result) / 1000;
+  const down = result.downMs < minDowntimeMs ? 0 : totalWaitMs(result) / 1000;
   // "?" marks a lower bound: some writes are unaccounted for.
   const lost = `${result.lostWrites}${result.unknownWrites === undefined ? "" : "?"}`;
   const latencyMs = result.writeP50Ms ?? 0;

@@ -1,5 +1,5 @@
-import { formatCount } from "@/app/_shared/results/result-text";
-import { minDowntimeMs, wasUnavailable } from "@/app/_shared/results/takeaway-figures";
+import { formatCount, minDowntimeMs } from "@/app/_shared/results/result-text";
+import { wasUnavailable } from "@/app/_shared/results/takeaway-figures";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import type { ClassResult } from "@/lib/lesson/class-result";

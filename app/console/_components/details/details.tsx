@@ -219,12 +219,10 @@ function SectionMenu({
 
 function DetailsPage({
   title,
-  aside,
   children,
   menu,
 }: {
   readonly title: string;
-  readonly aside?: ReactNode;
   readonly children: ReactNode;
   readonly menu: ReactNode;
 }) {
@@ -234,7 +232,6 @@ function DetailsPage({
         <h1 className="text-[2.25rem] leading-[1.1] font-strong tracking-display lg:text-[3.125rem]">
           {title}
         </h1>
-        {aside}
       </div>
       <div className="flex-1 pb-6">{children}</div>
       {menu}

@@ -38,8 +38,8 @@ export function layOutDial(me: GlobePoint, peers: readonly Peer[], room: DialOpt
   const { radius } = room;
   const ranked = [...peers].sort((a, b) => rankOf(a) - rankOf(b));
   const shown = ranked.slice(0, room.most);
-  const rings = ringsFor(Math.max(1, ...shown.map(({ link }) => link.rttMs ?? 0)), radius);
-  const outer = rings.at(-1)?.ms ?? 1;
+  const rings = ringsFor(Math.max(1, ...shown.map(({ link }) => link.rttMs ?? 0)));
+  const outer = rings.at(-1) ?? 1;
   const inner = radius * 0.28;
   const angles = spreadAngles(shown.map((peer) => directionOf(me, peer)));
   const ends = shown.map((peer, i) => {
@@ -55,7 +55,7 @@ export function layOutDial(me: GlobePoint, peers: readonly Peer[], room: DialOpt
       y: -Math.sin(angle) * length,
     };
   });
-  const shownRings = rings.map(({ ms }) => ({ ms, radius: inner + (radius - inner) * (ms / outer) }));
+  const shownRings = rings.map((ms) => ({ ms, radius: inner + (radius - inner) * (ms / outer) }));
   return {
     points: placeLabels(ends, { ...room, marks: shownRings.map((ring) => ring.radius) }),
     rings: shownRings,
@@ -77,12 +77,12 @@ function rankOf({ leads, link }: Peer): number {
   return link.status === "up" ? (link.rttMs ?? 1e6) : -1;
 }
 
-/** Three rings at round values, the outermost at or beyond the slowest round trip. */
-function ringsFor(slowestMs: number, radius: number) {
+/** Three round values in ms, the outermost at or beyond the slowest round trip. */
+function ringsFor(slowestMs: number): number[] {
   const third = slowestMs / 3;
   const power = 10 ** Math.floor(Math.log10(third));
   const step = [1, 2, 2.5, 5, 10].map((n) => n * power).find((n) => n >= third) ?? third;
-  return [1, 2, 3].map((n) => ({ ms: Math.round(n * step * 10) / 10, radius: (radius * n) / 3 }));
+  return [1, 2, 3].map((n) => Math.round(n * step * 10) / 10);
 }
 
 /** The angle on a flat map, going the shorter way round the globe. */
