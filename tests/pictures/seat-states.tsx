@@ -1,14 +1,13 @@
 import { useEffect, useState } from "react";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { CurrentScene } from "@/app/lab/_components/current-scene";
-import { CustomerDetails } from "@/app/lab/_components/details/client-details";
-import { Details } from "@/app/lab/_components/details/details";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LossReason } from "@/lib/protocol/lab/seat";
-import type { OpLine, RunningSeat, SiteSeat } from "@/lib/session/view-model";
+import type { OpLine, RunningSeat } from "@/lib/session/view-model";
 import { aResult } from "./lab-builders";
 import type { PageState } from "./page-state";
+import { seatDetailsStates } from "./seat-details-states";
 import {
   aClientSeat,
   act,
@@ -52,19 +51,6 @@ function Healed({ before, after }: { readonly before: RunningSeat; readonly afte
 function healedState(name: string, id: string, more: Parameters<typeof siteSeat>[2]): PageState {
   const [before, after] = [siteSeat(id, partitioned, more), siteSeat(id, healthy, more)];
   return { name: `seat-${name}`, on: phoneAndLaptop, draw: () => <Healed before={before} after={after} /> };
-}
-
-function details(name: string, view: SiteSeat): PageState {
-  const draw = () => (
-    <Details
-      seat={stubSeat}
-      view={view}
-      asked={null}
-      nameOf={namesOfClass(view.picture)}
-      onClose={() => undefined}
-    />
-  );
-  return { name: `seat-${name}`, on: phoneAndLaptop, draw };
 }
 
 const healthy = lab([pod("postgres-async", "mumbai")]);
@@ -114,21 +100,6 @@ const withResult = lab([pod("postgres-async", "mumbai")], {
     },
   ],
 });
-const links = [
-  ["london", 62, "direct"],
-  ["helsinki", 74, "direct"],
-  ["almaty", 91, "relay"],
-  ["mumbai", 46, "direct"],
-  ["singapore", 84, "direct"],
-  ["sydney", 136, "relay"],
-  ["lagos", 38, "direct"],
-  ["sao-paulo", 122, "direct"],
-  ["beijing", 112, "relay"],
-  ["istanbul", 48, "direct"],
-].map(
-  ([to, rttMs, via]) => ({ to, rttMs, via, status: "up", relayReason: null }) as SiteSeat["links"][number],
-);
-const cutLink = { to: site("lima"), rttMs: null, via: "direct", status: "cut", relayReason: null } as const;
 
 function lostSeat(name: string, ...reasons: readonly LossReason[]): PageState {
   const view = siteSeat("tokyo", healthy, { act: act(), lost: reasons.map((why, i) => lost(i, why)) });
@@ -354,70 +325,5 @@ export const seatStates: readonly PageState[] = [
   ),
   seatState("lesson-over", siteSeat("nairobi", lab(healthy.pods, { isOver: true }))),
   seatState("free", siteSeat("nairobi", { ...healthy, lesson: null }, { engine: { keys: {} } })),
-  details(
-    "details",
-    siteSeat("nairobi", healthy, {
-      links: [...links, cutLink],
-      engine: {
-        discarded: [1, 2, 3].map((n) => ({
-          opId: lost(n, { kind: "disk-lost", site: site("mumbai") }).op,
-          op: aVote,
-          position: { epoch: 2, lsn: 1195 + n },
-          acknowledged: true,
-          why: "London had not sent it on.",
-        })),
-      },
-    }),
-  ),
-  {
-    name: "seat-details-customer",
-    on: phoneAndLaptop,
-    draw: () => (
-      <CustomerDetails
-        view={aClientSeat("nairobi", lab([pod("single", "mumbai")]), {
-          act: act(),
-          ops: [op(2, aVote, "refused"), op(1, aVote, "mumbai")],
-        })}
-        nameOf={namesOfClass(healthy)}
-        onClose={() => undefined}
-      />
-    ),
-  },
-  details(
-    "details-cart",
-    siteSeat("nairobi", activeActive, {
-      links,
-      engine: {
-        merges: {
-          lww: { cart: ["Bread", "Rope"] },
-          crdt: { cart: ["Bread", "Rope", "Stove", "Tent", "Torch", "Water"] },
-          siblings: {
-            cart: {
-              siblings: [
-                ["Bread", "Rope"],
-                ["Stove", "Tent", "Torch", "Water"],
-              ],
-            },
-          },
-        },
-      },
-    }),
-  ),
-  details(
-    "details-many-writers",
-    siteSeat("nairobi", activeActive, {
-      links,
-      engine: {
-        merges: {
-          lww: { pizza: 9 },
-          "lww-hlc": { pizza: 9 },
-          siblings: { pizza: { siblings: [14, 9] } },
-          crdt: { pizza: 23 },
-          app: { pizza: 23 },
-          "siblings-vv": { pizza: 9 },
-          bounded: { pizza: 23 },
-        },
-      },
-    }),
-  ),
+  ...seatDetailsStates,
 ];

@@ -214,3 +214,30 @@ function segmentsIntersect(a: Point, b: Point, c: Point, d: Point): boolean {
 
 const isClockwise = (a: Point, b: Point, c: Point) =>
   (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x) > 0;
+
+/** Keyboard control for the partition line, visible when focused. Arrow keys create, move and tilt the line. */
+export function CutHandle({
+  cut,
+  onKeyDown,
+}: {
+  readonly cut: CutLine | null;
+  readonly onKeyDown: (event: KeyboardEvent) => void;
+}) {
+  const valueText = cut === null ? "not drawn" : cutSideLabels(cut).join("; ");
+  return (
+    <div
+      role="slider"
+      tabIndex={0}
+      aria-label="Partition line"
+      aria-orientation="vertical"
+      aria-valuemin={0}
+      aria-valuemax={100}
+      aria-valuenow={Math.round((cut?.line[0]?.y ?? 0.5) * 100)}
+      aria-valuetext={valueText}
+      onKeyDown={onKeyDown}
+      className="sr-only focus:not-sr-only focus:absolute focus:inset-x-0 focus:bottom-20 focus:mx-auto focus:w-fit focus:rounded-lg focus:bg-surface focus:px-3 focus:py-2 focus:text-note"
+    >
+      Use the arrow keys to draw a partition line. Escape removes it.
+    </div>
+  );
+}

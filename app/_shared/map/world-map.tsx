@@ -1,18 +1,8 @@
 "use client";
-import {
-  type KeyboardEvent,
-  lazy,
-  type ReactNode,
-  Suspense,
-  useEffect,
-  useId,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from "react";
+import { lazy, type ReactNode, Suspense, useId, useMemo, useRef } from "react";
 import { type Size, useSize } from "../ui/use-size";
-import { type CutLine, CutLineDrawing, cutSideLabels, halvesOf, useCutLine } from "./cut-line";
+import { AnchoredCard, type Card } from "./anchored-card";
+import { CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
 import { type Layout, layOut, type MapLayoutInput } from "./layout";
 import { CityLights, CityMark, CityName, LeaderLine, LinkLine, OutageMark } from "./marks";
 import type { Box } from "./place";
@@ -28,6 +18,7 @@ import {
   sidePaletteOf,
 } from "./side";
 import type { MapCity, MapLink, MapMargins, MapSide } from "./types";
+import { useHealAnimation } from "./use-heal-animation";
 
 const Land = lazy(() => import("./land").then((file) => ({ default: file.Land })));
 const defaultMargins: MapMargins = { top: 2, right: 2, bottom: 2, left: 2 };
@@ -305,101 +296,4 @@ function Cities({
       })}
     </>
   );
-}
-
-/** A pop-up anchored to one city or to the two ends of a link. */
-type Card = { readonly at: readonly string[]; readonly content: ReactNode };
-
-const cardWidth = 276;
-const cardMargin = 8;
-
-/**
- * Positions a card below cities in the map's upper half and above those in the lower half. On a phone it is pinned to
- * the bottom of the window.
- */
-function AnchoredCard({
-  card,
-  layout,
-  size: box,
-}: {
-  readonly size: Size;
-  readonly card: Card;
-  readonly layout: Layout;
-}) {
-  const spots = card.at.flatMap((id) => layout.spots.get(id) ?? []);
-  if (spots.length === 0) return null;
-  const moved = layout.parts.map(({ moved }) => moved);
-  const mean = (of: (spot: (typeof spots)[number]) => number) =>
-    spots.reduce((sum, spot) => sum + of(spot), 0) / spots.length;
-  const [x, y] = [mean((spot) => spot.x), mean((spot) => spot.y)];
-  // Allow for the offset of the pieces during a partition.
-  const clearance = 18 + mean(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
-  const width = cardWidth * box.zoom;
-  const left = Math.min(
-    Math.max(cardMargin, x - width / 2),
-    Math.max(cardMargin, box.width - width - cardMargin),
-  );
-  const place = y < box.height * 0.55 ? { top: y + clearance } : { bottom: box.height - y + clearance };
-  return (
-    <div
-      className="absolute z-10 max-sm:fixed! max-sm:inset-x-4! max-sm:top-auto! max-sm:bottom-26! max-sm:z-30 max-sm:w-auto!"
-      style={{ left, width, ...place }}
-    >
-      {card.content}
-    </div>
-  );
-}
-
-/** Keyboard control for the partition line, visible when focused. Arrow keys create, move and tilt the line. */
-function CutHandle({
-  cut,
-  onKeyDown,
-}: {
-  readonly cut: CutLine | null;
-  readonly onKeyDown: (event: KeyboardEvent) => void;
-}) {
-  const valueText = cut === null ? "not drawn" : cutSideLabels(cut).join("; ");
-  return (
-    <div
-      role="slider"
-      tabIndex={0}
-      aria-label="Partition line"
-      aria-orientation="vertical"
-      aria-valuemin={0}
-      aria-valuemax={100}
-      aria-valuenow={Math.round((cut?.line[0]?.y ?? 0.5) * 100)}
-      aria-valuetext={valueText}
-      onKeyDown={onKeyDown}
-      className="sr-only focus:not-sr-only focus:absolute focus:inset-x-0 focus:bottom-20 focus:mx-auto focus:w-fit focus:rounded-lg focus:bg-surface focus:px-3 focus:py-2 focus:text-note"
-    >
-      Use the arrow keys to draw a partition line. Escape removes it.
-    </div>
-  );
-}
-
-/** A 700 ms closing animation plus a 400 ms pause. */
-const closingMs = 1100;
-
-/** After a heal, keeps returning the last partitioned props until the closing animation ends. */
-function useHealAnimation<Props extends { readonly sides?: readonly MapSide[] }>(
-  props: Props,
-): { readonly shown: Props; readonly isClosing: boolean } {
-  const isPartitioned = (props.sides?.length ?? 0) > 1;
-  const lastPartitioned = useRef<Props | null>(null);
-  const [closing, setClosing] = useState<Props | null>(null);
-  useEffect(() => {
-    if (isPartitioned) lastPartitioned.current = props;
-  });
-  // Must run before paint, or the healed map would flash for a frame.
-  useLayoutEffect(() => {
-    if (isPartitioned || lastPartitioned.current === null) return;
-    if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
-    setClosing(lastPartitioned.current);
-    lastPartitioned.current = null;
-    const timer = setTimeout(() => setClosing(null), closingMs);
-    return () => clearTimeout(timer);
-  }, [isPartitioned]);
-  return closing === null || isPartitioned
-    ? { shown: props, isClosing: false }
-    : { shown: closing, isClosing: true };
 }

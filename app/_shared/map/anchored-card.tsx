@@ -1,0 +1,46 @@
+import { type ReactNode } from "react";
+import { type Size } from "../ui/use-size";
+import { type Layout } from "./layout";
+
+/** A pop-up anchored to one city or to the two ends of a link. */
+export type Card = { readonly at: readonly string[]; readonly content: ReactNode };
+
+const cardWidth = 276;
+const cardMargin = 8;
+
+/**
+ * Positions a card below cities in the map's upper half and above those in the lower half. On a phone it is pinned to
+ * the bottom of the window.
+ */
+export function AnchoredCard({
+  card,
+  layout,
+  size: box,
+}: {
+  readonly size: Size;
+  readonly card: Card;
+  readonly layout: Layout;
+}) {
+  const spots = card.at.flatMap((id) => layout.spots.get(id) ?? []);
+  if (spots.length === 0) return null;
+  const moved = layout.parts.map(({ moved }) => moved);
+  const mean = (of: (spot: (typeof spots)[number]) => number) =>
+    spots.reduce((sum, spot) => sum + of(spot), 0) / spots.length;
+  const [x, y] = [mean((spot) => spot.x), mean((spot) => spot.y)];
+  // Allow for the offset of the pieces during a partition.
+  const clearance = 18 + mean(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
+  const width = cardWidth * box.zoom;
+  const left = Math.min(
+    Math.max(cardMargin, x - width / 2),
+    Math.max(cardMargin, box.width - width - cardMargin),
+  );
+  const place = y < box.height * 0.55 ? { top: y + clearance } : { bottom: box.height - y + clearance };
+  return (
+    <div
+      className="absolute z-10 max-sm:fixed! max-sm:inset-x-4! max-sm:top-auto! max-sm:bottom-26! max-sm:z-30 max-sm:w-auto!"
+      style={{ left, width, ...place }}
+    >
+      {card.content}
+    </div>
+  );
+}
