@@ -88,8 +88,8 @@ const inAct = aLab({
     ],
   ),
   teacher: {
-    say: "Nothing is broken. Half of the room just cannot hear the other half. Keep voting.",
-    next: "Split the room",
+    say: "This is a network partition: the two halves cannot reach each other. Keep voting.",
+    next: "Partition the network",
     counts: [9, 3, 2],
     quiet: [site("lima"), site("sydney")],
     isStopped: false,
@@ -117,7 +117,7 @@ const lobby = aLab({
   lesson: aLesson(null),
   teacher: {
     say: "Take out your phones. Each of you is a city.",
-    next: "Begin act 1",
+    next: "Start act 1: One server",
     counts: [],
     quiet: [],
     isStopped: false,
@@ -169,7 +169,7 @@ export const consoleStates: readonly PageState[] = [
       />
     ),
   },
-  ...["Cities", "Network", "Customers", "What happened", "This lab"].map(
+  ...["Cities", "Network", "Traffic", "Timeline", "This lab"].map(
     (section): PageState => ({
       name: `details-${section.toLowerCase().replaceAll(" ", "-")}`,
       on: ["laptop"],

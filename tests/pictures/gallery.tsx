@@ -14,7 +14,7 @@ import { screenStates } from "./screen-states";
 import { seatStates } from "./seat-states";
 import { takeawayStates } from "./takeaway-states";
 
-/** Every state that `npm run pictures` shows. A page's states stand in a file of their own. */
+/** Every state that `npm run pictures` shows. Each page has its own file of states. */
 const states: readonly PageState[] = [
   ...homeStates,
   ...consoleStates,

@@ -154,9 +154,9 @@ const act = (id: string, title: string, system: string, shows: ActSnapshot["show
 });
 const acts = [
   act("one-server", "One server", "Single server, no replica", "failover"),
-  act("leader-dies", "The leader dies", "PostgreSQL, asynchronous", "failover"),
-  act("copy-first", "Copy first", "PostgreSQL, synchronous", "failover"),
-  act("room-splits", "The room splits", "Active-active, last-write-wins", "merge"),
+  act("leader-dies", "The primary crashes", "PostgreSQL, asynchronous", "failover"),
+  act("copy-first", "Synchronous replication", "PostgreSQL, synchronous", "failover"),
+  act("room-splits", "A network partition", "Active-active, last-write-wins", "merge"),
   act("crdt", "The same, with a CRDT", "Active-active, CRDT", "merge"),
   act("own", "Your own system", "etcd", "systems"),
 ];
@@ -170,7 +170,7 @@ export function aLesson(
   const played = acts.map((each, i) => ({ ...each, ...results[i] }));
   const present = index === null ? undefined : played[index];
   return {
-    name: "One leader or two?",
+    name: "Active-passive or active-active?",
     minutes: 50,
     isOver: false,
     acts: played,

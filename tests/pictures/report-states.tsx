@@ -49,7 +49,7 @@ function finishedAct(
     result: { ...baseResult, ...result },
     takeaway: takeaways[id],
     question: { ask: title, answers: [topAnswer, "the truth", "something else"] },
-    whyNot: ["The last votes were on the leader’s disk only.", "", "The other cities go on without it."],
+    whyNot: ["The latest votes were only on the primary’s disk.", "", "The other cities go on without it."],
   };
 }
 
@@ -78,7 +78,7 @@ export const aReport: ClassReport = {
     ),
     finishedAct(
       "leader-dies",
-      "The leader dies",
+      "The primary crashes",
       "PostgreSQL, asynchronous",
       ["all votes survive", [10, 4, 0]],
       {
@@ -91,22 +91,28 @@ export const aReport: ClassReport = {
         lostBy: lostBy(["tokyo", 1], ["lagos", 1], ["lima", 1]),
       },
     ),
-    finishedAct("copy-first", "Copy first", "PostgreSQL, synchronous", ["a few are lost", [8, 6, 0]], {
-      downMs: 4_600,
-      worstMs: 16_800,
-      phases,
-      staleReads: 2,
-    }),
+    finishedAct(
+      "copy-first",
+      "Synchronous replication",
+      "PostgreSQL, synchronous",
+      ["a few are lost", [8, 6, 0]],
+      {
+        downMs: 4_600,
+        worstMs: 16_800,
+        phases,
+        staleReads: 2,
+      },
+    ),
     finishedAct(
       "room-splits",
-      "The room splits",
+      "A network partition",
       "Active-active, last-write-wins",
       ["all votes kept", [11, 3, 0]],
       {
         lostWrites: 14,
         staleReads: 11,
         conflicts: 1,
-        cause: "South wrote later, so last-write-wins kept South’s page.",
+        cause: "South wrote later, so last-write-wins kept South’s total.",
         lostBy: lostBy(
           ["tokyo", 3],
           ["montreal", 3],

@@ -15,12 +15,12 @@ const replicas = fourteenSites.slice(1).map((id) => aSite(id));
 const question = {
   ask: "Will every saved vote still be there?",
   answers: ["Yes, all of them", "No, a few are lost", "No, all are lost"],
-  soon: "In a moment we crash the leader.",
+  soon: "In a moment we crash the primary.",
 };
 const whyNot = [
-  "The last votes were on the leader’s disk only.",
+  "The latest votes were only on the primary’s disk.",
   "",
-  "What was copied before the cut is still there.",
+  "Votes replicated before the partition survive.",
 ];
 const failover = aResult({
   downMs: 4200,
@@ -175,7 +175,7 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
       aPod([{ ...primarySite, status: "dead" }, ...replicas], {
         outage: { lastOkMs: 56_600, firstOkMs: 60_000, failed: 9 },
         nowMs: 60_000,
-        waitingFor: "Noticed after 3.1 s. Choosing a new leader.",
+        waitingFor: "Detected after 3.1 s. Promoting a replica.",
       }),
     ],
   }),
@@ -257,7 +257,7 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
           phases: { noticedMs: 6900, decidedMs: 300, savedMs: 400 },
         }),
         expected: [3, 9, 2],
-        whyNot: ["", "The leader copies first, and then says “saved”."],
+        whyNot: ["", "The primary replicates before it says “saved”."],
       },
     ]),
     pods: [aPod([primarySite, ...replicas])],

@@ -49,7 +49,7 @@ export const seatDetailsStates: readonly PageState[] = [
           op: aVote,
           position: { epoch: 2, lsn: 1195 + n },
           acknowledged: true,
-          why: "London had not sent it on.",
+          why: "London had not replicated it.",
         })),
       },
     }),

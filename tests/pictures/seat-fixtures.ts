@@ -136,12 +136,15 @@ export function op(n: number, what: Operation, outcome: "waiting" | "refused" | 
   const failed = { value: null, servedBy: null, epoch: 3 };
   if (outcome === "waiting") return { ...line, outcome: null, tookMs: null };
   if (outcome === "refused")
-    return { ...line, outcome: { ...failed, status: "fail", error: "NO_PRIMARY", why: "Nobody leads." } };
+    return {
+      ...line,
+      outcome: { ...failed, status: "fail", error: "NO_PRIMARY", why: "There is no primary." },
+    };
   if (outcome === "unknown")
     return {
       ...line,
       tookMs: 5000,
-      outcome: { ...failed, status: "unknown", error: "TIMEOUT", why: "No answer." },
+      outcome: { ...failed, status: "unknown", error: "TIMEOUT", why: "The request timed out." },
     };
   return { ...line, outcome: { status: "ok", value: n, version: line.id, servedBy: outcome, epoch: 3 } };
 }

@@ -56,14 +56,14 @@ function healedState(name: string, id: string, more: Parameters<typeof siteSeat>
 const healthy = lab([pod("postgres-async", "mumbai")]);
 const partitioned = lab([pod("postgres-async", "mumbai", { sides: sides() })]);
 const noQuorum = lab([
-  pod("postgres-async", null, { sides: sides({ canWrite: false, why: "2 of the 5 that decide" }) }),
+  pod("postgres-async", null, { sides: sides({ canWrite: false, why: "2 of the 5 voters" }) }),
 ]);
 const [north, south] = sides();
 const isolatedPrimary = lab([
   pod("postgres-async", "mumbai", {
     sides: [
       { ...south, name: "Mumbai", cities: [site("mumbai")] },
-      { ...north, name: "The rest", canWrite: false, why: "Nobody leads here" },
+      { ...north, name: "The rest", canWrite: false, why: "No primary is reachable" },
     ] as SideSnapshot[],
   }),
 ]);
@@ -78,14 +78,14 @@ const partitionedActiveActive = lab([pod("dynamodb-global-tables", null, { sides
 const question = {
   ask: "Will every saved vote still be there?",
   answers: ["Yes, all of them", "No, a few are lost", "No, all are lost"],
-  soon: "In a moment we crash the leader.",
+  soon: "In a moment we crash the primary.",
 };
 /** A lab whose act has a result. */
 const withResult = lab([pod("postgres-async", "mumbai")], {
   acts: [
     {
       id: "a",
-      title: "The leader dies",
+      title: "The primary crashes",
       minutes: 8,
       system: "PostgreSQL",
       asks: "lostShare",
@@ -93,9 +93,9 @@ const withResult = lab([pod("postgres-async", "mumbai")], {
       expected: [8, 4, 2],
       result: aResult({ lostWrites: 3, truth: 1 }),
       whyNot: [
-        "The last votes were on the leader’s disk only.",
+        "The latest votes were only on the primary’s disk.",
         "",
-        "What was copied before is still there.",
+        "Votes replicated before the partition survive.",
       ],
     },
   ],
@@ -168,7 +168,7 @@ export const seatStates: readonly PageState[] = [
       act: act({ step: "explain" }),
       picture: showingTakeaway({
         id: "a",
-        title: "The primary fails",
+        title: "The primary crashes",
         minutes: 8,
         system: "PostgreSQL",
         does: "vote",
@@ -253,7 +253,10 @@ export const seatStates: readonly PageState[] = [
       lab([
         pod("postgres-async", null, {
           outage: { lastOkMs: 1, firstOkMs: null, failed: 9 },
-          sites: pod("postgres-async", null).sites.map((each) => ({ ...each, cannotWrite: "Nobody leads." })),
+          sites: pod("postgres-async", null).sites.map((each) => ({
+            ...each,
+            cannotWrite: "There is no primary.",
+          })),
         }),
       ]),
       { act: act({ step: "break" }), ops: [op(1, aVote, "refused")], engine: { role: "replica" } },

@@ -15,7 +15,7 @@ async function textOf(name: string): Promise<string> {
   return page.replace(/<[^>]+>/g, "");
 }
 
-const why = "The last votes were on the leader’s disk only.";
+const why = "The latest votes were only on the primary’s disk.";
 
 test("a seat explains the student's wrong answer only once the result is shown", async () => {
   expect(await textOf("seat-was-wrong")).toContain(`You predicted “Yes, all of them”. ${why}`);
@@ -27,7 +27,7 @@ test("a seat explains the student's wrong answer only once the result is shown",
 test("the projector explains the most popular wrong answer, and the report explains each", async () => {
   const projector = await textOf("screen-failover-result");
   expect(projector).toContain(`“Yes, all of them”? ${why}`);
-  expect(projector).not.toContain("What was copied before");
+  expect(projector).not.toContain("Votes replicated before");
   expect(await textOf("report")).toContain(`“all votes survive”? ${why}`);
   expect(await textOf("report")).toContain("“something else”? The other cities go on without it.");
 });
