@@ -31,7 +31,12 @@ const openSeat = openOnce((code): Seat => {
   return seat;
 });
 
-/** Entry point of a student's page. Joins the lab on mount. */
+/**
+ * Entry point of a student's page. Joins the lab on mount.
+ *
+ * A seat must keep running offline, so its components use plain `<a>` and never `next/link` or `useRouter`: Next.js
+ * falls back to a full page load when a navigation's request fails, which would stop the site.
+ */
 export function SeatEntry({ code }: { readonly code: string }) {
   const [seat, setSeat] = useState<Seat | null>(null);
   useEffect(() => {

@@ -22,7 +22,7 @@ export type AssignedSeat = {
     "onPeers" | "onFaults" | "onSignal" | "onInspect" | "onCoordination" | "onEdge" | "onOperate"
   >;
   readonly operations: SeatOperations;
-  /** Null where the seat runs no site. */
+  /** Null if the seat runs no site. */
   readonly site: (SeatSite & { readonly claim: SiteClaim; readonly orders: SiteControls }) | null;
   readonly leave: () => void;
 };

@@ -254,7 +254,7 @@ export function createLwwPage(options: LwwPageOptions): LwwPage {
 
   function adopt(next: Register, from: SiteId | null): void {
     if (!isLater(next, register)) {
-      // The sender's text is older: it gets ours.
+      // The sender is behind, so reply with our register.
       if (from !== null && isLater(register, next)) offerTo(from);
       return;
     }

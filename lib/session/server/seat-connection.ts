@@ -108,7 +108,10 @@ type WorkerTiming = Timing & { readonly close: () => void };
 type Timer = { readonly at: number; readonly n: number; run: (() => void) | null };
 
 /**
- * Timers that avoid background tab throttling: a Worker wakes the page for the earliest one. It is created from a
+ * A hidden tab's timers slow to once a second, or once a minute without an open data channel, so its site would miss
+ * heartbeats and be declared dead. A Worker's timers are not throttled.
+ *
+ * These timers therefore use a Worker, which wakes the page for the earliest one. It is created from a
  * blob, so the CSP needs only `worker-src blob:`. It is messaged only when the wake-up moves earlier, since most
  * timers are deadlines that get cancelled. Falls back to `setTimeout` without a Worker.
  */
