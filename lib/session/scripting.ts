@@ -93,7 +93,7 @@ export function installConsoleScript(client: LabClient): () => void {
     command: (verb, fields = {}) => client.command({ ...fields, do: verb } as Command),
     state: () => {
       const view = client.store.get();
-      return view.phase === "open" ? view.picture : null;
+      return view.phase === "open" ? view.snapshot : null;
     },
   });
 }
@@ -140,7 +140,7 @@ function resultOf(outcome: Outcome & { readonly tookMs: number }): ScriptResult 
 }
 
 function running(seat: Seat): RunningSeat {
-  const view = seat.look();
+  const view = seat.currentView();
   if (view.phase !== "running") throw new Error("faultline: this tab has no site yet; await faultline.ready");
   return view;
 }
@@ -165,8 +165,8 @@ function whenRunning(seat: Seat): Promise<void> {
 function stateOf(view: RunningSeat): ScriptState {
   const act = scriptAct(view.act);
   if (view.part !== "site") {
-    const primary = view.podPicture?.view.primary ?? null;
-    const epoch = view.podPicture?.view.epoch ?? 0;
+    const primary = view.podSnapshot?.view.primary ?? null;
+    const epoch = view.podSnapshot?.view.epoch ?? 0;
     return {
       role: view.part,
       act,
@@ -224,7 +224,7 @@ function eventsById<Name extends EventName>(seat: Seat, name: Name): Map<string,
 }
 
 const timelineSource = (kind: TraceEvent["kind"]) => (view: RunningSeat) =>
-  (view.part === "site" ? view.story : [])
+  (view.part === "site" ? view.timeline : [])
     .filter((event) => event.kind === kind)
     .map((event) => [`${event.site}:${event.e}`, event] as const);
 

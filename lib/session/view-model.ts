@@ -20,8 +20,8 @@ export type Store<T> = { readonly get: () => T; readonly subscribe: (listener: (
 
 /** The seat page's view model, by lifecycle phase. */
 export type SeatView =
-  /** `trouble` is the transient error being retried, if any. */
-  | { readonly phase: "joining"; readonly trouble: ApiError | null }
+  /** `retryingAfter` is the transient error being retried, if any. */
+  | { readonly phase: "joining"; readonly retryingAfter: ApiError | null }
   | { readonly phase: "refused"; readonly error: ApiError }
   | { readonly phase: "over"; readonly why: "kicked" | "superseded" | "lab-ended" }
   | ({ readonly phase: "running" } & RunningSeat);
@@ -49,9 +49,9 @@ type SeatBase = {
   /** One sentence: why a write here would not be acknowledged now; null when it would. */
   readonly cannotWrite: string | null;
   /** The latest lab snapshot from the server, or null before the first. */
-  readonly picture: SeatSnapshot | null;
+  readonly snapshot: SeatSnapshot | null;
   /** The pod in which this seat is a site or a client, or null. */
-  readonly podPicture: SeatPod | null;
+  readonly podSnapshot: SeatPod | null;
   /** The act under way; null in the lobby and in a lab without a lesson. */
   readonly act: SeatAct | null;
   /** This seat's last 100 operations, newest first. */
@@ -76,7 +76,7 @@ export type SiteSeat = SeatBase & {
   readonly engine: EngineSnapshot;
   readonly links: readonly LinkInfo[];
   /** The site's last 200 timeline events (role, view, detect, fault, discard, note), newest first. */
-  readonly story: readonly TraceEvent[];
+  readonly timeline: readonly TraceEvent[];
   readonly page: SharedPageView;
   readonly clock: { readonly offsetMs: number; readonly errMs: number; readonly skewMs: number };
 };
@@ -134,7 +134,7 @@ export type SharedPageView = {
 export type Seat = {
   readonly store: Store<SeatView>;
   /** An unthrottled view, so that a script never sees state older than the result it has just received. */
-  readonly look: () => SeatView;
+  readonly currentView: () => SeatView;
   /** `held` resolves a conflict: the write replaces all of the key's versions at this site, even unread ones. */
   readonly run: (op: Operation, context?: "held") => Promise<Outcome & { readonly tookMs: number }>;
   /** Performs one action of the act's task. Fails if there is no task. */
@@ -161,10 +161,10 @@ export type Seat = {
   readonly close: () => void;
 };
 
-/** `wish` holds the preferences from `?site=` and `?pod=`. The seat to resume is in the URL fragment. */
+/** `preference` comes from `?site=` and `?pod=`. The seat to resume is in the URL fragment. */
 export type SeatOptions = {
   readonly code: string;
-  readonly wish: { readonly site?: string; readonly pod?: string };
+  readonly preference: { readonly site?: string; readonly pod?: string };
 };
 
 export type LabView =
@@ -174,7 +174,7 @@ export type LabView =
   | {
       readonly phase: "open";
       readonly server: "connected" | "away";
-      readonly picture: LabSnapshot;
+      readonly snapshot: LabSnapshot;
       /** Per pod, oldest first, at most 500. */
       readonly timeline: Readonly<Record<string, readonly TraceEvent[]>>;
     };

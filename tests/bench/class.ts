@@ -63,8 +63,8 @@ function allSitesAlive({ pods }: LabSnapshot): boolean {
 
 /** True once phones enable the vote button. Voting immediately reveals whether it was enabled too early. */
 function isVotingEnabled({ lesson, pods }: LabSnapshot): boolean {
-  const [podPicture = null] = pods;
-  return !isTooEarly({ act: lesson?.act ?? null, podPicture, cannotWrite: null });
+  const [podSnapshot = null] = pods;
+  return !isTooEarly({ act: lesson?.act ?? null, podSnapshot, cannotWrite: null });
 }
 
 const acknowledgedWrites = ({ pods }: LabSnapshot) => pods[0]?.figures.writesOk ?? 0;

@@ -35,15 +35,15 @@ function findByLabel(name: string): HTMLElement | SVGElement | undefined {
 
 export function Console({
   lab,
-  deeds = [],
+  setup = [],
 }: {
   readonly lab: LabSnapshot;
-  readonly deeds?: readonly SetupAction[];
+  readonly setup?: readonly SetupAction[];
 }): ReactNode {
   useEffect(() => {
     let done = 0;
     const timer = setInterval(() => {
-      const action = deeds[done];
+      const action = setup[done];
       if (action === undefined) return clearInterval(timer);
       const element = findByLabel("press" in action ? action.press : action.on);
       if (element === undefined) return;
@@ -52,7 +52,7 @@ export function Console({
       else element.dispatchEvent(new KeyboardEvent("keydown", { key: action.key, bubbles: true }));
     }, 40);
     return () => clearInterval(timer);
-  }, [deeds]);
+  }, [setup]);
   Object.assign(window, { Worker: PageWorker });
   return <ConsoleLayout client={client} lab={lab} labKey="" isKeyKept server="connected" timeline={{}} />;
 }
@@ -138,7 +138,7 @@ export const consoleStates: readonly PageState[] = [
     draw: () => (
       <Console
         lab={inAct}
-        deeds={[{ key: "ArrowDown", on: "Partition line" }, { press: "Mumbai, replica" }]}
+        setup={[{ key: "ArrowDown", on: "Partition line" }, { press: "Mumbai, replica" }]}
       />
     ),
   },
@@ -153,7 +153,7 @@ export const consoleStates: readonly PageState[] = [
   {
     name: "console-link",
     on: ["laptop"],
-    draw: () => <Console lab={plain} deeds={[{ press: "Lagos to" }]} />,
+    draw: () => <Console lab={plain} setup={[{ press: "Lagos to" }]} />,
   },
   {
     name: "workbench",
@@ -161,7 +161,7 @@ export const consoleStates: readonly PageState[] = [
     draw: () => (
       <Console
         lab={plain}
-        deeds={[
+        setup={[
           { press: "Details" },
           { press: "the primary has it (async)" },
           { press: "one replica has it (sync)" },
@@ -173,7 +173,7 @@ export const consoleStates: readonly PageState[] = [
     (section): PageState => ({
       name: `details-${section.toLowerCase().replaceAll(" ", "-")}`,
       on: ["laptop"],
-      draw: () => <Console lab={plain} deeds={[{ press: "Details" }, { press: section }]} />,
+      draw: () => <Console lab={plain} setup={[{ press: "Details" }, { press: section }]} />,
     }),
   ),
 ];

@@ -5,12 +5,12 @@ import { WorldMap } from "@/app/_shared/map/world-map";
 import { cities } from "@/lib/scenario/cities";
 import type { PageState } from "./page-state";
 
-const room = { top: 5.4, right: 2.5, bottom: 2.6, left: 2.5 };
+const margins = { top: 5.4, right: 2.5, bottom: 2.6, left: 2.5 };
 
 function cityOf(id: string, more: Partial<MapCity> = {}): MapCity {
   const city = cities.find((one) => one.id === id);
   if (city === undefined) throw new Error(`no city ${id}`);
-  return { ...city, name: city.city, state: "replica", says: city.city, ...more };
+  return { ...city, name: city.city, state: "replica", description: city.city, ...more };
 }
 
 const north = ["montreal", "helsinki", "istanbul", "almaty", "beijing", "tokyo"];
@@ -18,7 +18,7 @@ const south = ["lima", "sao-paulo", "lagos", "nairobi", "singapore", "sydney"];
 const primaryCity = (id: string, name: string) =>
   cityOf(id, { state: "primary", label: `${name} (primary)` });
 const replicationLinks = (from: readonly string[], to: string): MapLink[] =>
-  from.map((id) => ({ from: id, to, look: "copies" }));
+  from.map((id) => ({ from: id, to, kind: "replication" }));
 const partitioned = [
   ...[...north, ...south].map((id) => cityOf(id)),
   primaryCity("london", "London"),
@@ -32,7 +32,7 @@ const halves: MapSide[] = [
 function ProjectorMap(props: Parameters<typeof WorldMap>[0]) {
   return (
     <div className="stage h-dvh text-wall-words">
-      <WorldMap room={room} {...props} />
+      <WorldMap margins={margins} {...props} />
     </div>
   );
 }

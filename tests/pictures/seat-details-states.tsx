@@ -1,5 +1,5 @@
 import { namesOfClass } from "@/app/_shared/site/names";
-import { CustomerDetails } from "@/app/lab/_components/details/client-details";
+import { ClientDetails } from "@/app/lab/_components/details/client-details";
 import { Details } from "@/app/lab/_components/details/details";
 import type { SiteSeat } from "@/lib/session/view-model";
 import type { PageState } from "./page-state";
@@ -29,8 +29,8 @@ function details(name: string, view: SiteSeat): PageState {
     <Details
       seat={stubSeat}
       view={view}
-      asked={null}
-      nameOf={namesOfClass(view.picture)}
+      comparedKey={null}
+      nameOf={namesOfClass(view.snapshot)}
       onClose={() => undefined}
     />
   );
@@ -58,7 +58,7 @@ export const seatDetailsStates: readonly PageState[] = [
     name: "seat-details-customer",
     on: phoneAndLaptop,
     draw: () => (
-      <CustomerDetails
+      <ClientDetails
         view={aClientSeat("nairobi", lab([pod("single", "mumbai")]), {
           act: act(),
           ops: [op(2, aVote, "refused"), op(1, aVote, "mumbai")],

@@ -187,14 +187,14 @@ export function showingTakeaway(finished: ActSnapshot): SeatSnapshot {
   };
 }
 
-function engineOf(id: SiteId, picture: PodSnapshot): EngineSnapshot {
-  const isPrimary = picture.view.primary === id || picture.view.primary === null;
+function engineOf(id: SiteId, snapshot: PodSnapshot): EngineSnapshot {
+  const isPrimary = snapshot.view.primary === id || snapshot.view.primary === null;
   return {
     site: id,
     role: isPrimary ? "primary" : "replica",
     epoch: 3,
-    view: picture.view,
-    primary: picture.view.primary,
+    view: snapshot.view,
+    primary: snapshot.view.primary,
     position: { epoch: 3, lsn: 1204 },
     reigns: [
       { epoch: 2, by: site("london"), beginLsn: 900 },
@@ -223,8 +223,8 @@ function engineOf(id: SiteId, picture: PodSnapshot): EngineSnapshot {
   };
 }
 
-function factsOf(id: SiteId, picture: LabSnapshot) {
-  const { code, title, frozen, locked } = picture;
+function factsOf(id: SiteId, snapshot: LabSnapshot) {
+  const { code, title, frozen, locked } = snapshot;
   return {
     lab: { code, title, frozen, locked },
     site: id,
@@ -237,8 +237,8 @@ function factsOf(id: SiteId, picture: LabSnapshot) {
     missedAct: null,
     lostCount: 0,
     cannotWrite: null,
-    picture,
-    podPicture: picture.pods[0] ?? null,
+    snapshot,
+    podSnapshot: snapshot.pods[0] ?? null,
     act: null,
     ops: [],
     hasAllOps: true,
@@ -251,16 +251,16 @@ function factsOf(id: SiteId, picture: LabSnapshot) {
 type Change = Omit<Partial<SiteSeat>, "engine"> & { readonly engine?: Partial<EngineSnapshot> };
 
 /** A seat that runs this city's site in the snapshot's first pod. */
-export function siteSeat(id: string, picture: LabSnapshot, { engine, ...overrides }: Change = {}): SiteSeat {
-  const [first] = picture.pods;
+export function siteSeat(id: string, snapshot: LabSnapshot, { engine, ...overrides }: Change = {}): SiteSeat {
+  const [first] = snapshot.pods;
   if (first === undefined) throw new Error("no pod");
   return {
-    ...factsOf(site(id), picture),
+    ...factsOf(site(id), snapshot),
     part: "site",
     pod: first.id,
     state: "running",
     links: [],
-    story: [],
+    timeline: [],
     engine: { ...engineOf(site(id), first), ...engine },
     page: { ready: true, text: "", lwwText: "", editors: [] },
     clock: { offsetMs: 0, errMs: 3, skewMs: 0 },
@@ -271,11 +271,11 @@ export function siteSeat(id: string, picture: LabSnapshot, { engine, ...override
 
 export function aClientSeat(
   id: string,
-  picture: LabSnapshot,
+  snapshot: LabSnapshot,
   overrides: Partial<ClientSeat> = {},
 ): ClientSeat {
   return {
-    ...factsOf(site(id), picture),
+    ...factsOf(site(id), snapshot),
     part: "customer",
     pod: "pod-1" as PodId,
     servedBy: site("mumbai"),
@@ -284,8 +284,8 @@ export function aClientSeat(
   };
 }
 
-export function waitingSeat(id: string, picture: LabSnapshot): WaitingSeat {
-  return { ...factsOf(site(id), picture), podPicture: null, part: "waiting", pod: null };
+export function waitingSeat(id: string, snapshot: LabSnapshot): WaitingSeat {
+  return { ...factsOf(site(id), snapshot), podSnapshot: null, part: "waiting", pod: null };
 }
 
 const refused = {
@@ -300,8 +300,8 @@ const refused = {
 
 /** A no-op seat for static rendering. */
 export const stubSeat: Seat = {
-  store: { get: () => ({ phase: "joining", trouble: null }), subscribe: () => () => undefined },
-  look: () => ({ phase: "joining", trouble: null }),
+  store: { get: () => ({ phase: "joining", retryingAfter: null }), subscribe: () => () => undefined },
+  currentView: () => ({ phase: "joining", retryingAfter: null }),
   run: async () => refused,
   perform: async () => refused,
   answer: async () => true,

@@ -84,7 +84,7 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
     "wrong-as-primary": siteSeat("mumbai", explained, { act: wrong }),
     takeaway: siteSeat("nairobi", healthy, {
       act: wrong,
-      picture: showingTakeaway({ ...finished, takeaway: { term: title, text } }),
+      snapshot: showingTakeaway({ ...finished, takeaway: { term: title, text } }),
       lost: [lost(1, { kind: "stranded" })],
     }),
     missed: siteSeat("nairobi", healthy, {
@@ -109,7 +109,7 @@ function stateOf(name: string, view: RunningSeat): PageState {
       <CurrentScene
         seat={stubSeat}
         view={view}
-        nameOf={namesOfClass(view.picture)}
+        nameOf={namesOfClass(view.snapshot)}
         onDetails={() => undefined}
       />
     ),

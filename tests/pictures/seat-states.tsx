@@ -34,7 +34,7 @@ function seatState(name: string, view: RunningSeat): PageState {
     <CurrentScene
       seat={stubSeat}
       view={view}
-      nameOf={namesOfClass(view.picture)}
+      nameOf={namesOfClass(view.snapshot)}
       onDetails={() => undefined}
     />
   );
@@ -166,7 +166,7 @@ export const seatStates: readonly PageState[] = [
     "takeaway",
     siteSeat("nairobi", healthy, {
       act: act({ step: "explain" }),
-      picture: showingTakeaway({
+      snapshot: showingTakeaway({
         id: "a",
         title: "The primary crashes",
         minutes: 8,

@@ -27,8 +27,8 @@ export function FaultMap({
   cut,
   onCut,
   onDetails,
-  aside = wideMargins.left,
-  above = wideMargins.top,
+  leftMargin = wideMargins.left,
+  topMargin = wideMargins.top,
 }: {
   readonly lab: Pick<LabSnapshot, "cities">;
   readonly pod: PodSnapshot | null;
@@ -39,9 +39,9 @@ export function FaultMap({
   readonly onCut: (cut: CutLine | null) => void;
   readonly onDetails: () => void;
   /** Left margin, in label heights. */
-  readonly aside?: number;
+  readonly leftMargin?: number;
   /** Top margin, in label heights. */
-  readonly above?: number;
+  readonly topMargin?: number;
 }) {
   const isWide = useWide();
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
@@ -60,7 +60,7 @@ export function FaultMap({
       cities={cities}
       links={links}
       sides={sides}
-      room={isWide ? { ...wideMargins, left: aside, top: above } : phoneMargins}
+      margins={isWide ? { ...wideMargins, left: leftMargin, top: topMargin } : phoneMargins}
       mark={0.68}
       chosen={chosen?.length === 1 ? chosen[0] : null}
       onChoose={(id) => onChoose(chosen?.length === 1 && chosen[0] === id ? null : [id])}

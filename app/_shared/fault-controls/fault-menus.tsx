@@ -12,10 +12,10 @@ import type { RunCommands } from "./commands";
 type SiteFaultAction = {
   readonly name: string;
   readonly icon: LucideIcon;
-  readonly isDone: (pod: PodSnapshot, site: PodSiteSnapshot) => boolean;
-  readonly commands: (pod: PodSnapshot, site: PodSiteSnapshot, isDone: boolean) => readonly Command[];
+  readonly isActive: (pod: PodSnapshot, site: PodSiteSnapshot) => boolean;
+  readonly commands: (pod: PodSnapshot, site: PodSiteSnapshot, isActive: boolean) => readonly Command[];
   /** Status messages for injecting and clearing the fault. They follow the city's name. */
-  readonly told: readonly [done: string, undone: string];
+  readonly messages: readonly [injected: string, cleared: string];
 };
 
 const clockAheadMs = 4_000;
@@ -25,34 +25,35 @@ export const siteFaultActions: readonly SiteFaultAction[] = [
   {
     name: "Crash",
     icon: Power,
-    isDone: (_, { status }) => status === "dead",
-    commands: (_, { id: site }, isDone) => [
-      isDone ? { do: "restart", site } : { do: "crash", site, disk: "kept" },
+    isActive: (_, { status }) => status === "dead",
+    commands: (_, { id: site }, isActive) => [
+      isActive ? { do: "restart", site } : { do: "crash", site, disk: "kept" },
     ],
-    told: ["has crashed", "is restarting"],
+    messages: ["has crashed", "is restarting"],
   },
   {
     name: "Pause",
     icon: Pause,
-    isDone: ({ faults }, { id }) => siteCondition(faults, id).paused,
-    commands: (_, { id: site }, isDone) => [{ do: isDone ? "resume" : "pause", site }],
-    told: ["is paused", "has resumed"],
+    isActive: ({ faults }, { id }) => siteCondition(faults, id).paused,
+    commands: (_, { id: site }, isActive) => [{ do: isActive ? "resume" : "pause", site }],
+    messages: ["is paused", "has resumed"],
   },
   {
     name: "Isolate",
     icon: Unplug,
-    isDone: ({ faults, sites }, { id }) =>
+    isActive: ({ faults, sites }, { id }) =>
       isSevered(faults, id, "edge") &&
       sites.every((other) => other.id === id || isSevered(faults, id, other.id)),
-    commands: (pod, { id }, isDone) => (isDone ? reconnectCommands(pod, id) : [{ do: "isolate", site: id }]),
-    told: ["is isolated", "has reconnected"],
+    commands: (pod, { id }, isActive) =>
+      isActive ? reconnectCommands(pod, id) : [{ do: "isolate", site: id }],
+    messages: ["is isolated", "has reconnected"],
   },
   {
     name: "Clock +4 s",
     icon: Clock,
-    isDone: ({ faults }, { id }) => siteCondition(faults, id).skewMs !== 0,
-    commands: (_, { id: site }, isDone) => [{ do: "clock", site, skewMs: isDone ? 0 : clockAheadMs }],
-    told: ["has a clock that is 4 s fast", "has the right time again"],
+    isActive: ({ faults }, { id }) => siteCondition(faults, id).skewMs !== 0,
+    commands: (_, { id: site }, isActive) => [{ do: "clock", site, skewMs: isActive ? 0 : clockAheadMs }],
+    messages: ["has a clock that is 4 s fast", "has the right time again"],
   },
 ];
 
@@ -74,12 +75,12 @@ function reconnectCommands({ faults, sites }: PodSnapshot, from: SiteId): readon
 type LinkFaultAction = {
   readonly name: string;
   /** Whether the fault is active, given the condition of both directions. */
-  readonly isDone: (forward: LinkCondition, reverse: LinkCondition) => boolean;
-  readonly commands: (from: SiteId, to: SiteId, isDone: boolean) => readonly Command[];
+  readonly isActive: (forward: LinkCondition, reverse: LinkCondition) => boolean;
+  readonly commands: (from: SiteId, to: SiteId, isActive: boolean) => readonly Command[];
   /** Status messages for injecting and clearing the fault. */
-  readonly told: readonly [
-    done: (from: string, to: string) => string,
-    undone: (from: string, to: string) => string,
+  readonly messages: readonly [
+    injected: (from: string, to: string) => string,
+    cleared: (from: string, to: string) => string,
   ];
 };
 
@@ -90,40 +91,40 @@ const lossPct = 30;
 const linkFaultActions: readonly LinkFaultAction[] = [
   {
     name: "Cut",
-    isDone: (forward, reverse) => isCut(forward) && isCut(reverse),
-    commands: (from, to, isDone) => [{ do: isDone ? "mend" : "cut", from, to }],
-    told: [
+    isActive: (forward, reverse) => isCut(forward) && isCut(reverse),
+    commands: (from, to, isActive) => [{ do: isActive ? "mend" : "cut", from, to }],
+    messages: [
       (a, b) => `${a} and ${b} cannot reach each other`,
       (a, b) => `${a} and ${b} can reach each other again`,
     ],
   },
   {
     name: "One way",
-    isDone: (forward, reverse) => isCut(forward) !== isCut(reverse),
+    isActive: (forward, reverse) => isCut(forward) !== isCut(reverse),
     // `mend` restores both directions, so it does not matter which one was cut.
-    commands: (from, to, isDone) => [
-      isDone ? { do: "mend", from, to } : { do: "mend", from: to, to: from },
-      ...(isDone ? [] : [{ do: "cut", from, to, oneWay: true } as const]),
+    commands: (from, to, isActive) => [
+      isActive ? { do: "mend", from, to } : { do: "mend", from: to, to: from },
+      ...(isActive ? [] : [{ do: "cut", from, to, oneWay: true } as const]),
     ],
-    told: [
+    messages: [
       (a, b) => `Messages from ${a} to ${b} are dropped`,
       (a, b) => `${a} and ${b} can reach each other again`,
     ],
   },
   {
     name: "Slow",
-    isDone: (forward) => forward.delayMs >= slowMs,
-    commands: (from, to, isDone) => [{ do: "link", from, to, delayMs: isDone ? 0 : slowMs }],
-    told: [
+    isActive: (forward) => forward.delayMs >= slowMs,
+    commands: (from, to, isActive) => [{ do: "link", from, to, delayMs: isActive ? 0 : slowMs }],
+    messages: [
       (a, b) => `Messages between ${a} and ${b} are delayed by a second`,
       (a, b) => `The delay between ${a} and ${b} is back to normal`,
     ],
   },
   {
     name: "Lossy",
-    isDone: (forward) => forward.lossPct > 0,
-    commands: (from, to, isDone) => [{ do: "link", from, to, lossPct: isDone ? 0 : lossPct }],
-    told: [
+    isActive: (forward) => forward.lossPct > 0,
+    commands: (from, to, isActive) => [{ do: "link", from, to, lossPct: isActive ? 0 : lossPct }],
+    messages: [
       (a, b) => `The link between ${a} and ${b} drops ${lossPct}% of messages`,
       (a, b) => `The link between ${a} and ${b} no longer drops messages`,
     ],
@@ -146,11 +147,11 @@ export function CityMenu({
 }) {
   return (
     <MenuFrame name={site.city} onDetails={onDetails} onClose={onClose}>
-      {siteFaultActions.map(({ name, icon: Icon, isDone, commands, told }) => (
+      {siteFaultActions.map(({ name, icon: Icon, isActive, commands, messages }) => (
         <FaultToggle
           key={name}
-          isDone={isDone(pod, site)}
-          act={(done) => run(`${site.city} ${told[done ? 1 : 0]}`, ...commands(pod, site, done))}
+          isActive={isActive(pod, site)}
+          onToggle={(isOn) => run(`${site.city} ${messages[isOn ? 1 : 0]}`, ...commands(pod, site, isOn))}
         >
           <Icon aria-hidden="true" className="size-5 shrink-0" strokeWidth={2} />
           {name}
@@ -180,11 +181,13 @@ export function LinkMenu({
   const reverse = linkCondition(pod.faults, to.id, from.id);
   return (
     <MenuFrame name={`${from.city} – ${to.city}`} onDetails={onDetails} onClose={onClose}>
-      {linkFaultActions.map(({ name, isDone, commands, told }) => (
+      {linkFaultActions.map(({ name, isActive, commands, messages }) => (
         <FaultToggle
           key={name}
-          isDone={isDone(forward, reverse)}
-          act={(done) => run(told[done ? 1 : 0](from.city, to.city), ...commands(from.id, to.id, done))}
+          isActive={isActive(forward, reverse)}
+          onToggle={(isOn) =>
+            run(messages[isOn ? 1 : 0](from.city, to.city), ...commands(from.id, to.id, isOn))
+          }
         >
           {name}
         </FaultToggle>
@@ -236,24 +239,24 @@ const optimisticTimeoutMs = 6_000;
 
 /** Toggles a fault. Clicks are ignored while a request is pending, so that a double click cannot undo itself. */
 export function FaultToggle({
-  isDone,
-  act,
+  isActive,
+  onToggle,
   children,
 }: {
   /** Whether the fault is active in the latest snapshot. */
-  readonly isDone: boolean;
-  /** Injects the fault, or clears it if `isDone`. Resolves to whether the command was accepted. */
-  readonly act: (isDone: boolean) => Promise<boolean>;
+  readonly isActive: boolean;
+  /** Injects the fault, or clears it if `isActive`. Resolves to whether the command was accepted. */
+  readonly onToggle: (isActive: boolean) => Promise<boolean>;
   readonly children: ReactNode;
 }) {
   const [isBusy, setBusy] = useState(false);
   const [optimistic, setOptimistic] = useState<boolean | null>(null);
-  const isOn = optimistic ?? isDone;
+  const isOn = optimistic ?? isActive;
   useEffect(() => {
     if (optimistic === null) return;
-    const timer = setTimeout(() => setOptimistic(null), optimistic === isDone ? 0 : optimisticTimeoutMs);
+    const timer = setTimeout(() => setOptimistic(null), optimistic === isActive ? 0 : optimisticTimeoutMs);
     return () => clearTimeout(timer);
-  }, [optimistic, isDone]);
+  }, [optimistic, isActive]);
   return (
     <button
       type="button"
@@ -263,7 +266,7 @@ export function FaultToggle({
       onClick={() => {
         if (isBusy) return;
         setBusy(true);
-        void act(isOn)
+        void onToggle(isOn)
           .then((isAccepted) => isAccepted && setOptimistic(!isOn))
           .finally(() => setBusy(false));
       }}

@@ -5,59 +5,59 @@ import { MessagePage } from "../ui/message-page";
 
 type ErrorText = {
   readonly title: (code: ReactNode) => ReactNode;
-  readonly next: string;
-  readonly again: boolean;
+  readonly advice: string;
+  readonly canRetry: boolean;
 };
 
 const unexpected: ErrorText = {
   title: () => "That did not work",
-  next: "Try again. If it keeps happening, ask the person who runs the lab.",
-  again: true,
+  advice: "Try again. If it keeps happening, ask the person who runs the lab.",
+  canRetry: true,
 };
 
 /** `LAB_NOT_FOUND` for the console and projector, which are opened by link, so a typo is unlikely. */
 const ended: ErrorText = {
   title: (code) => <>There is no lab {code}</>,
-  next: "It may have expired or been deleted, along with its data. You can start a new one.",
-  again: false,
+  advice: "It may have expired or been deleted, along with its data. You can start a new one.",
+  canRetry: false,
 };
 
-/** Title, advice (`next`) and whether a retry may help (`again`), by error code. */
+/** Any other code gets `unexpected`. */
 const errorTexts: Partial<Record<ApiErrorCode, ErrorText>> = {
   LAB_NOT_FOUND: {
     title: (code) => <>There is no lab {code}</>,
-    next: "Check the six-character code on the projector. You cannot join a lab that has ended.",
-    again: false,
+    advice: "Check the six-character code on the projector. You cannot join a lab that has ended.",
+    canRetry: false,
   },
   LAB_FULL: {
     title: () => "This lab is full",
-    next: "Every data centre is taken. Ask the teacher to free a seat, then try again.",
-    again: true,
+    advice: "Every data centre is taken. Ask the teacher to free a seat, then try again.",
+    canRetry: true,
   },
   LAB_LOCKED: {
     title: () => "This lab is locked",
-    next: "The teacher is not letting anybody new in at the moment. Try again when they say so.",
-    again: true,
+    advice: "The teacher is not letting anybody new in at the moment. Try again when they say so.",
+    canRetry: true,
   },
   SEAT_EXPIRED: {
     title: () => "This seat has expired",
-    next: "It was disconnected for too long and has been released. You can take a new one.",
-    again: true,
+    advice: "It was disconnected for too long and has been released. You can take a new one.",
+    canRetry: true,
   },
   SEAT_TAKEN: {
     title: () => "That site is taken",
-    next: "Somebody else is running it. Try again to get a free one.",
-    again: true,
+    advice: "Somebody else is running it. Try again to get a free one.",
+    canRetry: true,
   },
   TOO_MANY_REQUESTS: {
     title: () => "Too many attempts",
-    next: "Wait a minute, check the code, then try again.",
-    again: true,
+    advice: "Wait a minute, check the code, then try again.",
+    canRetry: true,
   },
   UNAVAILABLE: {
     title: () => "The lab server is not responding",
-    next: "It may be starting. Check that you are on the right network, then try again.",
-    again: true,
+    advice: "It may be starting. Check that you are on the right network, then try again.",
+    canRetry: true,
   },
 };
 
@@ -71,26 +71,26 @@ export function RefusedPage({
   readonly code: string;
   readonly page: "lab" | "console" | "screen";
 }) {
-  const { title, next, again } =
+  const { title, advice, canRetry } =
     error.code === "LAB_NOT_FOUND" && page !== "lab" ? ended : (errorTexts[error.code] ?? unexpected);
   return (
     <MessagePage
       title={title(<span translate="no">{code}</span>)}
       actions={
         <>
-          {again && (
+          {canRetry && (
             // A full page load without query or fragment, so that no state from the failed attempt survives.
             <a href={`/${page}/${code}`} className={buttonClass("main", "normal")}>
               Try again
             </a>
           )}
-          <a href="/" className={buttonClass(again ? "plain" : "main", "normal")}>
+          <a href="/" className={buttonClass(canRetry ? "plain" : "main", "normal")}>
             Go to the home page
           </a>
         </>
       }
     >
-      <p>{next}</p>
+      <p>{advice}</p>
       <p className="text-note">The server said: {error.message}</p>
     </MessagePage>
   );

@@ -1,6 +1,6 @@
-import { type ReactNode } from "react";
-import { type Size } from "../ui/use-size";
-import { type Layout } from "./layout";
+import type { ReactNode } from "react";
+import type { Size } from "../ui/use-size";
+import type { Layout } from "./layout";
 
 /** A pop-up anchored to one city or to the two ends of a link. */
 export type Card = { readonly at: readonly string[]; readonly content: ReactNode };
@@ -23,12 +23,12 @@ export function AnchoredCard({
 }) {
   const spots = card.at.flatMap((id) => layout.spots.get(id) ?? []);
   if (spots.length === 0) return null;
-  const moved = layout.parts.map(({ moved }) => moved);
+  const offset = layout.parts.map(({ offset }) => offset);
   const mean = (of: (spot: (typeof spots)[number]) => number) =>
     spots.reduce((sum, spot) => sum + of(spot), 0) / spots.length;
   const [x, y] = [mean((spot) => spot.x), mean((spot) => spot.y)];
   // Allow for the offset of the pieces during a partition.
-  const clearance = 18 + mean(({ r }) => r) + Math.max(0, ...moved.map((by) => Math.abs(by.y)));
+  const clearance = 18 + mean(({ r }) => r) + Math.max(0, ...offset.map((by) => Math.abs(by.y)));
   const width = cardWidth * box.zoom;
   const left = Math.min(
     Math.max(cardMargin, x - width / 2),

@@ -79,10 +79,10 @@ function findRoute(
   const predecessors: number[][] = [];
   let costs = ys.map(costInColumn(xs[0] ?? 0, obstacles, box, unit, previous));
   for (const x of xs.slice(1)) {
-    const { from, least } = cheapestRows(costs, step);
+    const { from, minCosts } = cheapestRows(costs, step);
     predecessors.push(from);
     const costAt = costInColumn(x, obstacles, box, unit, previous);
-    costs = ys.map((y, j) => (least[j] ?? 0) + costAt(y));
+    costs = ys.map((y, j) => (minCosts[j] ?? 0) + costAt(y));
   }
   const cost = Math.min(...costs);
   let row = costs.indexOf(cost);
@@ -102,23 +102,23 @@ const riseCost = 0.9;
 function cheapestRows(
   costs: readonly number[],
   step: number,
-): { readonly from: number[]; readonly least: number[] } {
+): { readonly from: number[]; readonly minCosts: number[] } {
   const from = costs.map((_, row) => row);
-  const least = [...costs];
+  const minCosts = [...costs];
   const down = costs.map((_, row) => row);
   for (const rowsInOrder of [down, [...down].reverse()]) {
     let best = { row: -1, cost: Number.POSITIVE_INFINITY };
     for (const row of rowsInOrder) {
       best = { row: best.row, cost: best.cost + step };
-      if (best.cost < (least[row] ?? 0)) {
-        least[row] = best.cost;
+      if (best.cost < (minCosts[row] ?? 0)) {
+        minCosts[row] = best.cost;
         from[row] = best.row;
       }
       const leaving = (costs[row] ?? 0) + turnCost;
       if (leaving < best.cost) best = { row, cost: leaving };
     }
   }
-  return { from, least };
+  return { from, minCosts };
 }
 
 /** Cost of crossing column `x` at each height: high inside an obstacle or on its wrong side, low merely near it. */
@@ -219,11 +219,11 @@ function keepsSides({ x, y }: Point, obstacles: readonly SidedObstacle[], unit: 
 }
 
 /**
- * Candidate slopes for a step, gentlest first. `lean` is half its width per unit of height; `aside` shifts it
+ * Candidate slopes for a step, gentlest first. `lean` is half its width per unit of height; `shift` moves it
  * sideways.
  */
-const leans = [1.3, 0.9, 0.6, 0.4, 0.25].flatMap((lean) => [0, 1, -1].map((aside) => ({ lean, aside })));
-const upright = { lean: 0.05, aside: 0 };
+const leans = [1.3, 0.9, 0.6, 0.4, 0.25].flatMap((lean) => [0, 1, -1].map((shift) => ({ lean, shift })));
+const upright = { lean: 0.05, shift: 0 };
 
 /** Reduces a route to its corners and slants each vertical step as far as its neighbours and the obstacles allow. */
 function slantSteps(route: Crack, obstacles: readonly SidedObstacle[], unit: number): Crack {
@@ -235,9 +235,9 @@ function slantSteps(route: Crack, obstacles: readonly SidedObstacle[], unit: num
   const last = route.at(-1) ?? first;
   const line: Point[] = [{ x: first.x - 3 * unit, y: first.y }];
   for (const [i, { x, from, to }] of steps.entries()) {
-    const ends = ({ lean, aside }: typeof upright): readonly [Point, Point] => {
+    const ends = ({ lean, shift }: typeof upright): readonly [Point, Point] => {
       const half = Math.abs(to - from) * lean;
-      const middle = x + aside * half;
+      const middle = x + shift * half;
       return [
         { x: middle - half, y: from },
         { x: middle + half, y: to },

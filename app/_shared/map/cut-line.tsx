@@ -78,7 +78,7 @@ export function useCutLine({ layout, width, height, cut, onCut }: CutProps) {
 }
 
 /** The name and city count of each side. */
-export function cutSideLabels({ sides }: CutLine): readonly string[] {
+function cutSideLabels({ sides }: CutLine): readonly string[] {
   const parts = sides.map((ids) => known.filter(({ id }) => ids.includes(id)));
   const names = sideNames(parts);
   return sides.map((ids, i) =>

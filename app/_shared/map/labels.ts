@@ -2,8 +2,8 @@ import type { Box, CitySpot, Frame, Point } from "./place";
 
 /** A city label to be placed; `size` is its font size. */
 export type MapLabel = { readonly id: string; readonly text: string; readonly size: number };
-/** A label with its bounding box. `isFar` means that it needs a leader line. */
-export type PlacedLabel = MapLabel & { readonly box: Frame; readonly isFar: boolean };
+/** A label with its bounding box. */
+export type PlacedLabel = MapLabel & { readonly box: Frame; readonly needsLeaderLine: boolean };
 type LabelConstraints = {
   /** Hard constraint, such as staying on the right side of a crack and clear of other text. */
   readonly allows?: (id: string, box: Frame) => boolean;
@@ -95,22 +95,24 @@ function tryToPlace(
     return {
       ...name,
       blame: 0,
-      crowd: densityAround(spot, spots),
-      seek: createCandidateSource(name, spot, spots, frame, constraints),
+      density: densityAround(spot, spots),
+      candidatesAt: createCandidateSource(name, spot, spots, frame, constraints),
     };
   });
   let best: { readonly names: PlacedLabel[]; readonly cost: number } | null = null;
   for (let round = 0; round < maxRounds; round += 1) {
-    queue.sort((a, b) => b.size - a.size || b.blame - a.blame || b.crowd - a.crowd || (a.id < b.id ? -1 : 1));
-    const places = placeGreedily(queue.map(({ seek }) => seek));
+    queue.sort(
+      (a, b) => b.size - a.size || b.blame - a.blame || b.density - a.density || (a.id < b.id ? -1 : 1),
+    );
+    const places = placeGreedily(queue.map(({ candidatesAt }) => candidatesAt));
     if (places === null) break;
     const cost = [...places.values()].reduce((sum, place) => sum + place.cost, 0);
     if (best === null || cost < best.cost)
       best = { names: [...places.values()].map(({ name }) => name), cost };
-    if (!best.names.some(({ isFar }) => isFar)) break;
+    if (!best.names.some(({ needsLeaderLine }) => needsLeaderLine)) break;
     for (const each of queue) {
-      const place = places.get(each.seek);
-      if (place?.name.isFar) each.blame += place.cost;
+      const place = places.get(each.candidatesAt);
+      if (place?.name.needsLeaderLine) each.blame += place.cost;
     }
   }
   return best?.names ?? null;
@@ -122,10 +124,10 @@ function placeGreedily(sources: readonly CandidateSource[]): ReadonlyMap<Candida
   const taken: Frame[] = [];
   const isFree = ({ name }: Candidate) => !taken.some((box) => overlap(name.box, box, name.size * 0.12));
   for (const tier of distanceTiers.keys()) {
-    for (const seek of sources) {
-      const place = places.has(seek) ? undefined : seek(tier).find(isFree);
+    for (const candidatesAt of sources) {
+      const place = places.has(candidatesAt) ? undefined : candidatesAt(tier).find(isFree);
       if (place === undefined) continue;
-      places.set(seek, place);
+      places.set(candidatesAt, place);
       taken.push(place.name.box);
     }
   }
@@ -145,7 +147,7 @@ function createCandidateSource(
   const others = spots.filter((other) => other !== spot);
   const cache: (readonly Candidate[])[] = [];
 
-  function placesAt(ring: number, isFar: boolean): Candidate[] {
+  function placesAt(ring: number, needsLeaderLine: boolean): Candidate[] {
     const [wide, high] = [spot.r + ring * size + extent.width, spot.r + ring * size + extent.height];
     const within = { left: spot.x - wide, right: spot.x + wide, top: spot.y - high, bottom: spot.y + high };
     const passing = lines
@@ -158,11 +160,11 @@ function createCandidateSource(
       const coveredLines = passing.filter((line) => line.some((point) => isIn(point, box))).length;
       const nearbyMarkers = others.filter((other) => touchesMark(around, other)).length;
       const end = nearestIn(box, spot);
-      const line = isFar
+      const line = needsLeaderLine
         ? leaderLineCost * (1 + others.filter((other) => crossesMark(spot, end, other)).length)
         : 0;
       return {
-        name: { id, text, size, box, isFar },
+        name: { id, text, size, box, needsLeaderLine },
         cost: ring + i * 0.05 + coveredLines * 0.8 + nearbyMarkers + line,
       };
     });

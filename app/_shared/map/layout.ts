@@ -37,7 +37,7 @@ export type Layout = {
 };
 
 /** Radius of the outage marker that replaces a crashed single server, in label heights. */
-const holeRadius = 5.2;
+const outageMarkRadius = 5.2;
 
 /** `em` is the height of a city label in pixels; `mark` is a replica marker's radius in label heights. */
 export type Scale = Box & { readonly em: number; readonly mark: number };
@@ -46,20 +46,20 @@ export type MapLayoutInput = {
   readonly cities: readonly MapCity[];
   readonly links: readonly MapLink[];
   readonly sides: readonly MapSide[];
-  readonly room: MapMargins;
+  readonly margins: MapMargins;
   /** The crashed single server, if any, which is drawn as a large outage marker. */
-  readonly hole: string | null;
+  readonly outageMark: string | null;
 };
 
 /**
  * Computes the projection and the positions of all markers, labels and partition cracks. Pure, so it can be memoised.
  */
 export function layOut(input: MapLayoutInput, { em, mark, ...box }: Scale): Layout {
-  const { cities, links, hole } = input;
+  const { cities, links, outageMark } = input;
   const sides = input.sides.length <= maxDrawnSides ? input.sides : [];
   const isPartitioned = sides.length > 1;
   const gap = isPartitioned ? gapOf(box) : 0;
-  const free = freeFrame(input.room, box, em, gap);
+  const free = freeFrame(input.margins, box, em, gap);
   const isolatedSide = isolatedSideOf(sides);
   const sideOf = (id: string) =>
     Math.max(
@@ -68,11 +68,12 @@ export function layOut(input: MapLayoutInput, { em, mark, ...box }: Scale): Layo
     );
   // With many primaries none needs to stand out, and enlarged markers would not fit.
   const enlargesPrimaries = cities.filter(({ state }) => state === "primary").length <= 4;
-  const marks = cities.map(({ id, lat, lon, state, isNews }) => {
-    const scale = isNews === true ? 2 : state === "primary" && !enlargesPrimaries ? 1 : markScale[state];
+  const marks = cities.map(({ id, lat, lon, state, isHighlighted }) => {
+    const scale =
+      isHighlighted === true ? 2 : state === "primary" && !enlargesPrimaries ? 1 : markScale[state];
     const r = mark * em * scale * (markRadius[state] / 9);
     const place = { id, lat, lon, side: sideOf(id) };
-    if (id === hole) return { ...place, r: em * holeRadius, own: r };
+    if (id === outageMark) return { ...place, r: em * outageMarkRadius, own: r };
     if (isolatedSide?.cities[0] === id) return { ...place, r: islandRadius(isolatedSide, em, box), own: r };
     return { ...place, r, own: r };
   });
@@ -100,7 +101,7 @@ export function layOut(input: MapLayoutInput, { em, mark, ...box }: Scale): Layo
     const part = partOf.get(sideOf(id));
     if (part === undefined) return true;
     // City labels move with their side, but the side captions stay fixed.
-    const { x, y } = part.moved;
+    const { x, y } = part.offset;
     const shown = { left: name.left + x, right: name.right + x, top: name.top + y, bottom: name.bottom + y };
     const isFree = parts.every(({ title }) => !overlap(shown, title, em * 0.5));
     return isFree && isBetween(name, part.over, part.under, em * 0.15);
@@ -111,7 +112,7 @@ export function layOut(input: MapLayoutInput, { em, mark, ...box }: Scale): Layo
     const [a, b] = [spotsById.get(from), spotsById.get(to)];
     return a === undefined || b === undefined || a.side !== b.side ? [] : [sampleLink(a, b, equator)];
   });
-  const labelsToPlace = [...texts.values()].filter(({ id }) => id !== hole && id !== island?.spot.id);
+  const labelsToPlace = [...texts.values()].filter(({ id }) => id !== outageMark && id !== island?.spot.id);
   const names = placeLabels(labelsToPlace, spots, free, { allows, lines });
   if (island === null) return { projection, equator, spots: spotsById, names, parts, gap };
   spotsById.set(island.spot.id, { ...island.spot, side: sideOf(island.spot.id) });
@@ -137,18 +138,18 @@ function islandFor(isolatedSide: MapSide, { marks, spots, texts, em }: Placed): 
     : islandOf(place, isolatedSide, name, mark.own, em);
 }
 
-function labelOf({ id, name, label, isNews }: MapCity, em: number): MapLabel {
-  const size = em * (isNews === true ? 1.6 : label === undefined ? 1 : 1.26);
+function labelOf({ id, name, label, isHighlighted }: MapCity, em: number): MapLabel {
+  const size = em * (isHighlighted === true ? 1.6 : label === undefined ? 1 : 1.26);
   return { id, text: label ?? name, size };
 }
 
 /** The area inside the margins, narrowed so that the sides of a partition stay visible when they slide apart. */
-function freeFrame(room: MapMargins, box: Box, em: number, gap: number): Frame {
+function freeFrame(margins: MapMargins, box: Box, em: number, gap: number): Frame {
   return {
-    left: room.left * em + slipOf(gap),
-    top: room.top * em,
-    right: box.width - room.right * em - slipOf(gap),
-    bottom: box.height - room.bottom * em,
+    left: margins.left * em + slipOf(gap),
+    top: margins.top * em,
+    right: box.width - margins.right * em - slipOf(gap),
+    bottom: box.height - margins.bottom * em,
   };
 }
 

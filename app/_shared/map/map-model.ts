@@ -44,7 +44,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
       ...sites.map((site) => ({
         ...placeOf(site),
         state: isMember(site, pod) ? siteStateIn(site, pod.view) : ("customer" as const),
-        says: `${isMember(site, pod) ? describeSite(site, pod.view) : `${site.city}, client`}${botSuffix(bots.has(site.id))}`,
+        description: `${isMember(site, pod) ? describeSite(site, pod.view) : `${site.city}, client`}${botSuffix(bots.has(site.id))}`,
         isBot: bots.has(site.id),
         ...(hasPrimaryLabel(site) && isSiteRunning(site) && !site.isUnreachable
           ? { label: `${site.city} (${primaryTerm(pod)})` }
@@ -54,7 +54,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
       ...clients.map((city) => ({
         ...placeOf({ ...city, id: city.site }),
         state: "customer" as const,
-        says: `${city.city}, client${servedBy(city, pod)}${botSuffix(city.isBot)}`,
+        description: `${city.city}, client${servedBy(city, pod)}${botSuffix(city.isBot)}`,
         isBot: city.isBot,
       })),
     ],
@@ -100,8 +100,8 @@ function rerouteClient(client: CitySnapshot, { sites, view }: PodSnapshot): City
 
 function toLobbyCity(city: CitySnapshot): MapCity {
   const { city: name, site, isBot } = city;
-  const says = `${name}, here${botSuffix(isBot)}`;
-  return { ...placeOf({ ...city, id: site }), state: "learner", says, isBot };
+  const description = `${name}, here${botSuffix(isBot)}`;
+  return { ...placeOf({ ...city, id: site }), state: "learner", description, isBot };
 }
 
 const botSuffix = (isBot: boolean) => (isBot ? ", a bot" : "");
@@ -144,13 +144,13 @@ function replicationLinks(
     return {
       from: site.id,
       to: primary.id,
-      look: !isSiteRunning(primary) ? "waits" : isCut ? "cut" : "copies",
+      kind: !isSiteRunning(primary) ? "waiting" : isCut ? "cut" : "replication",
     };
   });
 }
 
 function clientLinks(clients: readonly CitySnapshot[]): MapLink[] {
   return clients.flatMap(({ site, servedBy: server }) =>
-    server === null ? [] : { from: site, to: server, look: "serves" },
+    server === null ? [] : { from: site, to: server, kind: "client" },
   );
 }

@@ -31,7 +31,7 @@ export function CityMark({
       transform={at}
       role="button"
       tabIndex={0}
-      aria-label={city.says}
+      aria-label={city.description}
       aria-pressed={isChosen}
       className="group cursor-pointer outline-none"
       onClick={() => onChoose(city.id)}
@@ -54,7 +54,7 @@ export function CityMark({
 
 /** Leader line from a marker to a label that did not fit beside it. */
 export function LeaderLine({ name, spot }: { readonly name: PlacedLabel; readonly spot: CitySpot }) {
-  if (!name.isFar) return null;
+  if (!name.needsLeaderLine) return null;
   const end = nearestIn(name.box, spot);
   return (
     <path
@@ -102,10 +102,10 @@ const round = (value: number) => Math.round(value * 10) / 10;
 export function ScreenReaderCities({ cities }: { readonly cities: readonly MapCity[] }) {
   return (
     <div className="sr-only">
-      {cities.map(({ id, name, says }) => (
+      {cities.map(({ id, name, description }) => (
         // biome-ignore lint/a11y/useSemanticElements: the group describes a site, not a set of form fields.
         <div key={id} role="group" aria-label={name}>
-          {says}
+          {description}
         </div>
       ))}
     </div>
@@ -113,7 +113,7 @@ export function ScreenReaderCities({ cities }: { readonly cities: readonly MapCi
 }
 
 type LinkProps = {
-  readonly look: MapLink["look"];
+  readonly kind: MapLink["kind"];
   readonly from: CitySpot;
   readonly to: CitySpot;
   readonly em: number;
@@ -121,13 +121,13 @@ type LinkProps = {
   readonly equator: number;
   /** Stroke class for replication links. */
   readonly colour: string;
-  readonly says: string;
+  readonly description: string;
   readonly onChoose: ((from: string, to: string) => void) | undefined;
 };
 
 /** A link between two cities. With `onChoose` it is also a button with a wide touch target. */
 export function LinkLine(props: LinkProps) {
-  const { from, to, equator, says, onChoose } = props;
+  const { from, to, equator, description, onChoose } = props;
   if (onChoose === undefined) return <Line {...props} />;
   const choose = () => onChoose(from.id, to.id);
   return (
@@ -135,7 +135,7 @@ export function LinkLine(props: LinkProps) {
     <g
       role="button"
       tabIndex={0}
-      aria-label={says}
+      aria-label={description}
       className="group cursor-pointer outline-none"
       onClick={choose}
       onKeyDown={(event) => {
@@ -154,15 +154,15 @@ export function LinkLine(props: LinkProps) {
   );
 }
 
-function Line({ look, from, to, em, equator, colour }: LinkProps) {
-  switch (look) {
-    case "copies":
+function Line({ kind, from, to, em, equator, colour }: LinkProps) {
+  switch (kind) {
+    case "replication":
       return (
         <path d={arcPath(from, to, equator)} strokeWidth={em * 0.105} className={`fill-none ${colour}`} />
       );
-    case "serves":
+    case "client":
       return <path d={straightPath(from, to, 0, 0)} strokeWidth={em * 0.18} className="stroke-outage" />;
-    case "waits":
+    case "waiting":
       return (
         <path
           d={straightPath(from, to, from.r + em * 0.35, to.r * 1.5)}
@@ -211,7 +211,7 @@ export function CityLights({
 }) {
   const lit = cities.flatMap((city) => {
     const spot = layout.spots.get(city.id);
-    return spot === undefined ? [] : { ...spot, isNews: city.isNews === true };
+    return spot === undefined ? [] : { ...spot, isHighlighted: city.isHighlighted === true };
   });
   return (
     <>
@@ -224,12 +224,18 @@ export function CityLights({
         <stop offset="1" stopOpacity="0" />
       </radialGradient>
       <g clipPath={`url(#${id}shore)`} fill={`url(#${id}glow)`}>
-        {lit.map(({ id: city, x, y, isNews }) => (
-          <circle key={city} cx={round(x)} cy={round(y)} r={em * (isNews ? 6.5 : 4.2)} className="light-up" />
+        {lit.map(({ id: city, x, y, isHighlighted }) => (
+          <circle
+            key={city}
+            cx={round(x)}
+            cy={round(y)}
+            r={em * (isHighlighted ? 6.5 : 4.2)}
+            className="light-up"
+          />
         ))}
       </g>
       {lit
-        .filter(({ isNews }) => isNews)
+        .filter(({ isHighlighted }) => isHighlighted)
         .map(({ id: city, x, y, r }) => (
           <g key={city} className="fill-none stroke-replica">
             <circle cx={x} cy={y} r={r * 1.5} strokeWidth={em * 0.18} />
@@ -245,12 +251,12 @@ export function OutageMark({
   spot,
   value,
   unit,
-  words,
+  label,
 }: {
   readonly spot: CitySpot | undefined;
   readonly value: string;
   readonly unit: string;
-  readonly words: string;
+  readonly label: string;
 }) {
   if (spot === undefined) return null;
   const size = spot.r / 5.2;
@@ -272,7 +278,7 @@ export function OutageMark({
         </tspan>
       </text>
       <text y="92" fontSize="36" className="fill-outage-ink font-city">
-        {words}
+        {label}
       </text>
     </g>
   );

@@ -16,9 +16,9 @@ export type RiftPiece = {
   readonly side: number;
   readonly over: Crack | undefined;
   readonly under: Crack | undefined;
-  readonly moved: Point;
+  readonly offset: Point;
   /** Stretches of `over` that are too steep to open when the pieces separate, and so are drawn as a line. */
-  readonly narrows: readonly Crack[];
+  readonly closedStretches: readonly Crack[];
   /** Box for the side's caption, or for the text that the page puts there. */
   readonly title: Frame;
   /** Set if the side is a single isolated city. */
@@ -76,20 +76,20 @@ export function splitMap(
   });
   const parts = order.map((side, i) => ({
     side,
-    sunk: gap * (i - (sides.length - 1) / 2 + 0.19),
+    offsetY: gap * (i - (sides.length - 1) / 2 + 0.19),
     title: titleOf(sides[side], i, sides.length, canvas),
   }));
   // Captions stay fixed while their pieces move, so compensate for the offset.
   const captionObstacles = parts
     .filter(({ title }) => title.right > title.left)
-    .map(({ side, sunk, title }) => ({
+    .map(({ side, offsetY, title }) => ({
       left: 0,
       right: title.right + slipOf(gap),
-      top: title.top - sunk,
-      bottom: title.bottom - sunk,
+      top: title.top - offsetY,
+      bottom: title.bottom - offsetY,
       side,
       // A page's own text is large and needs extra clearance for the zigzag.
-      near: sides[side]?.keeps === undefined ? 0.8 : 2,
+      near: sides[side]?.reserved === undefined ? 0.8 : 2,
     }));
   const cracks = cracksBetween([...obstacles, ...captionObstacles], order, box, em);
   const slipsAt = (slip: number, i: number) => (i % 2 === 0 ? -slip : slip);
@@ -101,13 +101,13 @@ export function splitMap(
   const slip = [slipOf(gap), -slipOf(gap)].find(keepsStepsOpen) ?? 0;
   return {
     spots,
-    parts: parts.map(({ side, sunk, title }, i) => ({
+    parts: parts.map(({ side, offsetY, title }, i) => ({
       side,
       title,
       over: cracks[i - 1],
       under: cracks[i],
-      moved: { x: slipsAt(slip, i), y: sunk },
-      narrows: narrowsOver(i, slip),
+      offset: { x: slipsAt(slip, i), y: offsetY },
+      closedStretches: narrowsOver(i, slip),
     })),
   };
 }
@@ -134,12 +134,12 @@ export function islandPieces(
   sides: readonly MapSide[],
   canvas: Canvas,
 ): RiftPiece[] {
-  const whole = { over: undefined, under: undefined, narrows: [] };
+  const whole = { over: undefined, under: undefined, closedStretches: [] };
   const rest = 1 - isolated;
   const slip = { x: -slipOf(canvas.gap) * 0.5, y: -canvas.gap * 0.2 };
   return [
-    { ...whole, side: rest, moved: { x: 0, y: 0 }, title: titleOf(sides[rest], 0, 2, canvas) },
-    { ...whole, side: isolated, moved: slip, title: island.title, island },
+    { ...whole, side: rest, offset: { x: 0, y: 0 }, title: titleOf(sides[rest], 0, 2, canvas) },
+    { ...whole, side: isolated, offset: slip, title: island.title, island },
   ];
 }
 
@@ -164,7 +164,7 @@ function obstaclesOf(
   const named = [
     { ...mark, right: mark.right + wide },
     { ...mark, left: mark.left - wide },
-  ].find((room) => room.right <= Math.max(free.right, mark.right) && isClear(room));
+  ].find((area) => area.right <= Math.max(free.right, mark.right) && isClear(area));
   return [
     { ...mark, near: 0, beside: 0.5, isFirm: true },
     named === undefined ? { ...mark, beside: 0.5 } : { ...named, beside },
@@ -173,9 +173,9 @@ function obstaclesOf(
 
 /** Caption box of the nth side: the space that the page reserves, or a slot spaced evenly down the left edge. */
 function titleOf(side: MapSide | undefined, n: number, count: number, { box, free, em, gap }: Canvas): Frame {
-  const keeps = side?.keeps;
-  if (keeps !== undefined) {
-    const [right, height] = [keeps.width * em, keeps.height * em];
+  const reserved = side?.reserved;
+  if (reserved !== undefined) {
+    const [right, height] = [reserved.width * em, reserved.height * em];
     const top = n === 0 ? 0 : box.height - height;
     return { left: 0, right, top, bottom: top + height };
   }
@@ -203,7 +203,7 @@ export type Island = {
 /** The side to draw as an island: one city isolated from several others, unless the page reserves space for text. */
 export function isolatedSideOf(sides: readonly MapSide[]): MapSide | null {
   const [isolated, ...more] = sides.filter(({ cities }) => cities.length === 1);
-  const isPlain = sides.every(({ keeps }) => keeps === undefined);
+  const isPlain = sides.every(({ reserved }) => reserved === undefined);
   return sides.length === 2 && more.length === 0 && isPlain ? (isolated ?? null) : null;
 }
 
@@ -261,7 +261,7 @@ export function islandOf(
       text,
       size: height,
       box: { left: x - half, right: x + half, top, bottom: top + height * 1.16 },
-      isFar: false,
+      needsLeaderLine: false,
     },
     title: { left: x - width / 2, right: x + width / 2, top: y + em * 0.5, bottom: y + em * 2.75 },
   };

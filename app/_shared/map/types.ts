@@ -8,11 +8,11 @@ export type MapCity = {
   readonly lon: number;
   readonly state: SiteState;
   /** Screen-reader description, such as "Mumbai, primary, epoch 3". */
-  readonly says: string;
+  readonly description: string;
   /** Shown instead of the name, such as "London (primary)". */
   readonly label?: string;
   /** Enlarges the marker and label of the city involved in the latest event. */
-  readonly isNews?: boolean;
+  readonly isHighlighted?: boolean;
   /** Bots are labelled in italics. */
   readonly isBot?: boolean;
 };
@@ -21,12 +21,12 @@ export type MapLink = {
   readonly from: string;
   readonly to: string;
   /**
-   * `copies`: replica to primary.
-   * `waits`: replica to a primary that is down.
-   * `serves`: client to its site.
+   * `replication`: replica to primary.
+   * `waiting`: replica to a primary that is down.
+   * `client`: client to its site.
    * `cut`: a replication link that has been cut.
    */
-  readonly look: "copies" | "waits" | "serves" | "cut";
+  readonly kind: "replication" | "waiting" | "client" | "cut";
 };
 
 /** One side of a network partition. */
@@ -40,7 +40,7 @@ export type MapSide = {
   /**
    * Space reserved for the page's own text, in label heights: top left for the first side, bottom left for the last.
    */
-  readonly keeps?: { readonly width: number; readonly height: number };
+  readonly reserved?: { readonly width: number; readonly height: number };
 };
 
 /** Space left for text at each edge of the map, in label heights (the font size of a city's name). */

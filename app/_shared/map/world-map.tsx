@@ -23,7 +23,12 @@ import { useHealAnimation } from "./use-heal-animation";
 const Land = lazy(() => import("./land").then((file) => ({ default: file.Land })));
 const defaultMargins: MapMargins = { top: 2, right: 2, bottom: 2, left: 2 };
 
-type Hole = { readonly city: string; readonly value: string; readonly unit: string; readonly words: string };
+type OutageMarkProps = {
+  readonly city: string;
+  readonly value: string;
+  readonly unit: string;
+  readonly label: string;
+};
 
 type MapProps = {
   readonly cities: readonly MapCity[];
@@ -31,7 +36,7 @@ type MapProps = {
   /** The sides of a network partition. With two or more, the map splits along a rift. */
   readonly sides?: readonly MapSide[];
   /** Margins for text at the edges. */
-  readonly room?: MapMargins;
+  readonly margins?: MapMargins;
   /** Radius of a replica's marker in label heights: small on the projector, larger where it is a touch target. */
   readonly mark?: number;
   /** Overlays at the top and bottom, coloured to contrast with the side beneath them. */
@@ -40,7 +45,7 @@ type MapProps = {
   /** Whether each city lights the land around it. */
   readonly isLit?: boolean;
   /** Replaces a crashed single server with a large outage marker. */
-  readonly hole?: Hole;
+  readonly outageMark?: OutageMarkProps;
   readonly chosen?: string | null;
   readonly onChoose?: (city: string) => void;
   readonly onChooseLink?: (from: string, to: string) => void;
@@ -77,7 +82,7 @@ function Drawing(props: MapProps & Size) {
     cities,
     links,
     sides = [],
-    room = defaultMargins,
+    margins = defaultMargins,
     mark = 0.52,
     width,
     height,
@@ -87,8 +92,8 @@ function Drawing(props: MapProps & Size) {
   } = props;
   const id = useId();
   // Layout is expensive, so memoise it by value and not per snapshot or vote.
-  const hole = props.hole?.city ?? null;
-  const layoutKey = JSON.stringify({ cities, links, sides: sides.map(withoutCount), room, hole });
+  const outageMark = props.outageMark?.city ?? null;
+  const layoutKey = JSON.stringify({ cities, links, sides: sides.map(withoutCount), margins, outageMark });
   const layout = useMemo(() => {
     const input = JSON.parse(layoutKey) as MapLayoutInput;
     return layOut(input, { width, height, em, mark });
@@ -121,9 +126,9 @@ function Drawing(props: MapProps & Size) {
           <>
             <WholeLand id={id} cut={cut} width={width} height={height} />
             {props.isLit === true && <CityLights id={id} layout={layout} cities={cities} em={em} />}
-            <Cities {...props} layout={layout} ids={null} ground={defaultPalette} />
-            {props.hole !== undefined && (
-              <OutageMark {...props.hole} spot={layout.spots.get(props.hole.city)} />
+            <Cities {...props} layout={layout} ids={null} palette={defaultPalette} />
+            {props.outageMark !== undefined && (
+              <OutageMark {...props.outageMark} spot={layout.spots.get(props.outageMark.city)} />
             )}
           </>
         )}
@@ -150,8 +155,8 @@ function Drawing(props: MapProps & Size) {
 }
 
 /** Reduces a side to what affects layout. Digits are equally wide, so they are all replaced by zeros. */
-function withoutCount({ name, cities, canWrite, keeps, figure }: MapSide): MapSide {
-  const places = { name, cities, canWrite, ...(keeps && { keeps }) };
+function withoutCount({ name, cities, canWrite, reserved, figure }: MapSide): MapSide {
+  const places = { name, cities, canWrite, ...(reserved && { reserved }) };
   return figure === undefined
     ? places
     : { ...places, figure: { ...figure, value: figure.value.replace(/\d/g, "0") } };
@@ -185,9 +190,9 @@ function SidePiece(
   const side = sides[part.side];
   if (side === undefined) return null;
   // Chosen by side index and not by position, to match the tint on that side's phones.
-  const ground = sidePaletteOf(part.side, side.canWrite);
+  const palette = sidePaletteOf(part.side, side.canWrite);
   const outline = outlineOf(part, { width, height });
-  const { x, y } = part.moved;
+  const { x, y } = part.offset;
   return (
     <>
       {part.island !== undefined && (
@@ -198,19 +203,19 @@ function SidePiece(
           <path d={outline} />
         </clipPath>
         {(part.under ?? part.island) !== undefined && (
-          <path d={outline} transform={`translate(0 ${layout.gap * 0.34})`} className={ground.cliff} />
+          <path d={outline} transform={`translate(0 ${layout.gap * 0.34})`} className={palette.cliff} />
         )}
-        <path d={outline} className={`rift-sea ${ground.sea}`} />
+        <path d={outline} className={`rift-sea ${palette.sea}`} />
         <g clipPath={`url(#${id}part${n})`}>
-          <use href={`#${id}land`} className={`rift-land ${ground.land}`} />
+          <use href={`#${id}land`} className={`rift-land ${palette.land}`} />
         </g>
         <path
-          d={part.narrows.map(pathOf).join("")}
+          d={part.closedStretches.map(pathOf).join("")}
           strokeWidth={layout.gap * 0.3}
           strokeLinecap="square"
           className="rift-moat fill-none stroke-rift"
         />
-        <Cities {...props} ids={side.cities} ground={ground} within={`url(#${id}part${n})`} />
+        <Cities {...props} ids={side.cities} palette={palette} within={`url(#${id}part${n})`} />
         {part.island === undefined ? (
           <g transform={`translate(${-x} ${-y})`}>
             <SideTitle side={side} frame={part.title} />
@@ -229,21 +234,21 @@ function Cities({
   links,
   layout,
   ids,
-  ground,
+  palette,
   em,
   chosen,
   onChoose,
   onChooseLink,
-  hole,
+  outageMark,
   within,
 }: DrawingProps & {
   readonly ids: readonly string[] | null;
-  readonly ground: SidePalette;
+  readonly palette: SidePalette;
   /** Clip path of the piece, which hides a link where it passes over another side. */
   readonly within?: string;
 }) {
   const isOnThisSide = (id: string) => ids === null || ids.includes(id);
-  const own = cities.filter(({ id }) => isOnThisSide(id) && id !== hole?.city);
+  const own = cities.filter(({ id }) => isOnThisSide(id) && id !== outageMark?.city);
   const nameOf = (city: string) => cities.find(({ id }) => id === city)?.name ?? city;
   const named = layout.names.flatMap((name) => {
     const [spot, city] = [layout.spots.get(name.id), own.find(({ id }) => id === name.id)];
@@ -252,21 +257,21 @@ function Cities({
   return (
     <>
       <g clipPath={within}>
-        {links.map(({ from, to, look }) => {
+        {links.map(({ from, to, kind }) => {
           const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
           // Links between sides are not drawn.
           if (a === undefined || b === undefined || !isOnThisSide(from) || !isOnThisSide(to)) return null;
           return (
             <LinkLine
               key={`${from} ${to}`}
-              look={look}
+              kind={kind}
               from={a}
               to={b}
               em={em}
               equator={layout.equator}
-              colour={ground.line}
+              colour={palette.line}
               onChoose={onChooseLink}
-              says={`${nameOf(from)} to ${nameOf(to)}`}
+              description={`${nameOf(from)} to ${nameOf(to)}`}
             />
           );
         })}
@@ -281,7 +286,7 @@ function Cities({
         return <CityMark key={city.id} city={city} spot={spot} isChosen={isChosen} onChoose={onChoose} />;
       })}
       {named.map(({ name, spot, city }) => {
-        const isStrong = city.isNews === true || city.label !== undefined;
+        const isStrong = city.isHighlighted === true || city.label !== undefined;
         const isQuiet = city.isBot === true && !isStrong;
         return (
           <CityName
@@ -290,7 +295,7 @@ function Cities({
             spot={spot}
             isStrong={isStrong}
             isQuiet={isQuiet}
-            halo={ground.halo}
+            halo={palette.halo}
           />
         );
       })}

@@ -1,11 +1,11 @@
 import type { ReactNode } from "react";
 import { cx } from "../ui/cx";
 
-/** Feedback on one operation. `look` selects an icon that does not rely on colour; `more` is a muted second line. */
+/** Feedback on one operation. `icon` does not rely on colour; `detail` is a muted second line. */
 export type FeedbackLine = {
-  readonly look: "saved" | "refused" | "unknown" | "waiting" | "lost";
+  readonly icon: "saved" | "refused" | "unknown" | "waiting" | "lost";
   readonly text: string;
-  readonly more: string | null;
+  readonly detail: string | null;
   /** An earlier result shown for comparison. Hidden on short screens. */
   readonly isEarlier?: boolean;
 };
@@ -25,11 +25,11 @@ export function Feedback({ lines }: { readonly lines: readonly FeedbackLine[] })
             line.isEarlier === true && "short:hidden",
           )}
         >
-          <FeedbackIcon look={line.look} />
+          <FeedbackIcon icon={line.icon} />
           <span>
             {line.text}
-            {line.more !== null && (
-              <small className="block text-base font-normal text-muted">{line.more}</small>
+            {line.detail !== null && (
+              <small className="block text-base font-normal text-muted">{line.detail}</small>
             )}
           </span>
         </p>
@@ -38,7 +38,7 @@ export function Feedback({ lines }: { readonly lines: readonly FeedbackLine[] })
   );
 }
 
-const marks: Readonly<Record<FeedbackLine["look"], ReactNode>> = {
+const marks: Readonly<Record<FeedbackLine["icon"], ReactNode>> = {
   saved: (
     <>
       <circle cx="18" cy="18" r="18" className="fill-replica" />
@@ -93,15 +93,15 @@ const marks: Readonly<Record<FeedbackLine["look"], ReactNode>> = {
 };
 
 export function FeedbackIcon({
-  look,
+  icon,
   className = "size-9",
 }: {
-  readonly look: FeedbackLine["look"];
+  readonly icon: FeedbackLine["icon"];
   readonly className?: string;
 }) {
   return (
     <svg viewBox="0 0 36 36" aria-hidden="true" className={className}>
-      {marks[look]}
+      {marks[icon]}
     </svg>
   );
 }

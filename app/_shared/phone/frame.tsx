@@ -80,12 +80,12 @@ export function Headline({
   children,
   size = "auto",
   className,
-  isOwn = false,
+  isAuthored = false,
   markup,
 }: {
   readonly children: string;
   /** The text comes from the lesson and is in the lesson's language. */
-  readonly isOwn?: boolean;
+  readonly isAuthored?: boolean;
   /** The same text with inline elements. The plain text still sets the size. */
   readonly markup?: ReactNode;
   /** Use `column` when other content shares the space. */
@@ -95,7 +95,7 @@ export function Headline({
   const langProps = useLessonTextAttributes();
   return (
     <h1
-      {...(isOwn ? langProps : {})}
+      {...(isAuthored ? langProps : {})}
       className={cx(
         "font-[650] text-balance",
         sizes[size === "auto" ? sizeOf(children) : size === "column" ? columnSizeOf(children) : size],

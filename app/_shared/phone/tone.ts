@@ -1,8 +1,8 @@
 /**
- * A phone's background colour. It lets students see across the classroom who is primary (`leads`), who is on which
+ * A phone's background colour. It lets students see across the classroom who is primary, who is on which
  * side of a partition (`ice`, `sand`, `heath`) and who cannot write (`dark`).
  */
-export type Tone = "plain" | "leads" | "ice" | "sand" | "heath" | "dark";
+export type Tone = "plain" | "primary" | "ice" | "sand" | "heath" | "dark";
 
 /** Every tone resets these, because tones can nest: the other side's banner may appear on a dark page. */
 const ink = "[--text:light-dark(#14181f,#e8ecf2)] [--do:var(--text)] [--do-ink:light-dark(#ffffff,#0e1116)]";
@@ -10,7 +10,7 @@ const ink = "[--text:light-dark(#14181f,#e8ecf2)] [--do:var(--text)] [--do-ink:l
 /** Each tone overrides the theme's colour variables. */
 export const toneClasses: Readonly<Record<Tone, string>> = {
   plain: ink,
-  leads:
+  primary:
     "[--canvas:#00549a] [--surface:#004780] [--text:#ffffff] [--muted:#d5e6f6] [--line:#5b93c4] [--outline:#8db8de] [--do:#ffffff] [--do-ink:#14181f]",
   ice: `${ink} [--canvas:var(--ice)] [--muted:light-dark(#2f4668,#b3c6e0)]`,
   sand: `${ink} [--canvas:var(--sand)] [--muted:light-dark(#4f4327,#d8c6a3)]`,

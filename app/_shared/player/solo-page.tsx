@@ -125,7 +125,7 @@ function SandboxView({
         cut={line}
         onCut={setLine}
         onDetails={() => inspect(chosen?.[0] ?? null)}
-        aside={outageCardWidth}
+        leftMargin={outageCardWidth}
       />
     ),
     [snapshot, chosen, line, perform, inspect],

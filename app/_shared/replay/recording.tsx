@@ -142,7 +142,7 @@ export function Recording({
       {takeaway !== undefined && <Takeaway term={takeaway.term} text={takeaway.text} />}
       <div className="relative min-h-60 flex-1 text-says max-sm:text-words">
         <div className="absolute inset-0">
-          <WorldMap {...facts} room={isWide ? widePadding : phonePadding} mark={0.68} />
+          <WorldMap {...facts} margins={isWide ? widePadding : phonePadding} mark={0.68} />
         </div>
         <OutageCard outage={picture.outage} atMs={atMs} />
       </div>

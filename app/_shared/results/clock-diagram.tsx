@@ -4,30 +4,30 @@ import { textWidth } from "../map/labels";
 type Moment = {
   readonly who: string;
   /** Caption below the name, such as "lost", "real time" or "timestamp". */
-  readonly what: string;
+  readonly caption: string;
   readonly atMs: number;
   readonly hollow?: boolean;
 };
 
 /**
- * Timeline of two or three evenly spaced moments. `ahead` labels an arrow from the first to the last, which shows how
- * a clock shifted a write's timestamp. `aloud` is the text alternative.
+ * Timeline of two or three evenly spaced moments. `arrowLabel` adds an arrow from the first to the last, which shows how
+ * a clock shifted a write's timestamp.
  */
 export function ClockDiagram({
   moments,
-  ahead,
-  aloud,
+  arrowLabel,
+  altText,
 }: {
   readonly moments: readonly Moment[];
-  readonly ahead: string | null;
-  readonly aloud: string;
+  readonly arrowLabel: string | null;
+  readonly altText: string;
 }) {
   const xs = moments.length === 2 ? [18, 288] : [18, 153, 288];
-  const top = ahead === null ? 0 : 54;
+  const top = arrowLabel === null ? 0 : 54;
   const size = nameSize(moments.map(({ who }) => who));
   return (
-    <svg viewBox={`0 ${54 - top} 306 ${102 + top}`} role="img" aria-label={aloud} className="mt-4 w-full">
-      {ahead !== null && (
+    <svg viewBox={`0 ${54 - top} 306 ${102 + top}`} role="img" aria-label={altText} className="mt-4 w-full">
+      {arrowLabel !== null && (
         <>
           <path
             d="M18 54C40-4 262-4 285 40"
@@ -37,7 +37,7 @@ export function ClockDiagram({
           />
           <path d="m279 42 9.5 11 4.5-14" className="fill-none stroke-text" strokeWidth="2.5" />
           <text x="153" y="33" textAnchor="middle" fontSize="17" className="fill-text font-[650]">
-            {ahead}
+            {arrowLabel}
           </text>
         </>
       )}
@@ -46,7 +46,7 @@ export function ClockDiagram({
         const x = xs[i] ?? 0;
         const [at, anchor] = labelPosition(i, moments.length, x);
         return (
-          <g key={moment.what}>
+          <g key={moment.caption}>
             <circle
               cx={x}
               cy="70"
@@ -61,7 +61,7 @@ export function ClockDiagram({
               {moment.who}
             </text>
             <text x={at} y="149" textAnchor={anchor} fontSize="15" className="fill-muted">
-              {moment.what}
+              {moment.caption}
             </text>
           </g>
         );

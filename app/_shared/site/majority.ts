@@ -2,22 +2,22 @@ import { isCertified, votersOf } from "@/lib/protocol/deciders";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 
-type VoterCount = { readonly near: number; readonly all: number };
+type VoterCount = { readonly reachable: number; readonly total: number };
 
-/** Live voters among `cities` (`near`) and voters in total (`all`). Null unless the cluster needs a majority. */
+/** Live voters among `cities` (`reachable`) and voters in total (`total`). Null unless the cluster needs a majority. */
 function votersAmong(cities: readonly string[], { view, sites }: SeatPod): VoterCount | null {
   if (view.cluster.mode !== "consensus" && !isCertified(view.cluster)) return null;
   const voters = votersOf(view);
-  const near = sites.filter(
+  const reachable = sites.filter(
     (site) => isSiteRunning(site) && cities.includes(site.id) && voters.includes(site.id),
   );
-  return { near: near.length, all: voters.length };
+  return { reachable: reachable.length, total: voters.length };
 }
 
 /** A side's share of the voters, which determines whether it can keep writing. */
 export function describeSideVoters({ cities }: SeatSide, pod: SeatPod): string | null {
   const voterCount = votersAmong(cities, pod);
-  return voterCount && `${voterCount.near} of the ${voterCount.all} voters`;
+  return voterCount && `${voterCount.reachable} of the ${voterCount.total} voters`;
 }
 
 /** Explains that no side has a majority of the voters; null if one does, or none is needed. */
@@ -26,10 +26,10 @@ export function describeNoMajority(pod: SeatPod): string | null {
   const parts = sides.length > 0 ? sides.map(({ cities }) => cities) : [sites.map(({ id }) => id)];
   const largest = parts
     .flatMap((cities) => votersAmong(cities, pod) ?? [])
-    .reduce<VoterCount | null>((a, b) => (a !== null && a.near >= b.near ? a : b), null);
-  if (largest === null || 2 * largest.near > largest.all) return null;
-  const { near, all } = largest;
+    .reduce<VoterCount | null>((a, b) => (a !== null && a.reachable >= b.reachable ? a : b), null);
+  if (largest === null || 2 * largest.reachable > largest.total) return null;
+  const { reachable, total } = largest;
   return sides.length > 0
-    ? `No quorum: no side has more than ${near} of the ${all} voters.`
-    : `No quorum: ${near} of the ${all} voters ${near === 1 ? "is" : "are"} left.`;
+    ? `No quorum: no side has more than ${reachable} of the ${total} voters.`
+    : `No quorum: ${reachable} of the ${total} voters ${reachable === 1 ? "is" : "are"} left.`;
 }

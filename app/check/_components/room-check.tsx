@@ -38,7 +38,7 @@ function RunningCheck({ check }: { readonly check: RoomCheck }) {
         It already has enough devices. This one will join when another leaves.
       </Waiting>
     );
-  if (view.phase === "unreached") return <Waiting headline="The server is not responding." />;
+  if (view.phase === "unreachable") return <Waiting headline="The server is not responding." />;
   return <RoomCheckResult room={view.room} />;
 }
 
@@ -71,7 +71,7 @@ function Header({ devices }: { readonly devices: number | null }) {
 
 /** The verdict, the measurements and the recommended action. */
 export function RoomCheckResult({ room }: { readonly room: Room }) {
-  const { headline, rows, todo, more, direct, phonesToCome } = verdictOf(room);
+  const { headline, rows, advice, detail, direct, phonesNeeded } = verdictOf(room);
   return (
     <main className="[--do:var(--text)] [--do-ink:var(--canvas)] flex min-h-page flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] wide:grid wide:grid-cols-[minmax(0,1.35fr)_minmax(0,1fr)] wide:grid-rows-[auto_auto_minmax(0,1fr)] wide:gap-x-[5vw] wide:px-10 wide:pt-[min(1.75rem,4dvh)] wide:pb-[min(2rem,4dvh)]">
       <header className="flex items-center gap-2.5 text-words font-medium wide:col-span-2">
@@ -80,27 +80,27 @@ export function RoomCheckResult({ room }: { readonly room: Room }) {
       <div aria-live="polite" className="wide:col-span-2">
         <Headline className="mt-[min(2.125rem,4dvh)]">{headline}</Headline>
       </div>
-      {direct === "alone" || phonesToCome > 0 ? (
+      {direct === "alone" || phonesNeeded > 0 ? (
         <OtherDevices room={room} />
       ) : (
         <RoomDiagram direct={direct} />
       )}
       <div className="mt-auto flex flex-col wide:mt-[5dvh] wide:[&>a]:mt-[min(1.375rem,3dvh)] wide:[&>a]:min-h-[min(5.75rem,12dvh)]">
         <ul className="text-aside font-medium wide:text-[min(1.4375rem,3.4dvh)]">
-          {rows.map(({ look, name, value }) => (
+          {rows.map(({ icon, name, value }) => (
             <li
               key={name}
               className="grid min-h-[min(2.875rem,5.5dvh)] grid-cols-[1.625rem_1fr_auto] items-center gap-3 border-t border-line wide:min-h-[min(3.75rem,7.5dvh)]"
             >
-              <FeedbackIcon look={look} className="size-6.5" />
+              <FeedbackIcon icon={icon} className="size-6.5" />
               {name}
               <b className="font-[650]">{value}</b>
             </li>
           ))}
         </ul>
         <p className="mt-[min(1.75rem,3dvh)] text-aside leading-snug text-muted">
-          <b className="block text-field font-[650] tracking-[-0.03em] text-text">{todo}</b>
-          {more}
+          <b className="block text-field font-[650] tracking-[-0.03em] text-text">{advice}</b>
+          {detail}
         </p>
         {direct !== "alone" && <MainLink href="/">Start a lesson</MainLink>}
       </div>

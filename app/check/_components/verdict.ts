@@ -1,18 +1,18 @@
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 
-type Row = { readonly look: FeedbackLine["look"]; readonly name: string; readonly value: string };
+type Row = { readonly icon: FeedbackLine["icon"]; readonly name: string; readonly value: string };
 export type Verdict = {
   readonly headline: string;
   /** Recommended action for the teacher. */
-  readonly todo: string;
-  readonly more: string | null;
+  readonly advice: string;
+  readonly detail: string | null;
   readonly rows: readonly Row[];
   readonly direct: PathMeasurement["direct"] | "alone";
   /**
    * Phones still needed. Many networks isolate phones from each other but not from a laptop, so the test takes two.
    */
-  readonly phonesToCome: number;
+  readonly phonesNeeded: number;
 };
 
 /** Above this relay latency, votes reach the projector with a visible delay. */
@@ -39,21 +39,21 @@ export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
     },
     {
       name: "Through the server",
-      ...(labMs === null ? waiting : { look: "saved" as const, value: formatMs(labMs) }),
+      ...(labMs === null ? waiting : { icon: "saved" as const, value: formatMs(labMs) }),
     },
     {
       name: "WebSocket",
       ...(found.length === 0
         ? waiting
         : polls
-          ? { look: "refused" as const, value: "blocked" }
-          : { look: "saved" as const, value: "open" }),
+          ? { icon: "refused" as const, value: "blocked" }
+          : { icon: "saved" as const, value: "open" }),
     },
     { name: "Clock skew", ...clockRow(found.flatMap(({ clockMs }) => clockMs ?? [])) },
   ];
-  const phonesToCome = Math.max(0, Math.min(2 - phones.size, 3 - devices.length));
+  const phonesNeeded = Math.max(0, Math.min(2 - phones.size, 3 - devices.length));
   const isSlow = labMs !== null && labMs > slowMs;
-  return { ...conclusion({ direct, polls, isSlow, phonesToCome }), rows, direct, phonesToCome };
+  return { ...conclusion({ direct, polls, isSlow, phonesNeeded }), rows, direct, phonesNeeded };
 }
 
 /** Word joiners stop a headline from wrapping at the hyphen. */
@@ -63,54 +63,54 @@ type Findings = {
   readonly direct: Verdict["direct"];
   readonly polls: boolean;
   readonly isSlow: boolean;
-  readonly phonesToCome: number;
+  readonly phonesNeeded: number;
 };
 
 function conclusion({
   direct,
   polls,
   isSlow,
-  phonesToCome,
-}: Findings): Pick<Verdict, "headline" | "todo" | "more"> {
-  if (direct === "alone" || phonesToCome > 0) {
-    const isOne = phonesToCome === 1;
+  phonesNeeded,
+}: Findings): Pick<Verdict, "headline" | "advice" | "detail"> {
+  if (direct === "alone" || phonesNeeded > 0) {
+    const isOne = phonesNeeded === 1;
     return {
       headline: isOne ? "One more phone." : "Add two phones.",
-      todo: `Open this page on ${isOne ? "another phone" : "two phones"}.`,
-      more: "Connect to the Wi-Fi that your class will use.",
+      advice: `Open this page on ${isOne ? "another phone" : "two phones"}.`,
+      detail: "Connect to the Wi-Fi that your class will use.",
     };
   }
   if (isSlow) {
     return {
       headline: `This ${wifi} is slow.`,
-      todo: "Use a phone’s hotspot.",
-      more: "On this network, votes will arrive with a noticeable delay.",
+      advice: "Use a phone’s hotspot.",
+      detail: "On this network, votes will arrive with a noticeable delay.",
     };
   }
   if (polls) {
     return {
       headline: `This ${wifi} will do, slowly.`,
-      todo: "Try a phone’s hotspot.",
-      more: "This network blocks WebSockets. Lessons still work, using HTTP polling.",
+      advice: "Try a phone’s hotspot.",
+      detail: "This network blocks WebSockets. Lessons still work, using HTTP polling.",
     };
   }
   if (direct === "trying")
-    return { headline: "One moment.", todo: "Testing connections between the devices.", more: null };
+    return { headline: "One moment.", advice: "Testing connections between the devices.", detail: null };
   if (direct === "blocked") {
     return {
       headline: `This ${wifi} will do.`,
-      todo: "You are ready to teach.",
-      more: "The server will relay messages. A phone’s hotspot would be faster.",
+      advice: "You are ready to teach.",
+      detail: "The server will relay messages. A phone’s hotspot would be faster.",
     };
   }
   return {
     headline: `This ${wifi} is good.`,
-    todo: "You are ready to teach.",
-    more: "The devices reach each other directly.",
+    advice: "You are ready to teach.",
+    detail: "The devices reach each other directly.",
   };
 }
 
-const waiting = { look: "waiting", value: "…" } as const;
+const waiting = { icon: "waiting", value: "…" } as const;
 
 function directOf(paths: readonly PathMeasurement[]): Verdict["direct"] {
   if (paths.length === 0) return "alone";
@@ -119,8 +119,8 @@ function directOf(paths: readonly PathMeasurement[]): Verdict["direct"] {
 }
 
 function directRow(direct: Verdict["direct"], ms: number | null): Omit<Row, "name"> {
-  if (direct === "blocked") return { look: "refused", value: "blocked" };
-  return direct === "open" ? { look: "saved", value: ms === null ? "open" : formatMs(ms) } : waiting;
+  if (direct === "blocked") return { icon: "refused", value: "blocked" };
+  return direct === "open" ? { icon: "saved", value: ms === null ? "open" : formatMs(ms) } : waiting;
 }
 
 function clockRow(offsetsMs: readonly number[]): Omit<Row, "name"> {
@@ -129,7 +129,7 @@ function clockRow(offsetsMs: readonly number[]): Omit<Row, "name"> {
   const all = offsetsMs.length === 1 ? [0, ...offsetsMs] : offsetsMs;
   const skewMs = Math.max(...all) - Math.min(...all);
   const value = `${Math.max(0.1, Math.round(skewMs / 100) / 10)} s`;
-  return { look: skewMs > maxSkewMs ? "refused" : "saved", value };
+  return { icon: skewMs > maxSkewMs ? "refused" : "saved", value };
 }
 
 function median(values: readonly number[]): number | null {

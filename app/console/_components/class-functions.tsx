@@ -8,12 +8,12 @@ const maxListedFunctions = 5;
 export function MergeFunctionPicker({
   functions,
   isLive,
-  lead,
+  runLessonCommand,
 }: {
   readonly functions: readonly ClassFunction[];
   /** A function is already running, so choosing another restarts the act. */
   readonly isLive: boolean;
-  readonly lead: RunLessonCommand;
+  readonly runLessonCommand: RunLessonCommand;
 }) {
   const chosen = functions.find(({ isChosen }) => isChosen);
   if (functions.length === 0)
@@ -36,7 +36,9 @@ export function MergeFunctionPicker({
             name="class-function"
             className="size-4 shrink-0 accent-(--text)"
             checked={each.isChosen}
-            onChange={() => void lead("The merge function has changed", { do: "choose", code: each.code })}
+            onChange={() =>
+              void runLessonCommand("The merge function has changed", { do: "choose", code: each.code })
+            }
           />
           <span className="font-semibold">
             {each.cities === 1 ? "1 city" : `${each.cities} cities`}

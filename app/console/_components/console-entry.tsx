@@ -69,7 +69,7 @@ type ConsoleKey = {
 function findConsoleKey(code: string): ConsoleKey | null {
   const storageKey = `key:${code}`;
   const linkKey = keyInLink(location.hash);
-  if (linkKey) return { key: linkKey, isKept: tabMemory.keep(storageKey, linkKey) };
+  if (linkKey) return { key: linkKey, isKept: tabMemory.save(storageKey, linkKey) };
   const storedKey = tabMemory.find(storageKey);
   return storedKey === null ? null : { key: storedKey, isKept: true };
 }

@@ -34,19 +34,19 @@ export function ConsoleFooter({
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
       <Count
         value={presentCount}
-        words={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`}
+        label={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`}
       />
-      {done !== null && <Count value={Math.max(0, presentCount - pendingSites.length)} words={done} />}
+      {done !== null && <Count value={Math.max(0, presentCount - pendingSites.length)} label={done} />}
       {pendingSites.length > 0 && (
         <Count
           value={pendingSites.length}
-          words={`not yet: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`}
+          label={`not yet: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`}
         />
       )}
       {pod !== null && (
         <Count
           value={lost}
-          words={act !== null ? "lost in this act" : "lost"}
+          label={act !== null ? "lost in this act" : "lost"}
           mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
         />
       )}
@@ -62,18 +62,18 @@ export function ConsoleFooter({
 
 function Count({
   value,
-  words,
+  label,
   mark,
 }: {
   readonly value: number;
-  readonly words: string;
+  readonly label: string;
   readonly mark?: React.ReactNode;
 }) {
   return (
     <p>
       {mark}
       <b className="mr-1.5 text-[1.625rem] leading-none font-strong tracking-[-0.03em]">{value}</b>
-      {words}
+      {label}
     </p>
   );
 }

@@ -61,9 +61,9 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
     line === null || pod === null
       ? null
       : {
-          words: "Partition along the line",
+          label: "Partition along the line",
           cancel: () => setLine(null),
-          go: () => {
+          perform: () => {
             setLine(null);
             return runHere("The network is partitioned", {
               do: "partition",
@@ -73,7 +73,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
         };
   const { lesson, teacher } = lab;
   const act = lesson?.act;
-  const { next, back, lead, warning } = useLessonSteps(lab, run, partitionStep);
+  const { next, back, runLessonCommand, warning } = useLessonSteps(lab, run, partitionStep);
   usePresenterKeys(details === null ? next : null, details === null ? back : null);
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
@@ -86,7 +86,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
         section={details}
         onSection={setDetails}
         onClose={close}
-        news={actions.length > 0 && statusLine}
+        statusLine={actions.length > 0 && statusLine}
       />
     );
   }
@@ -114,7 +114,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             here={lab.cities.filter(({ isHere }) => isHere).length}
             code={lab.code}
             run={run}
-            lead={lead}
+            runLessonCommand={runLessonCommand}
             back={back}
           />
           <NextButton step={next}>
@@ -136,8 +136,8 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             cut={line}
             onCut={setLine}
             onDetails={() => setDetails(chosen?.length === 2 ? "network" : "cities")}
-            {...(isJoining && { aside: joinPanelMargin })}
-            {...(lesson === null && { above: titleMargin })}
+            {...(isJoining && { leftMargin: joinPanelMargin })}
+            {...(lesson === null && { topMargin: titleMargin })}
           />
         </div>
         <header className="pointer-events-none relative flex flex-wrap items-start gap-x-4 gap-y-3 px-5 py-4.5 max-lg:contents lg:pl-6 max-lg:[&>*]:mx-5 [&>*]:pointer-events-auto">

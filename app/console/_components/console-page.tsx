@@ -28,11 +28,11 @@ export function ConsolePage({
   readonly isKeyKept: boolean;
 }) {
   const view = useStore(client.store);
-  const title = view.phase === "open" && view.picture.title !== "" ? view.picture.title : code;
+  const title = view.phase === "open" && view.snapshot.title !== "" ? view.snapshot.title : code;
   useEffect(() => {
     document.title = `Console, ${title} · Faultline`;
   }, [title]);
-  const { title: labTitle = "", expiresAt } = view.phase === "open" ? view.picture : {};
+  const { title: labTitle = "", expiresAt } = view.phase === "open" ? view.snapshot : {};
   useEffect(() => {
     if (expiresAt !== undefined) rememberLab({ code, key: labKey, title: labTitle, expiresAt });
   }, [code, labKey, labTitle, expiresAt]);
@@ -46,10 +46,10 @@ export function ConsolePage({
       return <LabEnded />;
     case "open":
       return (
-        <LessonLanguage lang={view.picture.lesson?.lang}>
+        <LessonLanguage lang={view.snapshot.lesson?.lang}>
           <ConsoleLayout
             client={client}
-            lab={view.picture}
+            lab={view.snapshot}
             labKey={labKey}
             isKeyKept={isKeyKept}
             server={view.server}

@@ -31,7 +31,7 @@ export function LessonPlan({
   code,
   nameOf,
   run,
-  lead,
+  runLessonCommand,
   back,
 }: {
   readonly lesson: LessonSnapshot;
@@ -41,13 +41,13 @@ export function LessonPlan({
   readonly code: string;
   readonly nameOf: NameOf;
   readonly run: RunCommands;
-  readonly lead: RunLessonCommand;
+  readonly runLessonCommand: RunLessonCommand;
   readonly back: (() => void) | null;
 }) {
   const { acts, act } = lesson;
   const stalled = teacher?.stalled;
   const langProps = useLessonTextAttributes();
-  const onJump: Jump = ({ id }) => void lead("", { do: "act", id });
+  const onJump: Jump = ({ id }) => void runLessonCommand("", { do: "act", id });
   const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
   const current = useScrollToAct(currentIndex);
   const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
@@ -93,7 +93,7 @@ export function LessonPlan({
             act={act.id}
             bots={teacher.meantFor - here}
             run={run}
-            lead={lead}
+            runLessonCommand={runLessonCommand}
             why={`This act is designed for ${teacher.meantFor} cities.`}
             label={
               teacher.meantFor > here
@@ -108,7 +108,7 @@ export function LessonPlan({
             bots={stalled.botsNeeded}
             run={run}
             // Ask before discarding a result, but not before discarding a stalled run.
-            lead={act.step === "explain" ? lead : run}
+            runLessonCommand={act.step === "explain" ? runLessonCommand : run}
             why={`Nobody can write: ${describeUnreachable(stalled.missing.map(nameOf))}, and too few sites are left.`}
             label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${formatCount(stalled.botsNeeded, "bot")}`}`}
           />
@@ -121,7 +121,11 @@ export function LessonPlan({
           />
         )}
         {teacher?.functions !== undefined && act !== null && (
-          <MergeFunctionPicker functions={teacher.functions} isLive={act.task.do !== "merge"} lead={lead} />
+          <MergeFunctionPicker
+            functions={teacher.functions}
+            isLive={act.task.do !== "merge"}
+            runLessonCommand={runLessonCommand}
+          />
         )}
         {lesson.isOver && lesson.reportToken !== undefined && (
           <a
@@ -133,14 +137,20 @@ export function LessonPlan({
             Open the class report
           </a>
         )}
-        <ActControls act={act} teacher={teacher} lead={lead} back={back} className="max-lg:hidden" />
+        <ActControls
+          act={act}
+          teacher={teacher}
+          runLessonCommand={runLessonCommand}
+          back={back}
+          className="max-lg:hidden"
+        />
       </section>
       <div className="mt-auto pt-6 max-lg:hidden">
         <ActList acts={acts} from={currentIndex + 1} to={acts.length} onJump={onJump} label="Upcoming acts" />
       </div>
       <details className="mt-4 lg:hidden">
         <summary className="w-fit text-muted">All acts</summary>
-        <ActControls act={act} teacher={teacher} lead={lead} back={back} />
+        <ActControls act={act} teacher={teacher} runLessonCommand={runLessonCommand} back={back} />
         <ActList acts={acts} from={0} to={acts.length} onJump={onJump} label="All acts" />
       </details>
     </div>
@@ -163,19 +173,20 @@ function RestartAct({
   why,
   label,
   run,
-  lead,
+  runLessonCommand,
 }: {
   readonly act: string;
   readonly bots: number;
   readonly why: string;
   readonly label: string;
   readonly run: RunCommands;
-  readonly lead: RunLessonCommand;
+  readonly runLessonCommand: RunLessonCommand;
 }) {
   const [isRestarting, setRestarting] = useState(false);
   async function restart(): Promise<void> {
     setRestarting(true);
-    if (bots <= 0 || (await run("", { do: "addBots", count: bots }))) await lead("", { do: "act", id: act });
+    if (bots <= 0 || (await run("", { do: "addBots", count: bots })))
+      await runLessonCommand("", { do: "act", id: act });
     setRestarting(false);
   }
   return (
@@ -230,13 +241,13 @@ function ActList({
 function ActControls({
   act,
   teacher,
-  lead,
+  runLessonCommand,
   back,
   className = "",
 }: {
   readonly act: LessonSnapshot["act"];
   readonly teacher: TeacherSnapshot | null;
-  readonly lead: RunLessonCommand;
+  readonly runLessonCommand: RunLessonCommand;
   readonly back: (() => void) | null;
   readonly className?: string;
 }) {
@@ -251,10 +262,10 @@ function ActControls({
       )}
       {act !== null && teacher !== null && (
         <>
-          <button type="button" onClick={() => void lead("", { do: "act", id: act.id })}>
+          <button type="button" onClick={() => void runLessonCommand("", { do: "act", id: act.id })}>
             Restart act
           </button>
-          <button type="button" onClick={() => void lead("", { do: "skip" })}>
+          <button type="button" onClick={() => void runLessonCommand("", { do: "skip" })}>
             Skip act
           </button>
           <button
@@ -263,8 +274,8 @@ function ActControls({
             className="aria-pressed:font-strong aria-pressed:text-text"
             onClick={() =>
               void (teacher.isStopped
-                ? lead("The act's timer has resumed", { do: "go" })
-                : lead("The act's timer is paused", { do: "stop" }))
+                ? runLessonCommand("The act's timer has resumed", { do: "go" })
+                : runLessonCommand("The act's timer is paused", { do: "stop" }))
             }
           >
             Pause timer

@@ -19,7 +19,7 @@ export function NextButton({
         disabled={step === null}
         aria-disabled={step?.isGuarded}
         className="aria-disabled:opacity-70 flex min-h-18 min-w-0 flex-1 items-center justify-between gap-4 rounded-[1.625rem] bg-text px-5 text-left text-[2.125rem] lg:px-6 font-strong tracking-[-0.03em] text-canvas disabled:bg-sunken disabled:text-muted lg:min-h-24"
-        onClick={() => void step?.go()}
+        onClick={() => void step?.perform()}
       >
         <span className="shrink-0 leading-none">
           Next
@@ -33,7 +33,7 @@ export function NextButton({
           )}
         </span>
         <span className="min-w-0 text-right text-base leading-tight font-medium tracking-normal text-balance">
-          <span className="line-clamp-3 wrap-anywhere">{step?.words}</span>
+          <span className="line-clamp-3 wrap-anywhere">{step?.label}</span>
           {children}
         </span>
       </button>
@@ -52,8 +52,8 @@ export function AutoAdvanceCountdown({ pod, atMs }: { readonly pod: PodSnapshot;
 
 /** The label and handler of the Next button. */
 export type Step = {
-  readonly words: string;
-  readonly go: () => Promise<unknown>;
+  readonly label: string;
+  readonly perform: () => Promise<unknown>;
   /** Presses are ignored for the moment. */
   readonly isGuarded?: boolean;
 };
@@ -66,7 +66,7 @@ const guardMs = 700;
  * such a press was meant for the previous step.
  */
 export function useGuardedStep(step: Step | null, position: string): Step | null {
-  const [inFlight, setInFlight] = useState<{ readonly words: string; readonly position: string } | null>(
+  const [inFlight, setInFlight] = useState<{ readonly label: string; readonly position: string } | null>(
     null,
   );
   const [presses, setPresses] = useState(0);
@@ -79,12 +79,12 @@ export function useGuardedStep(step: Step | null, position: string): Step | null
   if (step === null) return null;
   const isGuarded = inFlight !== null || settled !== moment;
   return {
-    words: inFlight?.position === position ? `${inFlight.words}…` : step.words,
+    label: inFlight?.position === position ? `${inFlight.label}…` : step.label,
     isGuarded,
-    async go() {
+    async perform() {
       if (isGuarded) return;
-      setInFlight({ words: step.words, position });
-      await step.go();
+      setInFlight({ label: step.label, position });
+      await step.perform();
       setInFlight(null);
       setPresses((count) => count + 1);
     },
@@ -124,7 +124,7 @@ export function usePresenterKeys(next: Step | null, back: (() => void) | null): 
       event.preventDefault();
       if (event.repeat) return;
       if (isBack) steps.current.back?.();
-      else void steps.current.next?.go();
+      else void steps.current.next?.perform();
     }
     function blurClickedControl(event: MouseEvent): void {
       const clicked =

@@ -12,14 +12,14 @@ export type RunLessonCommand = (text: string, command: Command) => Promise<unkno
 
 type Pending = { readonly rerun: Rerun; readonly text: string; readonly command: Command };
 
-/** Returns `lead`, which sends a lesson command, and the confirmation dialog that it may open. */
+/** Returns `runLessonCommand`, which sends a lesson command, and the confirmation dialog that it may open. */
 export function useRerunWarning(
   lesson: LessonSnapshot | null,
   run: RunCommands,
-): { readonly lead: RunLessonCommand; readonly warning: ReactNode } {
+): { readonly runLessonCommand: RunLessonCommand; readonly warning: ReactNode } {
   const [pending, setPending] = useState<Pending | null>(null);
 
-  async function lead(text: string, command: Command): Promise<void> {
+  async function runLessonCommand(text: string, command: Command): Promise<void> {
     const rerun = lesson && rerunBy(command, lesson);
     if (rerun === null) await run(text, command);
     else setPending({ rerun, text, command });
@@ -33,7 +33,7 @@ export function useRerunWarning(
   }
 
   return {
-    lead,
+    runLessonCommand,
     warning: pending && <RerunWarning rerun={pending.rerun} onClose={(choice) => close(pending, choice)} />,
   };
 }

@@ -9,17 +9,19 @@ export function useLessonSteps(
   run: RunCommands,
   partition: (Step & { readonly cancel: () => void }) | null,
 ) {
-  const { lead, warning } = useRerunWarning(lesson, run);
+  const { runLessonCommand, warning } = useRerunWarning(lesson, run);
   const act = lesson?.act ?? null;
   const forward: Step = {
-    words: teacher?.next ?? "",
-    go: () => lead("", teacher?.isTakeawayNext ? { do: "takeaway", show: true } : { do: "next" }),
+    label: teacher?.next ?? "",
+    perform: () =>
+      runLessonCommand("", teacher?.isTakeawayNext ? { do: "takeaway", show: true } : { do: "next" }),
   };
-  const backward = () => void lead("", act?.showsTakeaway ? { do: "takeaway", show: false } : { do: "back" });
+  const backward = () =>
+    void runLessonCommand("", act?.showsTakeaway ? { do: "takeaway", show: false } : { do: "back" });
   const next = useGuardedStep(
     partition ?? (lesson === null || lesson.isOver ? null : forward),
     `${act?.id} ${act?.step} ${teacher?.next}`,
   );
   const back = partition?.cancel ?? (act !== null || lesson?.isOver ? backward : null);
-  return { next, back, lead, warning };
+  return { next, back, runLessonCommand, warning };
 }

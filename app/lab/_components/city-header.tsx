@@ -27,15 +27,15 @@ export function CityHeader({
 /** The icon for the student's own city, matching the map. The red `diverged` icon is used only if writes were lost. */
 export function ownMarkOf(view: RunningSeat): "primary" | "replica" | "learner" | "diverged" | "customer" {
   if (view.part === "customer") return "customer";
-  const ownSite = view.podPicture?.sites.find(({ id }) => id === view.site);
-  const hasLost = (view.podPicture?.figures.lostWrites ?? 0) > 0;
+  const ownSite = view.podSnapshot?.sites.find(({ id }) => id === view.site);
+  const hasLost = (view.podSnapshot?.figures.lostWrites ?? 0) > 0;
   if (ownSite?.status === "diverged" && hasLost) return "diverged";
   if (view.part === "site" && view.engine.role === "primary") return "primary";
   // With a single server, the other sites are its clients and not cluster members.
-  if (view.podPicture?.view.members.includes(view.site) === false) return "customer";
+  if (view.podSnapshot?.view.members.includes(view.site) === false) return "customer";
   return isNonVoting(view) ? "learner" : "replica";
 }
 
-function isNonVoting({ podPicture, site }: Pick<RunningSeat, "podPicture" | "site">): boolean {
-  return podPicture !== null && isLearner(site, podPicture.view);
+function isNonVoting({ podSnapshot, site }: Pick<RunningSeat, "podSnapshot" | "site">): boolean {
+  return podSnapshot !== null && isLearner(site, podSnapshot.view);
 }

@@ -89,14 +89,14 @@ export function CurrentScene({
     case "question": {
       const question = view.act?.question;
       if (question === null || question === undefined) return null;
-      const primary = view.podPicture?.view.primary ?? null;
+      const primary = view.podSnapshot?.view.primary ?? null;
       const primaryText =
         primary &&
-        `${primary === view.site ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podPicture)}`;
+        `${primary === view.site ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podSnapshot)}`;
       return (
         <Frame
           grows
-          tone={primary === view.site ? "leads" : "plain"}
+          tone={primary === view.site ? "primary" : "plain"}
           header={<CityHeader city={view.city} mark={primary === view.site ? null : ownMarkOf(view)} />}
           top={<QuestionHeadline question={question} leader={primaryText} />}
           footer={footer}

@@ -38,14 +38,14 @@ export function feedbackLines(
   const recentWrites = writes.slice(0, cut === null || isAway || isGrid ? 1 : 2).reverse();
   const lines = recentWrites.map((line, i) => {
     const isDuringPartition = cut !== null && cutSince !== null && line.startedAt >= cutSince;
-    const more = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
-    const only = singleServerOf(view.podPicture);
+    const detail = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
+    const singleServer = singleServerOf(view.podSnapshot);
     const feedback = describeOutcome(line, {
       me: view.site,
       nameOf,
-      only,
-      more,
-      primary: primaryTerm(view.podPicture),
+      singleServer,
+      detail,
+      primary: primaryTerm(view.podSnapshot),
       task: view.act?.task ?? null,
     });
     return i < recentWrites.length - 1 ? { ...feedback, isEarlier: true } : feedback;
@@ -63,15 +63,15 @@ function describeUnreachedSides({ outcome }: OpLine, { sides }: SeatPartition): 
 }
 
 const startingLine: FeedbackLine = {
-  look: "waiting",
+  icon: "waiting",
   text: "One moment",
-  more: "The cluster is starting.",
+  detail: "The cluster is starting.",
 };
 
 const serverUnreachableLine: FeedbackLine = {
-  look: "unknown",
+  icon: "unknown",
   text: "The lab server is unreachable",
-  more: "This page will reconnect automatically.",
+  detail: "This page will reconnect automatically.",
 };
 
 /** "Your 3rd vote"; null once the operation log has been truncated. */
@@ -111,9 +111,9 @@ type OutcomeContext = {
   readonly primary: string;
   readonly nameOf: NameOf;
   /** The server's site id in single-server mode. */
-  readonly only: string | null;
+  readonly singleServer: string | null;
   /** Second line for an acknowledged write. */
-  readonly more: string | null;
+  readonly detail: string | null;
   /** Null without a lesson. */
   readonly task: ActTask | null;
 };
@@ -121,21 +121,25 @@ type OutcomeContext = {
 /** Describes one operation's outcome to the student. */
 function describeOutcome(
   { op, outcome, tookMs }: OpLine,
-  { me, nameOf, only, more, task, primary }: OutcomeContext,
+  { me, nameOf, singleServer, detail, task, primary }: OutcomeContext,
 ): FeedbackLine {
-  if (outcome === null) return { look: "waiting", text: "Sending…", more: null };
+  if (outcome === null) return { icon: "waiting", text: "Sending…", detail: null };
   const took = tookMs === null ? "" : ` in ${formatDuration(tookMs)}`;
   switch (outcome.status) {
     case "ok": {
       const by = outcome.servedBy === me ? "here" : `by ${nameOf(outcome.servedBy)}`;
       if (op.f === "get")
-        return { look: "saved", text: `${shortValue(outcome.value, 60)}`, more: `Read ${by}${took}` };
-      return { look: "saved", text: describeAcknowledged(taskWriteOf(op, task), `${by}${took}`), more };
+        return { icon: "saved", text: `${shortValue(outcome.value, 60)}`, detail: `Read ${by}${took}` };
+      return { icon: "saved", text: describeAcknowledged(taskWriteOf(op, task), `${by}${took}`), detail };
     }
     case "fail":
-      return describeFailure(op, outcome, { me, nameOf, only, task, primary });
+      return describeFailure(op, outcome, { me, nameOf, singleServer, task, primary });
     case "unknown":
-      return { look: "unknown", text: `Not acknowledged${took}`, more: "It may or may not have been saved." };
+      return {
+        icon: "unknown",
+        text: `Not acknowledged${took}`,
+        detail: "It may or may not have been saved.",
+      };
   }
 }
 
@@ -151,21 +155,21 @@ export function nameOfWrite(op: Operation, task: ActTask | null): string {
 function describeFailure(
   op: Operation,
   { error, why, servedBy }: Exclude<Outcome, { status: "ok" }>,
-  { me, nameOf, only, task, primary }: Omit<OutcomeContext, "more">,
+  { me, nameOf, singleServer, task, primary }: Omit<OutcomeContext, "detail">,
 ): FeedbackLine {
   const consequence = describeConsequence(op, task);
   const isGone = error === "NO_PRIMARY" || error === "SITE_DOWN";
-  if (isGone && only !== null) {
-    const who = only === me ? "your city" : nameOf(only);
-    return { look: "refused", text: `Failed: ${who} is not responding`, more: consequence };
+  if (isGone && singleServer !== null) {
+    const who = singleServer === me ? "your city" : nameOf(singleServer);
+    return { icon: "refused", text: `Failed: ${who} is not responding`, detail: consequence };
   }
-  if (error === "SITE_DOWN") return { look: "refused", text: "Failed: the data centre is down", more: why };
+  if (error === "SITE_DOWN") return { icon: "refused", text: "Failed: the data centre is down", detail: why };
   if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)
-    return { look: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, more: consequence };
+    return { icon: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, detail: consequence };
   const reason = rejectionReasons(primary)[error];
   return reason === undefined
-    ? { look: "refused", text: "Rejected", more: why }
-    : { look: "refused", text: `Rejected: ${reason}`, more: consequence };
+    ? { icon: "refused", text: "Rejected", detail: why }
+    : { icon: "refused", text: `Rejected: ${reason}`, detail: consequence };
 }
 
 /** An operation in the task's terms: a line written, a seat booked, or an item put in or taken out of the cart. */

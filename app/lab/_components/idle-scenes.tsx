@@ -32,7 +32,7 @@ export function CrashedScene({
         <>
           <Headline>Your city is down.</Headline>
           <Subtext>
-            {singleServerOf(view.podPicture) === null
+            {singleServerOf(view.podSnapshot) === null
               ? "Watch how the cluster copes without it. "
               : "It held all the data, and there is no replica. "}
             {!mustWaitForAct && "It will restart with the data on its disk."}
@@ -80,7 +80,7 @@ export function PausedScene({
 
 /** Tells the student their city while they wait for the first act. */
 export function Lobby({ view }: { readonly view: RunningSeat }) {
-  const present = view.picture?.cities.filter(({ isHere }) => isHere) ?? [];
+  const present = view.snapshot?.cities.filter(({ isHere }) => isHere) ?? [];
   const presentCount = Math.max(1, present.length);
   const bots = present.filter(({ isBot }) => isBot).length;
   return (
@@ -125,7 +125,7 @@ export function LessonOver({ view }: { readonly view: RunningSeat }) {
       }
     >
       <MainLink
-        href={`/report/${view.lab.code}#${view.picture?.lesson?.reportToken ?? ""}&city=${view.site}`}
+        href={`/report/${view.lab.code}#${view.snapshot?.lesson?.reportToken ?? ""}&city=${view.site}`}
       >
         Open the report
       </MainLink>

@@ -44,7 +44,7 @@ export function OfflineHeadline({
       </>
     );
   const canSave = acceptsWritesOffline(view, task);
-  const isPartOfLesson = view.picture?.lesson?.act?.offlineForMs !== undefined;
+  const isPartOfLesson = view.snapshot?.lesson?.act?.offlineForMs !== undefined;
   return (
     <>
       <Headline size="lines">{`You’re offline.${canSave ? `\nKeep ${task.do === "vote" ? "voting" : "writing"}.` : ""}`}</Headline>
@@ -85,7 +85,7 @@ export function describeVoteMerge({ cast, lww, crdt }: NonNullable<ActResult["me
 
 /** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
 export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): string | null {
-  const { shows, result } = view.picture?.lesson?.acts.find(({ id }) => id === view.act?.id) ?? {};
+  const { shows, result } = view.snapshot?.lesson?.acts.find(({ id }) => id === view.act?.id) ?? {};
   if (shows === "merge" && result?.merges != null)
     return `${describeVoteMerge(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
   if (!wasOffline || view.part !== "site") return null;

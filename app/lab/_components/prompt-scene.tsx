@@ -21,16 +21,16 @@ export function PromptScene({
   readonly footer: ReactNode;
   readonly onAssist: () => void;
 }) {
-  const isPrimary = view.podPicture?.view.primary === view.site;
+  const isPrimary = view.podSnapshot?.view.primary === view.site;
   const unit = unitOfTask(view.act?.task.do);
   return (
     <Frame
-      tone={isPrimary ? "leads" : "sand"}
+      tone={isPrimary ? "primary" : "sand"}
       header={
         <CityHeader
           city={view.city}
           mark={null}
-          note={isPrimary ? <span className="capitalize">{primaryTerm(view.podPicture)}</span> : undefined}
+          note={isPrimary ? <span className="capitalize">{primaryTerm(view.podSnapshot)}</span> : undefined}
         />
       }
       top={

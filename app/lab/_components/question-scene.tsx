@@ -16,7 +16,7 @@ export function QuestionHeadline({
 }) {
   return (
     <>
-      <Headline isOwn>{question.ask}</Headline>
+      <Headline isAuthored>{question.ask}</Headline>
       <Subtext className="short:mt-2 short:text-base short:leading-tight">
         {leader !== null && `${leader}. `}
         {question.soon}

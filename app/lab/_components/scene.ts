@@ -35,7 +35,7 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   const prompt = view.act?.prompt;
   if (prompt === "close-tab" || prompt === "go-offline") return prompt;
   if (view.missedAct !== null) return "missed-act";
-  if (view.picture?.lesson?.isOver === true) return "lesson-over";
+  if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
   if (view.part === "waiting") return "lobby";
   const { act } = view;
   if (act !== null && act.step === "predict" && act.question !== null) return "question";
@@ -45,10 +45,10 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
 }
 
 /** The act whose takeaway the class is reading, unless this student must first reconnect or catch up. */
-export function actInTakeaway({ picture, act, offline, missedAct }: RunningSeat): ActSnapshot | undefined {
-  if (!picture?.lesson?.act?.showsTakeaway || act?.prompt || offline !== null || missedAct !== null)
+export function actInTakeaway({ snapshot, act, offline, missedAct }: RunningSeat): ActSnapshot | undefined {
+  if (!snapshot?.lesson?.act?.showsTakeaway || act?.prompt || offline !== null || missedAct !== null)
     return undefined;
-  return picture.lesson.acts.find(({ id, takeaway }) => id === act?.id && takeaway !== undefined);
+  return snapshot.lesson.acts.find(({ id, takeaway }) => id === act?.id && takeaway !== undefined);
 }
 
 export function unseenLosses({ lost }: RunningSeat, seen: Seen): readonly LostWrite[] {
@@ -67,7 +67,7 @@ function shownLosses(view: RunningSeat, seen: Seen): readonly LostWrite[] {
 }
 
 /** There is no partition, and any act is past its `break` step. */
-function isFaultOver({ act, podPicture }: RunningSeat): boolean {
-  const isConnected = podPicture === null || podPicture.sides.length === 0;
+function isFaultOver({ act, podSnapshot }: RunningSeat): boolean {
+  const isConnected = podSnapshot === null || podSnapshot.sides.length === 0;
   return isConnected && (act === null || act.step === "see" || act.step === "explain");
 }

@@ -19,13 +19,13 @@ export type SeatHistory = {
 /** Returns the same object if nothing has changed. */
 export function updateSeatHistory(
   past: SeatHistory | null,
-  { act, podPicture, offline }: RunningSeat,
+  { act, podSnapshot, offline }: RunningSeat,
 ): SeatHistory {
-  const of = `${act?.id} ${podPicture?.id}`;
+  const of = `${act?.id} ${podSnapshot?.id}`;
   const known = past?.of === of ? past : { of, leader: null, before: null, sides: [], wasOffline: false };
   const wasOffline = known.wasOffline || offline !== null;
-  const leader = podPicture?.view.primary ?? known.leader;
-  const sides = podPicture === null || podPicture.sides.length === 0 ? known.sides : podPicture.sides;
+  const leader = podSnapshot?.view.primary ?? known.leader;
+  const sides = podSnapshot === null || podSnapshot.sides.length === 0 ? known.sides : podSnapshot.sides;
   if (leader === known.leader && sides === known.sides && wasOffline === known.wasOffline) return known;
   return { of, leader, before: leader === known.leader ? known.before : known.leader, sides, wasOffline };
 }

@@ -22,11 +22,11 @@ import { useRedacted } from "./use-redacted";
 
 /** Takes the seat that the URL asks for. The fragment may name a seat to resume. */
 const openSeat = openOnce((code): Seat => {
-  const asked = new URLSearchParams(trimLink(location.search));
-  const site = asked.get("site");
-  const pod = asked.get("pod");
+  const query = new URLSearchParams(trimLink(location.search));
+  const site = query.get("site");
+  const pod = query.get("pod");
   const preference = { ...(site === null ? {} : { site }), ...(pod === null ? {} : { pod }) };
-  const seat = createSeat({ code, wish: preference });
+  const seat = createSeat({ code, preference });
   installSeatScript(seat);
   return seat;
 });
@@ -55,14 +55,14 @@ function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }
   }, [title]);
   switch (view.phase) {
     case "joining":
-      return <Joining code={code} trouble={view.trouble} />;
+      return <Joining code={code} retryingAfter={view.retryingAfter} />;
     case "refused":
       return <RefusedPage error={view.error} code={code} page="lab" />;
     case "over":
       return <OverPage why={view.why} code={code} />;
     case "running":
       return (
-        <LessonLanguage lang={view.picture?.lesson?.lang}>
+        <LessonLanguage lang={view.snapshot?.lesson?.lang}>
           <SeatView seat={seat} view={view} />
         </LessonLanguage>
       );
@@ -77,7 +77,13 @@ function roleOf(view: RunningSeat): string {
 }
 
 /** Shown while joining, including while the server is unreachable. */
-function Joining({ code, trouble = null }: { readonly code: string; readonly trouble?: ApiError | null }) {
+function Joining({
+  code,
+  retryingAfter = null,
+}: {
+  readonly code: string;
+  readonly retryingAfter?: ApiError | null;
+}) {
   return (
     <Frame
       header={<Wordmark className="text-words" />}
@@ -90,7 +96,9 @@ function Joining({ code, trouble = null }: { readonly code: string; readonly tro
               </>
             }
           >{`Joining ${code}`}</Headline>
-          <Subtext>{trouble?.message ?? "You are about to become a city. This takes a few seconds."}</Subtext>
+          <Subtext>
+            {retryingAfter?.message ?? "You are about to become a city. This takes a few seconds."}
+          </Subtext>
         </>
       }
     />
@@ -136,13 +144,13 @@ function OverPage({ why, code }: { readonly why: keyof typeof endMessages; reado
 }
 
 const Details = lazyComponent(async () => (await import("./preloaded-views")).Details);
-const CustomerDetails = lazyComponent(async () => (await import("./preloaded-views")).CustomerDetails);
+const ClientDetails = lazyComponent(async () => (await import("./preloaded-views")).ClientDetails);
 
 /** A running seat. The current scene stays mounted but hidden while Details is open. */
 function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
   const details = useDetails();
   usePreload(Details);
-  usePreload(CustomerDetails);
+  usePreload(ClientDetails);
   const [crashedByHand, setCrashedByHand] = useState(false);
   const seatTrackingCrashes = useMemo<Seat>(
     () => ({
@@ -158,7 +166,7 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   useEffect(() => {
     if (!isDown) setCrashedByHand(false);
   }, [isDown]);
-  const nameOf = namesOfClass(view.picture);
+  const nameOf = namesOfClass(view.snapshot);
   const hasDetails = details.isOpen && view.part !== "waiting";
   const request = requestOf(view);
   const lastRequest = useRef(request);
@@ -174,12 +182,12 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
           seat={seatTrackingCrashes}
           view={view}
           nameOf={nameOf}
-          asked={details.asked}
+          comparedKey={details.comparedKey}
           onClose={close}
         />
       )}
       {hasDetails && view.part === "customer" && (
-        <CustomerDetails view={view} nameOf={nameOf} onClose={close} />
+        <ClientDetails view={view} nameOf={nameOf} onClose={close} />
       )}
       <div hidden={hasDetails}>
         <CurrentScene
@@ -195,15 +203,15 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
 }
 
 /** Identifies a prompt that needs the student's attention. A new one closes Details. */
-function requestOf({ act, picture }: RunningSeat): string | null {
+function requestOf({ act, snapshot }: RunningSeat): string | null {
   if (act?.step === "predict" && act.question !== null) return "question";
-  return act?.prompt ?? (picture?.lesson?.act?.showsTakeaway ? "takeaway" : null);
+  return act?.prompt ?? (snapshot?.lesson?.act?.showsTakeaway ? "takeaway" : null);
 }
 
 type Details = {
   readonly isOpen: boolean;
   /** The key that Details was opened to compare, if any. */
-  readonly asked: string | null;
+  readonly comparedKey: string | null;
   readonly open: (key?: string) => void;
   readonly close: () => void;
 };
@@ -211,7 +219,7 @@ type Details = {
 /** Opening Details pushes a history entry, so that a phone's Back button closes it instead of leaving the lab. */
 function useDetails(): Details {
   const [isOpen, setOpen] = useState(false);
-  const [asked, setAsked] = useState<string | null>(null);
+  const [comparedKey, setAsked] = useState<string | null>(null);
   useEffect(() => {
     const onBack = () => setOpen(false);
     window.addEventListener("popstate", onBack);
@@ -219,7 +227,7 @@ function useDetails(): Details {
   }, []);
   return {
     isOpen,
-    asked,
+    comparedKey,
     open: useCallback((key) => {
       setAsked(key ?? null);
       history.pushState(null, "");

@@ -8,8 +8,8 @@ import { sideNameMidSentence } from "@/lib/protocol/format";
 import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./situation";
 
 /** Banner naming the sides that this city cannot reach. */
-export function PartitionBanner({ standing }: { readonly standing: CitySituation }) {
-  const cut = seatPartitionOf(standing);
+export function PartitionBanner({ situation }: { readonly situation: CitySituation }) {
+  const cut = seatPartitionOf(situation);
   if (cut === null) return null;
   const [first] = cut.others;
   if (first === undefined) return null;
@@ -23,13 +23,13 @@ export function PartitionBanner({ standing }: { readonly standing: CitySituation
 
 /** Headline for a city that is primary, partitioned or in an outage. Otherwise null, and the task provides one. */
 export function SituationHeadline({
-  standing,
+  situation,
   primary,
   before,
   isTight,
   nameOf,
 }: {
-  readonly standing: CitySituation;
+  readonly situation: CitySituation;
   /** What this cluster calls its primary: "leader" under consensus. */
   readonly primary: string;
   /** A sentence about the previous primary, if one is known. */
@@ -38,12 +38,12 @@ export function SituationHeadline({
   readonly isTight: boolean;
   readonly nameOf: NameOf;
 }) {
-  switch (standing.is) {
+  switch (situation.is) {
     case "plain":
       return null;
-    case "leads": {
-      if (standing.cut !== null) {
-        const { cities, name, canWrite } = standing.cut.mine;
+    case "primary": {
+      if (situation.cut !== null) {
+        const { cities, name, canWrite } = situation.cut.mine;
         // A side with one site is named after that city, however many clients it has.
         const isAlone = cities.some((city) => nameOf(city) === name);
         return (
@@ -75,10 +75,10 @@ export function SituationHeadline({
             </svg>
           )}
           <Headline className="mt-[min(1.625rem,2.6dvh)]">
-            {standing.alone ? "You are the server." : `You are the ${primary}.`}
+            {situation.alone ? "You are the server." : `You are the ${primary}.`}
           </Headline>
           <Subtext className="text-[1.3125rem]">
-            {standing.alone
+            {situation.alone
               ? "You hold all the data. There is no replica."
               : `${before === null ? "" : `${before} `}Every write now goes through you.`}
           </Subtext>
@@ -86,13 +86,13 @@ export function SituationHeadline({
       );
     }
     case "cut": {
-      const { sides, mine, others } = standing.cut;
+      const { sides, mine, others } = situation.cut;
       if (isServedAcross(mine)) return <Headline className="mt-4">{partitionHeadline(sides)}</Headline>;
       const otherSides = joinWithAnd(others.map(({ name }) => sideNameMidSentence(name)));
       return (
         <>
           <Headline className="mt-4">{`You are cut off from ${otherSides}.`}</Headline>
-          {!mine.canWrite && <Subtext>{describeBlockedSide(standing.cut)}</Subtext>}
+          {!mine.canWrite && <Subtext>{describeBlockedSide(situation.cut)}</Subtext>}
         </>
       );
     }
@@ -100,7 +100,7 @@ export function SituationHeadline({
       return (
         <>
           <Headline size="huge">Nobody can write.</Headline>
-          <Subtext>{`Keep trying. ${describeOutage(standing, primary, nameOf)}`}</Subtext>
+          <Subtext>{`Keep trying. ${describeOutage(situation, primary, nameOf)}`}</Subtext>
         </>
       );
   }
@@ -116,11 +116,11 @@ function describeBlockedSide({ mine, others, hasSite }: SeatPartition): string {
 
 /** Explains why nobody can write. */
 function describeOutage(
-  { only, next, noMajority }: Extract<CitySituation, { is: "dark" }>,
+  { singleServer, next, noMajority }: Extract<CitySituation, { is: "dark" }>,
   primary: string,
   nameOf: NameOf,
 ): string {
-  if (only !== null) return `${nameOf(only)} held all the data, and there is no standby.`;
+  if (singleServer !== null) return `${nameOf(singleServer)} held all the data, and there is no standby.`;
   if (noMajority !== null) return noMajority;
   return next === null
     ? `The cluster needs a working ${primary}.`

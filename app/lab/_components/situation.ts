@@ -17,17 +17,17 @@ export type SeatPartition = {
 export type CitySituation =
   | { readonly is: "plain" }
   /** This site is primary. `alone`: it is a single server with no replicas. */
-  | { readonly is: "leads"; readonly alone: boolean; readonly cut: SeatPartition | null }
+  | { readonly is: "primary"; readonly alone: boolean; readonly cut: SeatPartition | null }
   | { readonly is: "cut"; readonly cut: SeatPartition }
   /**
    * No site can write, on any side.
-   * `only`: the server, in single-server mode.
+   * `singleServer`: the server, in single-server mode.
    * `next`: a new primary that clients have not reached yet.
    * `noMajority`: why no leader can be elected, in the projector's wording.
    */
   | {
       readonly is: "dark";
-      readonly only: string | null;
+      readonly singleServer: string | null;
       readonly next: string | null;
       readonly noMajority: string | null;
     };
@@ -44,14 +44,14 @@ export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolea
   const cut = partitionSeenFrom(pod, city);
   // The primary role means nothing when every site accepts writes.
   if (isPrimary && mode !== "active-active" && mode !== "quorum")
-    return { is: "leads", alone: mode === "single", cut };
+    return { is: "primary", alone: mode === "single", cut };
   // The projector reports the same outage.
   if (pod.outage !== null && pod.outage.firstOkMs === null) {
     const next =
       cut === null ? pod.sites.find(({ id, status }) => id === pod.view.primary && status === "alive") : null;
     return {
       is: "dark",
-      only: singleServerOf(pod),
+      singleServer: singleServerOf(pod),
       next: next?.id ?? null,
       noMajority: describeNoMajority(pod),
     };
@@ -69,7 +69,7 @@ function partitionSeenFrom({ sides, sites }: SeatPod, city: SiteId): SeatPartiti
 
 /** Null without a partition, and during a total outage. */
 export function seatPartitionOf(situation: CitySituation): SeatPartition | null {
-  return situation.is === "cut" || situation.is === "leads" ? situation.cut : null;
+  return situation.is === "cut" || situation.is === "primary" ? situation.cut : null;
 }
 
 /** The phone's colour: dark if this city's side cannot write. */
@@ -77,8 +77,8 @@ export function toneOf(situation: CitySituation): Tone {
   switch (situation.is) {
     case "plain":
       return "plain";
-    case "leads":
-      return "leads";
+    case "primary":
+      return "primary";
     case "cut":
       return situation.cut.mine.canWrite ? toneOfSide(situation.cut.sides, situation.cut.mine) : "dark";
     case "dark":

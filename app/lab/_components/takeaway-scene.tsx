@@ -48,7 +48,7 @@ export function TakeawayScene({
       header={<CityHeader city={view.city} mark={isDown ? "dead" : ownMarkOf(view)} note="Takeaway" />}
       top={
         <>
-          <Headline isOwn markup={<WithTerms text={term} />} className="mt-[min(3.25rem,3dvh)]">
+          <Headline isAuthored markup={<WithTerms text={term} />} className="mt-[min(3.25rem,3dvh)]">
             {term}
           </Headline>
           <p {...langProps} className="mt-3 text-aside leading-[1.35] wide:mt-6 wide:text-section">
@@ -60,7 +60,7 @@ export function TakeawayScene({
               onClick={() => setShowsReceipt(true)}
               className="mt-4 flex min-h-12 items-center gap-3 rounded-2xl border-2 border-text px-4 text-start text-words font-semibold wide:mt-8 wide:w-fit"
             >
-              <FeedbackIcon look="lost" className="size-6 shrink-0" />
+              <FeedbackIcon icon="lost" className="size-6 shrink-0" />
               {`You lost ${formatCount(view.lostCount, unitOfTask(view.act?.task.do))}. Why?`}
             </button>
           )}

@@ -44,8 +44,8 @@ export function TaskScene({
   const cut = seatPartitionOf(situation);
   const cutSince = useSince(cut !== null);
   const shown = useTaskValue(seat, view, task);
-  useVibrateOnPromotion(situation.is === "leads");
-  const { say, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
+  useVibrateOnPromotion(situation.is === "primary");
+  const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);
   const { offline } = view;
   const comparison = comparisonOf(view, task.key, past.wasOffline);
@@ -57,11 +57,11 @@ export function TaskScene({
   return (
     <Frame
       tone={offline === null ? toneOf(situation) : "sand"}
-      banner={<PartitionBanner standing={situation} />}
+      banner={<PartitionBanner situation={situation} />}
       header={
         <CityHeader
           city={view.city}
-          mark={situation.is === "leads" || offline !== null ? null : ownMarkOf(view)}
+          mark={situation.is === "primary" || offline !== null ? null : ownMarkOf(view)}
           note={
             offline === null ? (
               (podName(view) ?? (cut?.mine.cities.length === 1 ? undefined : cut?.mine.name))
@@ -76,11 +76,11 @@ export function TaskScene({
           <OfflineHeadline view={view} task={task} onAssist={seat.assist} />
         ) : situation.is === "plain" ? (
           <>
-            <Headline isOwn={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
+            <Headline isAuthored={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
               {task.ask || "Watch the projector."}
             </Headline>
             {predictionText === null ? (
-              say !== null && !isStarting && <Subtext>{say}</Subtext>
+              hint !== null && !isStarting && <Subtext>{hint}</Subtext>
             ) : (
               <Subtext>{predictionText}</Subtext>
             )}
@@ -91,10 +91,10 @@ export function TaskScene({
         ) : (
           <>
             <SituationHeadline
-              standing={situation}
+              situation={situation}
               nameOf={nameOf}
-              primary={primaryTerm(view.podPicture)}
-              before={describePreviousPrimary(past, view.podPicture, nameOf)}
+              primary={primaryTerm(view.podSnapshot)}
+              before={describePreviousPrimary(past, view.podSnapshot, nameOf)}
               isTight={task.do !== "vote"}
             />
             {totalText !== null && <Subtext>{totalText}</Subtext>}
@@ -107,7 +107,7 @@ export function TaskScene({
         )
       }
       middle={middle}
-      beside={situation.is === "leads" ? undefined : beside}
+      beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
       {offline !== null && acceptsWritesOffline(view, task) ? (
@@ -122,7 +122,7 @@ export function TaskScene({
             task={task}
             nameOf={nameOf}
             value={shown.value}
-            onDo={(action) => void seat.perform(action)}
+            onAction={(action) => void seat.perform(action)}
           />
         )}
       </fieldset>
@@ -131,14 +131,14 @@ export function TaskScene({
 }
 
 /** With several pods, city names repeat, so show the pod id that the projector uses. */
-function podName({ act, picture, podPicture }: RunningSeat): string | undefined {
-  const isOneOfSeveral = (picture?.cities.length ?? 0) > (podPicture?.sites.length ?? 0);
-  return act === null && isOneOfSeveral ? podPicture?.id : undefined;
+function podName({ act, snapshot, podSnapshot }: RunningSeat): string | undefined {
+  const isOneOfSeveral = (snapshot?.cities.length ?? 0) > (podSnapshot?.sites.length ?? 0);
+  return act === null && isOneOfSeveral ? podSnapshot?.id : undefined;
 }
 
 /** Feedback on the student's prediction once the result is revealed; null if there is none. */
-function predictionFeedback({ act, picture }: RunningSeat): ReactNode {
-  const actSnapshot = picture?.lesson?.acts.find(({ id }) => id === act?.id);
+function predictionFeedback({ act, snapshot }: RunningSeat): ReactNode {
+  const actSnapshot = snapshot?.lesson?.acts.find(({ id }) => id === act?.id);
   if (act === null || act.answer === null || actSnapshot == null || actSnapshot.expected === null)
     return null;
   if (act.answer === actSnapshot.result?.truth) return "Your prediction was right.";
@@ -154,13 +154,13 @@ function predictionFeedback({ act, picture }: RunningSeat): ReactNode {
 
 /** Having no primary while an act's cluster is starting does not count as an outage. */
 function displayedSituation(
-  { podPicture, site, offline }: RunningSeat,
+  { podSnapshot, site, offline }: RunningSeat,
   isPrimary: boolean,
   isStarting: boolean,
 ): CitySituation {
   // An offline phone's last snapshot is stale.
   if (offline !== null) return { is: "plain" };
-  const situation = situationOf(podPicture, site, isPrimary);
+  const situation = situationOf(podSnapshot, site, isPrimary);
   return isStarting && situation.is === "dark" ? { is: "plain" } : situation;
 }
 
@@ -169,7 +169,7 @@ function displayedSituation(
  * it.
  */
 function needsPrompt({ do: action, ask }: ActTask, situation: CitySituation): boolean {
-  const canWrite = situation.is === "leads" || (situation.is === "cut" && situation.cut.mine.canWrite);
+  const canWrite = situation.is === "primary" || (situation.is === "cut" && situation.cut.mine.canWrite);
   return canWrite && ask !== "" && (action === "book" || action === "cart");
 }
 

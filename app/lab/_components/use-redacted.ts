@@ -4,7 +4,7 @@ import { createRedactor, type Redactor } from "@/lib/protocol/lab/redaction";
 import type { RunningSeat, SeatView } from "@/lib/session/view-model";
 
 /** Null while the teacher has removed nothing. */
-export function useRedactor(snapshot: RunningSeat["picture"]): Redactor | null {
+export function useRedactor(snapshot: RunningSeat["snapshot"]): Redactor | null {
   // Every update brings a new array, and the redactor's cache has to outlive it.
   const ids = snapshot?.removedText?.join() ?? "";
   return useMemo(() => (ids === "" ? null : createRedactor(ids.split(","))), [ids]);
@@ -12,13 +12,13 @@ export function useRedactor(snapshot: RunningSeat["picture"]): Redactor | null {
 
 /** Masks the text that the teacher has removed from a seat's view. */
 export function useRedacted(view: SeatView): SeatView {
-  const redactor = useRedactor(view.phase === "running" ? view.picture : null);
+  const redactor = useRedactor(view.phase === "running" ? view.snapshot : null);
   return useMemo(() => {
     if (redactor === null || view.phase !== "running") return view;
     const { within } = redactor;
     const own = { ops: within(view.ops), lost: within(view.lost), missedAct: within(view.missedAct) };
     if (view.part !== "site") return { ...view, ...own };
-    return { ...view, ...own, story: within(view.story), engine: redactEngine(view.engine, redactor) };
+    return { ...view, ...own, timeline: within(view.timeline), engine: redactEngine(view.engine, redactor) };
   }, [view, redactor]);
 }
 

@@ -3,6 +3,7 @@ import { type ReactNode, useMemo } from "react";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { AvailabilityStrip, availabilityLabel } from "@/app/_shared/player/availability-strip";
+import { minDowntimeMs } from "@/app/_shared/results/result-text";
 import { seconds } from "@/app/_shared/ui/format";
 import { quotable } from "@/app/_shared/ui/lesson-language";
 import type { Act } from "@/lib/lesson/schema";
@@ -53,7 +54,7 @@ export function TrialPanel({
           <AvailabilityStrip served={shown.served} className="h-11.5 w-full" />
           <p className="mt-1 text-caption text-muted">{availabilityLabel}</p>
           <p className="mt-3 text-words text-muted">
-            {shown.downMs < 100 ? (
+            {shown.downMs < minDowntimeMs ? (
               "No downtime"
             ) : (
               <>
@@ -69,7 +70,7 @@ export function TrialPanel({
             </button>
           </p>
           <div className="mt-3 h-42 overflow-hidden rounded-2xl bg-canvas text-note">
-            <WorldMap {...facts} room={padding} mark={0.6} />
+            <WorldMap {...facts} margins={padding} mark={0.6} />
           </div>
         </section>
       )}

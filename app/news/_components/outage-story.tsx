@@ -160,7 +160,7 @@ function Stage({
             Starting the simulation…
           </p>
         ) : (
-          <WorldMap {...facts} room={isWide ? widePadding : phonePadding} mark={0.8} />
+          <WorldMap {...facts} margins={isWide ? widePadding : phonePadding} mark={0.8} />
         )}
         {state !== null && <OutageCard outage={state.picture.outage} atMs={state.atMs} />}
       </div>

@@ -179,7 +179,7 @@ function OwnCitySummary({
   ));
   return (
     <div className="mt-6 flex items-center gap-4 text-[min(1.4375rem,5vw)] leading-snug tracking-[-0.015em] paper:mt-32 paper:w-[35.5rem] paper:self-end paper:justify-self-end print:text-field">
-      {saved > 0 && <FeedbackIcon look={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
+      {saved > 0 && <FeedbackIcon icon={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
       <p className="min-w-0">
         <label className="font-strong">
           You were{" "}

@@ -84,8 +84,8 @@ function describeLosslessAct(act: PlayedAct): string {
 
 /** The most common prediction; null if there were none. */
 export function topPredictionOf(counts: readonly number[] | null, answers: readonly string[]): string | null {
-  const most = Math.max(0, ...(counts ?? []));
-  return most === 0 ? null : (answers[(counts ?? []).indexOf(most)] ?? null);
+  const maxCount = Math.max(0, ...(counts ?? []));
+  return maxCount === 0 ? null : (answers[(counts ?? []).indexOf(maxCount)] ?? null);
 }
 
 /** Ungraded questions for discussion or written answers. */

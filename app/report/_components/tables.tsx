@@ -167,7 +167,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                   )}
                 >
                   {i === 2 && lostWrites > 0 && (
-                    <FeedbackIcon look="lost" className="mr-2 inline size-5 align-[-0.125em] max-sm:hidden" />
+                    <FeedbackIcon icon="lost" className="mr-2 inline size-5 align-[-0.125em] max-sm:hidden" />
                   )}
                   {value}
                 </td>

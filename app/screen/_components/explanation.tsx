@@ -55,12 +55,12 @@ function lostWriteTimeline({ site, aheadMs, beat }: FastClock, nameOf: NameOf): 
   const [fast, slow] = [nameOf(site), nameOf(beat.site)];
   return {
     moments: [
-      { who: fast, what: "real time", atMs: beat.byMs, hollow: true },
-      { who: slow, what: "lost", atMs: beat.atMs },
-      { who: fast, what: "timestamp", atMs: beat.byMs + aheadMs },
+      { who: fast, caption: "real time", atMs: beat.byMs, hollow: true },
+      { who: slow, caption: "lost", atMs: beat.atMs },
+      { who: fast, caption: "timestamp", atMs: beat.byMs + aheadMs },
     ],
-    ahead: `+${Math.round(aheadMs / 1000)} s`,
-    aloud: `${fast} wrote before ${slow}, but its fast clock gave the write a later timestamp.`,
+    arrowLabel: `+${Math.round(aheadMs / 1000)} s`,
+    altText: `${fast} wrote before ${slow}, but its fast clock gave the write a later timestamp.`,
   };
 }
 
@@ -69,12 +69,12 @@ function adjustedClockTimeline({ site, learned }: FastClock, nameOf: NameOf): Cl
   const [fast, slow] = [nameOf(site), nameOf(learned.site)];
   return {
     moments: [
-      { who: slow, what: "real time", atMs: learned.atMs, hollow: true },
-      { who: fast, what: "timestamp", atMs: learned.seenMs },
-      { who: slow, what: "just after", atMs: learned.seenMs },
+      { who: slow, caption: "real time", atMs: learned.atMs, hollow: true },
+      { who: fast, caption: "timestamp", atMs: learned.seenMs },
+      { who: slow, caption: "just after", atMs: learned.seenMs },
     ],
-    ahead: "adjusted",
-    aloud: `${slow} had seen ${fast}’s write, so it gave its own write a later timestamp.`,
+    arrowLabel: "adjusted",
+    altText: `${slow} had seen ${fast}’s write, so it gave its own write a later timestamp.`,
   };
 }
 
@@ -86,13 +86,13 @@ function voterGroupsOf(
 ): VoterSplit["parts"] | null {
   const voters = votersOf(view);
   const countVoters = (sites: readonly string[]) => voters.filter((site) => sites.includes(site)).length;
-  const liveGroup = (name: string, count: number) => ({ name, count, canDecide: count >= needed });
+  const liveGroup = (name: string, count: number) => ({ name, count, hasQuorum: count >= needed });
   if (sides.length > 0) return sides.map(({ name, sites }) => liveGroup(name, countVoters(sites)));
   const downCount = countVoters(gone);
   if (downCount === 0) return null;
   return [
     liveGroup("Running", voters.length - downCount),
-    { name: "Down", count: downCount, canDecide: false },
+    { name: "Down", count: downCount, hasQuorum: false },
   ];
 }
 
@@ -133,7 +133,7 @@ function QuorumOverlapDiagram({
         className="grid gap-x-5 gap-y-4 text-wall-says leading-tight"
         style={{ gridTemplateColumns: `repeat(${all}, minmax(0, 1fr))` }}
       >
-        <Bracket words={`Write to W = ${w}`} from={0} count={w} />
+        <Bracket label={`Write to W = ${w}`} from={0} count={w} />
         {Array.from({ length: all }, (_, i) => {
           const [isWritten, isRead] = [i < w, i >= all - r];
           return (
@@ -149,7 +149,7 @@ function QuorumOverlapDiagram({
             />
           );
         })}
-        <Bracket words={`Read from R = ${r}`} from={all - r} count={r} isBelow />
+        <Bracket label={`Read from R = ${r}`} from={all - r} count={r} isBelow />
       </div>
     </section>
   );
@@ -157,12 +157,12 @@ function QuorumOverlapDiagram({
 
 /** A labelled bracket above or below a range of replicas. */
 function Bracket({
-  words,
+  label,
   from,
   count,
   isBelow = false,
 }: {
-  readonly words: string;
+  readonly label: string;
   readonly from: number;
   readonly count: number;
   readonly isBelow?: boolean;
@@ -175,14 +175,14 @@ function Bracket({
       )}
       style={{ gridColumn: `${from + 1} / span ${count}` }}
     >
-      {words}
+      {label}
     </p>
   );
 }
 
 /** The groups into which a fault split the voters, and the quorum size. */
 type VoterSplit = {
-  readonly parts: readonly { readonly name: string; readonly count: number; readonly canDecide: boolean }[];
+  readonly parts: readonly { readonly name: string; readonly count: number; readonly hasQuorum: boolean }[];
   readonly needed: number;
 };
 
@@ -195,8 +195,8 @@ function MajorityDiagram({ parts, needed }: VoterSplit) {
         Quorum: {needed} of {all} must agree
       </h2>
       <ul className="grid grid-cols-[max-content_1fr] items-center gap-x-10 gap-y-5 text-[3.5rem] leading-none">
-        {parts.map(({ name, count, canDecide }) => (
-          <li key={name} className={cx("contents", canDecide ? "font-strong" : "text-muted")}>
+        {parts.map(({ name, count, hasQuorum }) => (
+          <li key={name} className={cx("contents", hasQuorum ? "font-strong" : "text-muted")}>
             <span>{name}</span>
             <span className="flex items-center gap-4">
               {Array.from({ length: count }, (_, i) => (
@@ -206,7 +206,7 @@ function MajorityDiagram({ parts, needed }: VoterSplit) {
                   aria-hidden="true"
                   className={cx(
                     "size-14 shrink-0 rounded-full",
-                    canDecide ? "bg-replica" : "border-5 border-outline",
+                    hasQuorum ? "bg-replica" : "border-5 border-outline",
                   )}
                 />
               ))}

@@ -37,7 +37,7 @@ export function FailoverResult({
   const headline = resultHeadline(act, result, { unit, unitOfAll: unitWithTraffic(lab), nameOf, isQuorum });
   const failovers = failoversToShow(lab, act);
   const voterSplit = voterSplitOf(result, pod);
-  const hasNoMajority = voterSplit?.parts.every(({ canDecide }) => !canDecide) === true;
+  const hasNoMajority = voterSplit?.parts.every(({ hasQuorum }) => !hasQuorum) === true;
   const explanation = explanationOf(act, result, pod, nameOf);
   const primaryName = pod === null ? null : primaryCityNameOf(pod);
   const spans = isAboutWriteLatency(act.asks, result, isQuorum)
@@ -59,7 +59,7 @@ export function FailoverResult({
             <FailoverTimes failovers={failovers} nameOf={nameOf} />
           ) : (
             <DowntimeBar
-              spans={hasNoMajority ? [{ ms: result.downMs, words: "without a majority" }] : spans}
+              spans={hasNoMajority ? [{ ms: result.downMs, label: "without a majority" }] : spans}
             />
           )}
           <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
@@ -90,13 +90,13 @@ export function FailoverResult({
 
 const tones = ["border-outage", "border-muted/75", "border-outline/70", "border-outline/40"] as const;
 
-type Span = { readonly ms: number; readonly words: string };
+type Span = { readonly ms: number; readonly label: string };
 
 /** Splits the downtime into failover phases, or returns a single span if there was no failover. */
 function downtimeSpansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
   const { downMs, phases } = result;
   if (downMs < minDowntimeMs) return [];
-  if (result.isStillDown) return [{ ms: downMs, words: "and nobody can write yet" }];
+  if (result.isStillDown) return [{ ms: downMs, label: "and nobody can write yet" }];
   if (phases === null) {
     const [gone, ...others] = result.gone ?? [];
     const isBack =
@@ -104,14 +104,14 @@ function downtimeSpansOf(result: ActResult, unit: string, nameOf: NameOf): reado
       others.length === 0 &&
       result.leaderChanges === 0 &&
       !result.missing?.includes(gone);
-    return [{ ms: downMs, words: isBack ? `until ${nameOf(gone)} was back` : "until writes resumed" }];
+    return [{ ms: downMs, label: isBack ? `until ${nameOf(gone)} was back` : "until writes resumed" }];
   }
   const reroutingMs = reroutingDelayMs(result);
   return [
-    { ms: phases.noticedMs, words: "detection" },
-    { ms: phases.decidedMs, words: "promotion" },
-    { ms: phases.savedMs, words: `first ${unit} saved` },
-    ...(reroutingMs === null ? [] : [{ ms: reroutingMs, words: "rerouting clients" }]),
+    { ms: phases.noticedMs, label: "detection" },
+    { ms: phases.decidedMs, label: "promotion" },
+    { ms: phases.savedMs, label: `first ${unit} saved` },
+    ...(reroutingMs === null ? [] : [{ ms: reroutingMs, label: "rerouting clients" }]),
   ];
 }
 
@@ -120,14 +120,14 @@ function DowntimeBar({ spans }: { readonly spans: readonly Span[] }) {
   if (spans.length === 0) return null;
   return (
     <ol className="in-turn flex gap-3 portrait:flex-wrap portrait:gap-y-8" style={staggerDelay(2)}>
-      {spans.map(({ ms, words }, i) => (
+      {spans.map(({ ms, label }, i) => (
         <li
-          key={words}
+          key={label}
           style={{ flexGrow: Math.max(1, ms) }}
           className={`min-w-max basis-0 border-t-[3.25rem] pt-4 whitespace-nowrap not-last:pr-6 ${tones[i]}`}
         >
           <b className="block font-strong text-[4.125rem] leading-[1.02] tracking-[-0.04em]">{seconds(ms)}</b>
-          {words}
+          {label}
         </li>
       ))}
     </ol>

@@ -49,7 +49,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
           cities={cities}
           links={links}
           sides={sides}
-          room={{
+          margins={{
             ...mapMargins,
             ...(isPartitioned && { top: 6.3 }),
             ...(showsJoinPanel && { left: joinPanelMargin }),

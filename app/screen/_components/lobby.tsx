@@ -16,7 +16,9 @@ const highlightMs = 2600;
 export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
   const { cities } = mapModelOf(lab.cities, null);
   const newestId = useNewest(lab);
-  const shown = cities.map((city): MapCity => (city.id === newestId ? { ...city, isNews: true } : city));
+  const shown = cities.map(
+    (city): MapCity => (city.id === newestId ? { ...city, isHighlighted: true } : city),
+  );
   const hasBots = cities.some(({ isBot }) => isBot);
   return (
     <ProjectorFrame isLong>
@@ -27,7 +29,7 @@ export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
             {headline(cities.length)}
           </h1>
           <div className="absolute inset-0 -bottom-8 [mask-composite:intersect] [mask-image:linear-gradient(to_right,transparent,black_8%),linear-gradient(to_top,transparent_2%,black_12%)] portrait:static portrait:h-200">
-            <WorldMap cities={shown} links={[]} room={mapMargins} mark={0.75} isLit />
+            <WorldMap cities={shown} links={[]} margins={mapMargins} mark={0.75} isLit />
           </div>
           <ScreenReaderCities cities={cities} />
         </section>

@@ -42,19 +42,19 @@ export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly 
             <StaggeredLines lines={lines} />
           </h1>
           <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
-            <RuleColumn name="Last-write-wins" words={lwwCaption(merges)}>
+            <RuleColumn name="Last-write-wins" label={lwwCaption(merges)}>
               {rows.map((side, i) => (
                 <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
               ))}
             </RuleColumn>
-            <RuleColumn name="CRDT" words={crdtCaption(merges)}>
+            <RuleColumn name="CRDT" label={crdtCaption(merges)}>
               {rows.map((side, i) => (
                 <Votes key={side.name} cast={side.cast} kept={side.cast} widest={widest} tone={toneOf(i)} />
               ))}
             </RuleColumn>
             <RuleColumn
               name="Siblings"
-              words={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
+              label={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
             >
               {merges.siblings.slice(0, maxRows).map((count, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
@@ -110,11 +110,11 @@ function lwwCaption({ cast, lww, bySide }: Merges): string {
 
 function RuleColumn({
   name,
-  words,
+  label,
   children,
 }: {
   readonly name: string;
-  readonly words: string;
+  readonly label: string;
   readonly children: React.ReactNode;
 }) {
   return (
@@ -123,7 +123,7 @@ function RuleColumn({
       <div aria-hidden="true" className="my-4.5 grid gap-1.75">
         {children}
       </div>
-      <p className="text-wall-city leading-tight">{words}</p>
+      <p className="text-wall-city leading-tight">{label}</p>
     </div>
   );
 }
@@ -132,7 +132,7 @@ function RuleColumn({
 function Votes({
   cast,
   kept,
-  widest: most,
+  widest,
   tone,
   isLow = false,
 }: {
@@ -144,8 +144,8 @@ function Votes({
 }) {
   const height = isLow ? "h-7.5" : "h-11.5";
   const lostClass = "border-4 border-dashed border-diverged";
-  if (most > 20) {
-    const share = (count: number) => ({ width: `${(count / most) * 100}%` });
+  if (widest > 20) {
+    const share = (count: number) => ({ width: `${(count / widest) * 100}%` });
     return (
       <div className="flex gap-1">
         <i style={share(kept)} className={`${height} rounded-lg ${tone} ${kept === 0 ? "hidden" : ""}`} />
@@ -159,7 +159,7 @@ function Votes({
   return (
     <div
       className="grid gap-1.75"
-      style={{ gridTemplateColumns: `repeat(${Math.max(14, most)}, minmax(0, 1fr))` }}
+      style={{ gridTemplateColumns: `repeat(${Math.max(14, widest)}, minmax(0, 1fr))` }}
     >
       {Array.from({ length: cast }, (_, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.

@@ -67,13 +67,13 @@ export function Outage(props: OutageProps) {
   // If a partition leaves no majority, the leader has not failed: its own side can still reach it.
   const isSplitWithoutMajority = noMajority !== null && pod.sides.length > 0;
   const shown = cities.map(({ label: _, ...city }): MapCity => {
-    if (city.id === newPrimary?.id) return { ...city, label: `${city.name} (${term})`, isNews: true };
+    if (city.id === newPrimary?.id) return { ...city, label: `${city.name} (${term})`, isHighlighted: true };
     if (city.id !== oldPrimary?.id || newPrimary !== undefined || isSplitWithoutMajority) return city;
     return {
       ...city,
       state: "dead",
       label: `${city.name} ${isUnreachable ? "is unreachable" : isGone ? "is down" : "is silent"}`,
-      isNews: true,
+      isHighlighted: true,
     };
   });
   const links = cities.flatMap(({ id, state }): MapLink | [] =>
@@ -83,7 +83,7 @@ export function Outage(props: OutageProps) {
     id === oldPrimary.id ||
     state === "dead"
       ? []
-      : { from: id, to: oldPrimary.id, look: "waits" },
+      : { from: id, to: oldPrimary.id, kind: "waiting" },
   );
   const failoverText =
     noAutoFailoverText[pod.view.cluster.failover] ??
@@ -117,7 +117,7 @@ export function Outage(props: OutageProps) {
           <WorldMap
             cities={shown}
             links={links}
-            room={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
+            margins={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
             foot={
               <ActFooter
                 lab={lab}
@@ -155,9 +155,9 @@ export function SingleServerOutage(props: OutageProps) {
         <WorldMap
           cities={cities}
           links={links}
-          room={{ top: 5.6, right: 2.7, bottom: 3, left: 2.7 }}
+          margins={{ top: 5.6, right: 2.7, bottom: 3, left: 2.7 }}
           mark={0.36}
-          hole={{ city: server?.id ?? "", value, unit, words: "nobody can write" }}
+          outageMark={{ city: server?.id ?? "", value, unit, label: "nobody can write" }}
           head={<Headline>{`Everything was in ${server?.city}.`}</Headline>}
           foot={
             <ActFooter

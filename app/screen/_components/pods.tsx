@@ -62,7 +62,7 @@ function PodPanel({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSn
         </span>
       </h2>
       <div className="min-h-0 flex-1 text-section portrait:h-120 portrait:flex-none">
-        <WorldMap cities={cities} links={links} sides={sides} room={mapMargins} />
+        <WorldMap cities={cities} links={links} sides={sides} margins={mapMargins} />
       </div>
       <ScreenReaderCities cities={cities} />
     </section>

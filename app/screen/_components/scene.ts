@@ -16,9 +16,9 @@ export type Scene =
   /** No write succeeds anywhere. */
   | { readonly show: "outage"; readonly pod: PodSnapshot; readonly outage: Outage }
   /** An outage of a single server that has clients. */
-  | { readonly show: "customers"; readonly pod: PodSnapshot; readonly outage: Outage }
-  | { readonly show: "rift"; readonly pod: PodSnapshot }
-  | { readonly show: "calm"; readonly pod: PodSnapshot }
+  | { readonly show: "single-server-outage"; readonly pod: PodSnapshot; readonly outage: Outage }
+  | { readonly show: "partition"; readonly pod: PodSnapshot }
+  | { readonly show: "connected"; readonly pod: PodSnapshot }
   | { readonly show: "failover" | "merge"; readonly act: ActSnapshot; readonly pod: PodSnapshot | null }
   | { readonly show: "takeaway"; readonly act: ActSnapshot; readonly takeaway: Takeaway }
   | { readonly show: "systems"; readonly acts: readonly ActSnapshot[] }
@@ -81,9 +81,9 @@ function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
   if (isShown) {
     const isOneServer = pod.sites.filter(({ status }) => status !== "empty").length === 1;
     const hasClients = cities.some(({ part, isHere }) => part === "customer" && isHere);
-    return { show: isOneServer && hasClients ? "customers" : "outage", pod, outage };
+    return { show: isOneServer && hasClients ? "single-server-outage" : "outage", pod, outage };
   }
-  return { show: pod.sides.length > 0 ? "rift" : "calm", pod };
+  return { show: pod.sides.length > 0 ? "partition" : "connected", pod };
 }
 
 function resultScene(act: ActSnapshot, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {

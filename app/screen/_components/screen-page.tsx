@@ -40,8 +40,8 @@ export function ScreenPage({
       return <LabEnded />;
     case "open":
       return (
-        <LessonLanguage lang={view.picture.lesson?.lang}>
-          <ScreenView lab={view.picture} server={view.server} origin={joinOrigin} />
+        <LessonLanguage lang={view.snapshot.lesson?.lang}>
+          <ScreenView lab={view.snapshot} server={view.server} origin={joinOrigin} />
         </LessonLanguage>
       );
     default:

@@ -75,10 +75,10 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
       return <CustomMergeResult lab={lab} act={scene.act} merged={scene.merged} />;
     case "outage":
       return <Outage lab={lab} pod={scene.pod} outage={scene.outage} />;
-    case "customers":
+    case "single-server-outage":
       return <SingleServerOutage lab={lab} pod={scene.pod} outage={scene.outage} />;
-    case "rift":
-    case "calm":
+    case "partition":
+    case "connected":
       return <LiveMap lab={lab} pod={scene.pod} />;
     case "failover":
       return <FailoverResult lab={lab} act={scene.act} pod={scene.pod} />;
@@ -101,11 +101,11 @@ function announcementOf(scene: Scene, lab: LabSnapshot): string {
     case "by-hand":
       return requestLines(scene.step, namesOfClass(lab)).join(" ");
     case "outage":
-    case "customers":
+    case "single-server-outage":
       return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
-    case "rift":
+    case "partition":
       return partitionHeadline(scene.pod.sides);
-    case "calm":
+    case "connected":
       return connectedHeadline(scene.pod, lab.cities);
     case "systems":
       return systemsHeadline(scene.acts);

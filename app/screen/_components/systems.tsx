@@ -36,12 +36,12 @@ export function Systems({
   const allActs = lab.lesson?.acts ?? [];
   const token = lab.lesson?.isOver === true ? lab.lesson.reportToken : undefined;
   const nameOf = rowNameOf(acts);
-  const hasSpeed = comparesLatency(acts);
+  const showsLatency = comparesLatency(acts);
   const columns = [
     waitColumnLabel(acts),
     "writes lost",
     "stale reads",
-    hasSpeed ? "write latency" : "conflicts",
+    showsLatency ? "write latency" : "conflicts",
   ];
   const newest = lab.lesson?.act == null ? acts.at(-1) : allActs[lab.lesson.act.index];
   const first = Math.max(0, acts.findIndex(({ id }) => id === newest?.id) + 1 - maxRows);
@@ -84,7 +84,7 @@ export function Systems({
                   key={act.id}
                   act={act}
                   name={nameOf(act)}
-                  hasSpeed={hasSpeed}
+                  showsLatency={showsLatency}
                   nth={allActs.indexOf(act) + 1}
                   isNew={act.id === newest?.id}
                   style={row}
@@ -114,14 +114,14 @@ function ReportCode({ url }: { readonly url: string }) {
 function Row({
   act,
   name,
-  hasSpeed,
+  showsLatency,
   nth,
   isNew,
   style,
 }: {
   readonly act: ActSnapshot;
   readonly name: string;
-  readonly hasSpeed: boolean;
+  readonly showsLatency: boolean;
   readonly nth: number;
   readonly isNew: boolean;
   readonly style: { readonly height: string };
@@ -140,7 +140,7 @@ function Row({
     { value: down, text: down === 0 ? "0" : down.toFixed(1), isLoss: false },
     { value: result.lostWrites, text: lost, isLoss: result.lostWrites > 0 },
     { value: result.staleReads, text: String(result.staleReads), isLoss: false },
-    hasSpeed
+    showsLatency
       ? {
           value: hasSlowWrites(result) ? latencyMs : 0,
           text: `${(latencyMs / 1000).toFixed(latencyMs < 95 ? 2 : 1)} s`,

@@ -12,23 +12,28 @@ export const apiErrorSchema = z.object({
 });
 export const errorBodySchema = z.object({ error: apiErrorSchema });
 
-/** A request to resume a seat (`old`) or take a free one. `wish` is the preferred site or pod. */
+/** A request to resume a seat (`old`) or take a free one. */
 export type Claim = {
   readonly code: string;
   readonly old: SeatSecret | null;
   /** Seats of this browser that may be resumed if no live tab is using them. */
   readonly held: readonly SeatSecret[];
-  readonly wish: { readonly site?: string; readonly pod?: string };
+  readonly preference: { readonly site?: string; readonly pod?: string };
 };
 
 /** A claimed seat together with its assignment to a site. */
 export type SiteClaim = Omit<ClaimReply, "place"> & Extract<SeatAssignment, { readonly part: "site" }>;
 
 /** Claims a seat over HTTP. Returns the retryable `UNAVAILABLE` if the server cannot be reached. */
-export async function claimSeat({ code, old, held, wish }: Claim): Promise<Result<ClaimReply, ApiError>> {
+export async function claimSeat({
+  code,
+  old,
+  held,
+  preference,
+}: Claim): Promise<Result<ClaimReply, ApiError>> {
   const credentialsOf = ({ seatId, secret }: SeatSecret) => ({ seatId, secret });
   const body = {
-    ...wish,
+    ...preference,
     ...(old && credentialsOf(old)),
     ...(held.length > 0 && { held: held.slice(-limits.sitesPerPod).map(credentialsOf) }),
   };

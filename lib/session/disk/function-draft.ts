@@ -6,7 +6,7 @@ const slotOf = (seatId: string) => `function:${seatId}`;
 
 /** Stores the student's draft merge function. Called on every keystroke, because the tab may reload at any time. */
 export function saveFunctionDraft(seatId: string, act: string, code: string): void {
-  tabMemory.keep(slotOf(seatId), JSON.stringify({ act, code }));
+  tabMemory.save(slotOf(seatId), JSON.stringify({ act, code }));
 }
 
 /** This tab's draft for the act, or null. */

@@ -21,7 +21,7 @@ type PageOwner = Pick<SiteClaim, "seatId" | "disk">;
  * storage is full, the text is recovered from peers.
  */
 export function storePages({ seatId, disk }: PageOwner, pages: StoredPages): void {
-  tabMemory.keep(slotOf(seatId), JSON.stringify({ disk, pages }));
+  tabMemory.save(slotOf(seatId), JSON.stringify({ disk, pages }));
 }
 
 /** Returns the stored pages and clears them, since they soon become stale. */

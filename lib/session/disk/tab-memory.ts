@@ -8,7 +8,7 @@ export const tabMemory = {
     }
   },
   /** Returns false if the value will not survive a reload. */
-  keep(name: string, text: string): boolean {
+  save(name: string, text: string): boolean {
     fallback.set(name, text);
     try {
       sessionStorage.setItem(storageKey(name), text);

@@ -20,7 +20,7 @@ type VaultDb = DBSchema & { seats: { key: string; value: SeatSecret } };
  */
 export type Vault = {
   readonly find: (seatId: string) => Promise<SeatSecret | null>;
-  readonly keep: (seat: SeatSecret) => Promise<void>;
+  readonly save: (seat: SeatSecret) => Promise<void>;
   readonly forget: (seatId: string) => Promise<void>;
   readonly all: () => Promise<readonly SeatSecret[]>;
 };
@@ -49,7 +49,7 @@ export function createVault(): Vault {
         const seat = seatSecretSchema.safeParse(await db.get("seats", seatId));
         return seat.success ? seat.data : null;
       }),
-    keep: (seat) => withDb(undefined, async (db) => void (await db.put("seats", seat))),
+    save: (seat) => withDb(undefined, async (db) => void (await db.put("seats", seat))),
     forget: (seatId) => withDb(undefined, (db) => db.delete("seats", seatId)),
     all: () =>
       withDb<readonly SeatSecret[]>([], async (db) => {

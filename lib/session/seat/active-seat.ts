@@ -16,7 +16,7 @@ import type { PageHost } from "./page-host";
 import { seatViewOf, stateOf, whyNoWrite } from "./view";
 
 /** A claimed seat, active until it is revoked or the page closes. */
-export type ActiveSeat = Omit<Seat, "store" | "look" | "close"> & {
+export type ActiveSeat = Omit<Seat, "store" | "currentView" | "close"> & {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
   readonly visibility: (hidden: boolean) => void;
@@ -43,48 +43,48 @@ export function createActiveSeat(
   events: ActiveSeatEvents,
 ): ActiveSeat {
   const { onChange, onOver, onRefused } = events;
-  const news = createSeatFeed(onChange);
+  const feed = createSeatFeed(onChange);
   let left = false;
   let latestAnswer = 0;
 
   const handlers: ConnectionEvents = {
-    ...news.hears,
+    ...feed.handlers,
     onOver,
     onRefused,
-    onPlaced({ incarnation, place, isCaughtUp }) {
-      if (isSameAssignment(place, here.place) && incarnation === connection.auth().incarnation) return;
-      here.leave();
-      if (isCaughtUp === true && here.place.part !== "waiting") missedActs.forget(here.place.pod);
-      missedActs.moved(place, here.site?.flushTrace());
+    onAssigned({ incarnation, place, isCaughtUp }) {
+      if (isSameAssignment(place, assigned.place) && incarnation === connection.auth().incarnation) return;
+      assigned.leave();
+      if (isCaughtUp === true && assigned.place.part !== "waiting") missedActs.forget(assigned.place.pod);
+      missedActs.recordAssignment(place, assigned.site?.flushTrace());
       connection.closeSite();
-      news.clearTimeline();
+      feed.clearTimeline();
       connection.setIncarnation(incarnation);
-      here = enterAssignment(place);
+      assigned = enterAssignment(place);
       onChange();
     },
     onVersion(version) {
-      const afterMs = here.place.part === "site" ? here.place.index * reloadStaggerMs : 0;
+      const afterMs = assigned.place.part === "site" ? assigned.place.index * reloadStaggerMs : 0;
       followUpgrade(version, { afterMs, isConnected: connection.connected });
     },
-    onPeers: (peers) => here.hears.onPeers(peers),
-    onFaults: (faults, confirm) => here.hears.onFaults(faults, confirm),
-    onSignal: (signal) => here.hears.onSignal(signal),
-    onInspect: () => here.hears.onInspect(),
-    onCoordination: (message) => here.hears.onCoordination(message),
-    onEdge: (request, answer) => here.hears.onEdge(request, answer),
-    onOperate: (order, done) => here.hears.onOperate(order, done),
+    onPeers: (peers) => assigned.handlers.onPeers(peers),
+    onFaults: (faults, confirm) => assigned.handlers.onFaults(faults, confirm),
+    onSignal: (signal) => assigned.handlers.onSignal(signal),
+    onInspect: () => assigned.handlers.onInspect(),
+    onCoordination: (message) => assigned.handlers.onCoordination(message),
+    onEdge: (request, answer) => assigned.handlers.onEdge(request, answer),
+    onCommand: (command, done) => assigned.handlers.onCommand(command, done),
   };
   const connection = createSeatConnection(claim, handlers);
   const missedActs = createMissedActs(connection, events.unsettled, onChange);
-  missedActs.moved(claim.place);
-  let here = enterAssignment(claim.place);
+  missedActs.recordAssignment(claim.place);
+  let assigned = enterAssignment(claim.place);
   const presenter = createSeatPresenter({
     claim,
     freshSeat,
-    news,
+    feed,
     connection,
     missedActs,
-    here: () => here,
+    assigned: () => assigned,
     onChange,
   });
   const stopReports = every(connection.timing, reportEveryMs, presenter.report);
@@ -93,22 +93,31 @@ export function createActiveSeat(
 
   function enterAssignment(place: SeatAssignment): AssignedSeat {
     const { openDisk } = events;
-    const onCalm = () => presenter.report();
-    return createAssignedSeat({ seat: claim, place, connection, news, openDisk, onOver, onCalm, onChange });
+    const onResponsive = () => presenter.report();
+    return createAssignedSeat({
+      seat: claim,
+      place,
+      connection,
+      feed,
+      openDisk,
+      onOver,
+      onResponsive,
+      onChange,
+    });
   }
 
   return {
     view: presenter.view,
-    run: (op, context) => here.operations.run(op, context),
+    run: (op, context) => assigned.operations.run(op, context),
     async perform(action) {
       const task = presenter.view()?.act?.task;
       if (task === undefined)
         return { ...unserved("fail", "BAD_OPERATION", "There is no task right now."), tookMs: 0 };
-      return here.operations.run(operationOf(action, task.key, claim.site));
+      return assigned.operations.run(operationOf(action, task.key, claim.site));
     },
     async answer(index) {
       const openQuestion = () => {
-        const act = news.picture()?.lesson?.act;
+        const act = feed.snapshot()?.lesson?.act;
         return act?.question && act.step === "predict" ? act.id : null;
       };
       const act = openQuestion();
@@ -116,14 +125,14 @@ export function createActiveSeat(
       latestAnswer = index;
       // A phone that has just woken up may still be reconnecting.
       const giveUpAt = connection.timing.now() + answerRetryMs;
-      return connection.untilAnswered(async () =>
+      return connection.retryUntilAnswered(async () =>
         openQuestion() === act && connection.timing.now() < giveUpAt
           ? connection.answer(act, latestAnswer)
           : false,
       );
     },
     assist() {
-      const step = news.picture()?.lesson?.act?.byHand;
+      const step = feed.snapshot()?.lesson?.act?.byHand;
       if (step !== undefined) connection.assist(step.do);
     },
     dismissMissedAct: missedActs.dismiss,
@@ -131,24 +140,24 @@ export function createActiveSeat(
       const act = presenter.view()?.act;
       return act == null ? false : ((await connection.tried(act.id, tried)) ?? false);
     },
-    crash: async (disk) => here.site?.orders.crash(disk),
-    restart: async () => here.site?.orders.restart(),
+    crash: async (disk) => assigned.site?.controls.crash(disk),
+    restart: async () => assigned.site?.controls.restart(),
     rejoin: async () => {
       const decided = await connection.rejoin();
       return decided === null ? "The lab server is not responding." : decided.refused;
     },
-    dismissDiscarded: () => here.site?.process()?.running()?.runtime.dismissDiscarded(),
+    dismissDiscarded: () => assigned.site?.process()?.running()?.runtime.dismissDiscarded(),
     openPage: () => presenter.editable()?.open(),
     pageDocument: () => presenter.editable()?.document() ?? null,
     writeLwwPage: (text) => presenter.editable()?.writeLww(text),
     visibility: (hidden) => {
-      here.site?.process()?.running()?.runtime.visibility(hidden);
+      assigned.site?.process()?.running()?.runtime.visibility(hidden);
       if (!hidden) void connection.syncClock();
     },
     leave: () => {
       if (left) return;
       left = true;
-      here.leave();
+      assigned.leave();
       stopReports();
       stopAnnouncing();
       connection.close();
@@ -174,14 +183,14 @@ type SeatPresenter = {
 function createSeatPresenter(options: {
   readonly claim: ClaimReply;
   readonly freshSeat: boolean;
-  readonly news: SeatFeed;
+  readonly feed: SeatFeed;
   readonly connection: SeatConnection;
   readonly missedActs: MissedActs;
-  readonly here: () => AssignedSeat;
+  readonly assigned: () => AssignedSeat;
   readonly onChange: () => void;
 }): SeatPresenter {
-  const { news, connection } = options;
-  const host = () => options.here().site?.process()?.running() ?? null;
+  const { feed, connection } = options;
+  const host = () => options.assigned().site?.process()?.running() ?? null;
   /** Between acts, the previous view is shown until the new site has started. */
   let last: RunningSeat | null = null;
   const report = createReporter(connection.report);
@@ -192,7 +201,7 @@ function createSeatPresenter(options: {
         seatViewOf({
           ...options,
           missedAct: options.missedActs.current(),
-          here: options.here(),
+          assigned: options.assigned(),
           clock: connection.clock.info(),
         }) ?? last;
       return last;
@@ -201,16 +210,16 @@ function createSeatPresenter(options: {
       const running = host();
       // Delay the first report until the page is responsive: a site that reports itself writable gets operations at
       // once.
-      if (running === null || options.here().site?.isCalm() !== true) return;
+      if (running === null || options.assigned().site?.isResponsive() !== true) return;
       const engine = running.snapshot();
-      report(JSON.stringify([connection.line(), options.here().place]), {
+      report(JSON.stringify([connection.line(), options.assigned().place]), {
         engine,
         links: running.links(),
         rates: running.takeRates(),
-        cannotWrite: whyNoWrite(news, running, engine),
+        cannotWrite: whyNoWrite(feed, running, engine),
       });
       options.onChange();
     },
-    editable: () => (stateOf(host()) === "running" && !news.isFrozen() ? host()?.page : undefined),
+    editable: () => (stateOf(host()) === "running" && !feed.isFrozen() ? host()?.page : undefined),
   };
 }

@@ -17,13 +17,13 @@ import type { TabSite } from "./tab-site";
 /** A seat in one assignment: running a site, acting as a client, or waiting in the lobby. */
 export type AssignedSeat = {
   readonly place: SeatAssignment;
-  readonly hears: Pick<
+  readonly handlers: Pick<
     ConnectionEvents,
-    "onPeers" | "onFaults" | "onSignal" | "onInspect" | "onCoordination" | "onEdge" | "onOperate"
+    "onPeers" | "onFaults" | "onSignal" | "onInspect" | "onCoordination" | "onEdge" | "onCommand"
   >;
   readonly operations: SeatOperations;
   /** Null if the seat runs no site. */
-  readonly site: (SeatSite & { readonly claim: SiteClaim; readonly orders: SiteControls }) | null;
+  readonly site: (SeatSite & { readonly claim: SiteClaim; readonly controls: SiteControls }) | null;
   readonly leave: () => void;
 };
 
@@ -34,14 +34,14 @@ export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLos
 
 /** Created afresh for each assignment, so that no state leaks between acts. */
 export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
-  const { seat, place, news, connection, onChange } = options;
+  const { seat, place, feed, connection, onChange } = options;
   const operations = createSeatOperations({
     session: `${seat.site}.${connection.auth().incarnation}` as SessionId,
     timing: connection.timing,
     runtime: () => site?.process()?.running()?.runtime ?? null,
-    isFrozen: news.isFrozen,
+    isFrozen: feed.isFrozen,
     flushTrace: async (): Promise<void> => site?.flushTrace(),
-    runOutside: (op) => (place.part !== "site" || isRouted(news, op.key) ? connection.run : null),
+    remoteRunnerFor: (op) => (place.part !== "site" || isRouted(feed, op.key) ? connection.run : null),
     onChange,
   });
   const site = place.part === "site" ? startSite(options, { ...seat, ...place }, operations) : null;
@@ -50,11 +50,11 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     place,
     operations,
     site,
-    hears: {
-      ...(site?.hears ?? noSiteHandlers),
+    handlers: {
+      ...(site?.handlers ?? noSiteHandlers),
       onEdge: ({ session, opId, op, token }, answer) =>
         void operations.runFor(session, opId, op, token).then(answer),
-      onOperate: (command, done) => void site?.orders.obey(command).then(done),
+      onCommand: (command, done) => void site?.controls.execute(command).then(done),
     },
     leave: () => site?.leave(),
   };
@@ -65,30 +65,30 @@ function startSite(
   claim: SiteClaim,
   operations: SeatOperations,
 ): NonNullable<AssignedSeat["site"]> {
-  const { connection, news, openDisk, onOver, onCalm, onChange } = options;
+  const { connection, feed, openDisk, onOver, onResponsive, onChange } = options;
   const site = createSeatSite({
     claim,
     connection,
-    news,
+    feed,
     openDisk,
     onOver,
-    onCalm,
+    onResponsive,
     onChange,
-    reportDiskLost: () => orders.reportDiskLost(),
+    reportDiskLost: () => controls.reportDiskLost(),
   });
   const { process, recorder } = site;
-  const orders = createSiteControls({ claim, connection, operations, site: process, recorder });
-  return { ...site, claim, orders };
+  const controls = createSiteControls({ claim, connection, operations, site: process, recorder });
+  return { ...site, claim, controls };
 }
 
 /** True if the act sends operations on this key through client routing rather than to the local site. */
-function isRouted(news: SeatFeed, key: string): boolean {
-  const task = news.picture()?.lesson?.act?.task;
+function isRouted(feed: SeatFeed, key: string): boolean {
+  const task = feed.snapshot()?.lesson?.act?.task;
   return task?.by === "route" && (key === task.key || key.startsWith(`${task.key}-`));
 }
 
 /** With no site to apply faults to, the seat confirms them immediately. */
-const noSiteHandlers: SeatSite["hears"] = {
+const noSiteHandlers: SeatSite["handlers"] = {
   onPeers: () => {},
   onFaults: (_, confirm) => confirm(),
   onSignal: () => {},
@@ -101,7 +101,7 @@ type SiteControls = {
   readonly crash: (disk: "kept" | "lost") => Promise<void>;
   readonly restart: () => Promise<void>;
   /** Runs a command from the server, and resolves on completion. */
-  readonly obey: (command: SeatCommand) => Promise<Result<Outcome | null, string>>;
+  readonly execute: (command: SeatCommand) => Promise<Result<Outcome | null, string>>;
   /** Resolves once the coordinator no longer relies on the disk's contents. */
   readonly reportDiskLost: () => Promise<void>;
 };
@@ -116,7 +116,7 @@ type SiteControlsOptions = {
 
 function createSiteControls(options: SiteControlsOptions): SiteControls {
   const { connection, operations } = options;
-  const { untilAnswered } = connection;
+  const { retryUntilAnswered } = connection;
   /**
    * Resolves once the coordinator knows of a lost disk. Restarting earlier would let the site count as holding writes
    * that it has lost.
@@ -124,7 +124,7 @@ function createSiteControls(options: SiteControlsOptions): SiteControls {
   let diskLossReported: Promise<void> = Promise.resolve();
 
   async function reportDiskLost(): Promise<void> {
-    await untilAnswered(connection.reportDiskLost);
+    await retryUntilAnswered(connection.reportDiskLost);
   }
 
   async function startAs(incarnation: number): Promise<void> {
@@ -147,12 +147,12 @@ function createSiteControls(options: SiteControlsOptions): SiteControls {
   async function restart(): Promise<void> {
     if (options.site()?.running() !== null) return;
     await diskLossReported;
-    const incarnation = await untilAnswered(connection.incarnate);
+    const incarnation = await retryUntilAnswered(connection.incarnate);
     record("restart", {});
     await startAs(incarnation);
   }
 
-  async function obey(command: SeatCommand): Promise<Result<Outcome | null, string>> {
+  async function execute(command: SeatCommand): Promise<Result<Outcome | null, string>> {
     switch (command.do) {
       case "crash":
         if (command.graceful === true) options.site()?.running()?.runtime.leave();
@@ -169,5 +169,5 @@ function createSiteControls(options: SiteControlsOptions): SiteControls {
     }
   }
 
-  return { crash, restart, obey, reportDiskLost };
+  return { crash, restart, execute, reportDiskLost };
 }

@@ -7,20 +7,23 @@ import type { SiteSeat } from "../view-model";
 /** Collects the server updates and local notices that a seat's page displays. */
 export type SeatFeed = {
   /** Connection event handlers. */
-  readonly hears: Pick<ConnectionEvents, "onServer" | "onPicture" | "onTimeline" | "onWord" | "onBad">;
-  readonly shown: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
+  readonly handlers: Pick<
+    ConnectionEvents,
+    "onServer" | "onSnapshot" | "onTimeline" | "onPrivateState" | "onDropped"
+  >;
+  readonly status: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
   /** The timeline of the seat's current pod. */
-  readonly story: () => SiteSeat["story"];
+  readonly timeline: () => SiteSeat["timeline"];
   /** Called when the seat is reassigned. */
   readonly clearTimeline: () => void;
-  readonly picture: () => SeatSnapshot | null;
+  readonly snapshot: () => SeatSnapshot | null;
   /** The seat's latest private state from the server. */
-  readonly word: () => PrivateSeatState;
+  readonly privateState: () => PrivateSeatState;
   readonly isFrozen: () => boolean;
   /** Shows a message to the student. */
   readonly notice: (text: string) => void;
   /** Adds an event from this site's own trace to the timeline. */
-  readonly tell: (event: TraceEvent) => void;
+  readonly addEvent: (event: TraceEvent) => void;
   /** Counts a dropped message under an error name. */
   readonly count: (name: string) => void;
 };
@@ -28,7 +31,7 @@ export type SeatFeed = {
 const maxNotices = 10;
 
 export function createSeatFeed(onChange: () => void): SeatFeed {
-  let timeline = createTimeline();
+  let log = createTimeline();
   const dropped: Record<string, number> = {};
   let snapshot: SeatSnapshot | null = null;
   let server: SiteSeat["server"] = "connecting";
@@ -41,45 +44,45 @@ export function createSeatFeed(onChange: () => void): SeatFeed {
   }
 
   return {
-    hears: {
+    handlers: {
       onServer(connected, sinceMs) {
         server = connected ? "connected" : "away";
         awaySince = connected ? null : sinceMs;
         onChange();
       },
-      onPicture(next) {
+      onSnapshot(next) {
         snapshot = next;
         onChange();
       },
       // The server sends only the pod's faults. Each site adds its other events itself.
       onTimeline(events) {
-        for (const event of events) timeline.add(event);
+        for (const event of events) log.add(event);
         onChange();
       },
-      onWord(next) {
+      onPrivateState(next) {
         privateState = next;
         onChange();
       },
-      onBad: count,
+      onDropped: count,
     },
-    shown: () => ({
+    status: () => ({
       server,
       serverAwaySince: awaySince,
       notices,
       dropped: { ...dropped },
     }),
-    story: () => timeline.events(),
+    timeline: () => log.events(),
     clearTimeline() {
-      timeline = createTimeline();
+      log = createTimeline();
     },
-    picture: () => snapshot,
-    word: () => privateState,
+    snapshot: () => snapshot,
+    privateState: () => privateState,
     isFrozen: () => snapshot?.frozen ?? false,
     notice(text) {
       if (!notices.includes(text)) notices = [...notices, text].slice(-maxNotices);
       onChange();
     },
-    tell: (event) => timeline.add(event),
+    addEvent: (event) => log.add(event),
     count,
   };
 }

@@ -12,9 +12,9 @@ const prompts = {
 } as const;
 
 /** The manual step requested of this student. An offline phone gets no messages, so it times the prompt locally. */
-export function promptOf(city: SiteId, news: SeatFeed): SeatAct["prompt"] {
-  const { byHand, offlineForMs } = news.picture()?.lesson?.act ?? {};
-  const { serverAwaySince } = news.shown();
+export function promptOf(city: SiteId, feed: SeatFeed): SeatAct["prompt"] {
+  const { byHand, offlineForMs } = feed.snapshot()?.lesson?.act ?? {};
+  const { serverAwaySince } = feed.status();
   if (serverAwaySince !== null)
     return offlineForMs !== undefined && performance.now() - serverAwaySince > offlineForMs
       ? "reconnect"
@@ -26,10 +26,10 @@ export function promptOf(city: SiteId, news: SeatFeed): SeatAct["prompt"] {
  * A device is offline if it reaches neither the server nor a peer; with a peer, it is the server that is down. In an
  * act that sends students offline, a site that the lab has isolated for its student counts too.
  */
-export function offlineOf(news: SeatFeed, { site, operations }: AssignedSeat): RunningSeat["offline"] {
-  const { serverAwaySince } = news.shown();
+export function offlineOf(feed: SeatFeed, { site, operations }: AssignedSeat): RunningSeat["offline"] {
+  const { serverAwaySince } = feed.status();
   const hasPeer = () => navigator.onLine && site?.process()?.running()?.up().length;
-  const isHandsOn = news.picture()?.lesson?.act?.offlineForMs !== undefined;
+  const isHandsOn = feed.snapshot()?.lesson?.act?.offlineForMs !== undefined;
   const sinceMs =
     (isHandsOn ? site?.isolatedSince() : null) ??
     (serverAwaySince === null || hasPeer() ? null : serverAwaySince);

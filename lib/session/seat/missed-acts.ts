@@ -10,7 +10,7 @@ type Unsettled = NonNullable<SeatSecret["unsettled"]>;
 /** Catches up on acts that ended while this seat was away: uploads its trace and fetches the outcome of its writes. */
 export type MissedActs = {
   /** Records a new assignment. `flushed` resolves once the previous one's trace is on disk. */
-  readonly moved: (place: SeatAssignment, flushed?: Promise<void>) => void;
+  readonly recordAssignment: (place: SeatAssignment, flushed?: Promise<void>) => void;
   /** The seat was present when this pod closed, so there is nothing to catch up on. */
   readonly forget: (pod: PodId) => void;
   /** The oldest outcome that the student has not dismissed. */
@@ -25,9 +25,9 @@ export function createMissedActs(
   unsettled: UnsettledStore,
   onChange: () => void,
 ): MissedActs {
-  const { untilAnswered } = connection;
+  const { retryUntilAnswered } = connection;
   /** Pods whose upload and outcome are already queued. */
-  const begun = new Set<PodId>();
+  const queued = new Set<PodId>();
   const outcomes: MissedAct[] = [];
   let work: Promise<void> = Promise.resolve();
 
@@ -37,9 +37,9 @@ export function createMissedActs(
 
   async function upload(pod: PodId): Promise<void> {
     const outbox = openTraceOutbox(connection.auth().seatId, pod);
-    let unsent = await outbox.restore(await untilAnswered(() => connection.lateTrace(pod, [])));
+    let unsent = await outbox.restore(await retryUntilAnswered(() => connection.lateTrace(pod, [])));
     while (unsent.length > 0) {
-      const upTo = await untilAnswered(() => connection.lateTrace(pod, firstBatch(unsent)));
+      const upTo = await retryUntilAnswered(() => connection.lateTrace(pod, firstBatch(unsent)));
       outbox.stored(upTo);
       unsent = unsent.filter(({ event }) => event.e > upTo);
     }
@@ -48,7 +48,7 @@ export function createMissedActs(
 
   async function settle({ pod, part }: Unsettled[number]): Promise<void> {
     if (part === "site") await upload(pod);
-    const { act } = await untilAnswered(() => connection.missedAct(pod));
+    const { act } = await retryUntilAnswered(() => connection.missedAct(pod));
     if (act === null) forget(pod);
     else outcomes.push(act);
     onChange();
@@ -56,12 +56,12 @@ export function createMissedActs(
 
   return {
     forget,
-    moved(place, flushed) {
+    recordAssignment(place, flushed) {
       const present = place.part === "waiting" ? [] : [{ pod: place.pod, part: place.part }];
       const past = unsettled.get().filter(({ pod }) => pod !== present[0]?.pod);
       unsettled.set([...past, ...present]);
-      for (const each of past.filter(({ pod }) => !begun.has(pod))) {
-        begun.add(each.pod);
+      for (const each of past.filter(({ pod }) => !queued.has(pod))) {
+        queued.add(each.pod);
         work = Promise.all([work, flushed]).then(() => settle(each));
       }
     },

@@ -32,7 +32,9 @@ export function createSeatOperations(options: {
   readonly isFrozen: () => boolean;
   readonly flushTrace: () => Promise<void>;
   /** Returns a remote executor for the operation, or null if it runs at this tab's site. */
-  readonly runOutside: (op: Operation) => ((request: SeatClientRequest) => Promise<Outcome | null>) | null;
+  readonly remoteRunnerFor: (
+    op: Operation,
+  ) => ((request: SeatClientRequest) => Promise<Outcome | null>) | null;
   readonly onChange: () => void;
 }): SeatOperations {
   const { session, onChange } = options;
@@ -46,11 +48,11 @@ export function createSeatOperations(options: {
     const admitted = admitOperation(requested);
     count += 1;
     const opId = opIdOf(session, count);
-    log.began(opId, admitted.ok ? admitted.value : requested, startedAt);
+    log.start(opId, admitted.ok ? admitted.value : requested, startedAt);
     onChange();
     const outcome = await outcomeOf();
     const tookMs = performance.now() - startedAt;
-    log.ended(opId, outcome, tookMs);
+    log.finish(opId, outcome, tookMs);
     if (
       outcome.status === "ok" &&
       requested.f !== "get" &&
@@ -63,9 +65,9 @@ export function createSeatOperations(options: {
     async function outcomeOf(): Promise<Outcome> {
       if (!admitted.ok) return admitted.error;
       if (options.isFrozen()) return unserved("fail", "FROZEN");
-      const outside = options.runOutside(admitted.value);
-      if (outside !== null) {
-        const answer = await outside({ opId, session, op: admitted.value });
+      const runRemotely = options.remoteRunnerFor(admitted.value);
+      if (runRemotely !== null) {
+        const answer = await runRemotely({ opId, session, op: admitted.value });
         return answer ?? unserved("unknown", "TIMEOUT", "The lab server did not respond.");
       }
       const token = { ...tokens.of(session, admitted.value.key), ...(context && { context }) };
@@ -112,8 +114,8 @@ const maxLines = 100;
 /** The student's recent operations, newest first. `lines` returns a new array after each change. */
 type OpLog = {
   readonly lines: () => readonly OpLine[];
-  readonly began: (id: string, op: Operation, startedAt: number) => void;
-  readonly ended: (id: string, outcome: Outcome, tookMs: number) => void;
+  readonly start: (id: string, op: Operation, startedAt: number) => void;
+  readonly finish: (id: string, outcome: Outcome, tookMs: number) => void;
 };
 
 /** Builds the list lazily, since a script may run thousands of operations a second. */
@@ -125,13 +127,13 @@ function createOpLog(): OpLog {
       cached ??= [...linesById.values()].reverse();
       return cached;
     },
-    began: (id, op, startedAt) => {
+    start: (id, op, startedAt) => {
       linesById.set(id, { id, op, outcome: null, startedAt, tookMs: null });
       const [oldest] = linesById.keys();
       if (linesById.size > maxLines && oldest !== undefined) linesById.delete(oldest);
       cached = null;
     },
-    ended: (id, outcome, tookMs) => {
+    finish: (id, outcome, tookMs) => {
       const line = linesById.get(id);
       if (line !== undefined) linesById.set(id, { ...line, outcome, tookMs });
       cached = null;

@@ -35,7 +35,7 @@ type PageHostOptions = {
   readonly peers: () => readonly SiteId[];
   readonly send: (to: SiteId, payload: Uint8Array) => void;
   readonly onChange: () => void;
-  readonly onBad: (name: string) => void;
+  readonly onDropped: (name: string) => void;
 };
 
 /** The first byte of a frame selects the page. The second is the low byte of the generation. */
@@ -47,8 +47,8 @@ const tags = { yjs: 0, lww: 1 } as const;
  * back.
  */
 export function createPageHost(options: PageHostOptions): PageHost {
-  const { site, onChange, onBad } = options;
-  const early = createPageInbox();
+  const { site, onChange, onDropped } = options;
+  const inbox = createPageInbox();
   let generation = 0;
   let closed = false;
   let lww = openLww();
@@ -89,7 +89,7 @@ export function createPageHost(options: PageHostOptions): PageHost {
       city,
       clientId,
       send: (to, bytes) => send(tags.yjs, to, bytes),
-      count: onBad,
+      count: onDropped,
     });
   }
 
@@ -104,18 +104,18 @@ export function createPageHost(options: PageHostOptions): PageHost {
     lww.offerTo(peer);
     if (page === null) return;
     page.onLinkUp(peer);
-    for (const bytes of early.take(peer)) page.receive(peer, bytes);
+    for (const bytes of inbox.take(peer)) page.receive(peer, bytes);
   }
 
   function receive(from: SiteId, payload: Uint8Array): void {
     const [tag, peerGeneration] = payload;
     const bytes = payload.subarray(2);
-    if (peerGeneration !== (generation & 255)) onBad("PAGE_GENERATION");
+    if (peerGeneration !== (generation & 255)) onDropped("PAGE_GENERATION");
     else if (tag === tags.lww) lww.receive(from, bytes);
-    else if (tag !== tags.yjs) onBad("PAGE");
+    else if (tag !== tags.yjs) onDropped("PAGE");
     else if (page !== null) page.receive(from, bytes);
     else {
-      if (!early.keep(from, bytes)) onBad("PAGE_EARLY");
+      if (!inbox.add(from, bytes)) onDropped("PAGE_EARLY");
       open();
     }
   }
@@ -129,7 +129,7 @@ export function createPageHost(options: PageHostOptions): PageHost {
     receive,
     link: (peer, up, cut) => {
       if (up) return syncWith(peer);
-      early.forget(peer);
+      inbox.forget(peer);
       page?.onLinkDown(peer, cut);
     },
     enter: (next, emptied) => {
@@ -180,7 +180,7 @@ function bytesOf(text: string): Uint8Array {
 /** Buffers peers' frames while the CRDT page loads. */
 type PageInbox = {
   /** False if this peer's buffer is full. */
-  readonly keep: (from: SiteId, bytes: Uint8Array) => boolean;
+  readonly add: (from: SiteId, bytes: Uint8Array) => boolean;
   readonly take: (from: SiteId) => readonly Uint8Array[];
   readonly forget: (from: SiteId) => void;
 };
@@ -191,7 +191,7 @@ const maxInboxFrames = 1_000;
 function createPageInbox(): PageInbox {
   const stored = new Map<SiteId, { frames: Uint8Array[]; bytes: number }>();
   return {
-    keep: (from, bytes) => {
+    add: (from, bytes) => {
       const box = stored.get(from) ?? { frames: [], bytes: 0 };
       if (box.frames.length >= maxInboxFrames || box.bytes + bytes.length > maxInboxBytes) return false;
       box.frames.push(bytes);
@@ -238,7 +238,7 @@ type LwwPageOptions = {
   readonly peers: () => readonly SiteId[];
   readonly send: (to: SiteId, payload: Uint8Array) => void;
   readonly onChange: () => void;
-  readonly onBad: (name: string) => void;
+  readonly onDropped: (name: string) => void;
 };
 
 /** The timestamp of a page that was never written. */
@@ -279,7 +279,7 @@ export function createLwwPage(options: LwwPageOptions): LwwPage {
     },
     receive: (from, payload) => {
       const next = parse(payload);
-      if (next === null || next.wall > wall() + maxAheadMs) options.onBad("PAGE");
+      if (next === null || next.wall > wall() + maxAheadMs) options.onDropped("PAGE");
       else adopt(next, from);
     },
     offerTo,

@@ -18,29 +18,29 @@ type Lifecycle =
   | Extract<SeatView, { readonly phase: "joining" }>
   | { readonly phase: "refused"; readonly error: ApiError }
   | { readonly phase: "over"; readonly why: OverReason }
-  | { readonly phase: "at-work"; readonly work: ActiveSeat };
+  | { readonly phase: "active"; readonly active: ActiveSeat };
 
-const joining = { phase: "joining", trouble: null } as const;
+const joining = { phase: "joining", retryingAfter: null } as const;
 
 /**
  * Claims a seat for this tab, runs its site and leaves when the page closes. It prefers the seat in the URL fragment,
  * then an idle one held by this browser. A page restored from the back-forward cache claims again as a new
  * incarnation. Create one per page.
  */
-export function createSeat({ code, wish }: SeatOptions): Seat {
+export function createSeat({ code, preference }: SeatOptions): Seat {
   const vault = createVault();
   let lifecycle: Lifecycle = joining;
   let closed = false;
   const store = createPacedStore<SeatView>(viewOf, isSignificantChange);
 
   function viewOf(): SeatView {
-    if (lifecycle.phase !== "at-work") return lifecycle;
-    const running = lifecycle.work.view();
+    if (lifecycle.phase !== "active") return lifecycle;
+    const running = lifecycle.active.view();
     return running === null ? joining : { phase: "running", ...running };
   }
 
   function transitionTo(next: Lifecycle): void {
-    if (lifecycle.phase === "at-work") lifecycle.work.leave();
+    if (lifecycle.phase === "active") lifecycle.active.leave();
     lifecycle = next;
     store.touch();
   }
@@ -50,34 +50,34 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
     const wanted = readSeatFragment();
     for (;;) {
       const old = wanted === null ? null : await vault.find(wanted);
-      const isPlainLink = wanted === null && wish.site === undefined;
+      const isPlainLink = wanted === null && preference.site === undefined;
       const held = isPlainLink
         ? await withoutLiveTab((await vault.all()).filter((seat) => seat.code === code))
         : [];
-      const claimed = await claimSeat({ code, old: old?.code === code ? old : null, held, wish });
+      const claimed = await claimSeat({ code, old: old?.code === code ? old : null, held, preference });
       if (closed) return;
       if (claimed.ok) {
         const { resumed, seatId } = claimed.value;
-        return work(
+        return activate(
           claimed.value,
           wanted !== null && !resumed,
           [old, ...held].find((seat) => seat?.seatId === seatId),
         );
       }
       if (!isRetryableApiError(claimed.error)) return handleRefusal(claimed.error);
-      transitionTo({ phase: "joining", trouble: claimed.error });
+      transitionTo({ phase: "joining", retryingAfter: claimed.error });
       await new Promise((resolve) => setTimeout(resolve, retryMs));
     }
   }
 
   /** `stored` is the seat's existing vault entry, if any. */
-  function work(claim: ClaimReply, freshSeat: boolean, stored: SeatSecret | null | undefined): void {
+  function activate(claim: ClaimReply, freshSeat: boolean, stored: SeatSecret | null | undefined): void {
     const { seatId, secret } = claim;
     let entry: SeatSecret = { ...stored, seatId, secret, code: claim.code };
-    let pendingSave = vault.keep(entry);
+    let pendingSave = vault.save(entry);
     function updateEntry(change: Partial<SeatSecret>): Promise<void> {
       entry = { ...entry, ...change };
-      pendingSave = pendingSave.then(() => vault.keep(entry));
+      pendingSave = pendingSave.then(() => vault.save(entry));
       return pendingSave;
     }
     void pendingSave.then(() => eraseEndedLabs(vault, code));
@@ -98,7 +98,7 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
       },
       onOver: (why) => handleRevocation(why, seatId),
     });
-    transitionTo({ phase: "at-work", work: started });
+    transitionTo({ phase: "active", active: started });
   }
 
   function handleRefusal(error: ApiError): void {
@@ -113,7 +113,7 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
   }
 
   function activeSeat(): ActiveSeat | null {
-    return lifecycle.phase === "at-work" ? lifecycle.work : null;
+    return lifecycle.phase === "active" ? lifecycle.active : null;
   }
 
   const unwatchPage = watchPage({
@@ -125,7 +125,7 @@ export function createSeat({ code, wish }: SeatOptions): Seat {
 
   return {
     store,
-    look: store.fresh,
+    currentView: store.fresh,
     run: async (op, context) => activeSeat()?.run(op, context) ?? notJoined,
     perform: async (action) => activeSeat()?.perform(action) ?? notJoined,
     answer: async (index) => (await activeSeat()?.answer(index)) ?? false,

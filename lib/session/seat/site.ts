@@ -20,7 +20,7 @@ import { createTabSite, type TabSite } from "./tab-site";
 /** The site that a seat runs during one assignment, across crashes and restarts. */
 export type SeatSite = {
   /** Connection event handlers. */
-  readonly hears: Pick<
+  readonly handlers: Pick<
     ConnectionEvents,
     "onPeers" | "onFaults" | "onSignal" | "onInspect" | "onCoordination"
   >;
@@ -28,7 +28,7 @@ export type SeatSite = {
   readonly process: () => SiteProcess<TabSite> | null;
   readonly recorder: () => Recorder | null;
   /** False while start-up work still keeps the event loop busy. */
-  readonly isCalm: () => boolean;
+  readonly isResponsive: () => boolean;
   /** Since when an injected fault has isolated the site, on the page's clock; null if none does. */
   readonly isolatedSince: () => number | null;
   /** Resolves when everything that the site has recorded so far would survive the page. */
@@ -39,14 +39,14 @@ export type SeatSite = {
 export type SeatSiteOptions = {
   readonly claim: SiteClaim;
   readonly connection: SeatConnection;
-  readonly news: SeatFeed;
+  readonly feed: SeatFeed;
   /** Reports a corrupt journal. Resolves once the coordinator no longer relies on its contents. */
   readonly reportDiskLost: () => Promise<void>;
   /** Switches to the disk with this id, calling `wipe` if the browser holds a different one. */
   readonly openDisk: (disk: string, wipe: () => Promise<void>) => Promise<void>;
   readonly onOver: (why: OverReason) => void;
   /** The site has started and the page is responsive. */
-  readonly onCalm: () => void;
+  readonly onResponsive: () => void;
   readonly onChange: () => void;
 };
 
@@ -55,29 +55,29 @@ export type SeatSiteOptions = {
  * them.
  */
 export function createSeatSite(options: SeatSiteOptions): SeatSite {
-  const { claim, connection, news } = options;
-  const { clock, untilAnswered } = connection;
+  const { claim, connection, feed } = options;
+  const { clock, retryUntilAnswered } = connection;
   let recorder: Recorder | null = null;
   let process: SiteProcess<TabSite> | null = null;
   let faults: FaultState = noFaults;
   let peers: Peers = [];
   let begun = false;
   let left = false;
-  let isCalm = false;
+  let isResponsive = false;
   let isolatedSince: number | null = null;
   const outbox = openTraceOutbox(claim.seatId, claim.pod);
   let stopWatching = () => {};
   const makePeer = createPeerConnectionFactory(claim.iceServers);
-  const peersAhead = makePeer === null ? null : prewarmConnection(makePeer);
+  const prewarmed = makePeer === null ? null : prewarmConnection(makePeer);
 
   async function begin(): Promise<void> {
     if (begun) return;
     begun = true;
-    const opener = createJournalOpener(claim, news.notice);
+    const opener = createJournalOpener(claim, feed.notice);
     const diskReady = options.openDisk(claim.disk, opener.wipe);
-    const received = await untilAnswered(() => connection.fetchLastStoredEvent(claim.pod));
+    const received = await retryUntilAnswered(() => connection.fetchLastStoredEvent(claim.pod));
     const unsent = await outbox.restore(received);
-    await untilAnswered(async () => {
+    await retryUntilAnswered(async () => {
       if (!clock.synced()) await connection.syncClock();
       return clock.synced() ? true : null;
     });
@@ -95,8 +95,8 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     await process.start(connection.auth().incarnation);
     if (left) return;
     stopWatching = whenResponsive(connection.timing, () => {
-      isCalm = true;
-      options.onCalm();
+      isResponsive = true;
+      options.onResponsive();
     });
   }
 
@@ -108,17 +108,17 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     const journal = await opener.open(incarnation);
     const { records, lost } = await journal.load();
     if (lost !== null) {
-      news.notice(lost);
+      feed.notice(lost);
       // The coordinator must know before the site starts, or it would count it among the holders of writes that it
       // has lost.
       await options.reportDiskLost();
     }
     await loadParts(partsOfJournal(records));
     const { onChange } = options;
-    const makePeerConnection = peersAhead?.make ?? null;
+    const makePeerConnection = prewarmed?.make ?? null;
     const parts = { claim, connection, makePeerConnection, recorder, incarnation, journal, records };
     return {
-      create: () => createTabSite({ ...parts, onChange, onStopped, onDropped: news.count }),
+      create: () => createTabSite({ ...parts, onChange, onStopped, onDropped: feed.count }),
       abandon: journal.close,
     };
   }
@@ -129,11 +129,11 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       options.onOver("superseded");
       return;
     }
-    news.notice(`This city stopped unexpectedly: ${reasonOf(why)}`);
+    feed.notice(`This city stopped unexpectedly: ${reasonOf(why)}`);
   }
 
   return {
-    hears: {
+    handlers: {
       onPeers(next) {
         peers = next;
         process?.running()?.setPeers(next);
@@ -152,14 +152,14 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
     },
     process: () => process,
     recorder: () => recorder,
-    isCalm: () => isCalm,
+    isResponsive: () => isResponsive,
     isolatedSince: () => isolatedSince,
     flushTrace: outbox.flush,
     leave() {
       left = true;
       stopWatching();
       process?.leave();
-      peersAhead?.close();
+      prewarmed?.close();
       recorder?.flush();
       recorder?.close();
       void outbox.close();
@@ -168,7 +168,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
 }
 
 function startRecorder(
-  { claim, news, connection }: SeatSiteOptions,
+  { claim, feed, connection }: SeatSiteOptions,
   outbox: TraceOutbox,
   received: number,
   unsent: readonly RecordedEvent[],
@@ -194,9 +194,9 @@ function startRecorder(
       outbox.add({ event, row });
       // These change what the journal holds. Other events go to disk with them, or before a client is answered.
       if (event.kind === "apply" || event.kind === "discard") void outbox.flush();
-      news.tell(event);
+      feed.addEvent(event);
     },
-    onSkipped: news.count,
+    onSkipped: feed.count,
   });
   return recorder;
 }
@@ -213,7 +213,7 @@ const maxWaitMs = 5_000;
  * Calls back once event loop lag has settled. Starting a site and its links can otherwise delay requests by seconds.
  * Returns a cancel function.
  */
-export function whenResponsive(timing: Timing, onCalm: () => void): () => void {
+export function whenResponsive(timing: Timing, onResponsive: () => void): () => void {
   const sinceMs = timing.now();
   let scheduledAtMs = sinceMs;
   let punctualTicks = 0;
@@ -223,7 +223,7 @@ export function whenResponsive(timing: Timing, onCalm: () => void): () => void {
     const now = timing.now();
     punctualTicks = now - scheduledAtMs > tickMs + lateMs ? 0 : punctualTicks + 1;
     if (punctualTicks >= requiredTicks || now - sinceMs >= maxWaitMs) {
-      onCalm();
+      onResponsive();
       return;
     }
     scheduledAtMs = now;

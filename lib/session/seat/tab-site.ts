@@ -81,7 +81,7 @@ export function createTabSite(options: TabSiteOptions): TabSite {
     site,
     city,
     onChange,
-    onBad: onDropped,
+    onDropped,
     clientId: incarnation * limits.sitesPerPod + index,
     wall: () => clock.now().wall,
     peers: linked.up,

@@ -16,8 +16,8 @@ type CommonFields = Omit<ClientSeat, "part" | "pod" | "servedBy" | "cannotWrite"
 type SeatViewParts = {
   readonly claim: ClaimReply;
   readonly freshSeat: boolean;
-  readonly news: SeatFeed;
-  readonly here: AssignedSeat;
+  readonly feed: SeatFeed;
+  readonly assigned: AssignedSeat;
   readonly missedAct: MissedAct | null;
   readonly clock: SiteSeat["clock"];
 };
@@ -26,64 +26,64 @@ const noPage: SharedPageView = { ready: false, text: "", lwwText: "", editors: [
 
 /** Builds the seat page's view model. Null until its site has started. */
 export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
-  const { claim, news, here, clock } = parts;
-  const picture = news.picture();
+  const { claim, feed, assigned, clock } = parts;
+  const snapshot = feed.snapshot();
   const common = commonFieldsOf(parts);
-  const cannotAsk = common.server === "away" ? "The lab server is unreachable." : null;
-  if (here.place.part === "waiting") {
+  const serverProblem = common.server === "away" ? "The lab server is unreachable." : null;
+  if (assigned.place.part === "waiting") {
     return { ...common, part: "waiting", pod: null, cannotWrite: "The first act has not started yet." };
   }
-  if (here.site === null || here.place.part === "customer") {
-    const servedBy = cityIn(picture, claim)?.servedBy ?? null;
-    const cannotWrite = common.lab.frozen ? errorCodes.FROZEN : cannotAsk;
-    return { ...common, part: "customer", pod: here.place.pod, servedBy, cannotWrite };
+  if (assigned.site === null || assigned.place.part === "customer") {
+    const servedBy = cityIn(snapshot, claim)?.servedBy ?? null;
+    const cannotWrite = common.lab.frozen ? errorCodes.FROZEN : serverProblem;
+    return { ...common, part: "customer", pod: assigned.place.pod, servedBy, cannotWrite };
   }
-  const process = here.site.process();
+  const process = assigned.site.process();
   const engine = process?.snapshot() ?? null;
   if (process === null || engine === null) return null;
   const host = process.running();
   return {
     ...common,
     part: "site",
-    pod: here.place.pod,
+    pod: assigned.place.pod,
     engine,
     clock,
     state: stateOf(host),
-    cannotWrite: whyNoWrite(news, host, engine),
+    cannotWrite: whyNoWrite(feed, host, engine),
     dropped: { ...common.dropped, ...host?.dropped() },
     links: host?.links() ?? [],
-    story: news.story(),
+    timeline: feed.timeline(),
     page: host?.page.view() ?? noPage,
   };
 }
 
-function commonFieldsOf({ claim, freshSeat, news, here, missedAct }: SeatViewParts): CommonFields {
+function commonFieldsOf({ claim, freshSeat, feed, assigned, missedAct }: SeatViewParts): CommonFields {
   const { code, title, site, city, seatId } = claim;
-  const picture = news.picture();
-  const { frozen = false, locked = false } = picture ?? {};
-  const pod = here.place.part === "waiting" ? null : here.place.pod;
-  const podPicture = picture?.pods.find(({ id }) => id === pod) ?? null;
+  const snapshot = feed.snapshot();
+  const { frozen = false, locked = false } = snapshot ?? {};
+  const pod = assigned.place.part === "waiting" ? null : assigned.place.pod;
+  const podSnapshot = snapshot?.pods.find(({ id }) => id === pod) ?? null;
   return {
-    ...news.shown(),
+    ...feed.status(),
     lab: { code, title, frozen, locked },
     site,
     city,
     seatId,
     freshSeat,
-    picture,
-    podPicture,
-    act: actOf(site, podPicture, news),
-    offline: offlineOf(news, here),
+    snapshot,
+    podSnapshot,
+    act: actOf(site, podSnapshot, feed),
+    offline: offlineOf(feed, assigned),
     missedAct,
-    lostCount: news.word().lost.length + (news.word().moreLost ?? 0),
-    lost: news.word().lost,
-    ops: here.operations.lines(),
-    hasAllOps: here.operations.hasAllLines() && !(claim.resumed && here.place === claim.place),
+    lostCount: feed.privateState().lost.length + (feed.privateState().moreLost ?? 0),
+    lost: feed.privateState().lost,
+    ops: assigned.operations.lines(),
+    hasAllOps: assigned.operations.hasAllLines() && !(claim.resumed && assigned.place === claim.place),
   };
 }
 
-function cityIn(picture: SeatSnapshot | null, { site }: ClaimReply) {
-  return picture?.cities.find((city) => city.site === site);
+function cityIn(snapshot: SeatSnapshot | null, { site }: ClaimReply) {
+  return snapshot?.cities.find((city) => city.site === site);
 }
 
 export function stateOf(host: TabSite | null): SiteSeat["state"] {
@@ -96,22 +96,22 @@ export function stateOf(host: TabSite | null): SiteSeat["state"] {
  * would be. While the server is away the engine may still write until its lease runs out.
  */
 export function whyNoWrite(
-  news: SeatFeed,
+  feed: SeatFeed,
   host: TabSite | null,
   { cannotWrite: engine }: EngineSnapshot,
 ): string | null {
   const state = stateOf(host);
   if (state === "crashed") return "This site is down.";
-  if (news.isFrozen()) return errorCodes.FROZEN;
+  if (feed.isFrozen()) return errorCodes.FROZEN;
   if (state === "paused") return "This site is paused, so it cannot handle requests.";
-  if (engine !== null && news.shown().server === "away") return `${engine} The lab server is unreachable.`;
+  if (engine !== null && feed.status().server === "away") return `${engine} The lab server is unreachable.`;
   return engine;
 }
 
 /** The current act as it applies to this city, or null. */
-function actOf(city: SiteId, pod: SeatPod | null, news: SeatFeed): SeatAct | null {
-  const { answer, tried } = news.word();
-  const act = news.picture()?.lesson?.act ?? null;
+function actOf(city: SiteId, pod: SeatPod | null, feed: SeatFeed): SeatAct | null {
+  const { answer, tried } = feed.privateState();
+  const act = feed.snapshot()?.lesson?.act ?? null;
   if (act === null) return null;
   const { id, step, question, isForming } = act;
   const side = pod?.sides.find(({ cities }) => cities.includes(city)) ?? null;
@@ -123,7 +123,7 @@ function actOf(city: SiteId, pod: SeatPod | null, news: SeatFeed): SeatAct | nul
     question,
     answer,
     tried: tried ?? null,
-    prompt: promptOf(city, news),
+    prompt: promptOf(city, feed),
     side: side === null ? null : { name: side.name, cities: side.cities },
   };
 }
@@ -135,7 +135,7 @@ const comparisonOverrides: ReadonlyMap<string, "never" | "by identity"> = new Ma
   // Computed lazily. They change only when `seen` does.
   ...["merges", "receipts", "versions"].map((name) => [name, "never"] as const),
   // Large, and replaced whenever they change.
-  ...["keys", "ops", "story"].map((name) => [name, "by identity"] as const),
+  ...["keys", "ops", "timeline"].map((name) => [name, "by identity"] as const),
 ]);
 
 /** False if only gauges changed, since even an idle site handles ten or more heartbeats a second. */

@@ -68,19 +68,19 @@ export type ConnectionEvents = {
   readonly onVersion: (version: unknown) => void;
   /** The server has permanently rejected this seat. There are no retries. */
   readonly onRefused: (error: ApiError) => void;
-  readonly onPicture: (picture: SeatSnapshot) => void;
+  readonly onSnapshot: (snapshot: SeatSnapshot) => void;
   readonly onTimeline: (events: readonly TraceEvent[]) => void;
   readonly onPeers: (peers: Peers) => void;
   readonly onFaults: (faults: FaultState, confirm: () => void) => void;
-  readonly onOperate: (command: SeatCommand, done: (result: Result<Outcome | null, string>) => void) => void;
+  readonly onCommand: (command: SeatCommand, done: (result: Result<Outcome | null, string>) => void) => void;
   readonly onSignal: (signal: SignalFrom) => void;
   readonly onInspect: () => SiteInspection;
-  readonly onPlaced: (placed: AssignmentUpdate) => void;
-  readonly onWord: (word: PrivateSeatState) => void;
+  readonly onAssigned: (update: AssignmentUpdate) => void;
+  readonly onPrivateState: (privateState: PrivateSeatState) => void;
   readonly onOver: (why: OverReason) => void;
   readonly onCoordination: (message: CoordinatorToSite) => void;
   readonly onEdge: (request: z.infer<typeof edgeSchema>, answer: (outcome: Outcome) => void) => void;
-  readonly onBad: (name: string) => void;
+  readonly onDropped: (name: string) => void;
 };
 
 /**
@@ -136,7 +136,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     auth,
   );
   const edge = openPlane<EdgeServerEvents, Record<string, never>>(manager, "edge", auth);
-  const bad = (name: string) => () => events.onBad(name);
+  const bad = (name: string) => () => events.onDropped(name);
 
   let lastPacketMs = 0;
   manager.on("packet", () => {
@@ -149,9 +149,9 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     const refusal = refusalOf(error);
     if (refusal !== null && !isRetryableApiError(refusal)) events.onRefused(refusal);
   });
-  const follow = createDeltaDecoder();
+  const decodeDelta = createDeltaDecoder();
   control.on("picture", (changes: unknown) =>
-    withValidated(seatSnapshotSchema, follow(changes), bad("PICTURE"), events.onPicture),
+    withValidated(seatSnapshotSchema, decodeDelta(changes), bad("PICTURE"), events.onSnapshot),
   );
   control.on("timeline", (value: unknown) =>
     withValidated(timelineSchema, value, bad("TIMELINE"), ({ events: faultEvents }) =>
@@ -165,7 +165,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     ),
   );
   control.on("operate", (value: unknown, done) =>
-    withValidated(seatCommandSchema, value, bad("OPERATE"), (command) => events.onOperate(command, done)),
+    withValidated(seatCommandSchema, value, bad("OPERATE"), (command) => events.onCommand(command, done)),
   );
   control.on("signal", (value: unknown) =>
     withValidated(signalFromSchema, value, bad("SIGNAL"), events.onSignal),
@@ -173,10 +173,10 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
   control.on("inspect", (answer) => answer(events.onInspect()));
   control.on("probe", (alive) => alive());
   control.on("placed", (value: unknown) =>
-    withValidated(assignmentUpdateSchema, value, bad("PLACED"), events.onPlaced),
+    withValidated(assignmentUpdateSchema, value, bad("PLACED"), events.onAssigned),
   );
   control.on("word", (value: unknown) =>
-    withValidated(privateSeatStateSchema, value, bad("WORD"), events.onWord),
+    withValidated(privateSeatStateSchema, value, bad("WORD"), events.onPrivateState),
   );
   control.on("over", (value: unknown) => withValidated(overSchema, value, bad("OVER"), events.onOver));
   coordination.on("message", (value: unknown) =>

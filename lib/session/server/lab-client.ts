@@ -47,7 +47,7 @@ export function createLabClient(options: { readonly code: string; readonly key?:
   let view: LabView = { phase: "connecting" };
   let timeline: Readonly<Record<string, readonly TraceEvent[]>> = {};
   const store = createPacedStore<LabView>(() => view);
-  const follow = createDeltaDecoder();
+  const decodeDelta = createDeltaDecoder();
   const auth = authOf(options);
   const control = openPlane<LabServerEvents, LabClientEvents>(
     openManager(options.code),
@@ -86,8 +86,8 @@ export function createLabClient(options: { readonly code: string; readonly key?:
     close(ended ? { phase: "over", why: "lab-ended" } : { phase: "refused", error: refusal });
   });
   control.on("picture", (changes: unknown) =>
-    withValidated(labSnapshotSchema, follow(changes), ignore, (picture) =>
-      setView({ phase: "open", server: "connected", picture, timeline }),
+    withValidated(labSnapshotSchema, decodeDelta(changes), ignore, (snapshot) =>
+      setView({ phase: "open", server: "connected", snapshot, timeline }),
     ),
   );
   control.on("timeline", (value: unknown) => withValidated(timelineSchema, value, ignore, onTimeline));

@@ -11,7 +11,7 @@ export const network: Network = {
     return tabMemory.find("websocket") === "swallowed";
   },
   set swallowsWebSockets(swallowed) {
-    tabMemory.keep("websocket", swallowed ? "swallowed" : "carried");
+    tabMemory.save("websocket", swallowed ? "swallowed" : "carried");
   },
 };
 
@@ -50,14 +50,14 @@ export function refusalOf(error: Error & { readonly data?: unknown }): ApiError 
   return refusal.success ? refusal.data : null;
 }
 
-/** Calls `use` with the parsed value, or `onBad` if it does not match the schema. */
+/** Calls `use` with the parsed value, or `onDropped` if it does not match the schema. */
 export function withValidated<T>(
   schema: z.ZodMiniType<T>,
   value: unknown,
-  onBad: () => void,
+  onDropped: () => void,
   use: (good: T) => void,
 ): void {
   const parsed = schema.safeParse(value);
   if (parsed.success) use(parsed.data);
-  else onBad();
+  else onDropped();
 }

@@ -21,7 +21,7 @@ import { openManager, withValidated } from "./plane";
 
 type RoomCheckView =
   | { readonly phase: "connecting" }
-  | { readonly phase: "unreached" }
+  | { readonly phase: "unreachable" }
   /** The room is at its device limit. This device joins when another leaves. */
   | { readonly phase: "full" }
   | { readonly phase: "open"; readonly room: Room };
@@ -80,7 +80,7 @@ export function createRoomCheck(kind: DeviceMeasurements["kind"]): RoomCheck {
           iceServers: room.iceServers,
           isInitiator: room.me < id,
           sendSignal: (signal) => socket.emit("signal", { to: id, signal }),
-          knock: (answered) => socket.emit("echo", id, answered),
+          pingViaServer: (answered) => socket.emit("echo", id, answered),
         }),
       );
     }
@@ -89,7 +89,7 @@ export function createRoomCheck(kind: DeviceMeasurements["kind"]): RoomCheck {
 
   function measure(): void {
     if (!socket.connected) return;
-    clock.ask();
+    clock.sendPing();
     const paths: PathMeasurement[] = [...probes].map(([to, probe]) => ({ to, ...probe.measure() }));
     socket.emit("found", { kind, socket: transportOf(manager), clockMs: clock.aheadMs(), paths });
   }
@@ -101,7 +101,7 @@ export function createRoomCheck(kind: DeviceMeasurements["kind"]): RoomCheck {
     ),
   );
   socket.on("echo", (answer) => answer());
-  socket.on("connect_error", () => setView({ phase: "unreached" }));
+  socket.on("connect_error", () => setView({ phase: "unreachable" }));
   socket.on("disconnect", onDisconnect);
   const stop = every(timing, measureEveryMs, measure);
   socket.connect();
@@ -140,7 +140,7 @@ function createOffsetEstimator(socket: RoomSocket) {
   let best: { readonly roundMs: number; readonly aheadMs: number } | null = null;
   return {
     aheadMs: () => best?.aheadMs ?? null,
-    ask(): void {
+    sendPing(): void {
       const sent = performance.now();
       socket.emit("clock", (wallMs) => {
         const roundMs = performance.now() - sent;
@@ -171,7 +171,7 @@ function createPathProbe(options: {
   readonly isInitiator: boolean;
   readonly sendSignal: (signal: Signal) => void;
   /** Pings the other device through the server. */
-  readonly knock: (answered: () => void) => void;
+  readonly pingViaServer: (answered: () => void) => void;
 }): PathProbe {
   const { timing, isInitiator } = options;
   const begunAt = timing.now();
@@ -191,7 +191,7 @@ function createPathProbe(options: {
           nextNumber: () => ++attempts,
           events: {
             onSignal: options.sendSignal,
-            onOpen: ask,
+            onOpen: sendPing,
             onFrame(frame) {
               if (frame[0] === ping) path?.send("replication", Uint8Array.of(pong));
               else if (frame[0] === pong) direct.add(timing.now() - pingSentAt);
@@ -203,7 +203,7 @@ function createPathProbe(options: {
         });
   path?.start();
 
-  function ask(): void {
+  function sendPing(): void {
     pingSentAt = timing.now();
     path?.send("replication", Uint8Array.of(ping));
   }
@@ -217,8 +217,8 @@ function createPathProbe(options: {
   return {
     measure() {
       const sent = timing.now();
-      options.knock(() => lab.add(timing.now() - sent));
-      if (path?.isOpen() === true) ask();
+      options.pingViaServer(() => lab.add(timing.now() - sent));
+      if (path?.isOpen() === true) sendPing();
       return { direct: state(), directMs: direct.ms(), labMs: lab.ms() };
     },
     signal: (signal) => path?.signal(signal),

@@ -10,7 +10,7 @@ export type SeatConnection = Connection & {
   readonly auth: () => SocketAuth & { readonly as: "seat" };
   readonly setIncarnation: (incarnation: number) => void;
   /** Retries a request until it returns non-null, to ride out server outages. */
-  readonly untilAnswered: <T>(ask: () => Promise<T | null>) => Promise<T>;
+  readonly retryUntilAnswered: <T>(request: () => Promise<T | null>) => Promise<T>;
   readonly clock: SiteClock;
   /** Compares the clock with the server's now. */
   readonly syncClock: () => Promise<void>;
@@ -47,9 +47,9 @@ export function createSeatConnection(claim: ClaimReply, events: ConnectionEvents
     setIncarnation(next) {
       incarnation = next;
     },
-    async untilAnswered(ask) {
+    async retryUntilAnswered(request) {
       for (;;) {
-        const answer = await ask();
+        const answer = await request();
         if (answer !== null) return answer;
         await new Promise<void>((resolve) => timing.after(retryMs, resolve));
       }
@@ -72,13 +72,13 @@ type ClockSync = {
 const samplesInBurst = 5;
 const everyMs = 10_000;
 
-/** `ask` fetches the server's time, or null if there is no reply. */
-function createClockSync(clock: SiteClock, ask: () => Promise<number | null>, timing: Timing): ClockSync {
+/** `request` fetches the server's time, or null if there is no reply. */
+function createClockSync(clock: SiteClock, request: () => Promise<number | null>, timing: Timing): ClockSync {
   let closed = false;
 
   async function sample(): Promise<void> {
     const sent = clock.raw();
-    const wallMs = await ask();
+    const wallMs = await request();
     if (wallMs !== null && !closed) clock.sample({ sent, received: clock.raw(), wallMs });
   }
 

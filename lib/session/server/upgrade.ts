@@ -41,7 +41,7 @@ const maxPolls = 80;
 /** Stores the text fields' contents across the reload. */
 function saveDrafts(): void {
   const drafts = textFields().flatMap((field) => (field.value === "" ? [] : [[nameOf(field), field.value]]));
-  tabMemory.keep(slot, JSON.stringify(drafts));
+  tabMemory.save(slot, JSON.stringify(drafts));
 }
 
 /** Restores each draft once its field appears, unless that field has the focus. */

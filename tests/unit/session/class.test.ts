@@ -68,9 +68,9 @@ test("a closed tab's site stays down until the student returns", async () => {
   const { site } = await seatView(third);
   const address = third.url();
   const cityOf = async (page: Page) =>
-    (await seatView(page)).picture?.cities.find((city) => city.site === site);
+    (await seatView(page)).snapshot?.cities.find((city) => city.site === site);
   const statusOf = async () =>
-    (await seatView(first)).podPicture?.sites.find(({ id }) => id === site)?.status;
+    (await seatView(first)).podSnapshot?.sites.find(({ id }) => id === site)?.status;
 
   const late = await rig.openSeat(lab.code);
   await expect.poll(() => vote(late)).toBe("ok");

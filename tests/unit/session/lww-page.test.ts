@@ -24,7 +24,7 @@ function createPod() {
         if (!isCut(site, to)) pages.get(to)?.receive(site, payload);
       },
       onChange: () => {},
-      onBad: (name) => bad.push(name),
+      onDropped: (name) => bad.push(name),
     });
     pages.set(site, page);
   }

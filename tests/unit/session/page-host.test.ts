@@ -11,7 +11,7 @@ function openHost(clientId: number) {
     peers: () => [],
     send: () => {},
     onChange: () => {},
-    onBad: () => {},
+    onDropped: () => {},
   });
 }
 

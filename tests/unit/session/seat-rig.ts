@@ -12,7 +12,7 @@ import { createMemoryStore } from "../../server/memory-store";
 const seatPage = `
   import { createSeat } from "./lib/session/seat/seat";
   import { installSeatScript } from "./lib/session/scripting";
-  const seat = createSeat({ code: location.pathname.split("/")[2], wish: {} });
+  const seat = createSeat({ code: location.pathname.split("/")[2], preference: {} });
   window.seat = seat;
   installSeatScript(seat);
 `;

@@ -242,7 +242,7 @@ test("ending a lab deletes its browser databases, including those of closed tabs
 test("a tab that is hidden and then closed is marked dead rather than asleep", async () => {
   const { second, third } = await openThree("postgres-async");
   const { site } = await viewOf(third);
-  const siteSnapshot = async () => (await viewOf(second)).podPicture?.sites.find(({ id }) => id === site);
+  const siteSnapshot = async () => (await viewOf(second)).podSnapshot?.sites.find(({ id }) => id === site);
   await third.evaluate(() => {
     Object.defineProperty(document, "hidden", { value: true });
     document.dispatchEvent(new Event("visibilitychange"));

@@ -24,8 +24,8 @@ const sections = [
   { id: "system", title: "Cluster" },
   { id: "cities", title: "Cities" },
   { id: "network", title: "Network" },
-  { id: "customers", title: "Traffic" },
-  { id: "story", title: "Timeline" },
+  { id: "traffic", title: "Traffic" },
+  { id: "timeline", title: "Timeline" },
   { id: "lab", title: "This lab" },
 ] as const;
 export type Section = (typeof sections)[number]["id"];
@@ -47,12 +47,12 @@ type DetailsProps = {
   readonly onSection: (section: Section) => void;
   readonly onClose: () => void;
   /** Status of the teacher's last action. */
-  readonly news: ReactNode;
+  readonly statusLine: ReactNode;
 };
 
 /** The console's advanced controls, one page per section. Replaces the main view while open. */
 export function Details(props: DetailsProps) {
-  const { lab, pod, section, onSection, onClose, news } = props;
+  const { lab, pod, section, onSection, onClose, statusLine } = props;
   useEscape(onClose);
   // On a phone the page scrolls, so each section must start at the top.
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs whenever the section changes.
@@ -72,7 +72,9 @@ export function Details(props: DetailsProps) {
       </button>
       <Page {...props} menu={menu} />
       {section !== "cities" && <ScreenReaderCities cities={mapModelOf(lab.cities, pod).cities} />}
-      {news && <div className="border-t border-line px-6 py-2 [&_p]:text-base lg:px-10">{news}</div>}
+      {statusLine && (
+        <div className="border-t border-line px-6 py-2 [&_p]:text-base lg:px-10">{statusLine}</div>
+      )}
     </main>
   );
 }
@@ -119,13 +121,13 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
           )}
         </DetailsPage>
       );
-    case "customers":
+    case "traffic":
       return (
         <DetailsPage title="Traffic" menu={menu}>
           {pod === null ? noCluster : <TrafficCard pod={pod} run={runHere} />}
         </DetailsPage>
       );
-    case "story":
+    case "timeline":
       return (
         <DetailsPage title="Timeline" menu={menu}>
           {pod === null ? (
@@ -228,7 +230,7 @@ function DetailsPage({
 }) {
   return (
     <div className="flex min-h-0 flex-1 flex-col overflow-y-auto px-6 lg:px-10">
-      <div className="flex flex-wrap items-baseline gap-x-6 pt-6 pr-20 pb-5 lg:pt-8">
+      <div className="pt-6 pr-20 pb-5 lg:pt-8">
         <h1 className="text-[2.25rem] leading-[1.1] font-strong tracking-display lg:text-[3.125rem]">
           {title}
         </h1>

@@ -13,9 +13,9 @@ const directions = [
   { value: "one", text: "one way" },
 ] as const;
 const conditions = [
-  { name: "delayMs", label: "Delay (ms)", most: 60_000 },
-  { name: "jitterMs", label: "Jitter (ms)", most: 60_000 },
-  { name: "lossPct", label: "Loss (%)", most: 100 },
+  { name: "delayMs", label: "Delay (ms)", max: 60_000 },
+  { name: "jitterMs", label: "Jitter (ms)", max: 60_000 },
+  { name: "lossPct", label: "Loss (%)", max: 100 },
 ] as const;
 
 /** Injects and clears faults on a single link. */
@@ -80,13 +80,13 @@ function ConditionForm({ onSet }: { readonly onSet: (description: string, values
   return (
     <>
       <div className="grid grid-cols-3 gap-3">
-        {conditions.map(({ name, label, most }) => (
+        {conditions.map(({ name, label, max }) => (
           <TextField
             key={name}
             label={label}
             type="number"
             min={0}
-            max={most}
+            max={max}
             inputMode="numeric"
             value={amounts[name]}
             onChange={(event) => setAmounts({ ...amounts, [name]: event.target.value })}

@@ -20,8 +20,8 @@ export function MetricsCard({ pod }: { readonly pod: PodSnapshot }) {
         <span className="text-note text-muted">{outageText(outage)}</span>
       </p>
       <dl className="grid grid-cols-[repeat(auto-fill,minmax(6.5rem,1fr))] gap-x-4 gap-y-2">
-        {metricRows(pod.figures).map(({ name, value, wrong }) => (
-          <div key={name} className={wrong ? "border-l-4 border-diverged pl-2" : ""}>
+        {metricRows(pod.figures).map(({ name, value, isLoss }) => (
+          <div key={name} className={isLoss ? "border-l-4 border-diverged pl-2" : ""}>
             <dt className="text-caption text-muted">{name}</dt>
             <dd className="text-lg leading-tight font-semibold">{value}</dd>
           </div>
@@ -122,22 +122,22 @@ export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly 
   );
 }
 
-type MetricRow = { readonly name: string; readonly value: string; readonly wrong: boolean };
+type MetricRow = { readonly name: string; readonly value: string; readonly isLoss: boolean };
 
-/** Metrics in display order. `wrong` highlights data loss. */
+/** Metrics in display order. `isLoss` highlights data loss. */
 function metricRows(metrics: PodMetrics): readonly MetricRow[] {
   const { availabilityPct } = metrics;
   return [
-    { name: "acknowledged", value: String(metrics.writesOk), wrong: false },
-    { name: "failed", value: String(metrics.writesFailed), wrong: false },
-    { name: "unknown", value: String(metrics.writesUnknown), wrong: false },
-    { name: "lost", value: String(metrics.lostWrites), wrong: metrics.lostWrites > 0 },
-    { name: "silent conflicts", value: String(metrics.silentConflicts), wrong: metrics.silentConflicts > 0 },
-    { name: "failovers", value: String(metrics.failovers), wrong: false },
+    { name: "acknowledged", value: String(metrics.writesOk), isLoss: false },
+    { name: "failed", value: String(metrics.writesFailed), isLoss: false },
+    { name: "unknown", value: String(metrics.writesUnknown), isLoss: false },
+    { name: "lost", value: String(metrics.lostWrites), isLoss: metrics.lostWrites > 0 },
+    { name: "silent conflicts", value: String(metrics.silentConflicts), isLoss: metrics.silentConflicts > 0 },
+    { name: "failovers", value: String(metrics.failovers), isLoss: false },
     {
       name: "availability",
       value: availabilityPct === null ? "–" : `${roundDown(availabilityPct)} %`,
-      wrong: false,
+      isLoss: false,
     },
   ];
 }

@@ -62,11 +62,11 @@ function SiteActions({ pod, site, run }: ActionProps) {
   return (
     <>
       <div className="mt-2 grid grid-cols-[repeat(auto-fill,minmax(8rem,1fr))] gap-1.5">
-        {siteFaultActions.map(({ name, isDone, commands, told }) => (
+        {siteFaultActions.map(({ name, isActive, commands, messages }) => (
           <FaultToggle
             key={name}
-            isDone={isDone(pod, site)}
-            act={(done) => run(`${site.city} ${told[done ? 1 : 0]}`, ...commands(pod, site, done))}
+            isActive={isActive(pod, site)}
+            onToggle={(isOn) => run(`${site.city} ${messages[isOn ? 1 : 0]}`, ...commands(pod, site, isOn))}
           >
             {name}
           </FaultToggle>
@@ -116,9 +116,9 @@ function advancedActions(
 function AdvancedActions({ pod, site, run }: ActionProps) {
   return (
     <div className="flex flex-wrap gap-1.5">
-      {advancedActions(pod, site).map(([words, text, command]) => (
-        <Button key={words} size="small" onClick={() => void run(text, command)}>
-          {words}
+      {advancedActions(pod, site).map(([label, text, command]) => (
+        <Button key={label} size="small" onClick={() => void run(text, command)}>
+          {label}
         </Button>
       ))}
       <ConfirmButton
@@ -150,7 +150,7 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         label="Clock skew (s)"
         submit="Set clock"
         range={[-86_400, 86_400]}
-        present={(condition?.skewMs ?? 0) / 1000}
+        initial={(condition?.skewMs ?? 0) / 1000}
         onSubmit={(seconds) =>
           run(`${city}'s clock skew is ${signedSeconds(Math.round(seconds * 1000))}`, {
             do: "clock",
@@ -163,7 +163,7 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         label="Disk latency (ms)"
         submit="Set latency"
         range={[0, 60_000]}
-        present={condition?.diskDelayMs ?? 0}
+        initial={condition?.diskDelayMs ?? 0}
         onSubmit={(delayMs) =>
           run(`${city}'s disk takes ${delayMs} ms per write`, { do: "disk", site: id, delayMs })
         }
@@ -172,10 +172,10 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         label="Writes applied per second (0 for no limit)"
         submit="Set limit"
         range={[0, 100_000]}
-        present={condition?.applyPerSec ?? 0}
+        initial={condition?.applyPerSec ?? 0}
         onSubmit={(perSec) => {
-          const words = perSec === 0 ? "writes at full speed" : `at most ${perSec} writes per second`;
-          return run(`${city} applies ${words}`, {
+          const label = perSec === 0 ? "writes at full speed" : `at most ${perSec} writes per second`;
+          return run(`${city} applies ${label}`, {
             do: "apply",
             site: id,
             opsPerSec: perSec === 0 ? null : perSec,
@@ -190,16 +190,16 @@ function NumberForm({
   label,
   submit,
   range: [min, max],
-  present,
+  initial,
   onSubmit,
 }: {
   readonly label: string;
   readonly submit: string;
   readonly range: readonly [number, number];
-  readonly present: number;
+  readonly initial: number;
   readonly onSubmit: (value: number) => Promise<boolean>;
 }) {
-  const [text, setText] = useState(String(present));
+  const [text, setText] = useState(String(initial));
   return (
     <form
       className="flex items-end gap-1.5"

@@ -65,7 +65,7 @@ export function ConflictsCard({
           name={name}
           values={values}
           state={state}
-          unfit={merge === "app" ? describeAppRules(rulesForKey(cluster.app.rules, name)) : ""}
+          failedRules={merge === "app" ? describeAppRules(rulesForKey(cluster.app.rules, name)) : ""}
           run={run}
           nameOf={nameOf}
         />

@@ -15,7 +15,7 @@ export function ResolveConflictForm({
   name,
   values,
   state,
-  unfit,
+  failedRules,
   run,
   nameOf,
 }: {
@@ -24,7 +24,7 @@ export function ResolveConflictForm({
   readonly values: readonly Json[];
   readonly state: KeyState;
   /** Description of the application rules that failed to merge these values; "" if the key has none. */
-  readonly unfit: string;
+  readonly failedRules: string;
   readonly run: Seat["run"];
   readonly nameOf: NameOf;
 }) {
@@ -81,9 +81,9 @@ export function ResolveConflictForm({
           </li>
         ))}
       </ul>
-      {unfit !== "" && (
+      {failedRules !== "" && (
         <p className="mt-1.5 text-caption text-muted">
-          The rule {unfit} cannot merge values of these types, so you must choose.
+          The rule {failedRules} cannot merge values of these types, so you must choose.
         </p>
       )}
       {isTree && (

@@ -53,7 +53,7 @@ export function AdvancedSections({
         </FoldedSection>
         <OperationLog ops={view.ops} nameOf={nameOf} />
         <FoldedSection title="Event log">
-          <Feed events={view.story} nameOf={nameOf} />
+          <Feed events={view.timeline} nameOf={nameOf} />
         </FoldedSection>
       </div>
       <div className="min-w-0 wide:space-y-8">
@@ -68,7 +68,7 @@ export function AdvancedSections({
           <SharedPage seat={seat} page={view.page} isFrozen={view.lab.frozen} />
         </div>
       )}
-      {view.podPicture !== null && <ClusterLine pod={view.podPicture} />}
+      {view.podSnapshot !== null && <ClusterLine pod={view.podSnapshot} />}
     </div>
   );
 }
@@ -76,7 +76,7 @@ export function AdvancedSections({
 /** The engine's role, epoch, log position and other internal state. */
 function EngineStatus({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
   const { engine, clock } = view;
-  const role = engine.role === "primary" ? primaryTerm(view.podPicture) : engine.role;
+  const role = engine.role === "primary" ? primaryTerm(view.podSnapshot) : engine.role;
   const facts: readonly (readonly [string, string])[] = [
     ["Role", view.state === "crashed" ? "down" : role],
     ["Epoch", String(engine.epoch)],

@@ -5,7 +5,7 @@ import { OperationLog } from "../keys/operation-log";
 import { ClusterLine, DetailsHead, DetailsTitle, detailsPageClass, VendorError } from "./details-frame";
 
 /** Details for a client-only seat. It stores no data, so this is mainly its operation log. */
-export function CustomerDetails({
+export function ClientDetails({
   view,
   nameOf,
   onClose,
@@ -14,7 +14,7 @@ export function CustomerDetails({
   readonly nameOf: NameOf;
   readonly onClose: () => void;
 }) {
-  const { city, servedBy, podPicture, ops } = view;
+  const { city, servedBy, podSnapshot, ops } = view;
   return (
     <main className={detailsPageClass}>
       <DetailsHead city={city} mark="customer" onClose={onClose} />
@@ -24,7 +24,7 @@ export function CustomerDetails({
       <VendorError view={view} />
       <div className="mt-6 space-y-4 wide:max-w-[35rem]">
         <OperationLog ops={ops} nameOf={nameOf} />
-        {podPicture !== null && <ClusterLine pod={podPicture} />}
+        {podSnapshot !== null && <ClusterLine pod={podSnapshot} />}
       </div>
     </main>
   );

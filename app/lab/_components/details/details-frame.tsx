@@ -47,9 +47,9 @@ export function DetailsTitle({ children }: { readonly children: string }) {
 export const detailsPageClass = "mx-auto max-w-[100rem] px-6 pt-5 pb-16 wide:px-10 wide:pt-6";
 
 /** If the latest write did not succeed, shows the error that the real system behind the preset would have returned. */
-export function VendorError({ view: { ops, podPicture } }: { readonly view: RunningSeat }) {
+export function VendorError({ view: { ops, podSnapshot } }: { readonly view: RunningSeat }) {
   const outcome = ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome ?? null;
-  const vendor = vendorErrorsOf(podPicture?.preset ?? null);
+  const vendor = vendorErrorsOf(podSnapshot?.preset ?? null);
   if (outcome === null || outcome.status === "ok" || vendor === undefined) return null;
   const error = vendor.errors[outcome.error];
   if (error === undefined) return null;

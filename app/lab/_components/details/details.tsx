@@ -26,14 +26,14 @@ import { RulesTable } from "./rules-table";
 export function Details({
   seat,
   view,
-  asked,
+  comparedKey,
   nameOf,
   onClose,
 }: {
   readonly seat: Seat;
   readonly view: SiteSeat;
   /** The key to compare across merge rules, if Details was opened for one. */
-  readonly asked: string | null;
+  readonly comparedKey: string | null;
   readonly nameOf: NameOf;
   readonly onClose: () => void;
 }) {
@@ -41,7 +41,7 @@ export function Details({
   const cluster = engine.view?.cluster;
   const isDown = view.state === "crashed";
   const hasLog = cluster?.mode !== "active-active" && cluster?.mode !== "quorum";
-  const ownSite = view.podPicture?.sites.find(({ id }) => id === view.site);
+  const ownSite = view.podSnapshot?.sites.find(({ id }) => id === view.site);
   const shown = { id: view.site, role: engine.role, status: ownSite?.status ?? "alive" } as const;
   const mark = isDown ? "dead" : engine.view === null ? siteStateOf(shown) : siteStateIn(shown, engine.view);
   return (
@@ -58,7 +58,7 @@ export function Details({
           {hasLog && <LogTail engine={engine} clockErrMs={view.clock.errMs} nameOf={nameOf} />}
           <KeysTable keys={engine.keys} nameOf={nameOf} />
           {cluster?.mode === "active-active" && cluster.merge !== "certify" && (
-            <RulesTable engine={engine} asked={asked} nameOf={nameOf} />
+            <RulesTable engine={engine} comparedKey={comparedKey} nameOf={nameOf} />
           )}
           {cluster !== undefined && mayConflict(cluster) && (
             <ConflictsCard engine={engine} cluster={cluster} run={seat.run} nameOf={nameOf} />
@@ -79,7 +79,7 @@ function mayConflict(cluster: Cluster): cluster is Cluster & { readonly merge: M
 }
 
 /** This city's role in its cluster, as a heading. */
-function describeRole({ engine, state, podPicture }: SiteSeat, nameOf: NameOf): string {
+function describeRole({ engine, state, podSnapshot }: SiteSeat, nameOf: NameOf): string {
   if (state === "crashed") return "Down";
   if (state === "paused") return "Paused";
   if (engine.diverged !== null) return "Diverged from the cluster";
@@ -97,7 +97,7 @@ function describeRole({ engine, state, podPicture }: SiteSeat, nameOf: NameOf): 
       if (mode === "single") return "Single server";
       return mode === "consensus" ? "Leader" : "Primary";
     case "replica": {
-      if (engine.primary === null) return `Replica with no ${primaryTerm(podPicture)}`;
+      if (engine.primary === null) return `Replica with no ${primaryTerm(podSnapshot)}`;
       const primary = nameOf(engine.primary);
       if (mode === "single") return `Client of ${primary}`;
       const isNonVoting = engine.view !== null && isLearner(engine.site, engine.view);
@@ -110,7 +110,7 @@ function describeRole({ engine, state, podPicture }: SiteSeat, nameOf: NameOf): 
 
 /** Problems with this site or tab, most severe first. */
 function Notices({ seat, onRejoin }: { readonly seat: SiteSeat; readonly onRejoin: Seat["rejoin"] }) {
-  const asleep = seat.podPicture?.sites.find((site) => site.id === seat.site)?.status === "asleep";
+  const asleep = seat.podSnapshot?.sites.find((site) => site.id === seat.site)?.status === "asleep";
   return (
     <div role="status" className="mt-3 space-y-2 empty:hidden">
       {seat.engine.diverged !== null && (

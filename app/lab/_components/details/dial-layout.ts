@@ -2,7 +2,7 @@ import type { LinkInfo } from "@/lib/net/link";
 
 /** In degrees. */
 type GlobePoint = { readonly lat: number; readonly lon: number };
-type Peer = GlobePoint & { readonly link: LinkInfo; readonly name: string; readonly leads: boolean };
+type Peer = GlobePoint & { readonly link: LinkInfo; readonly name: string; readonly isPrimary: boolean };
 export type DialPoint = Peer &
   LabelPosition & {
     readonly x: number;
@@ -21,11 +21,11 @@ type DialOptions = {
   /** Radius of the outermost ring. */
   readonly radius: number;
   /** Half the available width; labels should stay within it. */
-  readonly half: number;
+  readonly halfWidth: number;
   /** Font size. */
-  readonly text: number;
+  readonly fontSize: number;
   /** Maximum number of peers to draw. */
-  readonly most: number;
+  readonly maxPeers: number;
 };
 
 const spreadIterations = 80;
@@ -34,10 +34,10 @@ const spreadIterations = 80;
  * Lays out a polar chart of a site's peers: distance is round-trip time, angle is geographic bearing. The primary and
  * unreachable peers take priority, then the nearest.
  */
-export function layOutDial(me: GlobePoint, peers: readonly Peer[], room: DialOptions): Dial {
-  const { radius } = room;
+export function layOutDial(me: GlobePoint, peers: readonly Peer[], options: DialOptions): Dial {
+  const { radius } = options;
   const ranked = [...peers].sort((a, b) => rankOf(a) - rankOf(b));
-  const shown = ranked.slice(0, room.most);
+  const shown = ranked.slice(0, options.maxPeers);
   const rings = ringsFor(Math.max(1, ...shown.map(({ link }) => link.rttMs ?? 0)));
   const outer = rings.at(-1) ?? 1;
   const inner = radius * 0.28;
@@ -57,7 +57,7 @@ export function layOutDial(me: GlobePoint, peers: readonly Peer[], room: DialOpt
   });
   const shownRings = rings.map((ms) => ({ ms, radius: inner + (radius - inner) * (ms / outer) }));
   return {
-    points: placeLabels(ends, { ...room, marks: shownRings.map((ring) => ring.radius) }),
+    points: placeLabels(ends, { ...options, marks: shownRings.map((ring) => ring.radius) }),
     rings: shownRings,
     left: peers.length - shown.length,
   };
@@ -72,8 +72,8 @@ function noteOf({ status, rttMs }: LinkInfo): string {
   return status === "up" ? String(Math.round(rttMs ?? 0)) : status;
 }
 
-function rankOf({ leads, link }: Peer): number {
-  if (leads) return -2;
+function rankOf({ isPrimary, link }: Peer): number {
+  if (isPrimary) return -2;
   return link.status === "up" ? (link.rttMs ?? 1e6) : -1;
 }
 
@@ -115,11 +115,16 @@ type LabelPosition = {
   readonly labelY: number;
   readonly anchor: "start" | "middle" | "end";
 };
-type Endpoint = { readonly x: number; readonly y: number; readonly label: string; readonly leads: boolean };
+type Endpoint = {
+  readonly x: number;
+  readonly y: number;
+  readonly label: string;
+  readonly isPrimary: boolean;
+};
 type Box = { readonly left: number; readonly right: number; readonly top: number; readonly bottom: number };
 type LabelArea = {
-  readonly half: number;
-  readonly text: number;
+  readonly halfWidth: number;
+  readonly fontSize: number;
   /** The y coordinates of the ring labels, below the centre. */
   readonly marks: readonly number[];
 };
@@ -131,9 +136,9 @@ const penalty = { name: 500, edge: 200, dot: 120, mark: 60, line: 40, inwards: 1
 /** Gives each label the lowest-cost position around its dot, over several rounds. The primary's label goes first. */
 function placeLabels<E extends Endpoint>(
   ends: readonly E[],
-  room: LabelArea,
+  options: LabelArea,
 ): readonly (E & LabelPosition)[] {
-  const order = [...ends.keys()].sort((a, b) => Number(ends[b]?.leads) - Number(ends[a]?.leads));
+  const order = [...ends.keys()].sort((a, b) => Number(ends[b]?.isPrimary) - Number(ends[a]?.isPrimary));
   const boxes: (Box | null)[] = ends.map(() => null);
   const places: (LabelPosition | null)[] = ends.map(() => null);
   for (let round = 0; round < rounds; round += 1) {
@@ -142,9 +147,9 @@ function placeLabels<E extends Endpoint>(
       if (end === undefined) continue;
       const names = boxes.flatMap((box, n) => (box === null || n === i ? [] : [box]));
       let minCost = Number.POSITIVE_INFINITY;
-      for (const place of candidatePositions(end, room.text)) {
-        const box = boxOf(end.label, place, room.text);
-        const cost = costOf(box, end, place, { ends, names, room });
+      for (const place of candidatePositions(end, options.fontSize)) {
+        const box = boxOf(end.label, place, options.fontSize);
+        const cost = costOf(box, end, place, { ends, names, options });
         if (cost >= minCost) continue;
         minCost = cost;
         [boxes[i], places[i]] = [box, place];
@@ -158,16 +163,16 @@ function placeLabels<E extends Endpoint>(
 }
 
 /** Estimates a label's bounding box, with a little padding. */
-export function boxOf(label: string, { labelX, labelY, anchor }: LabelPosition, text: number): Box {
-  const width = label.length * text * 0.52;
+export function boxOf(label: string, { labelX, labelY, anchor }: LabelPosition, fontSize: number): Box {
+  const width = label.length * fontSize * 0.52;
   const left = labelX - { start: 0, middle: width / 2, end: width }[anchor];
-  return { left, right: left + width, top: labelY - text * 0.6, bottom: labelY + text * 0.6 };
+  return { left, right: left + width, top: labelY - fontSize * 0.6, bottom: labelY + fontSize * 0.6 };
 }
 
-function candidatePositions({ x, y, leads }: Endpoint, text: number): readonly LabelPosition[] {
-  const beside = leads ? 22 : 13;
-  const over = text * 0.7 + (leads ? 18 : 9);
-  const steps = [0, -0.5, 0.5, -1, 1, -1.5, 1.5].map((n) => n * text);
+function candidatePositions({ x, y, isPrimary }: Endpoint, fontSize: number): readonly LabelPosition[] {
+  const beside = isPrimary ? 22 : 13;
+  const over = fontSize * 0.7 + (isPrimary ? 18 : 9);
+  const steps = [0, -0.5, 0.5, -1, 1, -1.5, 1.5].map((n) => n * fontSize);
   return [
     ...steps.flatMap((dy): LabelPosition[] => [
       { labelX: x + beside, labelY: y + dy, anchor: "start" },
@@ -175,7 +180,7 @@ function candidatePositions({ x, y, leads }: Endpoint, text: number): readonly L
     ]),
     ...[-over, over].flatMap((dy) =>
       [0, -2, 2, -4, 4].map(
-        (n): LabelPosition => ({ labelX: x + n * text, labelY: y + dy, anchor: "middle" }),
+        (n): LabelPosition => ({ labelX: x + n * fontSize, labelY: y + dy, anchor: "middle" }),
       ),
     ),
   ];
@@ -185,16 +190,16 @@ function costOf(
   box: Box,
   { x, y }: Endpoint,
   { labelX, labelY, anchor }: LabelPosition,
-  others: { readonly ends: readonly Endpoint[]; readonly names: readonly Box[]; readonly room: LabelArea },
+  others: { readonly ends: readonly Endpoint[]; readonly names: readonly Box[]; readonly options: LabelArea },
 ): number {
-  const { half, marks, text } = others.room;
-  const overflow = Math.max(0, box.right - half) + Math.max(0, -half - box.left);
+  const { halfWidth, marks, fontSize } = others.options;
+  const overflow = Math.max(0, box.right - halfWidth) + Math.max(0, -halfWidth - box.left);
   const isInwards = anchor !== "middle" && (anchor === "start") === x < 0;
   const touched = others.names.filter((name) => isTouching(box, name)).length;
   const dots = others.ends.filter((end) => isTouching(box, dotBox(end))).length;
   const lines = others.ends.filter((end) => isCrossed(box, end)).length;
   const covered = marks.filter((labelY) =>
-    isTouching(box, boxOf("0000", { labelX: 0, labelY, anchor: "middle" }, text)),
+    isTouching(box, boxOf("0000", { labelX: 0, labelY, anchor: "middle" }, fontSize)),
   ).length;
   return (
     penalty.name * touched +
@@ -207,8 +212,8 @@ function costOf(
   );
 }
 
-function dotBox({ x, y, leads }: Endpoint): Box {
-  const radius = leads ? 15 : 6;
+function dotBox({ x, y, isPrimary }: Endpoint): Box {
+  const radius = isPrimary ? 15 : 6;
   return { left: x - radius, right: x + radius, top: y - radius, bottom: y + radius };
 }
 

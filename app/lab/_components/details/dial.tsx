@@ -23,16 +23,16 @@ export function Dial({
   const isWide = width > 520;
   const height = isWide ? 560 : 290;
   const fontSize = isWide ? 17 : 15;
-  const places = new Map(view.podPicture?.sites.map((site) => [site.id, site]));
+  const places = new Map(view.podSnapshot?.sites.map((site) => [site.id, site]));
   const me = places.get(view.site) ?? { lat: 0, lon: 0 };
   const peers = view.links.map((link) => {
     const { lat, lon } = places.get(link.to) ?? { lat: 0, lon: 0 };
-    return { lat, lon, link, name: nameOf(link.to), leads: link.to === view.engine.primary };
+    return { lat, lon, link, name: nameOf(link.to), isPrimary: link.to === view.engine.primary };
   });
   const options = {
-    half: width / 2 - (isWide ? 0 : 20),
-    text: fontSize,
-    ...(isWide ? { radius: 248, most: 12 } : { radius: 130, most: 8 }),
+    halfWidth: width / 2 - (isWide ? 0 : 20),
+    fontSize,
+    ...(isWide ? { radius: 248, maxPeers: 12 } : { radius: 130, maxPeers: 8 }),
   };
   const { points, rings, left } = layOutDial(me, peers, options);
   return (
@@ -101,7 +101,7 @@ function LineKey({ dashes }: { readonly dashes?: string }) {
 const isCut = ({ link }: DialPoint) => link.status === "cut" || link.status === "pulled";
 
 function Line({ point }: { readonly point: DialPoint }) {
-  const { x, y, link, leads } = point;
+  const { x, y, link, isPrimary } = point;
   const d = `M0 0L${x} ${y}`;
   if (link.status !== "up") {
     return (
@@ -115,7 +115,7 @@ function Line({ point }: { readonly point: DialPoint }) {
     );
   }
   const dashes = link.via === "direct" || link.via === "memory" ? undefined : "4.8 3.1";
-  return leads ? (
+  return isPrimary ? (
     <path d={d} className="stroke-primary" strokeWidth="3.6" strokeDasharray={dashes && "9 5"} />
   ) : (
     <path d={d} className="stroke-text" strokeWidth="1.8" strokeDasharray={dashes} />
@@ -123,16 +123,16 @@ function Line({ point }: { readonly point: DialPoint }) {
 }
 
 function Endpoint({ point }: { readonly point: DialPoint }) {
-  const { x, y, leads, name, note, anchor, labelX, labelY } = point;
+  const { x, y, isPrimary, name, note, anchor, labelX, labelY } = point;
   return (
     <>
       <g transform={`translate(${x} ${y})`}>
-        {leads && !isCut(point) && (
+        {isPrimary && !isCut(point) && (
           <g transform="scale(1.1)">
             <SiteMark state="primary" />
           </g>
         )}
-        {!leads && !isCut(point) && <circle r="5.5" className="fill-replica" />}
+        {!isPrimary && !isCut(point) && <circle r="5.5" className="fill-replica" />}
         {isCut(point) && (
           <g transform={`rotate(${(Math.atan2(y, x) * 180) / Math.PI})`}>
             <circle r="6" className="fill-canvas" />
@@ -146,7 +146,7 @@ function Endpoint({ point }: { readonly point: DialPoint }) {
         textAnchor={anchor}
         strokeWidth="5"
         strokeLinejoin="round"
-        className={`fill-text stroke-canvas [paint-order:stroke] ${leads ? "font-[650]" : "font-[550]"}`}
+        className={`fill-text stroke-canvas [paint-order:stroke] ${isPrimary ? "font-[650]" : "font-[550]"}`}
       >
         {name} <tspan className="fill-muted font-normal">{note}</tspan>
       </text>

@@ -27,7 +27,7 @@ export function LogTail({
   const width = useSize(box)?.width ?? 342;
   const isWide = width > 520;
   const count = Math.floor((width + gap) / (isWide ? cellWidth.laptop : cellWidth.phone));
-  const tape = logTailOf(engine, count);
+  const tail = logTailOf(engine, count);
   const { lsn } = engine.position;
   const all = lsn + (engine.lagOps ?? 0);
   return (
@@ -37,13 +37,13 @@ export function LogTail({
       aside={`${lsn.toLocaleString("en")} of ${all.toLocaleString("en")} entries. Clock ± ${Math.max(1, Math.round(clockErrMs))} ms`}
     >
       <div ref={box} className="min-h-12">
-        {tape.cells.length > 0 && (
+        {tail.cells.length > 0 && (
           <Cells
-            tape={tape}
+            tail={tail}
             width={width}
             nameOf={nameOf}
             step={(width + gap) / count}
-            tall={isWide ? 29 : 20}
+            cellHeight={isWide ? 29 : 20}
           />
         )}
       </div>
@@ -52,15 +52,15 @@ export function LogTail({
 }
 
 function Cells({
-  tape: { cells, newFrom, before, now, lost },
+  tail: { cells, newFrom, before, now, lost },
   width,
   step,
-  tall,
+  cellHeight,
   nameOf,
 }: {
   readonly step: number;
-  readonly tall: number;
-  readonly tape: LogTailModel;
+  readonly cellHeight: number;
+  readonly tail: LogTailModel;
   readonly width: number;
   readonly nameOf: NameOf;
 }) {
@@ -70,7 +70,7 @@ function Cells({
   const epochLabel = (it: LogTailModel["now"]) => (it === null ? "" : `epoch ${it.epoch}, ${nameOf(it.by)}`);
   const lostLabel = `${lost} lost${before === null ? "" : ` with ${nameOf(before.by)}`}`;
   const missing = cells.filter(({ state }) => state === "missing").length;
-  const height = tall + (newFrom === null && lost === 0 ? 26 : 48);
+  const height = cellHeight + (newFrom === null && lost === 0 ? 26 : 48);
   return (
     <svg
       width={width}
@@ -87,7 +87,7 @@ function Cells({
             x={i * step + 1}
             y="1"
             width={step - gap - 2}
-            height={tall - 2}
+            height={cellHeight - 2}
             rx="3"
             className="fill-none stroke-outline"
             strokeWidth="2"
@@ -97,7 +97,7 @@ function Cells({
             key={lsn}
             x={i * step}
             width={step - gap}
-            height={tall}
+            height={cellHeight}
             rx="3"
             className={i < (newFrom ?? 0) ? "fill-replica opacity-45" : "fill-replica"}
           />
@@ -108,7 +108,7 @@ function Cells({
           // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
           key={i}
           x={boundaryX + 2.2 + i * step}
-          y={tall + 8}
+          y={cellHeight + 8}
           width={step - gap - 2}
           height="12"
           rx="3"
@@ -118,7 +118,7 @@ function Cells({
         />
       ))}
       {newFrom !== null && (
-        <path d={`M${boundaryX}-12V${tall + 22}`} className="stroke-text" strokeWidth="2.5" />
+        <path d={`M${boundaryX}-12V${cellHeight + 22}`} className="stroke-text" strokeWidth="2.5" />
       )}
       <g fontSize="14" className="fill-text">
         {newFrom !== null && !isLate && boundaryX > 110 && (
@@ -135,7 +135,7 @@ function Cells({
           {epochLabel(now)}
         </text>
         {lost > 0 && (
-          <text x={boundaryX + 8 + Math.min(lost, maxLostCells) * step} y={tall + 19.9}>
+          <text x={boundaryX + 8 + Math.min(lost, maxLostCells) * step} y={cellHeight + 19.9}>
             {lostLabel}
           </text>
         )}

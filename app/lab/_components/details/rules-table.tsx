@@ -19,15 +19,15 @@ const commonRules: readonly MergeRule[] = ["lww", "lww-hlc", "siblings", "crdt",
 
 /**
  * Compares a key's value under every merge rule, given the same writes. Each row expands to list what that rule lost
- * and why. If `asked` names a key, it is preselected and the table scrolls into view.
+ * and why. If `comparedKey` names a key, it is preselected and the table scrolls into view.
  */
 export function RulesTable({
   engine,
-  asked,
+  comparedKey,
   nameOf,
 }: {
   readonly engine: EngineSnapshot;
-  readonly asked: string | null;
+  readonly comparedKey: string | null;
   readonly nameOf: NameOf;
 }) {
   const { merges } = engine;
@@ -36,11 +36,11 @@ export function RulesTable({
     [merges],
   );
   const differing = useMemo(() => keys.filter((key) => differs(merges, key)), [keys, merges]);
-  const [chosen, setChosen] = useState(asked);
+  const [chosen, setChosen] = useState(comparedKey);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (asked !== null) box.current?.scrollIntoView({ block: "center" });
-  }, [asked]);
+    if (comparedKey !== null) box.current?.scrollIntoView({ block: "center" });
+  }, [comparedKey]);
   const [isOpen, setOpen] = useState(false);
   const activeRule = engine.view?.cluster.merge;
   const rules = mergeRules.filter((rule) => isOpen || commonRules.includes(rule) || rule === activeRule);

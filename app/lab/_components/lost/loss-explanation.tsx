@@ -7,7 +7,7 @@ import { sideNameMidSentence } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
 
-type LossExplanation = { readonly title: string; readonly picture: ReactNode; readonly text: string };
+type LossExplanation = { readonly title: string; readonly diagram: ReactNode; readonly text: string };
 
 /** Smaller differences in time are not worth showing to a student. */
 const negligibleMs = 100;
@@ -39,8 +39,8 @@ export function explainLostWrite(
             ];
       return {
         title: `${oldPrimary} ${title}`,
-        picture: (
-          <LogDiagram old={oldPrimary} next={next} aloud={`${holdersText}. ${failoverText} without it.`} />
+        diagram: (
+          <LogDiagram old={oldPrimary} next={next} altText={`${holdersText}. ${failoverText} without it.`} />
         ),
         text: `${oldPrimary} acknowledged your write ${replicationText}. ${failoverText} without it.`,
       };
@@ -52,11 +52,11 @@ export function explainLostWrite(
       const by = who(why.by);
       return {
         title: `${why.side} wrote later`,
-        picture: (
+        diagram: (
           <SidesDiagram
             lost={{ side: "your side", who: "You" }}
             kept={{ side: why.side, who: by }}
-            aloud={`Both sides accepted writes. Those from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
+            altText={`Both sides accepted writes. Those from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
           />
         ),
         text: `Both sides of the partition accepted writes. Last-write-wins kept the version from ${sideNameMidSentence(why.side)}.`,
@@ -67,13 +67,13 @@ export function explainLostWrite(
     case "stranded":
       return {
         title: "It was never replicated",
-        picture: null,
+        diagram: null,
         text: "It was saved on one device only, and the act ended before that device reconnected.",
       };
     case "disk-lost":
       return {
         title: `${who(why.site)} lost ${why.site === me ? "your" : "its"} disk`,
-        picture: <DiskDiagram owner={who(why.site)} aloud="Your write was on a disk that was lost." />,
+        diagram: <DiskDiagram owner={who(why.site)} altText="Your write was on a disk that was lost." />,
         text: `It was saved by ${savedBy === me ? "you" : nameOf(savedBy)}, and ${why.copies === undefined ? "no replica had it" : "the copies on its replicas were lost too"}.`,
       };
     default:
@@ -85,8 +85,8 @@ export function explainLostWrite(
 function explainRuleChoice(by: string): LossExplanation {
   return {
     title: `${by}’s write was kept`,
-    picture: (
-      <SameKeyDiagram by={by} aloud={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />
+    diagram: (
+      <SameKeyDiagram by={by} altText={`You and ${by} wrote to the same key. ${by}’s write was kept.`} />
     ),
     text: "These were concurrent writes: neither had seen the other. The merge rule kept only one.",
   };
@@ -95,18 +95,18 @@ function explainRuleChoice(by: string): LossExplanation {
 type Overwritten = Extract<LostWrite["why"], { kind: "overwritten" }>;
 
 function explainOverwrite({ mineMs, theirsMs, aheadMs }: Overwritten, by: string): LossExplanation {
-  const lost = { who: "You", what: "lost", atMs: mineMs };
+  const lost = { who: "You", caption: "lost", atMs: mineMs };
   const isOlder = theirsMs < mineMs;
   if (!isOlder || aheadMs < negligibleMs) {
     const apart = seconds(Math.abs(theirsMs - mineMs));
     const isSimultaneous = isOlder || theirsMs - mineMs < negligibleMs;
     return {
       title: `${by} wrote ${isSimultaneous ? "at the same time" : `${apart} later`}`,
-      picture: (
+      diagram: (
         <ClockDiagram
-          moments={[lost, { who: by, what: "kept", atMs: Math.max(theirsMs, mineMs) }]}
-          ahead={null}
-          aloud={`You and ${by} wrote ${apart} apart.`}
+          moments={[lost, { who: by, caption: "kept", atMs: Math.max(theirsMs, mineMs) }]}
+          arrowLabel={null}
+          altText={`You and ${by} wrote ${apart} apart.`}
         />
       ),
       text: `${by} had not seen your write. Last-write-wins kept ${isSimultaneous ? "one of the two" : "the later one"}.`,
@@ -115,15 +115,15 @@ function explainOverwrite({ mineMs, theirsMs, aheadMs }: Overwritten, by: string
   const fast = seconds(aheadMs).replace(".0 s", " s");
   return {
     title: `${by}’s clock is ${fast} ahead of yours`,
-    picture: (
+    diagram: (
       <ClockDiagram
         moments={[
-          { who: by, what: "real time", atMs: theirsMs, hollow: true },
+          { who: by, caption: "real time", atMs: theirsMs, hollow: true },
           lost,
-          { who: by, what: "timestamp", atMs: theirsMs + aheadMs },
+          { who: by, caption: "timestamp", atMs: theirsMs + aheadMs },
         ]}
-        ahead={`+${fast}`}
-        aloud={`${by} wrote before you. Its clock is ${fast} ahead of yours, so its write looked newer.`}
+        arrowLabel={`+${fast}`}
+        altText={`${by} wrote before you. Its clock is ${fast} ahead of yours, so its write looked newer.`}
       />
     ),
     text: "Clock skew made its older write look newer than yours, so last-write-wins kept it.",
@@ -134,16 +134,16 @@ function explainOverwrite({ mineMs, theirsMs, aheadMs }: Overwritten, by: string
 function LogDiagram({
   old,
   next,
-  aloud,
+  altText,
 }: {
   readonly old: string;
   /** The new primary's name, if known. */
   readonly next: string | null;
-  readonly aloud: string;
+  readonly altText: string;
 }) {
   const cell = (i: number) => 2 + i * 34;
   return (
-    <svg viewBox="0 0 306 148" role="img" aria-label={aloud} className="mt-4 w-full">
+    <svg viewBox="0 0 306 148" role="img" aria-label={altText} className="mt-4 w-full">
       <text x="0" y="16" fontSize="17" className="fill-text font-semibold">
         {old}
       </text>
@@ -173,14 +173,14 @@ function LogDiagram({
 function SidesDiagram({
   lost,
   kept,
-  aloud,
+  altText,
 }: {
   readonly lost: { readonly side: string; readonly who: string };
   readonly kept: { readonly side: string; readonly who: string };
-  readonly aloud: string;
+  readonly altText: string;
 }) {
   return (
-    <svg viewBox="0 0 306 150" role="img" aria-label={aloud} className="mt-4 w-full">
+    <svg viewBox="0 0 306 150" role="img" aria-label={altText} className="mt-4 w-full">
       <path
         d="M0 12Q0 0 12 0H294Q306 0 306 12V58L262 52 250 68 204 60 192 76 130 66 118 52 60 60 46 74 0 68Z"
         fill="var(--ice-land)"
@@ -208,9 +208,9 @@ function SidesDiagram({
 }
 
 /** Two writes to the same key, and the one that was kept. */
-function SameKeyDiagram({ by, aloud }: { readonly by: string; readonly aloud: string }) {
+function SameKeyDiagram({ by, altText }: { readonly by: string; readonly altText: string }) {
   return (
-    <svg viewBox="0 0 306 132" role="img" aria-label={aloud} className="mt-4 w-full">
+    <svg viewBox="0 0 306 132" role="img" aria-label={altText} className="mt-4 w-full">
       <path
         d="M45 49 112 92"
         className="stroke-outline"
@@ -244,9 +244,9 @@ function SameKeyDiagram({ by, aloud }: { readonly by: string; readonly aloud: st
 }
 
 /** A lost disk that held the write, beside two surviving disks that do not. */
-function DiskDiagram({ owner, aloud }: { readonly owner: string; readonly aloud: string }) {
+function DiskDiagram({ owner, altText }: { readonly owner: string; readonly altText: string }) {
   return (
-    <svg viewBox="0 0 306 124" role="img" aria-label={aloud} className="mt-4 w-full">
+    <svg viewBox="0 0 306 124" role="img" aria-label={altText} className="mt-4 w-full">
       <g className="fill-none stroke-diverged" strokeWidth="2.5" strokeDasharray="5 3.6">
         <Disk x={4} />
       </g>

@@ -34,9 +34,9 @@ export function LostScene({
 }) {
   const [newest] = losses;
   if (newest === undefined) return null;
-  const { title, picture, text } = explainLostWrite(newest, {
+  const { title, diagram, text } = explainLostWrite(newest, {
     me: view.site,
-    leader: view.podPicture?.view.primary ?? null,
+    leader: view.podSnapshot?.view.primary ?? null,
     nameOf,
   });
   const others = losses.filter((loss) => loss !== newest && loss.why.kind === newest.why.kind).length;
@@ -60,7 +60,7 @@ export function LostScene({
         </Headline>
       }
       middle={
-        <Receipt title={title} picture={picture}>
+        <Receipt title={title} diagram={diagram}>
           {[
             text,
             others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
@@ -112,7 +112,7 @@ export function MissedActScene({
       }
       middle={
         why === null ? undefined : (
-          <Receipt title={why.title} picture={why.picture}>
+          <Receipt title={why.title} diagram={why.diagram}>
             {why.text}
           </Receipt>
         )
@@ -128,11 +128,11 @@ export function MissedActScene({
 /** Explains a lost write with a diagram and text, styled as a paper receipt. */
 function Receipt({
   title,
-  picture,
+  diagram,
   children,
 }: {
   readonly title: string;
-  readonly picture: ReactNode;
+  readonly diagram: ReactNode;
   readonly children: string;
 }) {
   return (
@@ -146,10 +146,10 @@ function Receipt({
         className="relative mx-[-0.25rem] mt-[min(1.625rem,2.6dvh)] shrink-0 rounded-t-md bg-surface px-5.5 pt-[min(1.5rem,2.6dvh)] pb-4 drop-shadow-receipt wide:max-w-120"
       >
         <h2 className="flex items-center gap-3 text-[min(1.375rem,5.6vw)] leading-tight font-[650] tracking-[-0.03em]">
-          <FeedbackIcon look="lost" className="size-7 shrink-0" />
+          <FeedbackIcon icon="lost" className="size-7 shrink-0" />
           {title}
         </h2>
-        <div className="short:mx-auto short:max-w-52">{picture}</div>
+        <div className="short:mx-auto short:max-w-52">{diagram}</div>
         <p className="mt-3.5 border-t border-line pt-3.5 text-lg short:mt-2 short:pt-2 short:text-base leading-[1.4]">
           <LazyTerms text={children} />
         </p>

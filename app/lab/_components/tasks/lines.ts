@@ -8,7 +8,7 @@ export type Line = {
   readonly by: string | null;
   readonly isLost: boolean;
   /** Acknowledged but missing from what this city read: a stale read. */
-  readonly isAwaited?: boolean;
+  readonly isMissing?: boolean;
 };
 
 /** Every line that the CRDT kept, marking those that last-write-wins lost. Null unless this site tracks both rules. */
@@ -31,7 +31,7 @@ export function linesOf(value: Json): readonly Line[] {
 /** In acts where each city writes its own page: the other cities' lines that have replicated to this site. */
 export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
   const isOwn = key.endsWith(`-${view.site}`);
-  const readFrom = view.podPicture?.view.cluster.readFrom;
+  const readFrom = view.podSnapshot?.view.cluster.readFrom;
   // Token reads count as local here: a session token waits only for the reader's own writes.
   if (!isOwn || view.part !== "site" || (readFrom !== "local" && readFrom !== "token")) return [];
   const keyPrefix = key.slice(0, -view.site.length);
@@ -72,7 +72,7 @@ export function withOwnLinesLast(
   const ownLines = [...new Set(acknowledged)].reverse().flatMap((text): Line[] => {
     const found = lines.find((line) => line.by === site && line.text === text);
     if (found !== undefined) return [found];
-    return isFresh ? [{ text, by: site, isLost: false, isAwaited: true }] : [];
+    return isFresh ? [{ text, by: site, isLost: false, isMissing: true }] : [];
   });
   return [...lines.filter((line) => !ownLines.includes(line)), ...ownLines];
 }

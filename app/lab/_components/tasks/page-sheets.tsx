@@ -83,7 +83,7 @@ function Sheet({
             key={i}
             className="relative flex min-h-[min(5.125rem,10dvh)] items-center gap-2.5 border-t border-line text-[min(1.5625rem,1.9vw)] leading-tight tracking-[-0.015em]"
           >
-            {isLost && <FeedbackIcon look="lost" className="absolute -left-8.5 size-5.5" />}
+            {isLost && <FeedbackIcon icon="lost" className="absolute -left-8.5 size-5.5" />}
             <span className={cx("min-w-0 py-1", isLost && "text-muted line-through decoration-2")}>
               {text}
             </span>
@@ -124,7 +124,7 @@ export function PageSheet({
 } & Pick<Writers, "nameOf">) {
   if (lines.length === 0) return null;
   const lost = lines.filter(({ isLost }) => isLost).length;
-  const presentCount = lines.filter(({ isAwaited }) => isAwaited !== true).length;
+  const presentCount = lines.filter(({ isMissing }) => isMissing !== true).length;
   return (
     <div className={cx("flex-1 [container-type:size]", keepsHeight ? "min-h-32 wide:min-h-3" : "min-h-3")}>
       <section
@@ -149,24 +149,24 @@ export function PageSheet({
           {lines
             .slice(-maxRenderedLines)
             .reverse()
-            .map(({ text, by, isLost, isAwaited }, i) => (
+            .map(({ text, by, isLost, isMissing }, i) => (
               <li
                 // biome-ignore lint/suspicious/noArrayIndexKey: two lines may have the same text.
                 key={i}
                 className="mt-1.5 flex items-baseline gap-2 border-t border-line pt-1.5 text-lg leading-tight"
               >
-                {isLost && <FeedbackIcon look="lost" className="size-4 shrink-0 self-center" />}
-                {isAwaited && <FeedbackIcon look="waiting" className="size-4 shrink-0 self-center" />}
+                {isLost && <FeedbackIcon icon="lost" className="size-4 shrink-0 self-center" />}
+                {isMissing && <FeedbackIcon icon="waiting" className="size-4 shrink-0 self-center" />}
                 <span
-                  className={cx("min-w-0", isLost && "text-muted line-through", isAwaited && "text-muted")}
+                  className={cx("min-w-0", isLost && "text-muted line-through", isMissing && "text-muted")}
                 >
                   {text}
                 </span>
                 {by !== null && (
                   <small
-                    className={cx("ml-auto shrink-0 text-label", isAwaited ? "font-medium" : "text-muted")}
+                    className={cx("ml-auto shrink-0 text-label", isMissing ? "font-medium" : "text-muted")}
                   >
-                    {isAwaited ? "not replicated yet" : nameOf(by)}
+                    {isMissing ? "not replicated yet" : nameOf(by)}
                   </small>
                 )}
               </li>

@@ -18,14 +18,14 @@ export function TaskControl({
   task,
   value,
   nameOf,
-  onDo,
+  onAction,
 }: {
   readonly view: RunningSeat;
   readonly task: ActTask;
   /** The value of the task's key as this city sees it. */
   readonly value: Json;
   readonly nameOf: NameOf;
-  readonly onDo: (action: TaskAction) => void;
+  readonly onAction: (action: TaskAction) => void;
 }) {
   switch (task.do) {
     case "merge":
@@ -33,7 +33,7 @@ export function TaskControl({
       return null;
     case "vote":
       return (
-        <MainButton size="thumb" onClick={() => onDo({ do: "vote" })}>
+        <MainButton size="thumb" onClick={() => onAction({ do: "vote" })}>
           Vote
         </MainButton>
       );
@@ -43,13 +43,13 @@ export function TaskControl({
           label="Your line"
           placeholder="Type a line"
           button={view.part === "site" && view.engine.merges.lww !== undefined ? "Write to both" : "Write"}
-          onWrite={(line) => onDo({ do: "write", line })}
+          onWrite={(line) => onAction({ do: "write", line })}
         />
       );
     case "book":
-      return <BookTask view={view} taskKey={task.key} nameOf={nameOf} onDo={onDo} />;
+      return <BookTask view={view} taskKey={task.key} nameOf={nameOf} onAction={onAction} />;
     case "cart":
-      return <CartTask value={value} find={extraItemFor(view)} onDo={onDo} />;
+      return <CartTask value={value} extraItem={extraItemFor(view)} onAction={onAction} />;
   }
 }
 
@@ -158,12 +158,12 @@ function BookTask({
   view,
   taskKey,
   nameOf,
-  onDo,
+  onAction,
 }: {
   readonly view: RunningSeat;
   readonly taskKey: string;
   readonly nameOf: NameOf;
-  readonly onDo: (action: TaskAction) => void;
+  readonly onAction: (action: TaskAction) => void;
 }) {
   return (
     <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-3 gap-3 wide:flex-none wide:h-75">
@@ -178,7 +178,7 @@ function BookTask({
                 owner === null ? `Book seat ${place}` : `Seat ${place}, ${isMine ? "yours" : nameOf(owner)}`
               }
               disabled={owner !== null}
-              onClick={() => onDo({ do: "book", place })}
+              onClick={() => onAction({ do: "book", place })}
               className={cx(
                 "flex size-full flex-col items-center justify-center gap-1 rounded-[1.75rem] border-2 leading-none",
                 owner === null && "border-(--do) bg-(--do) text-(--do-ink)",
@@ -200,15 +200,15 @@ function BookTask({
 /** A grid of goods, each of which toggles in and out of the cart. */
 function CartTask({
   value,
-  find,
-  onDo,
+  extraItem,
+  onAction,
 }: {
   readonly value: Json;
-  readonly find: string | null;
-  readonly onDo: (action: TaskAction) => void;
+  readonly extraItem: string | null;
+  readonly onAction: (action: TaskAction) => void;
 }) {
   const inCart = new Set(itemsOf(value));
-  const offered = new Set([...goods, ...(find === null ? [] : [find]), ...inCart]);
+  const offered = new Set([...goods, ...(extraItem === null ? [] : [extraItem]), ...inCart]);
   return (
     <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-2 gap-3 wide:flex-none wide:h-90">
       {[...offered].slice(0, 8).map((item) => (
@@ -216,7 +216,9 @@ function CartTask({
           <button
             type="button"
             aria-pressed={inCart.has(item)}
-            onClick={() => onDo(inCart.has(item) ? { do: "cart", remove: item } : { do: "cart", add: item })}
+            onClick={() =>
+              onAction(inCart.has(item) ? { do: "cart", remove: item } : { do: "cart", add: item })
+            }
             className={cx(
               "flex size-full flex-col items-start justify-center rounded-[min(1.75rem,3.5dvh)] border-2 px-[min(1.25rem,5vw)] text-left leading-tight [container-type:size]",
               inCart.has(item) ? "border-(--do) bg-(--do) text-(--do-ink)" : "border-outline bg-surface",
@@ -233,8 +235,8 @@ function CartTask({
   );
 }
 
-function extraItemFor({ podPicture, site }: RunningSeat): string | null {
-  const { sides = [], sites = [] } = podPicture ?? {};
+function extraItemFor({ podSnapshot, site }: RunningSeat): string | null {
+  const { sides = [], sites = [] } = podSnapshot ?? {};
   const isSite = (city: string) => sites.some(({ id }) => id === city);
   return exclusiveItemOf(
     sides.map(({ cities }) => cities.filter(isSite)),

@@ -13,8 +13,8 @@ import { bookedBy } from "./bookings";
 import { createArrivalOrder, linesOf, linesOfOthers, linesUnderBothRules, withOwnLinesLast } from "./lines";
 import { PageSheet, PageSheets } from "./page-sheets";
 
-/** A task's supporting text (`say`) and its content for the `middle` and `beside` slots of `Frame`. */
-type TaskParts = { readonly say: string | null; readonly middle?: ReactNode; readonly beside?: ReactNode };
+/** A task's supporting text (`hint`) and its content for the `middle` and `beside` slots of `Frame`. */
+type TaskParts = { readonly hint: string | null; readonly middle?: ReactNode; readonly beside?: ReactNode };
 
 function describeBookings(view: RunningSeat, key: string): string {
   const owners = bookableSeats.map((place) => bookedBy(view, `${key}-${place}`));
@@ -26,8 +26,8 @@ function describeBookings(view: RunningSeat, key: string): string {
 }
 
 /** Tells a client-only seat which cities store the data. */
-function describeClientRole({ podPicture }: RunningSeat, nameOf: NameOf): string {
-  const [first, ...others] = podPicture?.view.members ?? [];
+function describeClientRole({ podSnapshot }: RunningSeat, nameOf: NameOf): string {
+  const [first, ...others] = podSnapshot?.view.members ?? [];
   if (first === undefined) return "Vote as often as you like.";
   const keepers =
     others.length === 0 ? `${nameOf(first)} stores` : `${spellCount(others.length + 1)} other cities store`;
@@ -35,10 +35,10 @@ function describeClientRole({ podPicture }: RunningSeat, nameOf: NameOf): string
 }
 
 /** If only some members vote, says whether this site is one of them. */
-function describeVoterRole({ podPicture, site }: RunningSeat): string {
-  if (podPicture === null) return "";
-  const voters = votersOf(podPicture.view);
-  if (voters.length === podPicture.view.members.length) return "";
+function describeVoterRole({ podSnapshot, site }: RunningSeat): string {
+  if (podSnapshot === null) return "";
+  const voters = votersOf(podSnapshot.view);
+  if (voters.length === podSnapshot.view.members.length) return "";
   const voterCount = spellCount(voters.length).toLowerCase();
   return voters.includes(site)
     ? `You are one of ${voterCount} voting members. `
@@ -61,22 +61,22 @@ export function taskParts(
   switch (task.do) {
     case "merge":
     case "none":
-      return { say: null, middle: <LocalKeys view={view} nameOf={nameOf} /> };
+      return { hint: null, middle: <LocalKeys view={view} nameOf={nameOf} /> };
     case "vote":
-      if (view.part === "customer") return { say: describeClientRole(view, nameOf) };
+      if (view.part === "customer") return { hint: describeClientRole(view, nameOf) };
       return {
-        say: `${describeVoterRole(view)}${describeLocalTotal(value) ?? "Vote as often as you like."}`,
+        hint: `${describeVoterRole(view)}${describeLocalTotal(value) ?? "Vote as often as you like."}`,
       };
     case "book":
-      return { say: describeBookings(view, task.key) };
+      return { hint: describeBookings(view, task.key) };
     case "cart":
-      return { say: "Tap an item to add or remove it." };
+      return { hint: "Tap an item to add or remove it." };
     case "write": {
       const both = linesUnderBothRules(view, task.key);
       const shown = inOrder(both ?? [...linesOfOthers(view, task.key), ...linesOf(value)]);
       const lines = withOwnLinesLast(shown, view, task.key, isFresh);
       return {
-        say: lines.length === 0 ? "The page is empty." : null,
+        hint: lines.length === 0 ? "The page is empty." : null,
         middle:
           lines.length === 0 ? undefined : (
             <PageSheet
@@ -132,7 +132,7 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key 
   const polls = (taskKind === "write" || taskKind === "cart") && readsRemotely(view);
   const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
   const lastWriteOutcome = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
-  const redactor = useRedactor(view.picture);
+  const redactor = useRedactor(view.snapshot);
   const latest = useRef(0);
   const [inOrder] = useState(createArrivalOrder);
   // Also reads immediately after each write.
@@ -156,8 +156,8 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key 
 }
 
 /** True for a client-only seat, and when reads go to the primary or a quorum. */
-function readsRemotely({ part, podPicture }: RunningSeat): boolean {
-  if (part !== "site" || podPicture === null) return part === "customer";
-  const { mode, readFrom } = podPicture.view.cluster;
+function readsRemotely({ part, podSnapshot }: RunningSeat): boolean {
+  if (part !== "site" || podSnapshot === null) return part === "customer";
+  const { mode, readFrom } = podSnapshot.view.cluster;
   return mode === "quorum" || (mode !== "active-active" && readFrom !== "local");
 }

@@ -1,7 +1,7 @@
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { RunningSeat, SeatAct } from "@/lib/session/view-model";
 
-type SeatReadiness = Pick<RunningSeat, "podPicture" | "cannotWrite"> & {
+type SeatReadiness = Pick<RunningSeat, "podSnapshot" | "cannotWrite"> & {
   readonly act: Pick<SeatAct, "isForming" | "task"> | null;
 };
 
@@ -10,10 +10,10 @@ type SeatReadiness = Pick<RunningSeat, "podPicture" | "cannotWrite"> & {
  * the class is expecting. One writable site is normally enough. A booking task waits for all sites, or the first
  * students would take every seat before the others could try.
  */
-export function isTooEarly({ act, podPicture, cannotWrite }: SeatReadiness): boolean {
+export function isTooEarly({ act, podSnapshot, cannotWrite }: SeatReadiness): boolean {
   if (act?.isForming !== true) return false;
-  if (podPicture === null || cannotWrite !== null || act.task.do === "book") return true;
-  const { sites, view } = podPicture;
+  if (podSnapshot === null || cannotWrite !== null || act.task.do === "book") return true;
+  const { sites, view } = podSnapshot;
   const writers = sites.filter(({ role }) => role === "primary" || everySiteWrites(view.cluster.mode));
   return writers.every((site) => site.status !== "alive" || site.cannotWrite !== null);
 }

@@ -5,7 +5,7 @@ import type { DeviceMeasurements, PathMeasurement } from "../../../../lib/protoc
 const ids = ["laptop00", "phone001", "phone002"] as const;
 
 /** A laptop and two phones with the same measurements on every path. */
-function room(path: Omit<PathMeasurement, "to">, more: Partial<DeviceMeasurements> = {}) {
+function room(path: Omit<PathMeasurement, "to">, overrides: Partial<DeviceMeasurements> = {}) {
   return {
     devices: ids.map((id, i) => ({
       id,
@@ -14,7 +14,7 @@ function room(path: Omit<PathMeasurement, "to">, more: Partial<DeviceMeasurement
         socket: "websocket" as const,
         clockMs: i * 50,
         paths: ids.filter((to) => to !== id).map((to) => ({ to, ...path })),
-        ...more,
+        ...overrides,
       },
     })),
   };
@@ -25,7 +25,10 @@ const read = (headline: string) => headline.replaceAll("\u2060", "");
 
 test("the room check gives a verdict on the network and a next step", () => {
   const blocked = verdictOf(room({ direct: "blocked", directMs: null, labMs: 24 }));
-  expect([read(blocked.headline), blocked.todo]).toEqual(["This Wi-Fi will do.", "You are ready to teach."]);
+  expect([read(blocked.headline), blocked.advice]).toEqual([
+    "This Wi-Fi will do.",
+    "You are ready to teach.",
+  ]);
   expect(blocked.rows.map(({ name, value }) => `${name}: ${value}`)).toEqual([
     "Phone to phone: blocked",
     "Through the server: 24 ms",
@@ -36,7 +39,7 @@ test("the room check gives a verdict on the network and a next step", () => {
     "This Wi-Fi is good.",
   );
   const polling = verdictOf(room({ direct: "open", directMs: 3, labMs: 9 }, { socket: "polling" }));
-  expect(polling.todo).toBe("Try a phone’s hotspot.");
+  expect(polling.advice).toBe("Try a phone’s hotspot.");
   expect(read(verdictOf(room({ direct: "open", directMs: 3, labMs: 900 })).headline)).toBe(
     "This Wi-Fi is slow.",
   );
@@ -47,11 +50,11 @@ test("a lone device is reported as alone, and its clock is compared with the ser
     devices: [{ id: "laptop00", found: { kind: "laptop", socket: "websocket", clockMs: 4_000, paths: [] } }],
   });
   expect(alone.direct).toBe("alone");
-  expect(alone.rows.at(-1)).toEqual({ look: "refused", name: "Clock skew", value: "4 s" });
+  expect(alone.rows.at(-1)).toEqual({ icon: "refused", name: "Clock skew", value: "4 s" });
 });
 
 test("a laptop and one phone are not enough to test phone-to-phone connections", () => {
   const { devices } = room({ direct: "open", directMs: 3, labMs: 9 });
   const two = verdictOf({ devices: devices.slice(0, 2) });
-  expect([two.headline, two.phonesToCome]).toEqual(["One more phone.", 1]);
+  expect([two.headline, two.phonesNeeded]).toEqual(["One more phone.", 1]);
 });

@@ -15,13 +15,18 @@ test("on the latency dial, distance grows with RTT and labels do not overlap", (
     lat,
     lon,
     name: city,
-    leads: i === 29,
+    isPrimary: i === 29,
     link: link(id, 10 + i * 5, i === 7 ? "cut" : "up"),
   }));
-  const { points, rings, left } = layOutDial(me, peers, { radius: 130, half: 171, text: 15, most: 12 });
+  const { points, rings, left } = layOutDial(me, peers, {
+    radius: 130,
+    halfWidth: 171,
+    fontSize: 15,
+    maxPeers: 12,
+  });
   expect(points).toHaveLength(12);
   expect(left).toBe(18);
-  expect(points.some(({ leads }) => leads)).toBe(true);
+  expect(points.some(({ isPrimary }) => isPrimary)).toBe(true);
   expect(points.some(({ link: { status } }) => status === "cut")).toBe(true);
   expect(rings.at(-1)?.ms).toBeGreaterThanOrEqual(Math.max(...points.map((point) => point.link.rttMs ?? 0)));
   const up = points.filter((point) => point.link.status === "up");

@@ -40,7 +40,7 @@ test("a student's own lines come last, and are marked as pending if a read misse
   expect(texts(true)).toEqual(["Bread", "Matches", "Apples", "Torches"]);
   expect(withOwnLinesLast(shown, view, "page", true).at(-1)).toMatchObject({
     text: "Torches",
-    isAwaited: true,
+    isMissing: true,
   });
   // A read from before the write is not expected to contain it.
   expect(texts(false)).toEqual(["Bread", "Matches", "Apples"]);

@@ -30,8 +30,8 @@ import {
 const healthy = lab([pod("postgres-async", "mumbai")]);
 const partitioned = lab([pod("postgres-async", "mumbai", { sides: sides() })]);
 const noneDismissed = new Set<string>();
-const contextOf = (picture: LabSnapshot) => ({
-  nameOf: namesOfClass(picture),
+const contextOf = (snapshot: LabSnapshot) => ({
+  nameOf: namesOfClass(snapshot),
   cut: null,
   cutSince: null,
 });
@@ -49,10 +49,13 @@ test("a lost write is shown once, after the partition heals and the break step e
 });
 
 test("the most urgent scene takes precedence", () => {
-  const asked = siteSeat("tokyo", healthy, { act: act({ step: "predict", question }), lost: [lostWrite] });
-  expect(sceneOf(asked, noneDismissed)).toBe("question");
-  expect(sceneOf({ ...asked, state: "crashed" }, noneDismissed)).toBe("down");
-  expect(sceneOf({ ...asked, lab: { ...asked.lab, frozen: true } }, noneDismissed)).toBe("frozen");
+  const predicting = siteSeat("tokyo", healthy, {
+    act: act({ step: "predict", question }),
+    lost: [lostWrite],
+  });
+  expect(sceneOf(predicting, noneDismissed)).toBe("question");
+  expect(sceneOf({ ...predicting, state: "crashed" }, noneDismissed)).toBe("down");
+  expect(sceneOf({ ...predicting, lab: { ...predicting.lab, frozen: true } }, noneDismissed)).toBe("frozen");
   expect(sceneOf(waitingSeat("tokyo", lab([])), noneDismissed)).toBe("lobby");
   expect(sceneOf(aClientSeat("tokyo", healthy, { act: act() }), noneDismissed)).toBe("task");
 });
@@ -92,11 +95,11 @@ test("a partitioned replica shows a seat as free until a failed booking reveals 
 });
 
 test("the page's colour reflects the city's state", () => {
-  const colour = (picture: Parameters<typeof situationOf>[0], city: string, leads = false) =>
-    toneOf(situationOf(picture, site(city), leads));
+  const colour = (snapshot: Parameters<typeof situationOf>[0], city: string, isPrimary = false) =>
+    toneOf(situationOf(snapshot, site(city), isPrimary));
   const [calm, cut] = [healthy.pods[0] ?? null, partitioned.pods[0] ?? null];
   expect(colour(calm, "tokyo")).toBe("plain");
-  expect(colour(calm, "mumbai", true)).toBe("leads");
+  expect(colour(calm, "mumbai", true)).toBe("primary");
   expect([colour(cut, "tokyo"), colour(cut, "sydney")]).toEqual(["ice", "sand"]);
   expect(colour(pod("postgres-async", null, { sides: sides({ canWrite: false }) }), "sydney")).toBe("dark");
   // An outage takes precedence over the side's colour.
@@ -104,7 +107,7 @@ test("the page's colour reflects the city's state", () => {
   expect(colour(pod("postgres-async", null, { sides: sides(), outage }), "sydney")).toBe("dark");
   expect(situationOf(pod("postgres-async", "mumbai", { outage }), site("tokyo"), false)).toEqual({
     is: "dark",
-    only: null,
+    singleServer: null,
     next: "mumbai",
     noMajority: null,
   });
@@ -122,26 +125,26 @@ test("a write during a partition is reported as not yet replicated to the other 
   const before = { ...op(1, aVote, "refused"), startedAt: 100 };
   const since = { ...op(2, aVote, "mumbai"), startedAt: 900 };
   const view = siteSeat("sydney", partitioned, { ops: [since, before] });
-  const cut = seatPartitionOf(situationOf(view.podPicture, view.site, false));
+  const cut = seatPartitionOf(situationOf(view.podSnapshot, view.site, false));
   expect(feedbackLines(view, { ...contextOf(partitioned), cut, cutSince: 500 })).toEqual([
     {
-      look: "refused",
+      icon: "refused",
       text: "Rejected: there is no primary",
-      more: "This vote was not counted.",
+      detail: "This vote was not counted.",
       isEarlier: true,
     },
-    { look: "saved", text: "Saved by Mumbai in 41 ms", more: "Not yet replicated to North" },
+    { icon: "saved", text: "Saved by Mumbai in 41 ms", detail: "Not yet replicated to North" },
   ]);
   // A routed client can reach a primary on the other side; then its own side lacks the write.
   const client = siteSeat("tokyo", partitioned, { ops: [since] });
-  const across = seatPartitionOf(situationOf(client.podPicture, client.site, false));
+  const across = seatPartitionOf(situationOf(client.podSnapshot, client.site, false));
   expect(feedbackLines(client, { ...contextOf(partitioned), cut: across, cutSince: 500 })).toMatchObject([
-    { text: "Saved by Mumbai in 41 ms", more: "Not yet replicated to North" },
+    { text: "Saved by Mumbai in 41 ms", detail: "Not yet replicated to North" },
   ]);
 });
 
 test("the previous primary and partition are remembered until the next act", () => {
-  const at = (picture: LabSnapshot, id = "a") => siteSeat("tokyo", picture, { act: act({ id }) });
+  const at = (snapshot: LabSnapshot, id = "a") => siteSeat("tokyo", snapshot, { act: act({ id }) });
   const began = updateSeatHistory(null, at(healthy));
   expect(began).toMatchObject({ before: null, sides: [] });
   expect(updateSeatHistory(began, at(healthy))).toBe(began);
@@ -161,15 +164,15 @@ test("an operation's outcome is described in terms of the task", () => {
       },
     )[0];
   expect(messageFor({}, 1, aVote, "refused")).toEqual({
-    look: "refused",
+    icon: "refused",
     text: "Rejected: there is no primary",
-    more: "This vote was not counted.",
+    detail: "This vote was not counted.",
   });
-  expect(messageFor({}, 1, aVote, "unknown")).toMatchObject({ more: "It may or may not have been saved." });
+  expect(messageFor({}, 1, aVote, "unknown")).toMatchObject({ detail: "It may or may not have been saved." });
   const seat: Operation = { f: "cas", key: "seat-12", from: null, to: "tokyo" };
   const book = { do: "book", key: "seat" } as const;
   expect(messageFor(book, 1, seat, "mumbai")?.text).toBe("You booked seat 12. Saved by Mumbai in 41 ms");
-  expect(messageFor(book, 1, seat, "refused")?.more).toBe("Seat 12 was not booked.");
+  expect(messageFor(book, 1, seat, "refused")?.detail).toBe("Seat 12 was not booked.");
   const line: Operation = { f: "add", key: "page", value: { line: "Torches", by: "tokyo" } };
   expect(messageFor({ do: "write", key: "page" }, 1, line, "tokyo")?.text).toBe(
     "“Torches” was saved here in 41 ms",
@@ -190,7 +193,7 @@ test("votes wait while the cluster forms, but only until it has a primary", () =
   const early = aClientSeat("tokyo", lab([withoutPrimary]), { act: begun });
   expect(isTooEarly(early)).toBe(true);
   expect(feedbackLines(early, contextOf(lab([withoutPrimary])))).toMatchObject([
-    { look: "waiting", text: "One moment" },
+    { icon: "waiting", text: "One moment" },
   ]);
   expect(isTooEarly(aClientSeat("tokyo", healthy, { act: begun }))).toBe(false);
   // Bookings wait for everyone, or early students would take the last seats.
@@ -229,7 +232,7 @@ test("a client's error explains a stale DNS record or a write sent to a replica"
   const why = "The name still points to Mumbai, and nothing listens there.";
   expect(messageFor({ error: "SITE_DOWN", why })).toMatchObject({
     text: "Failed: the data centre is down",
-    more: why,
+    detail: why,
   });
   expect(messageFor({ error: "NOT_PRIMARY", servedBy: "mumbai" })?.text).toBe(
     "Rejected: Mumbai is a replica",

@@ -28,7 +28,7 @@ test("the scene follows the lesson from lobby to question, result and final comp
   const question = { ask: "Is every vote still there?", answers: ["Yes", "No"], soon: null };
   expect(sceneOf(aLab({ lesson: aLesson(null) })).show).toBe("lobby");
   expect(sceneOf(inAct({}, { step: "predict", question })).show).toBe("question");
-  expect(sceneOf(inAct({}, { step: "break" })).show).toBe("calm");
+  expect(sceneOf(inAct({}, { step: "break" })).show).toBe("connected");
   const results = [{ result: aResult() }, { result: aResult({ downMs: 4200 }) }];
   const explained = aLab({ lesson: aLesson(1, { step: "explain" }, results), pods: [aPod(three)] });
   expect(sceneOf(explained).show).toBe("failover");
@@ -65,10 +65,10 @@ test("an outage takes precedence over the rift until 1.5 s after it ends", () =>
   expect(sceneOf(inAct({ ...cut, outage: during })).show).toBe("outage");
   const ended = { ...during, firstOkMs: 59_000 };
   expect(sceneOf(inAct({ ...cut, outage: ended, nowMs: 60_400 })).show).toBe("outage");
-  expect(sceneOf(inAct({ ...cut, outage: ended, nowMs: 60_600 })).show).toBe("rift");
-  expect(sceneOf(inAct({ outage: ended, nowMs: 60_600 })).show).toBe("calm");
+  expect(sceneOf(inAct({ ...cut, outage: ended, nowMs: 60_600 })).show).toBe("partition");
+  expect(sceneOf(inAct({ outage: ended, nowMs: 60_600 })).show).toBe("connected");
   const noTime = { lastOkMs: 60_000, firstOkMs: null, failed: 1 };
-  expect(sceneOf(inAct({ outage: noTime, nowMs: 60_000 })).show).toBe("calm");
+  expect(sceneOf(inAct({ outage: noTime, nowMs: 60_000 })).show).toBe("connected");
 });
 
 test("a single server's outage is shown through its clients", () => {
@@ -76,13 +76,13 @@ test("a single server's outage is shown through its clients", () => {
   const server = aSite(lagos, { role: "primary", status: "dead" });
   const cities = [aCity(lagos), aCity(london, { part: "customer", servedBy: lagos })];
   const lab = aLab({ lesson: aLesson(0), cities, pods: [aPod([server], { outage })] });
-  expect(sceneOf(lab).show).toBe("customers");
+  expect(sceneOf(lab).show).toBe("single-server-outage");
 });
 
 test("a lab without a lesson uses the same scenes, shows pods side by side and hides empty ones", () => {
   const free = aPod([aSite(mumbai, { status: "empty" })]);
   expect(sceneOf(aLab({ pods: [free] })).show).toBe("lobby");
-  expect(sceneOf(aLab({ pods: [aPod(three), free] })).show).toBe("calm");
+  expect(sceneOf(aLab({ pods: [aPod(three), free] })).show).toBe("connected");
   expect(sceneOf(aLab({ pods: [aPod(three), aPod(three)] })).show).toBe("pods");
 });
 
@@ -143,8 +143,8 @@ test("active-active headlines report writers, failed sites, latency and clock sk
 test("failed sites never form a quorum, even as a majority", () => {
   const deciding = voterSplitOf(aResult({ gone: [mumbai, london] }), aPod(three, {}, "etcd-raft"));
   expect(deciding?.parts).toEqual([
-    { name: "Running", count: 1, canDecide: false },
-    { name: "Down", count: 2, canDecide: false },
+    { name: "Running", count: 1, hasQuorum: false },
+    { name: "Down", count: 2, hasQuorum: false },
   ]);
 });
 

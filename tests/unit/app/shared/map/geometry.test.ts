@@ -74,7 +74,7 @@ test("fourteen cities around the world keep full-size labels on the projector", 
     frame,
   );
   expect(names.map(({ size }) => size)).toEqual(names.map(() => 38));
-  expect(names.filter(({ isFar }) => isFar)).toEqual([]);
+  expect(names.filter(({ needsLeaderLine }) => needsLeaderLine)).toEqual([]);
 });
 
 test("a label with only one possible position gets it, even if a neighbour placed earlier prefers it", () => {
@@ -88,7 +88,7 @@ test("a label with only one possible position gets it, even if a neighbour place
     spots,
     strip,
   );
-  expect(names.map(({ size, isFar }) => [size, isFar])).toEqual([
+  expect(names.map(({ size, needsLeaderLine }) => [size, needsLeaderLine])).toEqual([
     [20, false],
     [20, false],
   ]);
@@ -162,14 +162,14 @@ function cutOff(ids: string) {
     cities: chosen.map((city) => ({
       ...city,
       name: city.city,
-      says: city.city,
+      description: city.city,
       ...(city.id === first
         ? { state: "primary" as const, label: `${city.city} (primary)` }
         : { state: "replica" as const }),
     })),
     links: [],
-    room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 },
-    hole: null,
+    margins: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 },
+    outageMark: null,
     sides: [
       { name: first, cities: [first], canWrite: true, figure: { value: "24", unit: "votes" } },
       { name: "The rest", cities: others, canWrite: false, figure: { value: "0", unit: "votes" } },
@@ -191,7 +191,7 @@ test.each([
   expect(bottom).toBeLessThan(projector.height - 3 * 38);
   expect(right).toBeLessThan(projector.width);
   expect(names).toHaveLength(ids.split(" ").length);
-  expect(names.filter(({ isFar }) => isFar)).toEqual([]);
+  expect(names.filter(({ needsLeaderLine }) => needsLeaderLine)).toEqual([]);
   const middle = { x: ((left ?? 0) + (right ?? 0)) / 2, y: ((top ?? 0) + (bottom ?? 0)) / 2 };
   for (const { id, x, y } of spots.values())
     if (id !== island?.spot.id) expect(Math.hypot(x - middle.x, y - middle.y)).toBeGreaterThan(5.5 * 38);
@@ -216,14 +216,14 @@ function withClients(chosen: typeof cities): MapLayoutInput {
     cities: chosen.map((city, n) => ({
       ...city,
       name: city.city,
-      says: city.city,
+      description: city.city,
       ...(n < 2
         ? { state: "primary" as const, label: `${city.city} (primary)` }
         : { state: "customer" as const }),
     })),
     links: [],
-    room: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 },
-    hole: null,
+    margins: { top: 6.3, right: 2.6, bottom: 3, left: 2.6 },
+    outageMark: null,
     sides: [
       side(
         "The rest",

@@ -38,7 +38,7 @@ test("a split brain shows both primaries", () => {
 test("with a single server, the other cities are clients, not replicas", () => {
   const { view, ...pod } = aPod(sites, {}, "single");
   const { cities } = mapModelOf([], { ...pod, view: { ...view, members: [mumbai as SiteId] } });
-  expect(cities.map(({ state, says }) => [state, says])).toEqual([
+  expect(cities.map(({ state, description }) => [state, description])).toEqual([
     ["primary", "Mumbai, primary, epoch 1"],
     ["customer", "London, client"],
     ["customer", "Lima, client"],
@@ -51,7 +51,7 @@ test("voters and learners have different markers", () => {
   const twoVote = { ...view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 2 } } };
   const { cities } = mapModelOf([], { ...pod, view: twoVote });
   expect(cities.map(({ state }) => state)).toEqual(["primary", "replica", "learner"]);
-  expect(cities[2]?.says).toBe("Lima, replica, epoch 1, non-voting");
+  expect(cities[2]?.description).toBe("Lima, replica, epoch 1, non-voting");
 });
 
 test("a client's link leaves a dead primary only after failover", () => {
@@ -59,7 +59,7 @@ test("a client's link leaves a dead primary only after failover", () => {
   const dead = aPod([aSite(mumbai as SiteId, { role: "primary", status: "dead" }), ...sites.slice(1)]);
   const servers = (primary: SiteId | undefined) =>
     mapModelOf([pune], { ...dead, view: { ...dead.view, primary: primary ?? null } })
-      .links.filter(({ look }) => look === "serves")
+      .links.filter(({ kind }) => kind === "client")
       .map(({ to }) => to);
   expect([servers(mumbai), servers(london)]).toEqual([["mumbai"], ["london"]]);
 });
@@ -68,5 +68,5 @@ test("in active-active mode, a dead site's client moves to the nearest live site
   const pune = aCity("pune" as SiteId, { part: "customer", servedBy: mumbai as SiteId });
   const pod = aPod([aSite(mumbai as SiteId, { status: "dead" }), ...sites.slice(1)], {}, "yjs");
   const { links } = mapModelOf([pune], { ...pod, view: { ...pod.view, primary: null } });
-  expect(links.filter(({ look }) => look === "serves").map(({ to }) => to)).toEqual(["london"]);
+  expect(links.filter(({ kind }) => kind === "client").map(({ to }) => to)).toEqual(["london"]);
 });
