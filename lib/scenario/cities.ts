@@ -94,6 +94,9 @@ export const cities: readonly City[] = [
   defineCity("suva", "Suva", -18.14, 178.44),
 ];
 
+/** The display name of a built-in city. Any other id is returned unchanged. */
+export const cityName = (id: string) => cities.find((city) => city.id === id)?.city ?? id;
+
 function defineCity(id: string, city: string, lat: number, lon: number): City {
   return { id: id as SiteId, city, lat, lon };
 }

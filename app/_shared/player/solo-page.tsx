@@ -4,7 +4,7 @@ import type { EngineSnapshot } from "@/lib/engine/types";
 import type { SessionId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
-import { cities } from "@/lib/scenario/cities";
+import { cityName } from "@/lib/scenario/cities";
 import type { ArchivedRun, SoloResult, SoloState } from "@/lib/solo/controller";
 import { firstRun } from "@/lib/solo/first-run";
 import type { Script } from "@/lib/solo/scripts";
@@ -141,6 +141,7 @@ function SandboxView({
       setWhatIfScript(null);
     };
     const close = () => setWhatIfScript(null);
+    // A preset may add cities that this run does not have, so `nameOf` would not know them.
     return (
       <WhatIf scenario={whatIfScript} mine={pod.preset} nameOf={cityName} onOpen={open} onClose={close} />
     );
@@ -217,9 +218,6 @@ function isUnalteredScenario({ scenario, atMs }: SharedMoment, { deeds, kept }: 
   const isWritten = timeline.length > 0 && (atMs === 0 || expect.length > 0);
   return isWritten && deeds.length === timeline.length && kept.length === 0;
 }
-
-/** Uses the built-in list, because "What if?" may add cities that this run does not have. */
-const cityName = (id: string) => cities.find((city) => city.id === id)?.city ?? id;
 
 const userSession = "you" as SessionId;
 const maxKeysShown = 8;

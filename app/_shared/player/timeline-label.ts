@@ -1,7 +1,6 @@
 import { faultOf, isFault } from "@/lib/faults/all";
 import type { TimedAction } from "@/lib/solo/scripts";
-
-type NameOf = (site: string) => string;
+import type { NameOf } from "../site/names";
 
 /** The timeline label of an action, or null if it is not marked there. */
 export function timelineLabelOf(action: TimedAction, nameOf: NameOf): string | null {

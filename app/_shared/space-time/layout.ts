@@ -115,21 +115,18 @@ function cracksOf(parted: PartitionSpan, rows: readonly Row[], area: PlotArea): 
 
 /** The logo's zigzag, as [dx, dy] steps. */
 const kinks = [
-  ...([
-    [80, 0],
-    [15, 20],
-    [24, -8],
-    [34, 6],
-    [12, -16],
-  ] as const),
-  ...([
-    [52, -4],
-    [11, -13],
-    [14, 7],
-    [27, -5],
-    [11, 13],
-  ] as const),
-];
+  [80, 0],
+  [15, 20],
+  [24, -8],
+  [34, 6],
+  [12, -16],
+
+  [52, -4],
+  [11, -13],
+  [14, 7],
+  [27, -5],
+  [11, 13],
+] as const;
 
 /** SVG paths for the crack that spans a partition: the gap, and the cliff along its upper edge. */
 function crackAt(from: number, to: number, y: number, scale: number): Crack {
@@ -180,3 +177,6 @@ export function pathOf(strokes: readonly WeighedStroke[], { x, y }: Pick<Diagram
     })
     .join("");
 }
+
+/** Outlines text in the background colour, so that it is legible on top of lines. */
+export const halo = "fill-text stroke-canvas [paint-order:stroke] [stroke-width:5px] [stroke-linejoin:round]";

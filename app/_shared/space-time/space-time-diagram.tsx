@@ -1,18 +1,18 @@
 "use client";
 import { useId, useRef } from "react";
-import type { OpLifecycle, TimePoint } from "@/lib/history/space-time/lifecycles";
+import type { TimePoint } from "@/lib/history/space-time/lifecycles";
 import type { SpaceTimeWindow, Weight } from "@/lib/history/space-time/space-time";
 import { isOutsider } from "@/lib/protocol/ids";
 import type { NameOf } from "../site/names";
 import { SiteMark } from "../site/site-mark";
 import { clockTime } from "../ui/format";
 import { useSize } from "../ui/use-size";
-import { type DiagramLayout, layoutOf, pathOf } from "./layout";
-import { nounOf, type PrimaryNoun } from "./stops";
+import { type DiagramLayout, halo, layoutOf, pathOf } from "./layout";
+import { OperationPath } from "./operation-path";
+import { PointerLayer } from "./pointer-layer";
+import type { PrimaryNoun } from "./stops";
 
 const tints = ["fill-ice", "fill-sand", "fill-heath"] as const;
-/** Outlines text in the background colour, so that it is legible on top of lines. */
-const halo = "fill-text stroke-canvas [paint-order:stroke] [stroke-width:5px] [stroke-linejoin:round]";
 
 /** Above this width (a projector), the whole diagram is scaled up, including text and strokes. */
 const maxUnscaledWidthPx = 1376;
@@ -115,55 +115,6 @@ export function SpaceTimeDiagram({
       )}
       <PointerLayer layout={layout} scale={scale} onChoose={onChoose} onMove={onMove} />
     </div>
-  );
-}
-
-const clickPx = 6;
-
-/** Handles clicks and drags. The event list below the diagram is the keyboard equivalent. */
-function PointerLayer({
-  layout,
-  scale,
-  onChoose,
-  onMove,
-}: Pick<Parameters<typeof SpaceTimeDiagram>[0], "onChoose" | "onMove"> & {
-  readonly layout: DiagramLayout;
-  readonly scale: number;
-}) {
-  const dragRef = useRef<{ x: number; moved: number } | null>(null);
-  const { left, x, rows } = layout;
-  const msOf = (px: number) => px / (x(1) - x(0));
-  return (
-    <button
-      type="button"
-      tabIndex={-1}
-      aria-hidden="true"
-      className="absolute inset-0 cursor-crosshair touch-pan-y"
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        dragRef.current = { x: event.clientX, moved: 0 };
-      }}
-      onPointerMove={({ clientX }) => {
-        const drag = dragRef.current;
-        if (drag === null || clientX === drag.x) return;
-        drag.moved += Math.abs(clientX - drag.x);
-        if (drag.moved > clickPx) onMove(msOf((drag.x - clientX) / scale));
-        drag.x = clientX;
-      }}
-      onPointerUp={({ clientX, clientY, currentTarget }) => {
-        const isClick = (dragRef.current?.moved ?? 0) <= clickPx;
-        dragRef.current = null;
-        const frame = currentTarget.getBoundingClientRect();
-        const [atX, atY] = [(clientX - frame.left) / scale, (clientY - frame.top) / scale];
-        if (!isClick || atX < left) return;
-        const distanceTo = ({ y }: { readonly y: number }) => Math.abs(y - atY);
-        const row = rows.reduce((best, each) => (distanceTo(each) < distanceTo(best) ? each : best));
-        onChoose(row.node, msOf(atX - x(0)));
-      }}
-      onPointerCancel={() => {
-        dragRef.current = null;
-      }}
-    />
   );
 }
 
@@ -282,120 +233,4 @@ function PrimaryMarks({ piece, layout, primary }: LayerProps & { readonly primar
       </g>
     );
   });
-}
-
-/** Clamps the centre of a label so that the label is not clipped. */
-const clampLabelX = (x: number, { left, right }: DiagramLayout, half: number) =>
-  Math.max(left + half, Math.min(right - half, x));
-
-/** Draws one operation: its request, where it was stored, and its response or loss. */
-function OperationPath({
-  life,
-  layout,
-  nameOf,
-  isAlone,
-}: {
-  readonly life: OpLifecycle;
-  readonly layout: DiagramLayout;
-  readonly nameOf: NameOf;
-  /** Labels are shown only for a single operation, because several would overlap. */
-  readonly isAlone: boolean;
-}) {
-  const { asked, saved, answered, by, f } = life;
-  const { x, y } = layout;
-  const at = saved === null ? null : { x: x(saved.atMs), y: y(saved.node) ?? 0 };
-  const from = asked === null ? null : { x: x(asked.atMs), y: y(asked.node) ?? 0 };
-  const labelClass = `${halo} text-words font-city`;
-  // If the requesting node also stores the write, the two points share a label.
-  const isOwn = saved?.node === asked?.node;
-  const who = nameOf(by);
-  return (
-    <>
-      {at !== null && <LossMark life={life} at={at} layout={layout} nameOf={nameOf} />}
-      {from !== null && (
-        <>
-          <circle cx={from.x} cy={from.y} r="8" className="fill-text" />
-          {isAlone && (
-            <text
-              x={clampLabelX(from.x, layout, isOwn ? 100 : 60)}
-              y={from.y + 26}
-              textAnchor="middle"
-              className={labelClass}
-            >
-              {f === "get" ? `${who} reads` : `${who}’s ${nounOf(f)}${isOwn ? ", saved" : ""}`}
-            </text>
-          )}
-        </>
-      )}
-      {at === null && answered !== null && (
-        <circle
-          cx={x(answered.atMs)}
-          cy={y(answered.node) ?? 0}
-          r="6"
-          className="fill-canvas stroke-text"
-          strokeWidth="3"
-        />
-      )}
-      {at !== null && (
-        <>
-          <circle cx={at.x} cy={at.y} r="8" className="fill-text" />
-          {isAlone && !isOwn && (
-            <text
-              x={clampLabelX(at.x - 34, layout, 24)}
-              y={at.y + 26}
-              textAnchor="middle"
-              className={labelClass}
-            >
-              saved
-            </text>
-          )}
-        </>
-      )}
-    </>
-  );
-}
-
-/** Draws the span from storing a write to losing it. Renders nothing if the write survived. */
-function LossMark({
-  life: { gone, saved, copies },
-  at,
-  layout,
-  nameOf,
-}: {
-  readonly life: OpLifecycle;
-  readonly at: { readonly x: number; readonly y: number };
-  readonly layout: DiagramLayout;
-  readonly nameOf: NameOf;
-}) {
-  if (gone === null || saved === null) return null;
-  const end = layout.x(gone.atMs);
-  const hasRoom = end < layout.right - 80;
-  return (
-    <>
-      <path d={`M${at.x} ${at.y}H${end}`} className="stroke-text" strokeWidth="5" />
-      {copies === 0 && end - at.x > 260 && (
-        <text
-          x={(at.x + end) / 2}
-          y={at.y + 26}
-          textAnchor="middle"
-          className={`${halo} text-words font-city`}
-        >
-          only {nameOf(saved.node)} has it
-        </text>
-      )}
-      <g transform={`translate(${end} ${at.y})`}>
-        <g transform="scale(1.8)">
-          <SiteMark state="diverged" />
-        </g>
-        <text
-          x={hasRoom ? 28 : 0}
-          y={hasRoom ? 9 : 44}
-          textAnchor={hasRoom ? "start" : "middle"}
-          className={`${halo} text-title font-strong`}
-        >
-          lost
-        </text>
-      </g>
-    </>
-  );
 }

@@ -3,9 +3,7 @@ import type { Operation } from "@/lib/protocol/operation";
 
 /** "12.3 s", "4:07" above a minute. */
 export function seconds(ms: number): string {
-  if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
-  const whole = Math.floor(ms / 1000);
-  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
+  return ms < 60_000 ? `${(ms / 1000).toFixed(1)} s` : clockTime(ms);
 }
 
 /** Formats elapsed time as m:ss. */

@@ -64,7 +64,8 @@ export function createLatestOnlyWorker<Question, Answer>(createWorker: () => Wor
 }
 
 /** Beyond this, memory is the bottleneck instead of cores. */
-const maxWorkers = 4;
+const defaultMaxWorkers = 4;
 
 /** The number of Workers to use for a long job on this machine. */
-export const workerPoolSize = () => Math.min(maxWorkers, Math.max(1, navigator.hardwareConcurrency ?? 2));
+export const workerPoolSize = (maxWorkers = defaultMaxWorkers) =>
+  Math.min(maxWorkers, Math.max(1, navigator.hardwareConcurrency ?? 2));

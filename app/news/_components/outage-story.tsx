@@ -15,7 +15,7 @@ import { useStore } from "@/app/_shared/ui/use-store";
 import { must } from "@/lib/kernel/assert";
 import { outageNamed } from "@/lib/lesson/outages/all";
 import type { Outage } from "@/lib/lesson/outages/outage";
-import { cities } from "@/lib/scenario/cities";
+import { cityName } from "@/lib/scenario/cities";
 import type { Script } from "@/lib/solo/scripts";
 import { OutageHeader, type OutageResults, type OutageVariant, Outcome, Question } from "./outage-panels";
 
@@ -30,7 +30,6 @@ const WhatIf = lazyComponent(
 
 const widePadding = { top: 4, right: 3, bottom: 4, left: 3 };
 const phonePadding = { top: 1.5, right: 2, bottom: 2.5, left: 2 };
-const cityName = (id: string) => cities.find((city) => city.id === id)?.city ?? id;
 
 const scriptOf = (outage: Outage, part: OutageVariant) =>
   (part === "incident" ? outage.incident : outage.cure.scenario) as Script;

@@ -1,6 +1,7 @@
 import { firstRun } from "@/lib/solo/first-run";
 import type { Script } from "@/lib/solo/scripts";
 import type { WhatIfRow } from "@/lib/solo/what-if";
+import { workerPoolSize } from "../../ui/worker-requests";
 import type { Variant } from "./what-if-variants";
 import type { WhatIfRequest, WhatIfResponse } from "./what-if-worker";
 
@@ -8,7 +9,6 @@ import type { WhatIfRequest, WhatIfResponse } from "./what-if-worker";
  * Beyond six the simulations are limited by memory bandwidth, not by cores. The page's own run is paused meanwhile.
  */
 const maxWorkers = 6;
-const poolSize = () => Math.min(maxWorkers, Math.max(1, navigator.hardwareConcurrency ?? 2));
 
 /** Idle Workers are reused, because a new one takes half a second to load and compile. */
 const idle: Worker[] = [];
@@ -29,7 +29,7 @@ const warmUpPresets = ["riak", "yjs", "etcd-raft", "redis-sentinel"];
 /** Starts two Workers early and runs short simulations to warm up the JIT. */
 export function warmUpWorkers(): void {
   if (idle.length > 0) return;
-  const workers = Array.from({ length: Math.min(2, poolSize()) }, acquireWorker);
+  const workers = Array.from({ length: workerPoolSize(2) }, acquireWorker);
   for (const preset of warmUpPresets) {
     const scenario = { ...firstRun, cluster: { preset }, durationMs: 5_000 };
     for (const worker of workers) postRequest(worker, { scenario, preset, chance: null });
@@ -103,7 +103,7 @@ function runRequests(
     busy.delete(worker);
     if (busy.size === 0) onEnd();
   }
-  for (let i = 0; i < Math.min(poolSize(), requests.length + urgent.length); i += 1) {
+  for (let i = 0; i < Math.min(workerPoolSize(maxWorkers), requests.length + urgent.length); i += 1) {
     const worker = acquireWorker();
     busy.add(worker);
     runNext(worker, i % 2 === 1);
