@@ -20,11 +20,11 @@ export const replicationModeLabels: Readonly<Record<ClusterMode, string>> = {
  * against.
  */
 function byExpectation(
-  answer: (of: (fault: StandardFault) => Expectation, all: readonly Expectation[]) => string,
+  answer: (of: (fault: StandardFault) => Expectation, all: readonly Expectation[], preset: Preset) => string,
 ): Question["answerOf"] {
-  return ({ name }) => {
-    const expects = expectedOf(name);
-    return expects === undefined ? "" : answer((fault) => expects[fault], Object.values(expects));
+  return (preset) => {
+    const expects = expectedOf(preset.name);
+    return expects === undefined ? "" : answer((fault) => expects[fault], Object.values(expects), preset);
   };
 }
 
@@ -45,7 +45,10 @@ export const questions: readonly Question[] = [
   },
   {
     ask: "Who can write during a partition?",
-    answerOf: byExpectation((of) => {
+    answerOf: byExpectation((of, _, { cluster }) => {
+      // An unfenced primary keeps accepting writes, even if the standard workload routes no client to it.
+      if (cluster.mode === "active-passive" && cluster.fencing?.length === 0)
+        return "Possibly both sides (split brain)";
       const [least, most] = of("split").served;
       if (least >= 4) return "Both sides";
       return least === 3 && most === 3 ? "The majority side" : "At most one side, not always the majority";
