@@ -63,3 +63,6 @@ export function splitIntoChunks(): TransformStream<Uint8Array<ArrayBuffer>, Uint
     },
   });
 }
+
+/** Shared links start with a format version, which tells them from anchors such as `#main`. */
+export const isDataFragment = (fragment: string) => /^\d/.test(fragment);

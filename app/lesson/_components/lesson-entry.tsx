@@ -5,6 +5,7 @@ import { problemsIn } from "@/app/_shared/lesson-drafts/draft";
 import { listStoredLessons, type StoredLessonDraft } from "@/app/_shared/lesson-drafts/lesson-storage";
 import { lessonInLink } from "@/app/_shared/lesson-drafts/link";
 import { buttonClass } from "@/app/_shared/ui/button";
+import { isDataFragment } from "@/app/_shared/ui/fragment";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { PagePlaceholder } from "@/app/_shared/ui/page-placeholder";
 import { trimLink } from "@/app/_shared/ui/trim-link";
@@ -58,7 +59,7 @@ const openLocal = (kept: StoredLessonDraft): LoadedLesson => ({
 /** The lesson in the fragment, else a stored one (`?kept=`), else a bundled one (`?from=`), else a blank one. */
 async function lessonFromUrl(): Promise<Result<LoadedLesson, string>> {
   const fragment = location.hash.slice(1);
-  if (fragment !== "") {
+  if (isDataFragment(fragment)) {
     const read = await lessonInLink(fragment);
     if (!read.ok) return read;
     // Copy link leaves the link in the address bar. Reloading it must resume the draft, not duplicate it.

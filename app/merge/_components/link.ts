@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { fromFragment, toFragment } from "@/app/_shared/ui/fragment";
+import { fromFragment, isDataFragment, toFragment } from "@/app/_shared/ui/fragment";
 import { pageHref } from "@/app/_shared/ui/page-links";
 import { exercises } from "@/lib/exercise/exercises";
 import { err, ok, type Result } from "@/lib/kernel/result";
@@ -24,7 +24,7 @@ export async function linkOf({ exercise, code }: Solution): Promise<string> {
 
 /** Null if the fragment is not a shared solution. Errors are user-facing messages. */
 export async function solutionInLink(fragment: string): Promise<Result<Solution | null, string>> {
-  if (!/^\d/.test(fragment)) return ok(null);
+  if (!isDataFragment(fragment)) return ok(null);
   if (!fragment.startsWith(formatVersion)) return err(tooNew);
   try {
     const solution = solutionSchema.parse(await fromFragment(fragment.slice(1), maxBytes));

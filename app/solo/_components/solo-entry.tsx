@@ -5,6 +5,7 @@ import { SimulationLoading } from "@/app/_shared/player/simulation-loading";
 import { preloadSoloWorker } from "@/app/_shared/player/solo-client";
 import { SoloPage } from "@/app/_shared/player/solo-page";
 import { Button } from "@/app/_shared/ui/button";
+import { isDataFragment } from "@/app/_shared/ui/fragment";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { trimLink } from "@/app/_shared/ui/trim-link";
@@ -84,12 +85,13 @@ function RunLoader({
 }
 
 const fresh: Opened = { place: { scenario: firstRun, atMs: 0 } };
-const isFresh = (name: string | null) => name === null && location.hash.length < 2;
+const hasSharedRun = () => isDataFragment(location.hash.slice(1));
+const isFresh = (name: string | null) => name === null && !hasSharedRun();
 
 /** Imports the decoder and validator on demand, since the default run needs neither. */
 async function loadRequestedRun(name: string | null): Promise<Opened> {
   const { decodeRunLink, parseSharedMoment } = await import("@/app/_shared/player/deferred-chunk");
-  if (name === null || location.hash.length > 1) {
+  if (name === null || hasSharedRun()) {
     const read = await decodeRunLink(location.hash.slice(1));
     return read.ok ? { place: read.value } : { problem: read.error };
   }
