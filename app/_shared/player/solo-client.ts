@@ -35,6 +35,8 @@ export type RunQueries = {
 /** The page's handle on a simulation that runs in a Worker. */
 export type SoloClient = RunQueries & {
   readonly store: Store<SoloView>;
+  /** A user-facing message if the Worker has failed, even before the first snapshot. */
+  readonly workerError: Store<string | null>;
   readonly do: (command: SoloCommand) => void;
   /** Applies commands from the map's controls. */
   readonly perform: (commands: readonly Command[]) => void;
@@ -53,6 +55,9 @@ let preloadedWorker: Worker | null = null;
 
 export function preloadSoloWorker(): void {
   preloadedWorker ??= createWorker();
+  preloadedWorker.onerror = () => {
+    preloadedWorker = null;
+  };
 }
 
 /** Starts a simulation in a Worker. `first` is a precomputed initial state to show until the Worker responds. */
@@ -62,10 +67,16 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
   const listeners = new Set<() => void>();
   const requests = createRequestTracker();
   let view: SoloView = first && { state: first, site: null, failed: null };
+  let workerError: string | null = null;
 
+  function subscribe(listener: () => void): () => void {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  }
   const post = (message: ToSoloWorker) => worker.postMessage(message);
   const sendCommand = (command: SoloCommand) => post({ ask: "command", command });
   function query<Answer>(question: SoloQuery): Promise<Answer> {
+    if (workerError !== null) return Promise.reject(new Error(workerError));
     return requests.ask((id) => post({ ask: "question", question, id }));
   }
 
@@ -83,18 +94,19 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     }
     for (const listener of listeners) listener();
   };
+  worker.onerror = () => {
+    worker.terminate();
+    workerError = "The simulation has stopped. Reload the page to try again.";
+    requests.failed(new Error(workerError));
+    for (const listener of listeners) listener();
+  };
   sendCommand({ do: "open", scenario, atMs });
 
   const script = () => query<Script>({ of: "scenario" });
   const report = () => query<Report>({ of: "report" });
   return {
-    store: {
-      get: () => view,
-      subscribe(listener) {
-        listeners.add(listener);
-        return () => listeners.delete(listener);
-      },
-    },
+    store: { get: () => view, subscribe },
+    workerError: { get: () => workerError, subscribe },
     do: sendCommand,
     perform: (commands) => post({ ask: "perform", commands }),
     look: (site) => post({ ask: "look", site }),

@@ -16,6 +16,7 @@ import { VersionsKept } from "../results/versions-kept";
 import { describeSiteStatus } from "../site/site-state";
 import { seconds, shortValue } from "../ui/format";
 import { lazyComponent } from "../ui/lazy-component";
+import { MessagePage } from "../ui/message-page";
 import { Narrator } from "../ui/narrator";
 import { useStore } from "../ui/use-store";
 import { AvailabilityStrip } from "./availability-strip";
@@ -83,6 +84,7 @@ function SandboxView({
   readonly place: SharedMoment;
 }) {
   const view = useStore(desk.store);
+  const workerError = useStore(desk.workerError);
   const [chosen, setChosen] = useState<MapSelection | null>(null);
   const [line, setLine] = useState<CutLine | null>(null);
   const [inside, setInside] = useState<string | null>(null);
@@ -130,6 +132,12 @@ function SandboxView({
     ),
     [snapshot, chosen, line, perform, inspect],
   );
+  if (workerError !== null)
+    return (
+      <MessagePage title="Sandbox">
+        <p role="alert">{workerError}</p>
+      </MessagePage>
+    );
   if (view === null) return <SimulationLoading />;
   const { state, site, failed } = view;
   const pod = state.picture;

@@ -198,7 +198,8 @@ function useDiagramSlice(run: RunQueries, asked: SpaceTimeQuery | null): SpaceTi
       while (queued.current !== null) {
         const next = queued.current;
         queued.current = null;
-        setPiece(await run.piece(next));
+        // After a failure the previous slice stays, and the next pan or zoom tries again.
+        await run.piece(next).then(setPiece, reportError);
       }
       isFetching.current = false;
     }

@@ -84,6 +84,7 @@ function Stage({
   readonly onResults: Dispatch<SetStateAction<OutageResults>>;
 }) {
   const view = useStore(desk.store);
+  const workerError = useStore(desk.workerError);
   const isWide = useWide();
   const [part, setPart] = useState<OutageVariant>("incident");
   const [answer, setAnswer] = useState<number | null>(null);
@@ -154,9 +155,9 @@ function Stage({
   return (
     <>
       <div className="relative min-h-0 max-lg:h-[38dvh] lg:col-start-2 lg:row-span-2 lg:row-start-1">
-        {snapshot === null ? (
+        {snapshot === null || workerError !== null ? (
           <p role="status" className="flex h-full items-center justify-center text-muted">
-            Starting the simulation…
+            {workerError ?? "Starting the simulation…"}
           </p>
         ) : (
           <WorldMap {...facts} margins={isWide ? widePadding : phonePadding} mark={0.8} />

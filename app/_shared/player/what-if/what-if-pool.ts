@@ -11,10 +11,20 @@ import type { WhatIfRequest, WhatIfResponse } from "./what-if-worker";
 const maxWorkers = 6;
 
 /** Idle Workers are reused, because a new one takes half a second to load and compile. */
-const idle: Worker[] = [];
+let idle: Worker[] = [];
 
 const acquireWorker = () =>
   idle.pop() ?? new Worker(new URL("./what-if-worker.ts", import.meta.url), { type: "module" });
+
+function returnToPool(worker: Worker): void {
+  worker.onmessage = null;
+  // A Worker that fails to load while warming up would never answer a request.
+  worker.onerror = () => {
+    idle = idle.filter((each) => each !== worker);
+    worker.terminate();
+  };
+  idle.push(worker);
+}
 
 let lastRequestId = 0;
 function postRequest(worker: Worker, request: Omit<WhatIfRequest, "id">): number {
@@ -34,7 +44,7 @@ export function warmUpWorkers(): void {
     const scenario = { ...firstRun, cluster: { preset }, durationMs: 5_000 };
     for (const worker of workers) postRequest(worker, { scenario, preset, chance: null });
   }
-  idle.push(...workers);
+  for (const worker of workers) returnToPool(worker);
 }
 
 /**
@@ -81,15 +91,18 @@ function runRequests(
   function runNext(worker: Worker, isFromEnd: boolean): void {
     const request = first.shift() ?? (isFromEnd ? waiting.pop() : waiting.shift());
     if (request === undefined) {
-      worker.onmessage = null;
-      idle.push(worker);
+      returnToPool(worker);
       release(worker);
       return;
     }
+    busy.add(worker);
     const id = postRequest(worker, request);
-    // If a Worker fails to load, requeue its request for the others.
+    // If a Worker fails to load, requeue its request for the others, which may all be idle by now.
     worker.onerror = () => {
+      worker.terminate();
       waiting.unshift(request);
+      const spare = idle.pop();
+      if (spare !== undefined) runNext(spare, isFromEnd);
       release(worker);
     };
     worker.onmessage = ({ data }: MessageEvent<WhatIfResponse>) => {
@@ -104,9 +117,7 @@ function runRequests(
     if (busy.size === 0) onEnd();
   }
   for (let i = 0; i < Math.min(workerPoolSize(maxWorkers), requests.length + urgent.length); i += 1) {
-    const worker = acquireWorker();
-    busy.add(worker);
-    runNext(worker, i % 2 === 1);
+    runNext(acquireWorker(), i % 2 === 1);
   }
   return () => {
     for (const worker of busy) worker.terminate();

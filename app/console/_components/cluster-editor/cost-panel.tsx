@@ -63,7 +63,7 @@ export function CostPanel({
         </dl>
         <p className="mt-1 text-caption text-muted">
           {after === null
-            ? "This configuration cannot run on these cities."
+            ? "This configuration could not be simulated on these cities."
             : "Simulated in your browser: the first city is isolated, then crashes."}
         </p>
       </section>
@@ -185,7 +185,7 @@ function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number 
   return mode === "active-passive" && !(failover === "none" && ack === "async") ? 2 : 1;
 }
 
-/** Looks up a configuration's simulated cost: null if it cannot run, `undefined` while pending. */
+/** Looks up a configuration's simulated cost: null if the simulation failed, `undefined` while pending. */
 export type PriceOf = (cluster: Cluster) => Price | null | undefined;
 
 type CostStore = {
@@ -201,11 +201,12 @@ type CostStore = {
 const cacheKeyOf = (cluster: Cluster) => canonicalJson(cluster as unknown as Json);
 
 /** Simulates configurations one at a time in a Worker and caches the results. */
-function createCostStore(sites: readonly City[]): CostStore {
+export function createCostStore(sites: readonly City[]): CostStore {
   const cache = new Map<string, Price | null>();
   const listeners = new Set<() => void>();
   let queue: readonly Cluster[] = [];
   let busy = false;
+  let hasFailed = false;
   const worker = new Worker(new URL("./cost-worker.ts", import.meta.url), { type: "module" });
   worker.onmessage = ({ data: { name, price } }: MessageEvent<CostResponse>) => {
     cache.set(name, price);
@@ -214,7 +215,17 @@ function createCostStore(sites: readonly City[]): CostStore {
     for (const listener of listeners) listener();
   };
 
+  worker.onerror = () => {
+    hasFailed = true;
+    next();
+  };
+
   function next(): void {
+    if (hasFailed) {
+      for (const key of queue.map(cacheKeyOf)) cache.set(key, cache.get(key) ?? null);
+      for (const listener of listeners) listener();
+      return;
+    }
     if (busy) return;
     const cluster = queue.find((each) => !cache.has(cacheKeyOf(each)));
     if (cluster === undefined) return;
