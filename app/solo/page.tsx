@@ -6,6 +6,6 @@ export const metadata: Metadata = { title: "Sandbox" };
 
 /** The sandbox simulates a whole cluster in one tab. Runs never reach the server, even when shared. */
 export default async function Solo() {
-  const first = await pageData("firstPicture");
+  const first = await pageData("initialSoloState");
   return <SoloEntry first={first} />;
 }

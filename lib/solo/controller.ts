@@ -13,7 +13,7 @@ export type SoloCommand =
   | { readonly do: "play"; readonly speed: number }
   | { readonly do: "pause" }
   /** Pauses on reaching `atMs`, so that the user can look or answer. */
-  | { readonly do: "rest"; readonly atMs: number }
+  | { readonly do: "pause-at"; readonly atMs: number }
   | { readonly do: "step" }
   /** Forks the run if the playhead is in the past. */
   | { readonly do: "perform"; readonly verbs: readonly Verb[] }
@@ -45,14 +45,14 @@ export type SoloState = {
   readonly isPlaying: boolean;
   readonly speed: number;
   /** Referentially stable while the same moment is shown. */
-  readonly picture: PodSnapshot;
+  readonly snapshot: PodSnapshot;
   readonly isWhole: boolean;
   /** Write availability from the start to `headMs`. */
   readonly served: readonly number[];
-  readonly deeds: readonly TimedAction[];
-  readonly mishaps: readonly LossMarker[];
+  readonly actions: readonly TimedAction[];
+  readonly lossMarkers: readonly LossMarker[];
   readonly result: SoloResult;
-  readonly kept: readonly ArchivedRun[];
+  readonly archivedRuns: readonly ArchivedRun[];
 };
 
 const maxArchivedRuns = 5;
@@ -71,7 +71,7 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
   let isPlaying = true;
   let speed = 1;
   let pauseAtMs = longestRunMs;
-  let kept: readonly ArchivedRun[] = [];
+  let archivedRuns: readonly ArchivedRun[] = [];
 
   function begin(next: Script, toMs: number): void {
     run = createSoloRun(next, toMs);
@@ -94,7 +94,7 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
     const scenario = run.scenario();
     const system = nameOf(scenario.cluster?.preset ?? null);
     const left = { scenario, system, headMs: run.nowMs(), result: run.result(), served: run.served() };
-    kept = [left, ...kept].slice(0, maxArchivedRuns);
+    archivedRuns = [left, ...archivedRuns].slice(0, maxArchivedRuns);
   }
 
   /** An action in the past forks the run and archives the original. */
@@ -139,7 +139,7 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
         case "pause":
           isPlaying = false;
           break;
-        case "rest":
+        case "pause-at":
           pauseAtMs = command.atMs;
           break;
         case "step":
@@ -157,10 +157,10 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
           goTo(Math.min(Math.max(0, command.atMs), longestRunMs));
           break;
         case "return": {
-          const other = kept[command.run];
+          const other = archivedRuns[command.run];
           if (other === undefined) break;
           archiveRun();
-          kept = kept.filter((each) => each !== other);
+          archivedRuns = archivedRuns.filter((each) => each !== other);
           begin(other.scenario, other.headMs);
           break;
         }
@@ -168,7 +168,7 @@ export function createSoloController(scenario: Script, startMs = 0): SoloControl
           unreachable(command);
       }
     },
-    state: () => stateOf(run, { atMs, isPlaying, speed, kept }),
+    state: () => stateOf(run, { atMs, isPlaying, speed, archivedRuns }),
     run: () => run,
   };
 }
@@ -190,7 +190,7 @@ function nextAfter(run: SoloRun, atMs: number): number {
 
 function stateOf(
   run: SoloRun,
-  playback: Pick<SoloState, "atMs" | "isPlaying" | "speed" | "kept">,
+  playback: Pick<SoloState, "atMs" | "isPlaying" | "speed" | "archivedRuns">,
 ): SoloState {
   const moments = run.moments();
   const shown =
@@ -200,13 +200,13 @@ function stateOf(
   return {
     ...playback,
     name: scenario.name,
-    system: nameOf(shown.picture.preset),
+    system: nameOf(shown.snapshot.preset),
     headMs: run.nowMs(),
-    picture: shown.picture,
+    snapshot: shown.snapshot,
     isWhole: shown.isWhole,
     served: run.served(),
-    deeds: actionsOf(scenario),
-    mishaps: run.mishaps(),
+    actions: actionsOf(scenario),
+    lossMarkers: run.lossMarkers(),
     result: run.result(),
   };
 }

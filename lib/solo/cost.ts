@@ -8,7 +8,7 @@ import { runPlan } from "../sim/run";
 /** A configuration's latency, downtime and data loss in a run where the first city is partitioned, then crashes. */
 export type Price = {
   /** Median write latency before any fault. Null if most writes fail. */
-  readonly voteMs: number | null;
+  readonly writeLatencyMs: number | null;
   /** The longest write outage. Null if it outlasted `watchedMs`. */
   readonly downMs: number | null;
   /** The time from the crash to the repair. */
@@ -61,13 +61,13 @@ export function priceOf(cluster: Cluster, cities: readonly City[]): Price | null
   const acked = ops.filter(({ status }) => status === "ok");
   // If replicas do not forward writes, measure the routed clients, as such a system's drivers route too.
   const sessionPrefix = cluster.writeAt === "forward" ? "person" : "customer";
-  const votesMs = ops
+  const latenciesMs = ops
     .filter(({ session, callMs }) => session.startsWith(sessionPrefix) && callMs < cutAtMs - 500)
     .map((op) => (op.status === "ok" ? tookMs(op) : Number.POSITIVE_INFINITY));
-  const voteMs = median(votesMs);
+  const writeLatencyMs = median(latenciesMs);
   const hasRecovered = acked.some(({ retMs }) => retMs !== null && retMs > crashAtMs && retMs < backAtMs);
   return {
-    voteMs: voteMs === Number.POSITIVE_INFINITY ? null : voteMs,
+    writeLatencyMs: writeLatencyMs === Number.POSITIVE_INFINITY ? null : writeLatencyMs,
     downMs: hasRecovered ? metrics.downMs : null,
     watchedMs,
     lost: metrics.lostWrites,

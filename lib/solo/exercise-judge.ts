@@ -59,12 +59,16 @@ export type Merge = {
   readonly didB: readonly string[];
 };
 
-function mergeOf(workload: ExerciseWorkload, call: MergeCall, deeds: ReadonlyMap<OpId, ClientWrite>): Merge {
+function mergeOf(
+  workload: ExerciseWorkload,
+  call: MergeCall,
+  clientWrites: ReadonlyMap<OpId, ClientWrite>,
+): Merge {
   const { args, result, output, onlyA, onlyB } = call;
   const done = (writes: MergeCall["onlyA"]) =>
     writes.flatMap(({ opId }) => {
-      const action = deeds.get(opId);
-      return action === undefined ? [] : [`${cityOf(action.city)} ${workload.does(action.op)}`];
+      const action = clientWrites.get(opId);
+      return action === undefined ? [] : [`${cityOf(action.city)} ${workload.describeWrite(action.op)}`];
     });
   const [value, fault] = result.ok ? [(result.value?.value ?? null) as Json, null] : [null, result.error];
   return {
@@ -77,7 +81,7 @@ function mergeOf(workload: ExerciseWorkload, call: MergeCall, deeds: ReadonlyMap
   };
 }
 
-type RecordedWrite = ClientWrite & { readonly atMs: number; isSaved: boolean };
+type RecordedWrite = ClientWrite & { readonly atMs: number; isAcknowledged: boolean };
 
 /** Faster engines for runs that need only a verdict: state for the `app` rule only, and no tracing. */
 const verdictOnlyMachines: Machines = {
@@ -107,24 +111,27 @@ export function replayMergeTest(
   cluster: ClusterPatch,
 ): MergeTestReplay {
   const { wrong, saidYes, end, ...seen } = play(workload, testCase, cluster, productionMachines);
-  const { deeds, program, scenario, noted } = seen;
+  const { clientWrites, program, scenario, recorded } = seen;
   const versions = seen.replicated.map((op) => versionOf(op));
   // Without a merge function, the cluster protects the invariant by refusing some writes; list those too.
-  const refused = program === undefined ? [...noted.values()].filter(({ isSaved }) => !isSaved) : [];
+  const refused =
+    program === undefined ? [...recorded.values()].filter(({ isAcknowledged }) => !isAcknowledged) : [];
   return {
     wrong,
     saidYes,
     end,
     lines: [
-      workload.begins,
-      ...narrate(testCase, workload, deeds, versions, refused),
+      workload.intro,
+      ...narrate(testCase, workload, clientWrites, versions, refused),
       ...(wrong === null ? [] : [wrong]),
     ],
     merges:
-      program === undefined ? [] : callsOf(versions, program).map((call) => mergeOf(workload, call, deeds)),
+      program === undefined
+        ? []
+        : callsOf(versions, program).map((call) => mergeOf(workload, call, clientWrites)),
     scenario: {
       ...scenario,
-      timeline: inOrder([...scenario.timeline, ...writesAsVerbs(workload, testCase, noted)]),
+      timeline: inOrder([...scenario.timeline, ...writesAsVerbs(workload, testCase, recorded)]),
     },
   };
 }
@@ -149,40 +156,40 @@ function play(
   };
   const plan = planOf(scenario);
   if (!plan.ok) throw new Error(plan.error.expected);
-  const noted = new Map<OpId, RecordedWrite>();
+  const recorded = new Map<OpId, RecordedWrite>();
   const replicated = new Map<OpId, ReplicatedOp>();
   const inspect = (_from: unknown, _to: unknown, message: unknown) => {
     const sent = message as SiteMessage;
     if (sent.type === "ops") for (const op of sent.ops) replicated.set(op.opId, op);
   };
   const { world, isSettled } = simulate(plan.value, { detail: "outline", inspect, machines }, (started) =>
-    scheduleClients(started, workload, testCase, noted),
+    scheduleClients(started, workload, testCase, recorded),
   );
   const up = world.hosts.filter((host) => host.isUp());
   const shown = up.map((host) => host.snapshot().keys[key]);
   const agree = isSettled && new Set(up.map((host) => host.dataDigest())).size === 1;
   const program = plan.value.cluster.app.rules[0]?.code;
   // With a merge function only replicated writes count, since a crash may have lost the others.
-  const survives = (opId: OpId, { isSaved }: RecordedWrite) =>
-    program === undefined ? isSaved : replicated.has(opId);
-  const deeds = new Map([...noted].filter(([opId, one]) => survives(opId, one)));
+  const survives = (opId: OpId, { isAcknowledged }: RecordedWrite) =>
+    program === undefined ? isAcknowledged : replicated.has(opId);
+  const clientWrites = new Map([...recorded].filter(([opId, one]) => survives(opId, one)));
   const end = shown[0]?.value ?? null;
   const fault = shown[0]?.fault;
   const wrong = !agree
     ? "The replicas did not converge."
     : fault === undefined
-      ? workload.wrong({ end, deeds: [...deeds.values()] })
+      ? workload.findViolation({ end, clientWrites: [...clientWrites.values()] })
       : `Your function failed: ${fault}.`;
-  const saidYes = [...noted.values()].some(({ isSaved }) => isSaved);
+  const saidYes = [...recorded.values()].some(({ isAcknowledged }) => isAcknowledged);
   return {
     wrong,
     saidYes,
     end,
     fault,
     program,
-    deeds,
+    clientWrites,
     scenario,
-    noted,
+    recorded,
     replicated: [...replicated.values()],
   };
 }
@@ -194,7 +201,7 @@ const inOrder = (timeline: Timeline) => timeline.toSorted((a, b) => a.atMs - b.a
 function writesAsVerbs(
   workload: ExerciseWorkload,
   { sites }: MergeTestCase,
-  noted: ReadonlyMap<OpId, RecordedWrite>,
+  recorded: ReadonlyMap<OpId, RecordedWrite>,
 ): Timeline {
   const [first] = sites;
   const begin = workload.start.map((op, n) => ({
@@ -204,14 +211,14 @@ function writesAsVerbs(
     site: first,
     op,
   }));
-  const deeds = [...noted.values()].flatMap(({ atMs, city, op }, n) => {
+  const clientWrites = [...recorded.values()].flatMap(({ atMs, city, op }, n) => {
     const who = { do: "op", session: `person-${n + 1}`, site: city } as const;
     return [
       { ...who, atMs: atMs - 20, op: { f: "get", key } },
       { ...who, atMs, op },
     ];
   });
-  return [...begin, ...deeds] as Timeline;
+  return [...begin, ...clientWrites] as Timeline;
 }
 
 const startsAtMs = (n: number) => 500 + 100 * n;
@@ -220,7 +227,7 @@ function scheduleClients(
   world: World,
   workload: ExerciseWorkload,
   testCase: MergeTestCase,
-  noted: Map<OpId, RecordedWrite>,
+  recorded: Map<OpId, RecordedWrite>,
 ): void {
   const { schedule, clients } = world;
   const startedAt = Date.parse(world.header.startedAt);
@@ -240,14 +247,14 @@ function scheduleClients(
 
   function write(n: number, { city, luck }: ClientTurn, shown: Json): void {
     const clock = Math.round((world.clock(city).read(schedule.nowMs()).wall - startedAt) / 1_000);
-    const made = [...noted.values()].map(({ op }) => op);
-    const op = workload.move(shown, { city, n, luck, clock, made });
+    const earlierWrites = [...recorded.values()].map(({ op }) => op);
+    const op = workload.nextWrite(shown, { city, n, luck, clock, earlierWrites });
     if (op === null) return;
-    const note: RecordedWrite = { city, op, atMs: schedule.nowMs(), isSaved: false };
+    const note: RecordedWrite = { city, op, atMs: schedule.nowMs(), isAcknowledged: false };
     const opId = invoke(city, `person-${n + 1}`, 2, op, ({ status }) => {
-      note.isSaved = status === "ok";
+      note.isAcknowledged = status === "ok";
     });
-    noted.set(opId, note);
+    recorded.set(opId, note);
   }
 
   const [first] = testCase.sites;
@@ -272,7 +279,7 @@ type Line = { readonly atMs: number; readonly text: string };
 function narrate(
   testCase: MergeTestCase,
   workload: ExerciseWorkload,
-  deeds: ReadonlyMap<OpId, RecordedWrite>,
+  clientWrites: ReadonlyMap<OpId, RecordedWrite>,
   versions: readonly Version[],
   refused: readonly RecordedWrite[],
 ) {
@@ -281,7 +288,7 @@ function narrate(
     lines.push({ atMs, text: `${cityOf(city)} tries to write, but the write is not acknowledged.` });
   const versionByOp = new Map(versions.map((version) => [version.write.opId, version]));
   const before: OpId[] = [];
-  for (const [opId, { city, op, atMs }] of deeds) {
+  for (const [opId, { city, op, atMs }] of clientWrites) {
     const context = versionByOp.get(opId)?.context;
     const unseen = before.flatMap((other) => {
       const write = versionByOp.get(other)?.write;
@@ -291,7 +298,7 @@ function narrate(
     });
     before.push(opId);
     const others = [...new Set(unseen)].filter((site) => site !== city).map(cityOf);
-    const what = workload.does(op);
+    const what = workload.describeWrite(op);
     const text =
       others.length > 0
         ? `${cityOf(city)} has not heard from ${listOf(others)} yet, and ${what}.`

@@ -23,9 +23,9 @@ export type Replay = {
   readonly name: string;
   readonly endMs: number;
   readonly everyMs: number;
-  readonly pictures: readonly PodSnapshot[];
-  readonly deeds: readonly TimedAction[];
-  readonly mishaps: readonly LossMarker[];
+  readonly snapshots: readonly PodSnapshot[];
+  readonly actions: readonly TimedAction[];
+  readonly lossMarkers: readonly LossMarker[];
   readonly result: Omit<WhatIfRow, "preset">;
 };
 
@@ -40,7 +40,7 @@ export type RecordedRun = {
   readonly spaceTime: () => SpaceTime;
   readonly checked: () => CheckedRun;
   /** The recorded operations and faults as a scenario, to run under other presets. */
-  readonly again: () => Script;
+  readonly toScenario: () => Script;
 };
 
 /** Bounds memory regardless of the recording's length. */
@@ -55,14 +55,14 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
   const everyMs = Math.ceil(endMs / maxSnapshots / stripMs) * stripMs;
   const pod = createPodPlayback(header.pod as PodId, places, header.config);
   const snapshots: PodSnapshot[] = [];
-  const mishaps: LossMarker[] = [];
+  const lossMarkers: LossMarker[] = [];
   let read = 0;
   for (let atMs = 0; atMs < endMs + everyMs; atMs += everyMs) {
     for (; (events[read]?.atMs ?? Number.POSITIVE_INFINITY) <= atMs; read += 1)
       pod.add(must(events[read], "an event of the trace"));
     const snapshot = pod.picture(atMs);
     const lost = snapshot.figures.lostWrites - (snapshots.at(-1)?.figures.lostWrites ?? 0);
-    if (lost > 0) mishaps.push({ atMs, lost });
+    if (lost > 0) lossMarkers.push({ atMs, lost });
     snapshots.push(snapshot);
   }
   const { downMs, worstMs = downMs, worstCity = null, ...measured } = pod.watch.act(endMs).result;
@@ -91,9 +91,9 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       name: header.lab ?? "A recorded run",
       endMs,
       everyMs,
-      pictures: snapshots,
-      mishaps,
-      deeds: actionsOf(events),
+      snapshots,
+      lossMarkers,
+      actions: actionsOf(events),
       result: { ...result, sites: places.length },
     },
     spaceTime,
@@ -103,7 +103,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       const ops = [...operationsOf(events)];
       return { config: header.config, ops, checks: checksOf(run, ops, traceOnlyChecks) };
     }),
-    again: () => scenarioFromTrace(header, events),
+    toScenario: () => scenarioFromTrace(header, events),
   };
 }
 

@@ -21,7 +21,7 @@ export type HistoryVerdict = CheckLine & {
   readonly history: string | null;
   readonly proof: WitnessLayout | null;
   /** The dependency cycle, with the reason for each edge. */
-  readonly circle: readonly { readonly words: string; readonly why: string }[];
+  readonly cycle: readonly { readonly label: string; readonly why: string }[];
 };
 
 const maxHistories = 50;
@@ -51,9 +51,9 @@ export function openFile(text: string): Result<OpenedFile, string> {
     questions.map((runCheck) => {
       const line = runCheck();
       const labelOf = (id: string) => ops.find((op) => op.id === id)?.words ?? id;
-      const circle = (line.witness?.cycle ?? []).map(({ from, why }) => ({ words: labelOf(from), why }));
-      const proof = line.witness === null || circle.length > 0 ? null : layOutWitness(ops, line.witness.ops);
-      return { ...line, history, proof, circle };
+      const cycle = (line.witness?.cycle ?? []).map(({ from, why }) => ({ label: labelOf(from), why }));
+      const proof = line.witness === null || cycle.length > 0 ? null : layOutWitness(ops, line.witness.ops);
+      return { ...line, history, proof, cycle };
     }),
   );
   return ok({ is: "history", lines, cutLine });

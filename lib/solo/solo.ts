@@ -23,7 +23,7 @@ export const longestRunMs = 600_000;
 
 type Moment = {
   readonly atMs: number;
-  readonly picture: PodSnapshot;
+  readonly snapshot: PodSnapshot;
   /** No network fault is in force. */
   readonly isWhole: boolean;
 };
@@ -43,7 +43,7 @@ export type SoloRun = {
   readonly moments: () => readonly Moment[];
   /** Write availability from the start until now. */
   readonly served: () => readonly number[];
-  readonly mishaps: () => readonly LossMarker[];
+  readonly lossMarkers: () => readonly LossMarker[];
   readonly events: () => readonly TraceEvent[];
   /** The space-time diagram of the run so far. */
   readonly spaceTime: () => SpaceTime;
@@ -111,7 +111,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   const world = createWorld(plan);
   const watch = createPodWatch(plan.sites);
   const moments: Moment[] = [];
-  const mishaps: LossMarker[] = [];
+  const lossMarkers: LossMarker[] = [];
   const diagram = createSpaceTime(plan.sites);
   let read = 0;
   let drawn = 0;
@@ -127,9 +127,9 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   function captureMoment(): void {
     catchUp();
     const moment = momentOf(plan, world, watch);
-    const lost = moment.picture.figures.lostWrites;
-    const before = mishaps.reduce((sum, mishap) => sum + mishap.lost, 0);
-    if (lost > before) mishaps.push({ atMs: moment.atMs, lost: lost - before });
+    const lost = moment.snapshot.figures.lostWrites;
+    const before = lossMarkers.reduce((sum, marker) => sum + marker.lost, 0);
+    if (lost > before) lossMarkers.push({ atMs: moment.atMs, lost: lost - before });
     moments.push(moment);
   }
 
@@ -168,7 +168,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
       catchUp();
       return watch.served(servedSteps, world.schedule.nowMs());
     },
-    mishaps: () => mishaps,
+    lossMarkers: () => lossMarkers,
     events: world.trace.events,
     spaceTime,
     stops: () => stopsOf(watch, world.schedule.nowMs(), spaceTime()),
@@ -185,7 +185,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
 
 function momentOf(plan: Plan, world: World, watch: PodWatch): Moment {
   const snapshot = simulatedPodSnapshot(world, plan.sites, watch);
-  return { atMs: world.schedule.nowMs(), picture: snapshot, isWhole: world.isNetworkWhole() };
+  return { atMs: world.schedule.nowMs(), snapshot, isWhole: world.isNetworkWhole() };
 }
 
 /** The report that `npm run sim` prints for a scenario. */

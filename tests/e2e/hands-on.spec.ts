@@ -205,11 +205,11 @@ test("without a lesson, writes made offline are counted although the page was re
     headers: { authorization: `Bearer ${lab.key}` },
   });
   const opened = openFile(await trace.text());
-  const pictures = opened.ok && opened.value.is === "recording" ? opened.value.run.replay.pictures : [];
-  expect(pictures.flatMap(({ sides }) => sides)).toContainEqual(
+  const snapshots = opened.ok && opened.value.is === "recording" ? opened.value.run.replay.snapshots : [];
+  expect(snapshots.flatMap(({ sides }) => sides)).toContainEqual(
     expect.objectContaining({ cities: [city], canWrite: true }),
   );
-  expect(pictures.at(-1)?.sides).toEqual([]);
+  expect(snapshots.at(-1)?.sides).toEqual([]);
 });
 
 test("the console offers to restart an act that has lost its quorum to sleeping phones", {

@@ -78,21 +78,21 @@ const act: fc.Arbitrary<Act> = fc.oneof(
   },
 );
 
-function commandOf(each: Act, desk: SoloController): SoloCommand | null {
-  const { headMs, picture } = desk.state();
+function commandOf(each: Act, controller: SoloController): SoloCommand | null {
+  const { headMs, snapshot } = controller.state();
   switch (each.act) {
     case "wait":
     case "reopen":
       return null;
     case "deed": {
-      const [site, other] = each.sites.map((i) => picture.sites[i % picture.sites.length]?.id as SiteId);
+      const [site, other] = each.sites.map((i) => snapshot.sites[i % snapshot.sites.length]?.id as SiteId);
       const verb = userActions[each.deed]?.(site as SiteId, other as SiteId);
       return verb === undefined ? null : { do: "perform", verbs: [verb] };
     }
     case "go":
       return { do: "go", atMs: headMs * each.part };
     case "system":
-      return { do: "open", scenario: underPreset(desk.run().scenario(), each.preset), atMs: 0 };
+      return { do: "open", scenario: underPreset(controller.run().scenario(), each.preset), atMs: 0 };
     case "return":
       return { do: "return", run: 0 };
     default:
@@ -101,13 +101,13 @@ function commandOf(each: Act, desk: SoloController): SoloCommand | null {
 }
 
 /** Round-trips the current run through a share link. */
-async function roundTripLink(desk: SoloController) {
-  const { atMs, picture } = desk.state();
+async function roundTripLink(controller: SoloController) {
+  const { atMs, snapshot } = controller.state();
   const place = await decodeRunLink(
     await encodeRunLink({
-      scenario: desk.run().scenario(),
+      scenario: controller.run().scenario(),
       atMs,
-      seen: sharedWriteCountsOf(picture.figures),
+      seen: sharedWriteCountsOf(snapshot.figures),
     }),
   );
   if (!place.ok) throw new Error(place.error);
@@ -128,35 +128,35 @@ test(
     );
     await fc.assert(
       fc.asyncProperty(testCase, async ([id, acts]) => {
-        let desk = createSoloController(initialScenario(id));
+        let controller = createSoloController(initialScenario(id));
         for (const each of acts) {
-          const command = commandOf(each, desk);
-          if (each.act === "wait") desk.tick(each.ms);
+          const command = commandOf(each, controller);
+          if (each.act === "wait") controller.tick(each.ms);
           else if (each.act === "reopen") {
-            const { scenario, atMs } = await roundTripLink(desk);
-            desk = createSoloController(scenario, atMs);
+            const { scenario, atMs } = await roundTripLink(controller);
+            controller = createSoloController(scenario, atMs);
           } else if (command !== null) {
             try {
-              desk.perform(command);
+              controller.perform(command);
             } catch (refused) {
               expect(String(refused)).toMatch(/expected /);
             }
-            if (command.do === "open" || command.do === "go") desk.perform({ do: "play", speed: 1 });
+            if (command.do === "open" || command.do === "go") controller.perform({ do: "play", speed: 1 });
           }
         }
-        const { scenario, atMs, seen } = await roundTripLink(desk);
+        const { scenario, atMs, seen } = await roundTripLink(controller);
         const again = createSoloRun(scenario, atMs);
-        const metrics = again.moments().at(-1)?.picture.figures;
+        const metrics = again.moments().at(-1)?.snapshot.figures;
         expect(metrics && seen && describeVersionMismatch(seen, metrics)).toBeNull();
-        const headMs = desk.run().nowMs();
+        const headMs = controller.run().nowMs();
         again.advance(headMs);
-        const [theirs, own] = [linesOf(again, headMs), linesOf(desk.run(), headMs)];
+        const [theirs, own] = [linesOf(again, headMs), linesOf(controller.run(), headMs)];
         const firstDifference = own.findIndex((line, i) => line !== theirs[i]);
         expect([own[firstDifference], own.length]).toEqual([theirs[firstDifference], theirs.length]);
         // Saved scenarios must be valid as they are, because files are not repaired on load.
-        for (const run of [desk.run(), again]) expect(planOf(run.scenario()).ok).toBe(true);
+        for (const run of [controller.run(), again]) expect(planOf(run.scenario()).ok).toBe(true);
         expect(whatIf(underPreset(scenario, "etcd-raft"), "etcd-raft").ok).toBe(true);
-        expect(desk.run().report().scenario).toBe(scenario.name);
+        expect(controller.run().report().scenario).toBe(scenario.name);
       }),
       { numRuns },
     );

@@ -48,9 +48,9 @@ test("snapshots show the primary, the outage and the lost votes", () => {
   const servedAt = (ms: number) => run.served()[Math.floor((ms / run.nowMs()) * run.served().length)];
   expect(servedAt(2000)).toBe(1);
   expect(servedAt(8500)).toBe(0);
-  expect(run.moments().at(-1)?.picture.view.primary).not.toBe(frankfurt);
+  expect(run.moments().at(-1)?.snapshot.view.primary).not.toBe(frankfurt);
   expect(run.result().lostWrites).toBeGreaterThan(10);
-  expect(run.mishaps().reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
+  expect(run.lossMarkers().reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
 });
 
 test("a fork repeats the shared past and then diverges", () => {
@@ -71,12 +71,12 @@ test("an action in the past forks the run and archives the original", () => {
   controller.perform({ do: "go", atMs: 4000 });
   controller.perform({ do: "perform", verbs: [{ do: "crash", site: frankfurt, disk: "kept" }] });
   controller.tick(6000);
-  const { deeds, kept, headMs } = controller.state();
-  expect(deeds.map(({ do: name }) => name)).toEqual(["crash"]);
+  const { actions, archivedRuns, headMs } = controller.state();
+  expect(actions.map(({ do: name }) => name)).toEqual(["crash"]);
   expect(headMs).toBeGreaterThan(9000);
-  expect(kept).toHaveLength(1);
+  expect(archivedRuns).toHaveLength(1);
   controller.perform({ do: "undo" });
-  expect(controller.state().deeds).toEqual([]);
+  expect(controller.state().actions).toEqual([]);
   expect(new Set(controller.state().served)).toEqual(new Set([1]));
   controller.perform({ do: "return", run: 0 });
   expect(controller.state().headMs).toBeCloseTo(10_000, 0);
@@ -88,8 +88,8 @@ test("an action at the head never forks the run, even at fractional milliseconds
     controller.tick(ms);
     controller.perform({ do: "perform", verbs: [{ do: "isolate", site: frankfurt }] });
   }
-  expect(controller.state().kept).toEqual([]);
-  expect(controller.state().deeds).toHaveLength(10);
+  expect(controller.state().archivedRuns).toEqual([]);
+  expect(controller.state().actions).toHaveLength(10);
 });
 
 test("a time that rounds to a snapshot boundary includes that snapshot, also from a shared link", () => {

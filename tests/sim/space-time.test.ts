@@ -36,7 +36,7 @@ test("a lost vote shows its primary, the dropped replication and the message tha
   if (loss === undefined) throw new Error("no loss");
   expect(loss).toMatchObject({ city: "lagos", savedBy: "frankfurt", count: run.result().lostWrites });
   expect(loss.why).toEqual({ kind: "not-copied", leader: "frankfurt", by: "lagos" });
-  expect(lossAt(losses, run.mishaps()[0]?.atMs ?? 0)).toBe(0);
+  expect(lossAt(losses, run.lossMarkers()[0]?.atMs ?? 0)).toBe(0);
 
   const piece = run.spaceTime().piece({ fromMs: 1500, toMs: 11_000, ops: [loss.op], areLost: true });
   const [life] = piece.lives;

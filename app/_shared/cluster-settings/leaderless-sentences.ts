@@ -104,7 +104,7 @@ function detectorSentence({ detector }: Cluster): Sentence {
 export function activeActive({ cluster }: ClusterContext): readonly Sentence[] {
   const isCertified = cluster.merge === "certify";
   const rules: Sentence =
-    cluster.merge === "app" ? [" You have ", { kind: "rules", ask: "Which merge rules apply?" }, "."] : [];
+    cluster.merge === "app" ? [" You have ", { kind: "rules", title: "Which merge rules apply?" }, "."] : [];
   return [
     [
       isCertified

@@ -12,10 +12,10 @@ export type ClusterContext = { readonly cluster: Cluster; readonly sites: readon
 export type Answer = { readonly text: string; readonly patch: ClusterPatch };
 
 /**
- * An editable part of a sentence. `ask` is its menu's title. For an amount, `usual` lists suggested values and `tell`
+ * An editable part of a sentence. `title` is its menu's title. For an amount, `suggestions` lists suggested values and `format`
  * formats one.
  */
-export type Phrase = { readonly ask: string } & (
+export type Phrase = { readonly title: string } & (
   | {
       readonly kind: "one";
       readonly answers: readonly Answer[];
@@ -25,7 +25,7 @@ export type Phrase = { readonly ask: string } & (
   | {
       readonly kind: "several";
       readonly none: string;
-      readonly joint: string;
+      readonly separator: string;
       readonly chosen: readonly string[];
       readonly options: readonly { readonly value: string; readonly text: string }[];
       readonly patch: (values: readonly string[]) => ClusterPatch;
@@ -33,9 +33,9 @@ export type Phrase = { readonly ask: string } & (
   | {
       readonly kind: "amount";
       readonly value: number;
-      readonly usual: readonly number[];
-      readonly range: readonly [least: number, most: number];
-      readonly tell: (value: number) => string;
+      readonly suggestions: readonly number[];
+      readonly range: readonly [min: number, max: number];
+      readonly format: (value: number) => string;
       /** Label beside the custom value input, such as "ms" or "replicas". */
       readonly unit: string;
       readonly patch: (value: number) => ClusterPatch;
@@ -77,7 +77,7 @@ export function selectedTextsOf(cluster: Cluster, phrase: Phrase): readonly stri
       return texts.length === 0 ? [phrase.none] : texts;
     }
     case "amount":
-      return [phrase.tell(phrase.value)];
+      return [phrase.format(phrase.value)];
     case "rules": {
       const { length } = cluster.app.rules;
       return [length === 1 ? "1 merge rule" : `${length} merge rules`];
@@ -114,32 +114,32 @@ export function duration(ms: number): string {
 
 /** Builds a single-choice phrase. */
 export function choicePhrase(
-  ask: string,
+  title: string,
   answers: readonly (readonly [text: string, patch: ClusterPatch])[],
 ): Phrase {
-  return { kind: "one", ask, answers: answers.map(([text, patch]) => ({ text, patch })) };
+  return { kind: "one", title, answers: answers.map(([text, patch]) => ({ text, patch })) };
 }
 
 /** Builds a duration phrase. All values are in ms. */
 export function durationPhrase(
-  ask: string,
+  title: string,
   value: number,
   range: readonly [number, number],
-  usual: readonly number[],
+  suggestions: readonly number[],
   patch: (ms: number) => ClusterPatch,
 ): Phrase {
-  return { kind: "amount", unit: "ms", tell: duration, ask, value, range, usual, patch };
+  return { kind: "amount", unit: "ms", format: duration, title, value, range, suggestions, patch };
 }
 
 /** Builds an integer phrase that suggests values up to 5. */
 export function count(
-  ask: string,
+  title: string,
   value: number,
   range: readonly [number, number],
   unit: string,
   patch: (count: number) => ClusterPatch,
 ): Phrase {
   const [min, max] = range;
-  const usual = Array.from({ length: Math.max(0, Math.min(max, 5) - min + 1) }, (_, i) => min + i);
-  return { kind: "amount", tell: String, ask, value, range, usual, unit, patch };
+  const suggestions = Array.from({ length: Math.max(0, Math.min(max, 5) - min + 1) }, (_, i) => min + i);
+  return { kind: "amount", format: String, title, value, range, suggestions, unit, patch };
 }

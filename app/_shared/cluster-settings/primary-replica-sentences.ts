@@ -16,17 +16,17 @@ const synchronousAcks: readonly Cluster["ack"][] = ["remote-write", "sync", "rem
 /** The acknowledgement policy. Synchronous options cover one replica, a majority, all, and the current count. */
 function ack({ cluster, sites }: ClusterContext): Phrase {
   const replicaCount = Math.max(1, sites.length - 1);
-  const most = Math.floor(replicaCount / 2) + 1;
+  const majority = Math.floor(replicaCount / 2) + 1;
   const isSynchronous = synchronousAcks.includes(cluster.ack);
   const { rule, count } = cluster.sync;
   const isAll = isSynchronous && rule === "all";
-  const numbers = [...new Set([1, most, replicaCount, ...(isSynchronous && !isAll ? [count] : [])])].sort(
+  const numbers = [...new Set([1, majority, replicaCount, ...(isSynchronous && !isAll ? [count] : [])])].sort(
     (a, b) => a - b,
   );
   const labelOf = (number: number) => {
     if (number === 1) return replicaCount === 1 ? "the replica has it (sync)" : "one replica has it (sync)";
     if (number === replicaCount) return "every replica has it";
-    return number === most ? "a majority of replicas have it" : `${number} replicas have it`;
+    return number === majority ? "a majority of replicas have it" : `${number} replicas have it`;
   };
   return choicePhrase("When is a write acknowledged?", [
     ["the primary has it in memory", { ack: "off" }],
@@ -121,9 +121,9 @@ const failoverEndings: Readonly<Record<Cluster["failover"], string>> = {
 function fencing({ fencing }: Cluster): Phrase {
   return {
     kind: "several",
-    ask: "How is the old primary fenced?",
+    title: "How is the old primary fenced?",
     none: "no fencing",
-    joint: " and ",
+    separator: " and ",
     chosen: fencing,
     options: [
       { value: "lease-request", text: "its lease" },
@@ -186,8 +186,8 @@ export const detectorPhrases = ({ detector: { heartbeatMs, timeoutMs } }: Cluste
   ] as const;
 
 /** Editable sentences for a primary-replica cluster. */
-export function activePassive(subject: ClusterContext): readonly Sentence[] {
-  const { cluster } = subject;
+export function activePassive(context: ClusterContext): readonly Sentence[] {
+  const { cluster } = context;
   const [heartbeat, timeout] = detectorPhrases(cluster);
   const aftermath: Sentence =
     cluster.failover === "none"
@@ -202,7 +202,7 @@ export function activePassive(subject: ClusterContext): readonly Sentence[] {
           ".",
         ];
   return [
-    ["A write is acknowledged once ", ack(subject), "."],
+    ["A write is acknowledged once ", ack(context), "."],
     ["Replicas ", readFrom(cluster), " and ", writeAt, "."],
     [
       "The heartbeat interval is ",
@@ -214,23 +214,23 @@ export function activePassive(subject: ClusterContext): readonly Sentence[] {
       failoverEndings[cluster.failover],
       ...aftermath,
     ],
-    ["Replicas stream from ", topologyPhrase(subject), ". Clients connect to ", route(cluster), "."],
+    ["Replicas stream from ", topologyPhrase(context), ". Clients connect to ", route(cluster), "."],
   ];
 }
 
 /** Advanced primary-replica settings. */
-export function activePassiveAdvanced(subject: ClusterContext): readonly Sentence[] {
-  const { cluster, sites } = subject;
+export function activePassiveAdvanced(context: ClusterContext): readonly Sentence[] {
+  const { cluster, sites } = context;
   const replicaCount = Math.max(1, sites.length - 1);
   return [
     ...(synchronousAcks.includes(cluster.ack) ? syncSentences : []),
     readFromAmount(cluster),
     ["Replicas are ", standby, ". Failures are detected by ", detectorKind, "."],
     guardSentence(cluster, replicaCount),
-    ...(sites.length > 2 ? [readOnlySentence(subject)] : []),
+    ...(sites.length > 2 ? [readOnlySentence(context)] : []),
     cluster.failover === "votes" ? monitorSentence(cluster, sites.length) : [],
-    cluster.failover === "lease" ? storeSentence(subject) : [],
-    ...(sites.length > 2 ? upstreamSentences(subject) : []),
+    cluster.failover === "lease" ? storeSentence(context) : [],
+    ...(sites.length > 2 ? upstreamSentences(context) : []),
   ];
 }
 
@@ -322,14 +322,14 @@ function readOnlySentence({ cluster, sites }: ClusterContext): Sentence {
 }
 
 function monitorSentence({ monitors }: Cluster, sites: number): Sentence {
-  const most = Math.min(12, sites);
+  const maxMonitors = Math.min(12, sites);
   return [
     "The first ",
-    count("How many cities run a monitor?", monitors.count, [1, most], "monitors", (n) => ({
+    count("How many cities run a monitor?", monitors.count, [1, maxMonitors], "monitors", (n) => ({
       monitors: { count: n },
     })),
     " of the cities run monitors. It takes ",
-    count("What is the monitor quorum?", monitors.quorum, [1, most], "monitors", (n) => ({
+    count("What is the monitor quorum?", monitors.quorum, [1, maxMonitors], "monitors", (n) => ({
       monitors: { quorum: n },
     })),
     " of them to declare the primary dead, and ",

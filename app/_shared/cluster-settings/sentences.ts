@@ -17,16 +17,16 @@ import { route, routeAdvanced } from "./shared-phrases";
 /** A configuration as sentences, split into main and advanced settings. */
 export type ClusterSentences = {
   readonly main: readonly Sentence[];
-  readonly finePrint: readonly Sentence[];
+  readonly advanced: readonly Sentence[];
 };
 
 /** Describes a cluster as editable sentences. Every setting that applies to its mode appears as a phrase. */
-export function clusterSentencesOf(subject: ClusterContext): ClusterSentences {
-  const { main, finePrint } = sentencesForMode(subject);
+export function clusterSentencesOf(context: ClusterContext): ClusterSentences {
+  const { main, advanced } = sentencesForMode(context);
   const nonEmpty = (sentences: readonly Sentence[]) => sentences.filter((sentence) => sentence.length > 0);
   return {
-    main: nonEmpty([...main, vendorSettingsSentence(subject.cluster)]),
-    finePrint: nonEmpty([...finePrint, routeAdvanced(subject.cluster)]),
+    main: nonEmpty([...main, vendorSettingsSentence(context.cluster)]),
+    advanced: nonEmpty([...advanced, routeAdvanced(context.cluster)]),
   };
 }
 
@@ -37,26 +37,26 @@ function vendorSettingsSentence(cluster: Cluster): Sentence {
   const speaker = vendorErrorsOf(system)?.speaker;
   if (settings.length === 0 || speaker === undefined) return [];
   return settings.flatMap(({ name, values }, i): Sentence => {
-    const joint = i === 0 ? `In ${speaker} terms, ` : i === settings.length - 1 ? " and " : ", ";
+    const separator = i === 0 ? `In ${speaker} terms, ` : i === settings.length - 1 ? " and " : ", ";
     const answers = values.map(({ value, patch }) => ({ text: value, patch }));
-    const phrase = { kind: "one", ask: `What is ${name} set to?`, answers, isVerbatim: true } as const;
-    return [`${joint}${name} is `, phrase, ...(i === settings.length - 1 ? ["."] : [])];
+    const phrase = { kind: "one", title: `What is ${name} set to?`, answers, isVerbatim: true } as const;
+    return [`${separator}${name} is `, phrase, ...(i === settings.length - 1 ? ["."] : [])];
   });
 }
 
-function sentencesForMode(subject: ClusterContext): ClusterSentences {
-  const { cluster } = subject;
+function sentencesForMode(context: ClusterContext): ClusterSentences {
+  const { cluster } = context;
   switch (cluster.mode) {
     case "single":
-      return { main: single(cluster), finePrint: [] };
+      return { main: single(cluster), advanced: [] };
     case "active-passive":
-      return { main: activePassive(subject), finePrint: activePassiveAdvanced(subject) };
+      return { main: activePassive(context), advanced: activePassiveAdvanced(context) };
     case "consensus":
-      return { main: consensus(subject), finePrint: consensusAdvanced(cluster) };
+      return { main: consensus(context), advanced: consensusAdvanced(cluster) };
     case "active-active":
-      return { main: activeActive(subject), finePrint: activeActiveAdvanced(subject) };
+      return { main: activeActive(context), advanced: activeActiveAdvanced(context) };
     case "quorum":
-      return { main: quorum(subject), finePrint: quorumAdvanced(subject) };
+      return { main: quorum(context), advanced: quorumAdvanced(context) };
     default:
       return unreachable(cluster.mode);
   }

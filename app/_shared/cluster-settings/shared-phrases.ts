@@ -62,9 +62,9 @@ export function routeAdvanced({ route }: Cluster): Sentence {
 export function session({ session }: Cluster): Phrase {
   return {
     kind: "several",
-    ask: "Which session guarantees do clients get?",
+    title: "Which session guarantees do clients get?",
     none: "no session guarantees",
-    joint: ", ",
+    separator: ", ",
     chosen: session,
     options: [
       { value: "sticky", text: "sticky sessions" },

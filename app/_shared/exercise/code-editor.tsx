@@ -32,22 +32,22 @@ type CodeEditorProps = {
   readonly code: string;
   readonly onChange: (code: string) => void;
   /** Called on Ctrl+Enter or Cmd+Enter. */
-  readonly onTry: () => void;
+  readonly onRunTests: () => void;
   readonly fault: MergeFunctionError | null;
 };
 
 /** CodeMirror editor for the merge function. Tab moves focus instead of indenting, to avoid a keyboard trap. */
-export function CodeEditor({ code, onChange, onTry, fault }: CodeEditorProps) {
+export function CodeEditor({ code, onChange, onRunTests, fault }: CodeEditorProps) {
   const container = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView | null>(null);
-  const handlers = useRef({ onChange, onTry });
-  handlers.current = { onChange, onTry };
+  const handlers = useRef({ onChange, onRunTests });
+  handlers.current = { onChange, onRunTests };
   // biome-ignore lint/correctness/useExhaustiveDependencies: the editor owns the text; `code` is its initial value.
   useEffect(() => {
     if (container.current === null) return;
     const nonce = document.querySelector("script[nonce]");
     const runTests = () => {
-      handlers.current.onTry();
+      handlers.current.onRunTests();
       return true;
     };
     const view = new EditorView({

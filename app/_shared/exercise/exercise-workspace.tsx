@@ -58,9 +58,9 @@ export function ExerciseWorkspace({
     exercise.id,
     must(initialExamples[exercise.id], "every exercise begins with a story"),
   );
-  const { judged, shown, isPlaying, seed, replay, open, tryAll, forget } = judging;
+  const { testResults, shown, isPlaying, seed, replay, open, runSuite, clearResults } = judging;
   const [tried, setTried] = useState<ReadonlySet<string>>(new Set());
-  const [isCured, setIsCured] = useState(false);
+  const [isFixApplied, setFixApplied] = useState(false);
   const [merge, setMerge] = useState(0);
   const played = useRef(exercise.start);
   useEffect(() => {
@@ -78,39 +78,42 @@ export function ExerciseWorkspace({
   const step = Math.min(merge, last);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new example opens at its last merge.
   useEffect(() => setMerge(last), [shown.story, last]);
-  const isOver = judged.size === mergeTestCount;
-  const wrong = [...judged.values()].filter(({ isWrong }) => isWrong).length;
+  const isOver = testResults.size === mergeTestCount;
+  const wrong = [...testResults.values()].filter(({ hasFailed }) => hasFailed).length;
   const isSolved = isOver && wrong === 0;
   const latest = useRef({ code, onTried });
   latest.current = { code, onTried };
   useEffect(() => {
-    if (isOver) latest.current.onTried?.({ code: latest.current.code, wrong, made: behaviourHashOf(judged) });
-  }, [isOver, wrong, judged]);
+    if (isOver)
+      latest.current.onTried?.({ code: latest.current.code, wrong, made: behaviourHashOf(testResults) });
+  }, [isOver, wrong, testResults]);
 
   function change(next: string): void {
     onCode(next);
-    setIsCured(false);
-    forget();
+    setFixApplied(false);
+    clearResults();
   }
   function runTests(): void {
-    setIsCured(false);
+    setFixApplied(false);
     setTried((before) => new Set([...before, code]));
-    tryAll(clusterWith(code));
+    runSuite(clusterWith(code));
   }
   function cure(): void {
     if (exercise.cure === null) return;
-    setIsCured(true);
+    setFixApplied(true);
     replay(exercise.cure.cluster);
-    tryAll(exercise.cure.cluster);
+    runSuite(exercise.cure.cluster);
   }
 
   const current = merges[step];
   const isEnd = step === last;
   const failure = isEnd ? shown.played.wrong : null;
   const canAdvance = isSolved && onNext !== undefined;
-  const offersFix = exercise.cure !== null && !isCured && isOver && tried.size >= attemptsBeforeFix;
+  const offersFix = exercise.cure !== null && !isFixApplied && isOver && tried.size >= attemptsBeforeFix;
   const output = current?.output !== undefined && <ConsoleOutput lines={current.output} />;
-  const editor = <CodeEditor code={code} onChange={change} onTry={runTests} fault={current?.fault ?? null} />;
+  const editor = (
+    <CodeEditor code={code} onChange={change} onRunTests={runTests} fault={current?.fault ?? null} />
+  );
   return (
     <main className="board mx-auto flex min-h-page max-w-[90rem] flex-col gap-5 px-6 py-6 lg:gap-3 lg:px-10 lg:py-4">
       <header className="flex items-start gap-x-8 gap-y-1 max-lg:flex-col-reverse">
@@ -134,7 +137,7 @@ export function ExerciseWorkspace({
             </section>
             {output}
           </div>
-          {current !== undefined && <ForkAndJoin merge={current} wrong={failure} isOld={isPlaying} />}
+          {current !== undefined && <ForkAndJoin merge={current} wrong={failure} isStale={isPlaying} />}
           {current === undefined && <EventList of={shown.played} />}
         </div>
       ) : (
@@ -152,7 +155,12 @@ export function ExerciseWorkspace({
       </div>
       <footer className="mt-auto flex items-end gap-x-8 gap-y-3 max-lg:sticky max-lg:bottom-0 max-lg:flex-col max-lg:items-stretch max-lg:bg-canvas max-lg:py-3">
         <p className="min-w-0 flex-1 text-lead max-lg:text-words" aria-live="polite">
-          <Verdict exercise={exercise} judged={judged} isCured={isCured} isOpen={seed !== null} />
+          <Verdict
+            exercise={exercise}
+            testResults={testResults}
+            isFixApplied={isFixApplied}
+            isOpen={seed !== null}
+          />
         </p>
         <div className="flex gap-3 max-lg:flex-col">
           {isWide && aside}
@@ -166,13 +174,13 @@ export function ExerciseWorkspace({
           </Button>
         </div>
       </footer>
-      {(isWide || judged.size > 0) && (
+      {(isWide || testResults.size > 0) && (
         <TestResultGrid
           count={mergeTestCount}
-          judged={judged}
+          testResults={testResults}
           shown={seed}
           onOpen={(wanted) =>
-            open(wanted, isCured && exercise.cure ? exercise.cure.cluster : clusterWith(code))
+            open(wanted, isFixApplied && exercise.cure ? exercise.cure.cluster : clusterWith(code))
           }
         />
       )}

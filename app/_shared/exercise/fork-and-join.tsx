@@ -10,20 +10,23 @@ type ForkAndJoinProps = {
   /** Why the test case failed. Null if it passed or this is not its last merge. */
   readonly wrong: string | null;
   /** Projector variant: larger, with the operations hidden so that the class can work them out. */
-  readonly isWall?: boolean;
+  readonly isProjector?: boolean;
   /** The result is stale: the code has changed and is being rerun. */
-  readonly isOld?: boolean;
+  readonly isStale?: boolean;
 };
 
 /** Diagram of a three-way merge: `before` forks into `a` and `b`, which join in the function's result. */
-export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: ForkAndJoinProps) {
+export function ForkAndJoin({ merge, wrong, isProjector = false, isStale = false }: ForkAndJoinProps) {
   const { args, result, fault, didA, didB } = merge;
   const [a, b, before] = args;
-  const name = isWall ? "text-wall-words font-strong" : "font-mono text-words font-strong";
+  const name = isProjector ? "text-wall-words font-strong" : "font-mono text-words font-strong";
   return (
     <figure
       aria-label="One merge"
-      className={cx("relative grid h-full grid-cols-[26%_36%_1fr] gap-x-[2%]", isWall && "min-h-[25rem]")}
+      className={cx(
+        "relative grid h-full grid-cols-[26%_36%_1fr] gap-x-[2%]",
+        isProjector && "min-h-[25rem]",
+      )}
     >
       <svg
         viewBox="0 0 100 100"
@@ -39,37 +42,42 @@ export function ForkAndJoin({ merge, wrong, isWall = false, isOld = false }: For
           d="M22 48 28 22H64L68 48M22 48 28 76H64L68 48"
           fill="none"
           stroke="var(--replica)"
-          strokeWidth={isWall ? 11 : 5}
+          strokeWidth={isProjector ? 11 : 5}
           strokeLinejoin="round"
           vectorEffect="non-scaling-stroke"
         />
       </svg>
-      {(isWall ? [] : ["top-[22%]", "top-[76%]"]).map((place) => (
+      {(isProjector ? [] : ["top-[22%]", "top-[76%]"]).map((place) => (
         <i
           key={place}
           className={`absolute left-[46%] size-5 -translate-1/2 rounded-full bg-text ${place}`}
         />
       ))}
-      <section className={cx("relative self-center justify-self-end", isWall ? "pr-[20%]" : "pr-[18%]")}>
+      <section className={cx("relative self-center justify-self-end", isProjector ? "pr-[20%]" : "pr-[18%]")}>
         <h2 translate="no" className={cx("mb-1", name)}>
           before
         </h2>
-        <Value value={before} isWall={isWall} />
+        <Value value={before} isProjector={isProjector} />
       </section>
       <div className="relative px-4 py-4">
-        <Side name="a" value={a} before={before} did={didA} isWall={isWall} />
-        <Side name="b" value={b} before={before} did={didB} isWall={isWall} isBelow />
+        <Side name="a" value={a} before={before} operations={didA} isProjector={isProjector} />
+        <Side name="b" value={b} before={before} operations={didB} isProjector={isProjector} isBelow />
       </div>
       <section
         aria-live="polite"
-        aria-busy={isOld}
-        className={cx("relative self-center pl-[8%]", isOld && "opacity-40 transition-opacity delay-300")}
+        aria-busy={isStale}
+        className={cx("relative self-center pl-[8%]", isStale && "opacity-40 transition-opacity delay-300")}
       >
-        <h2 className={cx("mb-1", name)}>{isWall ? "your merge?" : "you return"}</h2>
+        <h2 className={cx("mb-1", name)}>{isProjector ? "your merge?" : "you return"}</h2>
         {fault === null ? (
-          <Value value={result} before={wrong === null ? undefined : before} wrong={wrong} isWall={isWall} />
+          <Value
+            value={result}
+            before={wrong === null ? undefined : before}
+            wrong={wrong}
+            isProjector={isProjector}
+          />
         ) : null}
-        {!isWall && (fault !== null || wrong !== null) && (
+        {!isProjector && (fault !== null || wrong !== null) && (
           <p className="mt-3 flex gap-2 text-words font-strong">
             <SiteIcon state="diverged" className="mt-0.5 size-5 shrink-0" />
             {fault === null ? wrong : `Your function failed: ${fault.why}`}
@@ -91,29 +99,34 @@ type SideProps = {
   readonly name: string;
   readonly value: Merge["result"];
   readonly before: Merge["result"];
-  readonly did: readonly string[];
-  readonly isWall: boolean;
+  readonly operations: readonly string[];
+  readonly isProjector: boolean;
   readonly isBelow?: boolean;
 };
 
 /** One branch of the fork: its value outside the line, its operations inside. */
-function Side({ name, value, before, did, isWall, isBelow = false }: SideProps) {
+function Side({ name, value, before, operations, isProjector, isBelow = false }: SideProps) {
   return (
     <section>
       <div className={cx("absolute inset-x-4 flex items-start gap-3", isBelow ? "bottom-4" : "top-4")}>
-        <h2 translate="no" className={cx("font-strong", isWall ? "text-wall-answer" : "font-mono text-says")}>
+        <h2
+          translate="no"
+          className={cx("font-strong", isProjector ? "text-wall-answer" : "font-mono text-says")}
+        >
           {name}
         </h2>
-        <Value value={value} before={before} isWall={isWall} />
+        <Value value={value} before={before} isProjector={isProjector} />
       </div>
       <p
-        hidden={isWall}
+        hidden={isProjector}
         className={cx(
           "absolute inset-x-4 text-center text-words font-strong text-balance",
           isBelow ? "bottom-[28%]" : "top-[26%]",
         )}
       >
-        {did.length > 2 ? `${did[0]}, and ${did.length - 1} more` : did.join(", ")}
+        {operations.length > 2
+          ? `${operations[0]}, and ${operations.length - 1} more`
+          : operations.join(", ")}
       </p>
     </section>
   );
@@ -184,11 +197,11 @@ type ValueProps = {
   readonly before?: Json | undefined;
   /** The failure message, if this value is wrong. Parts that it mentions are red. */
   readonly wrong?: string | null;
-  readonly isWall?: boolean;
+  readonly isProjector?: boolean;
 };
 
-function Value({ value, before, wrong = null, isWall = false }: ValueProps) {
-  const chip = isWall ? chips.wall : chips.page;
+function Value({ value, before, wrong = null, isProjector = false }: ValueProps) {
+  const chip = isProjector ? chips.projector : chips.page;
   const parts = partsOf(value);
   const isList = value !== null && typeof value === "object" && !("by" in value);
   const removed =
@@ -201,7 +214,7 @@ function Value({ value, before, wrong = null, isWall = false }: ValueProps) {
   const keyedParts = parts.map((part, n) => ({ ...part, id: `${n} ${part.name}` }));
   if (parts.length === 0 && removed.length === 0) return <p className="text-words text-muted">empty</p>;
   return (
-    <ul className={cx("flex flex-wrap", isWall ? "gap-2" : "gap-1.5")}>
+    <ul className={cx("flex flex-wrap", isProjector ? "gap-2" : "gap-1.5")}>
       {keyedParts.map((part) => (
         <li
           key={part.id}
@@ -225,5 +238,5 @@ function Value({ value, before, wrong = null, isWall = false }: ValueProps) {
 
 const chips = {
   page: "rounded-[0.7rem] border-[1.6px] px-2.5 py-0.5 text-words font-strong",
-  wall: "rounded-[1.6rem] border-2 px-4 py-3 text-wall-foot leading-none font-strong",
+  projector: "rounded-[1.6rem] border-2 px-4 py-3 text-wall-foot leading-none font-strong",
 } as const;

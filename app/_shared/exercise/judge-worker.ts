@@ -14,23 +14,23 @@ import {
 type TestTarget = { readonly exercise: string; readonly cluster: ClusterPatch };
 export type JudgeRequest = TestTarget &
   (
-    | { readonly ask: "accidents"; readonly seeds: readonly number[] }
+    | { readonly type: "suite"; readonly seeds: readonly number[] }
     /** Runs one test case with the given function. */
-    | { readonly ask: "story"; readonly story: MergeTestCase }
+    | { readonly type: "replay"; readonly story: MergeTestCase }
     /** Shrinks a failing test case to a minimal example. */
-    | { readonly ask: "smallest"; readonly seed: number }
+    | { readonly type: "shrink"; readonly seed: number }
   );
 export type TestCaseResult = {
   readonly seed: number;
-  readonly isWrong: boolean;
+  readonly hasFailed: boolean;
   readonly saidYes: boolean;
   /** Hash of the sites' final state. */
-  readonly made: number;
+  readonly stateHash: number;
   /** Why the sandbox stopped the function. This ends the test, as every further partition would be as slow. */
   readonly runaway: string | undefined;
 };
 export type JudgeResponse =
-  | { readonly judged: readonly TestCaseResult[] }
+  | { readonly testResults: readonly TestCaseResult[] }
   | { readonly story: MergeTestCase; readonly played: MergeTestReplay };
 
 /** Results are batched and posted at most this often. */
@@ -41,25 +41,33 @@ self.onmessage = async ({ data }: MessageEvent<JudgeRequest>) => {
   const workload = exerciseWorkloads[data.exercise];
   if (workload === undefined) return;
   await loadSandboxIfNeeded(data.cluster.app?.rules ?? []);
-  if (data.ask === "accidents") return judge(workload, data.cluster, data.seeds);
+  if (data.type === "suite") return judge(workload, data.cluster, data.seeds);
   const story =
-    data.ask === "story" ? data.story : shrinkMergeTest(workload, generateTestCase(data.seed), data.cluster);
+    data.type === "replay"
+      ? data.story
+      : shrinkMergeTest(workload, generateTestCase(data.seed), data.cluster);
   post({ story, played: replayMergeTest(workload, story, data.cluster) });
 };
 
 function judge(workload: ExerciseWorkload, cluster: ClusterPatch, seeds: readonly number[]): void {
-  let judged: TestCaseResult[] = [];
+  let testResults: TestCaseResult[] = [];
   let postedAt = Number.NEGATIVE_INFINITY;
   for (const seed of seeds) {
     const { wrong, saidYes, end, runaway } = runMergeTest(workload, generateTestCase(seed), cluster);
-    judged.push({ seed, isWrong: wrong !== null, saidYes, made: hash32(canonicalJson(end)), runaway });
+    testResults.push({
+      seed,
+      hasFailed: wrong !== null,
+      saidYes,
+      stateHash: hash32(canonicalJson(end)),
+      runaway,
+    });
     if (runaway !== undefined) {
-      post({ judged });
+      post({ testResults });
       return;
     }
     if (performance.now() - postedAt < postIntervalMs && seed !== seeds.at(-1)) continue;
     postedAt = performance.now();
-    post({ judged });
-    judged = [];
+    post({ testResults });
+    testResults = [];
   }
 }

@@ -3,7 +3,7 @@ import type { TestCaseResult } from "./judge-worker";
 
 type TestResultGridProps = {
   readonly count: number;
-  readonly judged: ReadonlyMap<number, TestCaseResult>;
+  readonly testResults: ReadonlyMap<number, TestCaseResult>;
   /** Seed of the test case being displayed. */
   readonly shown: number | null;
   readonly onOpen: (seed: number) => void;
@@ -13,8 +13,8 @@ type TestResultGridProps = {
  * One mark per test case: a disc for a pass, a diamond for a failure. The grid is a single tab stop; arrow keys move
  * between failures.
  */
-export function TestResultGrid({ count, judged, shown, onOpen }: TestResultGridProps) {
-  const failedSeeds = [...judged.values()].filter(({ isWrong }) => isWrong).map(({ seed }) => seed);
+export function TestResultGrid({ count, testResults, shown, onOpen }: TestResultGridProps) {
+  const failedSeeds = [...testResults.values()].filter(({ hasFailed }) => hasFailed).map(({ seed }) => seed);
   const current = shown !== null && failedSeeds.includes(shown) ? shown : (failedSeeds[0] ?? null);
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key];
@@ -31,8 +31,8 @@ export function TestResultGrid({ count, judged, shown, onOpen }: TestResultGridP
     <div className="grid grid-cols-[repeat(auto-fill,minmax(0.8rem,1fr))] gap-y-2" onKeyDown={onKeyDown}>
       {Array.from({ length: count }, (_, n) => {
         const seed = n + 1;
-        const result = judged.get(seed);
-        if (result?.isWrong !== true)
+        const result = testResults.get(seed);
+        if (result?.hasFailed !== true)
           return (
             <span key={seed} className="grid h-5 place-items-center">
               <i

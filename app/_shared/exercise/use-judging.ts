@@ -23,23 +23,23 @@ export type DisplayedExample = { readonly story: MergeTestCase; readonly played:
 const seeds = Array.from({ length: mergeTestCount }, (_, n) => n + 1);
 
 /** Behavioural fingerprint: equal for functions that reach the same final state in every test case. */
-export function behaviourHashOf(judged: ReadonlyMap<number, TestCaseResult>): number {
-  return hash32(seeds.map((seed) => judged.get(seed)?.made ?? 0).join());
+export function behaviourHashOf(testResults: ReadonlyMap<number, TestCaseResult>): number {
+  return hash32(seeds.map((seed) => testResults.get(seed)?.stateHash ?? 0).join());
 }
 
 /** Runs an exercise's tests in Workers. One Worker runs the displayed example; a pool shares the test suite. */
 export function useJudging(exercise: string, first: DisplayedExample) {
   const judges = useRef<{ readonly all: readonly Judge[]; readonly one: Judge } | null>(null);
   judges.current ??= { all: createPool(), one: createJudge() };
-  const [judged, setJudged] = useState<ReadonlyMap<number, TestCaseResult>>(new Map());
+  const [testResults, setTestResults] = useState<ReadonlyMap<number, TestCaseResult>>(new Map());
   const [shown, setShown] = useState<DisplayedExample>(first);
   const [seed, setSeed] = useState<number | null>(null);
   const [isPlaying, setPlaying] = useState(false);
   const story = useRef(first.story);
   useEffect(
     () => () => {
-      for (const judge of judges.current?.all ?? []) judge.leave();
-      judges.current?.one.leave();
+      for (const judge of judges.current?.all ?? []) judge.terminate();
+      judges.current?.one.terminate();
     },
     [],
   );
@@ -56,36 +56,36 @@ export function useJudging(exercise: string, first: DisplayedExample) {
   const replay = useCallback(
     (cluster: ClusterPatch) => {
       setPlaying(true);
-      judges.current?.one.ask({ ask: "story", exercise, cluster, story: story.current }, show, always);
+      judges.current?.one.send({ type: "replay", exercise, cluster, story: story.current }, show, always);
     },
     [exercise, show],
   );
   const open = useCallback(
     (wanted: number, cluster: ClusterPatch) => {
       setSeed(wanted);
-      judges.current?.one.ask({ ask: "smallest", exercise, cluster, seed: wanted }, show, always);
+      judges.current?.one.send({ type: "shrink", exercise, cluster, seed: wanted }, show, always);
     },
     [exercise, show],
   );
-  const tryAll = useCallback(
+  const runSuite = useCallback(
     (cluster: ClusterPatch) => {
       const results = new Map<number, TestCaseResult>();
-      setJudged(results);
+      setTestResults(results);
       setSeed(null);
       const pool = judges.current?.all ?? [];
       const onAnswer = (answer: JudgeResponse) => {
-        if (!("judged" in answer)) return;
-        const isFirstFailure = ![...results.values()].some(({ isWrong }) => isWrong);
-        for (const one of answer.judged) results.set(one.seed, one);
-        setJudged(new Map(results));
-        const stopped = answer.judged.find(({ runaway }) => runaway !== undefined);
-        if (stopped !== undefined) for (const judge of pool) judge.drop();
-        const wrong = stopped ?? answer.judged.find(({ isWrong }) => isFirstFailure && isWrong);
+        if (!("testResults" in answer)) return;
+        const isFirstFailure = ![...results.values()].some(({ hasFailed }) => hasFailed);
+        for (const one of answer.testResults) results.set(one.seed, one);
+        setTestResults(new Map(results));
+        const stopped = answer.testResults.find(({ runaway }) => runaway !== undefined);
+        if (stopped !== undefined) for (const judge of pool) judge.cancel();
+        const wrong = stopped ?? answer.testResults.find(({ hasFailed }) => isFirstFailure && hasFailed);
         if (wrong !== undefined) open(wrong.seed, cluster);
       };
       for (const [at, judge] of pool.entries()) {
         const assignedSeeds = seeds.filter((one) => one % pool.length === at);
-        judge.ask({ ask: "accidents", exercise, cluster, seeds: assignedSeeds }, onAnswer, () =>
+        judge.send({ type: "suite", exercise, cluster, seeds: assignedSeeds }, onAnswer, () =>
           assignedSeeds.every((one) => results.has(one)),
         );
       }
@@ -93,10 +93,10 @@ export function useJudging(exercise: string, first: DisplayedExample) {
     [exercise, open],
   );
   /** Cancels the test run and clears its results. Call when the code changes. */
-  const forget = useCallback(() => {
-    for (const judge of judges.current?.all ?? []) judge.drop();
-    setJudged(new Map());
+  const clearResults = useCallback(() => {
+    for (const judge of judges.current?.all ?? []) judge.cancel();
+    setTestResults(new Map());
     setSeed(null);
   }, []);
-  return { judged, shown, isPlaying, seed, replay, open, tryAll, forget };
+  return { testResults, shown, isPlaying, seed, replay, open, runSuite, clearResults };
 }

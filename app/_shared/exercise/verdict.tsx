@@ -4,15 +4,15 @@ import type { TestCaseResult } from "./judge-worker";
 
 type VerdictProps = {
   readonly exercise: Exercise;
-  readonly judged: ReadonlyMap<number, TestCaseResult>;
-  readonly isCured: boolean;
+  readonly testResults: ReadonlyMap<number, TestCaseResult>;
+  readonly isFixApplied: boolean;
   /** The displayed example is one of the failed tests. */
   readonly isOpen: boolean;
 };
 
 /** How many tests the function fails or, if it passes them all, the principle behind it. */
-export function Verdict({ exercise: { cure, principle }, judged, isCured, isOpen }: VerdictProps) {
-  const all = [...judged.values()];
+export function Verdict({ exercise: { cure, principle }, testResults, isFixApplied, isOpen }: VerdictProps) {
+  const all = [...testResults.values()];
   if (all.length === 0)
     return (
       <span className="text-muted max-lg:hidden">
@@ -29,7 +29,7 @@ export function Verdict({ exercise: { cure, principle }, judged, isCured, isOpen
         Your function hit a limit: {runaway}.
       </>
     );
-  const wrong = all.filter(({ isWrong }) => isWrong).length;
+  const wrong = all.filter(({ hasFailed }) => hasFailed).length;
   if (all.length < mergeTestCount || wrong > 0)
     return (
       <>
@@ -42,9 +42,13 @@ export function Verdict({ exercise: { cure, principle }, judged, isCured, isOpen
   const refused = all.filter(({ saidYes }) => !saidYes).length;
   return (
     <span className="block text-words">
-      <b className="font-strong">{isCured ? "Nothing is oversold." : `All ${mergeTestCount} tests pass.`}</b>{" "}
-      {isCured ? cure?.how : principle.text}
-      {isCured && refused > 0 && ` The cost: in ${refused} of ${mergeTestCount} tests no sale was confirmed.`}
+      <b className="font-strong">
+        {isFixApplied ? "Nothing is oversold." : `All ${mergeTestCount} tests pass.`}
+      </b>{" "}
+      {isFixApplied ? cure?.how : principle.text}
+      {isFixApplied &&
+        refused > 0 &&
+        ` The cost: in ${refused} of ${mergeTestCount} tests no sale was confirmed.`}
       <span className="block text-muted">
         {principle.called} <b className="font-strong">{principle.name}</b>.
       </span>

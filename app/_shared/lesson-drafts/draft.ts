@@ -17,19 +17,19 @@ export type LessonContent = {
 };
 
 /**
- * The lesson editor's state. `at` is the selected act's index, `problems` are validation errors and `before` is the
+ * The lesson editor's state. `at` is the selected act's index, `problems` are validation errors and `undoStack` is the
  * undo stack, newest first.
  */
 export type Draft = LessonContent & {
   readonly at: number;
   readonly problems: readonly Problem[];
-  readonly before: readonly LessonContent[];
+  readonly undoStack: readonly LessonContent[];
   /** The field being edited. Consecutive edits to it form one undo step. */
   readonly typing: string | null;
 };
 
 export type LessonChange =
-  | { readonly do: "look"; readonly at: number }
+  | { readonly do: "select"; readonly at: number }
   | { readonly do: "act"; readonly act: Act; readonly typing?: string | undefined }
   | { readonly do: "add"; readonly act: Act }
   | { readonly do: "move"; readonly from: number; readonly to: number }
@@ -55,16 +55,16 @@ export function problemsIn({ source }: LessonContent): readonly Problem[] {
 }
 
 export function lessonDraftReducer(draft: Draft, change: LessonChange): Draft {
-  const { lesson, source, invalidSource, at, before } = draft;
+  const { lesson, source, invalidSource, at, undoStack } = draft;
   const { acts } = lesson;
   const withContent = (next: LessonContent, nextAt = at, typing: string | null = null): Draft => ({
     ...next,
     at: Math.max(0, Math.min(nextAt, next.lesson.acts.length - 1)),
     problems: problemsIn(next),
-    before:
+    undoStack:
       typing !== null && typing === draft.typing
-        ? before
-        : [{ lesson, source, invalidSource }, ...before].slice(0, maxUndoSteps),
+        ? undoStack
+        : [{ lesson, source, invalidSource }, ...undoStack].slice(0, maxUndoSteps),
     typing,
   });
   const withLesson = (next: Lesson, nextAt = at, typing: string | null = null): Draft =>
@@ -74,7 +74,7 @@ export function lessonDraftReducer(draft: Draft, change: LessonChange): Draft {
       typing,
     );
   switch (change.do) {
-    case "look":
+    case "select":
       return { ...draft, at: change.at, typing: null };
     case "act": {
       const others = acts.filter((_, i) => i !== at);
@@ -125,8 +125,8 @@ export function lessonDraftReducer(draft: Draft, change: LessonChange): Draft {
     case "discard-invalid":
       return withContent({ lesson, source });
     case "undo": {
-      const [last, ...older] = before;
-      return last === undefined ? draft : { ...withContent(last), before: older };
+      const [last, ...older] = undoStack;
+      return last === undefined ? draft : { ...withContent(last), undoStack: older };
     }
   }
 }

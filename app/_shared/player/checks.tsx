@@ -30,23 +30,23 @@ const guaranteeLabels = { yes: "guaranteed by this system", no: "not guaranteed"
 /** Checks the run against every consistency guarantee. Each violation links to its counterexample. */
 export function Checks({
   checked,
-  onAsk,
+  onRequest,
   onOpen,
 }: {
-  readonly checked: CheckedRun | "asked" | null;
-  readonly onAsk: () => void;
+  readonly checked: CheckedRun | "pending" | null;
+  readonly onRequest: () => void;
   /** Called with an index into `proofsOf(checked)`. */
   readonly onOpen: (index: number) => void;
 }) {
-  if (checked === null || checked === "asked") {
+  if (checked === null || checked === "pending") {
     return (
       <button
         type="button"
-        disabled={checked === "asked"}
+        disabled={checked === "pending"}
         className="mt-4 min-h-12 rounded-[1.125rem] bg-surface px-5 font-strong inset-ring-[1.5px] inset-ring-outline disabled:opacity-60"
-        onClick={onAsk}
+        onClick={onRequest}
       >
-        {checked === "asked" ? "Checking…" : "Check consistency guarantees"}
+        {checked === "pending" ? "Checking…" : "Check consistency guarantees"}
       </button>
     );
   }

@@ -43,15 +43,15 @@ export function narrateRun(
   );
   const proofs = proofsOf(report).filter(({ check }) => expectedViolations.has(check));
   const { losses, ...others } = groupStopsByKind(stops, proofs, nameOf, primaryTerm(report.config.mode));
-  const lossLines = losses.map(({ atMs, say }, i) => {
+  const lossLines = losses.map(({ atMs, caption }, i) => {
     const count = stops.losses[i]?.count ?? 1;
     return {
       atMs,
-      text: [`${count} acknowledged ${count === 1 ? "write" : "writes"} lost.`, ...say(null)].join(" "),
+      text: [`${count} acknowledged ${count === 1 ? "write" : "writes"} lost.`, ...caption(null)].join(" "),
     };
   });
   const eventLines = Object.values(others).flatMap((each) =>
-    each.map(({ atMs, say }) => ({ atMs, text: say(null).join(" ") })),
+    each.map(({ atMs, caption }) => ({ atMs, text: caption(null).join(" ") })),
   );
   const end = expect.flatMap((each, i): readonly NarrationLine[] =>
     "everywhere" in each && report.expect[i]?.ok === true

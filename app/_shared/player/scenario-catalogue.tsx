@@ -53,12 +53,12 @@ const Section = ({ group: { title, rows } }: { readonly group: Group }) => (
 
 const Rows = ({ rows }: { readonly rows: readonly Row[] }) => (
   <ul className="divide-y divide-line border-y border-line">
-    {rows.map(({ fault, cures }) => (
+    {rows.map(({ fault, fixes }) => (
       <li key={fault.id} className="grid gap-x-10 py-1.5 lg:grid-cols-2">
-        <ScenarioAnchor story={fault} />
+        <ScenarioAnchor link={fault} />
         <span>
-          {cures.map((cure) => (
-            <ScenarioAnchor key={cure.id} story={cure} isCure />
+          {fixes.map((fix) => (
+            <ScenarioAnchor key={fix.id} link={fix} isFix />
           ))}
         </span>
       </li>
@@ -67,21 +67,21 @@ const Rows = ({ rows }: { readonly rows: readonly Row[] }) => (
 );
 
 const ScenarioAnchor = ({
-  story,
-  isCure = false,
+  link,
+  isFix = false,
 }: {
-  readonly story: ScenarioLink;
-  readonly isCure?: boolean;
+  readonly link: ScenarioLink;
+  readonly isFix?: boolean;
 }) => (
   <a
-    href={`${pageHref("solo")}?scenario=${story.id}`}
-    className={`flex min-h-11 items-center gap-3 py-1 hover:underline ${isCure ? "text-muted max-lg:pl-5" : "text-words"}`}
+    href={`${pageHref("solo")}?scenario=${link.id}`}
+    className={`flex min-h-11 items-center gap-3 py-1 hover:underline ${isFix ? "text-muted max-lg:pl-5" : "text-words"}`}
   >
-    {isCure && (
+    {isFix && (
       <svg viewBox="0 0 12 12" className="size-3 shrink-0" role="img" aria-label="Prevented:">
         <circle cx="6" cy="6" r="6" className="fill-replica" />
       </svg>
     )}
-    <span>{story.says}</span>
+    <span>{link.label}</span>
   </a>
 );

@@ -12,12 +12,12 @@ const maxLines = 3;
  * from later events.
  */
 export function ScenarioNarration({
-  desk,
+  client,
   script,
   atMs,
   nameOf,
 }: {
-  readonly desk: Pick<SoloClient, "do">;
+  readonly client: Pick<SoloClient, "do">;
   readonly script: Script;
   readonly atMs: number;
   readonly nameOf: (site: string) => string;
@@ -34,8 +34,8 @@ export function ScenarioNarration({
   }, [script]);
   const isOver = atMs >= script.durationMs;
   useEffect(() => {
-    if (isOver) desk.do({ do: "pause" });
-  }, [isOver, desk]);
+    if (isOver) client.do({ do: "pause" });
+  }, [isOver, client]);
   const past = narration.filter((line) => line.atMs <= atMs).slice(-maxLines);
   return (
     <ol

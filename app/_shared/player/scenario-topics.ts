@@ -3,9 +3,9 @@ import type { BundledScenario } from "@/lib/scenario/bundled/bundled-scenario";
 import { titleOf } from "./scenario-title";
 
 /** A scenario's id and link text. */
-export type ScenarioLink = { readonly id: string; readonly says: string };
+export type ScenarioLink = { readonly id: string; readonly label: string };
 /** A failure scenario and the scenarios that fix it. */
-export type Row = { readonly fault: ScenarioLink; readonly cures: readonly ScenarioLink[] };
+export type Row = { readonly fault: ScenarioLink; readonly fixes: readonly ScenarioLink[] };
 export type Group = { readonly title: string; readonly rows: readonly Row[] };
 
 /** Each string lists a failure scenario's id, then those of its fixes. Every bundled scenario must appear here. */
@@ -70,7 +70,7 @@ const scenarioIdsByTopic: Readonly<Record<string, readonly string[]>> = {
 
 /** Drops the "Prevented" prefix, which is redundant next to the failure. */
 function linkOf({ id, scenario }: BundledScenario): ScenarioLink {
-  return { id, says: titleOf(titleOf(scenario.name).replace(/^Prevented(?:: | )/, "")) };
+  return { id, label: titleOf(titleOf(scenario.name).replace(/^Prevented(?:: | )/, "")) };
 }
 
 const linksById = (id: string): readonly ScenarioLink[] => {
@@ -81,23 +81,23 @@ const linksById = (id: string): readonly ScenarioLink[] => {
 export const groups: readonly Group[] = Object.entries(scenarioIdsByTopic).map(([title, rows]) => ({
   title,
   rows: rows.flatMap((line): readonly Row[] => {
-    const [fault, ...cures] = line.split(" ").flatMap(linksById);
-    return fault === undefined ? [] : [{ fault, cures }];
+    const [fault, ...fixes] = line.split(" ").flatMap(linksById);
+    return fault === undefined ? [] : [{ fault, fixes }];
   }),
 }));
 
 /** Generated counterexamples, one for each guarantee that a kind of cluster does not provide. */
 export const counterexampleGroup: Group = {
   title: "Minimal counterexamples, found by automated search",
-  rows: smallestScenarios.map((each) => ({ fault: linkOf(each), cures: [] })),
+  rows: smallestScenarios.map((each) => ({ fault: linkOf(each), fixes: [] })),
 };
 
 /** Keeps the rows that contain every word of the query, in any order, and drops empty groups. */
 export function filterGroups(query: string, all: readonly Group[]): readonly Group[] {
   const terms = query.toLowerCase().split(/\s+/).filter(Boolean);
   return all.flatMap((group) => {
-    const rows = group.rows.filter(({ fault, cures }) => {
-      const text = [group.title, fault.says, ...cures.map(({ says }) => says)].join(" ").toLowerCase();
+    const rows = group.rows.filter(({ fault, fixes }) => {
+      const text = [group.title, fault.label, ...fixes.map(({ label }) => label)].join(" ").toLowerCase();
       return terms.every((word) => text.includes(word));
     });
     return rows.length === 0 ? [] : [{ ...group, rows }];

@@ -33,9 +33,9 @@ const SystemChoice = lazy(async () => ({ default: (await import("./deferred-chun
 
 /** The sandbox toolbar: system selector, hint, fault controls, sharing and analysis. */
 export function SoloBar({
-  desk,
+  client,
   state,
-  failed,
+  commandError,
   line,
   perform,
   onBack,
@@ -43,9 +43,9 @@ export function SoloBar({
   onWhy,
   onWhatIf,
 }: {
-  readonly desk: SoloClient;
+  readonly client: SoloClient;
   readonly state: SoloState;
-  readonly failed: string | null;
+  readonly commandError: string | null;
   /** A partition line that has been drawn but not yet applied. */
   readonly line: CutLine | null;
   readonly perform: (...commands: readonly Command[]) => Promise<boolean>;
@@ -59,7 +59,7 @@ export function SoloBar({
     const timer = setTimeout(() => setShouldLoadPresets(true), preloadDelayMs);
     return () => clearTimeout(timer);
   }, []);
-  const pod = state.picture;
+  const pod = state.snapshot;
   const down = pod.sites.filter(({ status }) => status === "dead").map(({ id }) => id);
   const repairs = repairsOf({ faults: pod.faults, isWhole: state.isWhole, down });
   return (
@@ -73,12 +73,12 @@ export function SoloBar({
       )}
       <Suspense fallback={<SystemChoicePlaceholder name={state.system} className={selectorClass} />}>
         {shouldLoadPresets ? (
-          <SystemChoice desk={desk} preset={pod.preset} className={selectorClass} />
+          <SystemChoice client={client} preset={pod.preset} className={selectorClass} />
         ) : (
           <SystemChoicePlaceholder
             name={state.system}
             className={selectorClass}
-            onReach={() => setShouldLoadPresets(true)}
+            onHover={() => setShouldLoadPresets(true)}
           />
         )}
       </Suspense>
@@ -89,8 +89,8 @@ export function SoloBar({
           (line !== null || repairs.length > 0) && "max-sm:pr-26",
         )}
       >
-        {failed ?? hintOf(pod, line)}{" "}
-        {state.deeds.length === 0 && (
+        {commandError ?? hintOf(pod, line)}{" "}
+        {state.actions.length === 0 && (
           <a href={pageHref("news") || `${soloUrl()}?scenario`} className="whitespace-nowrap underline">
             Or watch an example.
           </a>
@@ -119,20 +119,20 @@ export function SoloBar({
             </button>
           )
         )}
-        <ShareButton desk={desk} className={`${plain} gap-2`} />
+        <ShareButton client={client} className={`${plain} gap-2`} />
         <SaveMenu
-          write={desk.save}
+          write={client.save}
           more={[
             {
               name: "Web page",
               use: "one file that runs offline",
-              save: async () => saveOneFile(await desk.link()),
+              save: async () => saveOneFile(await client.link()),
             },
             {
               name: "Scenario",
               use: "to edit, or for npm run sim",
               save: async () =>
-                download("faultline.json", `${JSON.stringify(await desk.scenario(), null, 2)}\n`),
+                download("faultline.json", `${JSON.stringify(await client.scenario(), null, 2)}\n`),
             },
           ]}
           className={plain}
@@ -142,9 +142,9 @@ export function SoloBar({
         </button>
         <WhatIfButton
           className={button}
-          onAsk={() => {
-            desk.do({ do: "pause" });
-            void desk.scenario().then(onWhatIf);
+          onRequest={() => {
+            client.do({ do: "pause" });
+            void client.scenario().then(onWhatIf);
           }}
         />
       </div>
@@ -186,10 +186,10 @@ async function fetchTemplate(): Promise<string> {
 }
 
 /** Copies a link to the run and also puts it in the address bar, in case copying fails. */
-function ShareButton({ desk, className }: { readonly desk: SoloClient; readonly className: string }) {
+function ShareButton({ client, className }: { readonly client: SoloClient; readonly className: string }) {
   const [status, setStatus] = useState<string | null>(null);
   async function share(): Promise<void> {
-    const link = desk.link().then((fragment) => `${soloUrl()}#${fragment}`);
+    const link = client.link().then((fragment) => `${soloUrl()}#${fragment}`);
     const copying = copyText(link);
     const address = await link;
     const isHere = address.split("#")[0] === location.href.split(/[?#]/)[0];

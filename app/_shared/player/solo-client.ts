@@ -18,7 +18,7 @@ export type SoloView = {
   /** The inspected site's state. Null if none is selected or it is down. */
   readonly site: EngineSnapshot | null;
   /** The error from the last command, if it failed. */
-  readonly failed: string | null;
+  readonly commandError: string | null;
 } | null;
 
 /** Queries supported by both live and recorded runs. */
@@ -40,7 +40,7 @@ export type SoloClient = RunQueries & {
   readonly do: (command: SoloCommand) => void;
   /** Applies commands from the map's controls. */
   readonly perform: (commands: readonly Command[]) => void;
-  readonly look: (site: string | null) => void;
+  readonly inspect: (site: string | null) => void;
   readonly scenario: () => Promise<Script>;
   readonly report: () => Promise<Report>;
   /** Encodes the run and playback position as a URL fragment. */
@@ -66,7 +66,7 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
   preloadedWorker = null;
   const listeners = new Set<() => void>();
   const requests = createRequestTracker();
-  let view: SoloView = first && { state: first, site: null, failed: null };
+  let view: SoloView = first && { state: first, site: null, commandError: null };
   let workerError: string | null = null;
 
   function subscribe(listener: () => void): () => void {
@@ -74,30 +74,31 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     return () => listeners.delete(listener);
   }
   const post = (message: ToSoloWorker) => worker.postMessage(message);
-  const sendCommand = (command: SoloCommand) => post({ ask: "command", command });
+  const sendCommand = (command: SoloCommand) => post({ type: "command", command });
   function query<Answer>(question: SoloQuery): Promise<Answer> {
     if (workerError !== null) return Promise.reject(new Error(workerError));
-    return requests.ask((id) => post({ ask: "question", question, id }));
+    return requests.send((id) => post({ type: "query", question, id }));
   }
 
   worker.onmessage = ({ data }: MessageEvent<FromSoloWorker>) => {
-    if (data.is === "answer") {
-      requests.came(data.id, data.value);
+    if (data.type === "answer") {
+      requests.resolve(data.id, data.value);
       return;
     }
-    if (data.is === "state") {
-      const picture = data.picture ?? view?.state.picture;
-      if (picture !== undefined) view = { state: { ...data.state, picture }, site: data.site, failed: null };
+    if (data.type === "state") {
+      const snapshot = data.snapshot ?? view?.state.snapshot;
+      if (snapshot !== undefined)
+        view = { state: { ...data.state, snapshot }, site: data.site, commandError: null };
     } else {
-      requests.failed(new Error(data.why));
-      if (view !== null) view = { ...view, failed: data.why };
+      requests.rejectAll(new Error(data.message));
+      if (view !== null) view = { ...view, commandError: data.message };
     }
     for (const listener of listeners) listener();
   };
   worker.onerror = () => {
     worker.terminate();
     workerError = "The simulation has stopped. Reload the page to try again.";
-    requests.failed(new Error(workerError));
+    requests.rejectAll(new Error(workerError));
     for (const listener of listeners) listener();
   };
   sendCommand({ do: "open", scenario, atMs });
@@ -108,8 +109,8 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     store: { get: () => view, subscribe },
     workerError: { get: () => workerError, subscribe },
     do: sendCommand,
-    perform: (commands) => post({ ask: "perform", commands }),
-    look: (site) => post({ ask: "look", site }),
+    perform: (commands) => post({ type: "perform", commands }),
+    inspect: (site) => post({ type: "inspect", site }),
     scenario: script,
     report,
     checked: report,
@@ -119,8 +120,8 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     async link() {
       const scenario = await script();
       if (view === null) return encodeRunLink({ scenario, atMs: 0 });
-      const { atMs, picture } = view.state;
-      return encodeRunLink({ scenario, atMs, seen: sharedWriteCountsOf(picture.figures) });
+      const { atMs, snapshot } = view.state;
+      return encodeRunLink({ scenario, atMs, seen: sharedWriteCountsOf(snapshot.figures) });
     },
     close: () => worker.terminate(),
   };

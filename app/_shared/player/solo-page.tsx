@@ -34,7 +34,7 @@ const urlSaveIntervalMs = 3000;
 const noLab = { cities: [] };
 
 const loadDeferredChunk = () => import("./deferred-chunk");
-const StorySoFar = lazyComponent(async () => (await loadDeferredChunk()).ScenarioNarration);
+const ScenarioNarration = lazyComponent(async () => (await loadDeferredChunk()).ScenarioNarration);
 const WhatIf = lazyComponent(async () => (await loadDeferredChunk()).WhatIf, <SimulationLoading />);
 const Why = lazyComponent(async () => (await loadDeferredChunk()).Why, <SimulationLoading />);
 /** Space left of the map for the downtime timer, in city label heights. */
@@ -42,79 +42,79 @@ const outageCardWidth = 15;
 
 /** The single-user sandbox: a simulated cluster on an interactive map, with a timeline below it. */
 export function SoloPage({
-  place,
+  moment,
   first = null,
   isEmbedded,
   onBack,
 }: {
-  readonly place: SharedMoment;
+  readonly moment: SharedMoment;
   /** The run's initial state, if precomputed. */
   readonly first?: SoloState | null;
   readonly isEmbedded: boolean;
   /** Returns to the page that opened this run. When set, the run is not saved to the URL. */
   readonly onBack?: () => void;
 }) {
-  const [desk, setDesk] = useState<SoloClient | null>(null);
+  const [client, setDesk] = useState<SoloClient | null>(null);
   // A layout effect, so that the first paint already shows the run.
   useLayoutEffect(() => {
-    const opened = openSoloClient(place, first);
+    const opened = openSoloClient(moment, first);
     const remove = installSoloScript(opened);
     setDesk(opened);
     return () => {
       remove();
       opened.close();
     };
-  }, [place, first]);
-  return desk === null ? (
+  }, [moment, first]);
+  return client === null ? (
     <SimulationLoading />
   ) : (
-    <SandboxView desk={desk} isEmbedded={isEmbedded} onBack={onBack ?? null} place={place} />
+    <SandboxView client={client} isEmbedded={isEmbedded} onBack={onBack ?? null} moment={moment} />
   );
 }
 
 function SandboxView({
-  desk,
+  client,
   isEmbedded,
   onBack,
-  place,
+  moment,
 }: {
-  readonly desk: SoloClient;
+  readonly client: SoloClient;
   readonly isEmbedded: boolean;
   readonly onBack: (() => void) | null;
-  readonly place: SharedMoment;
+  readonly moment: SharedMoment;
 }) {
-  const view = useStore(desk.store);
-  const workerError = useStore(desk.workerError);
+  const view = useStore(client.store);
+  const workerError = useStore(client.workerError);
   const [chosen, setChosen] = useState<MapSelection | null>(null);
   const [line, setLine] = useState<CutLine | null>(null);
   const [inside, setInside] = useState<string | null>(null);
   const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
   const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
-  const difference = useVersionMismatch(place.seen ?? null, view);
-  const deeds = view?.state.deeds.length ?? 0;
-  const shouldSaveToUrl = deeds > 0 && onBack === null;
+  const difference = useVersionMismatch(moment.seen ?? null, view);
+  const actions = view?.state.actions.length ?? 0;
+  const shouldSaveToUrl = actions > 0 && onBack === null;
   const saveTick = Math.floor((view?.state.atMs ?? 0) / urlSaveIntervalMs);
   // Store the run in the URL, so that it survives a reload and can be bookmarked.
   // biome-ignore lint/correctness/useExhaustiveDependencies: saves after every action, and periodically.
   useEffect(() => {
-    if (shouldSaveToUrl) void desk.link().then((link) => history.replaceState(null, "", `#${link}`));
-  }, [desk, deeds, saveTick, shouldSaveToUrl]);
+    if (shouldSaveToUrl) void client.link().then((link) => history.replaceState(null, "", `#${link}`));
+  }, [client, actions, saveTick, shouldSaveToUrl]);
   const perform = useCallback(
     (...commands: readonly Command[]): Promise<boolean> => {
-      desk.perform(commands);
+      client.perform(commands);
       return Promise.resolve(true);
     },
-    [desk],
+    [client],
   );
   const inspect = useCallback(
     (id: string | null) => {
       setInside(id);
       setChosen(null);
-      desk.look(id);
+      client.inspect(id);
     },
-    [desk],
+    [client],
   );
-  const snapshot = view?.state.picture ?? null;
+  const snapshot = view?.state.snapshot ?? null;
   // The clock updates ten times a second, but the map changes far less often.
   const map = useMemo(
     () => (
@@ -139,26 +139,32 @@ function SandboxView({
       </MessagePage>
     );
   if (view === null) return <SimulationLoading />;
-  const { state, site, failed } = view;
-  const pod = state.picture;
+  const { state, site, commandError } = view;
+  const pod = state.snapshot;
   const nameOf = (id: string) => pod.sites.find((each) => each.id === id)?.city ?? id;
 
   if (whatIfScript !== null) {
     const open = (script: Script) => {
-      desk.do({ do: "open", scenario: script, atMs: state.headMs });
+      client.do({ do: "open", scenario: script, atMs: state.headMs });
       setWhatIfScript(null);
     };
     const close = () => setWhatIfScript(null);
     // A preset may add cities that this run does not have, so `nameOf` would not know them.
     return (
-      <WhatIf scenario={whatIfScript} mine={pod.preset} nameOf={cityName} onOpen={open} onClose={close} />
+      <WhatIf
+        scenario={whatIfScript}
+        baselinePreset={pod.preset}
+        nameOf={cityName}
+        onOpen={open}
+        onClose={close}
+      />
     );
   }
   if (whyAtMs !== null) {
-    return <Why run={desk} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;
+    return <Why run={client} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;
   }
   function openDiagram(atMs: number): void {
-    desk.do({ do: "pause" });
+    client.do({ do: "pause" });
     setWhyAtMs(atMs);
   }
   const inspectedSite = pod.sites.find(({ id }) => id === inside);
@@ -166,9 +172,9 @@ function SandboxView({
     <main className="board flex h-page min-h-[34rem] flex-col bg-canvas">
       {!isEmbedded && (
         <SoloBar
-          desk={desk}
+          client={client}
           state={state}
-          failed={failed}
+          commandError={commandError}
           line={line}
           perform={perform}
           onBack={onBack}
@@ -182,8 +188,8 @@ function SandboxView({
           {titleOf(state.name)}
         </p>
       )}
-      {isUnalteredScenario(place, state) && (
-        <StorySoFar desk={desk} script={place.scenario} atMs={state.atMs} nameOf={nameOf} />
+      {isUnalteredScenario(moment, state) && (
+        <ScenarioNarration client={client} script={moment.scenario} atMs={state.atMs} nameOf={nameOf} />
       )}
       {difference !== null && (
         <p role="alert" className="px-6 pt-3 font-city max-lg:px-4">
@@ -194,11 +200,11 @@ function SandboxView({
         {map}
         <OutageCard outage={pod.outage} atMs={state.atMs} />
         {inspectedSite !== undefined && (
-          <SiteInspector desk={desk} site={inspectedSite} inside={site} onClose={() => inspect(null)} />
+          <SiteInspector client={client} site={inspectedSite} inside={site} onClose={() => inspect(null)} />
         )}
       </div>
-      {!isEmbedded && <PreviousRuns desk={desk} state={state} />}
-      <TimeBar desk={desk} state={state} nameOf={nameOf} onWhy={openDiagram} />
+      {!isEmbedded && <PreviousRuns client={client} state={state} />}
+      <TimeBar client={client} state={state} nameOf={nameOf} onWhy={openDiagram} />
       <ScreenReaderCities cities={mapModelOf([], pod).cities} />
       <Narrator sentences={[pod.waitingFor, pod.conflicts[0]?.text ?? null]} />
     </main>
@@ -212,7 +218,7 @@ function useVersionMismatch(seen: SharedMoment["seen"] | null, view: SoloView): 
   useEffect(() => {
     if (view === null || isCompared.current) return;
     isCompared.current = true;
-    if (seen) setDifference(describeVersionMismatch(seen, view.state.picture.figures));
+    if (seen) setDifference(describeVersionMismatch(seen, view.state.snapshot.figures));
   }, [view, seen]);
   return difference;
 }
@@ -221,10 +227,13 @@ function useVersionMismatch(seen: SharedMoment["seen"] | null, view: SoloView): 
  * True for an authored scenario that the user has not altered. A link into the middle of one is recognised by its
  * expectations, which interactive runs lack.
  */
-function isUnalteredScenario({ scenario, atMs }: SharedMoment, { deeds, kept }: SoloState): boolean {
+function isUnalteredScenario(
+  { scenario, atMs }: SharedMoment,
+  { actions, archivedRuns }: SoloState,
+): boolean {
   const { timeline = [], expect = [] } = scenario;
   const isWritten = timeline.length > 0 && (atMs === 0 || expect.length > 0);
-  return isWritten && deeds.length === timeline.length && kept.length === 0;
+  return isWritten && actions.length === timeline.length && archivedRuns.length === 0;
 }
 
 const userSession = "you" as SessionId;
@@ -232,12 +241,12 @@ const maxKeysShown = 8;
 
 /** A site as its student would see it: its role, its data and a vote button. */
 function SiteInspector({
-  desk,
+  client,
   site,
   inside,
   onClose,
 }: {
-  readonly desk: SoloClient;
+  readonly client: SoloClient;
   readonly site: PodSiteSnapshot;
   readonly inside: EngineSnapshot | null;
   readonly onClose: () => void;
@@ -291,7 +300,7 @@ function SiteInspector({
         type="button"
         className="mt-auto min-h-16 rounded-2xl bg-text text-says font-strong text-canvas"
         onClick={() =>
-          desk.do({
+          client.do({
             do: "perform",
             verbs: [
               {
@@ -311,10 +320,10 @@ function SiteInspector({
 }
 
 /** Compares earlier runs with the current one and lets the user return to them. */
-function PreviousRuns({ desk, state }: { readonly desk: SoloClient; readonly state: SoloState }) {
-  const [last] = state.kept;
+function PreviousRuns({ client, state }: { readonly client: SoloClient; readonly state: SoloState }) {
+  const [last] = state.archivedRuns;
   if (last === undefined) return null;
-  const others = state.kept.length - 1;
+  const others = state.archivedRuns.length - 1;
   return (
     <section
       aria-label="Previous run"
@@ -330,7 +339,7 @@ function PreviousRuns({ desk, state }: { readonly desk: SoloClient; readonly sta
       <button
         type="button"
         className="ml-auto min-h-11 rounded-[0.875rem] bg-sunken px-4 font-city"
-        onClick={() => desk.do({ do: "return", run: 0 })}
+        onClick={() => client.do({ do: "return", run: 0 })}
       >
         Return to the previous run
       </button>
@@ -339,12 +348,12 @@ function PreviousRuns({ desk, state }: { readonly desk: SoloClient; readonly sta
           aria-label="Older runs"
           value=""
           className="min-h-11 rounded-[0.875rem] bg-sunken px-3 font-city"
-          onChange={({ target }) => desk.do({ do: "return", run: Number(target.value) })}
+          onChange={({ target }) => client.do({ do: "return", run: Number(target.value) })}
         >
           <option value="" disabled>
             {others} older
           </option>
-          {state.kept.slice(1).map((run, i) => (
+          {state.archivedRuns.slice(1).map((run, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: previous runs are identified by index.
             <option key={i} value={i + 1}>
               {systemOf(run)}: {describeResult(run.result)}

@@ -20,12 +20,12 @@ import type { SoloRun } from "@/lib/solo/solo";
 
 /** Messages from the page to the Worker that runs the sandbox simulation. */
 export type ToSoloWorker =
-  | { readonly ask: "command"; readonly command: SoloCommand }
+  | { readonly type: "command"; readonly command: SoloCommand }
   /** The map's controls are shared with the console. Commands that are not scenario verbs are ignored. */
-  | { readonly ask: "perform"; readonly commands: readonly Command[] }
+  | { readonly type: "perform"; readonly commands: readonly Command[] }
   /** Selects the site to inspect, if any. */
-  | { readonly ask: "look"; readonly site: string | null }
-  | { readonly ask: "question"; readonly question: SoloQuery; readonly id: number };
+  | { readonly type: "inspect"; readonly site: string | null }
+  | { readonly type: "query"; readonly question: SoloQuery; readonly id: number };
 
 /** On-demand queries, whose results are too large to send with every state update. */
 export type SoloQuery =
@@ -37,14 +37,14 @@ export type SoloQuery =
 type QueryResult = string | Script | Report | Stops | SpaceTimeWindow;
 export type FromSoloWorker =
   | {
-      readonly is: "state";
-      readonly state: Omit<SoloState, "picture">;
+      readonly type: "state";
+      readonly state: Omit<SoloState, "snapshot">;
       /** Null if unchanged since the previous message. */
-      readonly picture: PodSnapshot | null;
+      readonly snapshot: PodSnapshot | null;
       readonly site: EngineSnapshot | null;
     }
-  | { readonly is: "answer"; readonly id: number; readonly value: QueryResult }
-  | { readonly is: "failed"; readonly why: string };
+  | { readonly type: "answer"; readonly id: number; readonly value: QueryResult }
+  | { readonly type: "failed"; readonly message: string };
 
 const tickMs = 100;
 let controller: SoloController | null = null;
@@ -59,9 +59,9 @@ function send(message: FromSoloWorker): void {
 function publishState(): void {
   if (controller === null) return;
   const site = inspectedSite === null ? null : controller.run().site(inspectedSite);
-  const { picture, ...state } = controller.state();
-  send({ is: "state", state, picture: picture === lastSentSnapshot ? null : picture, site });
-  lastSentSnapshot = picture;
+  const { snapshot, ...state } = controller.state();
+  send({ type: "state", state, snapshot: snapshot === lastSentSnapshot ? null : snapshot, site });
+  lastSentSnapshot = snapshot;
 }
 
 /** Advances the run by the elapsed time, capped at four ticks so that it does not jump after the Worker stalls. */
@@ -74,7 +74,7 @@ function tick(): void {
 }
 
 function handleMessage(message: ToSoloWorker): void {
-  switch (message.ask) {
+  switch (message.type) {
     case "command":
       if (message.command.do === "open" && controller === null) {
         controller = createSoloController(message.command.scenario, message.command.atMs);
@@ -85,13 +85,13 @@ function handleMessage(message: ToSoloWorker): void {
       controller?.perform({ do: "perform", verbs: message.commands.flatMap(toVerb) });
       publishState();
       break;
-    case "look":
+    case "inspect":
       inspectedSite = message.site;
       publishState();
       break;
-    case "question":
+    case "query":
       if (controller !== null)
-        send({ is: "answer", id: message.id, value: runQuery(message.question, controller.run()) });
+        send({ type: "answer", id: message.id, value: runQuery(message.question, controller.run()) });
   }
 }
 
@@ -126,12 +126,12 @@ self.onmessage = ({ data }: MessageEvent<ToSoloWorker>) => {
 };
 
 async function loadRuntimeFor(message: ToSoloWorker): Promise<ToSoloWorker> {
-  if (message.ask === "command" && message.command.do === "open")
+  if (message.type === "command" && message.command.do === "open")
     await loadSandboxIfNeeded(message.command.scenario.cluster?.app?.rules);
   return message;
 }
 
 function reportFailure(error: unknown): void {
-  send({ is: "failed", why: error instanceof Error ? error.message : String(error) });
+  send({ type: "failed", message: error instanceof Error ? error.message : String(error) });
 }
 setInterval(tick, tickMs);

@@ -1,17 +1,17 @@
 export const customSystemLabel = "Custom settings";
 
-/** Stands in for the system selector until it loads. `onReach` fires on hover, to start loading. */
+/** Stands in for the system selector until it loads. `onHover` fires on hover, to start loading. */
 export function SystemChoicePlaceholder({
   name,
   className,
-  onReach,
+  onHover,
 }: {
   readonly name: string | null;
   readonly className: string;
-  readonly onReach?: () => void;
+  readonly onHover?: () => void;
 }) {
   return (
-    <select aria-label="System" className={className} onPointerEnter={onReach}>
+    <select aria-label="System" className={className} onPointerEnter={onHover}>
       <option>{name ?? customSystemLabel}</option>
     </select>
   );

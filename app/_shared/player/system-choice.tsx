@@ -6,11 +6,11 @@ import { customSystemLabel } from "./system-choice-placeholder";
 
 /** Selects a preset and restarts the same scenario with it. */
 export function SystemChoice({
-  desk,
+  client,
   preset,
   className,
 }: {
-  readonly desk: SoloClient;
+  readonly client: SoloClient;
   readonly preset: string | null;
   readonly className: string;
 }) {
@@ -21,9 +21,9 @@ export function SystemChoice({
       value={preset ?? ""}
       onChange={({ target: { value } }) =>
         // `value` is captured first: React resets the controlled field before the Worker responds.
-        void desk
+        void client
           .scenario()
-          .then((old) => desk.do({ do: "open", scenario: underPreset(old, value), atMs: 0 }))
+          .then((old) => client.do({ do: "open", scenario: underPreset(old, value), atMs: 0 }))
       }
     >
       {preset === null && <option value="">{customSystemLabel}</option>}

@@ -20,20 +20,20 @@ const lossLabelGapPx = 80;
 /** The state that the timeline needs, from a live or recorded run. */
 export type TimeState = Pick<
   SoloState,
-  "atMs" | "headMs" | "isPlaying" | "speed" | "served" | "deeds" | "mishaps" | "picture"
+  "atMs" | "headMs" | "isPlaying" | "speed" | "served" | "actions" | "lossMarkers" | "snapshot"
 >;
 
 /** Playback controls and a timeline of actions, write availability and lost writes. */
 export function TimeBar({
-  desk,
+  client,
   state,
   nameOf,
   onWhy,
   isRecorded = false,
   lengthMs = minSpanMs,
-  then = null,
+  incidentTime = null,
 }: {
-  readonly desk: Pick<SoloClient, "do">;
+  readonly client: Pick<SoloClient, "do">;
   readonly state: TimeState;
   readonly nameOf: (site: string) => string;
   /** Called when a loss marker is clicked. Null makes the markers non-interactive. */
@@ -43,7 +43,7 @@ export function TimeBar({
   /** The initial span of the timeline. */
   readonly lengthMs?: number;
   /** For a real outage: its wall-clock time and a note on the simulation's speed. */
-  readonly then?: { readonly clock: string; readonly pace: string } | null;
+  readonly incidentTime?: { readonly clock: string; readonly pace: string } | null;
 }) {
   const { atMs, headMs, isPlaying, speed } = state;
   const nextSpeed = speeds[(speeds.indexOf(speed as (typeof speeds)[number]) + 1) % speeds.length] ?? 1;
@@ -59,9 +59,9 @@ export function TimeBar({
             type="button"
             aria-label="Undo the last action"
             title="Undo"
-            disabled={state.deeds.length === 0}
+            disabled={state.actions.length === 0}
             className={`${button} bg-sunken disabled:opacity-40`}
-            onClick={() => desk.do({ do: "undo" })}
+            onClick={() => client.do({ do: "undo" })}
           >
             <StepBack aria-hidden="true" className="size-5" />
           </button>
@@ -70,7 +70,7 @@ export function TimeBar({
           type="button"
           aria-label={isPlaying ? "Pause playback" : "Play"}
           className="flex size-19 items-center justify-center rounded-[1.25rem] bg-text text-canvas max-sm:size-14"
-          onClick={() => desk.do(isPlaying ? { do: "pause" } : { do: "play", speed })}
+          onClick={() => client.do(isPlaying ? { do: "pause" } : { do: "play", speed })}
         >
           {isPlaying ? (
             <Pause aria-hidden="true" className="size-8 fill-current" />
@@ -82,7 +82,7 @@ export function TimeBar({
           type="button"
           aria-label={`Speed ${speed} times; press for ${nextSpeed} times`}
           className={`${button} bg-sunken tabular-nums`}
-          onClick={() => desk.do({ do: "play", speed: nextSpeed })}
+          onClick={() => client.do({ do: "play", speed: nextSpeed })}
         >
           {speed}×
         </button>
@@ -92,27 +92,30 @@ export function TimeBar({
             aria-label="Step to the next event"
             title="Step to the next event"
             className={`${button} bg-sunken`}
-            onClick={() => desk.do({ do: "step" })}
+            onClick={() => client.do({ do: "step" })}
           >
             <SkipForward aria-hidden="true" className="size-5" />
           </button>
         )}
       </div>
       <div className="min-w-64 flex-1 max-lg:order-last max-lg:basis-full">
-        <Strip desk={desk} state={state} nameOf={nameOf} onWhy={onWhy} lengthMs={lengthMs} />
+        <Strip client={client} state={state} nameOf={nameOf} onWhy={onWhy} lengthMs={lengthMs} />
         <p className="text-caption text-muted">{availabilityLabel}</p>
       </div>
-      {then !== null && (
+      {incidentTime !== null && (
         <p className="ml-auto max-w-48 text-right text-balance max-lg:max-w-36">
           <b className="block text-[1.75rem] leading-tight font-strong tracking-[-0.03em] tabular-nums">
-            {then.clock}
+            {incidentTime.clock}
           </b>
-          <span className="text-note text-muted">{then.pace}</span>
+          <span className="text-note text-muted">{incidentTime.pace}</span>
         </p>
       )}
       <output
         // On a phone there is room for one clock.
-        className={cx("text-title font-city tabular-nums", then === null ? "ml-auto" : "max-lg:hidden")}
+        className={cx(
+          "text-title font-city tabular-nums",
+          incidentTime === null ? "ml-auto" : "max-lg:hidden",
+        )}
         aria-label="Elapsed time"
       >
         {clockTime(atMs)}
@@ -120,7 +123,7 @@ export function TimeBar({
           <button
             type="button"
             className="block text-note font-city underline"
-            onClick={() => desk.do({ do: "go", atMs: headMs })}
+            onClick={() => client.do({ do: "go", atMs: headMs })}
           >
             Skip to {clockTime(headMs)}
           </button>
@@ -132,7 +135,7 @@ export function TimeBar({
 
 /** The availability strip, with faults marked above it and lost writes below. Dragging it seeks. */
 function Strip({
-  desk,
+  client,
   state,
   nameOf,
   onWhy,
@@ -167,14 +170,14 @@ function Strip({
         step={100}
         value={state.atMs}
         className="absolute inset-x-0 top-6 h-20 w-full cursor-pointer opacity-0"
-        onPointerDown={() => desk.do({ do: "pause" })}
+        onPointerDown={() => client.do({ do: "pause" })}
         onChange={(event) => {
-          desk.do({ do: "pause" });
-          desk.do({ do: "go", atMs: Math.min(state.headMs, event.target.valueAsNumber) });
+          client.do({ do: "pause" });
+          client.do({ do: "go", atMs: Math.min(state.headMs, event.target.valueAsNumber) });
         }}
       />
       {onWhy !== null &&
-        withoutOverlaps(state.mishaps, x, lossLabelGapPx).map(({ atMs, lost }) => (
+        withoutOverlaps(state.lossMarkers, x, lossLabelGapPx).map(({ atMs, lost }) => (
           <button
             key={atMs}
             type="button"
@@ -197,27 +200,27 @@ function Marks({
   readonly x: (ms: number) => number;
   readonly nameOf: (site: string) => string;
 }) {
-  const actionMarks = state.deeds.flatMap((action) => {
-    const words = timelineLabelOf(action, nameOf);
-    return words === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, words };
+  const actionMarks = state.actions.flatMap((action) => {
+    const label = timelineLabelOf(action, nameOf);
+    return label === null || action.atMs > state.headMs ? [] : { atMs: action.atMs, label };
   });
-  const lost = state.mishaps.map(({ atMs, lost: count }) => ({ atMs, words: `${count} lost` }));
+  const lost = state.lossMarkers.map(({ atMs, lost: count }) => ({ atMs, label: `${count} lost` }));
   return (
     <>
       {actionMarks.map(({ atMs }) => (
         <path key={atMs} d={`M${x(atMs)} 24V92`} className="stroke-text" strokeWidth="2" />
       ))}
-      {withoutOverlaps(actionMarks, x).map(({ atMs, words }) => (
+      {withoutOverlaps(actionMarks, x).map(({ atMs, label }) => (
         <text key={atMs} x={x(atMs) - 3} y="14" fontSize="14" className="fill-text font-city">
-          {words}
+          {label}
         </text>
       ))}
-      {withoutOverlaps(lost, x, lossLabelGapPx).map(({ atMs, words }) => (
+      {withoutOverlaps(lost, x, lossLabelGapPx).map(({ atMs, label }) => (
         <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
           <path d="M0-8 8 0 0 8-8 0Z" className="fill-diverged" />
           <path d="M-3-1.4H3M-3 1.4H3M1.8-3.4-1.8 3.4" className="stroke-diverged-ink" strokeWidth="1.1" />
           <text x="13" y="5" fontSize="14" className="fill-text font-city">
-            {words}
+            {label}
           </text>
         </g>
       ))}

@@ -30,8 +30,11 @@ const minSpanMs = 100;
 const defaultSpanMs = 4000;
 const noStops: Stops = { losses: [], oldReads: [], newLeaders: [] };
 
-/** What the diagram shows: a stop, or a point that the user selected (`place` is then null). */
-type DiagramFocus = Pick<Stop, "asked" | "say"> & { readonly sort: StopKind; readonly place: number | null };
+/** What the diagram shows: a stop, or a point that the user selected (`index` is then null). */
+type DiagramFocus = Pick<Stop, "query" | "caption"> & {
+  readonly kind: StopKind;
+  readonly index: number | null;
+};
 
 /** The "Why?" page: explains lost writes, stale reads, failovers and violations on a space-time diagram. */
 export function Why({
@@ -42,7 +45,7 @@ export function Why({
   onClose,
 }: {
   readonly run: RunQueries;
-  readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
+  readonly state: Pick<TimeState, "headMs" | "served" | "snapshot">;
   /** The page opens at the stop nearest to this time. */
   readonly atMs: number;
   readonly nameOf: (site: string) => string;
@@ -50,14 +53,14 @@ export function Why({
 }) {
   useEscape(onClose);
   const [found, setFound] = useState<Stops | null>(null);
-  const [checked, setChecked] = useState<CheckedRun | "asked" | null>(null);
+  const [checked, setChecked] = useState<CheckedRun | "pending" | null>(null);
   const [focus, setFocus] = useState<DiagramFocus | null>(null);
-  const piece = useDiagramSlice(run, focus?.asked ?? null);
-  const primary = primaryTerm(state.picture.view.cluster.mode);
+  const piece = useDiagramSlice(run, focus?.query ?? null);
+  const primary = primaryTerm(state.snapshot.view.cluster.mode);
   const names = useRef(nameOf);
   names.current = nameOf;
   const stops = useMemo(() => {
-    const proofs = checked === null || checked === "asked" ? [] : proofsOf(checked);
+    const proofs = checked === null || checked === "pending" ? [] : proofsOf(checked);
     return groupStopsByKind(found ?? noStops, proofs, (site) => names.current(site), primary);
   }, [found, checked, primary]);
   const endMs = state.headMs;
@@ -66,28 +69,28 @@ export function Why({
       setFound(all);
       const by = groupStopsByKind(all, [], (site) => names.current(site), primary);
       const first = stopAt(by, all, atMs);
-      const stop = first === null ? undefined : by[first.sort][first.place];
+      const stop = first === null ? undefined : by[first.kind][first.index];
       const fromMs = Math.max(0, atMs - defaultSpanMs);
-      const asked = { fromMs, toMs: fromMs + defaultSpanMs, ops: [], areLost: false };
+      const query = { fromMs, toMs: fromMs + defaultSpanMs, ops: [], areLost: false };
       const nothing = {
-        asked,
-        say: () => ["No writes were lost in this run."],
-        sort: "losses",
-        place: null,
+        query,
+        caption: () => ["No writes were lost in this run."],
+        kind: "losses",
+        index: null,
       } as const;
       setFocus(first === null || stop === undefined ? nothing : { ...stop, ...first });
     });
   }, [run, atMs, primary]);
   if (found === null || focus === null) return <PagePlaceholder title="Why?" />;
 
-  const { asked, sort, place } = focus;
-  const loss = sort === "losses" && place !== null ? found.losses[place] : undefined;
+  const { query, kind, index } = focus;
+  const loss = kind === "losses" && index !== null ? found.losses[index] : undefined;
   const lineName = (node: string) =>
     node === "edge" ? "Clients" : node === "coordinator" ? "Coordinator" : nameOf(node);
 
   function goTo(next: StopKind, at: number): void {
     const stop = stops[next][at];
-    if (stop !== undefined) setFocus({ ...stop, sort: next, place: at });
+    if (stop !== undefined) setFocus({ ...stop, kind: next, index: at });
   }
   function choose(node: string, chosenMs: number): void {
     const title = [`${lineName(node)} at ${clockTime(chosenMs)}:`, "its causes and effects."];
@@ -96,19 +99,19 @@ export function Why({
         ? old
         : {
             ...old,
-            place: null,
-            asked: { ...old.asked, chosen: { node, atMs: chosenMs } },
-            say: () => title,
+            index: null,
+            query: { ...old.query, chosen: { node, atMs: chosenMs } },
+            caption: () => title,
           },
     );
   }
   function pan(fromMs: number, toMs: number): void {
     const span = Math.min(Math.max(minSpanMs, toMs - fromMs), endMs);
     const start = Math.min(Math.max(0, fromMs), endMs - span);
-    setFocus((old) => old && { ...old, asked: { ...old.asked, fromMs: start, toMs: start + span } });
+    setFocus((old) => old && { ...old, query: { ...old.query, fromMs: start, toMs: start + span } });
   }
   function zoom(by: number): void {
-    const [middle, half] = [(asked.fromMs + asked.toMs) / 2, ((asked.toMs - asked.fromMs) / 2) * by];
+    const [middle, half] = [(query.fromMs + query.toMs) / 2, ((query.toMs - query.fromMs) / 2) * by];
     pan(middle - half, middle + half);
   }
   return (
@@ -118,14 +121,14 @@ export function Why({
           className="min-h-[2em] font-strong text-headline max-lg:text-title min-[112rem]:text-[3.5rem]"
           aria-live="polite"
         >
-          {focus.say(piece).map((sentence) => (
+          {focus.caption(piece).map((sentence) => (
             <span key={sentence} className="block">
               {sentence}
             </span>
           ))}
         </h1>
         <nav aria-label="What went wrong" className="flex flex-wrap items-center gap-2.5">
-          <StopNav stops={stops} sort={sort} place={place} onStop={goTo} />
+          <StopNav stops={stops} kind={kind} index={index} onStop={goTo} />
           <button
             type="button"
             className={`${button} bg-surface px-5 inset-ring-[1.5px] inset-ring-outline`}
@@ -144,12 +147,12 @@ export function Why({
         {piece !== null && (
           <SpaceTimeDiagram
             piece={piece}
-            sites={state.picture.sites.map(({ id }) => id)}
+            sites={state.snapshot.sites.map(({ id }) => id)}
             primary={primary}
-            isEverySiteWritable={everySiteWrites(state.picture.view.cluster.mode)}
+            isEverySiteWritable={everySiteWrites(state.snapshot.view.cluster.mode)}
             nameOf={lineName}
             onChoose={choose}
-            onMove={(byMs) => pan(asked.fromMs + byMs, asked.toMs + byMs)}
+            onMove={(byMs) => pan(query.fromMs + byMs, query.toMs + byMs)}
           />
         )}
       </div>
@@ -165,15 +168,15 @@ export function Why({
         >
           <Plus aria-hidden="true" className="size-5" />
         </button>
-        <OverviewBar state={state} losses={found.losses} shown={asked} onLook={pan} />
+        <OverviewBar state={state} losses={found.losses} shown={query} onPan={pan} />
       </div>
       {piece !== null && (
         <DiagramEventList piece={piece} primary={primary} nameOf={lineName} onChoose={choose} />
       )}
       <Checks
         checked={checked}
-        onAsk={() => {
-          setChecked("asked");
+        onRequest={() => {
+          setChecked("pending");
           run.checked().then(setChecked, () => setChecked(null));
         }}
         onOpen={(at) => {
@@ -186,12 +189,12 @@ export function Why({
 }
 
 /** Fetches a slice of the diagram. One request is in flight at a time, and only the latest is queued. */
-function useDiagramSlice(run: RunQueries, asked: SpaceTimeQuery | null): SpaceTimeWindow | null {
+function useDiagramSlice(run: RunQueries, query: SpaceTimeQuery | null): SpaceTimeWindow | null {
   const [piece, setPiece] = useState<SpaceTimeWindow | null>(null);
   const queued = useRef<SpaceTimeQuery | null>(null);
   const isFetching = useRef(false);
   useEffect(() => {
-    queued.current = asked;
+    queued.current = query;
     async function fetchQueued(): Promise<void> {
       if (isFetching.current) return;
       isFetching.current = true;
@@ -204,7 +207,7 @@ function useDiagramSlice(run: RunQueries, asked: SpaceTimeQuery | null): SpaceTi
       isFetching.current = false;
     }
     void fetchQueued();
-  }, [run, asked]);
+  }, [run, query]);
   return piece;
 }
 
@@ -214,32 +217,32 @@ const button =
 /** Previous and next buttons for the stops, and a selector if there are several kinds. */
 function StopNav({
   stops,
-  sort,
-  place,
+  kind,
+  index,
   onStop,
 }: {
   readonly stops: StopsByKind;
-  readonly sort: StopKind;
+  readonly kind: StopKind;
   /** Index of the current stop, or null if none is shown. */
-  readonly place: number | null;
-  readonly onStop: (sort: StopKind, place: number) => void;
+  readonly index: number | null;
+  readonly onStop: (kind: StopKind, index: number) => void;
 }) {
   const present = (Object.keys(stopKinds) as readonly StopKind[]).filter((each) => stops[each].length > 0);
-  const count = stops[sort].length;
+  const count = stops[kind].length;
   if (count === 0) return null;
-  const { one } = stopKinds[sort];
-  const go = (by: number) => onStop(sort, ((place ?? (by > 0 ? -1 : 0)) + by + count) % count);
+  const { one } = stopKinds[kind];
+  const go = (by: number) => onStop(kind, ((index ?? (by > 0 ? -1 : 0)) + by + count) % count);
   return (
     <>
-      {place !== null && count > 1 && (
+      {index !== null && count > 1 && (
         <span className="text-muted tabular-nums">
-          {place + 1} of {count}
+          {index + 1} of {count}
         </span>
       )}
       {present.length > 1 && (
         <select
           aria-label="Type of event"
-          value={sort}
+          value={kind}
           className="min-h-12 rounded-[1.125rem] bg-surface px-3 font-city inset-ring-[1.5px] inset-ring-outline"
           onChange={({ target }) => onStop(target.value as StopKind, 0)}
         >
@@ -260,7 +263,7 @@ function StopNav({
           <ChevronLeft aria-hidden="true" className="size-5" />
         </button>
       )}
-      {(count > 1 || place === null) && (
+      {(count > 1 || index === null) && (
         <button type="button" className={`${button} bg-text px-5 text-canvas`} onClick={() => go(1)}>
           Next {one}
         </button>
@@ -274,12 +277,12 @@ function OverviewBar({
   state,
   losses,
   shown,
-  onLook,
+  onPan,
 }: {
-  readonly state: Pick<TimeState, "headMs" | "served" | "picture">;
+  readonly state: Pick<TimeState, "headMs" | "served" | "snapshot">;
   readonly losses: readonly Loss[];
   readonly shown: { readonly fromMs: number; readonly toMs: number };
-  readonly onLook: (fromMs: number, toMs: number) => void;
+  readonly onPan: (fromMs: number, toMs: number) => void;
 }) {
   const frame = useRef<HTMLDivElement>(null);
   const width = useDrawnWidth(frame);
@@ -318,7 +321,7 @@ function OverviewBar({
         step={100}
         value={shown.fromMs + half}
         className="absolute inset-0 size-full cursor-pointer opacity-0"
-        onChange={({ target }) => onLook(target.valueAsNumber - half, target.valueAsNumber + half)}
+        onChange={({ target }) => onPan(target.valueAsNumber - half, target.valueAsNumber + half)}
       />
     </div>
   );

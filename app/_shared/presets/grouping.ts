@@ -5,7 +5,7 @@ import { presets } from "@/lib/scenario/presets/all";
 import type { Preset } from "@/lib/scenario/presets/preset";
 
 /** A criterion for grouping systems: a question, and each preset's answer to it. */
-export type Question = { readonly ask: string; readonly answerOf: (preset: Preset) => string };
+export type Question = { readonly title: string; readonly answerOf: (preset: Preset) => string };
 
 export const replicationModeLabels: Readonly<Record<ClusterMode, string>> = {
   "active-passive": "Active-passive: one primary",
@@ -30,28 +30,28 @@ function byExpectation(
 
 /** The default grouping. */
 export const whoWrites: Question = {
-  ask: "Who accepts writes?",
+  title: "Who accepts writes?",
   answerOf: ({ cluster: { mode } }) => replicationModeLabels[mode],
 };
 
 export const questions: readonly Question[] = [
   whoWrites,
   {
-    ask: "Can acknowledged writes be lost?",
+    title: "Can acknowledged writes be lost?",
     answerOf: byExpectation((of, all) => {
       if (all.every(({ lost }) => lost === "no")) return "Not in a crash or partition";
       return of("calm").lost === "no" ? "Yes, in a crash or partition" : "Yes, even without a fault";
     }),
   },
   {
-    ask: "Who can write during a partition?",
+    title: "Who can write during a partition?",
     answerOf: byExpectation((of, _, { cluster }) => {
       // An unfenced primary keeps accepting writes, even if the standard workload routes no client to it.
       if (cluster.mode === "active-passive" && cluster.fencing?.length === 0)
         return "Possibly both sides (split brain)";
-      const [least, most] = of("split").served;
-      if (least >= 4) return "Both sides";
-      return least === 3 && most === 3 ? "The majority side" : "At most one side, not always the majority";
+      const [min, max] = of("split").served;
+      if (min >= 4) return "Both sides";
+      return min === 3 && max === 3 ? "The majority side" : "At most one side, not always the majority";
     }),
   },
 ];
@@ -80,12 +80,12 @@ export function systemsLike(name: string | null): readonly string[] {
 }
 
 /** True if every typed word is a prefix of a word in `texts`, as in "post sync". */
-export function matchesSearch(typed: string, ...texts: readonly string[]): boolean {
+export function matchesSearch(query: string, ...texts: readonly string[]): boolean {
   const words = texts
     .join(" ")
     .toLowerCase()
     .split(/[^\p{L}\p{N}]+/u);
-  return typed
+  return query
     .toLowerCase()
     .split(/[^\p{L}\p{N}]+/u)
     .every((part) => words.some((word) => word.startsWith(part)));

@@ -9,7 +9,7 @@ export type OpenFile = {
   readonly shown: ShownFile;
   readonly run: RunQueries & {
     /** Converts the recording to a scenario that can be rerun on other systems. */
-    readonly again: () => Promise<Script>;
+    readonly toScenario: () => Promise<Script>;
   };
   readonly close: () => void;
 };
@@ -19,12 +19,12 @@ export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> 
   const worker = new Worker(new URL("./replay-worker.ts", import.meta.url), { type: "module" });
   const requests = createRequestTracker();
   worker.onmessage = ({ data }: MessageEvent<FromReplay>) => {
-    if ("failed" in data) requests.failed(new Error(data.failed));
-    else requests.came(data.id, data.value);
+    if ("failed" in data) requests.rejectAll(new Error(data.failed));
+    else requests.resolve(data.id, data.value);
   };
-  worker.onerror = () => requests.failed(new Error("the worker stopped"));
+  worker.onerror = () => requests.rejectAll(new Error("the worker stopped"));
   function request<Answer>(question: ReplayQuery): Promise<Answer> {
-    return requests.ask((id) => worker.postMessage({ id, question } satisfies ToReplay));
+    return requests.send((id) => worker.postMessage({ id, question } satisfies ToReplay));
   }
   const opened = await request<Result<ShownFile, string>>({ of: "file", file }).catch(() =>
     err("The browser could not process this file. It may be too large."),
@@ -36,7 +36,7 @@ export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> 
   const run: OpenFile["run"] = {
     stops: () => request({ of: "stops" }),
     checked: () => request({ of: "checked" }),
-    again: () => request({ of: "again" }),
+    toScenario: () => request({ of: "scenario" }),
     piece: (piece) => request({ of: "piece", piece }),
     save: (format) => request({ of: "save", format }),
   };

@@ -44,7 +44,7 @@ export function Recording({
   /** Called when the user opens the recorded scenario on another system. */
   readonly onPlay: (script: Script) => void;
 }) {
-  const { endMs, everyMs, pictures, result, deeds, mishaps } = replay;
+  const { endMs, everyMs, snapshots, result, actions, lossMarkers } = replay;
   const [atMs, setAtMs] = useState(0);
   const [speed, setSpeed] = useState(1);
   const [isPlaying, setPlaying] = useState(true);
@@ -57,11 +57,11 @@ export function Recording({
   }, [isPlaying, speed, endMs]);
   const isWide = useWide();
   const isOver = atMs >= endMs;
-  const picture = pictures[Math.min(pictures.length - 1, Math.floor(atMs / everyMs))];
-  const facts = useMemo(() => mapModelOf([], picture ?? null), [picture]);
+  const snapshot = snapshots[Math.min(snapshots.length - 1, Math.floor(atMs / everyMs))];
+  const facts = useMemo(() => mapModelOf([], snapshot ?? null), [snapshot]);
   const names = useMemo(
-    () => new Map(pictures[0]?.sites.map(({ id, city }) => [id as string, city])),
-    [pictures],
+    () => new Map(snapshots[0]?.sites.map(({ id, city }) => [id as string, city])),
+    [snapshots],
   );
   const nameOf = useMemo(() => (id: string) => names.get(id) ?? id, [names]);
   // The simulated runs start at the first operation, so the measured strip must start there too.
@@ -70,7 +70,7 @@ export function Recording({
       whatIfScript && { ...result, served: resample(result.served, 1 - whatIfScript.durationMs / endMs, 1) },
     [whatIfScript, result, endMs],
   );
-  if (picture === undefined) return null;
+  if (snapshot === undefined) return null;
 
   function perform(command: SoloCommand): void {
     if (command.do === "go") setAtMs(command.atMs);
@@ -89,7 +89,7 @@ export function Recording({
     return (
       <WhatIf
         scenario={whatIfScript}
-        mine={picture.preset}
+        baselinePreset={snapshot.preset}
         measured={measured}
         nameOf={nameOf}
         onOpen={onPlay}
@@ -103,14 +103,14 @@ export function Recording({
     isPlaying: isPlaying && !isOver,
     speed,
     served: result.served,
-    deeds,
-    mishaps,
-    picture,
+    actions,
+    lossMarkers,
+    snapshot,
   };
   if (whyAtMs !== null) {
     return <Why run={run} state={state} atMs={whyAtMs} nameOf={nameOf} onClose={() => setWhyAtMs(null)} />;
   }
-  const { writesOk, lostWrites } = picture.figures;
+  const { writesOk, lostWrites } = snapshot.figures;
   const bar =
     "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
   const quiet = `${bar} bg-surface inset-ring-[1.5px] inset-ring-outline`;
@@ -132,9 +132,9 @@ export function Recording({
           </button>
           <WhatIfButton
             className={bar}
-            onAsk={() => {
+            onRequest={() => {
               setPlaying(false);
-              void run.again().then(setWhatIfScript);
+              void run.toScenario().then(setWhatIfScript);
             }}
           />
         </div>
@@ -144,9 +144,9 @@ export function Recording({
         <div className="absolute inset-0">
           <WorldMap {...facts} margins={isWide ? widePadding : phonePadding} mark={0.68} />
         </div>
-        <OutageCard outage={picture.outage} atMs={atMs} />
+        <OutageCard outage={snapshot.outage} atMs={atMs} />
       </div>
-      <TimeBar desk={{ do: perform }} state={state} nameOf={nameOf} onWhy={openDiagram} isRecorded />
+      <TimeBar client={{ do: perform }} state={state} nameOf={nameOf} onWhy={openDiagram} isRecorded />
       <ScreenReaderCities cities={facts.cities} />
     </main>
   );

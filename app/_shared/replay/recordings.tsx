@@ -27,13 +27,13 @@ export type RecordingSource = {
 /** Loads and shows one of several recordings, with a selector for the others. */
 export function Recordings({
   title,
-  tapes,
+  recordings,
   first = 0,
   back,
   onClose,
 }: {
   readonly title: string;
-  readonly tapes: readonly RecordingSource[];
+  readonly recordings: readonly RecordingSource[];
   readonly first?: number;
   /** Label of the close button, when there is a page to return to. */
   readonly back?: string | undefined;
@@ -49,7 +49,7 @@ export function Recordings({
     setOpened(null);
     async function open(): Promise<void> {
       const read =
-        (await tapes[chosen]?.read()) ?? ({ ok: false, error: "The recording was not found." } as const);
+        (await recordings[chosen]?.read()) ?? ({ ok: false, error: "The recording was not found." } as const);
       const found = read.ok ? await openReplay(read.value) : read;
       file = found.ok ? found.value : null;
       if (isCurrent) setOpened(found);
@@ -60,12 +60,12 @@ export function Recordings({
       isCurrent = false;
       file?.close();
     };
-  }, [tapes, chosen]);
+  }, [recordings, chosen]);
 
   if (sandboxScript !== null) {
     return (
       <SoloPage
-        place={{ scenario: sandboxScript, atMs: 0 }}
+        moment={{ scenario: sandboxScript, atMs: 0 }}
         isEmbedded={false}
         onBack={() => setSandboxScript(null)}
       />
@@ -94,7 +94,7 @@ export function Recordings({
   }
   const { shown, run } = opened.value;
   if (shown.is === "scenario") {
-    return <SoloPage place={{ scenario: shown.scenario, atMs: 0 }} isEmbedded={false} onBack={onClose} />;
+    return <SoloPage moment={{ scenario: shown.scenario, atMs: 0 }} isEmbedded={false} onBack={onClose} />;
   }
   if (shown.is === "history")
     return <Verdicts lines={shown.lines} cutLine={shown.cutLine} onClose={onClose} />;
@@ -105,18 +105,18 @@ export function Recordings({
       cutLine={shown.cutLine}
       run={run}
       title={title}
-      takeaway={tapes[chosen]?.takeaway}
+      takeaway={recordings[chosen]?.takeaway}
       onPlay={setSandboxScript}
       others={
         <>
-          {tapes.length > 1 && (
+          {recordings.length > 1 && (
             <select
               aria-label="Act"
               value={chosen}
               className="min-h-11 max-w-72 rounded-[0.875rem] bg-surface px-3 font-city inset-ring-[1.5px] inset-ring-outline"
               onChange={({ target }) => setChosen(Number(target.value))}
             >
-              {tapes.map(({ name }, i) => (
+              {recordings.map(({ name }, i) => (
                 // biome-ignore lint/suspicious/noArrayIndexKey: an act may be played twice.
                 <option key={i} value={i} {...langAttributes}>
                   {name}
@@ -124,7 +124,7 @@ export function Recordings({
               ))}
             </select>
           )}
-          {(back !== undefined || tapes.length === 1) && (
+          {(back !== undefined || recordings.length === 1) && (
             <Button onClick={onClose}>{back ?? "Open another file"}</Button>
           )}
         </>

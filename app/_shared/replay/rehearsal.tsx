@@ -53,7 +53,7 @@ export function Rehearsal({
   readonly back?: string;
   readonly onClose: () => void;
 }) {
-  const tapes = useMemo(
+  const recordings = useMemo(
     () =>
       lesson.acts.map(({ title, takeaway }, act) => ({
         name: title,
@@ -64,7 +64,7 @@ export function Rehearsal({
   );
   return (
     <LessonLanguage lang={languageOf(lesson)}>
-      <Recordings title={lesson.name} tapes={tapes} first={first} back={back} onClose={onClose} />
+      <Recordings title={lesson.name} recordings={recordings} first={first} back={back} onClose={onClose} />
     </LessonLanguage>
   );
 }

@@ -16,7 +16,7 @@ export type ShownFile =
   | { readonly is: "recording"; readonly replay: Replay; readonly cutLine: number | null };
 export type ReplayQuery =
   | { readonly of: "file"; readonly file: Blob }
-  | { readonly of: "stops" | "checked" | "again" }
+  | { readonly of: "stops" | "checked" | "scenario" }
   | { readonly of: "piece"; readonly piece: SpaceTimeQuery }
   | { readonly of: "save"; readonly format: FormatName };
 export type ToReplay = { readonly id: number; readonly question: ReplayQuery };
@@ -43,8 +43,8 @@ function runQuery(question: Exclude<ReplayQuery, { of: "file" }>, recorded: Reco
       return recorded.stops();
     case "checked":
       return recorded.checked();
-    case "again":
-      return recorded.again();
+    case "scenario":
+      return recorded.toScenario();
     case "piece":
       return recorded.spaceTime().piece(question.piece);
     case "save":

@@ -57,7 +57,7 @@ function headlineOf(lines: readonly HistoryVerdict[]): string {
 function List({ lines }: { readonly lines: readonly HistoryVerdict[] }) {
   return (
     <ul className="mt-5 divide-y divide-line">
-      {lines.map(({ history, check, verdict, text, proof, circle }, i) => (
+      {lines.map(({ history, check, verdict, text, proof, cycle }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the list is never reordered.
         <li key={i} className="py-4">
           <p className="text-words">
@@ -68,7 +68,7 @@ function List({ lines }: { readonly lines: readonly HistoryVerdict[] }) {
             {check}. {text}
           </p>
           {proof !== null && <CounterexampleDiagram proof={proof} />}
-          {circle.length > 0 && <CycleDiagram circle={circle} />}
+          {cycle.length > 0 && <CycleDiagram cycle={cycle} />}
         </li>
       ))}
     </ul>
@@ -76,17 +76,17 @@ function List({ lines }: { readonly lines: readonly HistoryVerdict[] }) {
 }
 
 /** A dependency cycle: each transaction must precede the next, and the last must precede the first. */
-function CycleDiagram({ circle }: { readonly circle: HistoryVerdict["circle"] }) {
+function CycleDiagram({ cycle }: { readonly cycle: HistoryVerdict["cycle"] }) {
   return (
     <ol aria-label="Counterexample" className="mt-3 max-w-3xl">
-      {circle.map(({ words, why }, i) => (
+      {cycle.map(({ label, why }, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: the list is never reordered.
         <li key={i}>
           <span className="inline-block rounded-lg bg-text px-3 py-1.5 font-strong text-canvas text-note wrap-anywhere">
-            {words}
+            {label}
           </span>
           <p className="ml-5 border-line border-l-2 py-2 pl-4 text-note text-muted wrap-anywhere">
-            must precede {i + 1 === circle.length ? "the first one" : "the next one"}: {why}
+            must precede {i + 1 === cycle.length ? "the first one" : "the next one"}: {why}
           </p>
         </li>
       ))}

@@ -10,7 +10,7 @@ export type DiagramLayout = {
   readonly x: (ms: number) => number;
   /** Undefined if the node has no row. */
   readonly y: (node: string) => number | undefined;
-  readonly grounds: readonly SideBand[];
+  readonly bands: readonly SideBand[];
   readonly cracks: readonly Crack[];
   readonly ticks: readonly number[];
 };
@@ -60,7 +60,7 @@ export function layoutOf(
     x,
     y: (node) => places.get(node),
     ticks: ticksOf(piece, (right - left) / tickPx),
-    grounds: piece.parted.flatMap((parted) => sideBandsOf(parted, siteRows, frame)),
+    bands: piece.parted.flatMap((parted) => sideBandsOf(parted, siteRows, frame)),
     cracks: piece.parted.flatMap((parted) => cracksOf(parted, siteRows, frame)),
   };
 }
@@ -89,19 +89,19 @@ function xRangeOf({ fromMs, toMs }: PartitionSpan, { left, right, x }: PlotArea)
 
 function sideBandsOf(parted: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly SideBand[] {
   const [from, to] = xRangeOf(parted, area);
-  const grounds: SideBand[] = [];
+  const bands: SideBand[] = [];
   for (const [i, { node, y }] of rows.entries()) {
     const side = sideOf(parted, node);
     const top = i === 0 ? y - area.unit * 0.55 : (y + (rows[i - 1]?.y ?? y)) / 2;
     const bottom = i === rows.length - 1 ? y + area.unit * 0.5 : (y + (rows[i + 1]?.y ?? y)) / 2;
-    const last = grounds.at(-1);
-    if (last?.side === side) grounds[grounds.length - 1] = { ...last, height: bottom - last.y };
+    const last = bands.at(-1);
+    if (last?.side === side) bands[bands.length - 1] = { ...last, height: bottom - last.y };
     else {
       const name = parted.sides[side]?.name ?? "";
-      grounds.push({ x: from, y: top, width: Math.max(0, to - from), height: bottom - top, name, side });
+      bands.push({ x: from, y: top, width: Math.max(0, to - from), height: bottom - top, name, side });
     }
   }
-  return grounds;
+  return bands;
 }
 
 function cracksOf(parted: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly Crack[] {

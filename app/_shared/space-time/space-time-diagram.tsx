@@ -59,14 +59,14 @@ export function SpaceTimeDiagram({
             <rect x={left - 14} y="0" width={width - left + 14} height={height} />
           </clipPath>
           <g clipPath={`url(#${clip})`}>
-            {layout.grounds.map((ground) => (
+            {layout.bands.map((band) => (
               <rect
-                key={`${ground.x} ${ground.y}`}
-                x={ground.x}
-                y={ground.y}
-                width={ground.width}
-                height={ground.height}
-                className={tints[ground.side % tints.length]}
+                key={`${band.x} ${band.y}`}
+                x={band.x}
+                y={band.y}
+                width={band.width}
+                height={band.height}
+                className={tints[band.side % tints.length]}
               />
             ))}
             <Lines piece={piece} layout={layout} isEverySiteWritable={isEverySiteWritable} />
@@ -162,11 +162,11 @@ function Lines({
 }
 
 /** Labels each side in a corner of its band, if there is room. A side of one site already has its row label. */
-function SideNames({ layout: { grounds, rows, right } }: Pick<LayerProps, "layout">) {
-  return grounds.map(({ x, y, width, height, name }, i) => {
+function SideNames({ layout: { bands, rows, right } }: Pick<LayerProps, "layout">) {
+  return bands.map(({ x, y, width, height, name }, i) => {
     const own = rows.filter((row) => row.y > y && row.y < y + height);
     const end = Math.min(right, x + width) - 8;
-    const isTop = grounds[i + 1]?.x === x;
+    const isTop = bands[i + 1]?.x === x;
     const room = isTop ? (own[0]?.y ?? y) - y : y + height - (own.at(-1)?.y ?? y);
     if (own.length < 2 || room < 24 || end - x < 120) return null;
     return (

@@ -6,12 +6,12 @@ import type { NameOf } from "../site/names";
 import { seconds } from "../ui/format";
 
 /**
- * An event to step to in the diagram. `asked` selects the slice of the trace to load, and `say` builds its caption.
+ * An event to step to in the diagram. `query` selects the slice of the trace to load, and `caption` builds its caption.
  */
 export type Stop = {
   readonly atMs: number;
-  readonly asked: SpaceTimeQuery;
-  readonly say: (piece: SpaceTimeWindow | null) => readonly string[];
+  readonly query: SpaceTimeQuery;
+  readonly caption: (piece: SpaceTimeWindow | null) => readonly string[];
 };
 
 /** The operations that witness a violated guarantee. */
@@ -49,8 +49,8 @@ export function groupStopsByKind(
   return {
     losses: losses.map((loss) => ({
       atMs: loss.goneAtMs,
-      asked: { ...withContext(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
-      say: (piece) => {
+      query: { ...withContext(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
+      caption: (piece) => {
         const isPartitioned = piece?.parted.some(
           (cut) => cut.fromMs <= loss.savedAtMs && cut.toMs > loss.savedAtMs,
         );
@@ -59,8 +59,8 @@ export function groupStopsByKind(
     })),
     oldReads: oldReads.map(({ op, missed, calledMs, atMs }) => ({
       atMs,
-      asked: { ...withContext(calledMs - contextMs, atMs), ops: [op, missed], areLost: false },
-      say: (piece) => {
+      query: { ...withContext(calledMs - contextMs, atMs), ops: [op, missed], areLost: false },
+      caption: (piece) => {
         const wrote = piece?.lives.find((life) => life.op === missed);
         const who = (session = op) => nameOf(session.replace(/[.:].*$/, ""));
         const savedMs = wrote?.answered?.atMs ?? null;
@@ -70,19 +70,19 @@ export function groupStopsByKind(
     })),
     newLeaders: newLeaders.map(({ site, before, atMs }) => ({
       atMs,
-      asked: {
+      query: {
         fromMs: Math.max(0, atMs - electionMs),
         toMs: atMs + contextMs,
         ops: [],
         areLost: false,
         chosen: { node: site, atMs },
       },
-      say: () => [`${nameOf(site)} is the new ${primary}.`, `It took over from ${nameOf(before)}.`],
+      caption: () => [`${nameOf(site)} is the new ${primary}.`, `It took over from ${nameOf(before)}.`],
     })),
     proofs: proofs.map(({ title, ops, fromMs, toMs }) => ({
       atMs: toMs,
-      asked: { ...withContext(fromMs, toMs), ops, areLost: false },
-      say: () => title,
+      query: { ...withContext(fromMs, toMs), ops, areLost: false },
+      caption: () => title,
     })),
   };
 }
@@ -97,12 +97,12 @@ export function stopAt(
   stops: StopsByKind,
   { losses }: Stops,
   atMs: number,
-): { readonly sort: StopKind; readonly place: number } | null {
-  if (losses.length > 0) return { sort: "losses", place: lossAt(losses, atMs) };
-  const sort = (["oldReads", "newLeaders"] as const).find((each) => stops[each].length > 0);
-  if (sort === undefined) return null;
-  const distances = stops[sort].map((stop) => Math.abs(stop.atMs - atMs));
-  return { sort, place: distances.indexOf(Math.min(...distances)) };
+): { readonly kind: StopKind; readonly index: number } | null {
+  if (losses.length > 0) return { kind: "losses", index: lossAt(losses, atMs) };
+  const kind = (["oldReads", "newLeaders"] as const).find((each) => stops[each].length > 0);
+  if (kind === undefined) return null;
+  const distances = stops[kind].map((stop) => Math.abs(stop.atMs - atMs));
+  return { kind, index: distances.indexOf(Math.min(...distances)) };
 }
 
 type DiagramEvent = {

@@ -13,17 +13,17 @@ export function CopyLink({
   readonly of?: unknown;
   readonly className: string;
 }) {
-  const [copied, setCopied] = useState<{ readonly of: unknown; readonly said: string } | null>(null);
+  const [copied, setCopied] = useState<{ readonly of: unknown; readonly label: string } | null>(null);
   async function copy(): Promise<void> {
     const pending = link();
     const copying = copyText(pending);
     history.replaceState(null, "", await pending);
     const isCopied = await copying;
-    setCopied({ of, said: isCopied ? "Copied" : "Copy it from the address bar" });
+    setCopied({ of, label: isCopied ? "Copied" : "Copy it from the address bar" });
   }
   return (
     <button type="button" className={className} onClick={() => void copy()}>
-      <span aria-live="polite">{copied !== null && copied.of === of ? copied.said : "Copy link"}</span>
+      <span aria-live="polite">{copied !== null && copied.of === of ? copied.label : "Copy link"}</span>
     </button>
   );
 }

@@ -3,19 +3,19 @@ import { Fragment, type ReactNode, useEffect, useRef } from "react";
 
 /** A phrase within a sentence that opens a menu. */
 export function PhraseButton({
-  words,
-  joint = "",
-  stop,
+  labels,
+  separator = "",
+  punctuation,
   isOpen,
   menu,
   lang,
   onOpen,
 }: {
-  /** The selected values. `joint` separates them and is styled as ordinary text. */
-  readonly words: readonly string[];
-  readonly joint?: string;
+  /** The selected values. `separator` separates them and is styled as ordinary text. */
+  readonly labels: readonly string[];
+  readonly separator?: string;
   /** Trailing punctuation. Rendered inside the button, or it could wrap onto a line by itself. */
-  readonly stop: string;
+  readonly punctuation: string;
   readonly isOpen: boolean;
   readonly menu: string;
   /** Set for user-written text. */
@@ -34,9 +34,9 @@ export function PhraseButton({
           : "inline rounded-sm text-left font-semibold text-text hover:text-accent"
       }
     >
-      {words.map((each, i) => (
+      {labels.map((each, i) => (
         <Fragment key={each}>
-          {i > 0 && <span className={isOpen ? "" : "font-normal text-muted"}>{joint}</span>}
+          {i > 0 && <span className={isOpen ? "" : "font-normal text-muted"}>{separator}</span>}
           <span
             lang={lang}
             dir={lang === undefined ? undefined : "auto"}
@@ -48,7 +48,7 @@ export function PhraseButton({
       ))}
       {!isOpen && (
         <span aria-hidden="true" className="font-normal text-muted">
-          {stop}
+          {punctuation}
         </span>
       )}
     </button>
@@ -56,7 +56,7 @@ export function PhraseButton({
   return isOpen ? (
     <>
       {button}
-      {stop}
+      {punctuation}
     </>
   ) : (
     button
@@ -66,13 +66,13 @@ export function PhraseButton({
 /** The menu below a phrase. Focuses the checked or first input, and closes on Escape. */
 export function PhraseMenuFrame({
   id,
-  ask,
+  title,
   onClose,
   children,
 }: {
   readonly id: string;
   /** The menu's accessible label. */
-  readonly ask: string;
+  readonly title: string;
   readonly onClose: () => void;
   readonly children: ReactNode;
 }) {
@@ -91,7 +91,7 @@ export function PhraseMenuFrame({
       onKeyDown={(event) => event.key === "Escape" && onClose()}
       className="mt-2 mb-6 min-w-0 scroll-mb-24 max-w-[43.75rem] rounded-3xl border border-line bg-surface p-2 text-words leading-tight lg:text-aside tracking-normal text-text shadow-[0_10px_30px_rgb(20_24_31/0.1)]"
     >
-      <legend className="sr-only">{ask}</legend>
+      <legend className="sr-only">{title}</legend>
       {children}
     </fieldset>
   );

@@ -1,10 +1,10 @@
 /** Matches a Worker's responses to requests by id. */
 type RequestTracker = {
-  /** Calls `post` with a new request id and resolves with the response passed to `came`. */
-  readonly ask: <Answer>(post: (id: number) => void) => Promise<Answer>;
-  readonly came: (id: number, value: unknown) => void;
+  /** Calls `post` with a new request id and resolves with the response passed to `resolve`. */
+  readonly send: <Answer>(post: (id: number) => void) => Promise<Answer>;
+  readonly resolve: (id: number, value: unknown) => void;
   /** Rejects all pending requests after a Worker failure. */
-  readonly failed: (error: Error) => void;
+  readonly rejectAll: (error: Error) => void;
 };
 
 type PendingRequest = { readonly resolve: (value: never) => void; readonly reject: (error: Error) => void };
@@ -13,7 +13,7 @@ export function createRequestTracker(): RequestTracker {
   const pending = new Map<number, PendingRequest>();
   let lastId = 0;
   return {
-    ask(post) {
+    send(post) {
       lastId += 1;
       const id = lastId;
       return new Promise((resolve, reject) => {
@@ -21,11 +21,11 @@ export function createRequestTracker(): RequestTracker {
         post(id);
       });
     },
-    came(id, value) {
+    resolve(id, value) {
       pending.get(id)?.resolve(value as never);
       pending.delete(id);
     },
-    failed(error) {
+    rejectAll(error) {
       for (const { reject } of pending.values()) reject(error);
       pending.clear();
     },
@@ -33,20 +33,20 @@ export function createRequestTracker(): RequestTracker {
 }
 
 /**
- * Runs one request at a time in a Worker. A new request cancels the one in progress. `leave` terminates the Worker.
+ * Runs one request at a time in a Worker. A new request cancels the one in progress. `terminate` terminates the Worker.
  */
 export function createLatestOnlyWorker<Question, Answer>(createWorker: () => Worker) {
   let worker: Worker | null = null;
   let isBusy = false;
-  function leave(): void {
+  function terminate(): void {
     worker?.terminate();
     worker = null;
     isBusy = false;
   }
   return {
-    ask(request: Question, onResponse: (answer: Answer) => void, isLast: (answer: Answer) => boolean): void {
+    send(request: Question, onResponse: (answer: Answer) => void, isLast: (answer: Answer) => boolean): void {
       // Replacing a busy Worker is faster than waiting for its obsolete result.
-      if (isBusy) leave();
+      if (isBusy) terminate();
       worker ??= createWorker();
       isBusy = true;
       worker.onmessage = ({ data }: MessageEvent<Answer>) => {
@@ -56,10 +56,10 @@ export function createLatestOnlyWorker<Question, Answer>(createWorker: () => Wor
       worker.postMessage(request);
     },
     /** Cancels the request in progress. An idle Worker is retained for reuse. */
-    drop(): void {
-      if (isBusy) leave();
+    cancel(): void {
+      if (isBusy) terminate();
     },
-    leave,
+    terminate,
   };
 }
 

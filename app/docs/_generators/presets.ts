@@ -21,7 +21,7 @@ export function comparisonTable(): string {
       ...questions.map(({ answerOf }) => escapeMarkdown(answerOf(preset))),
       measuredOf(preset.name) === undefined ? "Documented" : "Measured",
     ]);
-  return table(["System", ...questions.map(({ ask }) => ask), "Evidence"], rows);
+  return table(["System", ...questions.map(({ title }) => title), "Evidence"], rows);
 }
 
 /** The complete Markdown page of one system. */

@@ -16,9 +16,9 @@ export function ActText({
 }: {
   readonly sentences: readonly Sentence[];
   readonly lang: string;
-  /** The `ask` of the phrase whose menu is open. */
+  /** The `title` of the phrase whose menu is open. */
   readonly open: string | null;
-  readonly setOpen: (ask: string | null) => void;
+  readonly setOpen: (title: string | null) => void;
   readonly onChange: (act: Act, typing?: string) => void;
 }) {
   return sentences.map((sentence, i) => (
@@ -35,7 +35,7 @@ function Paragraph({
   onChange,
 }: Omit<Parameters<typeof ActText>[0], "sentences"> & { readonly sentence: Sentence }) {
   const id = useId();
-  const opened = sentence.find((part): part is Phrase => typeof part !== "string" && part.ask === open);
+  const opened = sentence.find((part): part is Phrase => typeof part !== "string" && part.title === open);
   return (
     <>
       <p className="mb-5.5">
@@ -44,19 +44,19 @@ function Paragraph({
             part.slice(i === 0 ? 0 : leadingPunctuationOf(part).length)
           ) : (
             <PhraseButton
-              key={part.ask}
-              words={[part.words]}
-              lang={part.isOwn === true ? lang : undefined}
-              stop={leadingPunctuationOf(sentence[i + 1])}
+              key={part.title}
+              labels={[part.text]}
+              lang={part.isAuthored === true ? lang : undefined}
+              punctuation={leadingPunctuationOf(sentence[i + 1])}
               isOpen={part === opened}
               menu={id}
-              onOpen={() => setOpen(part === opened ? null : part.ask)}
+              onOpen={() => setOpen(part === opened ? null : part.title)}
             />
           ),
         )}
       </p>
       {opened !== undefined && (
-        <PhraseMenuFrame key={opened.ask} id={id} ask={opened.ask} onClose={() => setOpen(null)}>
+        <PhraseMenuFrame key={opened.title} id={id} title={opened.title} onClose={() => setOpen(null)}>
           <Controls
             controls={opened.controls}
             lang={lang}
@@ -102,12 +102,12 @@ function MenuControl({ control, lang, onChange, onDone }: ControlProps) {
       return <TextControl control={control} lang={lang} onChange={onChange} />;
     case "number":
       return <NumberControl control={control} onChange={onChange} />;
-    case "deeds":
-      if (control.deeds.length === 0) return null;
+    case "buttons":
+      if (control.buttons.length === 0) return null;
       return (
         <div className="flex flex-wrap gap-x-4 gap-y-1 px-3 py-1.5 lg:px-4">
           {control.label !== undefined && <p className="w-full text-note text-muted">{control.label}</p>}
-          {control.deeds.map(({ text, act }) => (
+          {control.buttons.map(({ text, act }) => (
             <button
               key={text}
               type="button"
@@ -168,7 +168,7 @@ function Options({ control: { label, options }, onChange }: PropsOf<"one">) {
 }
 
 function TextControl({ control, lang, onChange }: PropsOf<"text"> & { readonly lang: string }) {
-  const { label, value, most: max, mayBeEmpty, note, change } = control;
+  const { label, value, maxLength: max, mayBeEmpty, note, change } = control;
   return (
     <div className="px-3 py-1.5 lg:px-4">
       <GrowingField

@@ -106,7 +106,7 @@ export function AddAct({
 }) {
   const bundled = importableActs().map((lesson) => ({ ...lesson, lang: "en" }));
   const own = listStoredLessons()
-    .filter((kept) => kept.id !== without && !isUnparsed(kept))
+    .filter((stored) => stored.id !== without && !isUnparsed(stored))
     .map(({ id, lesson }) => ({ ...lesson, id, lang: languageOf(lesson) ?? "en" }));
   return (
     <div className="text-words tracking-normal text-text">

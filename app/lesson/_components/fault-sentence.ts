@@ -18,7 +18,7 @@ export function faultSentence(act: Act): Sentence {
   const { break: lines } = act;
   if (lines.length === 0)
     return [
-      { ask: "What breaks?", words: "Nothing", controls: [{ kind: "deeds", deeds: next(act, 0) }] },
+      { title: "What breaks?", text: "Nothing", controls: [{ kind: "buttons", buttons: next(act, 0) }] },
       " breaks.",
     ];
   const parts = lines.flatMap((line, i): Sentence => {
@@ -74,18 +74,18 @@ function faultPhrase(act: Act, at: number): Phrase {
     {
       kind: "more",
       label: "Add a step after this one",
-      controls: [{ kind: "deeds", deeds: next(act, at + 1) }],
+      controls: [{ kind: "buttons", buttons: next(act, at + 1) }],
     },
     {
-      kind: "deeds",
-      deeds: [
+      kind: "buttons",
+      buttons: [
         { text: "Remove this step", act: customiseAct(act, { break: act.break.filter((_, i) => i !== at) }) },
       ],
     },
   ];
   return {
-    ask: `What happens in step ${at + 1}?`,
-    words: `${happens}${line.byHand === undefined ? "" : " by hand"}${delayText}`,
+    title: `What happens in step ${at + 1}?`,
+    text: `${happens}${line.byHand === undefined ? "" : " by hand"}${delayText}`,
     controls,
   };
 }

@@ -41,19 +41,19 @@ export function LessonEditor({
 }: {
   readonly opened: StoredLessonDraft & RepairedLesson;
   /** `somebody`: it came in a link or a file, so a summary of it is shown first. */
-  readonly from: "somebody" | "here";
+  readonly from: "shared" | "local";
 }) {
-  const [draft, dispatch] = useReducer(lessonDraftReducer, { ...opened, at: 0, before: [], typing: null });
+  const [draft, dispatch] = useReducer(lessonDraftReducer, { ...opened, at: 0, undoStack: [], typing: null });
   const hasLesson = !isUnparsed(draft);
   const [chosenView, setView] = useState<View>(hasLesson ? "act" : "file");
   const view = hasLesson ? chosenView : "file";
   const [open, setOpen] = useState<string | null>(null);
   const [isRehearsing, setRehearsing] = useState(false);
-  const { lesson, source, invalidSource, at, problems, before } = draft;
+  const { lesson, source, invalidSource, at, problems, undoStack } = draft;
   const lang = languageOf(lesson) ?? "en";
   const act = must(lesson.acts[at], "an act is looked at");
   const trial = useTrial(lesson, at, hasLesson);
-  const isChanged = before.length > 0;
+  const isChanged = undoStack.length > 0;
   const { id, hasFailed, isCopy, save } = useAutosave(opened, draft);
   const { isBusy, create, problem, keyField } = useCreateLab();
 
@@ -61,7 +61,7 @@ export function LessonEditor({
   const saveFile = () => download(`${fileNameOf(lesson.name)}.yaml`, fileText(), "application/yaml");
   function change(next: LessonChange): void {
     // An edit cannot be written into unreadable YAML, so it would be lost once the YAML is fixed.
-    if (invalidSource !== undefined && next.do !== "look" && next.do !== "undo") setView("file");
+    if (invalidSource !== undefined && next.do !== "select" && next.do !== "undo") setView("file");
     else dispatch(next);
   }
   function link(): Promise<string> {
@@ -132,7 +132,7 @@ export function LessonEditor({
             />
           )}
         </header>
-        {from === "somebody" && hasLesson && !isChanged && (
+        {from === "shared" && hasLesson && !isChanged && (
           <p className="mt-4 text-words text-muted">
             Opened from a link or file: {lesson.acts.length === 1 ? "1 act" : `${lesson.acts.length} acts`},{" "}
             {lesson.minutes} minutes. You can review and edit it before you start it with your class.
@@ -160,7 +160,7 @@ export function LessonEditor({
               isAdding={view === "add"}
               onChoose={(next) => {
                 setView("act");
-                changeAndCloseMenu({ do: "look", at: next });
+                changeAndCloseMenu({ do: "select", at: next });
               }}
               onAdd={() => setView(view === "add" ? "act" : "add")}
             />

@@ -18,7 +18,7 @@ import { LessonEditor } from "./lesson-editor";
 
 type LoadedLesson = {
   readonly opened: StoredLessonDraft & RepairedLesson;
-  readonly from: "somebody" | "here";
+  readonly from: "shared" | "local";
 };
 
 /** Entry point of the lesson editor. The page is static, so the lesson is read from the URL in the browser. */
@@ -51,9 +51,9 @@ export function LessonEntry() {
 }
 
 const blank: Lesson = { name: "My lesson", minutes: newAct.minutes, acts: [newAct] };
-const openLocal = (kept: StoredLessonDraft): LoadedLesson => ({
-  opened: { ...kept, problems: problemsIn(kept) },
-  from: "here",
+const openLocal = (stored: StoredLessonDraft): LoadedLesson => ({
+  opened: { ...stored, problems: problemsIn(stored) },
+  from: "local",
 });
 
 /** The lesson in the fragment, else a stored one (`?kept=`), else a bundled one (`?from=`), else a blank one. */
@@ -64,21 +64,19 @@ async function lessonFromUrl(): Promise<Result<LoadedLesson, string>> {
     if (!read.ok) return read;
     // Copy link leaves the link in the address bar. Reloading it must resume the draft, not duplicate it.
     const { lesson, source, invalidSource } = read.value;
-    const same = listStoredLessons().find((kept) =>
+    const same = listStoredLessons().find((stored) =>
       source === undefined
-        ? lessonToYaml(kept.lesson) === lessonToYaml(lesson)
-        : (invalidSource ?? source) === (kept.invalidSource ?? kept.source),
+        ? lessonToYaml(stored.lesson) === lessonToYaml(lesson)
+        : (invalidSource ?? source) === (stored.invalidSource ?? stored.source),
     );
     return ok(
-      same === undefined
-        ? { opened: { ...newDraftRef(), ...read.value }, from: "somebody" }
-        : openLocal(same),
+      same === undefined ? { opened: { ...newDraftRef(), ...read.value }, from: "shared" } : openLocal(same),
     );
   }
   const params = new URLSearchParams(trimLink(location.search));
-  const [kept, name] = [params.get("kept"), params.get("from")];
-  if (kept !== null) {
-    const found = listStoredLessons().find((each) => each.id === kept);
+  const [stored, name] = [params.get("kept"), params.get("from")];
+  if (stored !== null) {
+    const found = listStoredLessons().find((each) => each.id === stored);
     return found === undefined
       ? {
           ok: false,

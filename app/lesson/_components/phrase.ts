@@ -29,14 +29,14 @@ export type Option = { readonly text: string; readonly isOn: boolean } & (
   | { readonly act: null; readonly why: string }
 );
 
-/** An input in a phrase's menu. `one` is a radio group; `most` is a text's maximum length. */
+/** An input in a phrase's menu. `one` is a radio group; `maxLength` is a text's maximum length. */
 export type Control =
   | { readonly kind: "one"; readonly label: string; readonly options: readonly Option[] }
   | {
       readonly kind: "text";
       readonly label: string;
       readonly value: string;
-      readonly most: number;
+      readonly maxLength: number;
       readonly mayBeEmpty?: boolean;
       /** Simulation result shown beside the label. */
       readonly note?: string | undefined;
@@ -47,14 +47,14 @@ export type Control =
       readonly label: string;
       readonly unit: string;
       readonly value: number;
-      readonly range: readonly [least: number, most: number];
+      readonly range: readonly [min: number, max: number];
       readonly change: (value: number) => Act;
     }
   /** Buttons that apply a change and close the menu. */
   | {
-      readonly kind: "deeds";
+      readonly kind: "buttons";
       readonly label?: string;
-      readonly deeds: readonly { readonly text: string; readonly act: Act }[];
+      readonly buttons: readonly { readonly text: string; readonly act: Act }[];
     }
   /** A collapsed group of rarely used controls. */
   | { readonly kind: "more"; readonly label: string; readonly controls: readonly Control[] };
@@ -62,10 +62,10 @@ export type Control =
 /** An editable part of a sentence. */
 export type Phrase = {
   /** The menu's title. Unique within the act, so it also identifies the phrase. */
-  readonly ask: string;
-  readonly words: string;
+  readonly title: string;
+  readonly text: string;
   /** The text is written by the author, in the lesson's language. */
-  readonly isOwn?: boolean;
+  readonly isAuthored?: boolean;
   readonly controls: readonly Control[];
 };
 

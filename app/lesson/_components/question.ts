@@ -31,14 +31,14 @@ export function questionSentence(act: Act, runs: Runs): Sentence {
   const phrase: Phrase =
     predict === null
       ? {
-          ask: "What do you ask?",
-          words: "nothing",
-          controls: [{ kind: "deeds", deeds: questionsAbout(act) }],
+          title: "What do you ask?",
+          text: "nothing",
+          controls: [{ kind: "buttons", buttons: questionsAbout(act) }],
         }
       : {
-          ask: "What do you ask?",
-          words: predict.ask,
-          isOwn: true,
+          title: "What do you ask?",
+          text: predict.ask,
+          isAuthored: true,
           controls: controlsOf(act, predict, runs),
         };
   return ["You ask: ", phrase];
@@ -64,7 +64,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
       kind: "text",
       label: "Question",
       value: predict.ask,
-      most: maxTextChars,
+      maxLength: maxTextChars,
       change: (ask) => withPrediction({ ask }),
     },
     ...answers.map((answer, i): Control => {
@@ -73,7 +73,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
         kind: "text",
         label: `Answer ${"ABCD"[i]}`,
         value: answer,
-        most: maxTitleChars,
+        maxLength: maxTitleChars,
         note:
           runs.length === 0
             ? undefined
@@ -84,8 +84,8 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
       };
     }),
     {
-      kind: "deeds",
-      deeds: [
+      kind: "buttons",
+      buttons: [
         ...(answers.length < maxAnswers
           ? [{ text: "Add an answer", act: withAnswers([...answers, "Something else"]) }]
           : []),
@@ -102,7 +102,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
         kind: "text",
         label: `Not “${answer}”, because`,
         value: whyNot[i] ?? "",
-        most: maxTitleChars,
+        maxLength: maxTitleChars,
         mayBeEmpty: true,
         change: (text) =>
           withPrediction({ whyNot: answers.map((_, n) => (n === i ? text : (whyNot[n] ?? ""))) }),
@@ -126,7 +126,7 @@ function controlsOf(act: Act, predict: Prediction, runs: Runs): readonly Control
     {
       kind: "more",
       label: "Ask about something else",
-      controls: [{ kind: "deeds", deeds: questionsAbout(act) }],
+      controls: [{ kind: "buttons", buttons: questionsAbout(act) }],
     },
   ];
 }

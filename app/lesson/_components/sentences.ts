@@ -26,8 +26,8 @@ const commonCityCounts = [2, 3, 4, 5, 6, 8, 12];
 
 function systemSentence(act: Act): Sentence {
   const system: Phrase = {
-    ask: "Which system?",
-    words: actSystemLabel(act.cluster),
+    title: "Which system?",
+    text: actSystemLabel(act.cluster),
     controls: groupsBy(whoWrites).map(({ label, presets }) => ({
       kind: "one",
       label,
@@ -44,20 +44,20 @@ function systemSentence(act: Act): Sentence {
     })),
   };
   if (act.cluster.preset === "single") return ["One city stores all the data: ", system, "."];
-  const least = minSitesFor(act.cluster) ?? 1;
+  const min = minSitesFor(act.cluster) ?? 1;
   const cityCountLabel = (count: number | undefined) =>
     count === undefined ? "everybody" : `${numbers[count] ?? count} cities`;
   const cities: Phrase = {
-    ask: "How many cities store the data?",
-    words: capitalise(cityCountLabel(act.cities)),
+    title: "How many cities store the data?",
+    text: capitalise(cityCountLabel(act.cities)),
     controls: [
       {
         kind: "one",
         label: "The rest of the class are clients",
         options: [undefined, ...new Set([...commonCityCounts, act.cities ?? 2])].map((count): Option => {
           const option = { text: capitalise(cityCountLabel(count)), isOn: count === act.cities };
-          return (count ?? least) < least
-            ? { ...option, act: null, why: `This system needs at least ${least}.` }
+          return (count ?? min) < min
+            ? { ...option, act: null, why: `This system needs at least ${min}.` }
             : { ...option, act: customiseAct(act, { cities: count }) };
         }),
       },
@@ -79,8 +79,8 @@ const routingLabels = { route: "Wherever the application routes them", site: "In
 function taskSentence(act: Act): Sentence {
   const { task } = act;
   const action: Phrase = {
-    ask: "What does everybody do?",
-    words: tasks[task.do],
+    title: "What does everybody do?",
+    text: tasks[task.do],
     controls: [
       {
         kind: "one",
@@ -107,15 +107,15 @@ function taskSentence(act: Act): Sentence {
   };
   if (task.do === "none") return ["Everybody ", action, "."];
   const ask: Phrase = {
-    ask: "What is the prompt?",
-    words: task.ask === "" ? "add a prompt" : task.ask,
-    isOwn: true,
+    title: "What is the prompt?",
+    text: task.ask === "" ? "add a prompt" : task.ask,
+    isAuthored: true,
     controls: [
       {
         kind: "text",
         label: "Prompt on students’ phones",
         value: task.ask,
-        most: maxTextChars,
+        maxLength: maxTextChars,
         mayBeEmpty: true,
         change: (text) => ({ ...act, task: { ...task, ask: text } }),
       },
@@ -133,14 +133,14 @@ const speakerNoteLabels = {
 
 function sayPhrase(act: Act): Phrase {
   return {
-    ask: "What do you say?",
-    words: `“${act.say.break}”`,
-    isOwn: true,
+    title: "What do you say?",
+    text: `“${act.say.break}”`,
+    isAuthored: true,
     controls: (["predict", "break", "see", "explain"] as const).map((step) => ({
       kind: "text",
       label: speakerNoteLabels[step],
       value: act.say[step],
-      most: maxTextChars,
+      maxLength: maxTextChars,
       change: (text) => ({ ...act, say: { ...act.say, [step]: text } }),
     })),
   };
@@ -154,8 +154,8 @@ const results: Readonly<Record<Act["result"], string>> = {
 
 function endSentences(act: Act): readonly Sentence[] {
   const pause: Phrase = {
-    ask: "How long does the class watch?",
-    words: `${act.seeMs / 1000} s`,
+    title: "How long does the class watch?",
+    text: `${act.seeMs / 1000} s`,
     controls: [
       {
         kind: "number",
@@ -172,8 +172,8 @@ function endSentences(act: Act): readonly Sentence[] {
     [false, "the faults remain"],
   ] as const;
   const heal: Phrase = {
-    ask: "Are the faults healed?",
-    words: heals.find(([value]) => value === act.heal)?.[1] ?? "",
+    title: "Are the faults healed?",
+    text: heals.find(([value]) => value === act.heal)?.[1] ?? "",
     controls: [
       {
         kind: "one",
@@ -187,8 +187,8 @@ function endSentences(act: Act): readonly Sentence[] {
     ],
   };
   const result: Phrase = {
-    ask: "What does the projector show?",
-    words: results[act.result],
+    title: "What does the projector show?",
+    text: results[act.result],
     controls: [
       {
         kind: "one",
@@ -202,8 +202,8 @@ function endSentences(act: Act): readonly Sentence[] {
     ],
   };
   const minutes: Phrase = {
-    ask: "How long does the act take?",
-    words: `${act.minutes} minutes`,
+    title: "How long does the act take?",
+    text: `${act.minutes} minutes`,
     controls: [
       {
         kind: "number",
@@ -216,15 +216,15 @@ function endSentences(act: Act): readonly Sentence[] {
     ],
   };
   const title: Phrase = {
-    ask: "What is the act called?",
-    words: act.title,
-    isOwn: true,
+    title: "What is the act called?",
+    text: act.title,
+    isAuthored: true,
     controls: [
       {
         kind: "text",
         label: "Name of the act",
         value: act.title,
-        most: maxTitleChars,
+        maxLength: maxTitleChars,
         change: (text) => ({ ...act, title: text }),
       },
     ],

@@ -13,9 +13,9 @@ export function takeawaySentence(act: Act): Sentence {
   // Both fields are required, so typing the first fills the other with the teacher's own words.
   const current = takeaway ?? { term: act.title, text: act.say.explain };
   const choices = (label: string, terms: readonly Term[]): Control => ({
-    kind: "deeds",
+    kind: "buttons",
     label,
-    deeds: terms.map(({ name, definition }) => ({
+    buttons: terms.map(({ name, definition }) => ({
       text: name,
       act: { ...act, takeaway: { term: name, text: definition } },
     })),
@@ -25,7 +25,7 @@ export function takeawaySentence(act: Act): Sentence {
       kind: "text",
       label: "Concept",
       value: takeaway?.term ?? "",
-      most: maxTitleChars,
+      maxLength: maxTitleChars,
       change: (term) => ({ ...act, takeaway: { ...current, term } }),
     },
     choices("Suggestions from the glossary", suggestionsFor(act)),
@@ -33,7 +33,7 @@ export function takeawaySentence(act: Act): Sentence {
       kind: "text",
       label: "One-sentence definition",
       value: takeaway?.text ?? "",
-      most: maxTextChars,
+      maxLength: maxTextChars,
       change: (text) => ({ ...act, takeaway: { ...current, text } }),
     },
     {
@@ -41,14 +41,14 @@ export function takeawaySentence(act: Act): Sentence {
       label: "All glossary terms",
       controls: glossarySections.map(({ title, terms }) => choices(title, terms)),
     },
-    { kind: "deeds", deeds: takeaway ? [{ text: "Remove the takeaway", act: withoutTakeaway }] : [] },
+    { kind: "buttons", buttons: takeaway ? [{ text: "Remove the takeaway", act: withoutTakeaway }] : [] },
   ];
   return [
     "The takeaway: ",
     {
-      ask: "What is the takeaway?",
-      words: takeaway?.term ?? "add a concept",
-      isOwn: takeaway !== undefined,
+      title: "What is the takeaway?",
+      text: takeaway?.term ?? "add a concept",
+      isAuthored: takeaway !== undefined,
       controls,
     },
   ];

@@ -34,7 +34,7 @@ export function TrialPanel({
   /** Action buttons for the lesson. */
   readonly children: ReactNode;
 }) {
-  const facts = useMemo(() => (shown === null ? null : mapModelOf([], shown.picture)), [shown]);
+  const facts = useMemo(() => (shown === null ? null : mapModelOf([], shown.snapshot)), [shown]);
   return (
     <aside
       aria-label="Simulation results"
@@ -118,7 +118,7 @@ function RunSummary({
             className="font-strong underline underline-offset-4"
             onClick={() => onChange(advice.act)}
           >
-            {advice.cure}
+            {advice.fixLabel}
           </button>
         </p>
       )}
@@ -209,7 +209,7 @@ function FailedExpectations({ runs }: { readonly runs: Runs }) {
   );
 }
 
-type Advice = { readonly why: string; readonly cure: string; readonly act: Act };
+type Advice = { readonly why: string; readonly fixLabel: string; readonly act: Act };
 
 /**
  * Suggests a fix if a question about lost writes shows no loss in at least half the runs; otherwise null. An
@@ -232,7 +232,7 @@ export function adviceFor(act: Act, seen: number): Advice | null {
       seen === 0
         ? "Every write is replicated before the crash."
         : `Only ${seen} of ${runsPerTrial} runs lose a write.`,
-    cure: "Cut off the primary first",
+    fixLabel: "Cut off the primary first",
     act: customiseAct(act, { break: [...lines.slice(0, at), partition, ...lines.slice(at)] as Act["break"] }),
   };
 }

@@ -36,7 +36,7 @@ export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial 
   const isCached = trials.get(cacheKey)?.runs.length === runsPerTrial;
   useEffect(
     () => () => {
-      for (const worker of poolRef.current ?? []) worker.leave();
+      for (const worker of poolRef.current ?? []) worker.terminate();
       poolRef.current = null;
     },
     [],
@@ -56,7 +56,7 @@ export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial 
           (seed) => seed % pool.length === n,
         );
         let left = seeds.length;
-        worker.ask({ lesson, at, students: botsFor(act), seeds, isShown: n === 0 }, onAnswer, (answer) => {
+        worker.send({ lesson, at, students: botsFor(act), seeds, isShown: n === 0 }, onAnswer, (answer) => {
           if ("runs" in answer) left -= answer.runs.length;
           return left === 0 || "problem" in answer;
         });
@@ -96,10 +96,10 @@ function cacheKeyOf({
   heal,
   expect,
 }: Act): string {
-  const { do: deed, by } = task;
+  const { do: action, by } = task;
   return canonicalJson(
     JSON.parse(
-      JSON.stringify({ cluster, cities, leader, deed, by, runs, traffic, lines, seeMs, heal, expect }),
+      JSON.stringify({ cluster, cities, leader, action, by, runs, traffic, lines, seeMs, heal, expect }),
     ) as Json,
   );
 }

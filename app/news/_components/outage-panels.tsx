@@ -121,7 +121,7 @@ export function Question({
 /** The original incident, or the same faults with the fix applied. */
 export type OutageVariant = "incident" | "cure";
 /** A summary of each run's measured result. */
-export type OutageResults = { readonly [part in OutageVariant]?: string };
+export type OutageResults = { readonly [variant in OutageVariant]?: string };
 
 const button = "min-h-[2.9em] rounded-[0.9em] px-[1em] font-strong";
 const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline hover:bg-sunken`;
@@ -130,22 +130,22 @@ const plain = `${button} bg-surface inset-ring-[1.5px] inset-ring-outline hover:
 export function Outcome({
   outage,
   answer,
-  told,
-  part,
+  results,
+  variant,
   onPlay,
   onWhatIf,
   onChange,
 }: {
   readonly outage: Outage;
   readonly answer: number | null;
-  readonly told: OutageResults;
-  readonly part: OutageVariant;
-  readonly onPlay: (part: OutageVariant) => void;
+  readonly results: OutageResults;
+  readonly variant: OutageVariant;
+  readonly onPlay: (variant: OutageVariant) => void;
   readonly onWhatIf: () => void;
   readonly onChange: () => void;
 }) {
   const { question, who, facts, cameTo, simplified, cure } = outage;
-  const isCure = part === "cure";
+  const isCure = variant === "cure";
   return (
     <div aria-live="polite">
       <h2 className="pb-[0.55em] font-strong text-[1.28em] leading-[1.2] tracking-[-0.035em] text-balance">
@@ -164,8 +164,8 @@ export function Outcome({
             <WithTerms text={cameTo.says} />
           </ResultRow>
         )}
-        <ResultRow where={isCure ? "Without the fix" : "In this simulation"}>{told.incident}</ResultRow>
-        {isCure && <ResultRow where="With the fix">{told.cure ?? "Running…"}</ResultRow>}
+        <ResultRow where={isCure ? "Without the fix" : "In this simulation"}>{results.incident}</ResultRow>
+        {isCure && <ResultRow where="With the fix">{results.cure ?? "Running…"}</ResultRow>}
       </dl>
       {!isCure && (
         <p className="pt-[0.8em] text-[0.83em] text-muted">

@@ -31,8 +31,8 @@ const WhatIf = lazyComponent(
 const widePadding = { top: 4, right: 3, bottom: 4, left: 3 };
 const phonePadding = { top: 1.5, right: 2, bottom: 2.5, left: 2 };
 
-const scriptOf = (outage: Outage, part: OutageVariant) =>
-  (part === "incident" ? outage.incident : outage.cure.scenario) as Script;
+const scriptOf = (outage: Outage, variant: OutageVariant) =>
+  (variant === "incident" ? outage.incident : outage.cure.scenario) as Script;
 
 /**
  * Maps simulation time to the real incident's UTC time. Null if the sources give no time, or before the first they
@@ -48,11 +48,11 @@ function incidentClockAt({ clock, who }: Outage, atMs: number) {
 /** The page of one real outage: the facts, a prediction question, the simulation and the fix. */
 export function OutageStory({ id }: { readonly id: string }) {
   const outage = must(outageNamed(id), "an outage of this name");
-  const [desk, setDesk] = useState<SoloClient | null>(null);
-  const [told, setResults] = useState<OutageResults>({});
+  const [client, setDesk] = useState<SoloClient | null>(null);
+  const [results, setResults] = useState<OutageResults>({});
   useEffect(() => {
     const opened = openSoloClient({ scenario: scriptOf(outage, "incident"), atMs: 0 });
-    opened.do({ do: "rest", atMs: outage.question.byMs });
+    opened.do({ do: "pause-at", atMs: outage.question.byMs });
     const remove = installSoloScript(opened);
     setDesk(opened);
     return () => {
@@ -62,11 +62,11 @@ export function OutageStory({ id }: { readonly id: string }) {
   }, [outage]);
   return (
     <main className="grid min-h-page bg-canvas text-[clamp(1rem,1.318vw,1.75rem)] lg:h-page lg:grid-cols-[34em_minmax(0,1fr)] lg:grid-rows-[auto_minmax(0,1fr)_auto]">
-      <OutageHeader outage={outage} isShort={told.incident !== undefined} />
-      {desk === null ? (
+      <OutageHeader outage={outage} isShort={results.incident !== undefined} />
+      {client === null ? (
         <div className="max-lg:h-[38dvh] lg:row-span-2" />
       ) : (
-        <Stage outage={outage} desk={desk} told={told} onResults={setResults} />
+        <Stage outage={outage} client={client} results={results} onResults={setResults} />
       )}
     </main>
   );
@@ -74,64 +74,64 @@ export function OutageStory({ id }: { readonly id: string }) {
 
 function Stage({
   outage,
-  desk,
-  told,
+  client,
+  results,
   onResults,
 }: {
   readonly outage: Outage;
-  readonly desk: SoloClient;
-  readonly told: OutageResults;
+  readonly client: SoloClient;
+  readonly results: OutageResults;
   readonly onResults: Dispatch<SetStateAction<OutageResults>>;
 }) {
-  const view = useStore(desk.store);
-  const workerError = useStore(desk.workerError);
+  const view = useStore(client.store);
+  const workerError = useStore(client.workerError);
   const isWide = useWide();
-  const [part, setPart] = useState<OutageVariant>("incident");
+  const [variant, setVariant] = useState<OutageVariant>("incident");
   const [answer, setAnswer] = useState<number | null>(null);
   const [sandbox, setSandbox] = useState<SharedMoment | null>(null);
   const [whatIfScript, setWhatIfScript] = useState<Script | null>(null);
-  const script = scriptOf(outage, part);
+  const script = scriptOf(outage, variant);
   const state = view?.state ?? null;
   const atMs = state?.atMs ?? 0;
   const isScriptLoaded = state?.name === script.name;
   const isOver = isScriptLoaded && atMs >= script.durationMs;
-  const isPastQuestion = part === "cure" || atMs >= outage.question.byMs;
-  const snapshot = state?.picture ?? null;
+  const isPastQuestion = variant === "cure" || atMs >= outage.question.byMs;
+  const snapshot = state?.snapshot ?? null;
   const facts = useMemo(() => mapModelOf([], snapshot), [snapshot]);
 
   // Playback pauses twice: at the question until it is answered, then at the end of the scenario.
   useEffect(() => {
-    if (isPastQuestion && isScriptLoaded) desk.do({ do: "rest", atMs: script.durationMs });
-  }, [desk, isPastQuestion, isScriptLoaded, script]);
+    if (isPastQuestion && isScriptLoaded) client.do({ do: "pause-at", atMs: script.durationMs });
+  }, [client, isPastQuestion, isScriptLoaded, script]);
   useEffect(() => {
     if (!isOver) return;
     let isCurrent = true;
-    void desk.report().then((report) => {
-      if (isCurrent) onResults((old) => ({ ...old, [part]: outage.measured(report) }));
+    void client.report().then((report) => {
+      if (isCurrent) onResults((old) => ({ ...old, [variant]: outage.measured(report) }));
     });
     return () => {
       isCurrent = false;
     };
-  }, [desk, outage, part, isOver, onResults]);
+  }, [client, outage, variant, isOver, onResults]);
 
   function play(next: OutageVariant): void {
-    setPart(next);
-    desk.do({ do: "open", scenario: scriptOf(outage, next), atMs: 0 });
+    setVariant(next);
+    client.do({ do: "open", scenario: scriptOf(outage, next), atMs: 0 });
   }
   function choose(index: number): void {
     setAnswer(index);
-    desk.do({ do: "rest", atMs: script.durationMs });
-    desk.do({ do: "play", speed: state?.speed ?? 1 });
+    client.do({ do: "pause-at", atMs: script.durationMs });
+    client.do({ do: "play", speed: state?.speed ?? 1 });
   }
   async function openSandbox(): Promise<void> {
-    desk.do({ do: "pause" });
-    setSandbox({ scenario: await desk.scenario(), atMs: Math.min(atMs, script.durationMs) });
+    client.do({ do: "pause" });
+    setSandbox({ scenario: await client.scenario(), atMs: Math.min(atMs, script.durationMs) });
   }
 
   if (sandbox !== null) {
     return (
       <div className="fixed inset-0 z-30 overflow-auto bg-canvas text-base [--nav-height:0px]">
-        <SoloPage place={sandbox} isEmbedded={false} onBack={() => setSandbox(null)} />
+        <SoloPage moment={sandbox} isEmbedded={false} onBack={() => setSandbox(null)} />
       </div>
     );
   }
@@ -140,7 +140,7 @@ function Stage({
       <div className="fixed inset-0 z-30 overflow-auto bg-canvas text-base [--nav-height:0px]">
         <WhatIf
           scenario={whatIfScript}
-          mine={snapshot?.preset ?? null}
+          baselinePreset={snapshot?.preset ?? null}
           nameOf={cityName}
           onOpen={(scenario) => {
             setWhatIfScript(null);
@@ -151,7 +151,7 @@ function Stage({
       </div>
     );
   }
-  const hasResult = told.incident !== undefined;
+  const hasResult = results.incident !== undefined;
   return (
     <>
       <div className="relative min-h-0 max-lg:h-[38dvh] lg:col-start-2 lg:row-span-2 lg:row-start-1">
@@ -162,7 +162,7 @@ function Stage({
         ) : (
           <WorldMap {...facts} margins={isWide ? widePadding : phonePadding} mark={0.8} />
         )}
-        {state !== null && <OutageCard outage={state.picture.outage} atMs={state.atMs} />}
+        {state !== null && <OutageCard outage={state.snapshot.outage} atMs={state.atMs} />}
       </div>
       <section
         aria-label={hasResult ? "Outcome" : "Prediction"}
@@ -172,8 +172,8 @@ function Stage({
           <Outcome
             outage={outage}
             answer={answer}
-            told={told}
-            part={part}
+            results={results}
+            variant={variant}
             onPlay={play}
             onWhatIf={() => setWhatIfScript(outage.incident as Script)}
             onChange={() => void openSandbox()}
@@ -191,13 +191,13 @@ function Stage({
       {state !== null && (
         <div className="text-base lg:col-span-2">
           <TimeBar
-            desk={desk}
+            client={client}
             nameOf={cityName}
             onWhy={null}
             lengthMs={script.durationMs}
             // Loss markers would give the answer away.
-            state={hasResult ? state : { ...state, mishaps: [] }}
-            then={part === "incident" ? incidentClockAt(outage, atMs) : null}
+            state={hasResult ? state : { ...state, lossMarkers: [] }}
+            incidentTime={variant === "incident" ? incidentClockAt(outage, atMs) : null}
             isRecorded
           />
         </div>

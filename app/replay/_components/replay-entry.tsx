@@ -10,7 +10,7 @@ import { trimLink } from "@/app/_shared/ui/trim-link";
 import type { Result } from "@/lib/kernel/result";
 import type { ApiError } from "@/lib/protocol/lab/wire";
 
-type Chosen = { readonly title: string; readonly tapes: readonly RecordingSource[] };
+type Chosen = { readonly title: string; readonly recordings: readonly RecordingSource[] };
 
 /** The replay page. Opens a dropped or selected file locally, without uploading it. */
 export function ReplayEntry() {
@@ -18,7 +18,7 @@ export function ReplayEntry() {
   function open(file: File | undefined): void {
     if (file === undefined) return;
     const read = () => Promise.resolve({ ok: true, value: file } as const);
-    setChosen({ title: file.name, tapes: [{ name: file.name, read }] });
+    setChosen({ title: file.name, recordings: [{ name: file.name, read }] });
   }
   const drop = {
     onDragOver: (event: DragEvent) => event.preventDefault(),
@@ -58,9 +58,9 @@ export function ReplayEntry() {
 }
 
 /** Two sample acts with eight sites, for visitors who have no recording. */
-const sampleClass: { readonly title: string; readonly tapes: readonly RecordingSource[] } = {
+const sampleClass: { readonly title: string; readonly recordings: readonly RecordingSource[] } = {
   title: "A class of eight",
-  tapes: [
+  recordings: [
     { name: "The primary crashes", read: () => read(new URL("./leader-dies.jsonl.gz", import.meta.url)) },
     { name: "A network partition", read: () => read(new URL("./room-splits.jsonl.gz", import.meta.url)) },
   ],
@@ -76,7 +76,7 @@ async function read(url: URL): Promise<Result<Blob, string>> {
 type ClassRecordings = {
   readonly title: string;
   readonly lang?: string | undefined;
-  readonly tapes: readonly RecordingSource[];
+  readonly recordings: readonly RecordingSource[];
 };
 
 /** Replays a recorded class act by act. The URL fragment holds the access token. */
@@ -87,7 +87,7 @@ export function ClassEntry({ code }: { readonly code: string }) {
     const token = trimLink(location.hash).slice(1).split("&")[0] ?? "";
     void readRecordings(code, token).then((read) => {
       if (!read.ok) return setFound(read.error);
-      const tapes = read.value.runs.map(
+      const recordings = read.value.runs.map(
         ({ name, pod }): RecordingSource => ({
           name,
           read: async () => {
@@ -96,7 +96,7 @@ export function ClassEntry({ code }: { readonly code: string }) {
           },
         }),
       );
-      setFound({ title: read.value.title, lang: read.value.lang, tapes });
+      setFound({ title: read.value.title, lang: read.value.lang, recordings });
     });
   }, [code]);
   if (found === null) {
@@ -107,7 +107,7 @@ export function ClassEntry({ code }: { readonly code: string }) {
     );
   }
   if ("message" in found) return <NotFound error={found} code={code} />;
-  if (found.tapes.length === 0) {
+  if (found.recordings.length === 0) {
     return (
       <MessagePage title="Nothing has been recorded yet">
         <p>Come back when the class has played its first act.</p>

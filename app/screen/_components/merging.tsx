@@ -50,7 +50,7 @@ export function Merging({
             </h1>
             {merge !== undefined && (
               <div className="min-h-0 flex-1">
-                <ForkAndJoin merge={merge} wrong={example?.wrong ?? null} isWall />
+                <ForkAndJoin merge={merge} wrong={example?.wrong ?? null} isProjector />
               </div>
             )}
           </>

@@ -12,7 +12,7 @@ import { trimLink } from "@/app/_shared/ui/trim-link";
 import type { SoloState } from "@/lib/solo/controller";
 import { firstRun } from "@/lib/solo/first-run";
 
-const Stories = lazyComponent(
+const ScenarioListPage = lazyComponent(
   async () => (await import("@/app/_shared/player/deferred-chunk")).ScenarioListPage,
   <SimulationLoading />,
 );
@@ -37,7 +37,7 @@ function parseQuery(search: string) {
 // Starts the simulator's Worker early: it loads while the page does.
 if (typeof window !== "undefined" && parseQuery(location.search).isRun) preloadSoloWorker();
 
-type Opened = { readonly place: SharedMoment } | { readonly problem: string };
+type Opened = { readonly moment: SharedMoment } | { readonly problem: string };
 
 const subscribeToNothing = () => () => {};
 
@@ -54,7 +54,7 @@ export function SoloEntry({ first }: { readonly first: SoloState | null }) {
   if (search === null) return <SimulationLoading />;
   const { scenario, lesson, act, isRun, isEmbedded } = parseQuery(search);
   if (lesson !== null) return <Rehearsal lesson={lesson} act={act} />;
-  if (!isRun) return <Stories />;
+  if (!isRun) return <ScenarioListPage />;
   return <RunLoader scenario={scenario} isEmbedded={isEmbedded} first={first} />;
 }
 
@@ -72,8 +72,10 @@ function RunLoader({
     if (!isFresh(scenario)) void loadRequestedRun(scenario).then(setOpened);
   }, [scenario]);
   if (opened === null) return <SimulationLoading />;
-  if ("place" in opened)
-    return <SoloPage place={opened.place} first={opened === fresh ? first : null} isEmbedded={isEmbedded} />;
+  if ("moment" in opened)
+    return (
+      <SoloPage moment={opened.moment} first={opened === fresh ? first : null} isEmbedded={isEmbedded} />
+    );
   return (
     <MessagePage title="This run cannot be opened">
       <p>{opened.problem}</p>
@@ -84,7 +86,7 @@ function RunLoader({
   );
 }
 
-const fresh: Opened = { place: { scenario: firstRun, atMs: 0 } };
+const fresh: Opened = { moment: { scenario: firstRun, atMs: 0 } };
 const hasSharedRun = () => isDataFragment(location.hash.slice(1));
 const isFresh = (name: string | null) => name === null && !hasSharedRun();
 
@@ -93,11 +95,11 @@ async function loadRequestedRun(name: string | null): Promise<Opened> {
   const { decodeRunLink, parseSharedMoment } = await import("@/app/_shared/player/deferred-chunk");
   if (name === null || hasSharedRun()) {
     const read = await decodeRunLink(location.hash.slice(1));
-    return read.ok ? { place: read.value } : { problem: read.error };
+    return read.ok ? { moment: read.value } : { problem: read.error };
   }
   const { findBundledScenario } = await import("@/lib/scenario/bundled/all");
   const found = findBundledScenario(name);
   if (found === undefined) return { problem: `There is no scenario called ${name.slice(0, 60)}.` };
   const read = parseSharedMoment(found.scenario, 0);
-  return read.ok ? { place: read.value } : { problem: read.error };
+  return read.ok ? { moment: read.value } : { problem: read.error };
 }

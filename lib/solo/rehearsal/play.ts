@@ -60,7 +60,7 @@ type ClassOptions = {
   /** The students' cities. Defaults to the first built-in ones. */
   readonly from?: readonly City[];
   /** Observes the act on every tick, from the prediction to the result. */
-  readonly look?: (state: LessonState, picture: () => PodSnapshot) => void;
+  readonly look?: (state: LessonState, snapshot: () => PodSnapshot) => void;
 };
 
 /** Deterministically simulates one act with a class of bots. `isBrief` runs only the checks that the act expects. */
@@ -152,15 +152,15 @@ function simulateAct(
     isRouted: act.task.by === "route",
     isHandsOn: offlineForMs(act) !== null,
   };
-  const picture = () => simulatedPodSnapshot(world, plan.value.sites, watch.read(), use);
+  const snapshot = () => simulatedPodSnapshot(world, plan.value.sites, watch.read(), use);
   world.schedule.runUntil(predictMs);
-  look?.(state, picture);
+  look?.(state, snapshot);
   room.begin(taskOf(act));
   dispatch({ type: "next", atMs: atMs(), here });
   while (state.run?.step !== "explain" && atMs() < maxDurationMs) {
     dispatch({ type: "tick", atMs: atMs(), progress: watch.progress() });
     world.schedule.runUntil(atMs() + tickMs);
-    look?.(state, picture);
+    look?.(state, snapshot);
   }
   world.schedule.runUntil(atMs() + explainMs);
   room.stop();
@@ -189,7 +189,7 @@ function planFor(name: string, { cluster, sites }: Formation, seed: number): Res
 
 function runCommand(world: World, room: SimClass, command: LessonCommand): void {
   if (command.do === "perform") world.perform(command.verb);
-  else if (command.do === "traffic") room.order(command.ratePerSec, command.keys);
+  else if (command.do === "traffic") room.startTraffic(command.ratePerSec, command.keys);
   else if (command.do === "heal") {
     const down = world.hosts.filter((host) => !host.isUp()).map(({ site }) => site);
     for (const verb of repairsOf({ faults: world.faults(), isWhole: false, down })) world.perform(verb);
@@ -225,7 +225,7 @@ function createWatch(world: World, plan: Plan): { progress: () => Progress; read
 type SimClass = {
   /** Starts every bot on the task, at about one operation a second. */
   readonly begin: (task: ActTask) => void;
-  readonly order: (ratePerSec: number, keys: readonly string[]) => void;
+  readonly startTraffic: (ratePerSec: number, keys: readonly string[]) => void;
   readonly stop: () => void;
 };
 
@@ -263,7 +263,7 @@ function createSimClass(world: World, { sites, customers }: Formation, seed: num
       for (const site of sites) student(site, true, task);
       for (const { site } of customers) student(site, false, task);
     },
-    order(ratePerSec, keys) {
+    startTraffic(ratePerSec, keys) {
       const random = randomStream(seed, "orders");
       const traffic = { mix: { put: 50, get: 50 }, keys };
       let turn = 0;

@@ -10,7 +10,7 @@ export type ActPreviewData = {
   readonly served: readonly number[];
   readonly downMs: number;
   /** The pod snapshot at the most severe moment. */
-  readonly picture: PodSnapshot;
+  readonly snapshot: PodSnapshot;
 };
 
 /** Simulates an act once for the lesson editor's preview. */
@@ -23,15 +23,15 @@ export function previewAct(
   if (!played.ok) return played;
   const { header, events, report } = played.value;
   const { replay } = createRecordedRun({ header: { ...header, config: report.config }, events });
-  const { pictures, result } = replay;
-  const worst = pictures.reduce(
-    (best, snapshot, i) => (severityOf(snapshot) > severityOf(pictures[best]) ? i : best),
+  const { snapshots, result } = replay;
+  const worst = snapshots.reduce(
+    (best, snapshot, i) => (severityOf(snapshot) > severityOf(snapshots[best]) ? i : best),
     0,
   );
   return ok({
     served: result.served,
     downMs: result.downMs,
-    picture: pictures[worst] as PodSnapshot,
+    snapshot: snapshots[worst] as PodSnapshot,
   });
 }
 

@@ -12,7 +12,7 @@ test("synchronous replication adds latency and loses nothing, while asynchronous
   const [asynchronous, synchronous] = [price("postgres-async"), price("postgres-sync")];
   expect(asynchronous?.lost).toBeGreaterThan(2);
   expect(synchronous?.lost).toBe(0);
-  expect(synchronous?.voteMs).toBeGreaterThan(1.5 * (asynchronous?.voteMs ?? 0));
+  expect(synchronous?.writeLatencyMs).toBeGreaterThan(1.5 * (asynchronous?.writeLatencyMs ?? 0));
   expect(synchronous?.downMs).toBeGreaterThan(asynchronous?.downMs ?? 0);
 });
 
@@ -22,7 +22,7 @@ test("a single server stays down after a crash, while active-active has no downt
 });
 
 test("clients follow a replica's redirect to the primary", () => {
-  expect(price("kafka")?.voteMs).toBeGreaterThan(price("postgres-async")?.voteMs ?? 0);
+  expect(price("kafka")?.writeLatencyMs).toBeGreaterThan(price("postgres-async")?.writeLatencyMs ?? 0);
 });
 
 test.each([
@@ -32,6 +32,8 @@ test.each([
 ])(
   "%s replicas reject writes, so the driver finds the primary and latency is at least that of %s",
   (preset, baseline) => {
-    expect(price(preset)?.voteMs).toBeGreaterThanOrEqual(price(baseline)?.voteMs ?? Number.NaN);
+    expect(price(preset)?.writeLatencyMs).toBeGreaterThanOrEqual(
+      price(baseline)?.writeLatencyMs ?? Number.NaN,
+    );
   },
 );

@@ -36,21 +36,21 @@ test("a replay shows the same primary, dead sites and lost writes as the live ru
   const run = createSoloRun(scenario, 15_000);
   const found = openOrThrow(exporters.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
-  const { pictures, everyMs, result, deeds, mishaps } = found.run.replay;
+  const { snapshots, everyMs, result, actions, lossMarkers } = found.run.replay;
   for (const atMs of [2000, 6000, 14_000]) {
-    const live = run.moments().findLast((moment) => moment.atMs <= atMs)?.picture;
-    const recorded = pictures[atMs / everyMs];
+    const live = run.moments().findLast((moment) => moment.atMs <= atMs)?.snapshot;
+    const recorded = snapshots[atMs / everyMs];
     expect(recorded?.view.primary).toBe(live?.view.primary);
     expect(recorded?.figures).toEqual(live?.figures);
     expect(recorded?.sites.map(({ status }) => status === "dead")).toEqual(
       live?.sites.map(({ status }) => status === "dead"),
     );
   }
-  expect(pictures.at(-1)?.view.primary).not.toBe("frankfurt");
+  expect(snapshots.at(-1)?.view.primary).not.toBe("frankfurt");
   expect(result.served[8]).toBe(1);
   expect(result.served).toContain(0);
-  expect(deeds).toMatchObject([{ do: "crash", site: "frankfurt" }]);
-  expect(mishaps.reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
+  expect(actions).toMatchObject([{ do: "crash", site: "frankfurt" }]);
+  expect(lossMarkers.reduce((sum, { lost }) => sum + lost, 0)).toBe(run.result().lostWrites);
 });
 
 test("the example scenario in the docs runs unchanged", () => {
@@ -88,7 +88,7 @@ test("rerunning a recording reproduces its losses on the same preset and avoids 
   const run = createSoloRun(scenario, 15_000);
   const found = openOrThrow(exporters.trace(run.recording()));
   if (found.is !== "recording") throw new Error(found.is);
-  const again = found.run.again();
+  const again = found.run.toScenario();
   const cost = (preset: string) => {
     const row = whatIf(underPreset(again, preset), preset);
     if (!row.ok) throw new Error(row.error);
@@ -114,7 +114,7 @@ test.each(["sql-server-always-on", "redis-sentinel"])(
     const faultFree: Script = { ...scenario, durationMs: 5000, traffic, timeline: [] };
     const found = openOrThrow(exporters.trace(createSoloRun(faultFree, 5000).recording()));
     if (found.is !== "recording") throw new Error(found.is);
-    for (const script of [faultFree, found.run.again()]) {
+    for (const script of [faultFree, found.run.toScenario()]) {
       const row = whatIf(underPreset(script, preset), preset);
       expect(row).toMatchObject({ ok: true, value: { worstMs: 0, writeP50Ms: expect.any(Number) } });
     }

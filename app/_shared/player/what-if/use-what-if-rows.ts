@@ -37,7 +37,7 @@ function compare(
   onProgress: (progress: Progress) => void,
 ): () => void {
   const results = new Map<string, WhatIfRow>();
-  const own = variants.find(({ isMine }) => isMine);
+  const own = variants.find(({ isBaseline }) => isBaseline);
   if (own !== undefined && measured !== null) results.set(own.id, { ...measured, preset: own.id });
   let phase: Progress["phase"] = "systems";
   let published = 0;

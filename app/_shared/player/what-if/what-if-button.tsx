@@ -13,10 +13,10 @@ function preload(): void {
 /** Opens the comparison across systems. Preloads it on hover, on focus or after a delay. */
 export function WhatIfButton({
   className,
-  onAsk,
+  onRequest,
 }: {
   readonly className: string;
-  readonly onAsk: () => void;
+  readonly onRequest: () => void;
 }) {
   useEffect(() => {
     const timer = setTimeout(preload, preloadDelayMs);
@@ -28,7 +28,7 @@ export function WhatIfButton({
       className={`${className} bg-text font-strong text-canvas`}
       onPointerEnter={preload}
       onFocus={preload}
-      onClick={onAsk}
+      onClick={onRequest}
     >
       What if?
     </button>

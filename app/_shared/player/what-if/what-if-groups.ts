@@ -13,20 +13,24 @@ export const fewestLostLabel = "Fewest lost writes first";
 /** Filters rows by the search text and groups them as selected. The baseline row is always included. */
 export function filterAndGroupRows(
   rows: readonly VariantResult[],
-  { typed, ask }: SystemFilter,
+  { query, grouping }: SystemFilter,
   baseline: string | null,
 ): readonly RowGroup[] {
   const matching = rows
     .filter(
       ({ variant }) =>
-        variant.isMine || matchesSearch(typed, variant.name, variant.detail, titleOf(variant.id)),
+        variant.isBaseline || matchesSearch(query, variant.name, variant.detail, titleOf(variant.id)),
     )
     .toSorted(compareOutcomes);
-  return groupsIn(matching, ask, baseline).filter((group) => group.rows.length > 0);
+  return groupsIn(matching, grouping, baseline).filter((group) => group.rows.length > 0);
 }
 
-function groupsIn(rows: readonly VariantResult[], ask: string, baseline: string | null): readonly RowGroup[] {
-  const question = questions.find((each) => each.ask === ask);
+function groupsIn(
+  rows: readonly VariantResult[],
+  grouping: string,
+  baseline: string | null,
+): readonly RowGroup[] {
+  const question = questions.find((each) => each.title === grouping);
   if (question !== undefined) {
     const groups = groupsBy(question).map(({ label, presets: members }) => ({
       label,
@@ -35,13 +39,13 @@ function groupsIn(rows: readonly VariantResult[], ask: string, baseline: string 
     // The user's merge function is not a preset, so it belongs to none of these groups.
     return [{ label: null, rows: rows.filter(({ variant }) => titleOf(variant.id) === "") }, ...groups];
   }
-  const alike = ask === similarFirstLabel ? systemsLike(baseline) : [];
+  const alike = grouping === similarFirstLabel ? systemsLike(baseline) : [];
   if (alike.length === 0) return [{ label: null, rows }];
   const isAlike = ({ variant }: VariantResult) => alike.includes(variant.id);
   return [
-    { label: null, rows: rows.filter(({ variant }) => variant.isMine) },
-    { label: "Similar to yours", rows: rows.filter((entry) => isAlike(entry) && !entry.variant.isMine) },
-    { label: "Other systems", rows: rows.filter((entry) => !isAlike(entry) && !entry.variant.isMine) },
+    { label: null, rows: rows.filter(({ variant }) => variant.isBaseline) },
+    { label: "Similar to yours", rows: rows.filter((entry) => isAlike(entry) && !entry.variant.isBaseline) },
+    { label: "Other systems", rows: rows.filter((entry) => !isAlike(entry) && !entry.variant.isBaseline) },
   ];
 }
 

@@ -42,7 +42,7 @@ export function warmUpWorkers(): void {
   const workers = Array.from({ length: workerPoolSize(2) }, acquireWorker);
   for (const preset of warmUpPresets) {
     const scenario = { ...firstRun, cluster: { preset }, durationMs: 5_000 };
-    for (const worker of workers) postRequest(worker, { scenario, preset, chance: null });
+    for (const worker of workers) postRequest(worker, { scenario, preset, jitterSeed: null });
   }
   for (const worker of workers) returnToPool(worker);
 }
@@ -57,7 +57,7 @@ export function simulateVariants(
   onEnd: () => void,
 ): () => void {
   const requestOf = ({ id, script }: Pick<Variant, "id" | "script">) => {
-    return { preset: id, scenario: script, chance: null };
+    return { preset: id, scenario: script, jitterSeed: null };
   };
   const first = variants.filter(({ isFirst }) => isFirst).map(requestOf);
   const others = variants.filter(({ isFirst }) => !isFirst).map(requestOf);
@@ -66,7 +66,7 @@ export function simulateVariants(
 
 /** Simulates one scenario with `times` different seeds. Returns a cancel function. */
 export function simulateSeeds(scenario: Script, times: number, onRow: (row: WhatIfRow) => void): () => void {
-  const requests = Array.from({ length: times }, (_, i) => ({ preset: "", scenario, chance: i + 1 }));
+  const requests = Array.from({ length: times }, (_, i) => ({ preset: "", scenario, jitterSeed: i + 1 }));
   return runRequests(requests, onRow, () => {});
 }
 

@@ -26,13 +26,13 @@ export function WhatIfTable({
   groups,
   spans,
   durationMs,
-  whose,
+  owner,
   onOpen,
 }: {
   readonly groups: readonly RowGroup[];
   readonly spans: readonly LabelledFaultSpan[];
   readonly durationMs: number;
-  readonly whose: BaselineOwner;
+  readonly owner: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
   return (
@@ -69,8 +69,8 @@ export function WhatIfTable({
                   </th>
                 </tr>
               )}
-              {rows.map((told) => (
-                <Row key={told.variant.id} told={told} whose={whose} onOpen={onOpen} />
+              {rows.map((result) => (
+                <Row key={result.variant.id} result={result} owner={owner} onOpen={onOpen} />
               ))}
             </tbody>
           ))}
@@ -97,7 +97,7 @@ function FaultBrackets({
   let nextFreeFraction = 0;
   return (
     <span aria-hidden="true" className="absolute inset-x-2.5 bottom-0.5 block h-7">
-      {spans.map(({ words, fromMs, toMs }) => {
+      {spans.map(({ label, fromMs, toMs }) => {
         // Omit a label that would overlap the previous one. Its bracket is still drawn.
         const hasRoom = fromMs / durationMs >= nextFreeFraction;
         if (hasRoom) nextFreeFraction = fromMs / durationMs + 0.3;
@@ -112,7 +112,7 @@ function FaultBrackets({
                 className="absolute bottom-2.5 font-city whitespace-nowrap text-text"
                 style={fromMs > durationMs * 0.7 ? { right: 0 } : { left: pct(fromMs) }}
               >
-                {words}
+                {label}
               </span>
             )}
           </span>
@@ -123,25 +123,28 @@ function FaultBrackets({
 }
 
 function Row({
-  told: { row, variant, lostWithoutFaults },
-  whose,
+  result: { row, variant, lostWithoutFaults },
+  owner,
   onOpen,
 }: {
-  readonly told: VariantResult;
-  readonly whose: BaselineOwner;
+  readonly result: VariantResult;
+  readonly owner: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
-  const { name, detail, isMine } = variant;
+  const { name, detail, isBaseline } = variant;
   return (
     <tr
-      className={cx("border-b border-line", isMine && "bg-surface outline-3 -outline-offset-1 outline-text")}
+      className={cx(
+        "border-b border-line",
+        isBaseline && "bg-surface outline-3 -outline-offset-1 outline-text",
+      )}
     >
       <th scope="row" className="px-1.5 py-1 text-left font-normal sm:px-2.5 sm:whitespace-nowrap">
         <button type="button" className="text-left hover:underline" onClick={() => onOpen(variant)}>
           <b className="font-strong text-base">{name}</b> <span className="text-muted">{detail}</span>
-          {isMine && (
+          {isBaseline && (
             <span className="ml-3 max-sm:inline-block rounded-full bg-text px-3 py-0.5 whitespace-nowrap max-sm:ml-1 max-sm:px-2 text-note font-strong text-canvas">
-              {whose === "class" ? "your class" : "yours"}
+              {owner === "class" ? "your class" : "yours"}
             </span>
           )}
         </button>

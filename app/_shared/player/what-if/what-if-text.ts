@@ -52,19 +52,19 @@ function describeWait({ worstMs, worstCity }: WhatIfRow, nameOf: (site: string) 
 export function headlineOf(
   rows: readonly VariantResult[],
   isDone: boolean,
-  whose: BaselineOwner,
+  owner: BaselineOwner,
   nameOf: (site: string) => string,
 ): readonly string[] {
-  const own = rows.find(({ variant }) => variant.isMine);
+  const own = rows.find(({ variant }) => variant.isBaseline);
   if (own === undefined) return [isDone ? "The same run on every system." : "Simulating your run…"];
-  const subject = whose === "class" ? "Your class" : "Your system";
+  const subject = owner === "class" ? "Your class" : "Your system";
   const first = `${subject} lost ${describeLosses(own, "nothing")} and ${describeWait(own.row, nameOf)}.`;
   const other = pickContrast(rows, own.row);
   if (other === undefined) return [first];
   const { row, variant } = other;
   return [
     first,
-    `${variant.called} would have lost ${describeLosses(other, "none")} and ${describeWait(row, nameOf)}.`,
+    `${variant.inlineName} would have lost ${describeLosses(other, "none")} and ${describeWait(row, nameOf)}.`,
   ];
 }
 
@@ -73,7 +73,7 @@ export function headlineOf(
  * first that lost more.
  */
 function pickContrast(rows: readonly VariantResult[], own: WhatIfRow): VariantResult | undefined {
-  const others = rows.filter(({ row, variant }) => !variant.isMine && row.lostWrites !== own.lostWrites);
+  const others = rows.filter(({ row, variant }) => !variant.isBaseline && row.lostWrites !== own.lostWrites);
   const better = others.filter(({ row }) => row.lostWrites < own.lostWrites);
   return better.find(({ variant }) => variant.id === "etcd-raft") ?? better[0] ?? others[0];
 }

@@ -15,39 +15,41 @@ export type Variant = {
   readonly name: string;
   readonly detail: string;
   /** The name as used within a sentence. */
-  readonly called: string;
+  readonly inlineName: string;
   readonly script: Script;
   /** True for the run's own configuration, which is the baseline. */
-  readonly isMine: boolean;
+  readonly isBaseline: boolean;
   /** Simulated first, because it appears in the headline or at the top of the table. */
   readonly isFirst: boolean;
 };
-/** One dimension of comparison. `ask` is its label. */
-export type ComparisonAxis = { readonly ask: string; readonly variants: readonly Variant[] };
+/** One dimension of comparison. `title` is its label. */
+export type ComparisonAxis = { readonly title: string; readonly variants: readonly Variant[] };
 
 export const allSystemsLabel = "Compare all systems";
 
 /** All comparisons for a run: across systems, and across the workbench's options for each setting. */
 export function comparisonAxesOf(scenario: Script, baseline: string | null): readonly ComparisonAxis[] {
   const plan = planOf(scenario);
-  const systems = { ask: allSystemsLabel, variants: systemsFor(scenario, baseline) };
+  const systems = { title: allSystemsLabel, variants: systemsFor(scenario, baseline) };
   if (!plan.ok) return [systems];
-  const subject: ClusterContext = plan.value;
-  const { main, finePrint } = clusterSentencesOf(subject);
-  const phrases = [...main, ...finePrint].flat().filter((part) => typeof part !== "string");
-  const questions = new Map(phrases.map((phrase) => [phrase.ask, optionsOf(subject.cluster, phrase)]));
+  const context: ClusterContext = plan.value;
+  const { main, advanced } = clusterSentencesOf(context);
+  const phrases = [...main, ...advanced].flat().filter((part) => typeof part !== "string");
+  const questions = new Map(phrases.map((phrase) => [phrase.title, optionsOf(context.cluster, phrase)]));
   const verbatim = phrases.flatMap((phrase) =>
-    phrase.kind === "one" && phrase.isVerbatim === true ? [phrase.ask] : [],
+    phrase.kind === "one" && phrase.isVerbatim === true ? [phrase.title] : [],
   );
-  const changes = [...questions].map(([ask, answers]) => {
-    const variants = answers.flatMap(({ text, patch, isMine }): readonly Variant[] => {
-      const cluster = tryClusterPatch(subject, patch);
+  const changes = [...questions].map(([title, answers]) => {
+    const variants = answers.flatMap(({ text, patch, isBaseline }): readonly Variant[] => {
+      const cluster = tryClusterPatch(context, patch);
       if (!cluster.ok) return [];
       const script = withCluster(scenario, cluster.value);
-      const name = verbatim.includes(ask) ? text : capitalise(text);
-      return [{ id: text, name, detail: "", called: `“${text}”`, script, isMine, isFirst: isMine }];
+      const name = verbatim.includes(title) ? text : capitalise(text);
+      return [
+        { id: text, name, detail: "", inlineName: `“${text}”`, script, isBaseline, isFirst: isBaseline },
+      ];
     });
-    return { ask, variants };
+    return { title, variants };
   });
   return [systems, ...changes.filter(({ variants }) => variants.length > 1)];
 }
@@ -70,9 +72,9 @@ function systemsFor(scenario: Script, preset: string | null): readonly Variant[]
     id: "own-merge",
     name,
     detail: "",
-    called: name,
+    inlineName: name,
     script,
-    isMine: true,
+    isBaseline: true,
     isFirst: true,
   };
   return [...(isOwn ? [own] : []), ...presetsFor(scenario, isOwn ? null : preset)];
@@ -89,24 +91,24 @@ function presetsFor(scenario: Script, baseline: string | null): readonly Variant
       id,
       name,
       detail,
-      called: name,
+      inlineName: name,
       script: underPreset(scenario, id),
-      isMine: id === baseline,
+      isBaseline: id === baseline,
       isFirst: first.has(id),
     };
   });
 }
 
-type SettingOption = { readonly text: string; readonly patch: ClusterPatch; readonly isMine: boolean };
+type SettingOption = { readonly text: string; readonly patch: ClusterPatch; readonly isBaseline: boolean };
 
 function optionsOf(cluster: Cluster, phrase: Phrase): readonly SettingOption[] {
   if (phrase.kind === "one") {
-    return phrase.answers.map((answer) => ({ ...answer, isMine: isChosen(cluster, answer) }));
+    return phrase.answers.map((answer) => ({ ...answer, isBaseline: isChosen(cluster, answer) }));
   }
   if (phrase.kind !== "amount") return [];
-  const { value, usual, tell, patch } = phrase;
-  const values = [...new Set([value, ...usual])].sort((a, b) => a - b);
-  return values.map((each) => ({ text: tell(each), patch: patch(each), isMine: each === value }));
+  const { value, suggestions, format, patch } = phrase;
+  const values = [...new Set([value, ...suggestions])].sort((a, b) => a - b);
+  return values.map((each) => ({ text: format(each), patch: patch(each), isBaseline: each === value }));
 }
 
 function withCluster(scenario: Script, cluster: Cluster): Script {

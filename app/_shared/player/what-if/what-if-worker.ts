@@ -8,16 +8,16 @@ export type WhatIfRequest = {
   readonly scenario: Script;
   readonly preset: string;
   /** A seed that varies the timing of clients and messages. Null runs the scenario unchanged. */
-  readonly chance: number | null;
+  readonly jitterSeed: number | null;
 };
 /** `row` is null where the system cannot run this scenario. */
 export type WhatIfResponse = Pick<WhatIfRequest, "id"> & { readonly row: WhatIfRow | null };
 
-self.onmessage = async ({ data: { id, scenario, preset, chance } }: MessageEvent<WhatIfRequest>) => {
+self.onmessage = async ({ data: { id, scenario, preset, jitterSeed } }: MessageEvent<WhatIfRequest>) => {
   await loadSandboxIfNeeded(scenario.cluster?.app?.rules);
   self.postMessage({
     id,
-    row: rowOf(chance === null ? scenario : withTimingJitter(scenario, chance), preset),
+    row: rowOf(jitterSeed === null ? scenario : withTimingJitter(scenario, jitterSeed), preset),
   });
 };
 

@@ -16,7 +16,7 @@ import { type BaselineOwner, headlineOf } from "./what-if-text";
 import { allSystemsLabel, type ComparisonAxis, comparisonAxesOf } from "./what-if-variants";
 import { WorkloadNote } from "./workload-note";
 
-const noFilter: SystemFilter = { typed: "", ask: fewestLostLabel };
+const noFilter: SystemFilter = { query: "", grouping: fewestLostLabel };
 
 const control =
   "min-h-11 shrink-0 rounded-[0.875rem] bg-surface px-4 font-city inset-ring-[1.5px] inset-ring-outline";
@@ -28,7 +28,7 @@ const progressText = {
 type Props = {
   readonly scenario: Script;
   /** The preset that the others are compared with, or null for custom settings. */
-  readonly mine: string | null;
+  readonly baselinePreset: string | null;
   /** A real class's result, shown in place of a simulation of its row. A new object restarts the comparison. */
   readonly measured?: Measured | null;
   readonly nameOf: (site: string) => string;
@@ -37,34 +37,44 @@ type Props = {
 };
 
 /** Compares the same workload and faults across all systems, or across the values of one setting. */
-export function WhatIf({ scenario: original, mine, measured = null, nameOf, onOpen, onClose }: Props) {
+export function WhatIf({
+  scenario: original,
+  baselinePreset,
+  measured = null,
+  nameOf,
+  onOpen,
+  onClose,
+}: Props) {
   useEscape(onClose);
   const [isKeyPerClient, setKeyPerClient] = useState(false);
   const rekeyed = useMemo(() => withKeyPerClient(original), [original]);
   const scenario = isKeyPerClient && rekeyed !== null ? rekeyed : original;
-  const whose: BaselineOwner = measured === null || isKeyPerClient ? "mine" : "class";
-  const changes = useMemo(() => comparisonAxesOf(scenario, mine), [scenario, mine]);
-  const [ask, setAsk] = useState<string>(allSystemsLabel);
-  const variants = useMemo(() => changes.find((each) => each.ask === ask)?.variants ?? [], [changes, ask]);
-  const { rows, phase } = useWhatIfRows(variants, whose === "class" ? measured : null);
-  const isSystems = ask === allSystemsLabel;
-  const hasSimilarSystems = systemsLike(mine).length > 0;
+  const owner: BaselineOwner = measured === null || isKeyPerClient ? "mine" : "class";
+  const changes = useMemo(() => comparisonAxesOf(scenario, baselinePreset), [scenario, baselinePreset]);
+  const [title, setTitle] = useState<string>(allSystemsLabel);
+  const variants = useMemo(
+    () => changes.find((each) => each.title === title)?.variants ?? [],
+    [changes, title],
+  );
+  const { rows, phase } = useWhatIfRows(variants, owner === "class" ? measured : null);
+  const isSystems = title === allSystemsLabel;
+  const hasSimilarSystems = systemsLike(baselinePreset).length > 0;
   const [filter, setFilter] = useState<SystemFilter>({
-    typed: "",
-    ask: hasSimilarSystems ? similarFirstLabel : fewestLostLabel,
+    query: "",
+    grouping: hasSimilarSystems ? similarFirstLabel : fewestLostLabel,
   });
-  const groups = filterAndGroupRows(rows, isSystems ? filter : noFilter, mine);
-  const hasOthers = groups.some((group) => group.rows.some(({ variant }) => !variant.isMine));
-  const own = variants.find(({ isMine }) => isMine);
+  const groups = filterAndGroupRows(rows, isSystems ? filter : noFilter, baselinePreset);
+  const hasOthers = groups.some((group) => group.rows.some(({ variant }) => !variant.isBaseline));
+  const own = variants.find(({ isBaseline }) => isBaseline);
   const spans = useMemo(() => labelledFaultSpansOf(scenario, nameOf), [scenario, nameOf]);
   return (
     <main className="board mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
-      <Header headline={headlineOf(rows, phase !== "systems", whose, nameOf)} onClose={onClose} />
+      <Header headline={headlineOf(rows, phase !== "systems", owner, nameOf)} onClose={onClose} />
       <div className="mt-2 flex flex-wrap items-center gap-2">
-        <SettingChoice changes={changes} value={ask} onChange={setAsk} />
+        <SettingChoice changes={changes} value={title} onChange={setTitle} />
         {isSystems && (
           <FindSystem
-            wanted={filter}
+            filter={filter}
             first={hasSimilarSystems ? [similarFirstLabel, fewestLostLabel] : [fewestLostLabel]}
             onChange={setFilter}
           />
@@ -81,12 +91,12 @@ export function WhatIf({ scenario: original, mine, measured = null, nameOf, onOp
           </label>
         )}
       </div>
-      <WorkloadNote scenario={scenario} isMeasured={whose === "class"} />
+      <WorkloadNote scenario={scenario} isMeasured={owner === "class"} />
       <WhatIfTable
         groups={groups}
         spans={spans}
         durationMs={scenario.durationMs}
-        whose={whose}
+        owner={owner}
         onOpen={({ script }) => onOpen(script)}
       />
       {phase !== "systems" && !hasOthers && <p className="p-3 text-muted">No other system matches.</p>}
@@ -97,7 +107,7 @@ export function WhatIf({ scenario: original, mine, measured = null, nameOf, onOp
       )}
       {phase === "done" && own !== undefined && (
         <RepeatedRuns
-          key={`${ask} ${own.id}`}
+          key={`${title} ${own.id}`}
           scenario={own.script}
           system={own.detail === "" ? own.name : `${own.name}, ${own.detail}`}
         />
@@ -136,7 +146,7 @@ function SettingChoice({
 }: {
   readonly changes: readonly ComparisonAxis[];
   readonly value: string;
-  readonly onChange: (ask: string) => void;
+  readonly onChange: (title: string) => void;
 }) {
   return (
     <select
@@ -145,9 +155,9 @@ function SettingChoice({
       className={`${control} w-full text-base sm:w-96`}
       onChange={({ target }) => onChange(target.value)}
     >
-      {changes.map(({ ask }) => (
-        <option key={ask} value={ask}>
-          {ask}
+      {changes.map(({ title }) => (
+        <option key={title} value={title}>
+          {title}
         </option>
       ))}
     </select>

@@ -21,7 +21,7 @@ import { RulesEditor, ruleProblem } from "./rules-editor";
 import { isSameCluster, shortName, systemName, systemOptionGroups } from "./systems";
 
 /** The open menu: the system picker, or a phrase identified by its sentence and title. */
-type OpenMenu = "system" | { readonly sentence: string; readonly ask: string } | null;
+type OpenMenu = "system" | { readonly sentence: string; readonly title: string } | null;
 
 /**
  * Edits a cluster's configuration as sentences with selectable phrases, simulating the cost of each visible option.
@@ -43,11 +43,11 @@ export function ClusterEditor({
   const [draft, setDraft] = useState<Cluster | null>(null);
   const [open, setOpen] = useState<OpenMenu>(null);
   const edited = draft ?? current;
-  const subject: ClusterContext = { cluster: edited, sites };
-  const { main, finePrint } = clusterSentencesOf(subject);
-  const [search, setSearch] = useState<SystemFilter>({ typed: "", ask: whoWrites.ask });
-  const systems = open === "system" ? systemOptionGroups(subject, search) : [];
-  const priceOf = usePrices(sites, [current, edited, ...candidateClusters(subject, open, systems)]);
+  const context: ClusterContext = { cluster: edited, sites };
+  const { main, advanced } = clusterSentencesOf(context);
+  const [search, setSearch] = useState<SystemFilter>({ query: "", grouping: whoWrites.title });
+  const systems = open === "system" ? systemOptionGroups(context, search) : [];
+  const priceOf = usePrices(sites, [current, edited, ...candidateClusters(context, open, systems)]);
   const isDirty = !isSameCluster(edited, current);
   const isValid = edited.app.rules.every((rule) => ruleProblem(rule) === null);
   const id = useId();
@@ -55,7 +55,7 @@ export function ClusterEditor({
   const name = shortName(systemName(edited));
   const lastWord = name.lastIndexOf(" ") + 1;
   const choose = (cluster: Cluster) => setDraft(cluster);
-  const page = { subject, open, setOpen, priceOf, choose };
+  const page = { context, open, setOpen, priceOf, choose };
   return (
     <div className="grid min-h-0 flex-1 grid-cols-[minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26.25rem]">
       <div className="flex min-h-0 flex-col px-6 lg:overflow-y-auto lg:px-10">
@@ -78,14 +78,14 @@ export function ClusterEditor({
           {open === "system" && (
             <PhraseMenu
               id={id}
-              ask="Which system?"
+              title="Which system?"
               groups={systems}
               priceOf={priceOf}
               onChoose={choose}
               onClose={() => setOpen(null)}
               head={
                 <div className="p-2">
-                  <FindSystem wanted={search} onChange={setSearch} />
+                  <FindSystem filter={search} onChange={setSearch} />
                 </div>
               }
             >
@@ -93,11 +93,11 @@ export function ClusterEditor({
             </PhraseMenu>
           )}
           <Paragraphs {...page} sentences={main} />
-          {finePrint.length > 0 && (
+          {advanced.length > 0 && (
             <details className="mb-4 text-[1.25rem] lg:text-lead">
               <summary className="w-fit text-base font-city text-text">Advanced settings</summary>
               <div className="pt-3">
-                <Paragraphs {...page} sentences={finePrint} />
+                <Paragraphs {...page} sentences={advanced} />
               </div>
             </details>
           )}
@@ -140,26 +140,26 @@ export function ClusterEditor({
 
 /** The valid configurations in the open menu, which need simulating. */
 function candidateClusters(
-  subject: ClusterContext,
+  context: ClusterContext,
   open: OpenMenu,
   systems: ReturnType<typeof systemOptionGroups>,
 ): readonly Cluster[] {
   if (open === null) return [];
-  const { main, finePrint } = clusterSentencesOf(subject);
-  const phrase = [...main, ...finePrint]
+  const { main, advanced } = clusterSentencesOf(context);
+  const phrase = [...main, ...advanced]
     .flat()
-    .find((part) => typeof part !== "string" && open !== "system" && part.ask === open.ask);
-  const offers =
+    .find((part) => typeof part !== "string" && open !== "system" && part.title === open.title);
+  const options =
     open === "system"
-      ? systems.flatMap((group) => group.offers)
+      ? systems.flatMap((group) => group.options)
       : phrase === undefined || typeof phrase === "string"
         ? []
-        : clusterOptionsOf(subject, phrase);
-  return offers.flatMap(({ cluster }) => (cluster === null ? [] : [cluster]));
+        : clusterOptionsOf(context, phrase);
+  return options.flatMap(({ cluster }) => (cluster === null ? [] : [cluster]));
 }
 
 type PageState = {
-  readonly subject: ClusterContext;
+  readonly context: ClusterContext;
   readonly open: OpenMenu;
   readonly setOpen: (open: OpenMenu) => void;
   readonly priceOf: PriceOf;
@@ -173,14 +173,15 @@ function Paragraphs({ sentences, ...page }: PageState & { readonly sentences: re
 /** A React key that is stable across selections: the first phrase's title, or else the text. */
 function keyOf(sentence: Sentence): string {
   const phrase = sentence.find((part): part is Phrase => typeof part !== "string");
-  return phrase?.ask ?? sentence.join("");
+  return phrase?.title ?? sentence.join("");
 }
 
 function Paragraph({ sentence, ...page }: PageState & { readonly sentence: Sentence }) {
-  const { subject, open, setOpen } = page;
+  const { context, open, setOpen } = page;
   const id = useId();
   const name = keyOf(sentence);
-  const isOpen = ({ ask }: Phrase) => typeof open === "object" && open?.ask === ask && open.sentence === name;
+  const isOpen = ({ title }: Phrase) =>
+    typeof open === "object" && open?.title === title && open.sentence === name;
   const phrase = sentence.find((part): part is Phrase => typeof part !== "string" && isOpen(part));
   return (
     <>
@@ -190,18 +191,18 @@ function Paragraph({ sentence, ...page }: PageState & { readonly sentence: Sente
             part.slice(i === 0 ? 0 : leadingPunctuationOf(part).length)
           ) : (
             <PhraseButton
-              key={part.ask}
-              words={selectedTextsOf(subject.cluster, part)}
-              joint={part.kind === "several" ? part.joint : ""}
-              stop={leadingPunctuationOf(sentence[i + 1])}
+              key={part.title}
+              labels={selectedTextsOf(context.cluster, part)}
+              separator={part.kind === "several" ? part.separator : ""}
+              punctuation={leadingPunctuationOf(sentence[i + 1])}
               isOpen={isOpen(part)}
               menu={id}
-              onOpen={() => setOpen(isOpen(part) ? null : { sentence: name, ask: part.ask })}
+              onOpen={() => setOpen(isOpen(part) ? null : { sentence: name, title: part.title })}
             />
           ),
         )}
       </p>
-      {phrase !== undefined && <OpenPhrase key={phrase.ask} id={id} phrase={phrase} {...page} />}
+      {phrase !== undefined && <OpenPhrase key={phrase.title} id={id} phrase={phrase} {...page} />}
     </>
   );
 }
@@ -209,7 +210,7 @@ function Paragraph({ sentence, ...page }: PageState & { readonly sentence: Sente
 function OpenPhrase({
   id,
   phrase,
-  subject,
+  context,
   setOpen,
   priceOf,
   choose,
@@ -217,18 +218,18 @@ function OpenPhrase({
   return (
     <PhraseMenu
       id={id}
-      ask={phrase.ask}
-      groups={[{ offers: clusterOptionsOf(subject, phrase) }]}
+      title={phrase.title}
+      groups={[{ options: clusterOptionsOf(context, phrase) }]}
       isOneOf={phrase.kind !== "several"}
       priceOf={priceOf}
       onChoose={choose}
       onClose={() => setOpen(null)}
     >
-      {phrase.kind === "amount" && <CustomAmount subject={subject} phrase={phrase} onChoose={choose} />}
+      {phrase.kind === "amount" && <CustomAmount context={context} phrase={phrase} onChoose={choose} />}
       {phrase.kind === "rules" && (
         <RulesEditor
-          rules={subject.cluster.app.rules}
-          onChange={(rules) => choose({ ...subject.cluster, app: { rules: [...rules] } })}
+          rules={context.cluster.app.rules}
+          onChange={(rules) => choose({ ...context.cluster, app: { rules: [...rules] } })}
         />
       )}
     </PhraseMenu>

@@ -13,8 +13,10 @@ import type { CostRequest, CostResponse } from "./cost-worker";
 /** A metric formatted for display. */
 type FormattedMetric = { readonly value: string; readonly unit: string };
 
-const formatLatency = ({ voteMs }: Price): FormattedMetric =>
-  voteMs === null ? { value: "rejected", unit: "" } : { value: String(Math.round(voteMs)), unit: "ms" };
+const formatLatency = ({ writeLatencyMs }: Price): FormattedMetric =>
+  writeLatencyMs === null
+    ? { value: "rejected", unit: "" }
+    : { value: String(Math.round(writeLatencyMs)), unit: "ms" };
 const formatDowntime = ({ downMs, watchedMs }: Price): FormattedMetric => {
   if (downMs === null) return { value: `> ${watchedMs / 1000}`, unit: "s" };
   return { value: downMs === 0 ? "0" : (downMs / 1000).toFixed(1), unit: "s" };
@@ -70,13 +72,13 @@ export function CostPanel({
       <section>
         <h2 className="text-lead font-strong tracking-[-0.03em]">Guarantees</h2>
         <ul className="mt-2 text-lg font-medium">
-          {guaranteeLinesOf(wanted).map(({ text, isKept }) => (
+          {guaranteeLinesOf(wanted).map(({ text, holds }) => (
             <li key={text} className="flex min-h-9 items-center gap-3">
               <span
                 aria-hidden="true"
-                className={`grid size-6 shrink-0 place-items-center rounded-full ${isKept ? "bg-replica text-replica-ink" : "border-2 border-dead text-dead"}`}
+                className={`grid size-6 shrink-0 place-items-center rounded-full ${holds ? "bg-replica text-replica-ink" : "border-2 border-dead text-dead"}`}
               >
-                {isKept ? (
+                {holds ? (
                   <Check className="size-4" strokeWidth={3} />
                 ) : (
                   <Minus className="size-4" strokeWidth={3} />
@@ -135,7 +137,7 @@ export function PriceTag({ price }: { readonly price: Price | null | undefined }
 }
 
 /** A guarantee, and whether the cluster provides it. */
-type GuaranteeLine = { readonly text: string; readonly isKept: boolean };
+type GuaranteeLine = { readonly text: string; readonly holds: boolean };
 
 /** The guarantees that are relevant to this cluster, worded for students. */
 export function guaranteeLinesOf(cluster: Cluster): readonly GuaranteeLine[] {
@@ -143,7 +145,7 @@ export function guaranteeLinesOf(cluster: Cluster): readonly GuaranteeLine[] {
   const hasManyWriters = everySiteWrites(cluster.mode);
   const survives = hasManyWriters ? isMerged : preservesAckedWrites(cluster);
   const isOnOneReplica = replicasAtAck(cluster) === 1;
-  const line = (isKept: boolean, kept: string, broken: string) => ({ text: isKept ? kept : broken, isKept });
+  const line = (holds: boolean, kept: string, broken: string) => ({ text: holds ? kept : broken, holds });
   return [
     line(
       survives,
@@ -194,7 +196,7 @@ type CostStore = {
   readonly count: () => number;
   readonly priceOf: PriceOf;
   /** Replaces the queue. A simulation in progress still completes. */
-  readonly want: (clusters: readonly Cluster[]) => void;
+  readonly setQueue: (clusters: readonly Cluster[]) => void;
   readonly close: () => void;
 };
 
@@ -241,7 +243,7 @@ export function createCostStore(sites: readonly City[]): CostStore {
     },
     count: () => cache.size,
     priceOf: (cluster) => cache.get(cacheKeyOf(cluster)),
-    want(clusters) {
+    setQueue(clusters) {
       queue = clusters;
       next();
     },
@@ -265,6 +267,6 @@ export function usePrices(sites: readonly City[], wanted: readonly Cluster[]): P
   useSyncExternalStore(source.subscribe, source.count, source.count);
   const names = wanted.map(cacheKeyOf).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal configurations need not be queued again.
-  useEffect(() => prices?.want(wanted), [prices, names]);
+  useEffect(() => prices?.setQueue(wanted), [prices, names]);
   return prices?.priceOf ?? (() => undefined);
 }

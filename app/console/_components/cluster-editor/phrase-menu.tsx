@@ -18,10 +18,10 @@ export type ClusterOption = { readonly text: string; readonly isOn: boolean } & 
 );
 
 /** A phrase's options, in menu order. */
-export function clusterOptionsOf(subject: ClusterContext, phrase: Phrase): readonly ClusterOption[] {
+export function clusterOptionsOf(context: ClusterContext, phrase: Phrase): readonly ClusterOption[] {
   return answersTo(phrase).map(({ isOn, ...answer }) => {
-    const result = tryClusterPatch(subject, answer.patch);
-    const on = isOn ?? isChosen(subject.cluster, answer);
+    const result = tryClusterPatch(context, answer.patch);
+    const on = isOn ?? isChosen(context.cluster, answer);
     return result.ok
       ? { text: answer.text, isOn: on, cluster: result.value }
       : { text: answer.text, isOn: on, cluster: null, why: result.error };
@@ -39,10 +39,10 @@ function answersTo(phrase: Phrase): readonly (Answer & { readonly isOn?: boolean
         return { text, isOn, patch: phrase.patch(values) };
       });
     case "amount":
-      return [...new Set([...phrase.usual, phrase.value])]
+      return [...new Set([...phrase.suggestions, phrase.value])]
         .sort((a, b) => a - b)
         .map((value) => ({
-          text: phrase.tell(value),
+          text: phrase.format(value),
           patch: phrase.patch(value),
           isOn: value === phrase.value,
         }));
@@ -54,7 +54,7 @@ function answersTo(phrase: Phrase): readonly (Answer & { readonly isOn?: boolean
 /** A phrase's menu, showing each option's simulated cost. Arrow keys select; Escape closes. */
 export function PhraseMenu({
   id,
-  ask,
+  title,
   groups,
   isOneOf = true,
   priceOf,
@@ -65,8 +65,8 @@ export function PhraseMenu({
 }: {
   readonly id: string;
   /** The menu's title. */
-  readonly ask: string;
-  readonly groups: readonly { readonly label?: string; readonly offers: readonly ClusterOption[] }[];
+  readonly title: string;
+  readonly groups: readonly { readonly label?: string; readonly options: readonly ClusterOption[] }[];
   readonly isOneOf?: boolean;
   readonly priceOf: PriceOf;
   readonly onChoose: (cluster: Cluster) => void;
@@ -76,16 +76,16 @@ export function PhraseMenu({
   readonly children?: ReactNode;
 }) {
   return (
-    <PhraseMenuFrame id={id} ask={ask} onClose={onClose}>
+    <PhraseMenuFrame id={id} title={title} onClose={onClose}>
       {head}
-      {groups.map(({ label, offers }) => (
-        <div key={label ?? ask}>
+      {groups.map(({ label, options }) => (
+        <div key={label ?? title}>
           {label !== undefined && <p className="px-4 pt-3 pb-1 text-note text-muted">{label}</p>}
-          {offers.map((offer) => (
+          {options.map((option) => (
             <OptionRow
-              key={offer.text}
+              key={option.text}
               name={id}
-              offer={offer}
+              option={option}
               isOneOf={isOneOf}
               priceOf={priceOf}
               onChoose={onChoose}
@@ -100,18 +100,18 @@ export function PhraseMenu({
 
 function OptionRow({
   name,
-  offer,
+  option,
   isOneOf,
   priceOf,
   onChoose,
 }: {
   readonly name: string;
-  readonly offer: ClusterOption;
+  readonly option: ClusterOption;
   readonly isOneOf: boolean;
   readonly priceOf: PriceOf;
   readonly onChoose: (cluster: Cluster) => void;
 }) {
-  const { text, isOn, cluster } = offer;
+  const { text, isOn, cluster } = option;
   return (
     <label
       className={`flex min-h-11.5 items-center gap-2 rounded-2xl px-3 py-1.5 lg:gap-4 lg:px-4 has-focus-visible:outline-2 has-focus-visible:outline-accent ${isOn ? "bg-sunken inset-ring-[2.5px] inset-ring-text" : ""} ${cluster === null ? "text-muted" : "hover:bg-sunken"}`}
@@ -128,7 +128,7 @@ function OptionRow({
       <span className="flex min-w-0 flex-1 flex-col gap-1 lg:flex-row lg:items-center lg:gap-4">
         <span className="min-w-0 flex-1 font-city max-lg:text-label max-lg:tracking-[-0.01em]">{text}</span>
         {cluster === null ? (
-          <span className="text-note lg:max-w-[60%] lg:text-right">{offer.why}</span>
+          <span className="text-note lg:max-w-[60%] lg:text-right">{option.why}</span>
         ) : (
           <PriceTag price={priceOf(cluster)} />
         )}
@@ -139,11 +139,11 @@ function OptionRow({
 
 /** Input for a number that the menu does not list. */
 export function CustomAmount({
-  subject,
+  context,
   phrase,
   onChoose,
 }: {
-  readonly subject: ClusterContext;
+  readonly context: ClusterContext;
   readonly phrase: Extract<Phrase, { kind: "amount" }>;
   readonly onChoose: (cluster: Cluster) => void;
 }) {
@@ -151,7 +151,7 @@ export function CustomAmount({
   const [min, max] = phrase.range;
   const value = Number(typed);
   const isInvalid = typed !== "" && !(Number.isInteger(value) && value >= min && value <= max);
-  const result = typed === "" || isInvalid ? null : tryClusterPatch(subject, phrase.patch(value));
+  const result = typed === "" || isInvalid ? null : tryClusterPatch(context, phrase.patch(value));
   const problem = isInvalid
     ? `Enter a whole number from ${min} to ${max}.`
     : result?.ok === false

@@ -43,28 +43,28 @@ export function isSameCluster(a: Cluster, b: Cluster): boolean {
 }
 
 /** The system menu, filtered and grouped. Systems that cannot run on these sites are disabled with a reason. */
-export function systemOptionGroups(subject: ClusterContext, { typed, ask }: SystemFilter) {
-  const name = systemName(subject.cluster);
-  const offer = (text: string, patch: Parameters<typeof tryClusterPatch>[1]): ClusterOption => {
-    const result = tryClusterPatch(subject, patch);
+export function systemOptionGroups(context: ClusterContext, { query, grouping }: SystemFilter) {
+  const name = systemName(context.cluster);
+  const option = (text: string, patch: Parameters<typeof tryClusterPatch>[1]): ClusterOption => {
+    const result = tryClusterPatch(context, patch);
     const isOn = text === name;
     return result.ok
       ? { text, isOn, cluster: result.value }
       : { text, isOn, cluster: null, why: result.error };
   };
-  const question = questions.find((each) => each.ask === ask) ?? whoWrites;
+  const question = questions.find((each) => each.title === grouping) ?? whoWrites;
   const modes = Object.keys(genericNames) as ClusterMode[];
   const groups = groupsBy(question).map(({ label, presets: members }) => {
     const mode =
       question === whoWrites ? modes.find((each) => replicationModeLabels[each] === label) : undefined;
     const products = members
-      .filter((preset) => matchesSearch(typed, preset.title, preset.name))
-      .map(({ title, name: preset }) => offer(title, { preset }));
+      .filter((preset) => matchesSearch(query, preset.title, preset.name))
+      .map(({ title, name: preset }) => option(title, { preset }));
     const generic =
-      mode === undefined || !matchesSearch(typed, genericNames[mode])
+      mode === undefined || !matchesSearch(query, genericNames[mode])
         ? []
-        : [offer(genericNames[mode], modeDefaults[mode])];
-    return { label, offers: [...products, ...generic] };
+        : [option(genericNames[mode], modeDefaults[mode])];
+    return { label, options: [...products, ...generic] };
   });
-  return groups.filter(({ offers }) => offers.length > 0);
+  return groups.filter(({ options }) => options.length > 0);
 }

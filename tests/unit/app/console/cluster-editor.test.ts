@@ -16,8 +16,8 @@ import { presets } from "@/lib/scenario/presets/all";
 
 const sites = cities.slice(0, 5);
 const phrasesOf = (cluster: Cluster): readonly Phrase[] => {
-  const { main, finePrint } = clusterSentencesOf({ cluster, sites });
-  return [...main, ...finePrint].flat().filter((part): part is Phrase => typeof part !== "string");
+  const { main, advanced } = clusterSentencesOf({ cluster, sites });
+  return [...main, ...advanced].flat().filter((part): part is Phrase => typeof part !== "string");
 };
 const render = (cluster: Cluster, sentence: Sentence) =>
   sentence
@@ -72,8 +72,8 @@ test("every preset renders as full sentences, and each option gives a valid clus
     const cluster = resolveCluster({ preset: name });
     if (!cluster.ok) throw new Error(name);
     expect(systemName(cluster.value)).toBe(title);
-    const { main, finePrint } = clusterSentencesOf({ cluster: cluster.value, sites });
-    for (const sentence of [...main, ...finePrint]) {
+    const { main, advanced } = clusterSentencesOf({ cluster: cluster.value, sites });
+    for (const sentence of [...main, ...advanced]) {
       expect(render(cluster.value, sentence), name).toMatch(/^[A-Z0-9].*\.$/);
       expect(render(cluster.value, sentence), name).not.toContain("a custom setting");
     }
@@ -104,11 +104,11 @@ test("the durability guarantee matches the system, including conflict losses und
   };
   expect(first("dynamodb-global-tables")).toEqual({
     text: "Conflicting writes are lost",
-    isKept: false,
+    holds: false,
   });
   expect(first("postgres-async")?.text).toBe("Acknowledged writes can be lost");
   // Yjs acknowledges a write on one disk; etcd waits for a majority.
-  expect(first("yjs")).toEqual({ text: "Writes survive if their city does", isKept: true });
+  expect(first("yjs")).toEqual({ text: "Writes survive if their city does", holds: true });
   expect(first("etcd-raft")?.text).toBe("Acknowledged writes survive");
 });
 
@@ -117,7 +117,7 @@ test("a merge function forces causal delivery", () => {
   const advancedText = (merge: Cluster["merge"]) => {
     const cluster = { ...modeDefaults["active-active"], merge, app: { rules: [...rules] } };
     return clusterSentencesOf({ cluster, sites })
-      .finePrint.map((sentence) => render(cluster, sentence))
+      .advanced.map((sentence) => render(cluster, sentence))
       .join(" ");
   };
   expect(advancedText("app")).toContain("applied in causal order");

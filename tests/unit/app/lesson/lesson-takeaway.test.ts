@@ -22,7 +22,7 @@ test("a takeaway, topics and objectives are written to YAML and survive the repa
     ...open(lessonYaml),
     source: lessonYaml,
     at: 0,
-    before: [],
+    undoStack: [],
     typing: null,
   });
   expect(source).toContain("# Warm-up");

@@ -19,17 +19,17 @@ const named = (id: string) => {
   if (lesson === null) throw new Error(id);
   return lesson;
 };
-const draftOf = (lesson: Lesson): Draft => ({ lesson, at: 0, problems: [], before: [], typing: null });
+const draftOf = (lesson: Lesson): Draft => ({ lesson, at: 0, problems: [], undoStack: [], typing: null });
 
 /** The acts that a control can produce: every option and action, the longest text, and both ends of a range. */
 function actsAfter(control: Control): readonly Act[] {
   switch (control.kind) {
     case "one":
       return control.options.flatMap(({ act }) => act ?? []);
-    case "deeds":
-      return control.deeds.map(({ act }) => act);
+    case "buttons":
+      return control.buttons.map(({ act }) => act);
     case "text":
-      return [control.change("x".repeat(control.most))];
+      return [control.change("x".repeat(control.maxLength))];
     case "number":
       return control.range.map(control.change);
     case "more":
@@ -44,7 +44,7 @@ test.each(bundledLessons.map(({ id }) => id))("%s: the lesson stays valid after 
       .flat()
       .flatMap((part) => (typeof part === "string" ? [] : part.controls.flatMap(actsAfter)))
       .map((next): LessonChange[] => [
-        { do: "look", at },
+        { do: "select", at },
         { do: "act", act: next },
       ]),
     [{ do: "add", act }],

@@ -54,7 +54,7 @@ test("an unreadable draft hides no other and is not deleted", () => {
 /** Applies changes to a typed file, and checks that the text still matches the lesson. */
 function edit(text: string, ...changes: LessonChange[]) {
   const typed = lessonDraftReducer(
-    { ...named("x"), at: 0, problems: [], before: [], typing: null },
+    { ...named("x"), at: 0, problems: [], undoStack: [], typing: null },
     { do: "file", text },
   );
   const draft = changes.reduce(lessonDraftReducer, typed);

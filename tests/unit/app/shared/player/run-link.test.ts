@@ -22,7 +22,7 @@ const scenario: Script = {
 async function openLink(link: string) {
   const place = await decodeRunLink(link);
   if (!place.ok) throw new Error(place.error);
-  const figures = createSoloRun(place.value.scenario, place.value.atMs).moments().at(-1)?.picture.figures;
+  const figures = createSoloRun(place.value.scenario, place.value.atMs).moments().at(-1)?.snapshot.figures;
   if (figures === undefined) throw new Error("no picture");
   return { ...place.value, figures };
 }
@@ -67,13 +67,13 @@ test("a link shared before its last action is extended so that the action still 
     run
       .moments()
       .at(-1)
-      ?.picture.sites.filter(({ status }) => status !== "dead"),
+      ?.snapshot.sites.filter(({ status }) => status !== "dead"),
   ).toHaveLength(3);
   run.advance(5250);
   expect(
     run
       .moments()
       .at(-1)
-      ?.picture.sites.map(({ status }) => status),
+      ?.snapshot.sites.map(({ status }) => status),
   ).toContain("dead");
 });

@@ -3,7 +3,7 @@ import { filterGroups, groups } from "@/app/_shared/player/scenario-topics";
 import { scriptedScenarios } from "@/lib/scenario/bundled/all";
 
 test("every bundled scenario is listed", () => {
-  const shown = groups.flatMap(({ rows }) => rows.flatMap(({ fault, cures }) => [fault, ...cures]));
+  const shown = groups.flatMap(({ rows }) => rows.flatMap(({ fault, fixes }) => [fault, ...fixes]));
   expect([...new Set(shown.map(({ id }) => id))].sort()).toEqual(
     scriptedScenarios.map(({ id }) => id).sort(),
   );

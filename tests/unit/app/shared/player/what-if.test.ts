@@ -27,8 +27,8 @@ const row = (preset: string, lostWrites: number, downMs: number): WhatIfRow => (
   sites: 5,
 });
 const changes = comparisonAxesOf(firstRun, "postgres-async");
-const withVariants = (ask: string, rows: readonly WhatIfRow[]) => {
-  const variants = changes.find((change) => change.ask === ask)?.variants ?? [];
+const withVariants = (title: string, rows: readonly WhatIfRow[]) => {
+  const variants = changes.find((change) => change.title === title)?.variants ?? [];
   return rows.flatMap((each) => {
     const variant = variants.find(({ id }) => id === each.preset);
     return variant === undefined ? [] : [{ row: each, variant, lostWithoutFaults: null }];
@@ -38,9 +38,9 @@ const withVariants = (ask: string, rows: readonly WhatIfRow[]) => {
 test("variants change the system or one setting, and the original is first or marked", () => {
   const [systems, ...answers] = changes;
   expect(systems?.variants.slice(0, 2).map(({ id }) => id)).toEqual(["postgres-async", "etcd-raft"]);
-  const confirmed = answers.find(({ ask }) => ask === "When is a write acknowledged?");
+  const confirmed = answers.find(({ title }) => title === "When is a write acknowledged?");
   expect(confirmed?.variants.length).toBeGreaterThan(3);
-  expect(confirmed?.variants.filter(({ isMine }) => isMine).map(({ name }) => name)).toEqual([
+  expect(confirmed?.variants.filter(({ isBaseline }) => isBaseline).map(({ name }) => name)).toEqual([
     "The primary has it (async)",
   ]);
 });
@@ -50,8 +50,8 @@ test("rows can be searched and grouped; similar systems come first, and the orig
     allSystemsLabel,
     ["yjs", "etcd-raft", "redis-cluster", "postgres-async", "kafka"].map((name) => row(name, 0, 0)),
   );
-  const shown = (typed: string, ask: string) =>
-    filterAndGroupRows(rows, { typed, ask }, "postgres-async").map((group) => [
+  const shown = (query: string, grouping: string) =>
+    filterAndGroupRows(rows, { query, grouping }, "postgres-async").map((group) => [
       group.label,
       ...group.rows.map(({ variant }) => variant.id),
     ]);
@@ -79,16 +79,16 @@ test("a run with a custom merge function gets its own row", () => {
   for (const scenario of [fromTheStart, later]) {
     const [systems] = comparisonAxesOf(scenario, null);
     const [own, ...others] = systems?.variants ?? [];
-    expect(own).toMatchObject({ name: "Your merge", isMine: true, script: scenario });
+    expect(own).toMatchObject({ name: "Your merge", isBaseline: true, script: scenario });
     expect(others.length).toBeGreaterThan(20);
-    expect(others.filter(({ isMine }) => isMine)).toEqual([]);
+    expect(others.filter(({ isBaseline }) => isBaseline)).toEqual([]);
   }
 });
 
 test("the headline gives the run's cost, and names another system only if it loses less", () => {
   const nameOf = (site: string) => site.toUpperCase();
-  const headline = (rows: readonly WhatIfRow[], whose: "mine" | "class") =>
-    headlineOf(withVariants(allSystemsLabel, rows), true, whose, nameOf);
+  const headline = (rows: readonly WhatIfRow[], owner: "mine" | "class") =>
+    headlineOf(withVariants(allSystemsLabel, rows), true, owner, nameOf);
   const rows = [row("postgres-async", 26, 2600), row("yjs", 0, 0), row("etcd-raft", 0, 4600)];
   expect(headline(rows, "mine")).toEqual([
     "Your system lost 26 writes and left MUMBAI waiting for 2.6 s.",

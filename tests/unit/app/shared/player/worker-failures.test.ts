@@ -56,10 +56,10 @@ test("the sandbox reports a failed Worker and rejects pending and later queries"
 
 test("costs stop being pending when their Worker fails", () => {
   const store = createCostStore([]);
-  store.want([modeDefaults.single]);
+  store.setQueue([modeDefaults.single]);
   expect(store.priceOf(modeDefaults.single)).toBeUndefined();
   workers[0]?.onerror?.();
   expect(store.priceOf(modeDefaults.single)).toBeNull();
-  store.want([modeDefaults.quorum]);
+  store.setQueue([modeDefaults.quorum]);
   expect(store.priceOf(modeDefaults.quorum)).toBeNull();
 });

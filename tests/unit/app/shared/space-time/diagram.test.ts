@@ -20,8 +20,8 @@ test("a partition groups rows by side, with a rift between them and the losing s
   const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: ["edge", "coordinator"] };
   const layout = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(layout.rows.map(({ node }) => node)).toEqual(["coordinator", "lagos", "tokyo", "mumbai", "edge"]);
-  expect(layout.grounds.map(({ name }) => name)).toEqual(["The rest", "Mumbai"]);
-  expect(layout.grounds.every(({ x }) => x === layout.x(1000))).toBe(true);
+  expect(layout.bands.map(({ name }) => name)).toEqual(["The rest", "Mumbai"]);
+  expect(layout.bands.every(({ x }) => x === layout.x(1000))).toBe(true);
   expect(layout.cracks).toHaveLength(1);
   const ys = layout.rows.map(({ y }) => y);
   expect(ys).toEqual([...ys].sort((a, b) => a - b));
@@ -30,11 +30,9 @@ test("a partition groups rows by side, with a rift between them and the losing s
 
 test("a silent coordinator and edge get no row, and every site lies on a side's background", () => {
   const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: [lagos] };
-  const { rows, grounds } = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
+  const { rows, bands } = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(rows.map(({ node }) => node)).toEqual(["lagos", "tokyo", "mumbai"]);
-  expect(rows.every(({ y }) => grounds.some((ground) => y > ground.y && y < ground.y + ground.height))).toBe(
-    true,
-  );
+  expect(rows.every(({ y }) => bands.some((band) => y > band.y && y < band.y + band.height))).toBe(true);
 });
 
 test("a delivered message joins two rows, a dropped one stops short, and one in flight is not drawn", () => {
