@@ -195,7 +195,7 @@ function stateOf(
   const moments = run.moments();
   const shown =
     moments[Math.min(moments.length - 1, Math.floor(playback.atMs / snapshotEveryMs))] ?? moments[0];
-  if (shown === undefined) throw new Error("a run begins with a picture");
+  if (shown === undefined) throw new Error("a run begins with a snapshot");
   const scenario = run.scenario();
   return {
     ...playback,

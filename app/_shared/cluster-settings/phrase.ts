@@ -12,7 +12,7 @@ export type ClusterContext = { readonly cluster: Cluster; readonly sites: readon
 export type Answer = { readonly text: string; readonly patch: ClusterPatch };
 
 /**
- * An editable part of a sentence. `title` is its menu's title. For an amount, `suggestions` lists suggested values and `format`
+ * An editable part of a sentence. `title` heads its menu. For an amount, `suggestions` lists suggested values and `format`
  * formats one.
  */
 export type Phrase = { readonly title: string } & (

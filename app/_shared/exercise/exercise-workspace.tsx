@@ -56,7 +56,7 @@ export function ExerciseWorkspace({
   const isWide = useWide();
   const judging = useJudging(
     exercise.id,
-    must(initialExamples[exercise.id], "every exercise begins with a story"),
+    must(initialExamples[exercise.id], "the exercise's initial example"),
   );
   const { testResults, shown, isPlaying, seed, replay, open, runSuite, clearResults } = judging;
   const [tried, setTried] = useState<ReadonlySet<string>>(new Set());

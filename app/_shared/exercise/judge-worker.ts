@@ -23,6 +23,7 @@ export type JudgeRequest = TestTarget &
 export type TestCaseResult = {
   readonly seed: number;
   readonly hasFailed: boolean;
+  /** Whether any write was acknowledged. */
   readonly saidYes: boolean;
   /** Hash of the sites' final state. */
   readonly stateHash: number;

@@ -17,7 +17,7 @@ const always = () => true;
 
 const createPool = () => Array.from({ length: workerPoolSize() }, createJudge);
 
-/** A test case and its outcome. */
+/** A test case (`story`) and its outcome (`played`), in the format of the precomputed initial examples. */
 export type DisplayedExample = { readonly story: MergeTestCase; readonly played: MergeTestReplay };
 
 const seeds = Array.from({ length: mergeTestCount }, (_, n) => n + 1);

@@ -10,6 +10,7 @@ export type SharedMoment = {
   /** The write counts that the link's author saw, used to detect a run that replays differently. */
   readonly seen?: SharedWriteCounts | null;
 };
+/** `saved` counts acknowledged writes. The field names are part of the link format. */
 export type SharedWriteCounts = { readonly saved: number; readonly lost: number };
 
 export const sharedWriteCountsOf = ({ writesOk, lostWrites }: PodMetrics): SharedWriteCounts => ({

@@ -40,7 +40,7 @@ export function LessonEditor({
   from,
 }: {
   readonly opened: StoredLessonDraft & RepairedLesson;
-  /** `somebody`: it came in a link or a file, so a summary of it is shown first. */
+  /** `shared`: it came in a link or a file, so a summary of it is shown first. */
   readonly from: "shared" | "local";
 }) {
   const [draft, dispatch] = useReducer(lessonDraftReducer, { ...opened, at: 0, undoStack: [], typing: null });
@@ -51,7 +51,7 @@ export function LessonEditor({
   const [isRehearsing, setRehearsing] = useState(false);
   const { lesson, source, invalidSource, at, problems, undoStack } = draft;
   const lang = languageOf(lesson) ?? "en";
-  const act = must(lesson.acts[at], "an act is looked at");
+  const act = must(lesson.acts[at], "the selected act");
   const trial = useTrial(lesson, at, hasLesson);
   const isChanged = undoStack.length > 0;
   const { id, hasFailed, isCopy, save } = useAutosave(opened, draft);

@@ -29,7 +29,7 @@ export type Option = { readonly text: string; readonly isOn: boolean } & (
   | { readonly act: null; readonly why: string }
 );
 
-/** An input in a phrase's menu. `one` is a radio group; `maxLength` is a text's maximum length. */
+/** An input in a phrase's menu. `one` is a radio group. */
 export type Control =
   | { readonly kind: "one"; readonly label: string; readonly options: readonly Option[] }
   | {

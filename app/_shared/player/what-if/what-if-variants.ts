@@ -22,12 +22,12 @@ export type Variant = {
   /** Simulated first, because it appears in the headline or at the top of the table. */
   readonly isFirst: boolean;
 };
-/** One dimension of comparison. `title` is its label. */
+/** One dimension of comparison. */
 export type ComparisonAxis = { readonly title: string; readonly variants: readonly Variant[] };
 
 export const allSystemsLabel = "Compare all systems";
 
-/** All comparisons for a run: across systems, and across the workbench's options for each setting. */
+/** All comparisons for a run: across systems, and across the cluster editor's options for each setting. */
 export function comparisonAxesOf(scenario: Script, baseline: string | null): readonly ComparisonAxis[] {
   const plan = planOf(scenario);
   const systems = { title: allSystemsLabel, variants: systemsFor(scenario, baseline) };
