@@ -5,10 +5,9 @@ import { fileURLToPath } from "node:url";
 /** The repository or package root. This file is one level below it in both (`server` or `dist`). */
 export const root = fileURLToPath(new URL("..", import.meta.url));
 
-const { version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
+export const { version: packageVersion } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
   readonly version: string;
 };
-export const packageVersion = version;
 
 /** File holding the digest of the sources of the current build. */
 export const sourceDigestPath = join(root, "dist", "sources");

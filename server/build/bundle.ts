@@ -1,14 +1,12 @@
 import { copyFileSync, readFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
 import tailwind from "@tailwindcss/postcss";
 import { type BuildOptions, build, type Metafile, type Plugin } from "esbuild";
 import postcss from "postcss";
+import { root } from "../place";
 
 // Bundles the static export and the single-file page. Next's output needs a base path that is known at build time,
 // whereas these must work below any path and from `file:` URLs.
-
-export const root = fileURLToPath(new URL("../..", import.meta.url));
 
 /** Matches a module-relative asset URL: a Worker script or a data file. */
 const assetUrlPattern = /new URL\("(\.\/[^"]+)", import\.meta\.url\)/g;

@@ -4,7 +4,7 @@ import { ImageResponse } from "next/og.js";
 import { createElement, type ReactNode } from "react";
 import { outages } from "../../lib/lesson/outages/all";
 import type { Outage } from "../../lib/lesson/outages/outage";
-import { root } from "./bundle";
+import { root } from "../place";
 
 /** The standard Open Graph image size. */
 const size = { width: 1200, height: 630 } as const;

@@ -2,7 +2,8 @@ import type { Namespace, Socket } from "socket.io";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
 import type { LabServerEvents } from "../../lib/protocol/lab/wire";
 
-type Untyped = Record<string, (...args: unknown[]) => void>;
+/** Events from a page are untyped until they are validated. */
+export type Untyped = Record<string, (...args: unknown[]) => void>;
 /** The control namespace. Events are broadcast by room, so each is encoded once. */
 export type ControlPlane = Namespace<Untyped, LabServerEvents>;
 export type ControlSocket = Socket<Untyped, LabServerEvents>;

@@ -4,19 +4,17 @@ import type { SeatId, SiteId } from "../../lib/protocol/ids";
 import {
   type CoordinationServerEvents,
   type EdgeServerEvents,
-  type LabServerEvents,
   type planes,
   type RelayWireEvents,
   type SiteInspection,
   siteInspectionSchema,
 } from "../../lib/protocol/lab/wire";
+import type { ControlSocket, Untyped } from "../gateway/rooms";
 
 export type Plane = keyof typeof planes;
 
-/** Events from a page are untyped until they are validated. */
-type Untyped = Record<string, (...args: unknown[]) => void>;
 type PlaneSockets = {
-  readonly control: Socket<Untyped, LabServerEvents>;
+  readonly control: ControlSocket;
   readonly coordination: Socket<Untyped, CoordinationServerEvents>;
   readonly edge: Socket<Untyped, EdgeServerEvents>;
   readonly relay: Socket<Untyped, RelayWireEvents>;

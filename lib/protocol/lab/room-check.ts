@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { type Signal, signalSchema } from "./wire";
+import { iceServerSchema, type Signal, signalSchema } from "./wire";
 
 /** Socket.IO namespace of the room check. It needs no authentication, so everything that it receives is validated. */
 export const roomCheckPlane = "/check";
@@ -37,10 +37,7 @@ export const roomSchema = z.object({
     .check(z.maxLength(maxRoomDevices)),
   /** Origins at which other devices can open this page, most likely first. */
   origins: z.array(z.string()),
-  /** As in a seat's claim: a host of "" stands for the page's own. */
-  iceServers: z.array(
-    z.object({ urls: z.string(), username: z.optional(z.string()), credential: z.optional(z.string()) }),
-  ),
+  iceServers: z.array(iceServerSchema),
 });
 /** The devices in the room check and their measurements. */
 export type Room = z.infer<typeof roomSchema>;

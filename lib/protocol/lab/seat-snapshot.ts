@@ -10,73 +10,81 @@ import {
   podSnapshotSchema,
 } from "./snapshot";
 
-const sideSchema = z.omit(sideSnapshotSchema, { saved: true });
+// Each mask is shared by the schema and by `seatSnapshotOf`.
+const picked = {
+  pod: { id: true, preset: true, view: true, waitingFor: true },
+  outage: { firstOkMs: true },
+  figures: { lostWrites: true },
+  act: {
+    id: true,
+    step: true,
+    showsTakeaway: true,
+    task: true,
+    question: true,
+    isForming: true,
+    byHand: true,
+    offlineForMs: true,
+  },
+} as const;
+const omitted = {
+  lab: { teacher: true },
+  site: { position: true, lagOps: true },
+  side: { saved: true },
+} as const;
+
+const sideSchema = z.omit(sideSnapshotSchema, omitted.side);
 export type SeatSide = z.infer<typeof sideSchema>;
 
-const podSchema = z.extend(
-  z.pick(podSnapshotSchema, { id: true, preset: true, view: true, waitingFor: true }),
-  {
-    sites: z.array(z.omit(podSiteSnapshotSchema, { position: true, lagOps: true })),
-    outage: z.nullable(z.pick(outageSchema, { firstOkMs: true })),
-    figures: z.pick(podMetricsSchema, { lostWrites: true }),
-    sides: z.array(sideSchema),
-  },
-);
+const podSchema = z.extend(z.pick(podSnapshotSchema, picked.pod), {
+  sites: z.array(z.omit(podSiteSnapshotSchema, omitted.site)),
+  outage: z.nullable(z.pick(outageSchema, picked.outage)),
+  figures: z.pick(podMetricsSchema, picked.figures),
+  sides: z.array(sideSchema),
+});
 export type SeatPod = z.infer<typeof podSchema>;
 
-const actSchema = z.pick(lessonSnapshotSchema.shape.act.def.innerType, {
-  id: true,
-  step: true,
-  showsTakeaway: true,
-  task: true,
-  question: true,
-  isForming: true,
-  byHand: true,
-  offlineForMs: true,
-});
+const actSchema = z.pick(lessonSnapshotSchema.shape.act.def.innerType, picked.act);
 
 /**
  * The subset of the lab snapshot that seats receive. It omits fields that change with time or on every write, since
  * each change costs a message and a render on every phone.
  */
-export const seatSnapshotSchema = z.extend(z.omit(labSnapshotSchema, { teacher: true }), {
+export const seatSnapshotSchema = z.extend(z.omit(labSnapshotSchema, omitted.lab), {
   lesson: z.nullable(z.extend(lessonSnapshotSchema, { act: z.nullable(actSchema) })),
   pods: z.array(podSchema),
 });
 export type SeatSnapshot = z.infer<typeof seatSnapshotSchema>;
 
 /** Equivalent to parsing with the schema, but faster: the server runs it twice a second for each class. */
-export function seatSnapshotOf({ teacher, lesson, pods, ...lab }: LabSnapshot): SeatSnapshot {
+export function seatSnapshotOf(lab: LabSnapshot): SeatSnapshot {
+  const { lesson, pods } = lab;
   return {
-    ...lab,
-    lesson: lesson && { ...lesson, act: lesson.act && actOf(lesson.act) },
-    pods: pods.map(podOf),
+    ...omit(lab, omitted.lab),
+    lesson: lesson && { ...lesson, act: lesson.act && pick(lesson.act, picked.act) },
+    pods: pods.map(seatPodOf),
   };
 }
 
-function actOf(act: z.infer<typeof actSchema>) {
-  const { id, step, showsTakeaway, task, question, isForming, byHand, offlineForMs } = act;
+function seatPodOf(pod: PodSnapshot): SeatPod {
   return {
-    id,
-    step,
-    task,
-    question,
-    isForming,
-    ...(showsTakeaway && { showsTakeaway }),
-    ...(byHand && { byHand }),
-    ...(offlineForMs !== undefined && { offlineForMs }),
+    ...pick(pod, picked.pod),
+    sites: pod.sites.map((site) => omit(site, omitted.site)),
+    outage: pod.outage && pick(pod.outage, picked.outage),
+    figures: pick(pod.figures, picked.figures),
+    sides: pod.sides.map((side) => omit(side, omitted.side)),
   };
 }
 
-function podOf({ id, preset, view, waitingFor, sites, outage, figures, sides }: PodSnapshot): SeatPod {
-  return {
-    id,
-    preset,
-    view,
-    waitingFor,
-    sites: sites.map(({ position, lagOps, ...site }) => site),
-    outage: outage && { firstOkMs: outage.firstOkMs },
-    figures: { lostWrites: figures.lostWrites },
-    sides: sides.map(({ saved, ...side }) => side),
-  };
+function pick<T extends object, Key extends keyof T>(value: T, mask: Record<Key, true>): Pick<T, Key> {
+  return filterFields(value, (field) => field in mask) as Pick<T, Key>;
+}
+
+function omit<T extends object, Key extends keyof T>(value: T, mask: Record<Key, true>): Omit<T, Key> {
+  return filterFields(value, (field) => !(field in mask)) as Omit<T, Key>;
+}
+
+function filterFields<T extends object>(value: T, isIncluded: (field: string) => boolean): Partial<T> {
+  const result: Partial<T> = {};
+  for (const field in value) if (isIncluded(field)) result[field] = value[field];
+  return result;
 }

@@ -84,6 +84,13 @@ export const claimRequestSchema = z.strictObject({
 });
 export type ClaimRequest = z.infer<typeof claimRequestSchema>;
 
+/** An entry of `RTCConfiguration.iceServers`. A host of "" stands for the page's own host name. */
+export const iceServerSchema = z.object({
+  urls: z.string(),
+  username: z.optional(z.string()),
+  credential: z.optional(z.string()),
+});
+
 /**
  * A granted seat with a new incarnation of its site. If the requested seat is in use or no longer exists, this is a
  * new seat and `resumed` is false.
@@ -98,10 +105,7 @@ export const claimReplySchema = z.object({
   city: z.string(),
   incarnation: z.int().check(z.gte(1)),
   place: seatAssignmentSchema,
-  /** `RTCConfiguration.iceServers`; a host of "" stands for the page's own host name. */
-  iceServers: z.array(
-    z.object({ urls: z.string(), username: z.optional(z.string()), credential: z.optional(z.string()) }),
-  ),
+  iceServers: z.array(iceServerSchema),
 });
 export type ClaimReply = z.infer<typeof claimReplySchema>;
 
