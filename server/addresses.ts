@@ -56,7 +56,16 @@ function ownNames(): readonly string[] {
 export function ownOrigin({ peerUrl, host }: Pick<Config, "peerUrl" | "host">, port: number): string {
   if (peerUrl !== null) return new URL(peerUrl).origin;
   const name = isWildcardHost(host) ? (lanAddresses()[0]?.address ?? "127.0.0.1") : host;
-  return `http://${name.includes(":") ? `[${name}]` : name}:${port}`;
+  return httpOrigin(name, port);
+}
+
+/** Where this machine reaches a server that listens on `host`. */
+export function localOrigin(host: string, port: number): string {
+  return httpOrigin(isWildcardHost(host) ? "127.0.0.1" : host, port);
+}
+
+function httpOrigin(host: string, port: number): string {
+  return `http://${host.includes(":") ? `[${host}]` : host}:${port}`;
 }
 
 export function isLoopbackHost(host: string): boolean {

@@ -1,7 +1,7 @@
 import { Worker } from "node:worker_threads";
 import type { LabCode, SeatId } from "../../lib/protocol/ids";
 import type { ActTask } from "../../lib/protocol/lab/lesson";
-import { isWildcardHost } from "../addresses";
+import { localOrigin } from "../addresses";
 import type { ServerClock } from "../clock";
 import type { ClaimedSeat } from "../lab/seating";
 import { newSecret } from "../secrets";
@@ -26,7 +26,7 @@ export function createBots(options: {
   function ensureThread(): Worker {
     if (thread !== null) return thread;
     const workerData: BotThreadData = {
-      origin: `http://${isWildcardHost(options.host) ? "127.0.0.1" : options.host}:${options.port}`,
+      origin: localOrigin(options.host, options.port),
       clock: { wallMs: options.clock.wall(), atMs: sharedMs() },
     };
     thread = new Worker(new URL("./bots-thread.js", import.meta.url), { workerData, execArgv: [] });
