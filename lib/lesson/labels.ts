@@ -160,7 +160,7 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
     case "link":
       return { subject: "the network", happens: "slows down" };
     case "clock":
-      return phrase(verb.site, `gets ${Math.abs((verb.skewMs ?? 0) / 1000)} s of clock skew`);
+      return phrase(verb.site, describeClockFault(verb));
     case "disk":
     case "apply":
       return phrase(verb.site, "slows down");
@@ -177,6 +177,18 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
     default:
       return unreachable(verb);
   }
+}
+
+function describeClockFault({
+  skewMs,
+  jumpMs = 0,
+  driftPpm = 0,
+}: Extract<PlacedVerb, { do: "clock" }>): string {
+  const seconds = Math.abs((skewMs ?? 0) + jumpMs) / 1000;
+  if (seconds === 0 && driftPpm !== 0) return "gets a drifting clock";
+  return skewMs === undefined && jumpMs !== 0
+    ? `gets a clock jump of ${seconds} s`
+    : `gets ${seconds} s of clock skew`;
 }
 
 function phrase(place: string | undefined, happens: string): FaultPhrase {
