@@ -29,7 +29,7 @@ test("early and late subscribers converge on the same snapshot", async () => {
   const first = await phone(0);
   await until("somebody leads", () => early.picture?.pods[0]?.view.primary);
   await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt" });
-  await command(server, lab, { do: "traffic", perSec: 5 });
+  expect((await command(server, lab, { do: "traffic", ratePerSec: 5 })).status).toBe(200);
   const late = await openConsole(server, lab);
   const second = await phone(1);
   const nowOf = (picture: LabSnapshot | null | undefined) => picture?.pods[0]?.nowMs;
