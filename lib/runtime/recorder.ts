@@ -67,7 +67,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
       return;
     }
     if (unrecorded > 0) {
-      const text = `${unrecorded} events of this site were not recorded: nobody took its trace.`;
+      const text = `${unrecorded} events of this site were not recorded: its upload backlog was full.`;
       unrecorded = 0;
       append({ kind: "note", text });
     }

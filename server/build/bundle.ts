@@ -65,7 +65,7 @@ export function chunksFor({ outputs }: Metafile, sources: readonly string[]): re
   };
   for (const source of sources) {
     const output = Object.keys(outputs).find((name) => outputs[name]?.entryPoint === source);
-    if (output === undefined) throw new Error(`no page asks for ${source} by itself`);
+    if (output === undefined) throw new Error(`${source} is not an entry point of the bundle`);
     find(output);
   }
   return [...found];
@@ -95,7 +95,7 @@ export function workerImport(name: string, path: string): string {
 
 function assetUrlPlugin(write: (path: string, imports: string[]) => string): Plugin {
   return {
-    name: "beside-the-code",
+    name: "asset-urls",
     setup({ onLoad, onResolve }) {
       onLoad({ filter: /[\\/]app[\\/].*\.tsx?$/, namespace: "file" }, ({ path }) => {
         const imports: string[] = [];

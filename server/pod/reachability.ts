@@ -68,7 +68,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     if (tab?.sockets.control === undefined) return;
     incarnations.set(site, tab.incarnation);
     if (!away.delete(site)) return;
-    if (tab.incarnation === before) record("reconnect", { site, reason: "heard again" });
+    if (tab.incarnation === before) record("reconnect", { site, reason: "contact restored" });
     else record("restart", { site });
   }
 
@@ -101,7 +101,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
         away.set(site, "silent");
         markReachable(site, incarnation);
       } else if (!isBot && connections.at(site) === null)
-        markUnreachable(site, "not back after a server restart", openedMs);
+        markUnreachable(site, "did not reconnect after a server restart", openedMs);
     }
   }
 

@@ -61,7 +61,7 @@ async function main(): Promise<number> {
   const wanted = Object.entries(benches).filter(([name]) => names.length === 0 || names.includes(name));
   const runnable = wanted.filter(([name, { program }]) => {
     if (program === undefined || hasProgram(program)) return true;
-    process.stderr.write(`${name} is left out: it needs ${program}, which is not installed.\n`);
+    process.stderr.write(`${name} was skipped: it needs ${program}, which is not installed.\n`);
     return false;
   });
   if (runnable.some(([, { needsBuild }]) => needsBuild === true)) {

@@ -50,7 +50,14 @@ function growRun(times: number): void {
   const trace = [run.header, ...run.events].map((line) => JSON.stringify(line)).join("\n");
   const measure = (metric: string, work: () => unknown) => {
     const value = round((cpuMs(work) * 1000) / operations, 0);
-    emit({ bench: "growth", metric, value, unit: "µs an operation", n: operations, notes: `${times} times` });
+    emit({
+      bench: "growth",
+      metric,
+      value,
+      unit: "µs an operation",
+      n: operations,
+      notes: `${times}x workload`,
+    });
   };
   measure("sim", () => {
     const again = runPlan(plan);
@@ -78,7 +85,7 @@ function growVotes(times: number): void {
     value,
     unit: "µs a vote",
     n,
-    notes: `${times} times`,
+    notes: `${times}x workload`,
   });
 }
 

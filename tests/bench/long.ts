@@ -73,7 +73,7 @@ export async function benchLong(): Promise<void> {
       n: counted(),
       baseline: round(full),
       ratio: ratio(last, full),
-      notes: `after so many writes of a lab; baseline: after ${serverFullAfter}; without a lab ${round(empty)}`,
+      notes: `after n writes in one lab; baseline: after ${serverFullAfter}; without a lab ${round(empty)}`,
     });
   } finally {
     serverHeap.close();
@@ -116,6 +116,6 @@ function reportHeap(name: string, heaps: readonly number[]): void {
     n: writes,
     baseline: round(settled),
     ratio: ratio(last, settled),
-    notes: `after so many writes of a seat; baseline: after ${(writes * settledAfter) / rounds}; ${heaps.map((heap) => round(heap)).join(", ")}`,
+    notes: `after n writes by one seat; baseline: after ${(writes * settledAfter) / rounds}; ${heaps.map((heap) => round(heap)).join(", ")}`,
   });
 }

@@ -129,7 +129,7 @@ export function createLoopPod(
     primary: () =>
       must(
         sites.find((site) => engineAt(site).snapshot().role === "primary"),
-        "somebody reigns",
+        "the pod has a primary",
       ),
     engine: engineAt,
     link(a, b, up) {

@@ -24,7 +24,7 @@ export async function benchFunctions(): Promise<void> {
   const report = (metric: string, value: number | null, n: number, notes: string) =>
     emit({ bench: "merge", metric, value: round(value, 2), unit: "ms", n, notes });
   for (const { id, answers } of exercises.filter(({ cure }) => cure === null)) {
-    const cluster = clusterWith(must(answers[0], "the right one").code);
+    const cluster = clusterWith(must(answers[0], "a model answer").code);
     const tookMs = cpuMs(() => {
       for (let seed = 1; seed <= testCaseCount; seed += 1)
         runMergeTest(must(exerciseWorkloads[id], id), generateTestCase(seed), cluster);
@@ -35,10 +35,10 @@ export async function benchFunctions(): Promise<void> {
     const [own, builtIn] = [liveKey({ rule: "code", code: counterMergeCode }), liveKey({ rule: "sum" })];
     return (own.tookMs - builtIn.tookMs) / own.writes;
   });
-  const where = `a counter that ${cityCount} cities write at once; beside the rule “sum”, all cities together`;
+  const where = `a counter that ${cityCount} cities write concurrently; overhead over the “sum” rule, totalled across cities`;
   report("a write merged by a function costs more", quantile(overheadsMs, 0.5), overheadsMs.length, where);
   const shown = Array.from({ length: 20 }, (_, seed) => longHistory(seed));
-  const long = "1,000 writes of 30 cities that hear of each other now and then";
+  const long = "1,000 writes by 30 cities that sync occasionally";
   report("a key with a long history is shown", quantile(shown, 0.5), shown.length, long);
 }
 

@@ -69,7 +69,7 @@ export async function benchMesh(): Promise<void> {
       }
       const completed = (list: readonly (number | null)[]) => list.filter((ms): ms is number => ms !== null);
       const [mine, theirs] = [quantile(completed(times.ours), 0.5), quantile(completed(times.stock), 0.5)];
-      const wedged = (list: readonly (number | null)[]) => list.length - completed(list).length;
+      const timeouts = (list: readonly (number | null)[]) => list.length - completed(list).length;
       emit({
         bench: "mesh",
         metric: `${size} tabs fully connected, p50`,
@@ -79,7 +79,7 @@ export async function benchMesh(): Promise<void> {
         ratio: ratio(mine, theirs),
         peer: peer("y-webrtc"),
         n: times.ours.length,
-        notes: `baseline: stock; wedged for ${timeoutMs(size)} ms: ours ${wedged(times.ours)}, stock ${wedged(times.stock)}`,
+        notes: `baseline: stock y-webrtc; timeouts after ${timeoutMs(size)} ms: ours ${timeouts(times.ours)}, stock ${timeouts(times.stock)}`,
       });
     }
   } finally {

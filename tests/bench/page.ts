@@ -41,7 +41,7 @@ async function downloadsOf(server: LabServer, browser: Browser, preset: string) 
   // Wait for the role: a rejected write would lazy-load the error messages.
   await page.waitForFunction(() => (window as unknown as BenchWindow).faultline.state().role === "primary");
   const { status } = await page.evaluate(() => (window as unknown as BenchWindow).faultline.put("x", "A"));
-  if (status !== "ok") throw new Error(`the write came to ${status}`);
+  if (status !== "ok") throw new Error(`the write ended with status ${status}`);
   const untilWritten = await soFar();
   await page.getByRole("button", { name: "Details" }).click();
   await page.getByRole("textbox", { name: "Merged by a CRDT (Yjs over y-webrtc)", exact: true }).waitFor();
@@ -56,10 +56,10 @@ function kilobytes(downloads: readonly Download[]): number {
 }
 
 const stages = {
-  first: "the HTML and the files it names",
-  untilRunning: "and what is fetched until its site runs",
-  untilWritten: "and the parts of its cluster's engine: it has acknowledged a write",
-  all: "and Details, with the shared page's editor and y-webrtc",
+  first: "the HTML and the files it references",
+  untilRunning: "plus everything fetched until the site starts",
+  untilWritten: "plus the engine chunks needed to acknowledge a write",
+  all: "plus Details, with the shared page's editor and y-webrtc",
 } as const;
 
 /** The files that a seat needs, gzipped one by one; the baseline is the limit. */

@@ -47,7 +47,7 @@ function sequential(page: Page, count: number): Promise<number[]> {
       for (let i = 0; i < n; i += 1) {
         const startedAt = performance.now();
         const { status } = await faultline.put(`k${i % 100}`, text);
-        if (status !== "ok") throw new Error(`a write came to ${status}`);
+        if (status !== "ok") throw new Error(`a write ended with status ${status}`);
         samples.push(performance.now() - startedAt);
       }
       return samples;
@@ -68,7 +68,7 @@ function flood(page: Page, count: number): Promise<{ beganAt: number; ackedAt: n
           const i = next;
           next += 1;
           const { status } = await faultline.put(`k${i % 100}`, `${i}:${text}`);
-          if (status !== "ok") throw new Error(`a write came to ${status}`);
+          if (status !== "ok") throw new Error(`a write ended with status ${status}`);
         }
       });
       await Promise.all(workers);
@@ -231,8 +231,7 @@ function report(all: readonly Round[]): void {
       ({ twoDisks }) => twoDisks,
       2,
     ),
-    notes:
-      "baseline: a commit here, and meanwhile a message, a commit there and an answer, with no product at all",
+    notes: "baseline: a local commit in parallel with a round trip and a remote commit, on bare browser APIs",
   });
   const floods = { bench: "replicate", unit: "ops/s", n: rounds * writes } as const;
   for (const rule of ["lww", "crdt"] as const) {
@@ -250,7 +249,7 @@ function report(all: readonly Round[]): void {
         0,
       ),
       peer: peer("y-webrtc"),
-      notes: "baseline: stock, one transaction a write, no journal",
+      notes: "baseline: stock y-webrtc, one transaction per write, no journal",
     });
   }
 }

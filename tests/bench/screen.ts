@@ -33,7 +33,7 @@ export async function benchScreen(): Promise<void> {
       n: frames.length,
       baseline: limitMs,
       ratio: ratio(value, limitMs),
-      notes: `40 cities, 300 votes a second, 5 pictures a second; slowest frame ${round(Math.max(...frames))} ms`,
+      notes: `40 cities, 300 votes a second, 5 snapshots a second; slowest frame ${round(Math.max(...frames))} ms`,
     });
   } finally {
     await browser.close();

@@ -81,7 +81,7 @@ export async function benchCutClass(): Promise<void> {
       n: sites.length,
       baseline: round(whole),
       ratio: ratio(cut, whole),
-      notes: "baseline: the same class, whole",
+      notes: "baseline: the same class without a partition",
     });
   });
 }
@@ -155,7 +155,7 @@ function reportCapacity(ours: Load, plain: Load): void {
     baseline: round(baseline),
     ratio: ratio(value, baseline),
     peer: peer("socket.io"),
-    notes: "messages a second that one core could carry; baseline: bare, with as many of the same size",
+    notes: "messages per CPU second; baseline: bare Socket.IO under the same load",
   });
   const [p95, bareP95] = [quantile(ours.repliesMs, 0.95), quantile(plain.repliesMs, 0.95)];
   emit({
@@ -174,7 +174,7 @@ function reportCapacity(ours: Load, plain: Load): void {
     unit: "ms",
     baseline: round(bareLongest),
     ratio: ratio(longest, bareLongest),
-    notes: "the longest for which the server answered nobody; the rest of a late heartbeat is the machine's",
+    notes: "the server's longest event loop stall; any further heartbeat delay is due to machine load",
   });
 }
 
@@ -195,7 +195,7 @@ function reportSchool(ours: Load, plain: Load, verdicts: readonly string[]): voi
     baseline: round(bareShare),
     ratio: ratio(share, bareShare),
     peer: peer("socket.io"),
-    notes: "baseline: bare, with as many messages of the same size",
+    notes: "baseline: bare Socket.IO under the same load",
   });
   emit({
     ...line,
@@ -203,7 +203,7 @@ function reportSchool(ours: Load, plain: Load, verdicts: readonly string[]): voi
     value: round(quantile(repliesMs, 0.95)),
     unit: "ms",
     baseline: round(quantile(plain.repliesMs, 0.95)),
-    notes: `with the lateness of the process that measures: ${round(ownDelayMs, 1)} ms in 95 of 100 looks`,
+    notes: `includes the measuring process's own event loop delay: ${round(ownDelayMs, 1)} ms at p95`,
   });
   emit({ ...line, metric: "silence", value: round(longestMs), unit: "ms" });
   emit({
@@ -211,7 +211,7 @@ function reportSchool(ours: Load, plain: Load, verdicts: readonly string[]): voi
     metric: "falseVerdicts",
     value: verdicts.length,
     unit: "sites",
-    notes: ["every tab was there all the time", ...verdicts.slice(0, 3)].join("; "),
+    notes: ["all tabs stayed connected", ...verdicts.slice(0, 3)].join("; "),
   });
 }
 

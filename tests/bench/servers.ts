@@ -28,26 +28,26 @@ export async function benchServers(): Promise<void> {
   const start = (name: string, env: Record<string, string> = {}) =>
     startProcess({ DATA_DIR: join(folder, name), LABS_PER_HOUR: "1000", ...env });
   const one = await start("one");
-  const alone = await measureLoad([one], "in turn");
+  const alone = await measureLoad([one], "round-robin");
   await one.kill();
   const env = { REDIS_URL: `redis://127.0.0.1:${redis.port}` };
   const servers = await Promise.all(Array.from({ length: manyServers }, () => start("many", env)));
   const [direct = null, proxied = null] = await comparePaths(servers);
   const byCode = await measureLoad(servers, "by code");
-  const inTurn = await measureLoad(servers, "in turn");
+  const roundRobin = await measureLoad(servers, "round-robin");
   for (const server of servers) await server.kill();
   const shared = await redisSeconds(redis.port);
   await redis.remove();
   rmSync(folder, { recursive: true });
-  reportScaling(alone, byCode, "every tab comes to its lab's server");
-  reportScaling(alone, inTurn, "two tabs of three come to another server");
+  reportScaling(alone, byCode, "routed by lab code");
+  reportScaling(alone, roundRobin, "round-robin, so two tabs in three are proxied");
   emit({
     bench: "servers",
     metric: "redis",
     value: round(shared, 1),
     unit: "s",
     n: labsPerServer * manyServers,
-    notes: `processor time of Redis for all of it; the servers took ${round(byCode.cpuSeconds + inTurn.cpuSeconds, 1)} s while measured`,
+    notes: `total Redis CPU time; the servers used ${round(byCode.cpuSeconds + roundRobin.cpuSeconds, 1)} s during the measurements`,
   });
   const added = direct === null || proxied === null ? null : proxied - direct;
   emit({
@@ -56,13 +56,13 @@ export async function benchServers(): Promise<void> {
     value: round(added, 2),
     unit: "ms",
     n: measureMs / quickBeatMs,
-    notes: `what it adds to the answer to a heartbeat, of ${round(direct, 2)} ms`,
+    notes: `latency that proxying adds to a heartbeat round trip of ${round(direct, 2)} ms`,
   });
 }
 
 async function measureLoad(
   servers: readonly ServerProcess[],
-  balancer: "by code" | "in turn",
+  balancer: "by code" | "round-robin",
 ): Promise<Load> {
   const { labs, tickets } = await populateLabs(servers, {
     labs: labsPerServer * servers.length,

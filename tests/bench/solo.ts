@@ -90,7 +90,7 @@ function longDiagram(): void {
     lines.piece({ fromMs, toMs: fromMs + 4000, ops: [], areLost: false });
     return performance.now() - before;
   });
-  const notes = `of ${run.events().length} events; a frame is 16.7`;
+  const notes = `of ${run.events().length} events; a frame lasts 16.7 ms`;
   report("a piece of the diagram, 95 %", quantile(took, 0.95), "ms", took.length, notes);
 }
 
@@ -111,13 +111,7 @@ async function measureFirstRender(browser: Browser, address: string): Promise<vo
   await page.close();
   const took: number[] = [];
   while (took.length < openings) took.push(await openSlowed(browser, address));
-  report(
-    "first living picture",
-    quantile(took, 0.5),
-    "ms",
-    openings,
-    "page slowed 4 times, nothing in its cache",
-  );
+  report("first living picture", quantile(took, 0.5), "ms", openings, "4x CPU throttling, cold cache");
 }
 
 const openings = 5;
@@ -187,7 +181,7 @@ async function measureSeekAndWhatIf(browser: Browser, address: string): Promise<
     all ?? null,
     "ms",
     1,
-    `30 s, ${presets.length} systems; the goal is for two quiet cores`,
+    `30 s, ${presets.length} systems; the goal is for two idle cores`,
   );
   await page.getByRole("button", { name: "Back to the run" }).click();
   const took = await page.evaluate(async () => {
@@ -205,7 +199,13 @@ async function measureSeekAndWhatIf(browser: Browser, address: string): Promise<
     }
     return samples;
   });
-  report("to any moment, 95 %", quantile(took, 0.95), "ms", took.length, "a run of one minute; at most 150");
+  report(
+    "to any moment, 95 %",
+    quantile(took, 0.95),
+    "ms",
+    took.length,
+    "a run of one minute; target: at most 150 ms",
+  );
   await page.close();
 }
 
@@ -228,7 +228,7 @@ async function measureFrames(browser: Browser, address: string): Promise<void> {
     quantile(lengths, 0.95),
     "ms",
     lengths.length,
-    "12 sites, 200 messages a second; under 20",
+    "12 sites, 200 messages a second; target: under 20 ms",
   );
   await page.close();
 }

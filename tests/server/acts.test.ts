@@ -81,7 +81,7 @@ test("skipping ahead shows no result until both sides have merged", async () => 
   await until("all are there", () => console.picture?.cities.filter(({ isHere }) => isHere).length === 4);
   await command(server, lab, { do: "act", id: "room-splits", step: "see" });
   const pod = () => console.picture?.pods[0];
-  await until("the room is cut", () => pod()?.sides.length === 2);
+  await until("the class is partitioned", () => pod()?.sides.length === 2);
   const saved = pod()?.figures.writesOk ?? 0;
   await until("both halves have voted", () => (pod()?.figures.writesOk ?? 0) >= saved + 12);
 

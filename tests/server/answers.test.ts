@@ -23,7 +23,7 @@ test("a prediction counts even if its student reloads or leaves", async () => {
   const back = await connect(server, "control", authOf(again), (socket) =>
     socket.on("word", (word) => words.push(word)),
   );
-  expect(await until("it is told its answer", () => words.at(-1))).toMatchObject({ answer: 1 });
+  expect(await until("it receives its answer", () => words.at(-1))).toMatchObject({ answer: 1 });
   await command(server, lab, { do: "next" });
   await until("the question is closed", () => watch.picture?.lesson?.act?.step === "break");
   expect(watch.picture?.teacher?.counts).toEqual([0, 3, 0]);

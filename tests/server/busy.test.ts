@@ -30,7 +30,7 @@ test("an overloaded server backs off updates to seats but not to consoles", asyn
   followSnapshots(teacher.socket, () => void onConsole.push(performance.now()));
   const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${now()}.`, diverged: false });
   const reporting = setInterval(() => phone.emit("report", report()), 20);
-  await until("the phone has heard for a while", () => onPhone.length > 6);
+  await until("the phone has had several updates", () => onPhone.length > 6);
   clearInterval(reporting);
   // The first two may precede the back-off.
   expect(Math.min(...intervalsOf(onPhone).slice(2))).toBeGreaterThan(790);

@@ -82,7 +82,7 @@ test("a crashed coordinator restarts from persisted state without regressing the
   const { host, sent, errors, beat } = hostOf({ create: brittle });
   host.setConnection(mumbai, 1);
   beat();
-  await until("the first reign", () => host.snapshot().view.primary === mumbai);
+  await until("the first primary is promoted", () => host.snapshot().view.primary === mumbai);
   const { epoch } = host.snapshot().view;
   failNext = true;
   beat();
@@ -137,7 +137,7 @@ test("an epoch is withheld until the store accepts it", async () => {
   host.setConnection(mumbai, 1);
   beat();
   const epochs = () => sent.flatMap((message) => (message.type === "view" ? [message.view.epoch] : []));
-  await until("the epoch is out", () => epochs().includes(1));
+  await until("the epoch is announced", () => epochs().includes(1));
   expect(refusals).toBe(0);
   expect(stored).toContain(1);
   host.close();
@@ -182,7 +182,7 @@ test("forget() resolves only once the lost disk is recorded durably", async () =
   });
   host.setConnection(mumbai, 1);
   beat();
-  await until("mumbai reigns", () => stored.at(-1)?.reign?.primary === mumbai);
+  await until("mumbai is primary", () => stored.at(-1)?.reign?.primary === mumbai);
   hold = true;
   let forgotten = false;
   const done = host.forget(mumbai).then(() => {

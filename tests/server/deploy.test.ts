@@ -12,7 +12,7 @@ test.skipIf(!hasNginx)(
     expect(lab.consoleUrl).toContain(`${proxy.origin}/console/`);
     const seat = await join(proxy, lab.code);
     seat.keepBeating();
-    await until("it leads", () => seat.received.granted > 0);
+    await until("it is primary", () => seat.received.granted > 0);
     seat.close();
     await proxy.stop();
     await server.close();

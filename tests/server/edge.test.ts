@@ -94,12 +94,12 @@ test("background traffic writes unique values, pauses while frozen and stops at 
   expect(new Set(values).size).toBe(values.length);
   await command(server, lab, { do: "freeze" });
   const frozen = requests.length;
-  await until("the picture says so", () => watch.picture?.frozen === true);
+  await until("the snapshot shows it", () => watch.picture?.frozen === true);
   expect(requests.length).toBe(frozen);
   await command(server, lab, { do: "unfreeze" });
   await until("they go on", () => requests.length > frozen + 5);
   await command(server, lab, { ...traffic, ratePerSec: 0 });
-  await until("figures count them", () => watch.picture?.pods[0]?.trafficPerSec === 0);
+  await until("the metrics count them", () => watch.picture?.pods[0]?.trafficPerSec === 0);
   expect(watch.picture?.pods[0]?.figures.writesOk).toBeGreaterThan(20);
   a.close();
   watch.socket.close();

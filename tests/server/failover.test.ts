@@ -85,7 +85,9 @@ async function openClass(): Promise<typeof school> {
       isWriting = false;
       // A write acknowledged while the trace is being read would be missing from it.
       await until("every write has its answer", () => unanswered === 0);
-      await until("the server has heard all", () => seats.every(({ disk }) => disk.backlog.length === 0));
+      await until("the server has received everything", () =>
+        seats.every(({ disk }) => disk.backlog.length === 0),
+      );
       await meanwhile().finally(() => {
         isWriting = true;
       });

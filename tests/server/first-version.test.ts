@@ -26,7 +26,7 @@ test("a first-release projector keeps receiving full snapshots", async () => {
   const lab = await createLab(server);
   const seen: { readonly title?: string; readonly pods?: readonly unknown[]; readonly phase?: string }[] = [];
   connectAsFirst("control", { as: "screen", code: lab.code }).on("picture", (picture) => seen.push(picture));
-  await until("the first picture", () => seen[0]?.pods?.length === 1);
+  await until("the first snapshot", () => seen[0]?.pods?.length === 1);
   await claimSeat(server, lab.code);
   await until("the next ones, whole as well", () => seen.length > 1 && seen.at(-1)?.pods?.length === 1);
 });

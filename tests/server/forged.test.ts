@@ -25,7 +25,7 @@ beforeAll(async () => {
   forger = await join(server, lab.code, { site: "frankfurt" });
   primary.keepBeating();
   forger.keepBeating();
-  await until("a primary reigns", () => forger.received.view?.primary === "mumbai");
+  await until("there is a primary", () => forger.received.view?.primary === "mumbai");
 });
 afterAll(async () => {
   primary.close();
@@ -104,11 +104,11 @@ test("forged events are flagged and count as neither failovers nor lost writes",
     ...body,
   }));
   expect(await sendTrace(forger, batch)).toBe(batch.length);
-  const said = await until("it is told", () => noteTexts.find((text) => text.includes("contradicts")));
+  const said = await until("it is notified", () => noteTexts.find((text) => text.includes("contradicts")));
   expect(said).toContain("Frankfurt contradicts the others");
   await command(server, lab, { do: "phase", name: "a picture later" });
   const picture = await until(
-    "the next picture",
+    "the next snapshot",
     () => watch.picture?.phase === "a picture later" && watch.picture,
   );
   expect(picture.pods[0]?.figures).toMatchObject({ failovers: 0, lostWrites: 0 });
@@ -144,7 +144,7 @@ test("a flooding seat does not evict others' events from the timeline", async ()
   const screen = await connect(server, "control", { as: "screen", code: lab.code }, (socket) =>
     socket.on("timeline", (update: TimelineUpdate) => updates.push(update)),
   );
-  const late = await until("the story so far", () => updates[0]);
+  const late = await until("the recent timeline", () => updates[0]);
   screen.close();
   expect(late.events).toContainEqual(expect.objectContaining({ kind: "fault", verb: "cut" }));
 });
@@ -163,7 +163,7 @@ test("oversized events are stored but not broadcast", async () => {
   );
   const batch = bodies.map((body, n) => ({ ...stamp("mumbai", from + n + 1), ...body }));
   expect(await sendTrace(primary, batch)).toBe(from + bodies.length);
-  await until("its short words are told", () => updates.some((story) => story.includes("the last word")));
+  await until("its short text is broadcast", () => updates.some((story) => story.includes("the last word")));
   expect(updates.join()).not.toContain(junk);
   screen.close();
 });

@@ -44,12 +44,12 @@ test("a full disk acknowledges nothing unstored, and the lab resumes once there 
     return acknowledged < sent;
   });
   const ready = () => fetch(`${server.origin}/readyz`);
-  const refusal = await until("/readyz knows", async () => {
+  const refusal = await until("/readyz reports it", async () => {
     const answer = await ready();
     return answer.status === 503 && (await answer.json());
   });
   expect(refusal.reason).toContain("disk is full");
-  const refused = await until("a command is refused in words", async () => {
+  const refused = await until("a command is refused with a reason", async () => {
     const answer = await command(server, lab, { do: "phase", name: "x".repeat(60) });
     return answer.status === 503 && answer.body;
   });
@@ -76,7 +76,7 @@ test("commands fail while the data folder is moved away, and succeed once it is 
     return answer.status === 503 && (await answer.json()).reason;
   };
   renameSync(here, elsewhere);
-  expect(await until("/readyz knows", reason)).toContain("deleted or moved");
+  expect(await until("/readyz reports it", reason)).toContain("deleted or moved");
   const refused = await command(server, lab, { do: "lock" });
   expect(refused).toMatchObject({
     status: 503,
@@ -96,7 +96,7 @@ test("database corruption at run time is reported and commands fail", async () =
   const lab = await createLab(server);
   expect((await fetch(`${server.origin}/readyz`)).status).toBe(200);
   truncateSync(joinPath(here, "faultline.db"), 5_000);
-  const refusal = await until("/readyz knows", async () => {
+  const refusal = await until("/readyz reports it", async () => {
     const answer = await fetch(`${server.origin}/readyz`);
     return answer.status === 503 && (await answer.json());
   });

@@ -109,7 +109,7 @@ test("seats and projectors cannot issue commands", async () => {
 test("forged epochs, views and positions change neither the epoch nor the primary", async () => {
   student.keepBeating();
   victim.keepBeating();
-  await until("a primary reigns", () => victim.received.view?.primary === "mumbai");
+  await until("there is a primary", () => victim.received.view?.primary === "mumbai");
   const { epoch, number } = victim.received.view ?? { epoch: 0, number: 0 };
   victim.beat({ epoch: 999, role: "primary", viewNumber: 999, position: { epoch: 999, lsn: 1_000_000 } });
   await expectDropped("coordination", "WRONG_PEER", () => victim.beat({ incarnation: 7 }));
@@ -158,10 +158,10 @@ test("snapshots, timelines and peers do not leak between labs", async () => {
   watch.socket.on("timeline", (update) =>
     eventSites.push(...update.events.map((event: { site: string }) => event.site)),
   );
-  await until("its own picture", () => watch.picture?.code === other.code);
+  await until("its own snapshot", () => watch.picture?.code === other.code);
   student.control.emit("trace", "pod-1", [note("mumbai", 1)], () => {});
   const mine = await openConsole(server, lab);
-  await until("a picture of mine", () => mine.picture?.code === lab.code);
+  await until("a snapshot of this lab", () => mine.picture?.code === lab.code);
   expect(watch.picture?.code).toBe(other.code);
   expect(eventSites).not.toContain("mumbai");
   expect(foreigner.received.peers).toEqual([]);
@@ -176,7 +176,7 @@ test("a burst is rate-limited and the seat then recovers", async () => {
   await expectDropped("control", "RATE", () => {
     for (let n = 0; n < 1000; n += 1) student.control.emit("clock", () => {});
   });
-  await until("heard again", async () => {
+  await until("its messages are accepted again", async () => {
     student.control.emit("signal", null);
     return (
       (await counterValue(server, "faultline_messages_dropped_total", {
@@ -215,13 +215,13 @@ test("an error while serving one seat does not affect the others", async () => {
   const links = { links: [], lagOps: null, cannotWrite: null, diverged: false };
   Object.assign(open.pods()[0] ?? {}, { setReport: failing });
   first.control.emit("report", links);
-  await until("the bug is told of", () => guarded.errors.length === 1);
+  await until("the error is reported", () => guarded.errors.length === 1);
   Object.assign(open.pods()[0] ?? {}, { setReport });
   expect(await new Promise<number>((resolve) => first.control.emit("clock", resolve))).toBeGreaterThan(0);
 
   Object.assign(open, { subscribe: failing });
   const again = await connect(guarded, "control", authOf(first.claim));
-  await until("whoever cannot be served is let go", () => again.disconnected);
+  await until("the failing seat is disconnected", () => again.disconnected);
   Object.assign(open, { subscribe });
   expect(await new Promise<number>((resolve) => second.control.emit("clock", resolve))).toBeGreaterThan(0);
   const back = await connect(guarded, "control", authOf(first.claim));

@@ -20,12 +20,12 @@ test("a restart preserves labs, seats, faults and epochs, and promotes nobody be
   a.keepBeating();
   b.keepBeating();
   await until(
-    "the first primary reigns",
+    "the first primary is promoted",
     () => a.received.view?.primary === "mumbai" && a.received.granted > 0,
   );
   await command(first, lab, { do: "promote", site: "frankfurt" });
   await until(
-    "the second one reigns",
+    "the second one is primary",
     () => b.received.view?.primary === "frankfurt" && b.received.granted > 0,
   );
   await command(first, lab, { do: "link", from: "mumbai", to: "frankfurt", delayMs: 80 });
@@ -39,7 +39,7 @@ test("a restart preserves labs, seats, faults and epochs, and promotes nobody be
   const restartedAt = performance.now();
   const second = await startServer({ store: await createSqliteStore(folder) });
   const console = await openConsole(second, lab);
-  const picture = await until("a picture", () => console.picture);
+  const picture = await until("a snapshot", () => console.picture);
   expect(picture).toMatchObject({ title: "Tuesday", locked: true });
   expect(picture.pods[0]?.view.epoch).toBe(before);
   expect(picture.pods[0]?.faults.links).toHaveLength(2);
@@ -65,7 +65,10 @@ test("a primary that reconnects slowly after a server restart stays primary", as
   const [leader, other] = [await join(first, lab.code), await join(first, lab.code)];
   leader.keepBeating();
   other.keepBeating();
-  await until("it leads", () => leader.received.view?.primary === "mumbai" && leader.received.granted > 0);
+  await until(
+    "it is primary",
+    () => leader.received.view?.primary === "mumbai" && leader.received.granted > 0,
+  );
   const { epoch, cluster } = leader.received.view ?? {};
   leader.close();
   other.close();
@@ -76,7 +79,7 @@ test("a primary that reconnects slowly after a server restart stays primary", as
   const quick = await open(second, other.claim);
   quick.keepBeating();
   const limitMs = cluster?.detector.timeoutMs ?? 0;
-  await until("longer than any silence may last", () => performance.now() - backAt > limitMs + 1_000);
+  await until("the failure timeout has passed", () => performance.now() - backAt > limitMs + 1_000);
   const slow = await open(second, leader.claim);
   slow.keepBeating();
   await until("it is granted its lease", () => slow.received.granted > 0);
@@ -239,7 +242,7 @@ test("shutdown cancels a trace replay in progress", async () => {
   await first.close();
   const second = await startServer({ store: slow });
   const again = await openConsole(second, lab);
-  await until("its figures are counted again", () => pages === 1);
+  await until("its metrics are restored", () => pages === 1);
   again.socket.close();
   const closing = second.close();
   release();

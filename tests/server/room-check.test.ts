@@ -100,7 +100,7 @@ test("an abandoned page is evicted only when the room is full", async () => {
   await until("the first one is in", () => old.room());
   nowMs = 30 * 60_000;
   const others = Array.from({ length: maxRoomDevices - 1 }, () => open(origin));
-  await until("all are in", () => old.room()?.devices.length === maxRoomDevices);
+  await until("all are connected", () => old.room()?.devices.length === maxRoomDevices);
   expect(old.socket.connected).toBe(true);
 
   const late = open(origin);
@@ -112,7 +112,7 @@ test("an abandoned page is evicted only when the room is full", async () => {
   late.socket.close();
   await until("a place is free", () => others[0]?.room()?.devices.length === maxRoomDevices - 1);
   old.socket.connect();
-  await until("it is in again", () => others[0]?.room()?.devices.length === maxRoomDevices);
+  await until("it has reconnected", () => others[0]?.room()?.devices.length === maxRoomDevices);
   await io.close();
 });
 

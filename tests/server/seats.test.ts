@@ -160,7 +160,9 @@ test("a tab that refuses a restart is sent its new incarnation and can connect w
   seat.control.off("operate");
   seat.control.on("operate", (_, done) => done({ ok: false, error: "The site is running." }));
   await command(server, lab, { do: "restart", site: seat.claim.site });
-  const received = await until("it is told", () => numbers.find((number) => number > seat.claim.incarnation));
+  const received = await until("it is notified", () =>
+    numbers.find((number) => number > seat.claim.incarnation),
+  );
   const auth = { ...authOf(seat.claim), incarnation: received };
   (await connect(server, "coordination", auth)).close();
   seat.close();
@@ -183,7 +185,7 @@ test("a kick notifies the tab, revokes its seat and frees the site; incarnations
   const kicked = await joinSeat(lab.code);
   const done = await command(server, lab, { do: "kick", site: "mumbai" });
   expect(done.body).toMatchObject({ ok: true });
-  await until("it is told", () => kicked.received.over === "kicked");
+  await until("it is notified", () => kicked.received.over === "kicked");
   await expect(connect(server, "control", authOf(kicked.claim))).rejects.toThrow("SEAT_EXPIRED");
   const next = await claimSeat(server, lab.code, credentialsOf(kicked));
   expect(next).toMatchObject({ resumed: false, site: "mumbai", incarnation: 2 });
@@ -193,7 +195,7 @@ test("a kick notifies the tab, revokes its seat and frees the site; incarnations
 test("the peer list holds the other tabs of the same pod, with their incarnations", async () => {
   const lab = await createLab(server, { sites: 2 });
   const [a, b, c] = [await joinSeat(lab.code), await joinSeat(lab.code), await joinSeat(lab.code)];
-  await until("a hears of b", () => a.received.peers.length === 1);
+  await until("a has b as a peer", () => a.received.peers.length === 1);
   expect(a.received.peers).toEqual([{ site: "frankfurt", incarnation: 1 }]);
   expect(c.received.peers).toEqual([]);
   const numbered = await new Promise<number>((resolve) => b.control.emit("incarnate", resolve));
@@ -201,7 +203,7 @@ test("the peer list holds the other tabs of the same pod, with their incarnation
   await until("b is not there while it starts again", () => a.received.peers.length === 0);
   const again = await open(server, { ...b.claim, incarnation: numbered });
   tabs.push(again);
-  await until("a hears of its new start", () => a.received.peers[0]?.incarnation === 2);
+  await until("a sees the new incarnation", () => a.received.peers[0]?.incarnation === 2);
 });
 
 test("a seat whose relay socket stalls loses its relayed peers until it reconnects", async () => {
@@ -217,12 +219,12 @@ test("a seat whose relay socket stalls loses its relayed peers until it reconnec
   const { ws } = silent.relay.io.engine.transport as unknown as { readonly ws: Duplex };
   ws.pause();
   // Detection can take 7 s: a 3 s ping interval plus a 4 s timeout.
-  await until("both ends are told", () => !hasPeer(far, silent) && !hasPeer(silent, far));
+  await until("both ends are notified", () => !hasPeer(far, silent) && !hasPeer(silent, far));
   expect(hasPeer(neighbour, silent) && hasPeer(silent, neighbour) && hasPeer(far, neighbour)).toBe(true);
   ws.resume();
   await until("its connection has ended", () => !silent.relay.connected);
   silent.relay.connect();
-  await until("it is heard again", () => hasPeer(far, silent) && hasPeer(silent, far));
+  await until("the peers are listed again", () => hasPeer(far, silent) && hasPeer(silent, far));
 });
 
 test("an expired lab notifies its seats and is erased", async () => {
@@ -248,14 +250,12 @@ test("a seat's timeline has faults but no client operations", async () => {
   seat.control.on("timeline", listen(onPhone));
   watch.socket.on("timeline", listen(onConsole));
   seat.keepBeating();
-  await until("mumbai leads", () => seat.received.view?.primary === "mumbai");
+  await until("mumbai is primary", () => seat.received.view?.primary === "mumbai");
   await command(server, lab, { do: "cut", from: "mumbai", to: "virginia" });
   await command(server, lab, { do: "op", session: "alice", site: "route", op: { f: "get", key: "x" } });
-  await until("the wall shows what became of it", () =>
-    onConsole.some((kind) => /ok|fail|unknown/.test(kind)),
-  );
+  await until("the projector shows the result", () => onConsole.some((kind) => /ok|fail|unknown/.test(kind)));
   await command(server, lab, { do: "heal" });
-  await until("the phone hears of the healing", () => onPhone.includes("heal"));
+  await until("the phone receives the heal event", () => onPhone.includes("heal"));
   expect(onPhone).toEqual(["cut", "heal"]);
   watch.socket.close();
 });

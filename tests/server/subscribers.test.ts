@@ -27,7 +27,7 @@ test("early and late subscribers converge on the same snapshot", async () => {
       }),
     );
   const first = await phone(0);
-  await until("somebody leads", () => early.picture?.pods[0]?.view.primary);
+  await until("there is a primary", () => early.picture?.pods[0]?.view.primary);
   await command(server, lab, { do: "cut", from: "mumbai", to: "frankfurt" });
   expect((await command(server, lab, { do: "traffic", ratePerSec: 5 })).status).toBe(200);
   const late = await openConsole(server, lab);
@@ -36,7 +36,7 @@ test("early and late subscribers converge on the same snapshot", async () => {
   for (const _ of [1, 2, 3]) {
     const since = nowOf(early.picture);
     await until(
-      "the next picture",
+      "the next snapshot",
       () => nowOf(early.picture) !== since && nowOf(early.picture) === nowOf(late.picture),
     );
     expect(late.picture).toEqual(early.picture);
@@ -67,7 +67,7 @@ test("with forty seats, deltas are under a fifth of the full snapshot", async ()
   );
   const report = () => ({ links: [], lagOps: null, cannotWrite: `Not at ${Date.now()}.`, diverged: false });
   const reporting = setInterval(() => watching.emit("report", report()), 100);
-  await until("it has heard for a while", () => sizes.length > 4);
+  await until("several updates have arrived", () => sizes.length > 4);
   clearInterval(reporting);
   const [whole = 0] = sizes;
   expect(Math.max(...sizes.slice(3))).toBeLessThan(whole / 5);
@@ -87,7 +87,7 @@ test("seats get no updates for routine writes, and only deltas for other changes
   const saved = () => teacher.picture?.pods[0]?.figures.writesOk ?? 0;
   await command(server, lab, { do: "traffic", ratePerSec: 20 });
   let last = { pictures: 0, saved: 0 };
-  await until("two seconds of writes have passed without a picture", () => {
+  await until("writes continue without a snapshot", () => {
     if (updates.length > last.pictures) last = { pictures: updates.length, saved: saved() };
     return saved() > last.saved + 25;
   });

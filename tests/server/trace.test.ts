@@ -72,7 +72,7 @@ test("a closed tab is traced as unplanned, a crash command as planned", async ()
     const { lines } = await fetchTrace(server, lab);
     return lines.filter(({ verb }) => verb === "crash").map(({ fields, cause }) => [fields.site, cause]);
   };
-  const seen = await until("both are told", async () => {
+  const seen = await until("both are notified", async () => {
     const reported = await crashes();
     return reported.length === 2 && reported;
   });
@@ -244,7 +244,7 @@ test("compact vector clocks are expanded on export and preserve causality", asyn
   const server = await startServer();
   const lab = await createLab(server, { sites: 3, preset: "yjs" });
   await command(server, lab, { do: "addBots", count: 3 });
-  const events = await until("each has heard of both others", async () => {
+  const events = await until("each knows of the other two", async () => {
     const all = (await fetchTrace(server, lab)).lines.slice(1).map((line) => traceEventSchema.parse(line));
     return (
       new Set(all.filter(({ vc }) => Object.keys(vc).length === 3).map(({ site }) => site)).size === 3 && all
@@ -299,7 +299,7 @@ test("the report replays in causal order even if a replica reports a write first
     await allShow(before + 1);
   }
   const headers = { Authorization: `Bearer ${lab.key}` };
-  await until("every site has told of every vote", async () => {
+  await until("every site has reported every vote", async () => {
     const { lines } = await fetchTrace(server, lab);
     return lines.filter(({ kind }) => kind === "append" || kind === "apply").length === 27;
   });

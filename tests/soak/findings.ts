@@ -26,7 +26,7 @@ export async function findings(
     ...(controlClass === undefined || ownDelayMs > maxOwnDelayMs
       ? []
       : await spuriousFailovers(server, controlClass)),
-    ...when(held > maxHeapMb, `the server holds ${held} MB`),
+    ...when(held > maxHeapMb, `the server's heap has grown to ${held} MB`),
   ];
 }
 
@@ -48,13 +48,13 @@ async function findingsOf(server: ServerAddress, each: Class): Promise<readonly 
   return [
     ...when(
       missing.length > 0,
-      `${missing.length} of ${saved.size} saved writes are unaccounted for: ${missing[0]}`,
+      `${missing.length} of ${saved.size} acknowledged writes are missing from the trace: ${missing[0]}`,
     ),
-    ...when(foreign.length > 0, `it has writes of another class: ${foreign[0]}`),
-    ...when(open.length > 0, `of ${open.length} writes nobody says what became of them: ${open[0]}`),
-    ...back.map(({ claim, disk }) => `epochs went back at ${claim.site}: ${disk.epochs.join(" ")}`),
-    ...when(saved.size === 0, "nothing was ever saved"),
-    ...when(refusal !== null, `nothing can be saved any more: ${refusal}`),
+    ...when(foreign.length > 0, `the trace contains another class's writes: ${foreign[0]}`),
+    ...when(open.length > 0, `${open.length} writes have no recorded outcome: ${open[0]}`),
+    ...back.map(({ claim, disk }) => `the epoch decreased at ${claim.site}: ${disk.epochs.join(" ")}`),
+    ...when(saved.size === 0, "no write was ever acknowledged"),
+    ...when(refusal !== null, `writes still fail after healing: ${refusal}`),
   ].map((text) => `${lab.code}: ${text}`);
 }
 
@@ -73,7 +73,7 @@ async function spuriousFailovers(server: ServerAddress, controlClass: Class): Pr
   const other = tenures.find(({ primary }) => primary !== tenures[0]?.primary);
   return other === undefined
     ? []
-    : [`${controlClass.lab.code}: nobody touched it, and ${other.primary} came to lead: ${other.reason}`];
+    : [`${controlClass.lab.code}: the control class failed over to ${other.primary}: ${other.reason}`];
 }
 
 const finalValue = "after all";

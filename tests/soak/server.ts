@@ -31,7 +31,7 @@ async function openServer(dataDir: string) {
     now: () => server,
     async restart(maxPages = 0) {
       const { exitCode } = server.process;
-      if (exitCode !== null) throw new Error(`the server ended by itself: ${server.stderr()}`);
+      if (exitCode !== null) throw new Error(`the server exited unexpectedly: ${server.stderr()}`);
       await server.kill();
       const env = { PORT: String(server.port), MAX_PAGES: String(maxPages) };
       server = await startProcess({ DATA_DIR: dataDir, ...env });
@@ -90,7 +90,7 @@ async function main(): Promise<number> {
   for (const { seats } of classes) for (const seat of seats) seat.close();
   await now().kill();
   if (wrong.length === 0) rmSync(dataDir, { recursive: true });
-  const lines = wrong.length === 0 ? ["nothing is wrong"] : [...wrong, `its data is left in ${dataDir}`];
+  const lines = wrong.length === 0 ? ["no problems found"] : [...wrong, `the server's data is in ${dataDir}`];
   process.stdout.write(`${lines.join("\n")}\n`);
   return wrong.length === 0 ? 0 : 1;
 }

@@ -40,7 +40,7 @@ export async function openPlainSocket(
     } else onPacket(data, !isBinary);
   });
   socket.on("close", (code, reason) => {
-    if (!isClosed) throw new Error(`the server put out a tab that did nothing wrong: ${code} ${reason}`);
+    if (!isClosed) throw new Error(`the server disconnected a well-behaved tab: ${code} ${reason}`);
   });
   return {
     async join(plane, auth) {

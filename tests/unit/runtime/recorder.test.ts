@@ -189,7 +189,7 @@ test("the backlog is bounded, and a note counts the dropped events", () => {
   recorder.record(note("again"));
   timing.advance(2_250);
   expect(shipped.at(-1)?.map((event) => (event.kind === "note" ? [event.e, event.text] : []))).toEqual([
-    [20_001, "500 events of this site were not recorded: nobody took its trace."],
+    [20_001, "500 events of this site were not recorded: its upload backlog was full."],
     [20_002, "again"],
   ]);
 });
