@@ -15,6 +15,7 @@ export default {
     // By default a build queries the npm registry for advisories and may prompt to upgrade.
     agentUpgrade: false,
   },
+  // `next build` rewrites tsconfig.json unless that has `incremental` and includes both `.next` type folders.
   // `npm test` checks the types of the whole repository; a user's first start need not wait for it.
   typescript: { ignoreBuildErrors: true },
   turbopack: {

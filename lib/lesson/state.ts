@@ -86,7 +86,7 @@ export type ActRun = {
   readonly sinceMs: number;
   readonly formation: Formation;
   readonly sites: readonly PlacedSite[];
-  /** Faults and timers wait until the pod has been ready once (`ready`). */
+  /** Faults and timers wait until the pod has been ready once. */
   readonly pod: "unchecked" | "starting" | "ready";
   /** Null until the first verb of the act needs them. */
   readonly places: ResolvedPlaceholders | null;

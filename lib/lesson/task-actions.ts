@@ -62,7 +62,7 @@ export function exclusiveItemOf(sides: readonly (readonly SiteId[])[], site: Sit
 /** One in this many bot operations is a read. Booking inverts the ratio, so that free seats last for a while. */
 const readEvery = 4;
 
-/** A bot's next operation, live or simulated. Null if the task has no actions. */
+/** A bot's `n`th operation, live or simulated. `find` is its side's exclusive item. Null if the task has no actions. */
 export function botOperation(
   task: ActTask,
   city: SiteId,

@@ -11,7 +11,6 @@ const probeTimeoutMs = 500;
 export type PathMonitor = {
   /** Starts monitoring a newly opened path. */
   readonly begin: () => void;
-  /** Records a received frame. */
   readonly recordFrame: () => void;
   readonly end: () => void;
   readonly isQuiet: () => boolean;

@@ -203,7 +203,6 @@ type Channels = {
   /** False when the channel cannot take it now; `onDrain` follows. */
   readonly send: (lane: Lane, frame: Uint8Array<ArrayBuffer>) => boolean;
   readonly bufferedBytes: () => number;
-  /** Removes all event handlers. */
   readonly removeHandlers: () => void;
 };
 

@@ -139,6 +139,7 @@ export function createSiteLink(
       inbound = linkCondition(faults, peer.site, self);
       if (pipe.set(outbound)) carrier.reset();
       if (isSilent(inbound)) deadStamp = faultVersion;
+      // A cut link keeps its data channel open: without one, a hidden tab's timers slow to one a minute.
       carrier.setPlugged(!(outbound.pulled || inbound.pulled));
       // The relay let no heartbeat through during the cut: send one at once.
       if (wasCut) carrier.beat(true);
@@ -175,7 +176,6 @@ const probeBytes = 9;
 
 /** Measures round-trip time through the fault layers, so it includes injected latency. */
 type Probe = {
-  /** Sends a ping. */
   readonly ping: () => void;
   /** Handles a ping or pong. Returns false if it is invalid. */
   readonly receive: (payload: Uint8Array) => boolean;

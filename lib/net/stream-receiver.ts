@@ -62,7 +62,7 @@ export function createStreamReceiver(options: {
     if (!message.isInvalid) options.deliver(message.port, concatParts(message));
   }
 
-  /** An invalid (`isInvalid`) message is skipped to its last fragment so that the stream can continue. */
+  /** An invalid message is skipped to its last fragment so that the stream can continue. */
   function add(message: Assembly, fragment: Fragment): void {
     if (message.isInvalid) return;
     message.bytes += fragment.payload.length;

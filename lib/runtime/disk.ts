@@ -48,7 +48,7 @@ export function createMemoryDisk(after: Timing["after"]): MemoryDisk {
 
 /** Handles inputs one at a time. Inputs submitted meanwhile are queued, so the handler is never re-entered. */
 type SerialQueue<Input> = {
-  /** Returns false after `stop`, or if the inbox is full and `priority` is "may". */
+  /** Returns false after `stop`, or if the inbox is full and `priority` is "droppable". */
   readonly submit: (input: Input, bytes: number, priority: "required" | "droppable") => boolean;
   /** Inputs queue up until `resume`. */
   readonly pause: () => void;
@@ -111,7 +111,7 @@ export function createSerialQueue<Input>(calls: {
 
 /** A bounded queue of a site's unhandled inputs. */
 type Inbox<T> = {
-  /** When full, drops a "may" item and returns false. "must" items are always queued. */
+  /** When full, drops a "droppable" item and returns false. "required" items are always queued. */
   readonly push: (item: T, bytes: number, priority: "required" | "droppable") => boolean;
   readonly shift: () => T | undefined;
   readonly clear: () => void;

@@ -5,7 +5,7 @@ import { previewImagesFolder } from "../http/preview-images";
 import { buildSingleFilePage } from "./one-file";
 import { writePreviewImages } from "./preview-images";
 
-// A build step, run by `build.ts`: the link previews and the template for "save as one page".
+// A build step, run by `ensureBuilt`: the link previews and the template for "save as one page".
 mkdirSync(previewImagesFolder, { recursive: true });
 await writePreviewImages(previewImagesFolder, outageStrips());
 writeFileSync(oneFilePath, await buildSingleFilePage());

@@ -29,6 +29,8 @@ export function createSocketServer(
     connectTimeout: 10_000,
     // Detect a dead server sooner when another can take over.
     ...(isMultiServer ? { pingInterval: 500, pingTimeout: 1800 } : { pingInterval: 3000, pingTimeout: 4000 }),
+    // Socket.IO closes the connection over a single larger message. So this is generous, and the parser enforces the
+    // real limit by dropping only the message.
     maxHttpBufferSize: 1_000_000,
     perMessageDeflate: false,
     parser: limitedParser(isOpen, (error) =>

@@ -25,6 +25,7 @@ export type Traffic = z.infer<typeof trafficSchema>;
 const memorySchema = z.object({
   view: viewSchema,
   syncSet: z.array(siteIdSchema),
+  /** The latest primary and its incarnation. */
   reign: z.object({ primary: siteIdSchema, incarnation: z.int().min(0), diskLost: z.boolean() }).nullable(),
   quietMs: z.number().min(0),
 }) satisfies z.ZodType<CoordinatorMemory>;
@@ -114,6 +115,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
     resumeAtMs: z.number().nullable().default(null),
   }),
   z.object({ type: z.literal("faults-cleared"), pod }),
+  /** The coordinator persisted its state. */
   z.object({ type: z.literal("remembered"), pod, memory }),
   z.object({ type: z.literal("traffic"), pod, traffic: trafficSchema }),
   z.object({ type: z.literal("locked"), locked: z.boolean() }),

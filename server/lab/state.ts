@@ -62,7 +62,7 @@ export type LabPod = {
   readonly missing: readonly SiteId[];
 };
 
-/** A lesson and the class's progress through it (`lessonState`). */
+/** A lesson and the class's progress through it. */
 export type ClassState = { readonly lesson: Lesson; readonly lessonState: LessonState };
 
 /** Everything durable about one lab. */

@@ -196,7 +196,6 @@ function strictlyIncreasing(events: readonly TraceEvent[], last: number): readon
   });
 }
 
-/** A promise (`promise`) and its resolver (`complete`). */
 function createDeferred(): { readonly promise: Promise<void>; readonly complete: () => void } {
   let complete = (): void => {};
   const promise = new Promise<void>((resolve) => {

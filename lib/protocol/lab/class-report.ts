@@ -49,6 +49,7 @@ export const classReportSchema = z.object({
       lat: z.number(),
       lon: z.number(),
       isBot: z.boolean(),
+      /** The city's writes in each act played. */
       deeds: z.array(actWritesSchema),
     }),
   ),

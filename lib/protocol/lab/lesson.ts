@@ -80,7 +80,7 @@ export function pendingIn({ sites, done }: HandStep): HandStep["sites"] {
 
 /** An act's result, measured from its trace and provisional until the last step. `saved` means acknowledged. */
 export const actResultSchema = z.object({
-  /** Set if the class replaced the act's system. `preset` is null for custom settings. */
+  /** Set if the class replaced the act's system. `words` is its label; `preset` is null for custom settings. */
   system: z.optional(z.object({ preset: z.nullable(text), words: text })),
   /** How long no site accepted writes. `phases` breaks this down, and is null if there was no outage. */
   downMs: z.number().check(z.gte(0)),
