@@ -45,12 +45,12 @@ function createMachine(): Coordinator {
     step(input) {
       const outputs: CoordinatorOutput[] = [];
       if (input.type === "start") pod = startPod(input, outputs);
-      const turn: Turn = { pod: must(pod, "the first input is start"), now: input.mono, outputs };
+      const turn: Turn = { pod: must(pod, "the first input must be start"), now: input.mono, outputs };
       handle(turn, input);
       settle(turn);
       return outputs;
     },
-    snapshot: (mono) => snapshotOf(must(pod, "the first input is start"), mono),
+    snapshot: (mono) => snapshotOf(must(pod, "the first input must be start"), mono),
   };
 }
 

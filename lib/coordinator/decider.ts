@@ -81,7 +81,7 @@ function whyUnnoticed({ view, reign, vacatedMono }: PodState, now: number): stri
   const { failover, detector } = view.cluster;
   const leftMs = vacatedMono + detector.timeoutMs - now;
   if (failover !== "managed" || reign?.diskLost !== true || leftMs <= 0) return null;
-  return `The provider has not made sure yet that ${cityOf(reign.primary)} has failed: that takes another ${seconds(leftMs)}.`;
+  return `The provider has not yet confirmed that ${cityOf(reign.primary)} has failed: that takes another ${seconds(leftMs)}.`;
 }
 
 /** Issues a view without a primary, which prompts every site to report its position. `change` is merged into it. */
@@ -240,7 +240,9 @@ export function waitingFor(pod: PodState, now: number): string | null {
   }
   const early = whyPromotionBlocked(pod, now);
   if (early !== null) return early;
-  return isPositionPollOver(pod, now) ? view.reason : "The sites are being asked how far their logs reach.";
+  return isPositionPollOver(pod, now)
+    ? view.reason
+    : "The coordinator is collecting the replicas' log positions.";
 }
 
 function whyStalled(pod: PodState, primary: Member, now: number): string | null {

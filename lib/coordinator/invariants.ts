@@ -5,13 +5,13 @@ import type { Coordinator, CoordinatorOutput } from "./types";
 
 /** The coordinator's invariants. After a violation it is restarted from its persisted state. */
 export const coordinatorRules = {
-  epochs: "Epochs only rise.",
-  views: "Views are numbered upwards.",
-  generations: "Generations only rise.",
-  reigns: "Another primary is another epoch.",
-  members: "Only a member is named primary.",
-  stored: "Nobody hears of a view before it is stored.",
-  leases: "Only the primary of the present view is granted a lease.",
+  epochs: "Epochs never decrease.",
+  views: "View numbers never decrease.",
+  generations: "Generations never decrease.",
+  reigns: "A new primary requires a new epoch.",
+  members: "The primary is a member of the view.",
+  stored: "A view is persisted before it is announced.",
+  leases: "Only the current primary is granted a lease.",
 } as const;
 
 /** Wraps a coordinator to assert the invariants after every input. */

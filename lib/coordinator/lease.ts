@@ -74,7 +74,7 @@ function mayHold({ view }: PodState, { site, lease, incarnation }: Member, now: 
 /** Why a lease or the quiet period after a restart still blocks promotion, or null. */
 export function whyTooEarly(pod: PodState, now: number): string | null {
   if (now < pod.quietUntil) {
-    return `The coordinator has just restarted and promotes nobody for another ${seconds(pod.quietUntil - now)}.`;
+    return `The coordinator has just restarted, so failover is on hold for another ${seconds(pod.quietUntil - now)}.`;
   }
   const holder = [...pod.sites.values()].find((member) => mayHold(pod, member, now));
   if (holder === undefined) return null;

@@ -52,7 +52,7 @@ export function waitingForClaim({ view, sites }: PodState): string | null {
   const status = sites.get(view.primary)?.status ?? "empty";
   return status === "alive"
     ? null
-    : `${cityOf(view.primary)} is ${status}, and no other site says that it is primary.`;
+    : `${cityOf(view.primary)} is ${status}, and no other site has taken over as primary.`;
 }
 
 function isClaimant({ view }: PodState, { report, left }: Member): boolean {

@@ -93,7 +93,7 @@ export type Turn = { readonly pod: PodState; readonly now: number; readonly outp
 
 /** Throws if the site is not in this pod. */
 export function memberOf(pod: PodState, site: SiteId): Member {
-  return must(pod.sites.get(site), "the host speaks of sites of this pod alone");
+  return must(pod.sites.get(site), "the site must belong to this pod");
 }
 
 /** The members of the present view in their order, which also breaks ties. */

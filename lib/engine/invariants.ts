@@ -13,21 +13,21 @@ import type { EngineInput } from "./types";
  * before any output of that input is released.
  */
 export const siteRules = {
-  epochs: "The highest epoch that a site knows never falls.",
-  views: "A site that has obeyed a view obeys no older one.",
-  generations: "A site never goes back to an older generation of the data.",
-  disk: "Nothing counts as durable that was not given to the disk.",
-  seen: "What a site has seen of a generation it goes on having seen.",
-  answers: "Every request is answered once, and nobody is answered who did not ask.",
-  right: "With one writer a write is acknowledged by a primary whose reign and lease last.",
-  log: "A log has no gaps, and epochs only rise along it.",
-  roles: "With one writer nobody plays the primary who is not named as one.",
-  shown: "Readers see nothing beyond the end of the log.",
-  committed: "Under consensus readers see only what is committed.",
-  merged: "What a site has merged of each writer it goes on having.",
-  stamps: "No write is stamped earlier than what its site knew before.",
-  quorum: "With quorums a write is acknowledged once as many sites have it as that takes.",
-  versions: "What quorums hold of a key gives way only to what is newer.",
+  epochs: "A site's highest known epoch never decreases.",
+  views: "A site never applies an older view.",
+  generations: "A site's data generation never decreases.",
+  disk: "Only records written to the journal count as durable.",
+  seen: "Within a generation, a site's shadow vector never regresses.",
+  answers: "Every reply completes exactly one pending request.",
+  right: "Only the current primary, with a valid lease, acknowledges writes.",
+  log: "A log has no gaps, and its epochs never decrease.",
+  roles: "Only the designated primary takes the primary role.",
+  shown: "The applied position never passes the end of the log.",
+  committed: "Under consensus, only committed entries are applied.",
+  merged: "A replica's version vector never regresses.",
+  stamps: "A site's write timestamps never decrease.",
+  quorum: "A write is acknowledged only once a write quorum has stored it.",
+  versions: "A replica replaces a version only with a newer one.",
 } as const;
 
 /** State at the previous check. */

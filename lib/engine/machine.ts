@@ -55,7 +55,7 @@ import {
 export function createMachine(identity: EngineIdentity, parts: Parts): Engine {
   const site = createSite(identity);
   const createMode = (kind: ModeKind): Mode =>
-    must(parts.modes[kind], `the part for ${kind} data was loaded in time`)(site);
+    must(parts.modes[kind], `the ${kind} mode must be loaded before use`)(site);
   const shell: Shell = { site, createMode, mode: createMode("log"), rebuild: null };
   const decider = createDecider(shell, parts);
   const checkInvariants = createInvariantCheck(site);

@@ -89,7 +89,11 @@ function changeGeneration(shell: Shell, view: View): void {
   else if (view.seed === null) startEmpty(shell, view);
   else if (view.seed === me && (alone || !site.blank)) startAsSeed(shell, view);
   // A seed that lost its disk must sync from a peer that already has the snapshot.
-  else requestSnapshot(shell, view.seed === me ? must(peersOf(site)[0], "not alone") : view.seed);
+  else
+    requestSnapshot(
+      shell,
+      view.seed === me ? must(peersOf(site)[0], "a seed without data must have a peer") : view.seed,
+    );
 }
 
 /** A spare outside the members holds nothing of the new generation; its disk is left as it is. */

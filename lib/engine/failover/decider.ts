@@ -18,7 +18,10 @@ export function createDecider(shell: Shell, available: Parts): Decider {
   const pauseGuard = createPauseGuard(site);
 
   function make(kind: DeciderKind): DeciderPart {
-    return must(available.deciders[kind], `the part for ${kind} was loaded in time`)(shell, pauseGuard);
+    return must(available.deciders[kind], `the ${kind} protocol must be loaded before use`)(
+      shell,
+      pauseGuard,
+    );
   }
 
   function setWatch(): void {

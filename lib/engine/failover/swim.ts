@@ -48,7 +48,7 @@ const opinions: Readonly<Record<Row["state"], SiteOpinion["state"]>> = {
 
 function show(swim: Swim): MonitorView {
   const { site, doubt, health } = swim;
-  const asksSlower = `Its own probes go wrong (local health ${health} of ${worstHealth}): it asks slower.`;
+  const asksSlower = `Its own probes are failing (local health ${health} of ${worstHealth}), so it probes less often.`;
   return {
     vote: null,
     tilted: doubt.isTilted(),

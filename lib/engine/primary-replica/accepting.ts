@@ -109,12 +109,12 @@ function whyPrimaryCannot(writer: PrimaryReplica): string | null {
   if (!mayAct(site)) return whyNotActing(site);
   const alone = aloneForMs(writer);
   if (alone !== null) {
-    return `${cityOf(site.identity.site)} acknowledges nothing without a standby, and has had none for ${seconds(alone)}.`;
+    return `${cityOf(site.identity.site)} cannot acknowledge writes without a standby, and has had none for ${seconds(alone)}.`;
   }
   const guarded = whyGuarded(writer);
   if (guarded !== null) return guarded.why;
   if (acknowledgedLsn(writer) === null)
-    return "The coordinator has not yet recorded which standby holds a copy.";
+    return "The coordinator has not yet recorded which standbys are synchronous.";
   const oldest = writer.waiting.at(0);
   if (oldest === undefined || oldest.lsn > writer.log.flushed.lsn) return null;
   return whyWaiting(writer, oldest.lsn);
@@ -130,8 +130,8 @@ function whyWaiting(writer: PrimaryReplica, lsn: number): string | null {
   if (sites.length === 0) return null;
   const some = listOf(sites.map(cityOf));
   const whom = needed < sites.length ? `${needed} of ${some}` : some;
-  if (ack === "remote-write") return `Writes wait until ${whom} received them.`;
-  if (ack === "remote-apply") return `Writes wait until readers at ${whom} see them.`;
+  if (ack === "remote-write") return `Writes wait until they are received by ${whom}.`;
+  if (ack === "remote-apply") return `Writes wait until they are applied by ${whom}.`;
   return `Writes wait until they are on the disk of ${whom}.`;
 }
 

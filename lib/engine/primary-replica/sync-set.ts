@@ -214,7 +214,7 @@ export function watchSemi(writer: PrimaryReplica): void {
 export function whyDegraded({ site, semi }: PrimaryReplica): string | null {
   if (semi.degradedLsn === null) return null;
   const me = cityOf(site.identity.site);
-  return `Degraded: ${me} acknowledges writes alone, because no replica confirmed one in time.`;
+  return `Degraded: ${me} has fallen back to asynchronous replication, because no replica responded in time.`;
 }
 
 /** The end of what one replica has received, or of everything while this primary does not wait. */

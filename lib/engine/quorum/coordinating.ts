@@ -202,7 +202,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
 
 /** The fewest replicas that can acknowledge a write, whatever their regions. */
 function minAcks({ state: { site } }: RequestCoordinator, { owners }: PreferenceList): number {
-  const { w, scope } = must(site.view, "requests come with a view").cluster.quorum;
+  const { w, scope } = must(site.view, "a request requires a view").cluster.quorum;
   return scope === "each" ? (owners.length >> 1) + 1 : w;
 }
 

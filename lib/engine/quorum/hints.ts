@@ -112,7 +112,9 @@ function host(
   if (way !== "repair" && !isRepeat) traceGuest(state, version, before, way, read);
   const after = join(state.rule, before, [version]);
   state.guests.set(version.key, after);
-  const kept = after.includes(version) ? version : must(after[0], "what replaced it");
+  const kept = after.includes(version)
+    ? version
+    : must(after[0], "a superseded version must have a successor");
   const forever = way === "repair" || state.rule === "siblings";
   for (const to of targets) addHint(ledger, to, kept, { forever, isKept: true });
   persistQuorumRecord(state, { kind: "version", version: kept, guest: true, owed: targets.slice() });

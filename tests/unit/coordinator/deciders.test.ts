@@ -258,7 +258,7 @@ test("[C119] a provider notices a lost disk no sooner than a silent site", () =>
   pod.run(2900);
   expect(pod.view().primary).toBeNull();
   expect(pod.fences()).toEqual([]);
-  expect(pod.snapshot().waitingFor).toContain("The provider has not made sure yet that Mumbai has failed");
+  expect(pod.snapshot().waitingFor).toContain("The provider has not yet confirmed that Mumbai has failed");
   pod.run(500);
   pod.fenced("mumbai", 1);
   pod.run(100);

@@ -114,7 +114,7 @@ test("[C44] the position poll waits at most 100 ms", () => {
   pod.close("mumbai");
   const closed = pod.now();
   pod.run(80);
-  expect(pod.snapshot().waitingFor).toBe("The sites are being asked how far their logs reach.");
+  expect(pod.snapshot().waitingFor).toBe("The coordinator is collecting the replicas' log positions.");
   pod.run(100);
   expect(pod.view().primary).toBe("pune");
   expect(promotedAt(pod) - closed).toBeLessThanOrEqual(150);

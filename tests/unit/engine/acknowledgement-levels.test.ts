@@ -69,7 +69,8 @@ test("[E67] semi: silently degrades to async after one timeout, traces it, and r
   expect(world.outcome(id)).toBeNull();
   world.advance(400);
   expect(world.outcome(id)).toMatchObject({ status: "ok" });
-  const sentence = "Degraded: Mumbai acknowledges writes alone, because no replica confirmed one in time.";
+  const sentence =
+    "Degraded: Mumbai has fallen back to asynchronous replication, because no replica responded in time.";
   expect(world.snapshot("mumbai").degraded).toBe(sentence);
   expect(world.snapshot("mumbai").cannotWrite).toBeNull();
   const quick = world.client("mumbai", put("x", "B"));
@@ -103,7 +104,7 @@ test("[E68] remote-write waits for receipt, sync for flush and remote-apply for 
     expect(world.snapshot("pune").keys).toEqual({});
     expect(world.outcome(id)?.status ?? null, stages[ack]).toBe(ack === "remote-apply" ? null : "ok");
     if (ack === "remote-apply")
-      expect(world.snapshot("mumbai").cannotWrite).toBe("Writes wait until readers at Pune see them.");
+      expect(world.snapshot("mumbai").cannotWrite).toBe("Writes wait until they are applied by Pune.");
     world.advance(1000);
     expect(world.outcome(id)?.status).toBe("ok");
     expect(world.snapshot("pune").keys).toHaveProperty("x");

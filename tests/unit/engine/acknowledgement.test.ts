@@ -143,7 +143,7 @@ test("[E63] [E69] strict: without a standby writes wait however long that takes,
   const patient = world.client("mumbai", put("x", "B"), "asha:2", 60_000);
   world.advance(30_000);
   expect(world.outcome(patient)).toBeNull();
-  expect(world.snapshot("mumbai").cannotWrite).toMatch(/^Mumbai acknowledges nothing without a standby/);
+  expect(world.snapshot("mumbai").cannotWrite).toMatch(/^Mumbai cannot acknowledge writes without a standby/);
   world.restart("pune");
   world.advance(2000);
   expect(world.outcome(patient)?.status).toBe("ok");

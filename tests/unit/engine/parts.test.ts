@@ -76,5 +76,5 @@ test("[E7] every preset runs and recovers with only its required parts", () => {
 test("[E7] a missing part throws instead of giving a wrong answer", () => {
   expect(() =>
     drive(only({ modes: [], deciders: [], hasFunctions: false }), [], viewOf(clusterOf("riak"))),
-  ).toThrow("the part for quorum data was loaded in time");
+  ).toThrow("the quorum mode must be loaded before use");
 });

@@ -38,7 +38,7 @@ test("shows no partition if only one side has a running site", () => {
 });
 
 test("a primary waiting for deliberately slowed disks counts as writable", () => {
-  const refusals = new Map([...all.refusals, [mumbai, "Writes wait until readers at London see them."]]);
+  const refusals = new Map([...all.refusals, [mumbai, "Writes wait until they are applied by London."]]);
   const canWrite = (slowedMs: number, nowMs: number) =>
     sideSnapshots([alone, rest], { ...all, refusals, slowedMs, nowMs })[0]?.canWrite;
   expect([canWrite(0, 11_600), canWrite(1500, 11_600), canWrite(1500, 15_000)]).toEqual([false, true, false]);

@@ -183,8 +183,8 @@ function giveUp(monitor: Monitor, cluster: Cluster, why: string): void {
 export function describeAttempt({ attempt }: Monitor): string | null {
   if (attempt === null) return null;
   if (attempt.phase === "waiting") return "It is about to ask the other monitors for their votes.";
-  if (attempt.phase === "promoting") return `It makes ${cityOf(attempt.candidate)} primary.`;
-  return `It asks for votes in epoch ${attempt.epoch} and has ${attempt.votes.size}.`;
+  if (attempt.phase === "promoting") return `It is promoting ${cityOf(attempt.candidate)}.`;
+  return `It is requesting votes in epoch ${attempt.epoch} and has ${attempt.votes.size}.`;
 }
 
 /** A monitor that says it was elected makes this site primary. No proof is asked for, as in Redis. */
