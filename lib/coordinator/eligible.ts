@@ -4,7 +4,7 @@ import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { comparePositions, origin } from "../protocol/position";
 import { promotionQuorumSize } from "../protocol/quorum";
-import { hasAppliedView, type Member, memberOf, type PodState, viewMembers } from "./pod";
+import { hasAppliedView, listCities, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
 /** The result of `whyIneligible` for a site outside the sync set. */
 export const lacking = "may lack acknowledged writes";
@@ -108,7 +108,7 @@ export function whyNoCandidate(pod: PodState): string {
   const former = cityOf(reign.primary);
   const outOfSync = viewMembers(pod).filter((member) => whyIneligible(pod, member) === lacking);
   const cost =
-    outOfSync.length === 0 ? "nobody else is here" : `promoting ${cities(outOfSync)} could lose them`;
+    outOfSync.length === 0 ? "nobody else is here" : `promoting ${listCities(outOfSync)} could lose them`;
   // The former primary is known to be gone, so the message names only its replicas.
   if (syncSet.length > 0 && view.cluster.sync.rule === "any") {
     const { count } = view.cluster.sync;
@@ -130,8 +130,4 @@ function everyReason(pod: PodState): string {
 
 function reasonOf(pod: PodState, site: SiteId): string {
   return whyIneligible(pod, memberOf(pod, site)) ?? "may be promoted";
-}
-
-function cities(members: readonly Member[]): string {
-  return listOf(members.map(({ site }) => cityOf(site)));
 }

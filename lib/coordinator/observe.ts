@@ -1,7 +1,7 @@
 import { isCertified } from "../protocol/deciders";
-import { cityOf, listOf } from "../protocol/format";
+import { cityOf } from "../protocol/format";
 import type { View } from "../protocol/view";
-import { type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
+import { listCities, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { issueView, nobodyClaims, noteOnce } from "./view";
 
 /**
@@ -97,6 +97,6 @@ function noteTie(turn: Turn, best: readonly Member[], epoch: number): void {
 }
 
 function tieOf(best: readonly Member[], epoch: number): string {
-  const names = listOf(best.map(({ site }) => cityOf(site)));
+  const names = listCities(best);
   return `${names} both say that they are primary in epoch ${epoch}: nobody decided between them.`;
 }

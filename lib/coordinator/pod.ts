@@ -1,6 +1,7 @@
 import { must } from "../kernel/assert";
 import type { Cluster } from "../protocol/cluster";
 import type { Heartbeat } from "../protocol/coordination/message";
+import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { Position } from "../protocol/position";
 import type { View } from "../protocol/view";
@@ -125,4 +126,9 @@ export function isCurrentPrimary({ view, reign }: PodState, member: Member): boo
 /** True once the site has reported view `number` or later. */
 export function hasAppliedView(member: Member, number: number): boolean {
   return member.report !== null && member.report.viewNumber >= number;
+}
+
+/** For example "Pune and Delhi". */
+export function listCities(members: readonly Member[]): string {
+  return listOf(members.map(({ site }) => cityOf(site)));
 }

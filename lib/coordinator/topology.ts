@@ -3,7 +3,7 @@ import { cityOf, listOf, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { comparePositions } from "../protocol/position";
 import { compareLogs } from "./eligible";
-import { type Member, type PodState, type Turn, viewMembers } from "./pod";
+import { listCities, type Member, type PodState, type Turn, viewMembers } from "./pod";
 import { issueView, note } from "./view";
 import { childrenOf } from "./witnesses";
 
@@ -48,7 +48,7 @@ export function noteSkipped(turn: Turn, winner: Member): void {
   const furthest = ahead.reduce((best, member) => (compareLogs(member, best) > 0 ? member : best));
   note(
     turn,
-    `${listOf(ahead.map(({ site }) => cityOf(site)))} ${ahead.length === 1 ? "is" : "are"} further ahead than ${cityOf(winner.site)} but not valid: ${lostBetween(furthest, winner)}.`,
+    `${listCities(ahead)} ${ahead.length === 1 ? "is" : "are"} further ahead than ${cityOf(winner.site)} but not valid: ${lostBetween(furthest, winner)}.`,
   );
 }
 
@@ -86,5 +86,5 @@ export function whyNotApplied(pod: PodState): string | null {
   );
   return behind.length === 0
     ? null
-    : `${listOf(behind.map(({ site }) => cityOf(site)))} still ${behind.length === 1 ? "applies" : "apply"} what was received, and the promotion waits for that.`;
+    : `${listCities(behind)} still ${behind.length === 1 ? "applies" : "apply"} what was received, and the promotion waits for that.`;
 }

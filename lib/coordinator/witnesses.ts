@@ -1,8 +1,7 @@
 import type { Cluster } from "../protocol/cluster";
-import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { type Finding, suspectAfterMs } from "./detector";
-import { type Member, type PodState, viewMembers } from "./pod";
+import { listCities, type Member, type PodState, viewMembers } from "./pod";
 
 /** The other sites' verdict on a site: failed, alive, or no witnesses. */
 export type WitnessVerdict =
@@ -52,10 +51,13 @@ function byReplicas(pod: PodState, { site }: Member): WitnessVerdict {
   const fine = reachable.filter(({ report }) => report?.upstream?.site === site && report.upstream.ok);
   const broken = reachable.filter(({ report }) => report?.upstream?.site === site && !report.upstream.ok);
   if (fine.length > 0)
-    return { verdict: "there", why: `${cities(fine)} still stream${verbSuffix(fine)} from it, so it lives` };
+    return {
+      verdict: "there",
+      why: `${listCities(fine)} still stream${verbSuffix(fine)} from it, so it lives`,
+    };
   if (broken.length === 0 || broken.length < reachable.length)
     return { verdict: "there", why: "no replica of it says that replication is broken" };
-  const evidence = `Unreachable from here, and all its replicas that can be asked (${cities(broken)}) say that replication is broken.`;
+  const evidence = `Unreachable from here, and all its replicas that can be asked (${listCities(broken)}) say that replication is broken.`;
   return { verdict: "gone", finding: { state: "dead", evidence } };
 }
 
@@ -70,12 +72,8 @@ function byPeerReports(pod: PodState, member: Member, now: number, enough: numbe
   const isOverdue = now - member.countedFrom >= suspectAfterMs(pod.view.cluster.detector);
   const count = `${accusers.length} of the ${enough} that it takes`;
   if (accusers.length < enough || !isOverdue) return { verdict: "there", why: `only ${count} accuse it` };
-  const evidence = `Overdue here, and ${cities(accusers)} ${accusers.length === 1 ? "has" : "have"} found it dead: ${count}.`;
+  const evidence = `Overdue here, and ${listCities(accusers)} ${accusers.length === 1 ? "has" : "have"} found it dead: ${count}.`;
   return { verdict: "gone", finding: { state: "dead", evidence } };
-}
-
-function cities(members: readonly Member[]): string {
-  return listOf(members.map(({ site }) => cityOf(site)));
 }
 
 function verbSuffix(members: readonly Member[]): string {

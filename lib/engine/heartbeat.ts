@@ -49,7 +49,6 @@ export function onBeatReply(site: Site, mode: Mode, reply: BeatReply): void {
   // The echoed time filters out replies meant for an earlier incarnation.
   if (sentMono !== reply.sentMono || reply.beat <= beats.lastAnswered) return;
   beats.lastAnswered = reply.beat;
-  beats.lastAnsweredMono = site.now.mono;
   for (const n of beats.sentMono.keys()) if (n <= reply.beat) beats.sentMono.delete(n);
   if (reply.beat < beats.grantsFrom) return;
   // Where the sites decide, nothing is granted from outside.

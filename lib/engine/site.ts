@@ -28,7 +28,6 @@ export type Beats = {
   /** When unanswered heartbeats were sent, by number; bounded. */
   readonly sentMono: Map<number, number>;
   lastAnswered: number;
-  lastAnsweredMono: number | null;
   /** Grants for earlier heartbeats are void: they predate this epoch or a challenge. */
   grantsFrom: number;
   /** True once this incarnation has been granted the current epoch. */
@@ -146,7 +145,6 @@ export function createSite(identity: EngineIdentity): Site {
       number: 0,
       sentMono: new Map(),
       lastAnswered: 0,
-      lastAnsweredMono: null,
       grantsFrom: 1,
       granted: false,
       leaseUntil: null,

@@ -1,3 +1,4 @@
+import { usedBy } from "../../merge/rules/bounded";
 import type { Refusal } from "../../merge/typed-value";
 import { seconds } from "../../protocol/format";
 import type { SessionId, SiteId } from "../../protocol/ids";
@@ -51,7 +52,7 @@ export function createRights(
   return {
     wait(request, op, refusal) {
       const rights = held.store.rights(op.key);
-      const shortfall = amountOf(op) - (rights[held.store.stream] ?? 0);
+      const shortfall = usedBy(op) - (rights[held.store.stream] ?? 0);
       if (shortfall > restOf(rights, held.store.stream)) return false;
       const known = waiting.find((each) => each.request === request);
       if (known !== undefined) return true;
@@ -75,7 +76,7 @@ export function createRights(
       const before = waiting.filter(({ request }) => isOpen(site, request));
       if (before.length === 0 || held.rule !== "bounded") return;
       const ready = before.filter(
-        ({ op }) => (held.store.rights(op.key)[held.store.stream] ?? 0) >= amountOf(op),
+        ({ op }) => (held.store.rights(op.key)[held.store.stream] ?? 0) >= usedBy(op),
       );
       waiting = before.filter((each) => !ready.includes(each));
       for (const { request, op } of ready) retryWrite(request, op);
@@ -89,11 +90,6 @@ export function createRights(
       }
     },
   };
-}
-
-function amountOf(op: WriteOperation): number {
-  if (op.f === "reserve") return op.amount;
-  return op.f === "increment" ? Math.max(0, -op.by) : 0;
 }
 
 function restOf(rights: Vector, own: string): number {

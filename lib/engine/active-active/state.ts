@@ -26,7 +26,7 @@ export type ReplicaState = {
 };
 
 /** `stampsFrom`: the peer's timestamp floor, if reported. `isNew`: it has lost its disk. */
-type PeerDigest = {
+export type PeerDigest = {
   readonly stream: string;
   readonly seen: Vector;
   readonly stampsFrom: number | null;

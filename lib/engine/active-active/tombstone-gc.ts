@@ -5,7 +5,7 @@ import { mergeRules } from "../../protocol/cluster";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import { peersOf, persist, type Site, whenDurable } from "../site";
 import type { JournalRecord, KeptVersions } from "../types";
-import type { ReplicaState } from "./state";
+import type { PeerDigest, ReplicaState } from "./state";
 
 /** Garbage collection of tombstones (`repair.tombstoneMs`) and old versions. */
 export type TombstoneGc = {
@@ -19,8 +19,6 @@ export type TombstoneGc = {
   /** Versions retained for custom merge functions, and the peers that lack some. */
   readonly versions: () => KeptVersions | null;
 };
-
-type PeerDigest = ReplicaState["told"] extends ReadonlyMap<unknown, infer T> ? T : never;
 
 const maxPurgesPerRound = 256;
 /** How many purged tombstones the trace can still name. */

@@ -25,7 +25,6 @@ export type Versions = {
    */
   readonly forget: (isReadByAll: (write: Write) => boolean) => void;
   readonly copy: () => VersionedKey[];
-  readonly bury: (key: string) => void;
 };
 
 /** One call of the merge function, with the writes unique to each side's history. */
@@ -160,7 +159,6 @@ export function createVersions(): Versions {
         key,
         versions: all.map(({ value, write, context }) => ({ value, write, context })),
       })),
-    bury: (key) => void histories.delete(key),
   };
 }
 
