@@ -11,7 +11,7 @@ export type CoordinatorMemory = {
   readonly view: View;
   /** The only sites that may succeed the primary under `ack: sync`; recorded before the primary relies on it. */
   readonly syncSet: readonly SiteId[];
-  /** The current or last primary of this data; null while there is none to lose. */
+  /** The current or last primary; null while there is no data. The field name is part of the stored format. */
   readonly reign: Incumbent | null;
   /** How long a restarted coordinator promotes nobody: no lease granted before the restart outlives it. */
   readonly quietMs: number;
@@ -80,7 +80,7 @@ export type CoordinatorOutput =
    * be done, or cannot be known, say nothing. It is asked again every second.
    */
   | { readonly type: "fence"; readonly site: SiteId; readonly incarnation: number }
-  /** Answer to an operator's action: null when accepted, else why not. */
+  /** Result of an operator command: null if accepted. The simulator traces refusals, so digests cover their text. */
   | { readonly type: "answer"; readonly refused: string | null };
 
 /** What the coordinator believes of one site; `role` is what the site itself last said. */

@@ -18,7 +18,7 @@ import type {
   TimerId,
 } from "./types";
 
-/** What runs once everything persisted before it is on disk. */
+/** A callback that runs once persist number `seq` is durable. */
 type Gate = { readonly seq: number; readonly run: () => void };
 
 /** Heartbeat, grant and lease state. */
@@ -83,7 +83,7 @@ export type Site = {
   applyPerSec: number | null;
   /** `lease-tick` only: a demoting view, deferred until the primary notices that its lease has expired. */
   unheard: View | null;
-  /** Why this site, although named primary, must not act yet; null where nothing keeps it. */
+  /** Why this site, although named primary, must not act yet; null once it is ready. */
   preparing: string | null;
   /** True once the page has gone: nothing is answered any more. */
   left: boolean;
@@ -181,6 +181,12 @@ export function sendToCoordinator(site: Site, message: SiteToCoordinator): void 
   site.outputs.push({ type: "coordinate", message });
 }
 
+/**
+ * Emits a trace event. A run's digest hashes the whole trace, so rewording a note, a reason or a refusal changes it.
+ *
+ * An object spread costs many times as much as a written-out literal, so hot paths list every field of their events
+ * and messages.
+ */
 export function record(site: Site, event: TraceBody): void {
   site.outputs.push({ type: "record", event });
 }

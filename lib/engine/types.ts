@@ -159,7 +159,7 @@ export type KeyState = {
   readonly beside?: readonly string[];
   /** Why the custom merge function failed. */
   readonly fault?: string;
-  /** Revision tree: the values of branches that lost, until somebody settles them. */
+  /** Revision tree: the values of branches that lost, until they are resolved. */
   readonly conflicts?: readonly Json[];
 };
 

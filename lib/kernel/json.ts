@@ -100,10 +100,7 @@ function stringBytes(text: string): number {
   return bytes;
 }
 
-/**
- * `\b \t
- * \f \r`. Other control characters need a six-byte escape.
- */
+/** True for `\b \t \n \f \r`. Other control characters need a six-byte escape. */
 function hasShortEscape(unit: number): boolean {
   return unit >= 0x08 && unit <= 0x0d && unit !== 0x0b;
 }

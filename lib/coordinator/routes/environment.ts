@@ -17,7 +17,7 @@ export type SelfReport = {
 export type RoutingEnvironment = {
   /** The clients' city. Absent at the edge. */
   readonly home?: SiteId;
-  /** True when a connection to the site stands, or would be accepted. */
+  /** True if a connection to the site is open, or would be accepted. */
   readonly isConnected: (site: SiteId) => boolean;
   /** False for a site that clients avoid while another is available. Absent if they see failures immediately. */
   readonly isWell?: (site: SiteId) => boolean;

@@ -19,7 +19,7 @@ export type Rights = {
   readonly onAsked: (message: SiteMessageOf<"rights">) => void;
   /** Other sites' writes have come in: waiting requests may have their rights now. */
   readonly retry: () => void;
-  /** Refuses what has waited too long. */
+  /** Times out waiting requests. */
   readonly tick: () => void;
 };
 

@@ -19,7 +19,7 @@ export type Sessions = {
   readonly admit: (request: Request, run: () => void) => void;
   /** Rechecks waiting requests after replicated writes arrive. */
   readonly retry: () => void;
-  /** Refuses what has waited too long. */
+  /** Times out waiting requests. */
   readonly tick: () => void;
   /** The write's causal dependencies, or null. */
   readonly depsOf: (request: Request) => Vector | null;

@@ -129,7 +129,7 @@ function arrivedLsn({ acked, heldLsn }: Progress): number {
   return Math.max(acked.lsn, heldLsn);
 }
 
-/** Near enough to the end to be waited for. */
+/** True if the replica is within one message of the end of the log. */
 function isCaughtUp({ log }: PrimaryReplica, { lsn }: Position): boolean {
   return endOf(log).lsn - lsn <= limits.entriesPerMessage;
 }

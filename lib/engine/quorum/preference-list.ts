@@ -58,7 +58,7 @@ export function quorumRequirementOf(
 export type Waits = {
   /** `why` builds the refusal for a timeout. */
   readonly add: (request: Request, why: () => Refusal) => void;
-  /** Gives up what has waited for a whole timeout. */
+  /** Times out waiting requests. */
   readonly tick: () => void;
 };
 
@@ -81,7 +81,7 @@ export function createWaits(site: Site): Waits {
   };
 }
 
-/** What a site coordinates its clients' requests with. */
+/** The components that coordinate a client request. */
 export type RequestCoordinator = {
   readonly state: Quorum;
   readonly post: ReplicaRpc;
