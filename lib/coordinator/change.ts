@@ -39,10 +39,10 @@ export function promote(turn: Turn, to: SiteId): string | null {
   if (obstacle !== null) return `${city} may not be promoted: it ${obstacle}.`;
   if (view.primary !== null && memberOf(pod, view.primary).status === "alive") {
     const reason = `The operator hands over to ${city}: writes pause until it has them all.`;
-    switchOver(turn, to, { reason, wanted: byOperator(to) });
+    switchOver(turn, to, { reason, promotionReason: byOperator(to) });
     return null;
   }
-  pod.wish = { site: to, orderly: false, wanted: byOperator(to) };
+  pod.requestedPrimary = { site: to, orderly: false, promotionReason: byOperator(to) };
   if (view.primary !== null)
     vacate(turn, `The operator promotes ${city}, since ${cityOf(view.primary)} is silent.`);
   return null;
@@ -72,17 +72,17 @@ export function rejoin({ pod, outputs }: Turn, site: SiteId): string | null {
 export function switchOver(
   turn: Turn,
   to: SiteId,
-  { reason, wanted }: { readonly reason: string; readonly wanted: string },
+  { reason, promotionReason }: { readonly reason: string; readonly promotionReason: string },
 ): void {
-  beginDrain(turn, { kind: "switchover", to, wanted }, reason);
+  beginDrain(turn, { kind: "switchover", to, promotionReason }, reason);
 }
 
 function byOperator(to: SiteId): string {
   return `The operator made ${cityOf(to)} the primary.`;
 }
 
-function whyLossy({ reign, syncSet }: PodState): string {
-  const holders = [...(reign === null || reign.diskLost ? [] : [reign.primary]), ...syncSet];
+function whyLossy({ incumbent, syncSet }: PodState): string {
+  const holders = [...(incumbent === null || incumbent.diskLost ? [] : [incumbent.primary]), ...syncSet];
   return holders.length === 0
     ? "nobody is known to hold every acknowledged write."
     : `only ${listOf(holders.map(cityOf))} ${holders.length === 1 ? "is" : "are"} known to hold every acknowledged write.`;
@@ -168,7 +168,7 @@ function waitsForLease(pod: PodState, plan: Change["plan"]): boolean {
 
 function handOver(
   turn: Turn,
-  { to, wanted }: Extract<Change["plan"], { kind: "switchover" }>,
+  { to, promotionReason }: Extract<Change["plan"], { kind: "switchover" }>,
   settled: boolean,
 ): void {
   const { pod } = turn;
@@ -177,6 +177,6 @@ function handOver(
     issueView(turn, { phase: "serving" }, `${cityOf(to)} did not catch up in time: ${former} stays primary.`);
     return;
   }
-  pod.wish = { site: to, orderly: true, wanted };
+  pod.requestedPrimary = { site: to, orderly: true, promotionReason };
   vacate(turn, `${former} steps down: ${cityOf(to)} holds everything it held.`);
 }

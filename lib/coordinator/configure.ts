@@ -32,7 +32,7 @@ export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): s
     issueView(turn, fresh, reason);
     return null;
   }
-  const plan: Plan = { kind: "configure", cluster, words: capitalise(words) };
+  const plan: Plan = { kind: "configure", cluster, description: capitalise(words) };
   if (!keepsKind(before, cluster)) {
     if (seedOf(pod) === null) return `${whyNoSeed(pod)} So nobody can carry the data into another mode.`;
     beginDrain(turn, plan, `${reason} Writes pause until every site holds the same.`);
@@ -56,11 +56,11 @@ export function whyInterrupted({ pod, now }: Turn, plan: Change["plan"]): string
 }
 
 /** Changes the settings without moving data. The current primary, or else the next one, starts a new epoch. */
-function applyConfiguration(turn: Turn, { cluster, words }: Plan): void {
+function applyConfiguration(turn: Turn, { cluster, description }: Plan): void {
   const { pod, now } = turn;
   const before = pod.view.cluster;
   const above = highestEpoch(pod);
-  const next = { cluster, members: membersUnder(pod, cluster), change: { above, words } };
+  const next = { cluster, members: membersUnder(pod, cluster), change: { above, words: description } };
   const serving = { ...next, phase: "serving" } as const;
   const livePrimary = livePrimaryOf(pod);
   restartSilenceTimers(pod.sites.values(), now);
@@ -68,11 +68,16 @@ function applyConfiguration(turn: Turn, { cluster, words }: Plan): void {
   if (cluster.failover !== before.failover) pod.recoveredMono = null;
   // Without a primary, the last recorded sync set stays valid as long as `ack` and `sync` give the same guarantee.
   if (livePrimary !== null || syncGuaranteeOf(cluster) !== syncGuaranteeOf(before)) pod.syncSet = [];
-  if (isDecidedBySites(cluster)) issueView(turn, serving, `${words}: the sites begin a new epoch.`);
+  if (isDecidedBySites(cluster)) issueView(turn, serving, `${description}: the sites begin a new epoch.`);
   else if (hasNoLog(cluster))
-    issueView(turn, { ...serving, epoch: above + 1 }, `${words}: every site goes on taking writes.`);
-  else if (livePrimary === null) vacate(turn, `${words}: the next primary begins a new epoch.`, next);
-  else issueView(turn, { ...serving, epoch: above + 1 }, `${words}: ${cityOf(livePrimary)} stays primary.`);
+    issueView(turn, { ...serving, epoch: above + 1 }, `${description}: every site goes on taking writes.`);
+  else if (livePrimary === null) vacate(turn, `${description}: the next primary begins a new epoch.`, next);
+  else
+    issueView(
+      turn,
+      { ...serving, epoch: above + 1 },
+      `${description}: ${cityOf(livePrimary)} stays primary.`,
+    );
 }
 
 /** The primary, whose writes have to be paused for the change; null where there is none or it has failed. */
@@ -87,8 +92,8 @@ function syncGuaranteeOf({ ack, sync: { rule, count } }: Cluster): string {
 }
 
 /** Under `single` only the writer is a member; the other sites are spares that nothing is copied to. */
-function membersUnder({ members, view, reign }: PodState, cluster: Cluster): SiteId[] {
+function membersUnder({ members, view, incumbent }: PodState, cluster: Cluster): SiteId[] {
   if (cluster.mode !== "single") return members.slice();
-  const only = view.primary ?? reign?.primary ?? members[0];
+  const only = view.primary ?? incumbent?.primary ?? members[0];
   return only === undefined ? [] : [only];
 }

@@ -167,7 +167,7 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
     member.left = false;
     member.report = null;
     member.countedFrom = now;
-    member.rhythm = createArrivalWindow(pod.view.cluster.detector.heartbeatMs);
+    member.arrivals = createArrivalWindow(pod.view.cluster.detector.heartbeatMs);
     if (member.status !== "alive") {
       recordFinding(turn, member, {
         state: "alive",
@@ -235,10 +235,10 @@ function findingOn(turn: Turn, member: Member): Finding | null {
   const silence = findSilence(member, cluster.detector, now, member.report?.hidden ?? false);
   const isJudged = member.status === "alive" || member.status === "suspect";
   if (!isJudged || !needsWitnesses(cluster)) return silence;
-  const testimony = witnessVerdictOf(pod, member, now, silence);
-  if (testimony.verdict === "gone") return testimony.finding;
-  if (testimony.verdict === "none" || silence === null || silence.state === "suspect") return silence;
-  const spared = `${cityOf(member.site)} is unreachable from here, but ${testimony.why}: no action.`;
+  const witnesses = witnessVerdictOf(pod, member, now, silence);
+  if (witnesses.verdict === "gone") return witnesses.finding;
+  if (witnesses.verdict === "none" || silence === null || silence.state === "suspect") return silence;
+  const spared = `${cityOf(member.site)} is unreachable from here, but ${witnesses.why}: no action.`;
   noteOnce(turn, `witnesses of ${member.site}`, spared);
   return member.status === "alive" ? { state: "suspect", evidence: spared } : null;
 }
@@ -249,7 +249,7 @@ function onForget(turn: Turn, member: Member): void {
   member.report = null;
   if (!member.connected) member.status = "empty";
   pod.syncSet = pod.syncSet.filter((site) => site !== member.site);
-  if (pod.reign?.primary === member.site) pod.reign = { ...pod.reign, diskLost: true };
+  if (pod.incumbent?.primary === member.site) pod.incumbent = { ...pod.incumbent, diskLost: true };
   persistMemory(turn);
   note(turn, `What ${cityOf(member.site)} held is gone and counts for nothing.`);
 }
@@ -295,17 +295,17 @@ function preempt(turn: Turn): void {
   const [first] = view.members;
   const isWanted = view.cluster.failback === "preempt" && view.phase === "serving" && pod.change === null;
   if (!isWanted || first === undefined || !couldTakeOver(pod, memberOf(pod, first))) {
-    pod.chase = null;
+    pod.catchUp = null;
     return;
   }
   const sinceMono = keptUpSince(turn, memberOf(pod, first));
   const isSettled = pod.recoveredMono === null || now - pod.recoveredMono >= settleMs;
   if (!isSettled || sinceMono === null || now - sinceMono < holdMs) return;
-  pod.chase = null;
+  pod.catchUp = null;
   const why = `it has kept up for ${seconds(holdMs)}, and the first of the list is preferred`;
   switchOver(turn, first, {
     reason: `${cityOf(first)} takes the reign back: ${why} (failback: preempt).`,
-    wanted: `${cityOf(first)} reigns again: the first of the list is preferred (failback: preempt).`,
+    promotionReason: `${cityOf(first)} reigns again: the first of the list is preferred (failback: preempt).`,
   });
 }
 
@@ -325,13 +325,13 @@ function couldTakeOver(pod: PodState, { site, report }: Member): boolean {
 function keptUpSince({ pod, now }: Turn, { report }: Member): number | null {
   const end = pod.view.primary === null ? null : (memberOf(pod, pod.view.primary).report?.position ?? null);
   if (end === null || report === null) return null;
-  const { chase } = pod;
-  if (chase === null) {
-    pod.chase = { end, setMono: now, keptUpSince: null };
-  } else if (comparePositions(report.position, chase.end) >= 0) {
-    pod.chase = { end, setMono: now, keptUpSince: chase.keptUpSince ?? now };
-  } else if (now - chase.setMono > lateBeats * pod.view.cluster.detector.heartbeatMs) {
-    pod.chase = { ...chase, keptUpSince: null };
+  const { catchUp } = pod;
+  if (catchUp === null) {
+    pod.catchUp = { end, setMono: now, keptUpSince: null };
+  } else if (comparePositions(report.position, catchUp.end) >= 0) {
+    pod.catchUp = { end, setMono: now, keptUpSince: catchUp.keptUpSince ?? now };
+  } else if (now - catchUp.setMono > lateBeats * pod.view.cluster.detector.heartbeatMs) {
+    pod.catchUp = { ...catchUp, keptUpSince: null };
   }
-  return pod.chase?.keptUpSince ?? null;
+  return pod.catchUp?.keptUpSince ?? null;
 }

@@ -35,7 +35,7 @@ export function decideFailover(turn: Turn): void {
   if (whyPromotionBlocked(pod, now) !== null || !isPositionPollOver(pod, now)) return;
   const choice = choose(turn);
   if (choice.winner !== null) {
-    if (pod.view.cluster.failover === "topology" && pod.reign !== null) noteSkipped(turn, choice.winner);
+    if (pod.view.cluster.failover === "topology" && pod.incumbent !== null) noteSkipped(turn, choice.winner);
     appoint(turn, choice.winner, choice.reason);
   } else if (!awaitsFirstHeartbeat(pod) && choice.reason !== pod.view.reason)
     issueView(turn, {}, choice.reason);
@@ -43,13 +43,13 @@ export function decideFailover(turn: Turn): void {
 
 /** Why the current primary must be removed, or null. */
 export function whyTenureEnded(pod: PodState, now: number): string | null {
-  const { view, reign } = pod;
-  if (view.primary === null || reign === null) return null;
+  const { view, incumbent } = pod;
+  if (view.primary === null || incumbent === null) return null;
   const member = memberOf(pod, view.primary);
-  if (reign.diskLost) return `The disk of ${cityOf(view.primary)} is lost, and its reign with it.`;
-  if (member.left && member.incarnation === reign.incarnation)
+  if (incumbent.diskLost) return `The disk of ${cityOf(view.primary)} is lost, and its reign with it.`;
+  if (member.left && member.incarnation === incumbent.incarnation)
     return `${cityOf(view.primary)} closed its page and gave its lease back.`;
-  if (member.incarnation > reign.incarnation)
+  if (member.incarnation > incumbent.incarnation)
     return `${cityOf(view.primary)} has restarted: it is not primary by memory.`;
   return isGone(member) && isAutomatic(view.cluster) && whyFlapping(pod, now) === null
     ? `${cityOf(view.primary)} is ${member.status}: its reign is over.`
@@ -77,11 +77,11 @@ function whyPromotionBlocked(pod: PodState, now: number): string | null {
 }
 
 /** A managed service learns of a lost disk only by its health checks, so it waits as long as for a silent primary. */
-function whyUnnoticed({ view, reign, vacatedMono }: PodState, now: number): string | null {
+function whyUnnoticed({ view, incumbent, vacatedMono }: PodState, now: number): string | null {
   const { failover, detector } = view.cluster;
   const leftMs = vacatedMono + detector.timeoutMs - now;
-  if (failover !== "managed" || reign?.diskLost !== true || leftMs <= 0) return null;
-  return `The provider has not yet confirmed that ${cityOf(reign.primary)} has failed: that takes another ${seconds(leftMs)}.`;
+  if (failover !== "managed" || incumbent?.diskLost !== true || leftMs <= 0) return null;
+  return `The provider has not yet confirmed that ${cityOf(incumbent.primary)} has failed: that takes another ${seconds(leftMs)}.`;
 }
 
 /** Issues a view without a primary, which prompts every site to report its position. `change` is merged into it. */
@@ -89,7 +89,7 @@ export function vacate(turn: Turn, reason: string, change: Partial<View> = {}): 
   const { pod, now } = turn;
   pod.vacatedNumber = pod.view.number + 1;
   pod.vacatedMono = now;
-  pod.fenceAskedMono = null;
+  pod.fenceRequestedMono = null;
   issueView(turn, { phase: "serving", ...change, primary: null }, reason);
 }
 
@@ -97,12 +97,13 @@ export function vacate(turn: Turn, reason: string, change: Partial<View> = {}): 
 function appoint(turn: Turn, member: Member, reason: string): void {
   const { pod, now } = turn;
   const { view } = pod;
-  const isRecovery = pod.reign !== null && pod.reign.primary !== member.site && pod.wish === null;
+  const isRecovery =
+    pod.incumbent !== null && pod.incumbent.primary !== member.site && pod.requestedPrimary === null;
   if (isRecovery) pod.recoveredMono = now;
   const cluster = treeUnder(pod, member.site);
-  pod.reign = { primary: member.site, incarnation: member.incarnation, diskLost: false };
+  pod.incumbent = { primary: member.site, incarnation: member.incarnation, diskLost: false };
   pod.syncSet = [];
-  pod.wish = null;
+  pod.requestedPrimary = null;
   const seed = view.seed === null ? null : member.site;
   const epoch = view.epoch + 1;
   issueView(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason);
@@ -112,7 +113,7 @@ function appoint(turn: Turn, member: Member, reason: string): void {
 export function isPositionPollOver(pod: PodState, now: number): boolean {
   const alive = viewMembers(pod).filter(({ status }) => status === "alive");
   return (
-    pod.reign === null ||
+    pod.incumbent === null ||
     now - pod.vacatedMono >= positionPollMs ||
     alive.every((member) => hasAppliedView(member, pod.vacatedNumber))
   );
@@ -128,25 +129,27 @@ function awaitsFirstHeartbeat(pod: PodState): boolean {
 
 function choose(turn: Turn): Choice {
   const { pod, now } = turn;
-  if (pod.wish !== null) {
+  if (pod.requestedPrimary !== null) {
     const granted = chooseRequested(turn);
     if (granted !== null) return granted;
   }
-  if (pod.reign === null) return chooseFirst(pod, now);
+  if (pod.incumbent === null) return chooseFirst(pod, now);
   switch (pod.view.cluster.failover) {
     case "lease":
     case "managed":
-      return chooseFurthest(pod, pod.reign.primary);
+      return chooseFurthest(pod, pod.incumbent.primary);
     case "topology": {
       const why = whyFlapping(pod, now);
-      return why === null ? chooseFurthest(pod, pod.reign.primary) : chooseFormer(pod, pod.reign, why);
+      return why === null
+        ? chooseFurthest(pod, pod.incumbent.primary)
+        : chooseFormer(pod, pod.incumbent, why);
     }
     case "votes":
     case "peer":
     case "raft":
     case "manual":
     case "none":
-      return chooseFormer(pod, pod.reign);
+      return chooseFormer(pod, pod.incumbent);
     default:
       return unreachable(pod.view.cluster.failover);
   }
@@ -199,23 +202,23 @@ function chooseFirst(pod: PodState, now: number): Choice {
 /** The requested primary, if it is still eligible. Otherwise drops the request and records a note. */
 function chooseRequested(turn: Turn): Choice | null {
   const { pod } = turn;
-  const { wish } = pod;
-  if (wish === null) return null;
-  const member = memberOf(pod, wish.site);
-  const city = cityOf(wish.site);
+  const { requestedPrimary } = pod;
+  if (requestedPrimary === null) return null;
+  const member = memberOf(pod, requestedPrimary.site);
+  const city = cityOf(requestedPrimary.site);
   const obstacle = whyIneligible(pod, member);
   const rival = furthestAhead(pod, eligible(pod));
   const isBehind = rival !== null && compareLogs(rival, member) > 0;
-  if (obstacle === null && !(wish.orderly && isBehind)) {
+  if (obstacle === null && !(requestedPrimary.orderly && isBehind)) {
     if (isBehind) {
       note(
         turn,
         `${city} is promoted although ${cityOf(rival.site)} is further ahead: what ${city} lacks is lost.`,
       );
     }
-    return { winner: member, reason: wish.wanted };
+    return { winner: member, reason: requestedPrimary.promotionReason };
   }
-  pod.wish = null;
+  pod.requestedPrimary = null;
   note(
     turn,
     `${city} is not promoted after all: it ${obstacle ?? "lacks the last writes of its predecessor"}.`,
@@ -223,9 +226,9 @@ function chooseRequested(turn: Turn): Choice | null {
   return null;
 }
 
-function whyWaiting({ view, reign }: PodState): string {
-  const former = reign === null ? "The primary" : cityOf(reign.primary);
-  const loss = reign?.diskLost ? `The disk of ${former} is lost` : `${former} is gone`;
+function whyWaiting({ view, incumbent }: PodState): string {
+  const former = incumbent === null ? "The primary" : cityOf(incumbent.primary);
+  const loss = incumbent?.diskLost ? `The disk of ${former} is lost` : `${former} is gone`;
   return view.cluster.failover === "manual"
     ? `${loss} and failover is manual: the operator must promote a site.`
     : `${loss} and this cluster has no failover: nobody else ever takes over.`;
@@ -233,9 +236,9 @@ function whyWaiting({ view, reign }: PodState): string {
 
 /** What the cluster waits for, in one sentence; null while all is well. */
 export function waitingFor(pod: PodState, now: number): string | null {
-  const { view, said } = pod;
+  const { view, lastNotes } = pod;
   if (view.primary !== null) {
-    const down = whyStoreDown(pod) === null ? null : (said.get("store") ?? null);
+    const down = whyStoreDown(pod) === null ? null : (lastNotes.get("store") ?? null);
     return down ?? whyStalled(pod, memberOf(pod, view.primary), now);
   }
   const early = whyPromotionBlocked(pod, now);
@@ -249,7 +252,7 @@ function whyStalled(pod: PodState, primary: Member, now: number): string | null 
   const { status, site, countedFrom } = primary;
   if (status === "alive") return null;
   if (status !== "suspect") return whyFlapping(pod, now) ?? whyWaiting(pod);
-  const spared = pod.said.get(`witnesses of ${site}`);
+  const spared = pod.lastNotes.get(`witnesses of ${site}`);
   if (spared !== undefined) return spared;
   const { timeoutMs } = pod.view.cluster.detector;
   const silentMs = now - countedFrom;

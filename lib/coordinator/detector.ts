@@ -30,34 +30,34 @@ const phiSuspect = 1;
 
 /** Seeds the window with the configured interval ± 25%, as Akka does. */
 export function createArrivalWindow(heartbeatMs: number): ArrivalWindow {
-  const rhythm: ArrivalWindow = { intervals: [], sum: 0, squares: 0 };
-  add(rhythm, heartbeatMs * 0.75);
-  add(rhythm, heartbeatMs * 1.25);
-  return rhythm;
+  const arrivals: ArrivalWindow = { intervals: [], sum: 0, squares: 0 };
+  add(arrivals, heartbeatMs * 0.75);
+  add(arrivals, heartbeatMs * 1.25);
+  return arrivals;
 }
 
-export function add(rhythm: ArrivalWindow, ms: number): void {
-  const { intervals } = rhythm;
+export function add(arrivals: ArrivalWindow, ms: number): void {
+  const { intervals } = arrivals;
   const oldest = intervals.length === windowSize ? (intervals.shift() ?? 0) : 0;
   intervals.push(ms);
-  rhythm.sum = rhythm.sum + ms - oldest;
-  rhythm.squares = rhythm.squares + ms * ms - oldest * oldest;
+  arrivals.sum = arrivals.sum + ms - oldest;
+  arrivals.squares = arrivals.squares + ms * ms - oldest * oldest;
 }
 
 /**
  * Akka's form: intervals are taken as normally distributed, and the normal distribution by its logistic
  * approximation. `pauseMs` of silence are accepted on top of the mean before anything counts.
  */
-export function phiNormal(rhythm: ArrivalWindow, silentMs: number, pauseMs: number): number {
-  const mean = meanOf(rhythm);
-  const variance = rhythm.squares / rhythm.intervals.length - mean * mean;
+export function phiNormal(arrivals: ArrivalWindow, silentMs: number, pauseMs: number): number {
+  const mean = meanOf(arrivals);
+  const variance = arrivals.squares / arrivals.intervals.length - mean * mean;
   const y = (silentMs - mean - pauseMs) / Math.max(minStdMs, Math.sqrt(Math.max(0, variance)));
   return log10OnePlusExp(y * (1.5976 + 0.070566 * y * y));
 }
 
 /** Cassandra's form: intervals are taken as exponentially distributed, so only their mean counts. */
-export function phiExponential(rhythm: ArrivalWindow, silentMs: number): number {
-  return (silentMs / meanOf(rhythm)) * log10e;
+export function phiExponential(arrivals: ArrivalWindow, silentMs: number): number {
+  return (silentMs / meanOf(arrivals)) * log10e;
 }
 
 function meanOf({ sum, intervals }: ArrivalWindow): number {
@@ -107,7 +107,7 @@ export type DetectorState = {
   /** Start of the silence timer, in ms on the coordinator's clock. */
   countedFrom: number;
   /** Recent heartbeat intervals. */
-  rhythm: ArrivalWindow;
+  arrivals: ArrivalWindow;
   /** Lease expiry, if it holds one. The `lease` detector uses only this. */
   readonly lease: { readonly until: number } | null;
 };
@@ -157,9 +157,9 @@ function gauge(watched: DetectorState, rule: Rule, now: number): Gauge | null {
     case "swim":
       return gaugeSilence(silentMs, rule);
     case "phi":
-      return gaugePhi(silentMs, phiNormal(watched.rhythm, silentMs, rule.timeoutMs / 2));
+      return gaugePhi(silentMs, phiNormal(watched.arrivals, silentMs, rule.timeoutMs / 2));
     case "phi-exponential":
-      return gaugePhi(silentMs, phiExponential(watched.rhythm, silentMs));
+      return gaugePhi(silentMs, phiExponential(watched.arrivals, silentMs));
     case "lease":
       return watched.lease === null ? gaugeSilence(silentMs, rule) : gaugeLease(now - watched.lease.until);
     default:
@@ -197,7 +197,7 @@ function gaugeLease(overMs: number): Gauge | null {
 export function recordArrival(watched: DetectorState, rule: Rule, now: number): void {
   const ms = now - watched.countedFrom;
   const isUsual = watched.status === "alive" || watched.status === "suspect";
-  if (isUsual && ms >= rule.heartbeatMs / 2) add(watched.rhythm, ms);
+  if (isUsual && ms >= rule.heartbeatMs / 2) add(watched.arrivals, ms);
 }
 
 /** True if the gap between ticks means that the coordinator itself was paused. */

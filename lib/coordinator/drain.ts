@@ -77,12 +77,12 @@ function hasAnsweredAll({ view }: PodState, { report }: Member): boolean {
 
 /** True once no site can acknowledge a write under the view before the pause. */
 export function isQuiet(pod: PodState, { plan, viewNumber }: Change, now: number): boolean {
-  const { view, reign } = pod;
+  const { view, incumbent } = pod;
   if (isDecidedBySites(view.cluster))
     return view.primary === null || hasAppliedView(memberOf(pod, view.primary), viewNumber);
   // A primary that stays through the change must report the pause itself: lease expiry would end its tenure.
   if (!keepsAuthority(pod, plan) && isLeaseOver(pod, now)) return true;
-  if (reign === null) return hasNoLog(view.cluster);
-  const holder = memberOf(pod, reign.primary);
-  return holder.incarnation === reign.incarnation && hasAppliedView(holder, viewNumber);
+  if (incumbent === null) return hasNoLog(view.cluster);
+  const holder = memberOf(pod, incumbent.primary);
+  return holder.incarnation === incumbent.incarnation && hasAppliedView(holder, viewNumber);
 }

@@ -44,9 +44,9 @@ function whyAbsent({ status, left }: Member): string | null {
  * Elsewhere nothing of the kind is promised.
  */
 function holdsEverything(pod: PodState, site: SiteId): boolean {
-  const { view, reign, syncSet } = pod;
-  if (!hasSyncSet(view.cluster) || reign === null) return true;
-  if (reign.primary === site && !reign.diskLost) return true;
+  const { view, incumbent, syncSet } = pod;
+  if (!hasSyncSet(view.cluster) || incumbent === null) return true;
+  if (incumbent.primary === site && !incumbent.diskLost) return true;
   if (!syncSet.includes(site)) return false;
   return view.cluster.sync.rule !== "any" || countVotersNotAhead(pod, site) >= votersNeeded(pod);
 }
@@ -78,9 +78,9 @@ export function eligible(pod: PodState): readonly Member[] {
 
 /** True if unclean leader election (Kafka) is enabled and every in-sync site is gone. Suspects are still awaited. */
 export function mayBeUnclean(pod: PodState): boolean {
-  const { view, reign, syncSet } = pod;
-  if (view.cluster.sync.unclean !== true || !hasSyncSet(view.cluster) || reign === null) return false;
-  return [reign.primary, ...syncSet].every((site) => {
+  const { view, incumbent, syncSet } = pod;
+  if (view.cluster.sync.unclean !== true || !hasSyncSet(view.cluster) || incumbent === null) return false;
+  return [incumbent.primary, ...syncSet].every((site) => {
     const member = memberOf(pod, site);
     return member.status === "dead" || member.status === "asleep" || whyIneligible(pod, member) === lacking;
   });
@@ -95,7 +95,7 @@ export function compareLogs(a: Member, b: Member): number {
  * The site with the most advanced log. Ties go to the last primary, to avoid a needless move, then by member order.
  */
 export function furthestAhead(pod: PodState, members: readonly Member[]): Member | null {
-  const former = members.filter(({ site }) => site === pod.reign?.primary);
+  const former = members.filter(({ site }) => site === pod.incumbent?.primary);
   const [first, ...rest] = [...former, ...members];
   if (first === undefined) return null;
   return rest.reduce((best, member) => (compareLogs(member, best) > 0 ? member : best), first);
@@ -103,9 +103,9 @@ export function furthestAhead(pod: PodState, members: readonly Member[]): Member
 
 /** Explains why no site is eligible, and what promoting one would risk. */
 export function whyNoCandidate(pod: PodState): string {
-  const { view, reign, syncSet } = pod;
-  if (!hasSyncSet(view.cluster) || reign === null) return `Nobody may be promoted: ${everyReason(pod)}.`;
-  const former = cityOf(reign.primary);
+  const { view, incumbent, syncSet } = pod;
+  if (!hasSyncSet(view.cluster) || incumbent === null) return `Nobody may be promoted: ${everyReason(pod)}.`;
+  const former = cityOf(incumbent.primary);
   const outOfSync = viewMembers(pod).filter((member) => whyIneligible(pod, member) === lacking);
   const cost =
     outOfSync.length === 0 ? "nobody else is here" : `promoting ${listCities(outOfSync)} could lose them`;
@@ -119,9 +119,9 @@ export function whyNoCandidate(pod: PodState): string {
     const reasons = listOf([...new Set(syncSet.map((site) => reasonOf(pod, site)))]);
     return `${listOf(syncSet.map(cityOf))} ${verb} every acknowledged write but ${reasons}; ${cost}.`;
   }
-  return reign.diskLost
+  return incumbent.diskLost
     ? `${former} alone held every acknowledged write, and its disk is lost; only ack: async or a reset goes on.`
-    : `Only ${former} holds every acknowledged write, and it ${reasonOf(pod, reign.primary)}; ${cost}.`;
+    : `Only ${former} holds every acknowledged write, and it ${reasonOf(pod, incumbent.primary)}; ${cost}.`;
 }
 
 function everyReason(pod: PodState): string {

@@ -18,7 +18,7 @@ import { issueView } from "./view";
 /** Begins a generation with another kind of cluster: the seed keeps its data, and every other site copies it. */
 export function changeKind(
   turn: Turn,
-  { cluster, words }: { readonly cluster: Cluster; readonly words: string },
+  { cluster, description }: { readonly cluster: Cluster; readonly description: string },
   settled: boolean,
 ): void {
   const { pod } = turn;
@@ -35,8 +35,8 @@ export function changeKind(
   const agreed = allAlive ? "all sites agreed" : "all sites that answer agreed";
   const caveat = settled ? agreed : unsettled;
   const members = cluster.mode === "single" ? [seed.site] : pod.members.slice();
-  const change = { cluster, members, change: { above: highestEpoch(pod), words } };
-  seedGeneration(turn, seed, change, `${words}, with the data of ${city}: ${caveat}.`);
+  const change = { cluster, members, change: { above: highestEpoch(pod), words: description } };
+  seedGeneration(turn, seed, change, `${description}, with the data of ${city}: ${caveat}.`);
 }
 
 /**
@@ -77,9 +77,11 @@ function seedGeneration(
   change: Partial<View> & Pick<View, "cluster">,
   reason: string,
 ): void {
-  const many = hasNoLog(change.cluster);
-  turn.pod.reign = many ? null : { primary: seed.site, incarnation: seed.incarnation, diskLost: false };
-  const isLed = !many && !isDecidedBySites(change.cluster);
+  const isMultiWriter = hasNoLog(change.cluster);
+  turn.pod.incumbent = isMultiWriter
+    ? null
+    : { primary: seed.site, incarnation: seed.incarnation, diskLost: false };
+  const isLed = !isMultiWriter && !isDecidedBySites(change.cluster);
   beginGeneration(turn, { ...change, primary: isLed ? seed.site : null, seed: seed.site }, reason);
 }
 
@@ -89,7 +91,7 @@ export function beginEmptyGeneration(turn: Turn): void {
   const { view } = pod;
   const primary = view.primary === null ? null : memberOf(pod, view.primary);
   const stays = primary !== null && primary.status === "alive" && isCurrentPrimary(pod, primary);
-  if (!stays) pod.reign = null;
+  if (!stays) pod.incumbent = null;
   pod.waitingSince = now;
   const isLed = stays && !isDecidedBySites(view.cluster);
   beginGeneration(
@@ -104,7 +106,7 @@ function beginGeneration(turn: Turn, change: Partial<View>, reason: string): voi
   const epoch = highestEpoch(pod) + 1;
   const generation = pod.view.generation + 1;
   pod.syncSet = [];
-  pod.wish = null;
+  pod.requestedPrimary = null;
   issueView(turn, { ...change, epoch, generation, phase: "serving" }, reason);
 }
 

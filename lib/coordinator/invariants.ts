@@ -8,7 +8,7 @@ export const coordinatorRules = {
   epochs: "Epochs never decrease.",
   views: "View numbers never decrease.",
   generations: "Generations never decrease.",
-  reigns: "A new primary requires a new epoch.",
+  newPrimary: "A new primary requires a new epoch.",
   members: "The primary is a member of the view.",
   stored: "A view is persisted before it is announced.",
   leases: "Only the current primary is granted a lease.",
@@ -26,7 +26,7 @@ export function withInvariantChecks(coordinator: Coordinator): Coordinator {
     if (output.type === "persist") {
       view = output.memory.view;
       if (lastSent !== null) assertMonotonic(lastSent, view);
-      if (lastWithPrimary !== null) assert(!reusesEpoch(lastWithPrimary, view), coordinatorRules.reigns);
+      if (lastWithPrimary !== null) assert(!reusesEpoch(lastWithPrimary, view), coordinatorRules.newPrimary);
       assert(view.primary === null || view.members.includes(view.primary), coordinatorRules.members);
     } else if (output.type === "send" && output.message.type === "view") {
       lastSent = output.message.view;

@@ -15,9 +15,9 @@ export function answerBeat(turn: Turn, member: Member, beat: Heartbeat): void {
   const { pod, now, outputs } = turn;
   const { timeoutMs } = pod.view.cluster.detector;
   if (pod.view.primary !== member.site && beat.viewNumber >= (member.demotedBy ?? 0)) endLease(member);
-  const reigns =
+  const isPrimary =
     isCurrentPrimary(pod, member) && beat.epoch === pod.view.epoch && !isDecidedBySites(pod.view.cluster);
-  const granted = reigns && mayRenew(turn, member.site);
+  const granted = isPrimary && mayRenew(turn, member.site);
   if (granted) {
     member.lease = {
       incarnation: member.incarnation,
@@ -141,9 +141,9 @@ export function needsProof({ failover, fencing }: Cluster): boolean {
 
 /** Why promotion still awaits proof of fencing, or null. */
 export function whyUnproven(pod: PodState): string | null {
-  const { reign, view } = pod;
-  if (reign === null || !needsProof(view.cluster) || isStopped(pod, reign)) return null;
-  return `${cityOf(reign.primary)} is not proven to have stopped, and without that proof nobody is promoted (stonith).`;
+  const { incumbent, view } = pod;
+  if (incumbent === null || !needsProof(view.cluster) || isStopped(pod, incumbent)) return null;
+  return `${cityOf(incumbent.primary)} is not proven to have stopped, and without that proof nobody is promoted (stonith).`;
 }
 
 /**
@@ -152,20 +152,20 @@ export function whyUnproven(pod: PodState): string | null {
  */
 export function fence(turn: Turn): void {
   const { pod, now, outputs } = turn;
-  const { reign } = pod;
-  if (reign === null || whyUnproven(pod) === null || now - pod.vacatedMono < graceMs) return;
-  if (pod.fenceAskedMono !== null && now - pod.fenceAskedMono < fenceRetryMs) return;
-  if (pod.fenceAskedMono === null)
-    note(turn, `${cityOf(reign.primary)} is to be stopped from outside before anybody takes over.`);
-  pod.fenceAskedMono = now;
-  outputs.push({ type: "fence", site: reign.primary, incarnation: reign.incarnation });
+  const { incumbent } = pod;
+  if (incumbent === null || whyUnproven(pod) === null || now - pod.vacatedMono < graceMs) return;
+  if (pod.fenceRequestedMono !== null && now - pod.fenceRequestedMono < fenceRetryMs) return;
+  if (pod.fenceRequestedMono === null)
+    note(turn, `${cityOf(incumbent.primary)} is to be stopped from outside before anybody takes over.`);
+  pod.fenceRequestedMono = now;
+  outputs.push({ type: "fence", site: incumbent.primary, incarnation: incumbent.incarnation });
 }
 
 /** Records that the incarnation was stopped, and voids its lease. */
 export function onFenced(turn: Turn, stopped: NonNullable<PodState["stopped"]>): void {
   const { pod } = turn;
   const member = memberOf(pod, stopped.site);
-  if (pod.reign?.primary !== stopped.site || pod.reign.incarnation !== stopped.incarnation) return;
+  if (pod.incumbent?.primary !== stopped.site || pod.incumbent.incarnation !== stopped.incarnation) return;
   pod.stopped = stopped;
   if (member.lease?.incarnation === stopped.incarnation) member.lease = null;
   note(turn, `${cityOf(stopped.site)} is proven to have stopped.`);

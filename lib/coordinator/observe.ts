@@ -64,15 +64,15 @@ function epochOf({ report }: Member): number {
 }
 
 /** True if the site has left, restarted or reported another role. */
-function hasWithdrawnClaim({ reign }: PodState, { left, report, incarnation }: Member): boolean {
-  if (left || (reign !== null && incarnation > reign.incarnation)) return true;
+function hasWithdrawnClaim({ incumbent }: PodState, { left, report, incarnation }: Member): boolean {
+  if (left || (incumbent !== null && incarnation > incumbent.incarnation)) return true;
   return report !== null && report.role !== "primary";
 }
 
 function announceClaim(turn: Turn, { site, incarnation }: Member, epoch: number): void {
   const { pod } = turn;
   const seed = pod.view.seed === null ? null : site;
-  pod.reign = { primary: site, incarnation, diskLost: false };
+  pod.incumbent = { primary: site, incarnation, diskLost: false };
   const { failover, mode } = pod.view.cluster;
   const how =
     mode === "consensus"

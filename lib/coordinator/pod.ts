@@ -33,17 +33,21 @@ export type Change = {
         readonly kind: "configure";
         readonly cluster: Cluster;
         /** Description for the view's reason, such as "Changed ack and sync". */
-        readonly words: string;
+        readonly description: string;
       }
     | { readonly kind: "reset" }
-    | { readonly kind: "switchover"; readonly to: SiteId; readonly wanted: string };
+    | { readonly kind: "switchover"; readonly to: SiteId; readonly promotionReason: string };
   readonly sinceMono: number;
   /** Number of the view that pauses the writes: a site that reports it has paused. */
   readonly viewNumber: number;
 };
 
-/** A requested promotion. `orderly`: only if no write is lost. `wanted`: the reason to show. */
-export type WantedPrimary = { readonly site: SiteId; readonly orderly: boolean; readonly wanted: string };
+/** A requested promotion. `orderly`: only if no write is lost. */
+export type WantedPrimary = {
+  readonly site: SiteId;
+  readonly orderly: boolean;
+  readonly promotionReason: string;
+};
 
 /**
  * How the preferred primary catches up: the position it has to reach next, when that was set, and
@@ -63,7 +67,7 @@ export type PodState = {
   view: View;
   syncSet: readonly SiteId[];
   /** The current or last primary. Null while there is no acknowledged data. */
-  reign: Incumbent | null;
+  incumbent: Incumbent | null;
   /** Number of the view that removed the last primary and polled for positions. */
   vacatedNumber: number;
   vacatedMono: number;
@@ -77,16 +81,16 @@ export type PodState = {
   /** How late recent ticks were, in ms: late ticks add to it, punctual ones reduce it. */
   behindMs: number;
   change: Change | null;
-  wish: WantedPrimary | null;
+  requestedPrimary: WantedPrimary | null;
   /** The incarnation that is proven to have been stopped (`stonith`), and when that was last asked for. */
   stopped: { readonly site: SiteId; readonly incarnation: number } | null;
-  fenceAskedMono: number | null;
+  fenceRequestedMono: number | null;
   /** When a site last took over from one that had failed; not remembered across restarts. */
   recoveredMono: number | null;
   /** The preferred primary's catch-up progress; null while it is ineligible. */
-  chase: CatchUpProgress | null;
+  catchUp: CatchUpProgress | null;
   /** The last note on each subject, so that a condition that lasts is noted once. */
-  readonly said: Map<string, string>;
+  readonly lastNotes: Map<string, string>;
 };
 
 /** One input being handled: its time, and the outputs so far. */
@@ -113,12 +117,12 @@ export function isUnused(pod: PodState): boolean {
 }
 
 /** True only for the incarnation that was granted the current epoch. */
-export function isCurrentPrimary({ view, reign }: PodState, member: Member): boolean {
+export function isCurrentPrimary({ view, incumbent }: PodState, member: Member): boolean {
   return (
     view.primary === member.site &&
-    reign?.primary === member.site &&
-    reign.incarnation === member.incarnation &&
-    !reign.diskLost &&
+    incumbent?.primary === member.site &&
+    incumbent.incarnation === member.incarnation &&
+    !incumbent.diskLost &&
     !member.left
   );
 }

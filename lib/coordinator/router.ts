@@ -30,15 +30,15 @@ export type Router = {
 };
 
 /** Creates the router of one pod; it knows no view yet. */
-export function createRouter(around: RoutingEnvironment): Router {
-  const routing = createRouting(around);
+export function createRouter(environment: RoutingEnvironment): Router {
+  const routing = createRouting(environment);
   let view: View | null = null;
   let highestEpoch = 0;
 
   /** Refuses to route to a primary of an older epoch. */
   function fence(choice: Choice): Choice {
     if (choice.site === null || view === null || !view.cluster.fencing.includes("router")) return choice;
-    const report = around.ask(choice.site);
+    const report = environment.probe(choice.site);
     if (report?.role !== "primary" || report.epoch >= highestEpoch) return choice;
     const why = `${cityOf(choice.site)} still reigns in epoch ${report.epoch}, but epoch ${highestEpoch} has begun: the router sends nobody there.`;
     return noRoute("FENCED", why);

@@ -42,7 +42,7 @@ export function noteSkipped(turn: Turn, winner: Member): void {
   const { pod } = turn;
   const ahead = viewMembers(pod).filter(
     (member) =>
-      member.site !== pod.reign?.primary && member.report !== null && compareLogs(member, winner) > 0,
+      member.site !== pod.incumbent?.primary && member.report !== null && compareLogs(member, winner) > 0,
   );
   if (ahead.length === 0) return;
   const furthest = ahead.reduce((best, member) => (compareLogs(member, best) > 0 ? member : best));
@@ -61,13 +61,13 @@ function lostBetween(ahead: Member, winner: Member): string {
 }
 
 /** The replication tree after a promotion: the new primary is the root and adopts the old one's children. */
-export function treeUnder({ view, reign }: PodState, primary: SiteId): Cluster {
+export function treeUnder({ view, incumbent }: PodState, primary: SiteId): Cluster {
   const { cluster } = view;
   if (cluster.failover !== "topology") return cluster;
   const upstream = Object.fromEntries(
     Object.entries(cluster.upstream).map(([site, from]) => [
       site,
-      site === primary || from === reign?.primary ? null : from,
+      site === primary || from === incumbent?.primary ? null : from,
     ]),
   );
   return { ...cluster, upstream };
@@ -76,11 +76,11 @@ export function treeUnder({ view, reign }: PodState, primary: SiteId): Cluster {
 /** Why promotion is waiting for readers to apply their backlog (as in RDS), or null. */
 export function whyNotApplied(pod: PodState): string | null {
   const { failover, standby } = pod.view.cluster;
-  if (failover !== "managed" || standby !== "hot" || pod.reign === null) return null;
+  if (failover !== "managed" || standby !== "hot" || pod.incumbent === null) return null;
   const behind = viewMembers(pod).filter(
     ({ site, status, report }) =>
       status === "alive" &&
-      site !== pod.reign?.primary &&
+      site !== pod.incumbent?.primary &&
       report !== null &&
       report.appliedLsn < report.position.lsn,
   );

@@ -8,11 +8,11 @@ import type { CoordinatorMemory } from "./types";
 
 /** The view of a pod that holds no data yet. */
 export function firstView(members: readonly SiteId[], cluster: Cluster): View {
-  const many = hasNoLog(cluster);
+  const isMultiWriter = hasNoLog(cluster);
   const [first] = members;
   return {
     number: 1,
-    epoch: many ? 1 : 0,
+    epoch: isMultiWriter ? 1 : 0,
     primary: null,
     members: cluster.mode === "single" ? members.slice(0, 1) : members.slice(),
     cluster,
@@ -20,7 +20,7 @@ export function firstView(members: readonly SiteId[], cluster: Cluster): View {
     seed: null,
     phase: "serving",
     change: null,
-    reason: many ? "Every site accepts reads and writes." : whyNoFirst(cluster, first),
+    reason: isMultiWriter ? "Every site accepts reads and writes." : whyNoFirst(cluster, first),
   };
 }
 
@@ -92,17 +92,22 @@ export function note({ outputs }: Turn, text: string): void {
 
 /** Records a note on a subject once, however often its condition is found again; null ends the condition. */
 export function noteOnce(turn: Turn, subject: string, text: string | null): void {
-  const { said } = turn.pod;
-  if (text === null) said.delete(subject);
-  else if (said.get(subject) !== text) {
-    said.set(subject, text);
+  const { lastNotes } = turn.pod;
+  if (text === null) lastNotes.delete(subject);
+  else if (lastNotes.get(subject) !== text) {
+    lastNotes.set(subject, text);
     note(turn, text);
   }
 }
 
 function memoryOf(pod: PodState, now: number): CoordinatorMemory {
-  const { view, syncSet, reign } = pod;
+  const { view, syncSet, incumbent } = pod;
   const outstanding = [...pod.sites.values()].map(({ lease }) => (lease === null ? 0 : lease.until - now));
   const { timeoutMs } = view.cluster.detector;
-  return { view, syncSet, reign, quietMs: Math.max(timeoutMs, pod.quietUntil - now, ...outstanding) };
+  return {
+    view,
+    syncSet,
+    reign: incumbent,
+    quietMs: Math.max(timeoutMs, pod.quietUntil - now, ...outstanding),
+  };
 }

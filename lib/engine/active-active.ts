@@ -43,7 +43,7 @@ import type { JournalRecord, Request } from "./types";
 
 type ActiveActiveParts = {
   readonly site: Site;
-  readonly held: ReplicaState;
+  readonly replica: ReplicaState;
   readonly outbox: Outbox;
   readonly repair: Repair;
   readonly intake: Intake;
@@ -51,8 +51,8 @@ type ActiveActiveParts = {
   readonly rights: Rights;
   readonly sessions: Sessions;
   readonly stamps: Stamps;
-  readonly forgetting: TombstoneGc;
-  readonly newcomer: CatchUpGate;
+  readonly tombstoneGc: TombstoneGc;
+  readonly catchUp: CatchUpGate;
 };
 
 /**
@@ -60,24 +60,24 @@ type ActiveActiveParts = {
  * runs anti-entropy. It needs no lease or coordinator.
  */
 export function createActiveActive(site: Site): Mode {
-  const held = emptyReplicaState(site, site.identity.incarnation);
+  const replica = emptyReplicaState(site, site.identity.incarnation);
   const offset = createClockOffsetGuard(site);
   const stamps = createStamps(site);
-  const forgetting = createTombstoneGc(site, held, stamps);
+  const tombstoneGc = createTombstoneGc(site, replica, stamps);
   const outbox = createOutbox(site);
-  const repair = createRepair(site, held, outbox, offset, forgetting);
+  const repair = createRepair(site, replica, outbox, offset, tombstoneGc);
   const parts: ActiveActiveParts = {
     site,
-    held,
+    replica,
     repair,
     outbox,
     offset,
     stamps,
-    forgetting,
-    newcomer: createCatchUpGate(site, held, stamps),
-    intake: createIntake(site, held, repair, offset),
-    rights: createRights(site, held, outbox, (request, op) => write(parts, request, op)),
-    sessions: createSessions(site, held),
+    tombstoneGc,
+    catchUp: createCatchUpGate(site, replica, stamps),
+    intake: createIntake(site, replica, repair, offset),
+    rights: createRights(site, replica, outbox, (request, op) => write(parts, request, op)),
+    sessions: createSessions(site, replica),
   };
   /** Buffered, because the disk's incarnation must be known before any record is applied. */
   const replayed: JournalRecord[] = [];
@@ -87,7 +87,7 @@ export function createActiveActive(site: Site): Mode {
     onRequest: (request) => onRequest(parts, request),
     onMessage: (from, message) => onMessage(parts, from, message),
     onLink(peer, up) {
-      if (up) repair.greet(peer);
+      if (up) repair.onLinkUp(peer);
     },
     onTimer(id) {
       if (id === "anti-entropy") antiEntropy(parts);
@@ -98,8 +98,8 @@ export function createActiveActive(site: Site): Mode {
       if (parts.intake.hasGaps()) repair.round();
     },
     onView() {
-      held.rule = ruleOf(site.view);
-      held.store.setAppRules(site.view?.cluster.app.rules ?? []);
+      replica.rule = ruleOf(site.view);
+      replica.store.setAppRules(site.view?.cluster.app.rules ?? []);
       antiEntropy(parts);
     },
     onRecorded() {},
@@ -107,33 +107,33 @@ export function createActiveActive(site: Site): Mode {
     recovered() {
       recover(parts, replayed.splice(0));
       // Anything on disk may already have been advertised to peers.
-      held.store.tell();
+      replica.store.markAnnounced();
     },
-    copy: () => ({ ...held.store.copy(), ...stampFloorField(stamps.bound()) }),
+    copy: () => ({ ...replica.store.copy(), ...stampFloorField(stamps.bound()) }),
     install: (copy) => install(parts, copy),
     portable: () => ({
-      keys: held.store.portable(held.rule),
-      shadow: held.store.seen(),
-      lost: lostSiblingsOf(site, held),
+      keys: replica.store.portable(replica.rule),
+      shadow: replica.store.seen(),
+      lost: lostSiblingsOf(site, replica),
     }),
-    adopt: ({ keys, shadow }) => held.store.seed(keys, shadow),
+    adopt: ({ keys, shadow }) => replica.store.seed(keys, shadow),
     journal: () => [
-      { type: "life", incarnation: held.life, ...(held.isNew && { isNew: true }) },
+      { type: "life", incarnation: replica.diskIncarnation, ...(replica.isNew && { isNew: true }) },
       ...stamps.journal(),
-      { type: "copy", copy: held.store.copy(), generation: site.generation },
+      { type: "copy", copy: replica.store.copy(), generation: site.generation },
     ],
-    standing: () => ({ role: "primary", reason: "Every site takes writes in this mode." }),
+    roleStatus: () => ({ role: "primary", reason: "Every site takes writes in this mode." }),
     beatFields: () => ({
       position: positionOf(parts),
-      seenDigest: digestOf(canonicalJson(held.store.seen())),
+      seenDigest: digestOf(canonicalJson(replica.store.seen())),
       syncSet: [],
     }),
     position: () => positionOf(parts),
     end: () => null,
-    lostTo: (copy) => lostTo(site, held, copy),
+    lostTo: (copy) => lostTo(site, replica, copy),
     snapshot: () => snapshotOf(parts),
-    dataDigest: () => dataDigestOf(held),
-    checkInvariants: createMergeInvariants(held),
+    dataDigest: () => dataDigestOf(replica),
+    checkInvariants: createMergeInvariants(replica),
   };
 }
 
@@ -142,11 +142,18 @@ function stampFloorField(stampsFrom: number | null): { readonly stampsFrom?: num
   return stampsFrom === null ? {} : { stampsFrom };
 }
 
-function emptyReplicaState(at: Site, life: number): ReplicaState {
+function emptyReplicaState(at: Site, diskIncarnation: number): ReplicaState {
   const { view, identity } = at;
   const { site, index, receipts, only } = identity;
-  const store = createMergeStore(site, actorOf(index, life), view?.cluster.lww, receipts, only);
-  return { store, rule: ruleOf(view), life, isNew: isReplaced(at), forgotten: new Map(), told: new Map() };
+  const store = createMergeStore(site, actorOf(index, diskIncarnation), view?.cluster.lww, receipts, only);
+  return {
+    store,
+    rule: ruleOf(view),
+    diskIncarnation,
+    isNew: isReplaced(at),
+    purged: new Map(),
+    peerDigests: new Map(),
+  };
 }
 
 /** True if this site lost a disk whose acknowledgements may have let others purge tombstones. */
@@ -157,18 +164,18 @@ function isReplaced(site: Site): boolean {
 
 function onRequest(parts: ActiveActiveParts, request: Request): void {
   const { op } = request;
-  const refusal = parts.newcomer.refusal();
+  const refusal = parts.catchUp.refusal();
   if (refusal !== null) fail(parts.site, request, refusal);
   else
     parts.sessions.admit(request, () => (op.f === "get" ? read(parts, request) : write(parts, request, op)));
 }
 
 /** Serves a read locally, once the local writes it saw are durable. */
-function read({ site, held, outbox, sessions }: ActiveActiveParts, request: Request): void {
+function read({ site, replica, outbox, sessions }: ActiveActiveParts, request: Request): void {
   const { op } = request;
-  const { value, version } = held.store.read(held.rule, op.key);
-  const context = held.store.context(op.key);
-  const mark = sessions.mark(held.store.seen);
+  const { value, version } = replica.store.read(replica.rule, op.key);
+  const context = replica.store.context(op.key);
+  const mark = sessions.mark(replica.store.seen);
   const answer = () => finish(site, request, okHere(site, value, version, { context, ...mark }));
   // A session mark may depend on any write held here.
   if (outbox.hasUnflushedWrite(op.key) || mark.mark !== undefined) whenDurable(site, answer);
@@ -177,7 +184,7 @@ function read({ site, held, outbox, sessions }: ActiveActiveParts, request: Requ
 
 /** Accepts a write, then acknowledges and broadcasts it once it is durable. */
 function write(parts: ActiveActiveParts, request: Request, op: WriteOperation): void {
-  const { site, held, outbox, rights, sessions, offset, stamps } = parts;
+  const { site, replica, outbox, rights, sessions, offset, stamps } = parts;
   const { opId, session, token } = request;
   const tooFast = offset.refusal();
   if (tooFast !== null) {
@@ -186,14 +193,14 @@ function write(parts: ActiveActiveParts, request: Request, op: WriteOperation): 
   }
   const context = token.context ?? null;
   let value: Json = null;
-  const accepted = withWriteTrace(site, held, "append", op, () => {
-    const holders = streamsOf(site, held);
+  const accepted = withWriteTrace(site, replica, "append", op, () => {
+    const holders = streamsOf(site, replica);
     const wall = stamps.wall();
     const proposal = { opId, session, op, wall, context, holders, deps: sessions.depsOf(request) };
-    const result = held.store.accept(proposal, held.rule);
+    const result = replica.store.accept(proposal, replica.rule);
     if (!result.ok) {
       const { error } = result.error;
-      const isShort = error === "RIGHTS_EXHAUSTED" && held.rule === "bounded";
+      const isShort = error === "RIGHTS_EXHAUSTED" && replica.rule === "bounded";
       if (!isShort || !rights.wait(request, op, result.error)) fail(site, request, result.error);
       return null;
     }
@@ -201,8 +208,8 @@ function write(parts: ActiveActiveParts, request: Request, op: WriteOperation): 
     return result.value;
   });
   if (accepted === null) return;
-  const { [held.store.stream]: seq = 0 } = held.store.seen();
-  const mark = sessions.mark(() => ({ [held.store.stream]: seq }));
+  const { [replica.store.stream]: seq = 0 } = replica.store.seen();
+  const mark = sessions.mark(() => ({ [replica.store.stream]: seq }));
   request.mayHaveHappened = true;
   persist(site, [{ type: "op", op: accepted.op }]);
   outbox.add(accepted);
@@ -211,14 +218,14 @@ function write(parts: ActiveActiveParts, request: Request, op: WriteOperation): 
     const sessionFields = { ...contextAfter(parts, request, accepted.op.seq), ...mark };
     finish(site, request, okHere(site, value, opId, sessionFields));
   });
-  warnOfSiblings(site, held, op.key);
+  warnOfSiblings(site, replica, op.key);
 }
 
 /** Under `revision-tree` the writer receives its new revision to build on, as in CouchDB. */
-function contextAfter({ held }: ActiveActiveParts, { token: { context } }: Request, seq: number) {
-  if (held.rule !== "revision-tree") return {};
+function contextAfter({ replica }: ActiveActiveParts, { token: { context } }: Request, seq: number) {
+  if (replica.rule !== "revision-tree") return {};
   const known = context === undefined || context === "held" ? {} : context;
-  return { context: { ...known, [held.store.stream]: seq } };
+  return { context: { ...known, [replica.store.stream]: seq } };
 }
 
 function okHere(site: Site, value: Json, version: string | null, sessionFields: object): Outcome {
@@ -226,9 +233,9 @@ function okHere(site: Site, value: Json, version: string | null, sessionFields: 
   return { status: "ok", value, version, servedBy: site.identity.site, epoch, ...sessionFields };
 }
 
-function warnOfSiblings(site: Site, held: ReplicaState, key: string): void {
-  if (!isSiblingRule(held.rule)) return;
-  const { value, beside } = held.store.read(held.rule, key);
+function warnOfSiblings(site: Site, replica: ReplicaState, key: string): void {
+  if (!isSiblingRule(replica.rule)) return;
+  const { value, beside } = replica.store.read(replica.rule, key);
   const count = beside?.length ?? 1;
   if (siblingValuesOf(value) !== null && count === limits.siblingsWarn)
     note(site, `The key "${key}" now holds ${count} values side by side, and nobody has settled them.`);
@@ -236,66 +243,66 @@ function warnOfSiblings(site: Site, held: ReplicaState, key: string): void {
 
 /** Ignores messages still in flight from another mode or generation. */
 function onMessage(parts: ActiveActiveParts, from: SiteId, message: SiteMessage): void {
-  const { site, repair, intake, rights, sessions, offset, newcomer } = parts;
+  const { site, repair, intake, rights, sessions, offset, catchUp } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
   if (message.type === "ops") intake.receive(from, message.ops);
-  if (message.type === "clock-ahead") offset.onResults(from, message.byMs);
+  if (message.type === "clock-ahead") offset.onWarning(from, message.byMs);
   if (message.type === "digest") repair.onDigest(from, message);
-  if (message.type === "rights") rights.onAsked(message);
+  if (message.type === "rights") rights.onRequest(message);
   if (message.type === "copy") mergeCopy(parts, from, message.copy);
-  newcomer.look();
+  catchUp.check();
   if (message.type !== "ops" && message.type !== "copy") return;
   rights.retry();
   sessions.retry();
 }
 
 /** Merges a full snapshot, sent when the peer's log no longer covers the missing writes. */
-function mergeCopy({ site, held, offset }: ActiveActiveParts, from: SiteId, copy: FullSync): void {
+function mergeCopy({ site, replica, offset }: ActiveActiveParts, from: SiteId, copy: FullSync): void {
   // A snapshot too far in the future is requested again until the local clock catches up.
   if (copy.kind !== "merge" || !offset.isNear(copy.hlc)) return;
-  const refusal = mergeSnapshot(site, held, from, copy);
+  const refusal = mergeSnapshot(site, replica, from, copy);
   if (refusal !== null) note(site, `Refused a copy from ${describeRefusal(from, refusal)}.`);
   else persist(site, [{ type: "copy", copy, generation: site.generation }]);
 }
 
 /** Runs one anti-entropy round and schedules the next. */
-function antiEntropy({ site, repair, forgetting, newcomer }: ActiveActiveParts): void {
+function antiEntropy({ site, repair, tombstoneGc, catchUp }: ActiveActiveParts): void {
   if (site.view === null) return;
-  newcomer.look();
-  forgetting.round();
+  catchUp.check();
+  tombstoneGc.round();
   repair.round();
   setTimer(site, "anti-entropy", site.view.cluster.repair.antiEntropyMs);
 }
 
-function recover({ site, held, stamps }: ActiveActiveParts, records: readonly JournalRecord[]): void {
+function recover({ site, replica, stamps }: ActiveActiveParts, records: readonly JournalRecord[]): void {
   const last = records.findLast((record) => record.type === "life");
-  Object.assign(held, emptyReplicaState(site, last?.incarnation ?? site.identity.incarnation));
-  held.isNew = last?.isNew === true;
-  const forgets = expiresTombstonesByAge(site);
+  Object.assign(replica, emptyReplicaState(site, last?.incarnation ?? site.identity.incarnation));
+  replica.isNew = last?.isNew === true;
+  const tombstonesExpire = expiresTombstonesByAge(site);
   for (const record of records) {
     if (record.type === "stamps") stamps.restore(record.wallMs);
-    if (record.type === "forget") for (const key of record.keys) held.store.bury(key, forgets);
-    if (record.type === "op") held.store.apply(record.op, site.now.wall);
+    if (record.type === "forget") for (const key of record.keys) replica.store.purge(key, tombstonesExpire);
+    if (record.type === "op") replica.store.apply(record.op, site.now.wall);
     if (record.type === "copy" && record.copy.kind === "merge")
-      held.store.install(record.copy, site.now.wall, forgets);
+      replica.store.install(record.copy, site.now.wall, tombstonesExpire);
   }
 }
 
-function install({ site, held, stamps }: ActiveActiveParts, copy: FullSync): void {
+function install({ site, replica, stamps }: ActiveActiveParts, copy: FullSync): void {
   if (copy.kind !== "merge") return;
-  held.isNew = false;
+  replica.isNew = false;
   if (copy.stampsFrom !== undefined) stamps.restore(copy.stampsFrom);
-  const refusal = held.store.install(copy, site.now.wall, expiresTombstonesByAge(site));
+  const refusal = replica.store.install(copy, site.now.wall, expiresTombstonesByAge(site));
   if (refusal !== null) note(site, `Could not read the copy: ${refusal}.`);
 }
 
 /** With no single log, the number of writes seen stands in for a position. */
-function positionOf({ site, held }: ActiveActiveParts) {
-  const lsn = Object.values(held.store.seen()).reduce((sum, n) => sum + n, 0);
+function positionOf({ site, replica }: ActiveActiveParts) {
+  const lsn = Object.values(replica.store.seen()).reduce((sum, n) => sum + n, 0);
   return { epoch: site.leadership.epoch, lsn };
 }
 
-function snapshotOf({ held: { store, rule }, forgetting, newcomer }: ActiveActiveParts): ModeSnapshot {
+function snapshotOf({ replica: { store, rule }, tombstoneGc, catchUp }: ActiveActiveParts): ModeSnapshot {
   return {
     lagOps: null,
     syncSet: [],
@@ -307,21 +314,21 @@ function snapshotOf({ held: { store, rule }, forgetting, newcomer }: ActiveActiv
       return store.receipts();
     },
     seen: store.seen(),
-    cannotWrite: newcomer.refusal()?.why ?? null,
-    tombstones: forgetting.remembered(),
+    cannotWrite: catchUp.refusal()?.why ?? null,
+    tombstones: tombstoneGc.retainedCount(),
     get versions() {
-      return forgetting.versions();
+      return tombstoneGc.versions();
     },
   };
 }
 
 /** Asserts after each input that the version vector and the HLC never regress. */
-function createMergeInvariants(held: ReplicaState): () => void {
+function createMergeInvariants(replica: ReplicaState): () => void {
   let merged: Vector = {};
   let clock = zeroHlc;
   return () => {
-    const seen = held.store.seen();
-    const hlc = held.store.hlc();
+    const seen = replica.store.seen();
+    const hlc = replica.store.hlc();
     if (seen !== merged) assert(covers(seen, merged), siteRules.merged);
     if (hlc !== clock) assert(compareHlc(hlc, clock) >= 0, siteRules.stamps);
     merged = seen;

@@ -56,26 +56,26 @@ export function finish(site: Site, request: Request, answer: Outcome): void {
   const isDoubtful = answer.status === "fail" && isRetriedAcrossEpochs(request);
   const outcome: Outcome = isDoubtful ? { ...answer, status: "unknown" } : answer;
   if (outcome.status === "ok" && request.op.f !== "get")
-    assert(mayAcknowledge(site, outcome.servedBy), siteRules.right);
+    assert(mayAcknowledge(site, outcome.servedBy), siteRules.lease);
   site.requests.delete(request.key);
-  if (request.asker.kind === "client") {
+  if (request.requester.kind === "client") {
     record(site, completion(request, outcome));
     site.outputs.push({ type: "reply", opId: request.opId, outcome });
     cancelTimer(site, `deadline:${request.opId}`);
     return;
   }
   if (request.op.f !== "get") cacheOutcome(site, request.key, outcome);
-  replyToSite(site, request.asker, request.opId, outcome);
+  replyToSite(site, request.requester, request.opId, outcome);
 }
 
 /** Sends an outcome back to the site that forwarded the operation. */
 export function replyToSite(
   site: Site,
-  asker: Extract<Requester, { kind: "site" }>,
+  requester: Extract<Requester, { kind: "site" }>,
   opId: OpId,
   outcome: Outcome,
 ): void {
-  send(site, asker.site, { type: "forward-reply", request: asker.request, opId, outcome }, "stream");
+  send(site, requester.site, { type: "forward-reply", request: requester.request, opId, outcome }, "stream");
 }
 
 type InvokedOperation = Pick<Request, "opId" | "session" | "op">;

@@ -98,7 +98,8 @@ export function createConsensus(site: Site): Mode {
       flushTo(log, endOf(log));
       const { epoch } = state.ballot;
       // Assume recent leader contact: before restarting, this site may have undertaken not to vote for another.
-      if (epoch > 0) state.upstream = { site: null, sinceMono: site.now.mono, heardMono: site.now.mono };
+      if (epoch > 0)
+        state.upstream = { site: null, sinceMono: site.now.mono, lastContactMono: site.now.mono };
     },
     copy: () => shownCopy(site, log),
     install(copy) {
@@ -120,8 +121,8 @@ export function createConsensus(site: Site): Mode {
         ...log.entries.map((entry) => ({ type: "consensus-entry", entry }) as const),
       ];
     },
-    standing: () => standing(state),
-    beatFields: () => ({ position: log.flushed, seenDigest: "", syncSet: [], appliedLsn: log.shownLsn }),
+    roleStatus: () => standing(state),
+    beatFields: () => ({ position: log.flushed, seenDigest: "", syncSet: [], appliedLsn: log.appliedLsn }),
     position: () => log.flushed,
     // Under certification every site is a primary, and the log of one that follows may be behind.
     end: () => (state.stage.kind === "primary" ? endOf(log) : null),
@@ -130,7 +131,7 @@ export function createConsensus(site: Site): Mode {
     dataDigest: shown.digest,
     checkInvariants() {
       assertAppliedWithinLog(log);
-      assert(log.shownLsn <= state.committed, siteRules.committed);
+      assert(log.appliedLsn <= state.committed, siteRules.committed);
     },
   };
   return mode;
@@ -139,7 +140,7 @@ export function createConsensus(site: Site): Mode {
 /** Serves, forwards, queues or refuses a request. */
 function route(state: Consensus, request: Request): void {
   const { site, stage } = state;
-  const { op, asker } = request;
+  const { op, requester } = request;
   const certifies = isCertifying(state);
   const outside = certifies ? outsideComponent(state) : null;
   const isOutside = certifies && !isInComponent(state);
@@ -147,12 +148,12 @@ function route(state: Consensus, request: Request): void {
     fail(site, request, outside);
     return;
   }
-  if (certifies && op.f !== "get" && asker.kind === "client") execute(state, request, op);
-  if (isOutside && op.f !== "get" && asker.kind === "client") {
+  if (certifies && op.f !== "get" && requester.kind === "client") execute(state, request, op);
+  if (isOutside && op.f !== "get" && requester.kind === "client") {
     queueForPrimary(state, request);
     return;
   }
-  if (asker.kind === "client" && closesAlone(state)) {
+  if (requester.kind === "client" && closesAlone(state)) {
     fail(site, request, noLeaderRefusal(state));
     return;
   }
@@ -160,7 +161,7 @@ function route(state: Consensus, request: Request): void {
   else if (stage.kind === "primary") {
     if (op.f === "get") read(state, stage, request);
     else propose(state, stage, request, op);
-  } else if (asker.kind === "client") {
+  } else if (requester.kind === "client") {
     if (queuesUntilElected(state)) queueForPrimary(state, request);
     else forwardOrRefuse(state, request, outside);
   }
@@ -196,7 +197,7 @@ function onMessage(state: Consensus, from: SiteId, message: SiteMessage): void {
     return;
   }
   if (!isConsensusMessage(message) || message.generation !== site.generation) return;
-  state.heardFrom.set(from, site.now.mono);
+  state.lastContact.set(from, site.now.mono);
   switch (message.type) {
     case "vote-request":
       onVoteRequest(state, from, message);
@@ -330,7 +331,7 @@ function snapshotOf(state: Consensus, keys: ModeSnapshot["keys"]): ModeSnapshot 
 
 function lagOf({ stage, log }: Consensus): number | null {
   if (stage.kind === "primary") return 0;
-  return stage.kind === "replica" && stage.end !== null ? Math.max(0, stage.end - log.shownLsn) : null;
+  return stage.kind === "replica" && stage.end !== null ? Math.max(0, stage.end - log.appliedLsn) : null;
 }
 
 /** The role of a consensus site, and why. */
@@ -366,11 +367,11 @@ function cannotWrite(state: Consensus): string | null {
 
 /** "This side has 1 of 3 voters: no majority." Null where a majority was heard within T. */
 function whyNoMajority(state: Consensus): string | null {
-  const { site, heardFrom } = state;
+  const { site, lastContact } = state;
   const since = site.now.mono - timeoutMs(state);
   const deciding = voters(state);
   const isReachable = (peer: SiteId) =>
-    peer === site.identity.site || (heardFrom.get(peer) ?? -Infinity) > since;
+    peer === site.identity.site || (lastContact.get(peer) ?? -Infinity) > since;
   const reachable = deciding.filter(isReachable).length;
   if (reachable >= majorityOf(state)) return null;
   const sites = deciding.length === site.view?.members.length ? "sites" : "voters";
@@ -384,7 +385,7 @@ function whyReplicaCannot(state: Consensus, primary: SiteId): string | null {
     return `${me} and takes no writes: send them to the primary ${cityOf(primary)}.`;
   if (site.linkUp.get(primary) === false)
     return `${me} and has no connection to the primary ${cityOf(primary)}.`;
-  const silentMs = site.now.mono - (upstream.heardMono ?? site.now.mono);
+  const silentMs = site.now.mono - (upstream.lastContactMono ?? site.now.mono);
   if (silentMs < timeoutMs(state)) return null;
   return `${me} and the primary ${cityOf(primary)} has not been heard for ${seconds(silentMs)}.`;
 }

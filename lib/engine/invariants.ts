@@ -19,7 +19,7 @@ export const siteRules = {
   disk: "Only records written to the journal count as durable.",
   seen: "Within a generation, a site's shadow vector never regresses.",
   answers: "Every reply completes exactly one pending request.",
-  right: "Only the current primary, with a valid lease, acknowledges writes.",
+  lease: "Only the current primary, with a valid lease, acknowledges writes.",
   log: "A log has no gaps, and its epochs never decrease.",
   roles: "Only the designated primary takes the primary role.",
   shown: "The applied position never passes the end of the log.",
@@ -37,19 +37,19 @@ type Past = {
   generation: number;
   shadow: Vector;
   /** Client requests awaiting a reply. */
-  readonly asked: Set<OpId>;
+  readonly pending: Set<OpId>;
 };
 
 /** Returns a check to run after each input of one incarnation. Recovery may start from any state. */
 export function createInvariantCheck(site: Site): (input: EngineInput) => void {
-  const past: Past = { epochSeen: 0, view: null, generation: 0, shadow: {}, asked: new Set() };
+  const past: Past = { epochSeen: 0, view: null, generation: 0, shadow: {}, pending: new Set() };
   return (input) => {
     assert(site.epochSeen >= past.epochSeen, siteRules.epochs);
     assert(past.view === null || (site.view?.number ?? 0) >= past.view.number, siteRules.views);
     assert(site.generation >= past.generation, siteRules.generations);
     assert(site.persistedSeq <= site.persistSeq, siteRules.disk);
     if (site.shadow !== past.shadow) assert(isStillSeen(past, site, input), siteRules.seen);
-    assert(settleAnswers(past.asked, site, input), siteRules.answers);
+    assert(settleAnswers(past.pending, site, input), siteRules.answers);
     assert(site.role?.role !== "primary" || mayBePrimary(site), siteRules.roles);
     past.epochSeen = site.epochSeen;
     past.view = site.view;

@@ -63,7 +63,7 @@ export type Mode = {
   readonly adopt: (data: Omit<Portable, "lost">) => void;
   /** The records that, after `meta`, make a compact journal of the present state. */
   readonly journal: () => readonly JournalRecord[];
-  readonly standing: () => RoleStatus;
+  readonly roleStatus: () => RoleStatus;
   /** `beat` is the number of the heartbeat that will carry these. */
   readonly beatFields: (beat: number) => BeatFields;
   readonly position: () => Position;

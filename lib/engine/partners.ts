@@ -17,7 +17,7 @@ export type Partners = {
   /** The next round's partners, in even rotation. */
   readonly next: () => readonly SiteId[];
   /** Whether to sync at once over a new link. Sampled in large pods. */
-  readonly greets: () => boolean;
+  readonly syncsOnConnect: () => boolean;
 };
 
 export function createPartners(site: Site): Partners {
@@ -31,6 +31,6 @@ export function createPartners(site: Site): Partners {
       const ring = peers.map((_, i) => peers[(first + i) % peers.length] as SiteId);
       return ring.slice(0, fanOut);
     },
-    greets: () => roundsForAll(site) === 1 || site.random.below(peersOf(site).length) < fanOut,
+    syncsOnConnect: () => roundsForAll(site) === 1 || site.random.below(peersOf(site).length) < fanOut,
   };
 }

@@ -16,7 +16,9 @@ export type DeciderKind = "votes" | "peer" | "swim";
 export type Parts = {
   /** `log` is what every engine begins with. */
   readonly modes: { readonly [Kind in ModeKind]?: (site: Site) => Mode };
-  readonly deciders: { readonly [Kind in DeciderKind]?: (shell: Shell, doubt: PauseGuard) => DeciderPart };
+  readonly deciders: {
+    readonly [Kind in DeciderKind]?: (shell: Shell, pauseGuard: PauseGuard) => DeciderPart;
+  };
 };
 export type PartsNeeded = {
   readonly modes: readonly ModeKind[];

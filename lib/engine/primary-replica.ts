@@ -71,7 +71,7 @@ export function createPrimaryReplica(site: Site): Mode {
     onRecorded(beatNumber, set) {
       endPreparing(writer);
       if (!leads(site)) return;
-      const begins = writer.reign !== site.leadership.epoch;
+      const begins = writer.tenureEpoch !== site.leadership.epoch;
       if (begins) beginTenure(writer, beatNumber);
       onRecorded(writer, beatNumber, set);
       if (begins) serveUnanswered(writer);
@@ -95,12 +95,12 @@ export function createPrimaryReplica(site: Site): Mode {
       writer.tail.unwritten = [];
       return journalOf(site, log);
     },
-    standing: () => standing(writer),
+    roleStatus: () => standing(writer),
     beatFields: (number) => ({
       position: reportedPosition(writer),
       seenDigest: "",
       syncSet: isNamedPrimary(site) ? [...propose(writer, number)] : [],
-      appliedLsn: log.shownLsn,
+      appliedLsn: log.appliedLsn,
       upstream: upstreamHealth(writer),
       peers: isNamedPrimary(site) ? confirmedBy(writer) : [],
     }),
@@ -226,8 +226,9 @@ function onView(writer: PrimaryReplica, before: View | null): void {
   if (view === null) return;
   writeTail(writer);
   const isSameTenure =
-    writer.obeyed?.epoch === leadership.epoch && writer.obeyed.primary === leadership.primary;
-  writer.obeyed = leadership;
+    writer.appliedLeadership?.epoch === leadership.epoch &&
+    writer.appliedLeadership.primary === leadership.primary;
+  writer.appliedLeadership = leadership;
   if (!isSameTenure) {
     endTenure(writer);
     prepareTenure(writer);
@@ -242,7 +243,7 @@ function onView(writer: PrimaryReplica, before: View | null): void {
     wakeReads(writer);
     return;
   }
-  writer.out = null;
+  writer.detachment = null;
   if (before === null || ackGuaranteeOf(before) !== ackGuaranteeOf(view)) beginSync(writer, beats.number + 1);
   acknowledge(writer);
 }
@@ -292,7 +293,7 @@ function snapshotOf(writer: PrimaryReplica, keys: ModeSnapshot["keys"]): ModeSna
   const { site, sync } = writer;
   return {
     lagOps: lagOf(writer),
-    diverged: writer.out?.kind === "diverged" ? (whyDetached(writer)?.why ?? null) : null,
+    diverged: writer.detachment?.kind === "diverged" ? (whyDetached(writer)?.why ?? null) : null,
     syncSet: sync.recorded ?? [],
     keys,
     merges: {},
@@ -305,7 +306,7 @@ function snapshotOf(writer: PrimaryReplica, keys: ModeSnapshot["keys"]): ModeSna
 
 function lagOf({ site, log, upstream }: PrimaryReplica): number | null {
   if (isNamedPrimary(site)) return 0;
-  return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.shownLsn);
+  return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.appliedLsn);
 }
 
 /** Serves, forwards or refuses a request. */

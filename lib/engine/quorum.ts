@@ -55,17 +55,17 @@ const inheritedStamp = -(2 ** 52);
  */
 export function createQuorum(site: Site): Mode {
   const state = createQuorumState(site);
-  const [post, reach] = [createReplicaRpc(site), createReachability(site)];
-  const hints = createHints(state, post, reach);
+  const [rpc, reach] = [createReplicaRpc(site), createReachability(site)];
+  const hints = createHints(state, rpc, reach);
   const parts: QuorumParts = {
     site,
     state,
-    post,
+    rpc,
     reach,
     hints,
     waits: createWaits(site),
     antiEntropy: createAntiEntropy(state),
-    tombstones: createTombstones(state, post, hints, reach),
+    tombstones: createTombstones(state, rpc, hints, reach),
   };
   /** Buffered until the whole journal has been read. */
   const replayed: JournalRecord[] = [];
@@ -86,7 +86,7 @@ export function createQuorum(site: Site): Mode {
     portable: () => ({ keys: keysOf(state), shadow: site.shadow, lost: lostSiblingsOf(state) }),
     adopt: (data) => adopt(state, data),
     journal: () => journalOf(parts),
-    standing: () => ({ role: "primary", reason: "Every site coordinates requests in this mode." }),
+    roleStatus: () => ({ role: "primary", reason: "Every site coordinates requests in this mode." }),
     beatFields: () => ({ position: positionOf(site), seenDigest: state.shown.digest(), syncSet: [] }),
     position: () => positionOf(site),
     end: () => null,
@@ -101,21 +101,21 @@ export function createQuorum(site: Site): Mode {
 }
 
 function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void {
-  const { site, reach, post, antiEntropy, tombstones } = parts;
+  const { site, reach, rpc, antiEntropy, tombstones } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
-  reach.hear(from);
+  reach.onContact(from);
   switch (message.type) {
     case "quorum-write":
       onWrite(parts, from, message);
       return;
     case "quorum-written":
-      post.onWritten(from, message);
+      rpc.onWritten(from, message);
       return;
     case "quorum-read":
       onRead(parts, from, message);
       return;
     case "quorum-value":
-      post.onValue(from, message);
+      rpc.onValue(from, message);
       return;
     case "quorum-tree":
       antiEntropy.onTree(from, message);
@@ -127,10 +127,10 @@ function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void
       antiEntropy.onWant(from, message);
       return;
     case "quorum-bury":
-      tombstones.onBury(from, message);
+      tombstones.onTombstone(from, message);
       return;
     case "quorum-forget":
-      tombstones.onForget(message);
+      tombstones.onPurge(message);
       return;
     default:
       // Pings need nothing more, and messages from other modes are ignored.
@@ -172,12 +172,12 @@ function onRead({ site, state }: QuorumParts, from: SiteId, message: SiteMessage
 }
 
 function onTimer(parts: QuorumParts, id: "resend" | "anti-entropy" | "apply" | "election"): void {
-  const { site, reach, post, hints, waits, antiEntropy, tombstones } = parts;
+  const { site, reach, rpc, hints, waits, antiEntropy, tombstones } = parts;
   if (id === "resend") {
     reach.tick();
     hints.tick();
     waits.tick();
-    post.tick();
+    rpc.tick();
   }
   if (id !== "anti-entropy" || site.view === null) return;
   tombstones.sweep();
@@ -197,9 +197,9 @@ function onView(parts: QuorumParts): void {
     setVersions(state, key, none);
     for (const version of versions) hints.host(version, ownersIn(state, key), "repair");
   }
-  for (const [key, versions] of [...state.guests]) {
+  for (const [key, versions] of [...state.hinted]) {
     if (!isOwner(state, key)) continue;
-    state.guests.delete(key);
+    state.hinted.delete(key);
     for (const version of versions) storeVersion(state, version, "repair");
   }
   onTimer(parts, "anti-entropy");
@@ -215,16 +215,16 @@ function recover({ state, hints }: QuorumParts, records: readonly JournalRecord[
 
 function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: QuorumJournal): void {
   if (record.kind === "life") {
-    state.life = record.incarnation;
+    state.diskIncarnation = record.incarnation;
     return;
   }
   const key = record.kind === "forget" ? record.key : record.version.key;
   if (record.kind === "forget") {
     const isOther = ({ opId }: Version) => opId !== record.opId;
     setVersions(state, key, (state.held.get(key) ?? none).filter(isOther));
-    const guests = (state.guests.get(key) ?? none).filter(isOther);
-    if (guests.length === 0) state.guests.delete(key);
-    else state.guests.set(key, guests);
+    const guests = (state.hinted.get(key) ?? none).filter(isOther);
+    if (guests.length === 0) state.hinted.delete(key);
+    else state.hinted.set(key, guests);
     return;
   }
   const { version, guest, owed } = record;
@@ -233,12 +233,12 @@ function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: 
   if (version.site === state.site.identity.site) state.lastStamp = Math.max(state.lastStamp, version.stamp);
   if (guest) {
     setVersions(state, key, none);
-    state.guests.set(key, join(state.rule, state.guests.get(key) ?? none, [version]));
+    state.hinted.set(key, join(state.rule, state.hinted.get(key) ?? none, [version]));
   } else {
-    state.guests.delete(key);
+    state.hinted.delete(key);
     restore(state, version);
   }
-  for (const to of owed) hints.owe(to, version, guest);
+  for (const to of owed) hints.add(to, version, guest);
 }
 
 /** Restores a version from the journal or a snapshot, without tracing it. */
@@ -250,10 +250,10 @@ function restore(state: Quorum, version: Version): void {
   if (version.site === state.site.identity.site) state.lastStamp = Math.max(state.lastStamp, version.stamp);
 }
 
-function copyOf({ site, held, guests }: Quorum): FullSync {
+function copyOf({ site, held, hinted }: Quorum): FullSync {
   return {
     kind: "quorum",
-    versions: [...held.values(), ...guests.values()].flat(),
+    versions: [...held.values(), ...hinted.values()].flat(),
     shadow: site.shadow,
   };
 }
@@ -264,8 +264,8 @@ function install(state: Quorum, copy: FullSync): void {
   state.site.shadow = mergeVectors(state.site.shadow, copy.shadow);
 }
 
-function keysOf({ held, guests, rule }: Quorum): Portable["keys"] {
-  return [...held, ...guests].flatMap(([key, versions]) => {
+function keysOf({ held, hinted, rule }: Quorum): Portable["keys"] {
+  return [...held, ...hinted].flatMap(([key, versions]) => {
     const { version } = shownOf(versions);
     const chosen = versions.find(({ opId }) => opId === version);
     if (chosen === undefined) return [];
@@ -295,11 +295,11 @@ function adopt(state: Quorum, { keys, shadow }: Parameters<Mode["adopt"]>[0]): v
 }
 
 function journalOf({ site, state, hints }: QuorumParts): readonly JournalRecord[] {
-  const { held, guests } = state;
-  const debts = hints.debts();
-  const records: QuorumJournal[] = [{ kind: "life", incarnation: state.life }];
-  for (const [key, owed] of debts) {
-    const guest = guests.has(key) && !held.has(key);
+  const { held, hinted } = state;
+  const targetsByKey = hints.targetsByKey();
+  const records: QuorumJournal[] = [{ kind: "life", incarnation: state.diskIncarnation }];
+  for (const [key, owed] of targetsByKey) {
+    const guest = hinted.has(key) && !held.has(key);
     for (const version of versionsHere(state, key))
       records.push({ kind: "version", version, guest, owed: owed.slice() });
   }
@@ -359,7 +359,7 @@ function snapshotOf(parts: QuorumParts): ModeSnapshot {
     seen: site.shadow,
     cannotWrite: cannotWrite(parts),
     tombstones: [...state.held.values()].filter(isFullyDeleted).length,
-    owed: [...parts.hints.debts().values()].reduce((sum, sites) => sum + sites.length, 0),
+    owed: [...parts.hints.targetsByKey().values()].reduce((sum, sites) => sum + sites.length, 0),
   };
 }
 
@@ -371,5 +371,5 @@ function cannotWrite({ site, reach }: QuorumParts): string | null {
   const up = members.filter(reach.isUp);
   const needed = quorumRequirementOf(site.view, site.identity.site, members, cluster.quorum.w);
   if (needed.isMet(up)) return null;
-  return `A write needs ${needed.words}, and from here only ${listOf(up.map(cityOf))} can be reached.`;
+  return `A write needs ${needed.description}, and from here only ${listOf(up.map(cityOf))} can be reached.`;
 }

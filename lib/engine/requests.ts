@@ -20,16 +20,16 @@ export function openClient(shell: Shell, input: ClientInput): void {
   const { site } = shell;
   const { opId, session, op, deadlineMs, token = newSession } = input;
   if (site.requests.has(opId)) return;
-  const asker = { kind: "client" } as const;
+  const requester = { kind: "client" } as const;
   const request: Request = {
     key: opId,
     opId,
     session,
     op,
-    asker,
+    requester,
     token,
     mayHaveHappened: false,
-    asked: null,
+    forwardedEpochs: null,
   };
   record(site, invocation(request));
   setTimer(site, `deadline:${opId}`, deadlineMs);
@@ -40,18 +40,27 @@ export function openClient(shell: Shell, input: ClientInput): void {
 export function openForwarded(shell: Shell, from: SiteId, message: SiteMessageOf<"forward">): void {
   const { site } = shell;
   const { opId, session, op, request: number, hops, epoch, since, basis } = message;
-  const asker = { kind: "site", site: from, request: number, hops } as const;
+  const requester = { kind: "site", site: from, request: number, hops } as const;
   const key = `${from}/${number}`;
   const answered = site.answered.get(key);
   if (answered !== undefined) {
     // A result from an earlier epoch may have been lost in the failover, so it is not repeated.
-    if (answered.epoch === site.leadership.epoch) replyToSite(site, asker, opId, answered);
+    if (answered.epoch === site.leadership.epoch) replyToSite(site, requester, opId, answered);
     return;
   }
   if (site.requests.has(key) || !canDeduplicate(site, epoch)) return;
   const token = { position: message.token, sinceWriteMs: null };
-  const asked = { first: since, last: epoch };
-  const request: Request = { key, opId, session, op, asker, token, mayHaveHappened: false, asked };
+  const forwardedEpochs = { first: since, last: epoch };
+  const request: Request = {
+    key,
+    opId,
+    session,
+    op,
+    requester,
+    token,
+    mayHaveHappened: false,
+    forwardedEpochs,
+  };
   if (basis !== undefined) request.basis = basis;
   admit(shell, request);
 }
@@ -71,7 +80,7 @@ function canDeduplicate(site: Site, epoch: number): boolean {
 export function onDeadline({ site }: Shell, opId: string): void {
   const request = site.requests.get(opId);
   if (request === undefined) return;
-  giveUp(site, request, request.whenLate ?? { error: "TIMEOUT", why: "No answer came in time." });
+  giveUp(site, request, request.timeoutRefusal ?? { error: "TIMEOUT", why: "No answer came in time." });
 }
 
 function admit(shell: Shell, request: Request): void {

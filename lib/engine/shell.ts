@@ -6,9 +6,9 @@ import { record, type Site } from "./site";
 
 /** A pending full sync: the sites asked so far, the latest one, and when. */
 type Rebuild = {
-  readonly asked: readonly SiteId[];
+  readonly requestedFrom: readonly SiteId[];
   readonly source: SiteId;
-  readonly askedMono: number;
+  readonly requestedMono: number;
 };
 
 /** The mode-independent container: the site, its current mode and any pending full sync. */
@@ -27,7 +27,7 @@ export function roleStatusOf({ site, mode, rebuild }: Shell): RoleStatus {
   if (site.view === null) return { role: "replica", reason: "Not yet heard from the coordinator." };
   if (rebuild !== null)
     return { role: "rebuilding", reason: `Copying all data from ${cityOf(rebuild.source)}.` };
-  return mode.standing();
+  return mode.roleStatus();
 }
 
 /** Records a change of role or epoch, and what changed it, once it has happened. True when there was one. */

@@ -82,7 +82,7 @@ export type Site = {
   /** How many entries a second this site can apply, as injected; null is without a limit. */
   applyPerSec: number | null;
   /** `lease-tick` only: a demoting view, deferred until the primary notices that its lease has expired. */
-  unheard: View | null;
+  deferredView: View | null;
   /** Why this site, although named primary, must not act yet; null once it is ready. */
   preparing: string | null;
   /** True once the page has gone: nothing is answered any more. */
@@ -105,7 +105,7 @@ export type Site = {
   persistedSeq: number;
   gates: Gate[];
   /** Callbacks queued by `atEnd`. */
-  readonly lastly: Set<() => void>;
+  readonly deferred: Set<() => void>;
   /** Records known to be on disk, counted for the trace. */
   persistedRecords: number;
   /** Records in the journal since it was last replaced; decides when to compact. */
@@ -138,7 +138,7 @@ export function createSite(identity: EngineIdentity): Site {
     role: null,
     hidden: false,
     applyPerSec: null,
-    unheard: null,
+    deferredView: null,
     preparing: null,
     left: false,
     beats: {
@@ -162,7 +162,7 @@ export function createSite(identity: EngineIdentity): Site {
     persistSeq: 0,
     persistedSeq: 0,
     gates: [],
-    lastly: new Set(),
+    deferred: new Set(),
     persistedRecords: 0,
     journalRecords: 0,
   };
@@ -236,14 +236,14 @@ export function isJournalFlushed(site: Site): boolean {
 
 /** Runs `run` once when the present input has been handled, however often that is asked for. */
 export function atEnd(site: Site, run: () => void): void {
-  site.lastly.add(run);
+  site.deferred.add(run);
 }
 
 /** Runs what waited for the end of the input. */
-export function runDeferred({ lastly }: Site): void {
-  if (lastly.size === 0) return;
-  for (const run of lastly) run();
-  lastly.clear();
+export function runDeferred({ deferred }: Site): void {
+  if (deferred.size === 0) return;
+  for (const run of deferred) run();
+  deferred.clear();
 }
 
 /** Handles the input `persisted`: opens every gate up to `seq`, in order. */

@@ -221,25 +221,25 @@ export type Request = {
   readonly opId: OpId;
   readonly session: SessionId;
   readonly op: Operation;
-  readonly asker: Requester;
+  readonly requester: Requester;
   /** What the client's session has seen and done before. */
   readonly token: SessionToken;
   /** True once it was appended or sent away: from then on only an answer can prove that it failed. */
   mayHaveHappened: boolean;
   /** A more specific refusal to use on timeout. */
-  whenLate?: Refusal;
+  timeoutRefusal?: Refusal;
   /** `certify`: the key's version when the write was executed. */
   basis?: string | null;
   /** The first and last epoch in which it was forwarded; null if it never was. */
-  asked: { readonly first: number; readonly last: number } | null;
+  forwardedEpochs: { readonly first: number; readonly last: number } | null;
 };
 
 /**
  * True for a write also sent to an earlier primary. That one may have applied and exposed it, so a later refusal does
  * not prove failure.
  */
-export function isRetriedAcrossEpochs({ asked, op }: Request): boolean {
-  return asked !== null && asked.first < asked.last && op.f !== "get";
+export function isRetriedAcrossEpochs({ forwardedEpochs, op }: Request): boolean {
+  return forwardedEpochs !== null && forwardedEpochs.first < forwardedEpochs.last && op.f !== "get";
 }
 
 /** One site's assessment of a peer, for display. `agreed-down` is more than its own opinion. */

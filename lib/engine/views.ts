@@ -34,17 +34,17 @@ export function receiveView(shell: Shell, view: View): void {
   const { site } = shell;
   const isPlanned = site.view?.phase !== "serving" || view.generation !== site.generation;
   const keepsActing = site.view?.cluster.fencing.includes("lease-tick") === true && mayAct(site);
-  if (keepsActing && !isPlanned && view.primary !== site.identity.site) site.unheard = view;
+  if (keepsActing && !isPlanned && view.primary !== site.identity.site) site.deferredView = view;
   else applyView(shell, view);
 }
 
 /** Applies a deferred view once the lease has expired. */
 export function applyDeferredView(shell: Shell): void {
   const { site } = shell;
-  const { unheard } = site;
-  if (unheard === null || mayAct(site)) return;
-  site.unheard = null;
-  applyView(shell, unheard);
+  const { deferredView } = site;
+  if (deferredView === null || mayAct(site)) return;
+  site.deferredView = null;
+  applyView(shell, deferredView);
 }
 
 /** Ignores views no newer than the current one. */
@@ -141,9 +141,9 @@ function beginGeneration(shell: Shell, view: View): void {
   shell.rebuild = null;
   compact(site, shell.mode);
   atEnd(site, () => {
-    const askers = [...site.snapshotRequesters];
+    const requesters = [...site.snapshotRequesters];
     site.snapshotRequesters.clear();
-    for (const asker of askers) sendSnapshot(shell, asker);
+    for (const requester of requesters) sendSnapshot(shell, requester);
   });
 }
 
@@ -161,8 +161,8 @@ function sendSnapshot({ site, mode }: Shell, to: SiteId): void {
 function requestSnapshot(shell: Shell, from: SiteId): void {
   const { site } = shell;
   const generation = site.view?.generation ?? 0;
-  const asked = [...new Set([...(shell.rebuild?.asked ?? []), from])];
-  shell.rebuild = { asked, source: from, askedMono: site.now.mono };
+  const requestedFrom = [...new Set([...(shell.rebuild?.requestedFrom ?? []), from])];
+  shell.rebuild = { requestedFrom, source: from, requestedMono: site.now.mono };
   send(site, from, { type: "copy-request", generation }, "stream");
 }
 
@@ -171,7 +171,7 @@ export function retryCopy(shell: Shell): void {
   const { site, rebuild } = shell;
   const peers = peersOf(site);
   if (rebuild === null || site.view === null || peers.length === 0) return;
-  if (site.now.mono - rebuild.askedMono < fullSyncTimeoutMs(site)) return;
+  if (site.now.mono - rebuild.requestedMono < fullSyncTimeoutMs(site)) return;
   const next = peers[site.random.below(peers.length)];
   if (next !== undefined) requestSnapshot(shell, next);
 }
@@ -180,7 +180,8 @@ export function retryCopy(shell: Shell): void {
 export function installCopy(shell: Shell, from: SiteId, message: SiteMessageOf<"copy">): void {
   const { site, rebuild } = shell;
   const { view } = site;
-  if (view === null || !rebuild?.asked.includes(from) || message.generation !== view.generation) return;
+  if (view === null || !rebuild?.requestedFrom.includes(from) || message.generation !== view.generation)
+    return;
   if (message.copy.kind !== modeKindOf(view.cluster)) return;
   const lost = shell.mode.lostTo(message.copy);
   site.gates = [];

@@ -19,9 +19,9 @@ export function applyToRules(state: State, op: ReplicatedOp, refusedBy: readonly
   const owner = rules.all.find((rule) => rule.isOwn?.(op));
   if (owner !== undefined) {
     if (known.has(key)) splitKey(state, key);
-    owner.take(op, write);
+    owner.apply(op, write);
   } else {
-    if (canEmpty(op.op)) state.graves.add(key);
+    if (canEmpty(op.op)) state.tombstoneKeys.add(key);
     const held = known.get(key);
     const isPlain =
       held !== null &&
@@ -47,7 +47,7 @@ function applyToSplitKey(
 ): void {
   const { rules, receipts } = state;
   const refusing = refusedBy.map((name) => rules.by[name]);
-  for (const rule of rules.all) if (!refusing.includes(rule)) rule.take(op, write);
+  for (const rule of rules.all) if (!refusing.includes(rule)) rule.apply(op, write);
   for (const name of refusedBy) receipts?.add(refusalReceipt(state, name, op));
 }
 

@@ -16,7 +16,7 @@ type Frontier = {
   readonly keys: () => Iterable<string>;
   /** The causally latest writes to a key, or null for an unknown key. */
   readonly heads: (key: string) => readonly Write[] | null;
-  readonly bury: (key: string) => void;
+  readonly purge: (key: string) => void;
 };
 
 type Entry = { latest: Write; heads: readonly KnownWrite[] };
@@ -48,7 +48,7 @@ export function createFrontier(): Frontier {
     latest: (key) => entries.get(key)?.latest ?? null,
     keys: () => entries.keys(),
     heads: (key) => entries.get(key)?.heads.map(({ write }) => write) ?? null,
-    bury: (key) => entries.delete(key),
+    purge: (key) => entries.delete(key),
   };
 }
 

@@ -16,7 +16,7 @@ import { type Knowledge, knownBy } from "./write";
 /** Snapshots the store, for a site that is starting or has fallen behind the log. */
 export function snapshotStore({ seen, past, hlc, known, rules }: State): MergeFullSync {
   const agreed = [...known].flatMap(([key, held]) => (held === null ? [] : [toAgreedKey(key, held)]));
-  const parts = rules.all.map(({ copies }) => copies.make());
+  const parts = rules.all.map(({ snapshots }) => snapshots.make());
   // Together the rules supply the remaining fields of the schema.
   return Object.assign({ kind: "merge", seen, past: { ...past }, hlc, agreed }, ...parts) as MergeFullSync;
 }
@@ -32,20 +32,22 @@ export function mergeStoreSnapshot(
   tombstonesExpire: boolean,
 ): UpdateRefusal | null {
   const { known, rules } = state;
-  for (const { copies } of rules.all) {
-    const refusal = copies.admit?.(copy) ?? null;
+  for (const { snapshots } of rules.all) {
+    const refusal = snapshots.admit?.(copy) ?? null;
     if (refusal !== null) return refusal;
   }
   const isEmpty = known.size === 0 && Object.keys(state.seen).length === 0;
   const knowledge = tombstonesExpire
     ? null
     : { here: knownBy(state.seen, isEmpty), there: knownBy(copy.seen, false) };
-  const splitKeys = new Set(rules.all.flatMap(({ copies }) => copies.keysIn(copy).map(({ key }) => key)));
+  const splitKeys = new Set(
+    rules.all.flatMap(({ snapshots }) => snapshots.keysIn(copy).map(({ key }) => key)),
+  );
   for (const key of splitKeys) splitKey(state, key);
   for (const { key, ...one } of copy.agreed) installAgreed(state, key, { ...one, op: null }, knowledge);
   if (knowledge !== null) dropAbsent(state, copy, splitKeys, knowledge);
-  for (const { copies } of rules.all) copies.install(copy, knowledge);
-  for (const key of [...copy.agreed.map(({ key }) => key), ...splitKeys]) state.graves.add(key);
+  for (const { snapshots } of rules.all) snapshots.install(copy, knowledge);
+  for (const key of [...copy.agreed.map(({ key }) => key), ...splitKeys]) state.tombstoneKeys.add(key);
   for (const key of [...known.keys()]) if (!isHeld(state, key)) known.delete(key);
   for (const [stream, n] of Object.entries(copy.seen)) {
     if (n > (state.seen[stream] ?? 0)) state.log.restart(stream, n);
@@ -69,7 +71,7 @@ function dropAbsent(
     state.known.delete(key);
     state.agreed.touch(key);
   }
-  for (const { copies } of state.rules.all) copies.drop?.(copy, agreed, knowledge);
+  for (const { snapshots } of state.rules.all) snapshots.drop?.(copy, agreed, knowledge);
 }
 
 /**
@@ -131,7 +133,7 @@ export function seedKeys(state: State, keys: readonly StoredKey[], shadow: Vecto
     const covered = { [stream]: 0 };
     const seeded = { value: typed.data, write, covered, ...revisionOf(undefined, typed.data), op: null };
     installAgreed(state, key, seeded, null);
-    state.graves.add(key);
+    state.tombstoneKeys.add(key);
   }
   state.seen = maxVector(state.seen, shadow);
   raise(state.past, shadow);

@@ -28,7 +28,7 @@ export type State = {
   /** Every stored key, including tombstones, mapped to its agreed state or to null if it is split. */
   readonly known: Map<string, Agreed | null>;
   /** Keys that may have a tombstone under some rule. */
-  readonly graves: Set<string>;
+  readonly tombstoneKeys: Set<string>;
   /** View of the agreed keys. Each of `views` overlays one rule's split keys on it. */
   readonly agreed: RuleView;
   readonly views: Readonly<Record<MergeRule, RuleView>>;
@@ -42,7 +42,7 @@ export type State = {
 export function createState(
   site: SiteId,
   actor: number,
-  { lwwAxis, only }: Pick<State, "only"> & { readonly lwwAxis: LwwSettings },
+  { lwwSettings, only }: Pick<State, "only"> & { readonly lwwSettings: LwwSettings },
   receipts: Receipts | null,
 ): State {
   const known: State["known"] = new Map();
@@ -51,11 +51,11 @@ export function createState(
   const rules = createRules({
     actor,
     stream,
-    lwwAxis,
+    lwwSettings,
     receipts,
     logged: log.of,
     agreed: (key) => known.get(key),
-    *apart() {
+    *splitKeys() {
       for (const [key, held] of known) if (held === null) yield key;
     },
     touch: (rule, key) => views[rule].touch(key),
@@ -80,7 +80,7 @@ export function createState(
     seen: {},
     past: {},
     hlc: zeroHlc,
-    graves: new Set(),
+    tombstoneKeys: new Set(),
     owners: new Map(),
   };
 }

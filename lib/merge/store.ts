@@ -104,17 +104,17 @@ export type MergeStore = {
   /** A snapshot's visible writes under a rule. Covers only agreed keys if the rule merges values. */
   readonly writesIn: (rule: MergeRule, copy: MergeFullSync) => readonly StampedKey[];
   /** The values that a snapshot would resurrect because their tombstones were purged here. */
-  readonly returning: (copy: MergeFullSync) => readonly StampedKey[];
+  readonly resurrectedBy: (copy: MergeFullSync) => readonly StampedKey[];
   /** The tombstones, by key. */
-  readonly graves: () => readonly DeletedKey[];
+  readonly tombstones: () => readonly DeletedKey[];
   /** Call when announcing `seen` to peers, which may then prune their merge-function history. */
-  readonly tell: () => void;
+  readonly markAnnounced: () => void;
   /** Prunes versions that precede one that every future writer will have read. */
   readonly pruneVersions: (isReadByAll: (write: Write) => boolean) => void;
   /** Number of versions retained for merge functions that `seen` does not cover. */
   readonly versionsLackedBy: (seen: Vector) => number;
   /** Purges a key's tombstones. `fromLog` also truncates the log, so a peer that lacks them gets a snapshot. */
-  readonly bury: (key: string, fromLog: boolean) => void;
+  readonly purge: (key: string, fromLog: boolean) => void;
   /** Fills an empty store with keys from primary-replica mode. */
   readonly seed: (keys: readonly StoredKey[], shadow: Vector) => void;
   /** Exports the keys under one rule for primary-replica mode. */
@@ -139,7 +139,7 @@ export function createMergeStore(
   const state = createState(
     site,
     actor,
-    { lwwAxis: lww, only },
+    { lwwSettings: lww, only },
     receipts === "kept" ? createReceipts() : null,
   );
   state.owners.set(podIndexOf(actor), site);
@@ -164,7 +164,7 @@ export function createMergeStore(
     hlc: () => state.hlc,
     missingFor: (seen) => missingFor(state, seen),
     setAppRules(rules) {
-      const changed = state.rules.all.filter((rule) => rule.follow?.(rules));
+      const changed = state.rules.all.filter((rule) => rule.setAppRules?.(rules));
       if (changed.length === 0) return;
       for (const [key, held] of state.known) {
         if (held !== null && !mayAgree(state, key)) splitKey(state, key);
@@ -174,18 +174,18 @@ export function createMergeStore(
     copy: () => snapshotStore(state),
     install: (copy, wall, tombstonesExpire = false) =>
       mergeStoreSnapshot(state, copy, wall, tombstonesExpire),
-    writesIn: (rule, copy) => [...copy.agreed, ...(state.rules.by[rule].copies.writesIn?.(copy) ?? [])],
-    returning: (copy) => resurrectedBy(state, copy),
-    graves: () => listTombstones(state),
-    tell() {
-      for (const rule of state.rules.all) rule.tell?.(state.seen);
+    writesIn: (rule, copy) => [...copy.agreed, ...(state.rules.by[rule].snapshots.writesIn?.(copy) ?? [])],
+    resurrectedBy: (copy) => resurrectedBy(state, copy),
+    tombstones: () => listTombstones(state),
+    markAnnounced() {
+      for (const rule of state.rules.all) rule.markAnnounced?.(state.seen);
     },
     pruneVersions(isReadByAll) {
       for (const rule of state.rules.all) rule.pruneVersions?.(isReadByAll);
     },
     versionsLackedBy: (seen) =>
       state.rules.all.reduce((sum, rule) => sum + (rule.versionsLackedBy?.(seen) ?? 0), 0),
-    bury: (key, fromLog) => purgeTombstones(state, key, fromLog),
+    purge: (key, fromLog) => purgeTombstones(state, key, fromLog),
     seed: (keys, shadow) => seedKeys(state, keys, shadow),
     portable: (rule) => portableKeys(state, rule),
     droppedSiblings: (rule) => droppedSiblings(state, rule),
@@ -200,7 +200,7 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   }
   const held = readContextOf(state, op.key);
   const read = state.rules.all.reduce<Vector>(
-    (known, rule) => mergeVectors(known, rule.told?.(op.key) ?? {}),
+    (known, rule) => mergeVectors(known, rule.announced?.(op.key) ?? {}),
     contextOf(held, op, request.context),
   );
   const isUnread = !covers(read, held);
@@ -362,5 +362,5 @@ function pickVisible(values: readonly LiveSibling[], shown: ShownValue): Pick<Sh
 
 /** Empty for an agreed key, or if the rule merges its siblings. */
 function unresolvedSiblings({ rules }: State, rule: MergeRule, key: string): readonly LiveSibling[] {
-  return rules.by[rule].standing?.(key) ?? [];
+  return rules.by[rule].unresolved?.(key) ?? [];
 }

@@ -6,16 +6,16 @@ import type { TombstoneStamp } from "./write";
 export type DeletedKey = { readonly key: string; readonly writes: readonly TombstoneStamp[] };
 
 /** One rule's tombstones for a key, and a function that purges them. */
-type Cell = { readonly writes: readonly TombstoneStamp[]; readonly bury: () => void };
+type Cell = { readonly writes: readonly TombstoneStamp[]; readonly purge: () => void };
 
 /**
  * All tombstones, by key. A key may be deleted under some rules and present under others. Keys under a `sum` rule are
  * never purged, because the sum includes changes from before the delete.
  */
 export function listTombstones(state: State): readonly DeletedKey[] {
-  return [...state.graves].flatMap((key) => {
+  return [...state.tombstoneKeys].flatMap((key) => {
     const cells = cellsOf(state, key);
-    if (cells.length === 0) state.graves.delete(key);
+    if (cells.length === 0) state.tombstoneKeys.delete(key);
     return cells.length === 0 ? [] : [{ key, writes: cells.flatMap(({ writes }) => writes) }];
   });
 }
@@ -25,11 +25,11 @@ export function listTombstones(state: State): readonly DeletedKey[] {
  * writes.
  */
 export function purgeTombstones(state: State, key: string, fromLog: boolean): void {
-  for (const { writes, bury: forget } of cellsOf(state, key)) {
-    forget();
+  for (const { writes, purge } of cellsOf(state, key)) {
+    purge();
     for (const { stream, seq } of fromLog ? writes : []) state.log.forget(stream, seq);
   }
-  state.graves.delete(key);
+  state.tombstoneKeys.delete(key);
   if (!isHeld(state, key)) state.known.delete(key);
   for (const view of [state.agreed, ...Object.values(state.views)]) view.settle(key);
 }
@@ -51,17 +51,17 @@ function cellsOf(state: State, key: string): readonly Cell[] {
   const agreed = state.known.get(key) ?? null;
   if (agreed !== null) return agreed.value === null ? [agreedCell(state, key, agreed.write)] : [];
   return state.rules.all.flatMap((rule) => {
-    const writes = rule.grave?.(key) ?? null;
-    return writes === null ? [] : [{ writes, bury: () => rule.bury?.(key) }];
+    const writes = rule.tombstonesOf?.(key) ?? null;
+    return writes === null ? [] : [{ writes, purge: () => rule.purge?.(key) }];
   });
 }
 
 /** An agreed key has one tombstone, shared by all rules. */
 function agreedCell({ known, agreed, rules }: State, key: string, write: Write): Cell {
-  const purgeTombstones = () => {
+  const purge = () => {
     known.delete(key);
     agreed.touch(key);
-    for (const rule of rules.all) rule.forgotten?.(write);
+    for (const rule of rules.all) rule.onPurged?.(write);
   };
-  return { writes: [write], bury: purgeTombstones };
+  return { writes: [write], purge };
 }

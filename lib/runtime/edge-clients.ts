@@ -100,7 +100,7 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
     driver: () => driverState?.driver ?? null,
     members: () => driverState?.view.members ?? [],
   });
-  const router = createRouter(hasDriver ? { ...around, isWell: health.isWell } : around);
+  const router = createRouter(hasDriver ? { ...around, isHealthy: health.isHealthy } : around);
   const checks = createCheckTimer(router, timing.after);
   const clients = createClients({
     timing,
@@ -163,7 +163,7 @@ function connectionRefused(site: SiteId) {
 type SiteHealthTracker = {
   /** Records an attempt's result. A null error means success. */
   readonly recordAttempt: (site: SiteId, error: ErrorCode | null) => void;
-  readonly isWell: (site: SiteId) => boolean;
+  readonly isHealthy: (site: SiteId) => boolean;
 };
 
 type FailureRecord = {
@@ -177,7 +177,7 @@ type FailureRecord = {
 
 /** All sites start healthy. `members` returns the pod's sites. */
 export function createSiteHealthTracker(options: {
-  readonly around: Pick<RoutingEnvironment, "ask">;
+  readonly around: Pick<RoutingEnvironment, "probe">;
   readonly now: () => number;
   readonly driver: () => Driver | null;
   readonly members: () => readonly SiteId[];
@@ -191,14 +191,14 @@ export function createSiteHealthTracker(options: {
     failed: FailureRecord,
     { backAfterMs, needsCaughtUp }: Driver,
   ): boolean {
-    const report = around.ask(site);
+    const report = around.probe(site);
     if (report === null) {
       failed.healthySinceMs = null;
       return false;
     }
     if (failed.healthySinceMs === null) {
       failed.healthySinceMs = now();
-      failed.catchUpTarget = Math.max(0, ...members().map((member) => around.ask(member)?.writes ?? 0));
+      failed.catchUpTarget = Math.max(0, ...members().map((member) => around.probe(member)?.writes ?? 0));
     }
     const isCaughtUp = !needsCaughtUp || (report.writes ?? 0) >= failed.catchUpTarget;
     return isCaughtUp && now() - failed.healthySinceMs >= backAfterMs;
@@ -223,7 +223,7 @@ export function createSiteHealthTracker(options: {
         }
       }
     },
-    isWell(site) {
+    isHealthy(site) {
       const failed = sites.get(site);
       const driver = options.driver();
       if (failed === undefined || driver === null || failed.count < driver.fall) return true;

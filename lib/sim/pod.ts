@@ -284,7 +284,7 @@ function createEdgeObserver(options: {
     from: (home) => ({
       ...(home !== null && { home }),
       isConnected: (site) => isConnected(site, endOf(home)),
-      ask(site) {
+      probe(site) {
         const last = lastHeartbeats.get(site);
         return last === undefined || !reaches(site, home) ? null : reportOf(last);
       },

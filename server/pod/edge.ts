@@ -86,7 +86,7 @@ export function createEdge(options: EdgeOptions): Edge {
     return {
       ...(home !== null && { home }),
       isConnected: (site) => socketAt(site) !== null && (home === null || !isPulled(home, site)),
-      ask: (site) => (isOpen(home, site) && socketAt(site) !== null ? ask(site) : null),
+      probe: (site) => (isOpen(home, site) && socketAt(site) !== null ? ask(site) : null),
       delayMs,
     };
   }

@@ -30,9 +30,9 @@ vi.mock("../../lib/engine/log/log", async (load) => {
       original.applyThrough(log, planted.rule === "committed" ? original.endOf(log).lsn : lsn, each);
     },
     truncate(...[log, lsn]: Parameters<typeof original.truncate>) {
-      const { shownLsn } = log;
+      const { appliedLsn } = log;
       original.truncate(log, lsn);
-      if (planted.rule === "shown") log.shownLsn = shownLsn;
+      if (planted.rule === "shown") log.appliedLsn = appliedLsn;
     },
   };
 });
@@ -81,7 +81,7 @@ function withLateBug(corrupt: (site: Site, mode: Mode) => void, kind: ModeKind =
 }
 
 const allPrimaries = withMode("log", () => ({
-  standing: () => ({ role: "primary", reason: "It says so." }),
+  roleStatus: () => ({ role: "primary", reason: "It says so." }),
 }));
 
 /** Drops the first entry of every append. */
@@ -123,7 +123,7 @@ const bugs: Readonly<Record<keyof typeof siteRules, Bug>> = {
       site.outputs.push({ type: "reply", opId: "nobody:1" as OpId, outcome });
     }),
   },
-  right: {
+  lease: {
     machines: withLateBug((site) => {
       for (const request of [...site.requests.values()])
         if (request.op.f !== "get" && site.leadership.primary !== site.identity.site)
@@ -178,7 +178,9 @@ const coordinatorBugs: Readonly<Record<keyof typeof coordinatorRules, Machines>>
   epochs: withWrongStoredView(({ epoch }) => ({ epoch: epoch - 2 })),
   views: withWrongStoredView(({ number }) => ({ number: number - 2 })),
   generations: withWrongStoredView(({ generation }) => ({ generation: generation - 1 })),
-  reigns: withWrongStoredView(({ epoch }, before) => (epoch > before.epoch ? { epoch: before.epoch } : null)),
+  newPrimary: withWrongStoredView(({ epoch }, before) =>
+    epoch > before.epoch ? { epoch: before.epoch } : null,
+  ),
   members: withWrongStoredView(({ epoch }) => ({ epoch: epoch + 1, primary: "atlantis" as SiteId })),
   stored: withWrongOutput((output) => {
     if (output.type !== "send" || output.message.type !== "view") return null;

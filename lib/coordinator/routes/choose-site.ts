@@ -17,32 +17,32 @@ export function choose(routing: Routing, view: View, request: RouteRequest): Cho
 }
 
 function byRoute(routing: Routing, view: View, { session, nowMs }: RouteRequest): Choice {
-  const { around, checks, dns } = routing;
+  const { environment, checks, dns } = routing;
   const { route } = view.cluster;
   switch (route) {
     case "primary":
       return everySiteWrites(view.cluster.mode)
-        ? firstOf(around, fromHome(view, session, around))
-        : reach(around, primaryOf(routing, view));
+        ? firstOf(environment, fromHome(view, session, environment))
+        : reach(environment, primaryOf(routing, view));
     case "local":
-      return firstOf(around, fromHome(view, session, around));
+      return firstOf(environment, fromHome(view, session, environment));
     case "round-robin":
-      return firstOf(around, nextInTurn(routing, view.members));
+      return firstOf(environment, nextInTurn(routing, view.members));
     case "sticky":
-      return stick(routing, view, session, () => firstOf(around, nextInTurn(routing, view.members)));
+      return stick(routing, view, session, () => firstOf(environment, nextInTurn(routing, view.members)));
     case "latency":
-      return firstOf(around, byDelay(around, view, session));
+      return firstOf(environment, byDelay(environment, view, session));
     case "gslb": {
       const answer = () => {
-        const near = byDelay(around, view, session);
+        const near = byDelay(environment, view, session);
         return near.find(checks.isUp) ?? near[0] ?? null;
       };
-      return dns.choose(session, { answer, ttlMs: gslb.ttlMs, nowMs }, around);
+      return dns.choose(session, { answer, ttlMs: gslb.ttlMs, nowMs }, environment);
     }
     case "ask-monitors":
-      return askMonitors(view, around, "first");
+      return askMonitors(view, environment, "first");
     case "ask-most-monitors":
-      return askMonitors(view, around, "most");
+      return askMonitors(view, environment, "most");
     default:
       break;
   }
@@ -50,12 +50,12 @@ function byRoute(routing: Routing, view: View, { session, nowMs }: RouteRequest)
     // Round-robin DNS: if every site takes writes, the name resolves to each in turn, alive or not.
     const answer = () =>
       everySiteWrites(view.cluster.mode) ? (nextInTurn(routing, view.members)[0] ?? null) : view.primary;
-    return dns.choose(session, { answer, ttlMs: route.dnsTtlMs, nowMs }, around);
+    return dns.choose(session, { answer, ttlMs: route.dnsTtlMs, nowMs }, environment);
   }
   if ("proxyCheckMs" in route) {
     const up = view.members.filter(checks.isUp);
     return up.length > 0
-      ? firstOf(around, nextInTurn(routing, up))
+      ? firstOf(environment, nextInTurn(routing, up))
       : noRoute("NO_PRIMARY", "No site passes the proxy's checks.");
   }
   return unreachable(route);
@@ -76,9 +76,9 @@ function reach({ isConnected }: RoutingEnvironment, site: SiteId | null): Choice
     : noRoute("SITE_DOWN", `${cityOf(site)} is the primary, and nothing listens there.`);
 }
 
-/** Clients that learn only by trying (`isWell`) start again with the first site once all have failed. */
-function firstOf({ isConnected, isWell }: RoutingEnvironment, sites: readonly SiteId[]): Choice {
-  const site = isWell === undefined ? sites.find(isConnected) : (sites.find(isWell) ?? sites[0]);
+/** Clients that learn only by trying (`isHealthy`) start again with the first site once all have failed. */
+function firstOf({ isConnected, isHealthy }: RoutingEnvironment, sites: readonly SiteId[]): Choice {
+  const site = isHealthy === undefined ? sites.find(isConnected) : (sites.find(isHealthy) ?? sites[0]);
   return site === undefined ? noRoute("SITE_DOWN", "No site can be reached.") : { site };
 }
 
@@ -88,18 +88,23 @@ function nextInTurn(routing: Routing, sites: readonly SiteId[]): readonly SiteId
   return [...sites.slice(start), ...sites.slice(0, start)];
 }
 
-function stick({ homes, around }: Routing, view: View, session: SessionId, chooseNew: () => Choice): Choice {
-  const pinned = homes.get(session);
-  const isThere = around.isWell ?? around.isConnected;
+function stick(
+  { stickySites, environment }: Routing,
+  view: View,
+  session: SessionId,
+  chooseNew: () => Choice,
+): Choice {
+  const pinned = stickySites.get(session);
+  const isThere = environment.isHealthy ?? environment.isConnected;
   if (pinned !== undefined && view.members.includes(pinned) && isThere(pinned)) return { site: pinned };
   const choice = chooseNew();
-  if (choice.site !== null) homes.set(session, choice.site);
+  if (choice.site !== null) stickySites.set(session, choice.site);
   return choice;
 }
 
-function byDelay(around: RoutingEnvironment, view: View, session: SessionId): readonly SiteId[] {
-  const { home: city, delayMs } = around;
-  const near = fromHome(view, session, around);
+function byDelay(environment: RoutingEnvironment, view: View, session: SessionId): readonly SiteId[] {
+  const { home: city, delayMs } = environment;
+  const near = fromHome(view, session, environment);
   const [home] = near;
   if (home === undefined || city !== undefined) return near;
   return view.members.toSorted((a, b) => delayMs(home, a) - delayMs(home, b));
@@ -111,11 +116,11 @@ function byDelay(around: RoutingEnvironment, view: View, session: SessionId): re
  */
 function askMonitors(
   { members, cluster }: View,
-  { ask, isConnected }: RoutingEnvironment,
+  { probe, isConnected }: RoutingEnvironment,
   policy: "first" | "most",
 ): Choice {
   const monitors = members.slice(0, cluster.monitors.count);
-  const all = monitors.flatMap((site) => ask(site)?.configured ?? []);
+  const all = monitors.flatMap((site) => probe(site)?.configured ?? []);
   const answers = policy === "first" ? all.slice(0, 1) : all;
   const needed = policy === "first" ? 1 : Math.floor(monitors.length / 2) + 1;
   if (answers.length < needed)

@@ -20,9 +20,9 @@ export type RoutingEnvironment = {
   /** True if a connection to the site is open, or would be accepted. */
   readonly isConnected: (site: SiteId) => boolean;
   /** False for a site that clients avoid while another is available. Absent if they see failures immediately. */
-  readonly isWell?: (site: SiteId) => boolean;
+  readonly isHealthy?: (site: SiteId) => boolean;
   /** Probes a site, instantaneously. Null if it does not respond. */
-  readonly ask: (site: SiteId) => SelfReport | null;
+  readonly probe: (site: SiteId) => SelfReport | null;
   /** One way, in ms; 0 from a site to itself. */
   readonly delayMs: (from: SiteId, to: SiteId) => number;
 };
@@ -43,9 +43,9 @@ export function noRoute(error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED", why: strin
 export function fromHome(
   { members }: View,
   session: SessionId,
-  around: RoutingEnvironment,
+  environment: RoutingEnvironment,
 ): readonly SiteId[] {
-  const { home: city, delayMs } = around;
+  const { home: city, delayMs } = environment;
   if (city !== undefined) return members.toSorted((a, b) => delayMs(city, a) - delayMs(city, b));
   const digits = /(\d+)$/.exec(session)?.[1];
   const home = (digits === undefined ? hash32(session) : Number(digits) - 1) % Math.max(1, members.length);

@@ -16,19 +16,19 @@ export function checkEveryMs(view: View): number | null {
 
 /** Starts the checks from the view: the proxy of a running pod already knows which sites are up. */
 export function beginChecks({ checks }: Routing, { members, cluster, primary }: View): void {
-  const isMany = everySiteWrites(cluster.mode);
-  if (isMany || primary !== null)
-    checks.begin(members, (site) => isMany || cluster.route === "gslb" || site === primary);
+  const isMultiWriter = everySiteWrites(cluster.mode);
+  if (isMultiWriter || primary !== null)
+    checks.begin(members, (site) => isMultiWriter || cluster.route === "gslb" || site === primary);
 }
 
 /** One round of health checks, by a proxy or a name server. */
-export function checkHealth({ around, checks }: Routing, { cluster }: View): void {
+export function checkHealth({ environment, checks }: Routing, { cluster }: View): void {
   const { route } = cluster;
-  if (route === "gslb") checks.check(gslb, (site) => around.ask(site) !== null);
+  if (route === "gslb") checks.check(gslb, (site) => environment.probe(site) !== null);
   else if (typeof route === "object" && "proxyCheckMs" in route) {
     // If every site takes writes, any response passes; otherwise only a primary's does.
     const serves = (site: SiteId) => {
-      const report = around.ask(site);
+      const report = environment.probe(site);
       return everySiteWrites(cluster.mode) ? report !== null : saysPrimary(report);
     };
     checks.check(route, serves);

@@ -5,21 +5,21 @@ import { type Choice, noRoute, type RoutingEnvironment } from "./environment";
 
 /** The router's mutable state. */
 export type Routing = {
-  readonly around: RoutingEnvironment;
+  readonly environment: RoutingEnvironment;
   /** The clients' DNS caches and connections. */
   dns: ReturnType<typeof createDns>;
   /** Which sites pass the checks of a proxy or a name server. */
   checks: ReturnType<typeof createChecks>;
   /** The site of each sticky session. */
-  homes: Map<SessionId, SiteId>;
+  stickySites: Map<SessionId, SiteId>;
   /** Counter of the round robin. */
   turn: number;
   /** The site that last announced the virtual IP as its own. */
   vip: SiteId | null;
 };
 
-export function createRouting(around: RoutingEnvironment): Routing {
-  return { around, ...emptyCaches(), turn: 0, vip: null };
+export function createRouting(environment: RoutingEnvironment): Routing {
+  return { environment, ...emptyCaches(), turn: 0, vip: null };
 }
 
 /** Clears DNS caches, health checks and sticky sessions after the routing policy changes. */
@@ -27,8 +27,8 @@ export function forgetRoutes(routing: Routing): void {
   Object.assign(routing, emptyCaches());
 }
 
-function emptyCaches(): Pick<Routing, "dns" | "checks" | "homes"> {
-  return { dns: createDns(), checks: createChecks(), homes: new Map() };
+function emptyCaches(): Pick<Routing, "dns" | "checks" | "stickySites"> {
+  return { dns: createDns(), checks: createChecks(), stickySites: new Map() };
 }
 
 type Record = { readonly site: SiteId; readonly untilMs: number };

@@ -19,24 +19,24 @@ export type CatchUpGate = {
   /** Null once the site may serve. */
   readonly refusal: () => Refusal | null;
   /** Checks whether the site has caught up. */
-  readonly look: () => void;
+  readonly check: () => void;
 };
 
-export function createCatchUpGate(site: Site, held: ReplicaState, stamps: Stamps): CatchUpGate {
+export function createCatchUpGate(site: Site, replica: ReplicaState, stamps: Stamps): CatchUpGate {
   return {
     refusal() {
-      if (!held.isNew) return null;
+      if (!replica.isNew) return null;
       const why = `${cityOf(site.identity.site)} has lost its disk: it serves nobody until another site has told it what was deleted.`;
       return { error: "REBUILDING", why };
     },
-    look() {
-      if (!held.isNew) return;
-      const digests = peersOf(site).map((peer) => held.told.get(peer));
-      const source = digests.find((one) => one?.isNew === false && covers(held.store.seen(), one.seen));
+    check() {
+      if (!replica.isNew) return;
+      const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer));
+      const source = digests.find((one) => one?.isNew === false && covers(replica.store.seen(), one.seen));
       // If every site lost its disk, there is nothing to catch up with.
       if (source === undefined && !digests.every((one) => one?.isNew)) return;
-      held.isNew = false;
-      persist(site, [{ type: "life", incarnation: held.life }]);
+      replica.isNew = false;
+      persist(site, [{ type: "life", incarnation: replica.diskIncarnation }]);
       if (source?.stampsFrom != null) stamps.raise(source.stampsFrom);
       note(site, "Caught up with what was written and deleted before its disk was lost, and serves again.");
     },
@@ -60,10 +60,10 @@ export function lostSiblingsOf(
 }
 
 /** This site's own writes that the incoming snapshot lacks. */
-export function lostTo(site: Site, held: ReplicaState, copy: FullSync): readonly DiscardedWrite[] {
+export function lostTo(site: Site, replica: ReplicaState, copy: FullSync): readonly DiscardedWrite[] {
   const me = site.identity.site;
   const { epoch } = site.leadership;
-  const missing = held.store.missingFor(copy.kind === "merge" ? copy.seen : copy.shadow);
+  const missing = replica.store.missingFor(copy.kind === "merge" ? copy.seen : copy.shadow);
   const unreceived = (missing === "copy" ? [] : missing)
     .filter(({ op }) => op.origin === me)
     .map(({ op: { opId, op, seq } }) => ({
@@ -75,35 +75,37 @@ export function lostTo(site: Site, held: ReplicaState, copy: FullSync): readonly
     }));
   const known = new Set<string>([...unreceived.map(({ opId }) => opId), ...versionsIn(copy)]);
   const isLost = (write: Write) => write.site === me && !known.has(write.opId);
-  return [...unreceived, ...lostSiblingsOf(site, held, isLost)];
+  return [...unreceived, ...lostSiblingsOf(site, replica, isLost)];
 }
 
 /** Merges a snapshot and traces its writes. If tombstones expire by age, this can resurrect deleted values. */
 export function mergeSnapshot(
   site: Site,
-  held: ReplicaState,
+  replica: ReplicaState,
   from: SiteId,
   copy: MergeFullSync,
 ): UpdateRefusal | null {
-  const forgets = expiresTombstonesByAge(site);
-  const resurrected = forgets ? held.store.returning(copy) : [];
-  const seen = held.store.seen();
-  const shown = (key: string) => held.store.version(held.rule, key);
-  const incoming = held.store.writesIn(held.rule, copy).map((each) => ({ each, before: shown(each.key) }));
-  const refusal = held.store.install(copy, site.now.wall, forgets);
+  const tombstonesExpire = expiresTombstonesByAge(site);
+  const resurrected = tombstonesExpire ? replica.store.resurrectedBy(copy) : [];
+  const seen = replica.store.seen();
+  const shown = (key: string) => replica.store.version(replica.rule, key);
+  const incoming = replica.store
+    .writesIn(replica.rule, copy)
+    .map((each) => ({ each, before: shown(each.key) }));
+  const refusal = replica.store.install(copy, site.now.wall, tombstonesExpire);
   if (refusal !== null) return refusal;
-  for (const each of resurrected) noteResurrection(site, held, from, each);
+  for (const each of resurrected) noteResurrection(site, replica, from, each);
   for (const { each, before } of incoming) {
     const { opId, stream, seq } = each.write;
     const isShownNow = before !== opId && shown(each.key) === opId;
-    if (isShownNow || seq > (seen[stream] ?? 0)) trace(site, held, each, before);
+    if (isShownNow || seq > (seen[stream] ?? 0)) trace(site, replica, each, before);
   }
   noteCopied(site, from, copy);
   return null;
 }
 
-function noteResurrection(site: Site, held: ReplicaState, from: SiteId, { key, write }: StampedKey): void {
-  const over = held.forgotten.get(key) ?? null;
+function noteResurrection(site: Site, replica: ReplicaState, from: SiteId, { key, write }: StampedKey): void {
+  const over = replica.purged.get(key) ?? null;
   const graceMs = Number(site.view?.cluster.repair.tombstoneMs);
   const here = cityOf(site.identity.site);
   note(
@@ -115,7 +117,7 @@ function noteResurrection(site: Site, held: ReplicaState, from: SiteId, { key, w
 /** Snapshots hold values, so this traces a put or delete. The origin's trace has the real operation. */
 function trace(
   site: Site,
-  held: ReplicaState,
+  replica: ReplicaState,
   { key, value, write }: StampedKey,
   before: string | null,
 ): void {
@@ -129,10 +131,10 @@ function trace(
     stream,
     epoch,
     wallMs,
-    over: before ?? held.forgotten.get(key) ?? null,
+    over: before ?? replica.purged.get(key) ?? null,
     position: { epoch, lsn: seq },
     f: value === null ? "delete" : "put",
     arg: value?.value ?? null,
-    shows: held.store.version(held.rule, key),
+    shows: replica.store.version(replica.rule, key),
   });
 }

@@ -23,11 +23,11 @@ const maxRefusalCounters = 100;
 /** Takes writes in, each stream in order, journals them and asks for those that are missing. */
 export function createIntake(
   site: Site,
-  held: ReplicaState,
+  replica: ReplicaState,
   repair: Repair,
   offset: ClockOffsetGuard,
 ): Intake {
-  const inbox = createInbox((op) => held.store.isDue(op) && offset.isNear(op.hlc));
+  const inbox = createInbox((op) => replica.store.isDue(op) && offset.isNear(op.hlc));
   const refused = new Map<string, number>();
 
   /** Traces the first refusal and every hundredth, so that bad writes cannot flood the trace. */
@@ -44,14 +44,14 @@ export function createIntake(
   /** Tries to apply a write. `early`: it must wait. `done`: a duplicate, or refused. */
   function tryApply(op: ReplicatedOp): "applied" | "early" | "done" {
     // Fast path: a third of anti-entropy writes are duplicates.
-    if ((held.store.seen()[streamOf(op.origin, op.actor)] ?? 0) >= op.seq) return "done";
+    if ((replica.store.seen()[streamOf(op.origin, op.actor)] ?? 0) >= op.seq) return "done";
     let outcome: "applied" | "early" | "done" = "done";
     if (!offset.isNear(op.hlc)) {
       offset.holdBack(op);
       return "early";
     }
-    withWriteTrace(site, held, "apply", op.op, () => {
-      const applied = held.store.apply(op, site.now.wall);
+    withWriteTrace(site, replica, "apply", op.op, () => {
+      const applied = replica.store.apply(op, site.now.wall);
       if (applied.kind === "early") outcome = "early";
       if (applied.kind === "refused") countRefusal(op, applied.refusal);
       if (applied.kind !== "applied") return null;
@@ -88,8 +88,8 @@ export function createIntake(
   /** True for a write that claims to be from this incarnation of this site, which has never made it. */
   function isForged(op: ReplicatedOp): boolean {
     const { site: id, index } = site.identity;
-    if (op.origin !== id || op.actor !== actorOf(index, held.life)) return false;
-    return op.seq > (held.store.seen()[streamOf(op.origin, op.actor)] ?? 0);
+    if (op.origin !== id || op.actor !== actorOf(index, replica.diskIncarnation)) return false;
+    return op.seq > (replica.store.seen()[streamOf(op.origin, op.actor)] ?? 0);
   }
 
   return {
@@ -101,7 +101,7 @@ export function createIntake(
         else taken.push(...applyInOrder(op));
       }
       journal(taken);
-      if (!inbox.isEmpty()) repair.ask(from);
+      if (!inbox.isEmpty()) repair.requestMissing(from);
     },
     hasGaps: () => !inbox.isEmpty(),
     tick: () => journal(applyUnblocked()),

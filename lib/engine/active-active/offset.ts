@@ -15,7 +15,7 @@ export type ClockOffsetGuard = {
   /** Warns a peer whose clock is too far ahead. */
   readonly compare: (peer: SiteId, wallMs: number) => void;
   /** A peer says that this site's clock is too far ahead of its own. */
-  readonly onResults: (peer: SiteId, byMs: number) => void;
+  readonly onWarning: (peer: SiteId, byMs: number) => void;
   /** Refuses writes once most peers report this clock as too far ahead. */
   readonly refusal: () => Refusal | null;
 };
@@ -37,10 +37,10 @@ export function createClockOffsetGuard(site: Site): ClockOffsetGuard {
 
   /** Recent warnings, as [peer, offset in ms]. */
   function complaints(): readonly [SiteId, number][] {
-    const patienceMs = roundsRemembered * roundsForAll(site) * (site.view?.cluster.repair.antiEntropyMs ?? 0);
+    const maxWaitMs = roundsRemembered * roundsForAll(site) * (site.view?.cluster.repair.antiEntropyMs ?? 0);
     return peersOf(site).flatMap((peer): [SiteId, number][] => {
       const last = warnings.get(peer);
-      return last !== undefined && site.now.mono - last.mono <= patienceMs ? [[peer, last.byMs]] : [];
+      return last !== undefined && site.now.mono - last.mono <= maxWaitMs ? [[peer, last.byMs]] : [];
     });
   }
 
@@ -57,7 +57,7 @@ export function createClockOffsetGuard(site: Site): ClockOffsetGuard {
       const byMs = Math.round(aheadMs(wallMs));
       if (isFar(wallMs)) send(site, peer, { type: "clock-ahead", generation, byMs }, "replication");
     },
-    onResults(peer, byMs) {
+    onWarning(peer, byMs) {
       warnings.set(peer, { byMs, mono: site.now.mono });
     },
     refusal() {

@@ -13,9 +13,9 @@ import { dataDigestOf, type TombstoneGc } from "./tombstone-gc";
 /** Anti-entropy: sites exchange version vectors and send each other the missing writes. */
 export type Repair = {
   /** Sends a digest that requests missing writes. Rate-limited. */
-  readonly ask: (peer: SiteId) => void;
+  readonly requestMissing: (peer: SiteId) => void;
   /** The link to a peer has come up. */
-  readonly greet: (peer: SiteId) => void;
+  readonly onLinkUp: (peer: SiteId) => void;
   /** Sends digests to this round's partners, ignoring the rate limit. */
   readonly round: () => void;
   readonly onDigest: (from: SiteId, message: SiteMessageOf<"digest">) => void;
@@ -33,10 +33,10 @@ const copyEveryMs = 2_000;
 /** Also relays other sites' writes, so gossip routes around a cut link. */
 export function createRepair(
   site: Site,
-  held: ReplicaState,
+  replica: ReplicaState,
   outbox: Outbox,
   offset: ClockOffsetGuard,
-  forgetting: TombstoneGc,
+  tombstoneGc: TombstoneGc,
 ): Repair {
   const requestedMono = new Map<SiteId, number>();
   const copiedMono = new Map<SiteId, number>();
@@ -65,11 +65,11 @@ export function createRepair(
       {
         type: "digest",
         generation,
-        seen: held.store.seen(),
-        hlc: held.store.hlc(),
+        seen: replica.store.seen(),
+        hlc: replica.store.hlc(),
         wallMs: site.now.wall,
-        stream: held.store.stream,
-        ...forgetting.tells(),
+        stream: replica.store.stream,
+        ...tombstoneGc.digestFields(),
         ...(!asks && { asks }),
       },
       "replication",
@@ -79,7 +79,7 @@ export function createRepair(
   function sendSnapshot(peer: SiteId): void {
     if (!isDue(copiedMono, peer, copyEveryMs)) return;
     const { generation, leadership } = site;
-    const copy = held.store.copy();
+    const copy = replica.store.copy();
     sendDurable(peer, { type: "copy", epoch: leadership.epoch, generation, copy }, "stream");
   }
 
@@ -99,13 +99,13 @@ export function createRepair(
    * writes are in flight, and the next message reveals any gap.
    */
   function missingAt(peer: SiteId, seen: Vector): ReturnType<MergeStore["missingFor"]> {
-    const { stream, seen: ours, missingFor } = held.store;
-    const before = held.told.get(peer)?.seen[stream] ?? 0;
+    const { stream, seen: ours, missingFor } = replica.store;
+    const before = replica.peerDigests.get(peer)?.seen[stream] ?? 0;
     const isFlowing = !outbox.isEmpty() && (seen[stream] ?? 0) > before;
     return missingFor(isFlowing ? { ...seen, [stream]: ours()[stream] ?? 0 } : seen);
   }
 
-  function ask(peer: SiteId): void {
+  function requestMissing(peer: SiteId): void {
     const isDueNow = isLarge()
       ? site.now.mono - answeredMono >= answerMs
       : isDue(requestedMono, peer, askEveryMs);
@@ -115,9 +115,9 @@ export function createRepair(
   }
 
   return {
-    ask,
-    greet(peer) {
-      if (partners.greets()) sendDigest(peer, !isLarge());
+    requestMissing,
+    onLinkUp(peer) {
+      if (partners.syncsOnConnect()) sendDigest(peer, !isLarge());
     },
     round() {
       for (const peer of partners.next()) sendDigest(peer, !isLarge());
@@ -128,19 +128,19 @@ export function createRepair(
     onDigest(from, message) {
       const { seen, wallMs, stream, stampsFrom, isNew, data } = message;
       const missing = missingAt(from, seen);
-      held.told.set(from, {
+      replica.peerDigests.set(from, {
         stream: stream ?? from,
         seen,
         stampsFrom: stampsFrom ?? null,
         isNew: isNew === true,
       });
       if (wallMs !== undefined) offset.compare(from, wallMs);
-      forgetting.onDigest(message);
+      tombstoneGc.onDigest(message);
       if (message.asks !== false) answer(from, missing);
-      const ours = held.store.seen();
-      if (isNew === true || !covers(ours, seen)) ask(from);
+      const ours = replica.store.seen();
+      if (isNew === true || !covers(ours, seen)) requestMissing(from);
       // Same writes but different data: one site purged a tombstone that the other never saw.
-      else if (data !== undefined && covers(seen, ours) && data !== dataDigestOf(held)) sendSnapshot(from);
+      else if (data !== undefined && covers(seen, ours) && data !== dataDigestOf(replica)) sendSnapshot(from);
     },
   };
 }

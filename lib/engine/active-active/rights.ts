@@ -16,7 +16,7 @@ export type Rights = {
   /** Requests rights from peers and queues the write. Returns false if they hold too few. */
   readonly wait: (request: Request, op: WriteOperation, refusal: Refusal) => boolean;
   /** Transfers up to the requested amount to a peer. */
-  readonly onAsked: (message: SiteMessageOf<"rights">) => void;
+  readonly onRequest: (message: SiteMessageOf<"rights">) => void;
   /** Other sites' writes have come in: waiting requests may have their rights now. */
   readonly retry: () => void;
   /** Times out waiting requests. */
@@ -32,7 +32,7 @@ type Waiting = {
 
 export function createRights(
   site: Site,
-  held: ReplicaState,
+  replica: ReplicaState,
   outbox: Outbox,
   retryWrite: (request: Request, op: WriteOperation) => void,
 ): Rights {
@@ -41,31 +41,31 @@ export function createRights(
 
   function ask(peer: SiteId, key: string, amount: number): void {
     const { generation } = site;
-    const { stream } = held.store;
+    const { stream } = replica.store;
     send(site, peer, { type: "rights", generation, key, amount, stream }, "replication");
   }
 
-  function patienceMs(): number {
+  function maxWaitMs(): number {
     return site.view?.cluster.detector.heartbeatMs ?? 0;
   }
 
   return {
     wait(request, op, refusal) {
-      const rights = held.store.rights(op.key);
-      const shortfall = usedBy(op) - (rights[held.store.stream] ?? 0);
-      if (shortfall > restOf(rights, held.store.stream)) return false;
+      const rights = replica.store.rights(op.key);
+      const shortfall = usedBy(op) - (rights[replica.store.stream] ?? 0);
+      if (shortfall > restOf(rights, replica.store.stream)) return false;
       const known = waiting.find((each) => each.request === request);
       if (known !== undefined) return true;
       waiting = [...waiting, { request, op, refusal, sinceMono: site.now.mono }];
       for (const peer of peersOf(site)) {
-        if ((rights[held.told.get(peer)?.stream ?? peer] ?? 0) > 0) ask(peer, op.key, shortfall);
+        if ((rights[replica.peerDigests.get(peer)?.stream ?? peer] ?? 0) > 0) ask(peer, op.key, shortfall);
       }
       return true;
     },
-    onAsked({ key, amount, stream }) {
+    onRequest({ key, amount, stream }) {
       const wall = site.now.wall;
-      const moved = withWriteTrace(site, held, "append", { f: "increment", key, by: 0 }, () =>
-        held.store.transfer({ session, wall, key, to: stream, amount }),
+      const moved = withWriteTrace(site, replica, "append", { f: "increment", key, by: 0 }, () =>
+        replica.store.transfer({ session, wall, key, to: stream, amount }),
       );
       if (moved === null) return;
       persist(site, [{ type: "op", op: moved.op }]);
@@ -74,18 +74,18 @@ export function createRights(
     },
     retry() {
       const before = waiting.filter(({ request }) => isOpen(site, request));
-      if (before.length === 0 || held.rule !== "bounded") return;
+      if (before.length === 0 || replica.rule !== "bounded") return;
       const ready = before.filter(
-        ({ op }) => (held.store.rights(op.key)[held.store.stream] ?? 0) >= usedBy(op),
+        ({ op }) => (replica.store.rights(op.key)[replica.store.stream] ?? 0) >= usedBy(op),
       );
       waiting = before.filter((each) => !ready.includes(each));
       for (const { request, op } of ready) retryWrite(request, op);
     },
     tick() {
-      const late = waiting.filter(({ sinceMono }) => site.now.mono - sinceMono >= patienceMs());
+      const late = waiting.filter(({ sinceMono }) => site.now.mono - sinceMono >= maxWaitMs());
       waiting = waiting.filter((each) => !late.includes(each) && isOpen(site, each.request));
       for (const { request, refusal } of late) {
-        const why = `${refusal.why} Nobody passed any on within ${seconds(patienceMs())}.`;
+        const why = `${refusal.why} Nobody passed any on within ${seconds(maxWaitMs())}.`;
         fail(site, request, { ...refusal, why });
       }
     },

@@ -35,7 +35,7 @@ type Waiting = {
 };
 
 /** Requests wait for at most one heartbeat. */
-export function createSessions(site: Site, held: ReplicaState): Sessions {
+export function createSessions(site: Site, replica: ReplicaState): Sessions {
   let waiting: readonly Waiting[] = [];
   const guarantees = () => site.view?.cluster.session ?? [];
   const needsToken = () => guarantees().some((each) => each !== "sticky");
@@ -64,7 +64,7 @@ export function createSessions(site: Site, held: ReplicaState): Sessions {
 
   /** A stream of which this site lacks writes. */
   function lackingIn(need: Vector): string | null {
-    const seen = held.store.seen();
+    const seen = replica.store.seen();
     return Object.keys(need).find((stream) => (seen[stream] ?? 0) < (need[stream] ?? 0)) ?? null;
   }
 
@@ -76,11 +76,12 @@ export function createSessions(site: Site, held: ReplicaState): Sessions {
   /** True where its author has lost the disk and every other member has said that it lacks these writes too. */
   function isGone(need: Vector, stream: string): boolean {
     const author = authorOf(stream);
-    const now = author === site.identity.site ? held.store.stream : held.told.get(author)?.stream;
+    const now =
+      author === site.identity.site ? replica.store.stream : replica.peerDigests.get(author)?.stream;
     if (now === undefined || now === stream) return false;
     const others = (site.view?.members ?? []).filter((member) => member !== site.identity.site);
     return others.every((member) => {
-      const digest = held.told.get(member);
+      const digest = replica.peerDigests.get(member);
       return digest !== undefined && (digest.seen[stream] ?? 0) < (need[stream] ?? 0);
     });
   }
@@ -107,20 +108,20 @@ export function createSessions(site: Site, held: ReplicaState): Sessions {
   return {
     admit(request, run) {
       const need = needOf(request);
-      if (covers(held.store.seen(), need)) run();
+      if (covers(replica.store.seen(), need)) run();
       else waiting = [...waiting, { request, run, need, sinceMono: site.now.mono }];
     },
     retry() {
       if (waiting.length === 0) return;
-      const seen = held.store.seen();
+      const seen = replica.store.seen();
       const ready = waiting.filter(({ need }) => covers(seen, need));
       waiting = waiting.filter((each) => !ready.includes(each));
       for (const { request, run } of ready) if (isOpen(site, request)) run();
     },
     tick() {
       if (waiting.length === 0) return;
-      const patienceMs = site.view?.cluster.detector.heartbeatMs ?? 0;
-      const late = waiting.filter(({ sinceMono }) => site.now.mono - sinceMono >= patienceMs);
+      const maxWaitMs = site.view?.cluster.detector.heartbeatMs ?? 0;
+      const late = waiting.filter(({ sinceMono }) => site.now.mono - sinceMono >= maxWaitMs);
       waiting = waiting.filter((each) => !late.includes(each) && isOpen(site, each.request));
       for (const each of late) {
         const stream = lackingIn(each.need);
@@ -130,7 +131,8 @@ export function createSessions(site: Site, held: ReplicaState): Sessions {
     },
     depsOf(request) {
       const cluster = site.view?.cluster;
-      if (cluster !== undefined && (cluster.causal || isMergedByFunction(cluster))) return held.store.seen();
+      if (cluster !== undefined && (cluster.causal || isMergedByFunction(cluster)))
+        return replica.store.seen();
       const need = needOf(request);
       return Object.keys(need).length === 0 ? null : need;
     },

@@ -11,18 +11,18 @@ import type { Vector } from "../../protocol/vector";
 import type { View } from "../../protocol/view";
 import { record, type Site } from "../site";
 
-/** State shared by the active-active components. `life` is the incarnation that created this disk. */
+/** State shared by the active-active components. `diskIncarnation` is the one that created this disk. */
 export type ReplicaState = {
   store: MergeStore;
   /** The merge rule that answers clients; all rules are kept whichever it is. */
   rule: MergeRule;
-  life: number;
+  diskIncarnation: number;
   /** True after a lost disk, until the site has caught up with a peer. */
   isNew: boolean;
   /** Purged tombstones, for the trace only. Bounded and not persisted. */
-  readonly forgotten: Map<string, string>;
+  readonly purged: Map<string, string>;
   /** Each peer's latest digest. */
-  readonly told: Map<SiteId, PeerDigest>;
+  readonly peerDigests: Map<SiteId, PeerDigest>;
 };
 
 /** `stampsFrom`: the peer's timestamp floor, if reported. `isNew`: it has lost its disk. */
@@ -34,9 +34,11 @@ export type PeerDigest = {
 };
 
 /** The streams of every member, as far as they are known: a site's first disk writes under its name. */
-export function streamsOf(site: Site, { store, told }: ReplicaState): readonly string[] {
+export function streamsOf(site: Site, { store, peerDigests }: ReplicaState): readonly string[] {
   const members = site.view?.members ?? [];
-  return members.map((id) => (id === site.identity.site ? store.stream : (told.get(id)?.stream ?? id)));
+  return members.map((id) =>
+    id === site.identity.site ? store.stream : (peerDigests.get(id)?.stream ?? id),
+  );
 }
 
 /** The merge rule of a view, which is in force for as long as its data is kept. */
@@ -49,23 +51,23 @@ export function ruleOf(view: View | null): MergeRule {
 /** Runs `change` and traces the write with the versions visible before and after, under the serving rule. */
 export function withWriteTrace<T extends { readonly op: ReplicatedOp } | null>(
   site: Site,
-  held: ReplicaState,
+  replica: ReplicaState,
   kind: "append" | "apply",
   operation: WriteOperation,
   change: () => T,
 ): T {
   if (site.identity.traced === "none") return change();
-  const { rule } = held;
+  const { rule } = replica;
   const { key } = operation;
-  const over = held.store.versionReplacedBy(rule, operation) ?? held.forgotten.get(key) ?? null;
-  const before = kind === "append" ? unresolvedWritesOf(held.store, rule, key) : [];
+  const over = replica.store.versionReplacedBy(rule, operation) ?? replica.purged.get(key) ?? null;
+  const before = kind === "append" ? unresolvedWritesOf(replica.store, rule, key) : [];
   const done = change();
   if (done === null) return done;
   const { opId, shadow, op, wallMs, seq, context } = done.op;
   const epoch = site.leadership.epoch;
   const position = { epoch, lsn: seq };
-  const shows = held.store.versionReplacedBy(rule, operation);
-  const beside = held.store.stalledWrites(rule, key) ?? unresolvedWritesOf(held.store, rule, key);
+  const shows = replica.store.versionReplacedBy(rule, operation);
+  const beside = replica.store.stalledWrites(rule, key) ?? unresolvedWritesOf(replica.store, rule, key);
   const isSettled = before.length > 0 && beside.length === 0;
   record(site, {
     kind,

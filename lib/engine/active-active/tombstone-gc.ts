@@ -12,10 +12,10 @@ export type TombstoneGc = {
   /** Purges whatever is eligible. Runs once per anti-entropy round. */
   readonly round: () => void;
   /** The fields that garbage collection adds to a digest. */
-  readonly tells: () => Pick<SiteMessageOf<"digest">, "stampsFrom" | "waits" | "data" | "isNew">;
+  readonly digestFields: () => Pick<SiteMessageOf<"digest">, "stampsFrom" | "waits" | "data" | "isNew">;
   readonly onDigest: (message: SiteMessageOf<"digest">) => void;
   /** Tombstones left after the last round. */
-  readonly remembered: () => number;
+  readonly retainedCount: () => number;
   /** Versions retained for custom merge functions, and the peers that lack some. */
   readonly versions: () => KeptVersions | null;
 };
@@ -29,7 +29,7 @@ export function expiresTombstonesByAge({ view }: Site): boolean {
   return typeof view?.cluster.repair.tombstoneMs === "number";
 }
 
-export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps): TombstoneGc {
+export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Stamps): TombstoneGc {
   let remembered = 0;
   let waits = Number.POSITIVE_INFINITY;
   const policy = () => site.view?.cluster.repair.tombstoneMs ?? "keep";
@@ -45,8 +45,8 @@ export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps
    */
   function causallyStable(tombstones: readonly DeletedKey[]): readonly DeletedKey[] {
     const mine = stamps.bound();
-    const digests = peersOf(site).map((peer) => held.told.get(peer));
-    const seen = held.store.seen();
+    const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer));
+    const seen = replica.store.seen();
     if (mine === null || !digests.every((one) => hasReportedFloor(one) && covers(seen, one.seen))) return [];
     const all = [{ seen, stampsFrom: mine }, ...digests.filter(hasReportedFloor)];
     return tombstones.filter(({ writes }) =>
@@ -58,7 +58,7 @@ export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps
 
   /** The cluster-wide timestamp floor; null until every site has reported one. */
   function lowestBound(): number | null {
-    const digests = peersOf(site).map((peer) => held.told.get(peer)?.stampsFrom ?? null);
+    const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer)?.stampsFrom ?? null);
     return [stamps.bound(), ...digests].reduce((a, b) => (a === null || b === null ? null : Math.min(a, b)));
   }
 
@@ -66,7 +66,7 @@ export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps
     const kept = policy();
     if (kept === "keep" || tombstones.length === 0) return [];
     if (kept !== "stable") return tombstones.filter((tombstone) => isPast(tombstone, kept));
-    stamps.passBy(nextOf(tombstones, stamps.bound()));
+    stamps.advancePast(nextOf(tombstones, stamps.bound()));
     return causallyStable(tombstones);
   }
 
@@ -75,16 +75,16 @@ export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps
    * writes are here, its ancestors cannot be a merge base.
    */
   function forgetVersions(): void {
-    const digests = peersOf(site).map((peer) => held.told.get(peer));
-    const seen = held.store.seen();
+    const digests = peersOf(site).map((peer) => replica.peerDigests.get(peer));
+    const seen = replica.store.seen();
     if (!digests.every((one) => one !== undefined && !one.isNew && covers(seen, one.seen))) return;
-    held.store.pruneVersions(({ stream, seq }) => digests.every((one) => (one?.seen[stream] ?? 0) >= seq));
+    replica.store.pruneVersions(({ stream, seq }) => digests.every((one) => (one?.seen[stream] ?? 0) >= seq));
   }
 
   return {
     round() {
       forgetVersions();
-      const tombstones = held.store.graves();
+      const tombstones = replica.store.tombstones();
       const keys = due(tombstones)
         .slice(0, maxPurgesPerRound)
         .map(({ key }) => key);
@@ -92,31 +92,31 @@ export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps
       waits = policy() === "stable" ? nextOf(tombstones, lowestBound()) : Number.POSITIVE_INFINITY;
       if (keys.length === 0) return;
       for (const key of keys) {
-        trackPurged(held, key);
-        held.store.bury(key, expiresTombstonesByAge(site));
+        trackPurged(replica, key);
+        replica.store.purge(key, expiresTombstonesByAge(site));
       }
       persist(site, [{ type: "forget", keys }]);
     },
-    tells() {
-      held.store.tell();
+    digestFields() {
+      replica.store.markAnnounced();
       const bound = stamps.bound();
       return {
         ...(bound !== null && { stampsFrom: bound }),
         ...(Number.isFinite(waits) && { waits }),
-        ...(expiresTombstonesByAge(site) && { data: dataDigestOf(held) }),
-        ...(held.isNew && { isNew: true }),
+        ...(expiresTombstonesByAge(site) && { data: dataDigestOf(replica) }),
+        ...(replica.isNew && { isNew: true }),
       };
     },
     onDigest({ waits }) {
-      if (waits !== undefined) stamps.passBy(waits);
+      if (waits !== undefined) stamps.advancePast(waits);
     },
-    remembered: () => remembered,
+    retainedCount: () => remembered,
     versions() {
-      const count = held.store.versionsLackedBy({});
+      const count = replica.store.versionsLackedBy({});
       if (count === 0) return null;
       const lacked = peersOf(site).map((peer) => {
-        const seen = held.told.get(peer)?.seen ?? {};
-        return { site: peer, count: held.store.versionsLackedBy(seen) };
+        const seen = replica.peerDigests.get(peer)?.seen ?? {};
+        return { site: peer, count: replica.store.versionsLackedBy(seen) };
       });
       return { count, lackedBy: lacked.filter((one) => one.count > 0) };
     },
@@ -124,12 +124,12 @@ export function createTombstoneGc(site: Site, held: ReplicaState, stamps: Stamps
 }
 
 /** Remembers a purged tombstone, so that the trace can say what a later write replaced. */
-function trackPurged({ store, rule, forgotten }: ReplicaState, key: string): void {
+function trackPurged({ store, rule, purged }: ReplicaState, key: string): void {
   const version = store.version(rule, key);
-  forgotten.delete(key);
-  if (version !== null) forgotten.set(key, version);
-  const oldest = forgotten.keys().next();
-  if (forgotten.size > maxPurgedTracked && !oldest.done) forgotten.delete(oldest.value);
+  purged.delete(key);
+  if (version !== null) purged.set(key, version);
+  const oldest = purged.keys().next();
+  if (purged.size > maxPurgedTracked && !oldest.done) purged.delete(oldest.value);
 }
 
 /** Equal for sites that hold the same under every rule. */
@@ -159,7 +159,7 @@ export type Stamps = {
   /** The durable floor; null until one is needed. */
   readonly bound: () => number | null;
   /** Raises the floor above `wallMs`, if the clock has passed it. */
-  readonly passBy: (wallMs: number) => void;
+  readonly advancePast: (wallMs: number) => void;
   /** Adopts the floor of a peer that has purged below it. */
   readonly raise: (wallMs: number) => void;
   /** The floor's records for a compacted journal; `restore` reads them back. */
@@ -183,7 +183,7 @@ export function createStamps(site: Site): Stamps {
   return {
     wall: () => Math.max(site.now.wall, floor ?? site.now.wall),
     bound: () => onDisk,
-    passBy(wallMs) {
+    advancePast(wallMs) {
       if ((floor === null || floor <= wallMs) && site.now.wall > wallMs) raise(site.now.wall);
     },
     raise,

@@ -22,7 +22,7 @@ export function execute(state: Consensus, request: Request, { key }: WriteOperat
   const { site, log, executing } = state;
   const before = executing.get(key);
   const isLocked = before !== undefined && isOpen(site, before);
-  request.basis = isLocked ? before.opId : versionOf(log.shownKeys, key);
+  request.basis = isLocked ? before.opId : versionOf(log.appliedKeys, key);
   executing.set(key, request);
 }
 
@@ -50,6 +50,6 @@ export function conflictOf({ log }: Consensus, request: Request, { f, key }: Wri
 export function deliver({ site, log, waiting }: Consensus, request: Request, outcome: Outcome): void {
   const localOutcome = { ...outcome, servedBy: site.identity.site };
   const lsn = outcome.status === "ok" ? (outcome.position?.lsn ?? 0) : 0;
-  if (lsn <= log.shownLsn) finish(site, request, localOutcome);
+  if (lsn <= log.appliedLsn) finish(site, request, localOutcome);
   else waiting.push({ lsn, request, sinceMono: site.now.mono, outcome: () => localOutcome });
 }

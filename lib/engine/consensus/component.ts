@@ -25,8 +25,8 @@ export function refusesOutside(state: Consensus): boolean {
 /** Requests are not refused during a membership change, which takes at most two timeouts. */
 function isSettling(state: Consensus): boolean {
   const { site, upstream } = state;
-  const heardMono = upstream.heardMono ?? Number.NEGATIVE_INFINITY;
-  return !isExpelled(state) && site.now.mono - heardMono < 2 * timeoutMs(state);
+  const lastContactMono = upstream.lastContactMono ?? Number.NEGATIVE_INFINITY;
+  return !isExpelled(state) && site.now.mono - lastContactMono < 2 * timeoutMs(state);
 }
 
 /** True if the site has no leader and therefore refuses all clients, as ZooKeeper does. */

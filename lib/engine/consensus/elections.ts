@@ -145,7 +145,7 @@ function stepDown(state: Consensus, why: string): void {
   if (stage.kind !== "primary") return;
   armElection(state);
   const city = cityOf(state.site.identity.site);
-  for (const { request } of stage.readings) {
+  for (const { request } of stage.pendingReads) {
     fail(state.site, request, { error: "FENCED", why: `${city} is not primary any more. ${why}` });
   }
 }
@@ -199,7 +199,7 @@ function tallyVotes(state: Consensus): void {
   }
   const votes = `${stage.granted.size} of ${voters(state).length}`;
   const reason = `${cityOf(site.identity.site)} won the vote of epoch ${stage.epoch}: ${votes}.`;
-  becomeLeader(state, (reign) => enterStage(state, reign, reason));
+  becomeLeader(state, (tenure) => enterStage(state, tenure, reason));
   watchQuorum(state);
   atEnd(site, state.calls.serveUnanswered);
 }
@@ -208,7 +208,7 @@ function tallyVotes(state: Consensus): void {
 function hasPrimary(state: Consensus): boolean {
   const { stage, upstream, site } = state;
   if (stage.kind === "primary") return true;
-  return upstream.heardMono !== null && site.now.mono - upstream.heardMono < timeoutMs(state);
+  return upstream.lastContactMono !== null && site.now.mono - upstream.lastContactMono < timeoutMs(state);
 }
 
 function persistBallot(state: Consensus, ballot: Ballot): void {
@@ -234,7 +234,7 @@ function whyTrial(state: Consensus, epoch: number): string {
   return `${silence(state)} and asks who would vote for it in epoch ${epoch}.`;
 }
 
-function silence({ upstream: { heardMono }, site }: Consensus): string {
-  const since = heardMono === null ? "" : ` for ${seconds(site.now.mono - heardMono)}`;
+function silence({ upstream: { lastContactMono }, site }: Consensus): string {
+  const since = lastContactMono === null ? "" : ` for ${seconds(site.now.mono - lastContactMono)}`;
   return `${cityOf(site.identity.site)} has heard no primary${since}`;
 }

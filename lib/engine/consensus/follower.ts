@@ -25,10 +25,10 @@ export function follow(state: Consensus, from: SiteId): boolean {
       { ...leaderlessFollower, primary: from },
       `${cityOf(from)} leads epoch ${ballot.epoch}.`,
     );
-    state.upstream = { site: from, sinceMono: site.now.mono, heardMono: site.now.mono };
+    state.upstream = { site: from, sinceMono: site.now.mono, lastContactMono: site.now.mono };
     forwardAgain(state, from);
   }
-  state.upstream.heardMono = site.now.mono;
+  state.upstream.lastContactMono = site.now.mono;
   postponeElection(state);
   return true;
 }
@@ -46,8 +46,8 @@ export function onEntries(state: Consensus, from: SiteId, message: SiteMessageOf
     return;
   }
   const isNew = appendNew(state, from, entries);
-  stage.agreed = Math.max(stage.agreed, prev.lsn + entries.length);
-  state.committed = Math.max(state.committed, Math.min(committed, stage.agreed));
+  stage.matchedLsn = Math.max(stage.matchedLsn, prev.lsn + entries.length);
+  state.committed = Math.max(state.committed, Math.min(committed, stage.matchedLsn));
   applyCommitted(state);
   // New entries are acknowledged once durable; a new heartbeat round is acknowledged at once.
   if (!isNew || round > stage.round) answer(state, from, round);
@@ -85,7 +85,7 @@ export function onCopy(state: Consensus, from: SiteId, copy: FullSync): void {
     noteCopied(site, from, copy);
     state.calls.compact();
   }
-  stage.agreed = Math.max(stage.agreed, position.lsn);
+  stage.matchedLsn = Math.max(stage.matchedLsn, position.lsn);
   const end = endOf(log);
   whenDurable(site, () => {
     if (flushTo(log, end)) atEnd(site, state.calls.answerPrimary);
@@ -155,7 +155,7 @@ function discardedOf(
 function answer(state: Consensus, to: SiteId, round: number): void {
   const { log, stage } = state;
   if (stage.kind !== "replica") return;
-  const lsn = Math.min(stage.agreed, log.flushed.lsn);
+  const lsn = Math.min(stage.matchedLsn, log.flushed.lsn);
   const epoch = positionAt(log, lsn)?.epoch ?? 0;
   reply(state, to, { round, agrees: true, position: { epoch, lsn } });
 }

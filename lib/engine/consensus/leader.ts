@@ -34,10 +34,10 @@ export function becomeLeader(state: Consensus, enter: (leader: PrimaryStage) => 
     round: 0,
     sentMono: new Map(),
     quorum: { round: 0, sentMono: now },
-    readings: [],
+    pendingReads: [],
   };
   enter(leader);
-  state.upstream = { site: null, sinceMono: now, heardMono: now };
+  state.upstream = { site: null, sinceMono: now, lastContactMono: now };
   append(state, { ...begin, write: null });
   atEnd(site, state.calls.startRound);
 }
@@ -51,7 +51,11 @@ export function propose(state: Consensus, leader: PrimaryStage, request: Request
     answerAt(state, logged.lsn, request, () => okOf(state, request, logged));
     return;
   }
-  if (request.asked !== null && isRetriedAcrossEpochs(request) && log.base.epoch >= request.asked.first) {
+  if (
+    request.forwardedEpochs !== null &&
+    isRetriedAcrossEpochs(request) &&
+    log.base.epoch >= request.forwardedEpochs.first
+  ) {
     leaveUnknown(site, request, compactedRefusal);
     return;
   }
@@ -97,15 +101,15 @@ export function commit(state: Consensus, leader: PrimaryStage): void {
 export function applyCommitted(state: Consensus): void {
   const { site, log } = state;
   const lsn = Math.min(state.committed, endOf(log).lsn);
-  if (lsn <= log.shownLsn && state.waiting.length === 0) return;
+  if (lsn <= log.appliedLsn && state.waiting.length === 0) return;
   applyThrough(log, lsn, (entry) => {
     const { write } = entry;
     if (write === null || state.proposed.has(entry)) return;
-    record(site, entryEvent("apply", log.shownKeys, entry, write));
+    record(site, entryEvent("apply", log.appliedKeys, entry, write));
   });
-  const due = state.waiting.filter(({ lsn }) => lsn <= log.shownLsn);
+  const due = state.waiting.filter(({ lsn }) => lsn <= log.appliedLsn);
   if (due.length === 0) return;
-  state.waiting = state.waiting.filter(({ lsn }) => lsn > log.shownLsn);
+  state.waiting = state.waiting.filter(({ lsn }) => lsn > log.appliedLsn);
   for (const { request, outcome } of due) confirm(state, request, outcome());
 }
 
@@ -114,13 +118,13 @@ export function tickWaiting(state: Consensus): void {
   const { site } = state;
   const why = "No majority of the sites had it in time.";
   for (const { request, sinceMono } of state.waiting) {
-    const isOver = request.asker.kind === "site" && site.now.mono - sinceMono > 2 * timeoutMs(state);
+    const isOver = request.requester.kind === "site" && site.now.mono - sinceMono > 2 * timeoutMs(state);
     if (isOver) leaveUnknown(site, request, { error: "TIMEOUT", why });
   }
   if (state.waiting.length > 0) state.waiting = state.waiting.filter(({ request }) => isOpen(site, request));
   const { stage } = state;
-  if (stage.kind === "primary" && stage.readings.length > 0)
-    stage.readings = stage.readings.filter(({ request }) => isOpen(site, request));
+  if (stage.kind === "primary" && stage.pendingReads.length > 0)
+    stage.pendingReads = stage.pendingReads.filter(({ request }) => isOpen(site, request));
 }
 
 /** The time from which the others may elect another leader. */
@@ -142,7 +146,7 @@ function append(state: Consensus, entry: ConsensusEntry): void {
 
 function answerAt(state: Consensus, lsn: number, request: Request, outcome: () => Outcome): void {
   const { log, site } = state;
-  if (lsn <= log.shownLsn) confirm(state, request, outcome());
+  if (lsn <= log.appliedLsn) confirm(state, request, outcome());
   else state.waiting.push({ lsn, request, sinceMono: site.now.mono, outcome });
 }
 

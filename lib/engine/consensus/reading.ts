@@ -11,14 +11,14 @@ import type { Consensus, PendingRead, PrimaryStage } from "./state";
  */
 export function mayReadHere({ site, log }: Consensus, { token: { position } }: Request): boolean {
   const readFrom = site.view?.cluster.readFrom;
-  return readFrom === "local" || (readFrom === "token" && (position?.lsn ?? 0) <= log.shownLsn);
+  return readFrom === "local" || (readFrom === "token" && (position?.lsn ?? 0) <= log.appliedLsn);
 }
 
 /** Serves a read from the locally applied state. */
 export function readHere({ site, log }: Consensus, request: Request): void {
   const { key } = request.op;
-  const position = positionAt(log, log.shownLsn) ?? log.base;
-  succeed(site, request, readKey(log.shownKeys, key), versionOf(log.shownKeys, key), position);
+  const position = positionAt(log, log.appliedLsn) ?? log.base;
+  succeed(site, request, readKey(log.appliedKeys, key), versionOf(log.appliedKeys, key), position);
 }
 
 /** Serves a leader read that reflects everything committed when it arrived. */
@@ -41,7 +41,7 @@ export function awaitReadIndex(
 ): void {
   const { site } = state;
   const isLeased = site.view?.cluster.raft.reads === "lease";
-  leader.readings.push({
+  leader.pendingReads.push({
     round: isLeased ? 0 : leader.round + 1,
     lsn: Math.max(lsn, leader.beginLsn),
     request,
@@ -53,14 +53,14 @@ export function awaitReadIndex(
 
 /** Serves the pending reads that are ready. */
 export function servePendingReads({ log }: Consensus, leader: PrimaryStage): void {
-  const { quorum, readings } = leader;
+  const { quorum, pendingReads } = leader;
   const due: PendingRead[] = [];
   const early: PendingRead[] = [];
-  for (const reading of readings) {
-    const isDue = reading.round <= quorum.round && reading.lsn <= log.shownLsn;
+  for (const reading of pendingReads) {
+    const isDue = reading.round <= quorum.round && reading.lsn <= log.appliedLsn;
     (isDue ? due : early).push(reading);
   }
   if (due.length === 0) return;
-  leader.readings = early;
+  leader.pendingReads = early;
   for (const reading of due) reading.answer();
 }

@@ -56,7 +56,7 @@ export function tickShipping(state: Consensus, leader: PrimaryStage): void {
   const lastMono = leader.sentMono.get(leader.round) ?? leader.quorum.sentMono;
   const quietMs = site.now.mono - lastMono;
   const isDue = quietMs >= (site.view?.cluster.detector.heartbeatMs ?? 0);
-  const isWaitedFor = leader.readings.some(({ round }) => round > leader.quorum.round);
+  const isWaitedFor = leader.pendingReads.some(({ round }) => round > leader.quorum.round);
   if (isDue || (isWaitedFor && quietMs >= firstWaitMs)) startRound(state);
   for (const [peer, progress] of leader.progress) {
     const isOpen = !progress.matched || progress.next - 1 > progress.acked;
@@ -157,5 +157,5 @@ function sendSnapshot(state: Consensus, peer: SiteId, progress: Progress): void 
     send(site, peer, { type: "copy", epoch: ballot.epoch, generation, copy: shownCopy(site, log) }, "stream");
   }
   progress.matched = false;
-  progress.next = log.shownLsn + 1;
+  progress.next = log.appliedLsn + 1;
 }

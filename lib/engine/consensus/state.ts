@@ -23,7 +23,7 @@ export function lastNotAfter(log: ConsensusLog, { epoch, lsn }: Position): Posit
 
 /** A snapshot of the applied state. */
 export function shownCopy(site: Site, log: ConsensusLog): ConsensusFullSync {
-  return copyAt(site, appliedPositionOf(log), log.shownKeys);
+  return copyAt(site, appliedPositionOf(log), log.appliedKeys);
 }
 
 /** A snapshot of the compacted prefix. */
@@ -79,7 +79,7 @@ export type Stage =
       readonly kind: "replica";
       readonly primary: SiteId | null;
       /** Last LSN known to match the leader's log. */
-      agreed: number;
+      matchedLsn: number;
       /** Highest known LSN of the leader's log. */
       end: number | null;
       /** The latest round answered. */
@@ -96,7 +96,7 @@ export type Stage =
       readonly sentMono: Map<number, number>;
       /** The latest round that a majority has answered, and when it was sent. */
       quorum: { readonly round: number; readonly sentMono: number };
-      readings: PendingRead[];
+      pendingReads: PendingRead[];
     };
 export type PrimaryStage = Extract<Stage, { kind: "primary" }>;
 
@@ -126,7 +126,7 @@ export type Consensus = Forwarder & {
   /** The randomised timeout in [T, 2T), redrawn for each election. */
   electionWaitMs: number;
   /** Last contact with each peer, for status messages. */
-  readonly heardFrom: Map<SiteId, number>;
+  readonly lastContact: Map<SiteId, number>;
   waiting: Waiting[];
   /** `certify`: the last write of each key that this site has executed. */
   readonly executing: Map<string, Request>;
@@ -151,7 +151,7 @@ type Calls = {
 export const leaderlessFollower: Extract<Stage, { kind: "replica" }> = {
   kind: "replica",
   primary: null,
-  agreed: 0,
+  matchedLsn: 0,
   end: null,
   round: 0,
 };
@@ -165,10 +165,10 @@ export function createState(site: Site, calls: (state: () => Consensus) => Calls
     ballotDurable: true,
     stage: { ...leaderlessFollower },
     committed: 0,
-    upstream: { site: null, sinceMono: 0, heardMono: null },
+    upstream: { site: null, sinceMono: 0, lastContactMono: null },
     electionMono: 0,
     electionWaitMs: 0,
-    heardFrom: new Map(),
+    lastContact: new Map(),
     waiting: [],
     executing: new Map(),
     forwarded: new Map(),

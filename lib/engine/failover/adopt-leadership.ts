@@ -61,7 +61,7 @@ export function resumeAsPrimary(shell: Shell): void {
 /** True if an earlier incarnation may have led this epoch and lost its disk. Resuming would reuse log positions. */
 export function hasLostEpochLog({ leadership: { epoch }, epochAtStart, history, identity }: Site): boolean {
   return (
-    epoch <= epochAtStart && !history.some((reign) => reign.epoch === epoch && reign.by === identity.site)
+    epoch <= epochAtStart && !history.some((tenure) => tenure.epoch === epoch && tenure.by === identity.site)
   );
 }
 

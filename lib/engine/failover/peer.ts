@@ -17,9 +17,9 @@ export function priorityOf(members: readonly SiteId[], site: SiteId): number {
 /** Volatile VRRP state. The primary and epoch live in `site`, which is journalled. */
 type Peer = {
   readonly shell: Shell;
-  readonly doubt: PauseGuard;
+  readonly pauseGuard: PauseGuard;
   /** When a primary of a high enough priority was last heard. */
-  heardMono: number;
+  lastContactMono: number;
   /** When it last advertised itself. */
   advertMono: number;
   /** The highest epoch that anybody has claimed to this site. */
@@ -30,10 +30,10 @@ type Peer = {
  * VRRP failover (keepalived): a site that receives no advertisement in time promotes itself, with no quorum and no
  * log comparison.
  */
-export function createPeer(shell: Shell, doubt: PauseGuard): DeciderPart {
+export function createPeer(shell: Shell, pauseGuard: PauseGuard): DeciderPart {
   const { site } = shell;
-  const heardMono = site.now.mono;
-  const peer: Peer = { shell, doubt, heardMono, advertMono: Number.NEGATIVE_INFINITY, claimed: 0 };
+  const lastContactMono = site.now.mono;
+  const peer: Peer = { shell, pauseGuard, lastContactMono, advertMono: Number.NEGATIVE_INFINITY, claimed: 0 };
   return {
     onView(before) {
       bootstrapPrimary(shell, before);
@@ -48,24 +48,24 @@ export function createPeer(shell: Shell, doubt: PauseGuard): DeciderPart {
       leads(site)
         ? heartbeatMs(site) - (site.now.mono - peer.advertMono)
         : masterDownMs(site) - silentMs(peer),
-    show: () => ({ vote: null, tilted: doubt.isTilted(), opinions: opinionsOf(peer), doing: null }),
+    show: () => ({ vote: null, tilted: pauseGuard.isTilted(), opinions: opinionsOf(peer), doing: null }),
   };
 }
 
 function tick(peer: Peer): void {
-  const { shell, doubt } = peer;
+  const { shell, pauseGuard } = peer;
   const { site } = shell;
   const { mono } = site.now;
   if (!isReady(shell)) {
-    peer.heardMono = mono;
+    peer.lastContactMono = mono;
     return;
   }
   peer.claimed = Math.max(peer.claimed, site.beats.challengedBy ?? 0);
   renew(peer);
   if (leads(site)) {
-    peer.heardMono = mono;
+    peer.lastContactMono = mono;
     if (mono - peer.advertMono >= heartbeatMs(site)) advertise(peer);
-  } else if (!doubt.isTilted() && silentMs(peer) >= masterDownMs(site)) takeOver(peer);
+  } else if (!pauseGuard.isTilted() && silentMs(peer) >= masterDownMs(site)) takeOver(peer);
 }
 
 function onAdvert(peer: Peer, from: SiteId, epoch: number, priority: number): void {
@@ -86,7 +86,7 @@ function onAdvert(peer: Peer, from: SiteId, epoch: number, priority: number): vo
   const claim = { epoch, primary: from, reason: `${cityOf(from)} advertises itself as primary.` };
   if (epoch < site.leadership.epoch) sendAdvert(site, from, 0);
   else if (outranks(claim, site.leadership, members)) adoptLeadership(peer.shell, claim);
-  if (isHigher || site.view?.cluster.failback !== "preempt") peer.heardMono = site.now.mono;
+  if (isHigher || site.view?.cluster.failback !== "preempt") peer.lastContactMono = site.now.mono;
 }
 
 function takeOver(peer: Peer): void {
@@ -109,7 +109,7 @@ function stepDown(peer: Peer, from: SiteId): void {
   const { site } = peer.shell;
   const reason = `${cityOf(from)} advertises a higher priority than ${cityOf(site.identity.site)}, which steps back.`;
   adoptLeadership(peer.shell, { epoch: site.leadership.epoch, primary: null, reason });
-  peer.heardMono = site.now.mono;
+  peer.lastContactMono = site.now.mono;
 }
 
 /** Moves to a higher epoch without gratuitous ARP, so a peer that took the address meanwhile keeps the clients. */
@@ -128,7 +128,7 @@ function renew(peer: Peer): void {
 function lead(peer: Peer, reason: string): void {
   const { site } = peer.shell;
   const epoch = Math.max(site.epochSeen, site.leadership.epoch, peer.claimed) + 1;
-  peer.heardMono = site.now.mono;
+  peer.lastContactMono = site.now.mono;
   adoptLeadership(peer.shell, { epoch, primary: site.identity.site, reason });
   advertise(peer);
 }
@@ -159,8 +159,8 @@ function masterDownMs(site: Site): number {
   return timeoutMs + (heartbeatMs(site) * (256 - ownPriority(site))) / 256;
 }
 
-function silentMs({ shell, doubt, heardMono }: Peer): number {
-  return shell.site.now.mono - Math.max(heardMono, doubt.countsFromMono());
+function silentMs({ shell, pauseGuard, lastContactMono }: Peer): number {
+  return shell.site.now.mono - Math.max(lastContactMono, pauseGuard.countsFromMono());
 }
 
 function opinionsOf(peer: Peer): readonly SiteOpinion[] {

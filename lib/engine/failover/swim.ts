@@ -13,8 +13,8 @@ import { mergeRow, type Row, suspicionMs } from "./swim/table";
  * every message; a suspect must refute it with a higher incarnation in time or is declared dead. A site whose probes
  * fail slows down.
  */
-export function createSwim({ site }: Shell, doubt: PauseGuard): DeciderPart {
-  const swim = createState(site, doubt);
+export function createSwim({ site }: Shell, pauseGuard: PauseGuard): DeciderPart {
+  const swim = createState(site, pauseGuard);
   const { rows } = swim;
   return {
     onView() {
@@ -28,7 +28,7 @@ export function createSwim({ site }: Shell, doubt: PauseGuard): DeciderPart {
     },
     onTick() {
       tickRelays(swim);
-      if (doubt.isTilted()) swim.current = null;
+      if (pauseGuard.isTilted()) swim.current = null;
       else {
         tickProbe(swim);
         expireSuspicions(swim);
@@ -47,17 +47,17 @@ const opinions: Readonly<Record<Row["state"], SiteOpinion["state"]>> = {
 };
 
 function show(swim: Swim): MonitorView {
-  const { site, doubt, health } = swim;
-  const asksSlower = `Its own probes are failing (local health ${health} of ${worstHealth}), so it probes less often.`;
+  const { site, pauseGuard, health } = swim;
+  const slowdown = `Its own probes are failing (local health ${health} of ${worstHealth}), so it probes less often.`;
   return {
     vote: null,
-    tilted: doubt.isTilted(),
+    tilted: pauseGuard.isTilted(),
     opinions: peersOf(site).map((name) => {
       const { state, sinceMono } = rowOf(swim, name);
       const silentMs = state === "alive" ? null : site.now.mono - sinceMono;
       return { site: name, state: opinions[state], silentMs };
     }),
-    doing: health === 0 ? null : asksSlower,
+    doing: health === 0 ? null : slowdown,
   };
 }
 
@@ -90,11 +90,11 @@ function refute(swim: Swim, row: MemberRow): void {
 
 /** Declares suspects dead once their timeout expires. */
 function expireSuspicions(swim: Swim): void {
-  const { site, rows, doubt } = swim;
+  const { site, rows, pauseGuard } = swim;
   for (const [name, row] of rows) {
     if (row.state !== "suspect") continue;
     const limitMs = suspicionMs(paceOf(swim), site.view?.members.length ?? 0, row.by.length);
-    const ageMs = site.now.mono - Math.max(row.sinceMono, doubt.countsFromMono());
+    const ageMs = site.now.mono - Math.max(row.sinceMono, pauseGuard.countsFromMono());
     if (ageMs < limitMs) continue;
     const evidence = `Suspected by ${listOf(row.by.map(cityOf))} and not refuted for ${seconds(ageMs)}.`;
     setRow(swim, name, { ...row, state: "dead" }, evidence);
@@ -109,7 +109,7 @@ function tickProbe(swim: Swim): void {
   const { site, current, health } = swim;
   const slowMs = paceOf(swim).heartbeatMs * (1 + health);
   const ageMs = current === null ? Number.POSITIVE_INFINITY : site.now.mono - current.sentMono;
-  if (current !== null && !current.answered && current.asked === null && ageMs >= slowMs / 2) {
+  if (current !== null && !current.answered && current.helperCount === null && ageMs >= slowMs / 2) {
     askHelpers(swim, current);
   }
   if (ageMs < slowMs) return;
@@ -134,9 +134,9 @@ function probeNext(swim: Swim): void {
   if (swim.queue.length === 0) swim.queue = shuffled(site, peersOf(site));
   const target = swim.queue.shift();
   if (target === undefined || !peersOf(site).includes(target)) return;
-  swim.numbers += 1;
-  const number = swim.numbers;
-  swim.current = { number, target, sentMono: site.now.mono, asked: null, nacks: 0, answered: false };
+  swim.lastProbeNumber += 1;
+  const number = swim.lastProbeNumber;
+  swim.current = { number, target, sentMono: site.now.mono, helperCount: null, nacks: 0, answered: false };
   sendWithTable(swim, target, { type: "probe", probe: number, target });
 }
 
@@ -144,21 +144,21 @@ function askHelpers(swim: Swim, probe: Probe): void {
   const { site } = swim;
   const able = peersOf(site).filter((name) => name !== probe.target && rowOf(swim, name).state === "alive");
   const asked = shuffled(site, able).slice(0, helpers);
-  probe.asked = asked.length;
+  probe.helperCount = asked.length;
   for (const helper of asked) {
     sendWithTable(swim, helper, { type: "probe", probe: probe.number, target: probe.target });
   }
 }
 
-function fail(swim: Swim, { target, asked, nacks, sentMono }: Probe): void {
+function fail(swim: Swim, { target, helperCount, nacks, sentMono }: Probe): void {
   const { site } = swim;
   const { mono } = site.now;
   const me = site.identity.site;
-  adjustHealth(swim, asked === null || asked === 0 ? 1 : asked - nacks);
+  adjustHealth(swim, helperCount === null || helperCount === 0 ? 1 : helperCount - nacks);
   const row = rowOf(swim, target);
   if (row.state === "dead") return;
   const silent = seconds(mono - sentMono);
-  const evidence = `It answered neither ${cityOf(me)} nor the ${asked ?? 0} asked to try for it within ${silent}.`;
+  const evidence = `It answered neither ${cityOf(me)} nor the ${helperCount ?? 0} asked to try for it within ${silent}.`;
   const accused: MemberRow = { site: target, incarnation: row.incarnation, state: "suspect", by: [me] };
   setRow(swim, target, mergeRow(row, accused, mono), evidence);
 }
@@ -176,10 +176,10 @@ function onProbe(swim: Swim, from: SiteId, { probe, target }: SiteMessageOf<"pro
     return;
   }
   if (!peersOf(site).includes(target)) return;
-  swim.numbers += 1;
+  swim.lastProbeNumber += 1;
   const dueMono = site.now.mono + paceOf(swim).heartbeatMs / 4;
-  relays.set(swim.numbers, { asker: from, probe, target, dueMono });
-  sendWithTable(swim, target, { type: "probe", probe: swim.numbers, target });
+  relays.set(swim.lastProbeNumber, { requester: from, probe, target, dueMono });
+  sendWithTable(swim, target, { type: "probe", probe: swim.lastProbeNumber, target });
 }
 
 /** Forwards an indirect probe's ack. Returns false if no relay matches. */
@@ -187,17 +187,17 @@ function relayAnswer(swim: Swim, { probe, target, reached }: SiteMessageOf<"prob
   const relay = swim.relays.get(probe);
   if (relay?.target !== target || !reached) return false;
   swim.relays.delete(probe);
-  sendWithTable(swim, relay.asker, { type: "probe-answer", probe: relay.probe, target, reached: true });
+  sendWithTable(swim, relay.requester, { type: "probe-answer", probe: relay.probe, target, reached: true });
   return true;
 }
 
 /** Sends a nack for expired relays, which shows the requester that the helper is reachable. */
 function tickRelays(swim: Swim): void {
   const { site, relays } = swim;
-  for (const [number, { asker, probe, target, dueMono }] of relays) {
+  for (const [number, { requester, probe, target, dueMono }] of relays) {
     if (site.now.mono < dueMono) continue;
     relays.delete(number);
-    sendWithTable(swim, asker, { type: "probe-answer", probe, target, reached: false });
+    sendWithTable(swim, requester, { type: "probe-answer", probe, target, reached: false });
   }
 }
 
@@ -209,13 +209,13 @@ type Probe = {
   readonly target: SiteId;
   readonly sentMono: number;
   /** Number of helpers asked; null until the direct probe times out. */
-  asked: number | null;
+  helperCount: number | null;
   nacks: number;
   answered: boolean;
 };
 /** A probe that this site carries out for another. */
 type RelayedProbe = {
-  readonly asker: SiteId;
+  readonly requester: SiteId;
   readonly probe: number;
   readonly target: SiteId;
   readonly dueMono: number;
@@ -223,28 +223,28 @@ type RelayedProbe = {
 
 type Swim = {
   readonly site: Site;
-  readonly doubt: PauseGuard;
+  readonly pauseGuard: PauseGuard;
   readonly rows: Map<SiteId, Row>;
   readonly relays: Map<number, RelayedProbe>;
   incarnation: number;
   /** Lifeguard's local health multiplier: higher means slower probing. */
   health: number;
   /** Last probe sequence number, including relayed probes. */
-  numbers: number;
+  lastProbeNumber: number;
   current: Probe | null;
   /** Who is probed next, in this order. */
   queue: SiteId[];
 };
 
-function createState(site: Site, doubt: PauseGuard): Swim {
+function createState(site: Site, pauseGuard: PauseGuard): Swim {
   return {
     site,
-    doubt,
+    pauseGuard,
     rows: new Map(),
     relays: new Map(),
     incarnation: 0,
     health: 0,
-    numbers: 0,
+    lastProbeNumber: 0,
     current: null,
     queue: [],
   };

@@ -46,9 +46,9 @@ import { type PingReport, pingReportOf, type Watched } from "./votes/watch";
  * Sentinel-style failover. The first sites each run a monitor; all sites answer pings and adopt the configuration
  * with the highest epoch. A replaced primary is only demoted some seconds after it becomes reachable again.
  */
-export function createVotes(shell: Shell, doubt: PauseGuard): DeciderPart {
+export function createVotes(shell: Shell, pauseGuard: PauseGuard): DeciderPart {
   const { site } = shell;
-  const monitor = createMonitor(shell, doubt);
+  const monitor = createMonitor(shell, pauseGuard);
   const onMonitorPing = createMajorityLease(shell);
   return {
     show: () => (isMonitor(shell) ? show(monitor) : null),
@@ -69,7 +69,7 @@ export function createVotes(shell: Shell, doubt: PauseGuard): DeciderPart {
       if (monitorsOf(shell).includes(from)) onMonitor(monitor, from, message);
     },
     onTick() {
-      if (isMonitor(shell) && site.view?.phase === "serving" && !doubt.isTilted()) tick(monitor);
+      if (isMonitor(shell) && site.view?.phase === "serving" && !pauseGuard.isTilted()) tick(monitor);
     },
   };
 }
@@ -83,17 +83,17 @@ function onMonitor(monitor: Monitor, from: SiteId, message: SiteMessage): void {
   else if (message.type === "down-answer" && isMonitor(shell)) onDownAnswer(monitor, from, message);
 }
 
-function onPong(monitor: Monitor, from: SiteId, account: PingReport): void {
-  monitor.watch.onPong(from, account);
-  monitor.maxEpochReceived = Math.max(monitor.maxEpochReceived, account.epoch);
-  adopt(monitor, from, account);
-  demoteStrayPrimary(monitor, monitor.watch.of(from), account);
+function onPong(monitor: Monitor, from: SiteId, report: PingReport): void {
+  monitor.watch.onPong(from, report);
+  monitor.maxEpochReceived = Math.max(monitor.maxEpochReceived, report.epoch);
+  adopt(monitor, from, report);
+  demoteStrayPrimary(monitor, monitor.watch.of(from), report);
 }
 
 function tick(monitor: Monitor): void {
   const { shell, watch } = monitor;
   const { site } = shell;
-  watch.judge();
+  watch.checkTimeouts();
   if (site.now.mono - monitor.roundMono >= heartbeatMs(monitor)) round(monitor);
   const primary = watchedPrimary(monitor);
   if (primary === null || site.view === null) return;
@@ -125,20 +125,20 @@ function round(monitor: Monitor): void {
  */
 function isRenewable(monitor: Monitor, primary: SiteId): boolean {
   const { view, configuration, identity } = monitor.shell.site;
-  const account = primaryReportOf(monitor, primary);
-  if (configuration === null || account?.epoch !== configuration.epoch || isDown(monitor, primary))
+  const report = primaryReportOf(monitor, primary);
+  if (configuration === null || report?.epoch !== configuration.epoch || isDown(monitor, primary))
     return false;
-  if (account.leads) return needsNewEpoch(view, configuration);
-  const isNamed = account.primary === primary && primary !== identity.site;
-  return isNamed && account.ready && resumesAfterRestart(view);
+  if (report.leads) return needsNewEpoch(view, configuration);
+  const isNamed = report.primary === primary && primary !== identity.site;
+  return isNamed && report.ready && resumesAfterRestart(view);
 }
 
 function show(monitor: Monitor): MonitorView {
-  const { shell, doubt, watch } = monitor;
+  const { shell, pauseGuard, watch } = monitor;
   const opinions = watch.all().map((one) => {
     return { site: one.site, state: opinionOf(monitor, one), silentMs: watch.silentMs(one) };
   });
-  return { vote: shell.site.vote, tilted: doubt.isTilted(), opinions, doing: describeAttempt(monitor) };
+  return { vote: shell.site.vote, tilted: pauseGuard.isTilted(), opinions, doing: describeAttempt(monitor) };
 }
 
 function opinionOf(monitor: Monitor, { site, down }: Watched): SiteOpinion["state"] {
@@ -153,17 +153,17 @@ function opinionOf(monitor: Monitor, { site, down }: Watched): SiteOpinion["stat
 const strayBeats = 4 * 2;
 
 /** Demotes a replaced primary once it has been reachable for `strayBeats` heartbeats. */
-function demoteStrayPrimary(monitor: Monitor, watched: Watched, account: PingReport): void {
-  const { shell, doubt } = monitor;
+function demoteStrayPrimary(monitor: Monitor, watched: Watched, report: PingReport): void {
+  const { shell, pauseGuard } = monitor;
   const { site } = shell;
   const { configuration } = site;
-  const isStray = account.leads && configuration !== null && watched.site !== configuration.primary;
+  const isStray = report.leads && configuration !== null && watched.site !== configuration.primary;
   watched.strayMono = isStray ? (watched.strayMono ?? site.now.mono) : null;
   if (watched.strayMono === null || configuration?.primary == null) return;
   const sinceMs = site.now.mono - watched.strayMono;
-  if (sinceMs < strayBeats * heartbeatMs(monitor) || doubt.isTilted()) return;
+  if (sinceMs < strayBeats * heartbeatMs(monitor) || pauseGuard.isTilted()) return;
   const { epoch, primary } = configuration;
-  const reason = `${cityOf(primary)} is primary in epoch ${epoch}; ${cityOf(watched.site)} went on as primary of epoch ${account.epoch} for ${seconds(sinceMs)} after it was reached again.`;
+  const reason = `${cityOf(primary)} is primary in epoch ${epoch}; ${cityOf(watched.site)} went on as primary of epoch ${report.epoch} for ${seconds(sinceMs)} after it was reached again.`;
   if (watched.site === site.identity.site) applyToSite(shell, { epoch, primary, reason }, true);
   else {
     const order = { type: "configuration", epoch, primary, reason, converts: true } as const;
@@ -177,18 +177,18 @@ function onDownQuery(
   from: SiteId,
   { about, epoch, candidate }: SiteMessageOf<"down-query">,
 ): void {
-  const { shell, doubt } = monitor;
+  const { shell, pauseGuard } = monitor;
   const { site } = shell;
   const me = site.identity.site;
   monitor.maxEpochReceived = Math.max(monitor.maxEpochReceived, epoch);
-  const mayVote = candidate && !doubt.isTilted() && !mayHaveLostVote(monitor);
+  const mayVote = candidate && !pauseGuard.isTilted() && !mayHaveLostVote(monitor);
   if (mayVote && epoch > Math.max(site.vote?.epoch ?? 0, site.configuration?.epoch ?? 0)) {
     site.vote = { epoch, leader: from };
     yieldTo(monitor, epoch);
     persistMeta(site);
     note(site, `The monitor of ${cityOf(me)} votes for that of ${cityOf(from)} in epoch ${epoch}.`);
   }
-  const down = doubt.isTilted() ? null : isDown(monitor, about) && about === watchedPrimary(monitor);
+  const down = pauseGuard.isTilted() ? null : isDown(monitor, about) && about === watchedPrimary(monitor);
   const { vote } = site;
   whenDurable(site, () => send(site, from, { type: "down-answer", about, down, vote }, "replication"));
 }

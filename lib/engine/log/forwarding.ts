@@ -25,7 +25,7 @@ export type Forwarder = {
   readonly upstream: {
     readonly site: SiteId | null;
     readonly sinceMono: number;
-    heardMono: number | null;
+    lastContactMono: number | null;
   };
 };
 
@@ -35,7 +35,7 @@ export type Forwarder = {
  */
 export function forwardOrRefuse(writer: Forwarder, request: Request, instead: Refusal | null): void {
   const { site } = writer;
-  const { asker, op } = request;
+  const { requester, op } = request;
   const { primary, reason } = site.leadership;
   if (primary === null) {
     const why = `No site is primary at the moment. ${reason}`;
@@ -43,7 +43,7 @@ export function forwardOrRefuse(writer: Forwarder, request: Request, instead: Re
     return;
   }
   const writeAt = site.view?.cluster.writeAt ?? "forward";
-  if ((op.f !== "get" && writeAt !== "forward") || (asker.kind === "site" && asker.hops >= 2)) {
+  if ((op.f !== "get" && writeAt !== "forward") || (requester.kind === "site" && requester.hops >= 2)) {
     const why = `${cityOf(site.identity.site)} is a replica: send writes to the primary ${cityOf(primary)}.`;
     refuse(site, request, { error: "NOT_PRIMARY", why }, writeAt === "redirect" ? primary : null);
     return;
@@ -90,9 +90,9 @@ export function onForwardReply(
 export function resendForwarded(writer: Forwarder): void {
   const { site, forwarded } = writer;
   const { mono } = site.now;
-  const patienceMs = 2 * (site.view?.cluster.detector.timeoutMs ?? 0);
+  const maxWaitMs = 2 * (site.view?.cluster.detector.timeoutMs ?? 0);
   for (const [number, pending] of forwarded) {
-    if (pending.request.asker.kind === "site" && mono - pending.firstMono > patienceMs) {
+    if (pending.request.requester.kind === "site" && mono - pending.firstMono > maxWaitMs) {
       leaveUnknown(site, pending.request, { error: "TIMEOUT", why: "The primary did not answer in time." });
     }
     if (!isOpen(site, pending.request)) forwarded.delete(number);
@@ -123,7 +123,7 @@ export function takeUnanswered({ site, forwarded }: Forwarder): readonly Forward
   const { epoch } = site.leadership;
   const taken = [...forwarded].filter(
     ([, pending]) =>
-      pending.epoch < epoch && pending.request.asker.kind === "client" && isOpen(site, pending.request),
+      pending.epoch < epoch && pending.request.requester.kind === "client" && isOpen(site, pending.request),
   );
   for (const [number] of taken) forwarded.delete(number);
   return taken.map(([, pending]) => pending);
@@ -132,7 +132,7 @@ export function takeUnanswered({ site, forwarded }: Forwarder): readonly Forward
 /** Records that the request went to this epoch's primary. */
 export function recordAttempt({ site }: Forwarder, request: Request): void {
   const { epoch } = site.leadership;
-  request.asked = { first: request.asked?.first ?? epoch, last: epoch };
+  request.forwardedEpochs = { first: request.forwardedEpochs?.first ?? epoch, last: epoch };
 }
 
 function startAttempt(writer: Forwarder, request: Request, to: SiteId, firstMono: number): void {
@@ -147,10 +147,10 @@ function startAttempt(writer: Forwarder, request: Request, to: SiteId, firstMono
 
 function transmit({ site }: Forwarder, number: number, pending: Forwarded): void {
   const { request, to, epoch } = pending;
-  const { opId, session, op, asker, asked, token, basis } = request;
+  const { opId, session, op, requester, forwardedEpochs, token, basis } = request;
   pending.lastMono = site.now.mono;
-  const hops = asker.kind === "client" ? 1 : asker.hops + 1;
-  const since = asked?.first ?? epoch;
+  const hops = requester.kind === "client" ? 1 : requester.hops + 1;
+  const since = forwardedEpochs?.first ?? epoch;
   const { position } = token;
   const message = {
     type: "forward",
@@ -169,7 +169,7 @@ function transmit({ site }: Forwarder, number: number, pending: Forwarded): void
 /** True if the primary is the direct upstream and has been silent for a full timeout. */
 function isSilent({ site, upstream }: Forwarder, primary: SiteId): boolean {
   if (upstream.site !== primary) return false;
-  const quietMs = site.now.mono - (upstream.heardMono ?? upstream.sinceMono);
+  const quietMs = site.now.mono - (upstream.lastContactMono ?? upstream.sinceMono);
   return quietMs >= (site.view?.cluster.detector.timeoutMs ?? 0);
 }
 

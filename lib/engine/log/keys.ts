@@ -115,11 +115,11 @@ function digestOfKeys(keys: Keys): string {
 type ShownLog = { readonly keys: () => Readonly<Record<string, KeyState>>; readonly digest: () => string };
 
 /** Memoises the visible keys and their digest separately: the digest costs far more and is rarely needed. */
-export function memoizeVisibleKeys(log: { readonly shownKeys: Keys; readonly changes: number }): ShownLog {
+export function memoizeVisibleKeys(log: { readonly appliedKeys: Keys; readonly changes: number }): ShownLog {
   function derived<T>(derive: (keys: Keys) => T): () => T {
     let known: { readonly at: number; readonly value: T } | null = null;
     return () => {
-      if (known?.at !== log.changes) known = { at: log.changes, value: derive(log.shownKeys) };
+      if (known?.at !== log.changes) known = { at: log.changes, value: derive(log.appliedKeys) };
       return known.value;
     };
   }

@@ -21,20 +21,20 @@ type Write = Pick<LogEntry, "op" | "opId" | "shadow">;
 
 /**
  * An ordered log and three states of its keys: `baseKeys` before the first retained entry, `tip` after the last, and
- * `shownKeys` after the last one visible to readers. A rewind truncates and replays from the base.
+ * `appliedKeys` after the last one visible to readers. A rewind truncates and replays from the base.
  */
 export type Log<Entry extends Position> = {
   base: Position;
   baseKeys: Keys;
   entries: Entry[];
   tip: Keys;
-  shownKeys: Keys;
-  shownLsn: number;
+  appliedKeys: Keys;
+  appliedLsn: number;
   /** The end of what is on disk. */
   flushed: Position;
   /** Every write still in `entries`, so that a repeat of it is answered and not applied again. */
   readonly logged: Map<OpId, Logged>;
-  /** Incremented when `shownKeys` changes, for cache invalidation. */
+  /** Incremented when `appliedKeys` changes, for cache invalidation. */
   changes: number;
   /** Null for a no-op entry. */
   readonly writeOf: (entry: Entry) => Write | null;
@@ -46,8 +46,8 @@ export function createLog<Entry extends Position>(writeOf: Log<Entry>["writeOf"]
     baseKeys: emptyKeys(),
     entries: [],
     tip: emptyKeys(),
-    shownKeys: emptyKeys(),
-    shownLsn: 0,
+    appliedKeys: emptyKeys(),
+    appliedLsn: 0,
     flushed: origin,
     logged: new Map(),
     changes: 0,
@@ -69,7 +69,7 @@ export function endOf<Entry extends Position>(log: Log<Entry>): Position {
 
 /** The last position that readers see. */
 export function appliedPositionOf<Entry extends Position>(log: Log<Entry>): Position {
-  return positionAt(log, log.shownLsn) ?? log.base;
+  return positionAt(log, log.appliedLsn) ?? log.base;
 }
 
 /** True when the log holds exactly this position. */
@@ -126,21 +126,21 @@ export function applyThrough<Entry extends Position>(
   lsn: number,
   each: (entry: Entry) => void,
 ): void {
-  if (lsn <= log.shownLsn) return;
-  for (const entry of entriesFrom(log, log.shownLsn + 1, lsn - log.shownLsn)) {
+  if (lsn <= log.appliedLsn) return;
+  for (const entry of entriesFrom(log, log.appliedLsn + 1, lsn - log.appliedLsn)) {
     each(entry);
-    applyTo(log.shownKeys, log, entry);
-    log.shownLsn = entry.lsn;
+    applyTo(log.appliedKeys, log, entry);
+    log.appliedLsn = entry.lsn;
     log.changes += 1;
   }
 }
 
 export function assertAppliedWithinLog<Entry extends Position>({
-  shownLsn,
+  appliedLsn,
   base,
   entries,
 }: Log<Entry>): void {
-  assert(shownLsn <= base.lsn + entries.length, siteRules.shown);
+  assert(appliedLsn <= base.lsn + entries.length, siteRules.shown);
 }
 
 /** Removes the entries after `lsn`, rolling back the visible state if needed. */
@@ -149,9 +149,9 @@ export function truncate<Entry extends Position>(log: Log<Entry>, lsn: number): 
   log.tip = cloneKeys(log.baseKeys);
   for (const entry of log.entries) applyTo(log.tip, log, entry);
   if (log.flushed.lsn > lsn) log.flushed = endOf(log);
-  if (log.shownLsn > lsn) {
-    log.shownLsn = lsn;
-    log.shownKeys = cloneKeys(log.tip);
+  if (log.appliedLsn > lsn) {
+    log.appliedLsn = lsn;
+    log.appliedKeys = cloneKeys(log.tip);
     log.changes += 1;
   }
 }
@@ -166,8 +166,8 @@ export function restartAt<Entry extends Position>(
   log.baseKeys = keysFrom(stored);
   log.entries = [];
   log.tip = cloneKeys(log.baseKeys);
-  log.shownKeys = cloneKeys(log.baseKeys);
-  log.shownLsn = position.lsn;
+  log.appliedKeys = cloneKeys(log.baseKeys);
+  log.appliedLsn = position.lsn;
   log.flushed = origin;
   log.logged.clear();
   log.changes += 1;
@@ -175,7 +175,7 @@ export function restartAt<Entry extends Position>(
 
 /** Compacts applied, durable entries into the base, retaining half the log limit. */
 export function compactLog<Entry extends Position>(log: Log<Entry>): void {
-  const upTo = Math.min(endOf(log).lsn - limits.logEntries / 2, log.shownLsn, log.flushed.lsn);
+  const upTo = Math.min(endOf(log).lsn - limits.logEntries / 2, log.appliedLsn, log.flushed.lsn);
   for (const entry of log.entries.splice(0, Math.max(0, upTo - log.base.lsn))) {
     applyTo(log.baseKeys, log, entry);
     unlog(log, entry);

@@ -26,8 +26,8 @@ function whyGuarded({ site, replicas }: PrimaryReplica): Refusal | null {
   const liveReplicas = peersOf(site).filter((peer) => {
     // A closed connection does not count, however recent its last message.
     if (site.linkUp.get(peer) === false) return false;
-    const heardMono = replicas.get(peer)?.heardMono ?? Number.NEGATIVE_INFINITY;
-    return site.now.mono - heardMono <= maxLagMs;
+    const lastContactMono = replicas.get(peer)?.lastContactMono ?? Number.NEGATIVE_INFINITY;
+    return site.now.mono - lastContactMono <= maxLagMs;
   });
   if (liveReplicas.length >= wanted) return null;
   const me = cityOf(site.identity.site);
@@ -37,7 +37,7 @@ function whyGuarded({ site, replicas }: PrimaryReplica): Refusal | null {
 
 /** Unacknowledged entries cannot be compacted, so their number is bounded. */
 function whyFull({ log }: PrimaryReplica): Refusal | null {
-  if (endOf(log).lsn - log.shownLsn < limits.logEntries / 2) return null;
+  if (endOf(log).lsn - log.appliedLsn < limits.logEntries / 2) return null;
   return { error: "TOO_BUSY", why: `${limits.logEntries / 2} writes already wait to be acknowledged.` };
 }
 
@@ -66,12 +66,12 @@ export function describeDivergence({ site, log }: PrimaryReplica, from: SiteId, 
 
 /** Why this replica is detached (diverged or resyncing), or null. */
 export function whyDetached(writer: PrimaryReplica): Refusal | null {
-  const { out } = writer;
-  if (out === null) return null;
-  if (out.kind === "diverged") {
-    return { error: "STALE", why: describeDivergence(writer, out.from, out.message.fork) };
+  const { detachment } = writer;
+  if (detachment === null) return null;
+  if (detachment.kind === "diverged") {
+    return { error: "STALE", why: describeDivergence(writer, detachment.from, detachment.message.fork) };
   }
-  return { error: "REBUILDING", why: `This site is copying its data from ${cityOf(out.from)}.` };
+  return { error: "REBUILDING", why: `This site is copying its data from ${cityOf(detachment.from)}.` };
 }
 
 /** True if the epoch belongs to an earlier incarnation of this site. */
@@ -81,10 +81,10 @@ function isOfEarlierIncarnation({ leadership, beats, epochAtStart }: Site): bool
 
 /** The site's role and the reason for it. */
 export function standing(writer: PrimaryReplica): RoleStatus {
-  const { site, out } = writer;
+  const { site, detachment } = writer;
   const { leadership, beats } = site;
   if (!isNamedPrimary(site)) {
-    const role = out?.kind === "copying" ? "rebuilding" : "replica";
+    const role = detachment?.kind === "copying" ? "rebuilding" : "replica";
     return { role, reason: whyDetached(writer)?.why ?? leadership.reason };
   }
   if (mayAct(site)) return { role: "primary", reason: leadership.reason };
@@ -142,7 +142,7 @@ function whyReplicaCannot({ site, upstream }: PrimaryReplica, primary: SiteId): 
   if (site.linkUp.get(primary) === false)
     return `${me} and has no connection to the primary ${cityOf(primary)}.`;
   const timeoutMs = site.view?.cluster.detector.timeoutMs ?? 0;
-  const silentMs = upstream.heardMono === null ? null : site.now.mono - upstream.heardMono;
+  const silentMs = upstream.lastContactMono === null ? null : site.now.mono - upstream.lastContactMono;
   if (silentMs === null) return `${me} and has not yet heard from the primary ${cityOf(primary)}.`;
   if (silentMs < timeoutMs) return null;
   return `${me} and the primary ${cityOf(primary)} has not been heard for ${seconds(silentMs)}.`;

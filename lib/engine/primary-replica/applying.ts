@@ -45,15 +45,15 @@ export function prepareTenure(writer: PrimaryReplica): void {
 }
 
 /** The last LSN from before this site's tenure. Its own writes become visible only when acknowledged. */
-function inheritedLsn({ site, reign }: PrimaryReplica): number {
-  const own = reign === null ? undefined : site.history.at(-1);
+function inheritedLsn({ site, tenureEpoch }: PrimaryReplica): number {
+  const own = tenureEpoch === null ? undefined : site.history.at(-1);
   return own === undefined ? Number.POSITIVE_INFINITY : own.beginLsn - 1;
 }
 
 function applyAtPace(writer: PrimaryReplica, gapMs: number): void {
   const { site, log, applying } = writer;
   const { mono } = site.now;
-  let lsn = log.shownLsn;
+  let lsn = log.appliedLsn;
   while (lsn < log.flushed.lsn) {
     // A raised rate also applies to the entry in progress.
     applying.doneMono = Math.min(applying.doneMono ?? Number.POSITIVE_INFINITY, mono + gapMs);
@@ -69,8 +69,8 @@ function applyAtPace(writer: PrimaryReplica, gapMs: number): void {
 
 function showUpTo(writer: PrimaryReplica, lsn: number): void {
   const { site, log } = writer;
-  if (lsn <= log.shownLsn) return;
-  applyThrough(log, lsn, (entry) => record(site, entryEvent("apply", log.shownKeys, entry)));
+  if (lsn <= log.appliedLsn) return;
+  applyThrough(log, lsn, (entry) => record(site, entryEvent("apply", log.appliedKeys, entry)));
   wakeReads(writer);
   if (site.view?.cluster.ack === "remote-apply") atEnd(site, writer.acknowledgeUpstream);
 }
@@ -80,7 +80,7 @@ export function roomOf(writer: PrimaryReplica): number {
   const { log } = writer;
   return isDormant(writer)
     ? limits.logEntries
-    : Math.max(0, limits.logEntries / 2 - (endOf(log).lsn - log.shownLsn));
+    : Math.max(0, limits.logEntries / 2 - (endOf(log).lsn - log.appliedLsn));
 }
 
 /** A cold standby whose archive has grown long gets a newer base image, so that its log stays bounded. */
@@ -96,8 +96,8 @@ export function isDormant({ site }: PrimaryReplica): boolean {
 }
 
 /** Apply rate in entries per second, or null if unlimited, as on a primary. */
-function applyRateOf({ site, applying, reign }: PrimaryReplica): number | null {
-  if (reign !== null) return null;
+function applyRateOf({ site, applying, tenureEpoch }: PrimaryReplica): number | null {
+  if (tenureEpoch !== null) return null;
   const { applyPerSec } = site;
   if (applying.restoredMono === null) return applyPerSec;
   return Math.min(coldStandby.replayPerSec, applyPerSec ?? coldStandby.replayPerSec);
@@ -123,7 +123,7 @@ export function endPreparing(writer: PrimaryReplica): void {
 function whyPreparing(writer: PrimaryReplica): string | null {
   const { site, log, applying } = writer;
   const me = cityOf(site.identity.site);
-  const left = endOf(log).lsn - log.shownLsn;
+  const left = endOf(log).lsn - log.appliedLsn;
   const writes = left === 1 ? "1 write" : `${left} writes`;
   if (applying.restoredMono !== null && site.now.mono < applying.restoredMono) {
     const took = seconds(coldStandby.restoreMs);

@@ -24,7 +24,7 @@ import { addTenure, appendWithHistory } from "./tenures";
 export function beginTenure(writer: PrimaryReplica, beat: number): void {
   const { site, log } = writer;
   const epoch = site.leadership.epoch;
-  writer.reign = epoch;
+  writer.tenureEpoch = epoch;
   site.history = addTenure(site.history, { epoch, by: site.identity.site, beginLsn: endOf(log).lsn + 1 });
   persistMeta(site);
   writer.replicas.clear();
@@ -39,7 +39,7 @@ export function endTenure(writer: PrimaryReplica): void {
   const { site, waiting } = writer;
   writeTail(writer);
   writer.waiting = [];
-  writer.reign = null;
+  writer.tenureEpoch = null;
   writer.replicas.clear();
   // A sync set must not carry over to another epoch.
   beginSync(writer, site.beats.number + 1);
@@ -60,8 +60,8 @@ export function write(writer: PrimaryReplica, request: Request, op: WriteOperati
     answerAt(writer, logged.lsn, request, okOf(writer, request, logged.value));
     return;
   }
-  const { asked } = request;
-  if (asked !== null && isRetriedAcrossEpochs(request) && log.base.epoch >= asked.first) {
+  const { forwardedEpochs } = request;
+  if (forwardedEpochs !== null && isRetriedAcrossEpochs(request) && log.base.epoch >= forwardedEpochs.first) {
     const why = "An earlier primary may have carried this out: the log no longer reaches back so far.";
     leaveUnknown(site, request, { error: "FENCED", why });
     return;
@@ -92,9 +92,9 @@ export function acknowledge(writer: PrimaryReplica): void {
   if (lsn === null) return;
   applyThrough(log, lsn, () => {});
   wakeReads(writer);
-  const due = writer.waiting.filter((waiting) => waiting.lsn <= log.shownLsn);
+  const due = writer.waiting.filter((waiting) => waiting.lsn <= log.appliedLsn);
   if (due.length === 0) return;
-  writer.waiting = writer.waiting.filter((waiting) => waiting.lsn > log.shownLsn);
+  writer.waiting = writer.waiting.filter((waiting) => waiting.lsn > log.appliedLsn);
   for (const { request, outcome } of due) {
     if (hasLease(site)) confirm(writer, request, outcome);
     else giveUp(site, request, { error: "NO_LEASE", why: whyNotActing(site) });
@@ -165,13 +165,13 @@ export function writeTail(writer: PrimaryReplica): void {
 
 /** Defers `outcome` until the log is acknowledged up to `lsn`, so that it reveals no unacknowledged state. */
 function answerAt(writer: PrimaryReplica, lsn: number, request: Request, outcome: Outcome): void {
-  if (lsn <= writer.log.shownLsn) {
+  if (lsn <= writer.log.appliedLsn) {
     confirm(writer, request, outcome);
     return;
   }
   if (isSync(writer) && outcome.status === "ok") {
     const why = `${cityOf(writer.site.identity.site)} has it, and no copy has confirmed it: it may yet be lost.`;
-    request.whenLate = { error: "NOT_REPLICATED", why };
+    request.timeoutRefusal = { error: "NOT_REPLICATED", why };
   }
   writer.waiting.push({ lsn, request, outcome });
 }

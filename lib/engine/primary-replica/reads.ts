@@ -33,7 +33,7 @@ export function routeRead(writer: PrimaryReplica, request: Request, sinceMono = 
       read(writer, request);
       return;
     case "later":
-      writer.reading.push({ request, sinceMono });
+      writer.pendingReads.push({ request, sinceMono });
       return;
     case "primary":
       forwardOrRefuse(writer, request, verdict.else);
@@ -48,23 +48,23 @@ export function routeRead(writer: PrimaryReplica, request: Request, sinceMono = 
 
 /** Re-routes waiting reads after an apply, a view change or a tick. */
 export function wakeReads(writer: PrimaryReplica): void {
-  const { reading } = writer;
-  if (reading.length === 0) return;
-  writer.reading = [];
-  for (const { request, sinceMono } of reading) {
+  const { pendingReads } = writer;
+  if (pendingReads.length === 0) return;
+  writer.pendingReads = [];
+  for (const { request, sinceMono } of pendingReads) {
     if (isOpen(writer.site, request)) routeRead(writer, request, sinceMono);
   }
 }
 
 /** Apply lag in entries, or null if unknown. */
 function knownLag({ log, upstream }: PrimaryReplica): number | null {
-  return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.shownLsn);
+  return upstream.end === null ? null : Math.max(0, upstream.end.lsn - log.appliedLsn);
 }
 
 function read({ site, log }: PrimaryReplica, request: Request): void {
   const { key } = request.op;
-  const version = versionOf(log.shownKeys, key);
-  succeed(site, request, readKey(log.shownKeys, key), version, appliedPositionOf(log));
+  const version = versionOf(log.appliedKeys, key);
+  succeed(site, request, readKey(log.appliedKeys, key), version, appliedPositionOf(log));
 }
 
 function readRouteOf(writer: PrimaryReplica, request: Request, waitedMs: number): ReadRoute {
@@ -80,7 +80,7 @@ function readRouteOf(writer: PrimaryReplica, request: Request, waitedMs: number)
     return atPrimary(writer, request, cluster);
   }
   // Forwarded reads are meant for the primary.
-  if (request.asker.kind === "site") return primary;
+  if (request.requester.kind === "site") return primary;
   const why = whyDetached(writer) ?? whyUnreadable(writer, cluster);
   if (why === null) return atReplica(writer, request, cluster, waitedMs);
   return cluster.readFrom === "local" ? { by: "nobody", why } : primary;
@@ -106,14 +106,14 @@ function atReplica(
   return { by: "primary", else: whyBehind(writer, lag, readFrom.maxLagOps) };
 }
 
-function atPrimary(writer: PrimaryReplica, { token, asker }: Request, { readFrom }: Cluster): ReadRoute {
+function atPrimary(writer: PrimaryReplica, { token, requester }: Request, { readFrom }: Cluster): ReadRoute {
   const { site } = writer;
   if (readFrom === "local") return here;
   if (readFrom === "token") {
     if (isApplied(writer, token.position)) return here;
     if (isInHistory(writer, token.position)) return later;
     if (mayAct(site)) return { by: "nobody", why: whyLost(writer, token.position) };
-  } else if (typeof readFrom === "object" && "pinMs" in readFrom && asker.kind === "client") {
+  } else if (typeof readFrom === "object" && "pinMs" in readFrom && requester.kind === "client") {
     if (!isPinned(readFrom.pinMs, token.sinceWriteMs)) return here;
   }
   return mayAct(site) ? here : { by: "nobody", why: { error: "NO_LEASE", why: whyNotActing(site) } };
@@ -125,7 +125,7 @@ function isPinned(pinMs: number, sinceWriteMs: number | null): boolean {
 
 /** True if the position is in this history and applied. */
 function isApplied(writer: PrimaryReplica, position: Position | null): boolean {
-  return position === null || (position.lsn <= writer.log.shownLsn && isInHistory(writer, position));
+  return position === null || (position.lsn <= writer.log.appliedLsn && isInHistory(writer, position));
 }
 
 /**
@@ -134,9 +134,9 @@ function isApplied(writer: PrimaryReplica, position: Position | null): boolean {
  */
 function isInHistory({ site }: PrimaryReplica, position: Position | null): boolean {
   if (position === null || position.lsn === 0) return true;
-  const reign = tenureAt(site.history, position.lsn);
-  if (reign === null) return site.history.length > 0;
-  return reign.epoch === position.epoch;
+  const tenure = tenureAt(site.history, position.lsn);
+  if (tenure === null) return site.history.length > 0;
+  return tenure.epoch === position.epoch;
 }
 
 /** Only a hot standby serves reads. */

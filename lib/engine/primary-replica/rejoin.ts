@@ -17,8 +17,8 @@ type Diverged = SiteMessageOf<"diverged">;
 
 /** Applies the `rejoin` policy to a diverged log. Returns true if the journal must be rewritten. */
 export function onDiverged(writer: PrimaryReplica, from: SiteId, message: Diverged): boolean {
-  const { site, out } = writer;
-  if (from !== upstreamOf(writer) || out?.kind === "copying" || !isStillDiverged(writer, message))
+  const { site, detachment } = writer;
+  if (from !== upstreamOf(writer) || detachment?.kind === "copying" || !isStillDiverged(writer, message))
     return false;
   const { rejoin } = site.view?.cluster ?? { rejoin: "rewind" };
   switch (rejoin) {
@@ -41,10 +41,10 @@ export function onDiverged(writer: PrimaryReplica, from: SiteId, message: Diverg
 
 /** Operator action: rewinds a diverged site so that it can follow again. */
 export function rejoin(writer: PrimaryReplica): void {
-  const { out } = writer;
-  if (out?.kind !== "diverged" || out.from !== upstreamOf(writer)) return;
-  writer.out = null;
-  rewind(writer, out.from, out.message);
+  const { detachment } = writer;
+  if (detachment?.kind !== "diverged" || detachment.from !== upstreamOf(writer)) return;
+  writer.detachment = null;
+  rewind(writer, detachment.from, detachment.message);
 }
 
 /** A delayed duplicate must not truncate entries received from the upstream since. */
@@ -72,8 +72,8 @@ function rewind(writer: PrimaryReplica, from: SiteId, message: Diverged): void {
 
 /** Keeps the data and stops replicating, like a PostgreSQL standby whose start point was refused. */
 function detach(writer: PrimaryReplica, from: SiteId, message: Diverged): void {
-  const isFirstReport = writer.out?.kind !== "diverged";
-  writer.out = { kind: "diverged", from, message };
+  const isFirstReport = writer.detachment?.kind !== "diverged";
+  writer.detachment = { kind: "diverged", from, message };
   if (!isFirstReport) return;
   note(writer.site, describeDivergence(writer, from, message.fork));
   // List the lost writes so that the student can inspect them before rejoining.
@@ -82,7 +82,7 @@ function detach(writer: PrimaryReplica, from: SiteId, message: Diverged): void {
 
 /** Requests a full sync. Until it arrives the old data is retained but not served. */
 function startFullSync(writer: PrimaryReplica, from: SiteId, { generation }: Diverged): void {
-  writer.out = { kind: "copying", from };
+  writer.detachment = { kind: "copying", from };
   requestFullSync(writer, from, generation);
 }
 

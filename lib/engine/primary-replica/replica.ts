@@ -21,7 +21,7 @@ import { agrees, appendWithHistory, authorAt } from "./tenures";
 export function beginFollowing(writer: PrimaryReplica): void {
   const { mono } = writer.site.now;
   writer.upstream = { ...noUpstream, site: upstreamOf(writer), sinceMono: mono };
-  writer.out = null;
+  writer.detachment = null;
   writer.replicas.clear();
   askToFollow(writer);
 }
@@ -31,7 +31,7 @@ export function askToFollow(writer: PrimaryReplica): void {
   const { site, log, upstream } = writer;
   const from = upstreamOf(writer);
   if (from === null || site.view === null || !isMember(site)) return;
-  upstream.askedMono = site.now.mono;
+  upstream.followRequestedMono = site.now.mono;
   const { generation } = site;
   const fields = {
     epoch: site.leadership.epoch,
@@ -44,13 +44,16 @@ export function askToFollow(writer: PrimaryReplica): void {
 
 /** Repeats the follow request after 1.5 heartbeats of silence, or retries a pending full sync. */
 export function tickFollowing(writer: PrimaryReplica): void {
-  const { site, upstream, out } = writer;
+  const { site, upstream, detachment } = writer;
   if (site.view === null) return;
-  if (out?.kind === "copying") {
-    requestFullSync(writer, out.from, site.generation);
+  if (detachment?.kind === "copying") {
+    requestFullSync(writer, detachment.from, site.generation);
     return;
   }
-  const lastMono = Math.max(upstream.heardMono ?? Number.NEGATIVE_INFINITY, upstream.askedMono);
+  const lastMono = Math.max(
+    upstream.lastContactMono ?? Number.NEGATIVE_INFINITY,
+    upstream.followRequestedMono,
+  );
   if (site.now.mono - lastMono >= 1.5 * site.view.cluster.detector.heartbeatMs) askToFollow(writer);
 }
 
@@ -59,9 +62,9 @@ export function onAppend(writer: PrimaryReplica, from: SiteId, message: SiteMess
   const { site, log, upstream } = writer;
   const { prev, prevBy, entries, end } = message;
   if (from !== upstreamOf(writer) || !isContiguous(prev, entries, message.epoch)) return;
-  if (writer.out?.kind === "copying") return;
-  if (upstream.heardMono === null) retransmitForwarded(writer);
-  upstream.heardMono = site.now.mono;
+  if (writer.detachment?.kind === "copying") return;
+  if (upstream.lastContactMono === null) retransmitForwarded(writer);
+  upstream.lastContactMono = site.now.mono;
   upstream.reach = farther(upstream.reach, end);
   upstream.end = farther(upstream.end, message.primaryEnd ?? end);
   if (prev.lsn >= log.base.lsn && !agrees(site, log, prev, prevBy)) {
@@ -91,20 +94,20 @@ export function onAppend(writer: PrimaryReplica, from: SiteId, message: SiteMess
 /** Installs the upstream's snapshot. Returns false if it was ignored. */
 export function onCopy(writer: PrimaryReplica, from: SiteId, message: SiteMessageOf<"copy">): boolean {
   const { site, log } = writer;
-  const isAwaited = writer.out?.kind === "copying";
+  const isAwaited = writer.detachment?.kind === "copying";
   if (from !== upstreamOf(writer) || !(isAwaited || bringsMore(site, log, message.copy))) return false;
   noteDiscarded(site, lostWrites(writer, entriesBeyond(site, log, message.copy)));
   installLog(site, log, message.copy);
   noteCopied(site, from, message.copy);
-  writer.out = null;
+  writer.detachment = null;
   return true;
 }
 
 /** Requests a full sync, unless one may still be in flight. */
 export function requestFullSync({ site, upstream }: PrimaryReplica, from: SiteId, generation: number): void {
   const { mono } = site.now;
-  if (mono - upstream.copyAskedMono < fullSyncTimeoutMs(site)) return;
-  upstream.copyAskedMono = mono;
+  if (mono - upstream.fullSyncRequestedMono < fullSyncTimeoutMs(site)) return;
+  upstream.fullSyncRequestedMono = mono;
   send(site, from, { type: "copy-request", generation }, "stream");
 }
 
@@ -134,7 +137,7 @@ export function upstreamHealth(writer: PrimaryReplica): Heartbeat["upstream"] {
   const { site, upstream } = writer;
   const from = upstreamOf(writer);
   if (from === null || site.view === null) return null;
-  const quietMs = site.now.mono - (upstream.heardMono ?? Number.NEGATIVE_INFINITY);
+  const quietMs = site.now.mono - (upstream.lastContactMono ?? Number.NEGATIVE_INFINITY);
   return { site: from, ok: quietMs < 2 * site.view.cluster.detector.heartbeatMs };
 }
 
@@ -155,7 +158,7 @@ export function acknowledgeUpstream(writer: PrimaryReplica): void {
       receivedBy: authorAt(site.history, endOf(log).lsn),
       flushed: log.flushed,
       flushedBy: authorAt(site.history, log.flushed.lsn),
-      appliedLsn: log.shownLsn,
+      appliedLsn: log.appliedLsn,
     },
     "replication",
   );
@@ -187,7 +190,7 @@ function farther(a: Position | null, b: Position): Position {
 /** Rate-limited, so that a reordered burst counts as one gap. */
 function followSoon(writer: PrimaryReplica): void {
   const { site, upstream } = writer;
-  if (site.now.mono - upstream.askedMono >= followAgainMs) askToFollow(writer);
+  if (site.now.mono - upstream.followRequestedMono >= followAgainMs) askToFollow(writer);
 }
 
 const followAgainMs = 50;

@@ -35,7 +35,7 @@ export function onFollow(writer: PrimaryReplica, from: SiteId, message: SiteMess
   const { site, log } = writer;
   const { position, history, generation } = message;
   const progress = progressOf(writer, from);
-  progress.heardMono = site.now.mono;
+  progress.lastContactMono = site.now.mono;
   progress.matched = false;
   progress.probe = null;
   const fork = forkOf(lineageOf(site, log), { history, end: position });
@@ -69,7 +69,7 @@ export function onAck(writer: PrimaryReplica, from: SiteId, message: SiteMessage
   const { flushed, flushedBy, received, receivedBy } = message;
   const progress = progressOf(writer, from);
   if (!agrees(site, log, flushed, flushedBy)) return;
-  progress.heardMono = site.now.mono;
+  progress.lastContactMono = site.now.mono;
   const has = agrees(site, log, received, receivedBy) ? received : flushed;
   if (has.lsn > progress.received.lsn) progress.received = has;
   progress.appliedLsn = Math.max(progress.appliedLsn, Math.min(message.appliedLsn, flushed.lsn));
@@ -109,7 +109,7 @@ export function confirmedBy(writer: PrimaryReplica): Heartbeat["peers"] {
   if (view === null || !view.cluster.store.failsafe) return [];
   const { timeoutMs } = view.cluster.detector;
   return peersOf(writer.site)
-    .filter((peer) => now.mono - progressOf(writer, peer).heardMono < timeoutMs)
+    .filter((peer) => now.mono - progressOf(writer, peer).lastContactMono < timeoutMs)
     .map((peer) => ({ site: peer, state: "alive" as const }));
 }
 
@@ -190,7 +190,7 @@ function progressOf({ site, log, replicas }: PrimaryReplica, peer: SiteId): Prog
     received: origin,
     appliedLsn: 0,
     streaming: false,
-    heardMono: Number.NEGATIVE_INFINITY,
+    lastContactMono: Number.NEGATIVE_INFINITY,
     sentMono: site.now.mono,
     shippedMono: site.now.mono,
     probe: null,

@@ -11,7 +11,7 @@ type LogCopy = Extract<FullSync, { kind: "log" }>;
 
 /** A snapshot of the visible state, for a full sync. */
 export function logCopy(site: Site, log: WriterLog): LogCopy {
-  return copyAt(site, appliedPositionOf(log), log.shownKeys);
+  return copyAt(site, appliedPositionOf(log), log.appliedKeys);
 }
 
 /** The compact journal: the base, and the entries after it. */

@@ -22,7 +22,7 @@ export type Progress = SendWindow & {
   appliedLsn: number;
   /** True from when it had caught up; only then may it join the sync set. */
   streaming: boolean;
-  heardMono: number;
+  lastContactMono: number;
   /** When entries were last sent to it. */
   shippedMono: number;
   /** The entry whose round trip is being measured. */
@@ -57,26 +57,26 @@ export type Upstream = {
   readonly site: SiteId | null;
   readonly sinceMono: number;
   /** Time of the last append from the upstream, or null. */
-  heardMono: number | null;
+  lastContactMono: number | null;
   /** The highest known position of the primary in this epoch. */
   end: Position | null;
   /** The farthest end of the upstream's own log. */
   reach: Position | null;
   /** True once this log is known to be a part of the upstream's. */
   joined: boolean;
-  askedMono: number;
-  copyAskedMono: number;
+  followRequestedMono: number;
+  fullSyncRequestedMono: number;
 };
 
 export const noUpstream: Upstream = {
   site: null,
   sinceMono: 0,
-  heardMono: null,
+  lastContactMono: null,
   end: null,
   reach: null,
   joined: false,
-  askedMono: Number.NEGATIVE_INFINITY,
-  copyAskedMono: Number.NEGATIVE_INFINITY,
+  followRequestedMono: Number.NEGATIVE_INFINITY,
+  fullSyncRequestedMono: Number.NEGATIVE_INFINITY,
 };
 
 /** Why a replica is not replicating: it diverged and may not rewind, or it awaits a full sync. */
@@ -127,20 +127,20 @@ export type PrimaryReplica = {
   readonly site: Site;
   readonly log: WriterLog;
   /** The epoch in which this site is acting as primary, or null. */
-  reign: number | null;
+  tenureEpoch: number | null;
   /** The leadership that was last acted on. */
-  obeyed: Leadership | null;
+  appliedLeadership: Leadership | null;
   readonly replicas: Map<SiteId, Progress>;
   readonly sync: SyncState;
   semi: SemiSyncState;
   readonly tail: Tail;
   readonly applying: Applying;
   waiting: Waiting[];
-  reading: PendingRead[];
+  pendingReads: PendingRead[];
   readonly forwarded: Map<number, Forwarded>;
   upstream: Upstream;
   /** Null while replicating normally. */
-  out: Detachment | null;
+  detachment: Detachment | null;
   /** Sends a heartbeat now instead of at its time. */
   readonly beatNow: () => void;
   /** Has a stable identity, so that `atEnd` sends one acknowledgement per input. */
@@ -154,8 +154,8 @@ export function createState(
   return {
     site,
     log: createLog((entry) => entry),
-    reign: null,
-    obeyed: null,
+    tenureEpoch: null,
+    appliedLeadership: null,
     replicas: new Map(),
     sync: {
       recorded: null,
@@ -169,10 +169,10 @@ export function createState(
     tail: emptyTail(),
     applying: { ...idle },
     waiting: [],
-    reading: [],
+    pendingReads: [],
     forwarded: new Map(),
     upstream: { ...noUpstream },
-    out: null,
+    detachment: null,
     ...calls,
   };
 }

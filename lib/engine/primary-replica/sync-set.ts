@@ -157,7 +157,7 @@ export function aloneForMs(writer: PrimaryReplica): number | null {
 function proposal(writer: PrimaryReplica): readonly SiteId[] {
   const { log, sync } = writer;
   if (sync.wanted.length === 0 && rulesOf(writer).strict) return sync.proposed;
-  const isReady = confirmedLsn(writer, sync.wanted) >= log.shownLsn;
+  const isReady = confirmedLsn(writer, sync.wanted) >= log.appliedLsn;
   return isReady ? sync.wanted : sync.proposed;
 }
 
@@ -165,7 +165,7 @@ function isHealthy({ site, replicas }: PrimaryReplica, peer: SiteId): boolean {
   const progress = replicas.get(peer);
   if (site.view === null || isReadOnly(peer, site.view)) return false;
   const { timeoutMs } = site.view.cluster.detector;
-  return progress?.streaming === true && site.now.mono - progress.heardMono < timeoutMs;
+  return progress?.streaming === true && site.now.mono - progress.lastContactMono < timeoutMs;
 }
 
 function sameSet(a: readonly SiteId[], b: readonly SiteId[]): boolean {

@@ -59,10 +59,10 @@ export function forkOf(a: Lineage, b: Lineage): Position {
 /** The LSN range written in a tenure, or null if the log lacks it. */
 function rangeOf({ history, end }: Lineage, sought: Tenure): { first: number; last: number } | null {
   const i = history.findIndex((tenure) => isSameTenureAs(tenure, sought));
-  const reign = history[i];
-  if (reign === undefined) return null;
+  const found = history[i];
+  if (found === undefined) return null;
   const next = history[i + 1];
-  return { first: reign.beginLsn, last: Math.min(end.lsn, next === undefined ? end.lsn : next.beginLsn - 1) };
+  return { first: found.beginLsn, last: Math.min(end.lsn, next === undefined ? end.lsn : next.beginLsn - 1) };
 }
 
 /** A primary-replica log. Two primaries can share an epoch, so `site.history` also records each tenure's site. */

@@ -68,9 +68,9 @@ function coordinateWrite(
   preferred: PreferenceList,
 ): void {
   const { state } = by;
-  const { held, guests } = state;
-  const isNew = !held.has(op.key) && !guests.has(op.key);
-  if (isNew && held.size + guests.size >= limits.keysPerSite) {
+  const { held, hinted } = state;
+  const isNew = !held.has(op.key) && !hinted.has(op.key);
+  if (isNew && held.size + hinted.size >= limits.keysPerSite) {
     const why = `A site holds at most ${limits.keysPerSite} keys, deleted ones and those that it keeps for others included.`;
     fail(state.site, request, { error: "TOO_MANY_KEYS", why });
     return;
@@ -148,7 +148,7 @@ type Change = Pick<Version, "value" | "field"> & {
 
 /** Sends a version to all owners, and answers once enough of them have it on their disks. */
 function write(by: RequestCoordinator, request: Request, preferred: PreferenceList, made: Change): void {
-  const { state, post, hints, waits } = by;
+  const { state, rpc, hints, waits } = by;
   const { site } = state;
   const me = site.identity.site;
   const { owners, standIns } = preferred;
@@ -164,7 +164,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
   request.mayHaveHappened = true;
   waits.add(request, () => {
     const who = ackedBy.size === 0 ? "No site" : `Only ${listOf([...ackedBy].map(cityOf))}`;
-    const why = `${who} confirmed it, and a write needs ${needed?.words}: nothing is taken back, so it may yet be seen.`;
+    const why = `${who} confirmed it, and a write needs ${needed?.description}: nothing is taken back, so it may yet be seen.`;
     return { error: "TIMEOUT", why };
   });
   const count = (site: SiteId) => {
@@ -177,7 +177,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
   const others = owners.filter((owner) => owner !== me);
   if (owners.includes(me)) {
     storeVersion(state, version, "append", made.read);
-    for (const owner of others) hints.owe(owner, version, false);
+    for (const owner of others) hints.add(owner, version, false);
   } else hints.host(version, others, "append", made.read);
   if (owners.includes(me) || standIns.has(me)) whenDurable(site, () => count(me));
   // Siblings are told apart by version vectors, in which a coordinator's later write covers its earlier ones. So
@@ -187,7 +187,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
   // Send only once durable: after a crash the sequence number would be reused.
   whenDurable(site, () => {
     for (const owner of others) {
-      post.write(owner, payload, null, (site) => {
+      rpc.write(owner, payload, null, (site) => {
         hints.confirm(site, version);
         count(site);
       });
@@ -195,7 +195,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     for (const [standIn, places] of standIns) {
       // A replica of the key has been sent the write as such; the hint for the replica that is down is kept here.
       if (standIn === me || owners.includes(standIn)) continue;
-      for (const owner of places) post.write(standIn, payload, owner, count);
+      for (const owner of places) rpc.write(standIn, payload, owner, count);
     }
   });
 }

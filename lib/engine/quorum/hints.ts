@@ -10,18 +10,23 @@ import { join, none, type Versions } from "./version";
 /** Hinted handoff (Dynamo, section 4.6): what other sites have not confirmed is offered to them again. */
 export type Hints = {
   /** Adds a hint for an unconfirmed version. `forever`: it never expires. */
-  readonly owe: (to: SiteId, version: Version, forever: boolean) => void;
+  readonly add: (to: SiteId, version: Version, forever: boolean) => void;
   readonly confirm: (by: SiteId, version: Version) => void;
   /**
    * Keeps a version of a key that this site does not own, for those that do: one written here (`append`), one
    * that it stands in for (`apply`), or one that has to move because the owners have changed (`repair`).
    */
-  readonly host: (version: Version, targets: readonly SiteId[], way: VersionSource, read?: Versions) => void;
+  readonly host: (
+    version: Version,
+    targets: readonly SiteId[],
+    source: VersionSource,
+    read?: Versions,
+  ) => void;
   /** Drops hints superseded by a tombstone that is being sent to every member. */
-  readonly bury: (version: Version) => void;
+  readonly dropSuperseded: (version: Version) => void;
   readonly tick: () => void;
   /** The hinted sites, by key. */
-  readonly debts: () => ReadonlyMap<string, readonly SiteId[]>;
+  readonly targetsByKey: () => ReadonlyMap<string, readonly SiteId[]>;
 };
 
 type Hint = {
@@ -30,40 +35,40 @@ type Hint = {
   readonly forever: boolean;
   sentMono: number;
   /** True once journalled. Hints that are confirmed promptly never are. */
-  isKept: boolean;
+  isPersisted: boolean;
 };
 
 /** One key of which another site has not confirmed a version: its hint, and the versions held here. */
-type DueHint = { readonly key: string; readonly debt: Hint; readonly versions: Versions };
+type DueHint = { readonly key: string; readonly hint: Hint; readonly versions: Versions };
 
 /** The hints, by the site that they are for and by key. */
 type HintStore = {
   readonly state: Quorum;
-  readonly post: ReplicaRpc;
+  readonly rpc: ReplicaRpc;
   readonly reach: Reachability;
   readonly owed: Map<SiteId, Map<string, Hint>>;
 };
 
-export function createHints(state: Quorum, post: ReplicaRpc, reach: Reachability): Hints {
+export function createHints(state: Quorum, rpc: ReplicaRpc, reach: Reachability): Hints {
   const { site } = state;
-  const ledger: HintStore = { state, post, reach, owed: new Map() };
-  const { owed } = ledger;
+  const store: HintStore = { state, rpc, reach, owed: new Map() };
+  const { owed } = store;
   return {
-    owe: (to, version, forever) => addHint(ledger, to, version, { forever, isKept: false }),
+    add: (to, version, forever) => addHint(store, to, version, { forever, isPersisted: false }),
     confirm(by, { key, opId }) {
       const hints = owed.get(by);
-      if (hints?.get(key)?.opId === opId) removeHint(ledger, hints, key);
+      if (hints?.get(key)?.opId === opId) removeHint(store, hints, key);
     },
-    host: (version, targets, way, read) => host(ledger, version, targets, way, read),
-    bury: (version) => dropSuperseded(ledger, version),
+    host: (version, targets, source, read) => host(store, version, targets, source, read),
+    dropSuperseded: (version) => dropSuperseded(store, version),
     tick() {
       for (const [to, hints] of owed) {
         if (site.view?.members.includes(to) === true && to !== site.identity.site)
-          deliverHints(ledger, to, hints);
+          deliverHints(store, to, hints);
         else owed.delete(to);
       }
     },
-    debts() {
+    targetsByKey() {
       const byKey = new Map<string, SiteId[]>();
       for (const [to, hints] of owed)
         for (const key of hints.keys()) byKey.set(key, [...(byKey.get(key) ?? []), to]);
@@ -76,7 +81,7 @@ function addHint(
   { state, owed }: HintStore,
   to: SiteId,
   { key, opId }: Version,
-  kind: Pick<Hint, "forever" | "isKept">,
+  kind: Pick<Hint, "forever" | "isPersisted">,
 ): void {
   const hints = owed.get(to) ?? new Map<string, Hint>();
   owed.set(to, hints);
@@ -86,76 +91,76 @@ function addHint(
   hints.set(key, { opId, sinceMono, sentMono: mono, ...kind });
 }
 
-function removeHint(ledger: HintStore, hints: Map<string, Hint>, key: string): void {
+function removeHint(store: HintStore, hints: Map<string, Hint>, key: string): void {
   hints.delete(key);
-  release(ledger, key);
+  release(store, key);
 }
 
 /** Drops a version that was held for replicas elsewhere, once none of them needs it. */
 function release({ state, owed }: HintStore, key: string): void {
-  const kept = state.guests.get(key);
+  const kept = state.hinted.get(key);
   if (kept === undefined || [...owed.values()].some((hints) => hints.has(key))) return;
-  state.guests.delete(key);
+  state.hinted.delete(key);
   for (const { opId } of kept) persistQuorumRecord(state, { kind: "forget", key, opId });
 }
 
 function host(
-  ledger: HintStore,
+  store: HintStore,
   version: Version,
   targets: readonly SiteId[],
-  way: VersionSource,
+  source: VersionSource,
   read?: Versions,
 ): void {
-  const { state } = ledger;
-  const before = state.guests.get(version.key) ?? none;
+  const { state } = store;
+  const before = state.hinted.get(version.key) ?? none;
   const isRepeat = before.some(({ opId }) => opId === version.opId);
-  if (way !== "repair" && !isRepeat) traceGuest(state, version, before, way, read);
+  if (source !== "repair" && !isRepeat) traceGuest(state, version, before, source, read);
   const after = join(state.rule, before, [version]);
-  state.guests.set(version.key, after);
+  state.hinted.set(version.key, after);
   const kept = after.includes(version)
     ? version
     : must(after[0], "a superseded version must have a successor");
-  const forever = way === "repair" || state.rule === "siblings";
-  for (const to of targets) addHint(ledger, to, kept, { forever, isKept: true });
+  const forever = source === "repair" || state.rule === "siblings";
+  for (const to of targets) addHint(store, to, kept, { forever, isPersisted: true });
   persistQuorumRecord(state, { kind: "version", version: kept, guest: true, owed: targets.slice() });
 }
 
-function dropSuperseded(ledger: HintStore, version: Version): void {
-  const { state, owed } = ledger;
-  const kept = state.guests.get(version.key) ?? none;
+function dropSuperseded(store: HintStore, version: Version): void {
+  const { state, owed } = store;
+  const kept = state.hinted.get(version.key) ?? none;
   if (join(state.rule, [version], kept).some(({ opId }) => opId !== version.opId)) return;
   for (const hints of owed.values()) hints.delete(version.key);
-  release(ledger, version.key);
+  release(store, version.key);
 }
 
-function deliverHints(ledger: HintStore, to: SiteId, hints: Map<string, Hint>): void {
-  const offered = due(ledger, to, hints);
+function deliverHints(store: HintStore, to: SiteId, hints: Map<string, Hint>): void {
+  const offered = due(store, to, hints);
   if (offered.length === 0) return;
-  for (const { debt: hint } of offered) hint.sentMono = ledger.state.site.now.mono;
+  for (const { hint } of offered) hint.sentMono = store.state.site.now.mono;
   const versions = offered.flatMap((each) => each.versions);
-  ledger.post.write(to, versions, null, () => {
+  store.rpc.write(to, versions, null, () => {
     // What was sent may be newer than the hinted version; whoever has it does not need that one any more.
-    for (const { key, debt: hint } of offered) if (hints.get(key) === hint) removeHint(ledger, hints, key);
+    for (const { key, hint } of offered) if (hints.get(key) === hint) removeHint(store, hints, key);
   });
 }
 
 /** The hints due for delivery to a site. Drops expired ones. */
-function due(ledger: HintStore, to: SiteId, hints: Map<string, Hint>): readonly DueHint[] {
-  const { state, reach } = ledger;
+function due(store: HintStore, to: SiteId, hints: Map<string, Hint>): readonly DueHint[] {
+  const { state, reach } = store;
   const { view, now } = state.site;
   const hintMs = view?.cluster.repair.hintMs ?? 0;
   const paceMs = view?.cluster.detector.heartbeatMs ?? 0;
   const found: DueHint[] = [];
   let count = 0;
   for (const [key, hint] of hints) {
-    const versions = state.held.get(key) ?? state.guests.get(key) ?? none;
+    const versions = state.held.get(key) ?? state.hinted.get(key) ?? none;
     if (versions.length === 0 || (!hint.forever && now.mono - hint.sinceMono >= hintMs)) {
-      removeHint(ledger, hints, key);
+      removeHint(store, hints, key);
     } else if (now.mono - hint.sentMono >= paceMs) {
       count += versions.length;
       if (count > limits.entriesPerMessage) break;
-      if (!hint.isKept) persistHint(state, to, versions, hint);
-      if (reach.isUp(to)) found.push({ key, debt: hint, versions });
+      if (!hint.isPersisted) persistHint(state, to, versions, hint);
+      if (reach.isUp(to)) found.push({ key, hint, versions });
     }
   }
   return batch(found);
@@ -163,7 +168,7 @@ function due(ledger: HintStore, to: SiteId, hints: Map<string, Hint>): readonly 
 
 /** Journals an overdue hint so that it survives a restart. */
 function persistHint(state: Quorum, to: SiteId, versions: Versions, hint: Hint): void {
-  hint.isKept = true;
+  hint.isPersisted = true;
   for (const version of versions)
     persistQuorumRecord(state, { kind: "version", version, guest: !state.held.has(version.key), owed: [to] });
 }

@@ -15,7 +15,7 @@ import { ownersIn, type Quorum } from "./state";
 type QuorumRequirement = {
   readonly isMet: (by: Iterable<SiteId>) => boolean;
   /** What is needed, as part of a sentence. */
-  readonly words: string;
+  readonly description: string;
 };
 
 /**
@@ -34,11 +34,11 @@ export function quorumRequirementOf(
     [...sites].filter((site) => regionOf(members, site) === region).length;
   switch (scope) {
     case "any":
-      return { isMet: (by) => [...by].length >= needed, words: `${needed} of ${owners.length}` };
+      return { isMet: (by) => [...by].length >= needed, description: `${needed} of ${owners.length}` };
     case "local":
       return {
         isMet: (by) => inRegion(by, here) >= needed,
-        words: `${needed} of the ${inRegion(owners, here)} in its own region`,
+        description: `${needed} of the ${inRegion(owners, here)} in its own region`,
       };
     case "each":
       return {
@@ -47,7 +47,7 @@ export function quorumRequirementOf(
             const all = inRegion(owners, region);
             return all === 0 || inRegion(by, region) > all >> 1;
           }),
-        words: "a majority in each region",
+        description: "a majority in each region",
       };
     default:
       return unreachable(scope);
@@ -69,10 +69,10 @@ export function createWaits(site: Site): Waits {
       waiting.set(request, { sinceMono: site.now.mono, why });
     },
     tick() {
-      const patienceMs = site.view?.cluster.detector.timeoutMs ?? 0;
+      const maxWaitMs = site.view?.cluster.detector.timeoutMs ?? 0;
       for (const [request, { sinceMono, why }] of [...waiting]) {
         if (!isOpen(site, request)) waiting.delete(request);
-        else if (site.now.mono - sinceMono >= patienceMs) {
+        else if (site.now.mono - sinceMono >= maxWaitMs) {
           waiting.delete(request);
           giveUp(site, request, why());
         }
@@ -84,7 +84,7 @@ export function createWaits(site: Site): Waits {
 /** The components that coordinate a client request. */
 export type RequestCoordinator = {
   readonly state: Quorum;
-  readonly post: ReplicaRpc;
+  readonly rpc: ReplicaRpc;
   readonly hints: Hints;
   readonly reach: Reachability;
   readonly waits: Waits;
@@ -144,7 +144,7 @@ export function failIfUnavailable(
   if (needed?.isMet(replicaSlotsOf(preferred, up))) return false;
   const who = up.length === 0 ? "none" : `only ${listOf(up.map(cityOf))}`;
   const verb = kind === "r" ? "read" : "write";
-  const why = `A ${verb} needs ${needed?.words ?? "sites"}, and of those that hold "${request.op.key}" ${who} can be reached.`;
+  const why = `A ${verb} needs ${needed?.description ?? "sites"}, and of those that hold "${request.op.key}" ${who} can be reached.`;
   fail(by.state.site, request, { error: "UNAVAILABLE", why });
   return true;
 }

@@ -71,7 +71,7 @@ export function read(
   preferred: PreferenceList,
   done: (found: Versions) => void,
 ): void {
-  const { state, post, waits } = by;
+  const { state, rpc, waits } = by;
   const me = state.site.identity.site;
   const { key } = request.op;
   const targets = [...new Set([...preferred.owners, ...preferred.standIns.keys()])];
@@ -90,7 +90,7 @@ export function read(
   };
   waits.add(request, () => whyLate(reading));
   for (const one of [...targets, ...reading.beyond.keys()]) {
-    if (one !== me) post.read(one, key, (from, versions) => onAnswer(reading, from, versions));
+    if (one !== me) rpc.read(one, key, (from, versions) => onAnswer(reading, from, versions));
   }
   if (targets.includes(me) || reading.beyond.has(me)) {
     const versions = versionsHere(state, key);
@@ -146,12 +146,12 @@ function countOrRepair(reading: Read, owner: SiteId, versions: Versions): void {
 }
 
 function bringUpToDate(reading: Read, owner: SiteId, { found, holders }: NonNullable<Read["decided"]>): void {
-  const { state, post } = reading.by;
+  const { state, rpc } = reading.by;
   const onDisk = () => {
     holders.add(owner);
     conclude(reading);
   };
-  if (owner !== state.site.identity.site) post.write(owner, found, null, onDisk);
+  if (owner !== state.site.identity.site) rpc.write(owner, found, null, onDisk);
   else {
     for (const version of found) storeVersion(state, version, "repair");
     whenDurable(state.site, onDisk);
@@ -171,6 +171,6 @@ function whyLate({ request, preferred, needed, answers, decided }: Read) {
     const why = `The sites that answered hold less of "${request.op.key}" than this session has written or read.`;
     return { error: "STALE", why } as const;
   }
-  const why = `Only ${answers.size} ${answers.size === 1 ? "site" : "sites"} answered, and a read needs ${needed?.words}.`;
+  const why = `Only ${answers.size} ${answers.size === 1 ? "site" : "sites"} answered, and a read needs ${needed?.description}.`;
   return { error: "TIMEOUT", why } as const;
 }

@@ -10,7 +10,7 @@ export type ReplicaRpc = {
   readonly write: (to: SiteId, versions: Versions, owed: SiteId | null, done: (by: SiteId) => void) => void;
   readonly read: (to: SiteId, key: string, done: (by: SiteId, versions: Versions) => void) => void;
   /** Delivers a tombstone to a member before it is purged. */
-  readonly bury: (to: SiteId, version: Version, done: (by: SiteId) => void) => void;
+  readonly sendTombstone: (to: SiteId, version: Version, done: (by: SiteId) => void) => void;
   readonly onWritten: (from: SiteId, message: SiteMessageOf<"quorum-written">) => void;
   readonly onValue: (from: SiteId, message: SiteMessageOf<"quorum-value">) => void;
   /** Drops expired calls. */
@@ -58,7 +58,7 @@ export function createReplicaRpc(site: Site): ReplicaRpc {
       const { generation } = site;
       call(to, done, (request) => ({ type: "quorum-read", generation, request, key }));
     },
-    bury(to, version, done) {
+    sendTombstone(to, version, done) {
       const { generation } = site;
       call(to, done, (request) => ({ type: "quorum-bury", generation, request, version }));
     },
@@ -75,7 +75,7 @@ export function createReplicaRpc(site: Site): ReplicaRpc {
 
 /** This site's local view of which peers are reachable. */
 export type Reachability = {
-  readonly hear: (peer: SiteId) => void;
+  readonly onContact: (peer: SiteId) => void;
   readonly onLink: (peer: SiteId, up: boolean) => void;
   readonly isUp: (peer: SiteId) => boolean;
   /** Pings everybody once a heartbeat. */
@@ -87,7 +87,7 @@ const sleptMs = 1000;
 
 /** At first everybody counts as reachable, for one timeout. */
 export function createReachability(site: Site): Reachability {
-  const heardMono = new Map<SiteId, number>();
+  const lastContactMono = new Map<SiteId, number>();
   /** Peers whose link was reported down, until they are heard again. */
   const severed = new Set<SiteId>();
   let sinceMono = site.now.mono;
@@ -95,22 +95,22 @@ export function createReachability(site: Site): Reachability {
   let pingMono = Number.NEGATIVE_INFINITY;
 
   return {
-    hear(peer) {
-      heardMono.set(peer, site.now.mono);
+    onContact(peer) {
+      lastContactMono.set(peer, site.now.mono);
       severed.delete(peer);
     },
     onLink(peer, up) {
       if (!up) severed.add(peer);
       else {
         severed.delete(peer);
-        heardMono.set(peer, site.now.mono);
+        lastContactMono.set(peer, site.now.mono);
       }
     },
     isUp(peer) {
       if (peer === site.identity.site) return true;
-      const patienceMs = site.view?.cluster.detector.timeoutMs ?? 0;
-      const lastMono = Math.max(heardMono.get(peer) ?? sinceMono, sinceMono);
-      return !severed.has(peer) && site.now.mono - lastMono < patienceMs;
+      const maxWaitMs = site.view?.cluster.detector.timeoutMs ?? 0;
+      const lastMono = Math.max(lastContactMono.get(peer) ?? sinceMono, sinceMono);
+      return !severed.has(peer) && site.now.mono - lastMono < maxWaitMs;
     },
     tick() {
       const { mono } = site.now;

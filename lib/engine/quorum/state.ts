@@ -27,13 +27,13 @@ import {
 export type Quorum = {
   readonly site: Site;
   /** The incarnation in which this disk was new. */
-  life: number;
+  diskIncarnation: number;
   /** The merge rule, fixed for a generation. */
   rule: QuorumRule;
   /** What this site holds of each key that it owns, tombstones included. */
   readonly held: Map<string, Versions>;
   /** Versions kept for others: of keys that this site does not own. */
-  readonly guests: Map<string, Versions>;
+  readonly hinted: Map<string, Versions>;
   /** Observer-only: the versions of a key heard of here, so that a trace can say what a write replaced. Bounded. */
   readonly known: Map<string, Versions>;
   readonly shown: RuleView;
@@ -51,10 +51,10 @@ export function createQuorumState(site: Site): Quorum {
   const shown = createRuleView((key) => shownOf(held.get(key) ?? none));
   const state: Quorum = {
     site,
-    life: site.identity.incarnation,
+    diskIncarnation: site.identity.incarnation,
     rule: ruleOf(site.view),
     held,
-    guests: new Map(),
+    hinted: new Map(),
     known: new Map(),
     shown,
     merkle: createMerkle(held, (key, peer) => ownersIn(state, key).includes(peer)),
@@ -75,8 +75,8 @@ export function ownersIn({ site, ring }: Pick<Quorum, "site" | "ring">, key: str
 }
 
 /** The local versions of a key, owned or hinted. */
-export function versionsHere({ held, guests }: Quorum, key: string): Versions {
-  return held.get(key) ?? guests.get(key) ?? none;
+export function versionsHere({ held, hinted }: Quorum, key: string): Versions {
+  return held.get(key) ?? hinted.get(key) ?? none;
 }
 
 /** True where this site holds the key. */
@@ -86,15 +86,15 @@ export function isOwner(state: Quorum, key: string): boolean {
 
 /** True if the key is new and the store it belongs in is full. */
 export function isFull(state: Quorum, key: string): boolean {
-  const { held, guests } = state;
-  const most = limits.keysPerSite * limits.sitesPerPod;
-  if (held.size < most && guests.size < most) return false;
-  return !held.has(key) && !guests.has(key) && (isOwner(state, key) ? held : guests).size >= most;
+  const { held, hinted } = state;
+  const maxKeys = limits.keysPerSite * limits.sitesPerPod;
+  if (held.size < maxKeys && hinted.size < maxKeys) return false;
+  return !held.has(key) && !hinted.has(key) && (isOwner(state, key) ? held : hinted).size >= maxKeys;
 }
 
 /** The name of this disk's write stream. */
-export function streamIn({ site: { identity }, life }: Quorum): string {
-  return streamOf(identity.site, actorOf(identity.index, life));
+export function streamIn({ site: { identity }, diskIncarnation }: Quorum): string {
+  return streamOf(identity.site, actorOf(identity.index, diskIncarnation));
 }
 
 /** Appends to this site's journal. */
@@ -120,14 +120,19 @@ export function observeVersion(state: Quorum, version: Version): void {
 export type VersionSource = "append" | "apply" | "repair";
 
 /** Merges in a version of an owned key. `read` is what its writer saw. Returns true if the key changed. */
-export function storeVersion(state: Quorum, version: Version, way: VersionSource, read?: Versions): boolean {
+export function storeVersion(
+  state: Quorum,
+  version: Version,
+  source: VersionSource,
+  read?: Versions,
+): boolean {
   const { held, rule } = state;
   const { key } = version;
   const before = held.get(key) ?? none;
   const isNoRoom = before === none && isFull(state, key);
   const after = isNoRoom ? before : join(rule, before, [version]);
   const hasChanged = after !== before;
-  const prior = priorVersionOf(state, before, version, way, read);
+  const prior = priorVersionOf(state, before, version, source, read);
   if (hasChanged) {
     assert(isNewer(rule, after, before), siteRules.versions);
     setVersions(state, key, after);
@@ -136,8 +141,8 @@ export function storeVersion(state: Quorum, version: Version, way: VersionSource
   }
   observeVersion(state, version);
   const isRepeat = before.some(({ opId }) => opId === version.opId);
-  if (hasChanged || (way !== "repair" && !isRepeat && !isNoRoom))
-    trace(state, version, way, prior, before, after);
+  if (hasChanged || (source !== "repair" && !isRepeat && !isNoRoom))
+    trace(state, version, source, prior, before, after);
   return hasChanged;
 }
 
@@ -185,7 +190,7 @@ function priorVersionOf(
   state: Quorum,
   before: Versions,
   version: Version,
-  way: VersionSource,
+  source: VersionSource,
   read?: Versions,
 ): string | null {
   // A read-modify-write replaces exactly what it read, not concurrent writes.
@@ -193,7 +198,7 @@ function priorVersionOf(
   const { rule } = state;
   const known = state.known.get(version.key) ?? none;
   const shown = competingVersionIn(before, version);
-  if (way !== "append") return shown ?? (isFullyDeleted(known) ? shownOf(known).version : null);
+  if (source !== "append") return shown ?? (isFullyDeleted(known) ? shownOf(known).version : null);
   const observed = join(rule, before, known);
   const after = observed.length > 0 ? join(rule, observed, [version]) : none;
   // Versions are sorted newest first; each field has its own newest.
@@ -206,20 +211,20 @@ export function traceGuest(
   state: Quorum,
   version: Version,
   before: Versions,
-  way: VersionSource,
+  source: VersionSource,
   read?: Versions,
 ): void {
-  const prior = priorVersionOf(state, before, version, way, read);
+  const prior = priorVersionOf(state, before, version, source, read);
   observeVersion(state, version);
   // A non-owner never stores what it read. Include that, or a write with a slow clock would appear to win.
   const against = state.rule === "lww" ? join("lww", before, read ?? none) : before;
-  trace(state, version, way, prior, before, join(state.rule, against, [version]));
+  trace(state, version, source, prior, before, join(state.rule, against, [version]));
 }
 
 function trace(
   { site, rule }: Quorum,
   version: Version,
-  way: VersionSource,
+  source: VersionSource,
   over: string | null,
   before: Versions,
   after: Versions,
@@ -231,7 +236,7 @@ function trace(
   const shows = competingVersionIn(after, version);
   const [{ beside: were }, { beside }] = [shownOf(before), shownOf(after)];
   record(site, {
-    kind: way === "append" ? "append" : "apply",
+    kind: source === "append" ? "append" : "apply",
     op: opId,
     key,
     shadow,
@@ -244,6 +249,6 @@ function trace(
     over,
     shows,
     ...(beside !== undefined && { beside: [...beside] }),
-    ...(way === "append" && were !== undefined && beside === undefined && { settled: [...were] }),
+    ...(source === "append" && were !== undefined && beside === undefined && { settled: [...were] }),
   });
 }

@@ -13,15 +13,15 @@ export type Tombstones = {
   readonly isExpired: (version: Version) => boolean;
   /** Purges expired tombstones or, under `stable`, sends them to the members that lack them. */
   readonly sweep: () => void;
-  readonly onBury: (from: SiteId, message: SiteMessageOf<"quorum-bury">) => void;
-  readonly onForget: (message: SiteMessageOf<"quorum-forget">) => void;
+  readonly onTombstone: (from: SiteId, message: SiteMessageOf<"quorum-bury">) => void;
+  readonly onPurge: (message: SiteMessageOf<"quorum-forget">) => void;
 };
 
 const maxPerSweep = 64;
 
 export function createTombstones(
   state: Quorum,
-  post: ReplicaRpc,
+  rpc: ReplicaRpc,
   hints: Hints,
   reach: Reachability,
 ): Tombstones {
@@ -43,7 +43,7 @@ export function createTombstones(
     const members = site.view?.members ?? [];
     const lacking = members.filter((member) => !confirmedBy.has(member));
     for (const member of lacking)
-      if (reach.isUp(member)) post.bury(member, version, (by) => confirmedBy.add(by));
+      if (reach.isUp(member)) rpc.sendTombstone(member, version, (by) => confirmedBy.add(by));
     if (lacking.length > 0) return;
     confirmed.delete(version.opId);
     const { generation } = site;
@@ -69,13 +69,13 @@ export function createTombstones(
       const mine = tombstones.filter(({ key }) => ownersIn(state, key)[0] === site.identity.site);
       for (const version of mine.slice(0, maxPerSweep)) propagate(version);
     },
-    onBury(from, { request, version }) {
+    onTombstone(from, { request, version }) {
       if (isOwner(state, version.key)) storeVersion(state, version, "repair");
-      hints.bury(version);
+      hints.dropSuperseded(version);
       const { generation } = site;
       whenDurable(site, () => send(site, from, { type: "quorum-written", generation, request }, "stream"));
     },
-    onForget({ key, opId }) {
+    onPurge({ key, opId }) {
       const version = held.get(key)?.find((each) => each.opId === opId);
       if (version !== undefined && isTombstone(version)) purgeVersion(state, version);
     },

@@ -82,14 +82,14 @@ export function createAppRule(site: RuleHost): Rule {
       const plan = siblings.plan(request, agreedResult);
       return { result: plan.result, carries: deltasUnder(request, plan) };
     },
-    take(op, write) {
-      if (op.deltas !== undefined) sums.take(op.op.key, write, op.deltas);
+    apply(op, write) {
+      if (op.deltas !== undefined) sums.apply(op.op.key, write, op.deltas);
       recordVersion(op);
-      siblings.take(op, write);
+      siblings.apply(op, write);
       if (stalled.has(op.op.key) && siblings.map.get(op.op.key).length < 2) stalled.delete(op.op.key);
     },
-    told: announced,
-    standing: (key) =>
+    announced,
+    unresolved: (key) =>
       "fault" in fold(siblings.map.get(key), key) ? liveSiblings(siblings.map.get(key)) : [],
     stalledWrites(key) {
       if (!stalled.has(key)) return null;
@@ -100,21 +100,25 @@ export function createAppRule(site: RuleHost): Rule {
     mayAgree: (key) => rulesForKey(rules, key).length === 0,
     holds: (key) => siblings.holds(key) || sums.has(key) || versions.has(key),
     // Summed keys are never purged, because the sum includes changes from before the delete.
-    grave: (key) => (sums.has(key) || versions.has(key) ? null : siblings.map.grave(key)),
-    copies: {
-      ...siblings.copies,
+    tombstonesOf: (key) => (sums.has(key) || versions.has(key) ? null : siblings.map.tombstonesOf(key)),
+    snapshots: {
+      ...siblings.snapshots,
       make() {
         const kept = versions.copy();
-        return { ...siblings.copies.make(), sums: sums.copy(), ...(kept.length > 0 && { versions: kept }) };
+        return {
+          ...siblings.snapshots.make(),
+          sums: sums.copy(),
+          ...(kept.length > 0 && { versions: kept }),
+        };
       },
       install(copy, knowledge) {
         for (const one of copy.sums) sums.install(one);
         for (const { key, versions: theirs } of copy.versions ?? [])
           for (const version of theirs) versions.take(key, version);
-        siblings.copies.install(copy, knowledge);
+        siblings.snapshots.install(copy, knowledge);
       },
     },
-    follow(next) {
+    setAppRules(next) {
       if (canonicalJson(next) === canonicalJson(rules)) return false;
       rules = next;
       stalled.clear();
@@ -130,10 +134,10 @@ export function createAppRule(site: RuleHost): Rule {
       const context = held.length === 1 ? siblings.map.context(key) : {};
       for (const { value, write } of held) versions.take(key, { value, write, context });
     },
-    tell(seen) {
+    markAnnounced(seen) {
       seenByAll = seen;
     },
-    pruneVersions: versions.forget,
+    pruneVersions: versions.prune,
     versionsLackedBy: versions.lackedBy,
   };
 }

@@ -19,7 +19,7 @@ export type Accounts = {
   /** Every stream that holds rights, and how many. */
   readonly holders: (key: string) => Vector;
   /** Applies a counter write or a transfer. */
-  readonly take: (op: ReplicatedOp) => void;
+  readonly apply: (op: ReplicatedOp) => void;
   /** Seeds a counter on entering active-active mode. The write's stream gets all the rights. */
   readonly open: (key: string, value: number, write: Write) => void;
   readonly copy: () => AccountKey[];
@@ -64,7 +64,7 @@ export function createAccounts(): Accounts {
       const streams = new Set([...Object.values(made), ...Object.values(moved)].flatMap(Object.keys));
       return Object.fromEntries([...streams].map((stream) => [stream, rights(key, stream)]));
     },
-    take(op) {
+    apply(op) {
       const account = accountOf(op.op.key);
       const write = writeOf(op);
       const { stream } = write;

@@ -37,8 +37,8 @@ export function createCounterRule(site: RuleHost, crdt: () => Rule): Counters {
       const { rights } = counted.value;
       return { result: ok(typedCount(counted.value)), ...(rights !== null && { carries: { rights } }) };
     },
-    take(op) {
-      if (isCounted(op)) accounts.take(op);
+    apply(op) {
+      if (isCounted(op)) accounts.apply(op);
       touch(op.op.key);
     },
     adopt: () => {},
@@ -56,15 +56,15 @@ export function createCounterRule(site: RuleHost, crdt: () => Rule): Counters {
     seed(key, value, write) {
       if (value?.type === "counter") accounts.open(key, value.value, write);
     },
-    copies: {
+    snapshots: {
       make: () => ({ bounded: accounts.copy() }),
       keysIn: (copy) => copy.bounded,
       install(copy) {
         for (const one of copy.bounded) accounts.install(one);
       },
     },
-    changed: touch,
-    met(key, a, b, crdtReceipts) {
+    onChange: touch,
+    onConflict(key, a, b, crdtReceipts) {
       // Keys other than bounded counters get the same receipts as under `crdt`.
       const own = showBounded(accounts, key) === null ? crdtReceipts : boundedReceipts(key, a, b);
       for (const receipt of own) receipts?.add({ ...receipt, merge: "bounded" });

@@ -16,9 +16,9 @@ import { absentFrom, type Planned, type ProposedWrite, type Rule, type RuleHost 
 
 /** Callbacks for a rule that delegates some keys to the Yjs document. */
 export type CrdtObserver = {
-  readonly changed: (key: string) => void;
+  readonly onChange: (key: string) => void;
   /** Reports two concurrent writes and their receipts under `crdt`. */
-  readonly met: (key: string, a: KnownWrite, b: KnownWrite, receipts: readonly Receipt[]) => void;
+  readonly onConflict: (key: string, a: KnownWrite, b: KnownWrite, receipts: readonly Receipt[]) => void;
 };
 
 /** The `crdt` merge rule, backed by one Yjs document. */
@@ -29,15 +29,15 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
   const frontier = createFrontier();
 
   /** Caches the current write's plan, which the `bounded` rule also requests. */
-  let latest: { readonly wanted: ProposedWrite; readonly result: Planned } | null = null;
+  let latest: { readonly request: ProposedWrite; readonly result: Planned } | null = null;
 
   function touch(key: string): void {
     site.touch("crdt", key);
-    observer.changed(key);
+    observer.onChange(key);
   }
 
   function touchAll(): void {
-    for (const key of site.apart()) touch(key);
+    for (const key of site.splitKeys()) touch(key);
   }
 
   /** Records a write applied to the document and issues receipts for its conflicts. */
@@ -48,7 +48,7 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
     for (const other of others) {
       const issued = crdtReceipts(crdt, key, known, other);
       for (const receipt of issued) receipts.add(receipt);
-      observer.met(key, known, other, issued);
+      observer.onConflict(key, known, other, issued);
     }
   }
 
@@ -65,8 +65,8 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
   const version = (key: string) => crdt.author(key, null) ?? frontier.latest(key)?.opId ?? null;
 
   return {
-    plan(wanted, agreedResult) {
-      if (latest?.wanted !== wanted) latest = { wanted, result: planWrite(wanted.op, agreedResult) };
+    plan(request, agreedResult) {
+      if (latest?.request !== request) latest = { request, result: planWrite(request.op, agreedResult) };
       return { result: latest.result };
     },
     write(made, isRefused) {
@@ -84,7 +84,7 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
       if (wasWaiting) touchAll();
       return refusal;
     },
-    take: (op, write) => recordWrite(op.op.key, { write, op: op.op }),
+    apply: (op, write) => recordWrite(op.op.key, { write, op: op.op }),
     adopt(key, { write, op }, knowledge) {
       const isGone = knowledge?.here(write) === true && frontier.latest(key) === null;
       if (!isGone) recordWrite(key, { write, op });
@@ -103,15 +103,15 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
     alsoRefuses: ", or its document was full,",
     holds: (key) => frontier.latest(key) !== null || crdt.typed(key) !== null,
     // Yjs keeps its own delete set. Only the write metadata is purged.
-    grave: (key) => (crdt.typed(key) === null && !crdt.isWaiting() ? frontier.heads(key) : null),
-    bury(key) {
-      frontier.bury(key);
+    tombstonesOf: (key) => (crdt.typed(key) === null && !crdt.isWaiting() ? frontier.heads(key) : null),
+    purge(key) {
+      frontier.purge(key);
       touch(key);
     },
     seed(key, value, { opId }) {
       if (value !== null) crdt.seed(key, value, opId, site.actor);
     },
-    copies: {
+    snapshots: {
       make() {
         const latest = [...frontier.keys()].flatMap((key) => {
           const write = frontier.latest(key);
@@ -131,7 +131,7 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
       drop(copy, agreed, { there }) {
         for (const key of absentFrom(copy.crdt.latest, agreed, frontier.keys())) {
           const heads = frontier.heads(key) ?? [];
-          if (crdt.typed(key) === null && heads.every(there)) frontier.bury(key);
+          if (crdt.typed(key) === null && heads.every(there)) frontier.purge(key);
         }
       },
     },

@@ -8,7 +8,7 @@ export type Sums = (key: string) => Vector;
 export type DeltaSums = {
   readonly of: Sums;
   readonly has: (key: string) => boolean;
-  readonly take: (key: string, write: Write, deltas: Vector) => void;
+  readonly apply: (key: string, write: Write, deltas: Vector) => void;
   readonly copy: () => SumKey[];
   readonly install: (theirs: SumKey) => void;
 };
@@ -29,7 +29,7 @@ export function createDeltaSums(): DeltaSums {
       return sums;
     },
     has: (key) => keys.has(key),
-    take(key, { stream, seq }, deltas) {
+    apply(key, { stream, seq }, deltas) {
       const streams = streamsOf(key);
       const totals = { ...streams.get(stream)?.totals };
       add(totals, deltas);

@@ -22,13 +22,13 @@ export type DottedMap = {
   /** The causal context for a read, covering current and replaced values. */
   readonly context: (key: string) => Vector;
   /** Applies a write. Each stream's writes arrive in order. `context` is what the writer had read. */
-  readonly take: (key: string, sibling: Sibling, context: Vector) => SiblingChange;
+  readonly apply: (key: string, sibling: Sibling, context: Vector) => SiblingChange;
   readonly copy: () => DottedKey[];
   /** Merges one key from another site. A value that either side has seen but no longer stores is dropped. */
   readonly install: (theirs: DottedKey, knowledge: Knowledge | null) => void;
-  /** The key's tombstones, or null if it is unknown or has a live value. `bury` purges them. */
-  readonly grave: (key: string) => readonly TombstoneStamp[] | null;
-  readonly bury: (key: string) => void;
+  /** The key's tombstones, or null if it is unknown or has a live value. */
+  readonly tombstonesOf: (key: string) => readonly TombstoneStamp[] | null;
+  readonly purge: (key: string) => void;
   readonly keys: () => Iterable<string>;
 };
 
@@ -47,7 +47,7 @@ export function createDottedMap(): DottedMap {
   return {
     get: (key) => cells.get(key)?.live ?? [],
     context: (key) => cells.get(key)?.covered ?? {},
-    take(key, sibling, context) {
+    apply(key, sibling, context) {
       const cell = cellOf(key);
       const { write } = sibling;
       // A write that supersedes this one may have arrived first, on another stream.
@@ -72,12 +72,12 @@ export function createDottedMap(): DottedMap {
       setSiblings(cell, theirs.reduce(insertSibling, ours));
       if (cell.live.length === 0 && knowledge !== null) cells.delete(key);
     },
-    grave(key) {
+    tombstonesOf(key) {
       const { live } = cells.get(key) ?? { live: [] };
       const isDeleted = live.length > 0 && live.every(({ value }) => value === null);
       return isDeleted ? live.map(({ write }) => write) : null;
     },
-    bury: (key) => cells.delete(key),
+    purge: (key) => cells.delete(key),
     keys: () => cells.keys(),
   };
 }

@@ -23,8 +23,8 @@ type LwwRule = "lww" | "lww-hlc";
 
 /** Last-write-wins. `lww` orders by wall clock and vendor-specific criteria, `lww-hlc` by hybrid logical clock. */
 export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
-  const { lwwAxis, receipts } = site;
-  const { order } = lwwAxis;
+  const { lwwSettings, receipts } = site;
+  const { order } = lwwSettings;
   const compare: Compare = rule === "lww" ? compareLww(order) : (a, b) => compareLwwHlc(a.write, b.write);
   const map = createStampedMap(compare);
   const countsUpdates = rule === "lww" && lwwOrders[order].includes("edits");
@@ -38,7 +38,7 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
 
   /** The whole value, or one field if timestamps are per field. */
   function candidateOf(op: ReplicatedOp, write: Write): Candidate {
-    const field = fieldOf(lwwAxis, op.op);
+    const field = fieldOf(lwwSettings, op.op);
     if (op.op.f === "patch" && field !== null)
       return { value: { type: "register", value: op.op.value }, write, builds: false, field };
     return { value: valueUnder(rule, op), write, builds: buildsOnValue(op.op), field };
@@ -50,7 +50,7 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
       const result = agreedResult ?? applyWrite(map.get(op.key)?.value ?? null, op);
       return countsUpdates ? { result, carries: { edits: updateCountOf(site, map, op) } } : { result };
     },
-    take: (op, write) => offer(op.op.key, candidateOf(op, write)),
+    apply: (op, write) => offer(op.op.key, candidateOf(op, write)),
     adopt(key, agreed, knowledge, logged) {
       for (const { op, write } of logged) offer(key, candidateOf(op, write));
       const isLogged = logged.some(({ op }) => op.opId === agreed.write.opId);
@@ -63,19 +63,19 @@ export function createLwwRule(site: RuleHost, rule: LwwRule): Rule {
       return { type, value, version: held?.write.opId ?? null };
     },
     versionOfField(op) {
-      const field = fieldOf(lwwAxis, op);
+      const field = fieldOf(lwwSettings, op);
       return field === null ? undefined : (map.fieldTop(op.key, field)?.opId ?? null);
     },
-    isPlain: ({ op }) => fieldOf(lwwAxis, op) === null,
+    isPlain: ({ op }) => fieldOf(lwwSettings, op) === null,
     beats: (next, held) => compare(next, held) > 0,
     holds: (key) => map.get(key) !== undefined,
-    grave: map.grave,
-    bury(key) {
-      map.bury(key);
+    tombstonesOf: map.tombstonesOf,
+    purge(key) {
+      map.purge(key);
       site.touch(rule, key);
     },
-    forgotten: (write) => map.raiseFloor((write.edits ?? 0) + 1),
-    copies: snapshotHandlers(site, rule, map, offer, countsUpdates),
+    onPurged: (write) => map.raiseFloor((write.edits ?? 0) + 1),
+    snapshots: snapshotHandlers(site, rule, map, offer, countsUpdates),
   };
 }
 
@@ -126,11 +126,11 @@ function fieldOf({ unit }: LwwSettings, op: WriteOperation): string | null {
  * A write's update count, for orders that compare it. Under `cosmos` and `pgactive` it counts the item's lifetimes
  * instead: writing a deleted key starts a new one.
  */
-function updateCountOf({ agreed, lwwAxis }: RuleHost, map: StampedMap, op: WriteOperation): number {
-  const { order } = lwwAxis;
+function updateCountOf({ agreed, lwwSettings }: RuleHost, map: StampedMap, op: WriteOperation): number {
+  const { order } = lwwSettings;
   // A lifetime belongs to the whole item, whichever field started it.
   const countsLifetimes = order === "cosmos" || order === "pgactive";
-  const field = countsLifetimes ? null : fieldOf(lwwAxis, op);
+  const field = countsLifetimes ? null : fieldOf(lwwSettings, op);
   const held = agreed(op.key);
   const before = held?.write.edits ?? map.edits(op.key, field);
   if (order === "active-directory" && op.f === "delete") return endOfLifetime(before + 1);

@@ -154,11 +154,11 @@ export function createTreeRule(site: RuleHost): Rule {
         ? { result, carries: { revision: revise(leaves, result.value, context) } }
         : { result };
     },
-    take(op, write) {
+    apply(op, write) {
       if (op.revision === undefined) return;
       const { edits, hash, upon } = op.revision;
       const leaf = { value: valueUnder(rule, op), write, edits, hash };
-      const growth = tree.take(op.op.key, leaf, upon);
+      const growth = tree.apply(op.op.key, leaf, upon);
       site.touch(rule, op.op.key);
       if (receipts !== null) recordRevision(receipts, op.op, leaf, growth);
     },
@@ -169,14 +169,14 @@ export function createTreeRule(site: RuleHost): Rule {
     show: (key) => showTree(tree.leaves(key)),
     version: (key) => tree.leaves(key)[0]?.write.opId ?? null,
     read: tree.come,
-    standing: (key) => liveSiblings(tree.leaves(key)),
+    unresolved: (key) => liveSiblings(tree.leaves(key)),
     holds: (key) => tree.leaves(key).length > 0,
-    grave: tree.grave,
-    bury(key) {
-      tree.bury(key);
+    tombstonesOf: tree.tombstonesOf,
+    purge(key) {
+      tree.purge(key);
       site.touch(rule, key);
     },
-    copies: {
+    snapshots: {
       make: () => ({ tree: tree.copy() }),
       keysIn: (copy) => copy.tree,
       install(copy, knowledge) {

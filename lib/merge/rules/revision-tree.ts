@@ -22,13 +22,13 @@ type RevisionTree = {
   readonly leaves: (key: string) => readonly Leaf[];
   /** The highest sequence number received for the key from each stream. */
   readonly come: (key: string) => Vector;
-  readonly take: (key: string, leaf: Leaf, parents: readonly StreamPosition[]) => LeafChange;
+  readonly apply: (key: string, leaf: Leaf, parents: readonly StreamPosition[]) => LeafChange;
   readonly copy: () => TreeKey[];
   /** Merges one key from another site. A leaf that either side has seen but no longer stores is dropped. */
   readonly install: (theirs: TreeKey, knowledge: Knowledge | null) => void;
   /** The key's tombstones and awaited parents, or null unless every branch is deleted. */
-  readonly grave: (key: string) => readonly TombstoneStamp[] | null;
-  readonly bury: (key: string) => void;
+  readonly tombstonesOf: (key: string) => readonly TombstoneStamp[] | null;
+  readonly purge: (key: string) => void;
   readonly keys: () => Iterable<string>;
 };
 
@@ -46,7 +46,7 @@ export function createRevisionTree(): RevisionTree {
   return {
     leaves: (key) => cells.get(key)?.leaves ?? [],
     come: (key) => ({ ...cells.get(key)?.come }),
-    take(key, leaf, parents) {
+    apply(key, leaf, parents) {
       const cell = cellOf(key);
       // Its child from another site may have arrived first.
       const isParent = isAmong(cell.awaited, leaf);
@@ -80,14 +80,14 @@ export function createRevisionTree(): RevisionTree {
       ours.awaited = [...ours.awaited, ...theirs.awaited].filter((place) => !hasArrived(ours.come, place));
       if (ours.leaves.length === 0 && knowledge !== null) cells.delete(theirs.key);
     },
-    grave(key) {
+    tombstonesOf(key) {
       const { leaves, awaited } = cells.get(key) ?? { leaves: [], awaited: [] };
       const [first] = leaves;
       if (first === undefined || first.value !== null) return null;
       const { wallMs } = first.write;
       return [...leaves.map(({ write }) => write), ...awaited.map((place) => ({ ...place, wallMs }))];
     },
-    bury: (key) => cells.delete(key),
+    purge: (key) => cells.delete(key),
     keys: () => cells.keys(),
   };
 }

@@ -19,12 +19,12 @@ import type { Context, LiveSibling } from "./siblings";
 export type Rule = {
   /** The value a write would produce, or why it is rejected. `agreedResult` is the shared result for an agreed key. */
   readonly plan: (request: ProposedWrite, agreedResult: Planned | null) => Plan;
-  /** Applies a local write to the rule's own document, before any rule's `take`. */
+  /** Applies a local write to the rule's own document, before any rule's `apply`. */
   readonly write?: (op: ReplicatedOp, isRefused: boolean) => void;
   /** Validates and merges a remote update to that document. `seen` covers the writes applied here. */
   readonly admit?: (op: ReplicatedOp, seen: Vector) => UpdateRefusal | null;
   /** Applies a write that this rule accepted. Called once per write, in stream order. */
-  readonly take: (op: ReplicatedOp, write: Write) => void;
+  readonly apply: (op: ReplicatedOp, write: Write) => void;
   /**
    * Copies a key's agreed state, local or (with `knowledge`) remote, into the rule's own state. `logged` are the
    * key's writes still in the log, oldest first.
@@ -43,9 +43,9 @@ export type Rule = {
   /** The causal context for a read of the key. */
   readonly read?: (key: string) => Vector;
   /** Writes announced to peers, which every writer is assumed to have read whatever its session's context. */
-  readonly told?: (key: string) => Vector;
+  readonly announced?: (key: string) => Vector;
   /** Unresolved siblings. Empty if the rule merges them. */
-  readonly standing?: (key: string) => readonly LiveSibling[];
+  readonly unresolved?: (key: string) => readonly LiveSibling[];
   /** The siblings of a key whose merge function last hit a sandbox limit, without running it again; otherwise null. */
   readonly stalledWrites?: (key: string) => string[] | null;
   /** False if this rule needs more from the write than a whole value, which splits the key. */
@@ -59,19 +59,19 @@ export type Rule = {
   /** Sentence fragment for receipts, giving another reason the rule may have rejected a write. */
   readonly alsoRefuses?: string;
   readonly holds: (key: string) => boolean;
-  /** The key's tombstones, or null if it is unknown or has a live value. `bury` purges them. */
-  readonly grave?: (key: string) => readonly TombstoneStamp[] | null;
-  readonly bury?: (key: string) => void;
+  /** The key's tombstones, or null if it is unknown or has a live value. */
+  readonly tombstonesOf?: (key: string) => readonly TombstoneStamp[] | null;
+  readonly purge?: (key: string) => void;
   /** Called when an agreed key's tombstone is purged. */
-  readonly forgotten?: (write: Write) => void;
+  readonly onPurged?: (write: Write) => void;
   /** Imports a value on entering active-active mode. */
   readonly seed?: (key: string, value: TypedValue | null, write: Write) => void;
   /** Sets the application rules. Returns false if nothing changed. */
-  readonly follow?: (rules: readonly AppRule[]) => boolean;
+  readonly setAppRules?: (rules: readonly AppRule[]) => boolean;
   /** Re-evaluates a key after the application rules change. Stored values stay, but the visible one may change. */
   readonly reconsider?: (key: string) => void;
   /** Called when the site announces `seen` to its peers. */
-  readonly tell?: (seen: Vector) => void;
+  readonly markAnnounced?: (seen: Vector) => void;
   /** Prunes versions that precede one that every future writer will have read. */
   readonly pruneVersions?: (isReadByAll: (write: Write) => boolean) => void;
   /** Number of retained versions that `seen` does not cover. */
@@ -80,7 +80,7 @@ export type Rule = {
   readonly rights?: (key: string) => Vector;
   /** Builds a write that transfers up to `amount` of this stream's rights. Null if it has none. */
   readonly transferRights?: (key: string, to: string, amount: number) => Transfer | null;
-  readonly copies: RuleSnapshots;
+  readonly snapshots: RuleSnapshots;
 };
 
 /** Payload of a rights transfer. */
@@ -124,13 +124,13 @@ export type LwwSettings = Pick<Cluster["lww"], "order" | "unit">;
 export type RuleHost = {
   readonly actor: number;
   readonly stream: string;
-  readonly lwwAxis: LwwSettings;
+  readonly lwwSettings: LwwSettings;
   /** Null if receipts are disabled. */
   readonly receipts: Receipts | null;
   /** A key's agreed state: null if it is split, undefined if it is unknown. */
   readonly agreed: (key: string) => Agreed | null | undefined;
   /** The split keys. */
-  readonly apart: () => Iterable<string>;
+  readonly splitKeys: () => Iterable<string>;
   /** The key's writes still in the log. */
   readonly logged: (key: string) => readonly ReplicatedOp[];
   /** Invalidates a key in a rule's view. */

@@ -46,10 +46,10 @@ export function createSiblingRule(
       const context = rule === "siblings-vv" && isUnread ? {} : read;
       return { result: agreedResult ?? planSibling(map.get(op.key), op, context, resolver?.fold) };
     },
-    take(op, write) {
+    apply(op, write) {
       const { key } = op.op;
       const context = rule === "siblings-vv" && op.unread ? {} : (op.context ?? {});
-      const change = map.take(key, { value: valueUnder(rule, op), write }, context);
+      const change = map.apply(key, { value: valueUnder(rule, op), write }, context);
       touch(key);
       if (receipts === null || (change.replaced.length === 0 && change.beside.length === 0)) return;
       const decided = change.beside.length > 0 ? resolver?.by(key, map.get(key)) : null;
@@ -62,14 +62,14 @@ export function createSiblingRule(
     show: (key) => showSiblings(map.get(key), key, resolver?.fold),
     version: (key) => versionAmong(map.get(key)),
     read: map.context,
-    standing: (key) => liveSiblings(map.get(key)),
+    unresolved: (key) => liveSiblings(map.get(key)),
     holds: (key) => map.get(key).length > 0,
-    grave: map.grave,
-    bury(key) {
-      map.bury(key);
+    tombstonesOf: map.tombstonesOf,
+    purge(key) {
+      map.purge(key);
       touch(key);
     },
-    copies: {
+    snapshots: {
       make: () => ({ [snapshotField[rule]]: map.copy() }),
       keysIn: theirs,
       writesIn: (copy) =>

@@ -68,7 +68,7 @@ export type StampedMap = {
    */
   readonly edits: (key: string, field: string | null) => number;
   /** The key's tombstones, or null if it is unknown or has a live value. */
-  readonly grave: (key: string) => readonly TombstoneStamp[] | null;
+  readonly tombstonesOf: (key: string) => readonly TombstoneStamp[] | null;
   /** True if a write is stored for the field, or for the whole key if `field` is null. */
   readonly holds: (key: string, field: string | null) => boolean;
   /** Removes the cells that match `isGone` and returns their keys. */
@@ -76,7 +76,7 @@ export type StampedMap = {
     isGone: (key: string, field: string | null, write: Write) => boolean,
   ) => readonly string[];
   /** Purges a deleted key. */
-  readonly bury: (key: string) => void;
+  readonly purge: (key: string) => void;
   readonly floor: () => number;
   /** Accounts for tombstones purged elsewhere, with update counts up to `edits`. */
   readonly raiseFloor: (edits: number) => void;
@@ -171,7 +171,7 @@ export function createStampedMap(compare: Compare): StampedMap {
       const counts = [whole, ...own].map((cell) => cell?.top.write.edits ?? 0);
       return Math.max(whole === null ? floor : 0, ...counts);
     },
-    grave(key) {
+    tombstonesOf(key) {
       const row = rows.get(key);
       if (row === undefined || shownOf(row, compare)?.value !== null) return null;
       return cellsOf(row).map(([, { top }]) => top.write);
@@ -193,7 +193,7 @@ export function createStampedMap(compare: Compare): StampedMap {
       }
       return [...touched];
     },
-    bury(key) {
+    purge(key) {
       const row = rows.get(key);
       for (const [, { top }] of row === undefined ? [] : cellsOf(row))
         floor = Math.max(floor, (top.write.edits ?? 0) + 1);

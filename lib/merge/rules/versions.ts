@@ -23,7 +23,7 @@ export type Versions = {
    * Prunes history before the latest version that is concurrent with no other and that every future writer, at any
    * site, will have read.
    */
-  readonly forget: (isReadByAll: (write: Write) => boolean) => void;
+  readonly prune: (isReadByAll: (write: Write) => boolean) => void;
   readonly copy: () => VersionedKey[];
 };
 
@@ -40,7 +40,7 @@ export type MergeCall = {
 /** All calls made to merge `versions`, in order. The last one produces the value. */
 export function callsOf(versions: readonly Version[], program: string): readonly MergeCall[] {
   const calls: MergeCall[] = [];
-  const history: History = { ...newHistory(), program, tell: (call) => calls.push(call) };
+  const history: History = { ...newHistory(), program, onCall: (call) => calls.push(call) };
   history.all = versions.map((version) => indexVersion(history, version)).sort(byClock);
   merge(history, headsOf(history.all));
   return calls;
@@ -64,13 +64,13 @@ type History = {
   /** Versions without a descendant, computed lazily. */
   heads: readonly IndexedVersion[] | null;
   /** Cached result of the last `within` call. */
-  within: { readonly seen: Vector; readonly come: Vector } | null;
+  within: { readonly seen: Vector; readonly covered: Vector } | null;
   /** The version whose ancestors have been pruned. */
   base: Version | null;
   program: string;
   /** Memoised merge results, keyed by the heads' names. */
-  readonly made: Map<string, Merged>;
-  readonly tell?: (call: MergeCall) => void;
+  readonly mergeCache: Map<string, Merged>;
+  readonly onCall?: (call: MergeCall) => void;
 };
 
 const newHistory = (): History => ({
@@ -80,7 +80,7 @@ const newHistory = (): History => ({
   within: null,
   base: null,
   program: "",
-  made: new Map(),
+  mergeCache: new Map(),
   streams: new Map(),
   read: [],
 });
@@ -112,14 +112,15 @@ export function createVersions(): Versions {
       if (isAmong(history.within?.seen, version.write)) history.within = null;
       const kept = indexVersion(history, version);
       // It arrived after a descendant, so cached merges used an incomplete history.
-      if (isIn(history.read, kept)) history.made.clear();
+      if (isIn(history.read, kept)) history.mergeCache.clear();
       raiseRow(history.read, kept.read);
       history.all = insertSorted(history.all, kept, byClock);
     },
     show(key, program) {
       const history = histories.get(key);
       if (history === undefined) return ok(null);
-      if (history.program !== program || history.made.size > maxCachedMerges) history.made.clear();
+      if (history.program !== program || history.mergeCache.size > maxCachedMerges)
+        history.mergeCache.clear();
       history.program = program;
       history.heads ??= headsOf(history.all);
       return merge(history, history.heads);
@@ -130,17 +131,17 @@ export function createVersions(): Versions {
     },
     within(key, seen) {
       const history = histories.get(key);
-      if (history?.within?.seen === seen) return history.within.come;
-      const come: Record<string, number> = {};
+      if (history?.within?.seen === seen) return history.within.covered;
+      const covered: Record<string, number> = {};
       for (const { write, context } of history?.all ?? []) {
         if (!isAmong(seen, write)) continue;
-        raise(come, context);
-        come[write.stream] = Math.max(come[write.stream] ?? -1, write.seq);
+        raise(covered, context);
+        covered[write.stream] = Math.max(covered[write.stream] ?? -1, write.seq);
       }
-      if (history !== undefined) history.within = { seen, come };
-      return come;
+      if (history !== undefined) history.within = { seen, covered };
+      return covered;
     },
-    forget(isReadByAll) {
+    prune(isReadByAll) {
       for (const history of histories.values()) {
         const { all } = history;
         const at = all.findLastIndex(({ write }, n) => isReadByAll(write) && isCutPoint(all, n));
@@ -151,7 +152,7 @@ export function createVersions(): Versions {
         history.heads = null;
         history.names = new Set(history.all.map(({ name }) => name));
         history.within = null;
-        history.made.clear();
+        history.mergeCache.clear();
       }
     },
     copy: () =>
@@ -167,10 +168,10 @@ function merge(history: History, heads: readonly IndexedVersion[]): Merged {
   if (last === undefined) return ok(null);
   if (heads.length === 1) return ok(last.value);
   const name = heads.map((head) => head.name).join(" ");
-  const known = history.made.get(name);
+  const known = history.mergeCache.get(name);
   if (known !== undefined) return known;
   const merged = mergeLast(history, heads.slice(0, -1), last);
-  history.made.set(name, merged);
+  history.mergeCache.set(name, merged);
   return merged;
 }
 
@@ -181,12 +182,12 @@ function mergeLast(history: History, others: readonly IndexedVersion[], last: In
   const common = history.all.filter((one) => inOthersHistory(one) && inLastHistory(one));
   const before = merge(history, headsOf(common));
   if (!before.ok) return before;
-  const { tell, all } = history;
-  if (tell === undefined) return mergeTwo(history.program, [a.value, last.value], before.value);
+  const { onCall, all } = history;
+  if (onCall === undefined) return mergeTwo(history.program, [a.value, last.value], before.value);
   const onlyA = all.filter((one) => inOthersHistory(one) && !inLastHistory(one)).map(({ write }) => write);
   const onlyB = all.filter((one) => inLastHistory(one) && !inOthersHistory(one)).map(({ write }) => write);
   return mergeTwo(history.program, [a.value, last.value], before.value, (args, result, output) =>
-    tell({ args, result, output, onlyA, onlyB }),
+    onCall({ args, result, output, onlyA, onlyB }),
   );
 }
 

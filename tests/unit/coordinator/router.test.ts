@@ -16,7 +16,7 @@ function edge(patch: ClusterPatch) {
   const reports = new Map<string, SelfReport>();
   const router = createRouter({
     isConnected: (site) => !gone.has(site),
-    ask: (site) => (gone.has(site) ? null : (reports.get(site) ?? null)),
+    probe: (site) => (gone.has(site) ? null : (reports.get(site) ?? null)),
     delayMs: (from, to) => Math.abs(sites.indexOf(from) - sites.indexOf(to)) * 10,
   });
   let number = 0;

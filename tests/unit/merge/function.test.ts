@@ -81,7 +81,7 @@ test("[M45] history that all sites have read is pruned, and a stale context is r
   expect(kept(pune)).toBe(23);
   const before = pod.map(shownBy);
   for (const { store } of pod) {
-    store.tell();
+    store.markAnnounced();
     store.pruneVersions(({ opId }) => opId !== "pune-1:9");
   }
   expect(pod.map(kept)).toEqual([2, 1, 1]);

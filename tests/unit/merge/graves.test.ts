@@ -25,7 +25,7 @@ function setUpDeletedKey() {
 
 test("[M84] an old snapshot does not resurrect a key whose tombstone was purged", () => {
   const { pune, before } = setUpDeletedKey();
-  pune.store.bury("x", false);
+  pune.store.purge("x", false);
   expect(pune.store.install(before, 3000)).toBeNull();
   for (const rule of mergeRules) expect([rule, shows(pune, rule)]).toEqual([rule, null]);
   expect(pune.store.keys("lww")).toEqual({});
@@ -36,7 +36,7 @@ test("[M84] a snapshot taken after a purge removes the value from a site that mi
   const oslo = testSite("oslo", 2);
   oslo.store.install(before, 3000);
   expect(shows(oslo, "lww")).toBe("old");
-  pune.store.bury("x", false);
+  pune.store.purge("x", false);
   oslo.store.install(snapshotOf(pune), 3000);
   for (const rule of mergeRules) {
     expect([rule, shows(oslo, rule)]).toEqual([rule, null]);
@@ -46,7 +46,7 @@ test("[M84] a snapshot taken after a purge removes the value from a site that mi
 
 test("[M84] a write that the snapshot's sender has not seen survives", () => {
   const { pune, lima } = setUpDeletedKey();
-  pune.store.bury("x", false);
+  pune.store.purge("x", false);
   lima.write({ f: "put", key: "x", value: "new" }, 3000);
   lima.store.install(snapshotOf(pune), 4000);
   for (const rule of mergeRules) expect([rule, shows(lima, rule)]).toEqual([rule, "new"]);
@@ -54,8 +54,8 @@ test("[M84] a write that the snapshot's sender has not seen survives", () => {
 
 test("[M85] expiring tombstones allow resurrection, except under Yjs", () => {
   const { pune, before } = setUpDeletedKey();
-  pune.store.bury("x", true);
-  expect(pune.store.returning(before).map(({ key, write }) => [key, write.opId])).toEqual([
+  pune.store.purge("x", true);
+  expect(pune.store.resurrectedBy(before).map(({ key, write }) => [key, write.opId])).toEqual([
     ["x", "pune-1:1"],
   ]);
   pune.store.install(before, 3000, true);
@@ -66,19 +66,19 @@ test("[M85] expiring tombstones allow resurrection, except under Yjs", () => {
 test("[M85] an expired delete leaves the log, so a peer that lacks it needs a snapshot", () => {
   const { pune } = setUpDeletedKey();
   expect(pune.store.missingFor({ pune: 1 })).toHaveLength(1);
-  pune.store.bury("x", true);
+  pune.store.purge("x", true);
   expect(pune.store.missingFor({ pune: 1 })).toBe("copy");
   expect(pune.store.missingFor({ pune: 1, lima: 1 })).toEqual([]);
 });
 
 test("[M86] a purged key leaves no state outside Yjs", () => {
   const { pune } = setUpDeletedKey();
-  expect(pune.store.graves()).toEqual([expect.objectContaining({ key: "x" })]);
-  pune.store.bury("x", false);
+  expect(pune.store.tombstones()).toEqual([expect.objectContaining({ key: "x" })]);
+  pune.store.purge("x", false);
   const { crdt, seen: _, past: __, hlc: ___, kind: ____, ...lists } = snapshotOf(pune);
   for (const [name, list] of Object.entries(lists)) expect([name, list]).toEqual([name, []]);
   expect(crdt.latest).toEqual([]);
-  expect(pune.store.graves()).toEqual([]);
+  expect(pune.store.tombstones()).toEqual([]);
   expect(pune.store.read("lww", "x").version).toBeNull();
 });
 
@@ -92,7 +92,7 @@ test("[M86] purging does not affect the value or digest of a key with a live sib
   lima.write({ f: "put", key: "x", value: "beside" }, 3000, "siblings");
   exchange(pune, lima);
   const digests = mergeRules.map((rule) => pune.store.digest(rule));
-  for (const { key } of pune.store.graves()) pune.store.bury(key, false);
+  for (const { key } of pune.store.tombstones()) pune.store.purge(key, false);
   expect(shows(pune, "siblings")).toBe(shows(lima, "siblings"));
   expect(mergeRules.map((rule) => pune.store.digest(rule))).toEqual(digests);
 });
@@ -102,7 +102,7 @@ test("[M86] keys under a sum rule keep their tombstones", () => {
   pune.store.setAppRules([{ key: "x", rule: "sum" }]);
   pune.write({ f: "put", key: "x", value: 5 }, 1000, "app");
   pune.write(remove, 2000, "app");
-  pune.store.bury("x", false);
+  pune.store.purge("x", false);
   expect(pune.store.read("app", "x").version).toBe("pune-1:2");
   expect(pune.store.read("lww", "x").version).toBeNull();
 });

@@ -38,7 +38,7 @@ function createRig(patch: ClusterPatch) {
       around: {
         ...(home !== null && { home }),
         isConnected: (site) => !down.has(site),
-        ask: (site) => (down.has(site) ? null : report(site)),
+        probe: (site) => (down.has(site) ? null : report(site)),
         delayMs: (from, to) => 10 * Math.abs(sites.indexOf(from) - sites.indexOf(to)),
       },
     }),

@@ -10,12 +10,12 @@ test("once every site has failed, clients cycle through them again", () => {
   const driver = driverOf(cluster.value);
   const sites = ["lima", "pune", "tokyo"] as readonly string[] as readonly SiteId[];
   const health = createSiteHealthTracker({
-    around: { ask: () => null },
+    around: { probe: () => null },
     now: () => 0,
     driver: () => driver,
     members: () => sites,
   });
-  const next = () => sites.find(health.isWell);
+  const next = () => sites.find(health.isHealthy);
   const recordAttempt = Array.from({ length: 5 }, () => {
     const site = next();
     if (site !== undefined)

@@ -148,9 +148,9 @@ function promote(monitor: Monitor, candidate: SiteId, epoch: number, reason: str
 function chooseReplica({ shell, watch }: Monitor): Watched | null {
   const { site } = shell;
   const freshMs = 5 * (site.view?.cluster.detector.heartbeatMs ?? 0);
-  const own = { ...watch.of(site.identity.site), account: pingReportOf(shell) };
-  const fresh = watch.all().filter((one) => !one.down && site.now.mono - one.heardMono <= freshMs);
-  const candidates = [...fresh, own].filter(({ account }) => account?.ready === true && !account.leads);
+  const own = { ...watch.of(site.identity.site), report: pingReportOf(shell) };
+  const fresh = watch.all().filter((one) => !one.down && site.now.mono - one.lastContactMono <= freshMs);
+  const candidates = [...fresh, own].filter(({ report }) => report?.ready === true && !report.leads);
   const sorted = candidates.sort(
     (a, b) => comparePositions(reportedPositionOf(b), reportedPositionOf(a)) || (a.site < b.site ? -1 : 1),
   );

@@ -30,7 +30,7 @@ type Answer = { readonly mono: number; readonly about: SiteId; readonly down: bo
 /** A monitor's volatile state. Its vote and configuration live in `site`, which is journalled. */
 export type Monitor = {
   readonly shell: Shell;
-  readonly doubt: PauseGuard;
+  readonly pauseGuard: PauseGuard;
   readonly watch: Watch;
   readonly startedMono: number;
   readonly answers: Map<SiteId, Answer>;
@@ -46,11 +46,11 @@ export type Monitor = {
   triedMono: number;
 };
 
-export function createMonitor(shell: Shell, doubt: PauseGuard): Monitor {
+export function createMonitor(shell: Shell, pauseGuard: PauseGuard): Monitor {
   return {
     shell,
-    doubt,
-    watch: createWatch(shell, doubt),
+    pauseGuard,
+    watch: createWatch(shell, pauseGuard),
     startedMono: shell.site.now.mono,
     answers: new Map(),
     maxEpochReceived: 0,
@@ -99,18 +99,18 @@ const pauseShare = 1 / 3;
  */
 export function createMajorityLease(shell: Shell): (from: SiteId) => void {
   const { site } = shell;
-  const heardMono = new Map<SiteId, number>();
+  const lastContactMono = new Map<SiteId, number>();
   /** When the majority was regained; null unless waiting to resume. */
   let backMono: number | null = null;
   return (from) => {
     const { beats, now, view } = site;
-    heardMono.set(from, now.mono);
+    lastContactMono.set(from, now.mono);
     if (view?.cluster.fencing.includes("majority") !== true || !isNamedPrimary(site)) return;
     const monitors = monitorsOf(shell);
     const { timeoutMs } = view.cluster.detector;
     const latest = monitors
       .map((each) =>
-        each === site.identity.site ? now.mono : (heardMono.get(each) ?? Number.NEGATIVE_INFINITY),
+        each === site.identity.site ? now.mono : (lastContactMono.get(each) ?? Number.NEGATIVE_INFINITY),
       )
       .sort((a, b) => b - a);
     const until = (latest[monitors.length >> 1] ?? Number.NEGATIVE_INFINITY) + timeoutMs;
@@ -134,15 +134,15 @@ export function isDown(monitor: Monitor, primary: SiteId): boolean {
 
 /** The primary's latest self-report. */
 export function primaryReportOf({ shell, watch }: Monitor, primary: SiteId): PingReport | null {
-  return primary === shell.site.identity.site ? pingReportOf(shell) : watch.of(primary).account;
+  return primary === shell.site.identity.site ? pingReportOf(shell) : watch.of(primary).report;
 }
 
 export function noticeRestart(monitor: Monitor, primary: SiteId): void {
   const { site } = monitor.shell;
-  const account = primaryReportOf(monitor, primary);
+  const report = primaryReportOf(monitor, primary);
   // A founder that never led is in the epoch in which its generation began.
   const epoch = Math.max(site.configuration?.epoch ?? 0, site.generationSince);
-  const hasSteppedDown = account !== null && !account.leads && account.epoch <= epoch;
+  const hasSteppedDown = report !== null && !report.leads && report.epoch <= epoch;
   monitor.restartedMono = hasSteppedDown ? (monitor.restartedMono ?? site.now.mono) : null;
 }
 

@@ -15,9 +15,9 @@ export type PingReport = Omit<SiteMessageOf<"pong">, "type">;
 export type Watched = {
   readonly site: SiteId;
   /** When it last answered; the start of the watch before the first answer. */
-  heardMono: number;
+  lastContactMono: number;
   /** What it said then; null before the first answer. */
-  account: PingReport | null;
+  report: PingReport | null;
   /** Subjectively down: this monitor has had no answer for too long. */
   down: boolean;
   /** Since when it has been leading although another configuration is in force; null while it is not. */
@@ -31,9 +31,9 @@ export type Watch = {
   /** Restarts a site's silence timer. */
   readonly forget: (site: SiteId) => void;
   readonly ping: () => void;
-  readonly onPong: (from: SiteId, account: PingReport) => void;
+  readonly onPong: (from: SiteId, report: PingReport) => void;
   /** Marks timed-out sites as subjectively down. */
-  readonly judge: () => void;
+  readonly checkTimeouts: () => void;
   readonly silentMs: (watched: Watched) => number;
 };
 
@@ -45,24 +45,24 @@ export function pingReportOf(shell: Shell): PingReport {
 }
 
 /** The site's last reported durable position. */
-export function reportedPositionOf({ account }: Watched): Position {
-  return account?.position ?? { epoch: 0, lsn: 0 };
+export function reportedPositionOf({ report }: Watched): Position {
+  return report?.position ?? { epoch: 0, lsn: 0 };
 }
 
-export function createWatch(shell: Shell, doubt: PauseGuard): Watch {
+export function createWatch(shell: Shell, pauseGuard: PauseGuard): Watch {
   const { site } = shell;
   const table = new Map<SiteId, Watched>();
 
   function of(name: SiteId): Watched {
     const known = table.get(name);
     if (known !== undefined) return known;
-    const fresh = { site: name, heardMono: site.now.mono, account: null, down: false, strayMono: null };
+    const fresh = { site: name, lastContactMono: site.now.mono, report: null, down: false, strayMono: null };
     table.set(name, fresh);
     return fresh;
   }
 
-  function silentMs({ heardMono }: Watched): number {
-    return site.now.mono - Math.max(heardMono, doubt.countsFromMono());
+  function silentMs({ lastContactMono }: Watched): number {
+    return site.now.mono - Math.max(lastContactMono, pauseGuard.countsFromMono());
   }
 
   function setDown(watched: Watched, down: boolean, evidence: string): void {
@@ -79,13 +79,13 @@ export function createWatch(shell: Shell, doubt: PauseGuard): Watch {
     ping() {
       for (const peer of peersOf(site)) send(site, peer, { type: "ping" }, "replication");
     },
-    onPong(from, account) {
+    onPong(from, report) {
       const watched = of(from);
       setDown(watched, false, `It answers the monitor of ${cityOf(site.identity.site)} again.`);
-      watched.heardMono = site.now.mono;
-      watched.account = account;
+      watched.lastContactMono = site.now.mono;
+      watched.report = report;
     },
-    judge() {
+    checkTimeouts() {
       const limitMs = site.view?.cluster.detector.timeoutMs ?? 0;
       for (const watched of peersOf(site).map(of)) {
         const silent = silentMs(watched);
