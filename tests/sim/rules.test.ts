@@ -24,9 +24,9 @@ vi.mock("../../lib/engine/log/log", async (load) => {
   const original = await load<typeof import("../../lib/engine/log/log")>();
   return {
     ...original,
-    isRun: (...run: Parameters<typeof original.isContiguous>) =>
+    isContiguous: (...run: Parameters<typeof original.isContiguous>) =>
       planted.rule === "log" || original.isContiguous(...run),
-    showTo(...[log, lsn, each]: Parameters<typeof original.applyThrough>) {
+    applyThrough(...[log, lsn, each]: Parameters<typeof original.applyThrough>) {
       original.applyThrough(log, planted.rule === "committed" ? original.endOf(log).lsn : lsn, each);
     },
     truncate(...[log, lsn]: Parameters<typeof original.truncate>) {
@@ -46,11 +46,11 @@ vi.mock("../../lib/engine/quorum/version", async (load) => {
 
 vi.mock("../../lib/engine/quorum/preference-list", async (load) => {
   const original = await load<typeof import("../../lib/engine/quorum/preference-list")>();
-  function quotaIn(...args: Parameters<typeof original.requiredQuorum>) {
+  function requiredQuorum(...args: Parameters<typeof original.requiredQuorum>) {
     const quota = original.requiredQuorum(...args);
     return planted.rule === "quorum" && quota !== null ? { ...quota, isMet: () => true } : quota;
   }
-  return { ...original, quotaIn };
+  return { ...original, requiredQuorum };
 });
 
 vi.mock("../../lib/clock/hlc", async (load) => {
