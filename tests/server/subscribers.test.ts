@@ -85,6 +85,11 @@ test("seats get no updates for routine writes, and only deltas for other changes
   );
   const teacher = await openConsole(server, lab);
   const saved = () => teacher.picture?.pods[0]?.figures.writesOk ?? 0;
+  // Writes that queue up while the bots start would be acknowledged in one burst, between two updates.
+  await until("the bots accept writes", () => {
+    const bots = teacher.picture?.pods[0]?.sites.slice(0, 3);
+    return bots?.every(({ via, cannotWrite }) => via !== null && cannotWrite === null);
+  });
   await command(server, lab, { do: "traffic", ratePerSec: 20 });
   let last = { pictures: 0, saved: 0 };
   await until("writes continue without a snapshot", () => {
