@@ -1,12 +1,10 @@
+import { allCities, none, wholeFaultS } from "./common";
 import type { Expectation, Likelihood, Range, SystemFamily } from "./expected";
 
-const none: Range = [0, 0];
 /** Allows for the normal gap between two votes. */
 const negligibleS: Range = [0, 3];
-const allCities: Range = [5, 5];
 /** Time for clients to detect a failure and switch to the next site. */
 const clientFailoverS: Range = [0, 5.5];
-const wholeFaultS: Range = [10.5, 18];
 
 type Reasons = Readonly<Record<keyof SystemFamily["expects"], string>>;
 

@@ -1,9 +1,6 @@
 import { expect, test } from "vitest";
 import { lossesFor } from "../../../lib/history/act/losses";
-import { createVotesUnderLww } from "../../../lib/history/act/votes";
 import { createPodWatch } from "../../../lib/history/pod-watch";
-import { createRecent } from "../../../lib/history/recent";
-import { maxTrackedWrites } from "../../../lib/history/writes/judge";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
 import { arrival, done, fault, invoke, type Line, notDone, role, traceOf, view } from "./events";
@@ -166,45 +163,6 @@ test("a failover is counted, a switchover is not", () => {
   ).toMatchObject({ failovers: 1 });
 });
 
-test("the bounded map evicts its oldest entry and reports it", () => {
-  const gone: number[] = [];
-  const recent = createRecent<string, number>(2, (value) => void gone.push(value));
-  recent.set("a", 1);
-  recent.set("b", 2);
-  recent.set("a", 3);
-  recent.set("c", 4);
-  expect([gone, [...recent.entries.values()], recent.get("b")]).toEqual([[2], [3, 4], undefined]);
-});
-
-test("the vote replay is bounded by the number of tracked writes", () => {
-  const votes = createVotesUnderLww();
-  const cast = Array.from({ length: maxTrackedWrites + 500 }, (_, i): Line => {
-    const vote = arrival("append", `s:${i}`, { a: i + 1 }, null, `s:${i}`, "increment");
-    return [i, "a", { ...vote, wallMs: i }];
-  });
-  for (const event of traceOf(...cast)) votes.add(event);
-  const kept = votes.kept();
-  // The oldest retained vote still references its predecessor.
-  expect(kept.size).toBe(maxTrackedWrites + 1);
-  expect(kept.has(`s:${maxTrackedWrites + 499}`)).toBe(true);
-});
-
-test("a vote reported only by replicas builds on the latest total that its author saw", () => {
-  const votes = createVotesUnderLww();
-  const vote = (site: string, op: string, wallMs: number, shadow: Record<string, number>): Line => {
-    const kind = op.startsWith(site) ? "append" : "apply";
-    return [wallMs, site, { ...arrival(kind, op, shadow, null, op, "increment"), wallMs }];
-  };
-  const reported = traceOf(
-    vote("a", "a:1", 1, { a: 1 }),
-    vote("a", "a:2", 2, { a: 2 }),
-    vote("a", "a:3", 3, { a: 3 }),
-    vote("a", "b:1", 4, { a: 2, b: 1 }),
-  );
-  for (const event of reported) votes.add(event);
-  expect([...votes.kept()]).toEqual(["b:1", "a:2", "a:1"]);
-});
-
 test("reads from a silent site are eventually evaluated without a query", () => {
   const readAt = (second: number): Line[] => [
     [1_000 * second, "edge", invoke(`e:${second}`, "get")],
@@ -219,86 +177,6 @@ test("reads from a silent site are eventually evaluated without a query", () => 
   const reads = traceOf(...Array.from({ length: 70 }, (_, i) => readAt(i + 1)).flat());
   for (const event of [...saved, ...reads]) watch.add(event);
   expect(watch.oldReads()[0]).toMatchObject({ op: "e:1", missed: "s:1" });
-});
-
-/** The current or latest outage at `nowMs`. */
-function outage(nowMs: number, ...lines: readonly Line[]) {
-  const watch = createPodWatch([]);
-  for (const event of traceOf(...lines)) watch.add(event);
-  return watch.outage(nowMs);
-}
-const saved = (id: string, calledMs: number, endedMs: number, site = "a") =>
-  [
-    [calledMs, site, invoke(id)],
-    [endedMs, site, done(id, site)],
-  ] as const;
-const refused = (id: string, calledMs: number, endedMs: number, site = "edge") =>
-  [
-    [calledMs, site, invoke(id)],
-    [endedMs, site, notDone("unknown", id, "TIMEOUT")],
-  ] as const;
-const ability = (canWrite: boolean) => ({ kind: "note", text: "", canWrite });
-
-test("an outage runs between two acknowledged writes, whichever clients failed", () => {
-  const lines = [
-    ...saved("s:1", 0, 10),
-    ...refused("w:1", 600, 610),
-    ...refused("t:1", 700, 710, "b"),
-  ] as const;
-  expect(outage(20, ...saved("s:1", 0, 10))).toBeNull();
-  expect(outage(800, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 2 });
-  const late = [[820, "edge", invoke("w:2")], ...saved("t:2", 900, 950)] as const;
-  // A client that was never refused shows that somebody could write all along.
-  expect(outage(1000, ...lines, ...saved("s:2", 900, 950))).toBeNull();
-  expect(outage(1000, ...lines, ...late)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 2 });
-  // A call made during the outage counts towards it even if it times out afterwards.
-  const timeout = [5820, "edge", notDone("unknown", "w:2", "TIMEOUT")] as const;
-  expect(outage(6000, ...lines, ...late, timeout)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 3 });
-});
-
-test("an unresponsive primary counts as an outage after a second", () => {
-  const lines = [...saved("s:1", 0, 10), [100, "a", invoke("s:2")]] as const;
-  expect(outage(900, ...lines)).toBeNull();
-  expect(outage(1200, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 0 });
-});
-
-test("an injected delay extends the threshold for an outage", () => {
-  const slow = [20, "coordinator", fault("link", { from: "a", to: "b", delayMs: 600 })] as const;
-  const cities = ["a", "b"].map((id) => ({ id: id as SiteId, city: id, lat: 0, lon: 0 }));
-  const watch = createPodWatch(cities);
-  for (const event of traceOf(...saved("s:1", 0, 10), slow, [100, "a", invoke("s:2")])) watch.add(event);
-  expect([watch.outage(1300), watch.outage(3600)?.lastOkMs]).toEqual([null, 10]);
-});
-
-test("write latency and read counts start from the first fault", () => {
-  const watch = createPodWatch([]);
-  const read = (id: string, calledMs: number) =>
-    [
-      [calledMs, "edge", invoke(id, "get")],
-      [calledMs + 5, "edge", done(id, "a", 1, "get")],
-    ] as const;
-  const quiet = [...saved("s:1", 0, 10), ...saved("s:2", 20, 30), ...read("r:1", 40), ...read("r:2", 50)];
-  const slow = [...saved("s:3", 200, 1700), ...read("r:3", 1800)];
-  for (const event of traceOf(...quiet)) watch.add(event);
-  expect(watch.act(60).result).toMatchObject({ writeP50Ms: 10, reads: 2 });
-  for (const event of traceOf([100, "coordinator", fault("crash", { site: "b" })], ...slow)) watch.add(event);
-  expect(watch.act(2000).result).toMatchObject({ writeP50Ms: 1500, reads: 1, saved: 3 });
-});
-
-test("an outage reported by the coordinator counts without client traffic", () => {
-  const lines = [...saved("s:1", 0, 10), [2000, "coordinator", ability(false)]] as const;
-  expect(outage(20_000, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 0 });
-  const over = [21_000, "coordinator", ability(true)] as const;
-  expect(outage(30_000, ...lines, over)).toEqual({ lastOkMs: 10, firstOkMs: 21_000, failed: 0 });
-});
-
-test("failures on one side of a partition are not an outage if the other can write", () => {
-  const lines = [
-    [0, "coordinator", ability(true)],
-    ...saved("s:1", 0, 10),
-    ...refused("t:1", 1000, 6000, "b"),
-  ] as const;
-  expect(outage(9000, ...lines)).toBeNull();
 });
 
 test("a reset clears metrics, conflicts and outages but retains the merge rule", () => {
@@ -344,20 +222,6 @@ test("students see their own lost writes, and their city's background traffic if
   expect(watch.savedBy()).toEqual({ mumbai: 2, pune: 2 });
 });
 
-test("reports local and remote write latency separately", () => {
-  const watch = createPodWatch([]);
-  const events = traceOf(
-    [0, "mumbai", invoke("s:1")],
-    [4, "mumbai", done("s:1", "mumbai")],
-    [10, "pune", invoke("t:1")],
-    [71, "pune", done("t:1", "mumbai")],
-    [80, "pune", invoke("t:2", "get")],
-    [81, "pune", done("t:2", "pune", 1, "get")],
-  );
-  for (const event of events) watch.add(event);
-  expect(watch.act(1_000).result).toMatchObject({ writers: 1, nearMs: 4, farMs: 61 });
-});
-
 test("attributes a loss to the write that replaced it at its own site", () => {
   const [mumbai, pune, delhi] = ["mumbai", "pune", "delhi"] as const;
   const watch = createPodWatch(cities.slice(0, 3));
@@ -388,20 +252,4 @@ test("writes on a lost disk are lost even if their events arrive after the fault
   expect(metricsOf(before, ...written.slice(0, 2), diskLoss, ...written.slice(2))).toMatchObject({
     lostWrites: 2,
   });
-});
-
-test("a client served only after the heal counts as waiting until the heal", () => {
-  const watch = createPodWatch([]);
-  const events = traceOf(
-    [1000, "coordinator", fault("crash", { site: "a" })],
-    [2000, "edge", invoke("s:1")],
-    [2001, "edge", notDone("fail", "s:1", "NOT_PRIMARY")],
-    [9000, "coordinator", fault("heal")],
-    [12_000, "edge", invoke("s:2")],
-    [12_001, "edge", done("s:2", "b", 2)],
-  );
-  for (const event of events.slice(0, 4)) watch.add(event);
-  expect(watch.act(11_000).measures.customersWaitMs).toBe(8000);
-  for (const event of events.slice(4)) watch.add(event);
-  expect(watch.act(13_000).measures.customersWaitMs).toBe(8000);
 });

@@ -1,0 +1,114 @@
+import { expect, test } from "vitest";
+import { createPodWatch } from "../../../lib/history/pod-watch";
+import type { SiteId } from "../../../lib/protocol/ids";
+import { done, fault, invoke, type Line, notDone, traceOf } from "./events";
+
+/** The current or latest outage at `nowMs`. */
+function outage(nowMs: number, ...lines: readonly Line[]) {
+  const watch = createPodWatch([]);
+  for (const event of traceOf(...lines)) watch.add(event);
+  return watch.outage(nowMs);
+}
+const saved = (id: string, calledMs: number, endedMs: number, site = "a") =>
+  [
+    [calledMs, site, invoke(id)],
+    [endedMs, site, done(id, site)],
+  ] as const;
+const refused = (id: string, calledMs: number, endedMs: number, site = "edge") =>
+  [
+    [calledMs, site, invoke(id)],
+    [endedMs, site, notDone("unknown", id, "TIMEOUT")],
+  ] as const;
+const ability = (canWrite: boolean) => ({ kind: "note", text: "", canWrite });
+
+test("an outage runs between two acknowledged writes, whichever clients failed", () => {
+  const lines = [
+    ...saved("s:1", 0, 10),
+    ...refused("w:1", 600, 610),
+    ...refused("t:1", 700, 710, "b"),
+  ] as const;
+  expect(outage(20, ...saved("s:1", 0, 10))).toBeNull();
+  expect(outage(800, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 2 });
+  const late = [[820, "edge", invoke("w:2")], ...saved("t:2", 900, 950)] as const;
+  // A client that was never refused shows that somebody could write all along.
+  expect(outage(1000, ...lines, ...saved("s:2", 900, 950))).toBeNull();
+  expect(outage(1000, ...lines, ...late)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 2 });
+  // A call made during the outage counts towards it even if it times out afterwards.
+  const timeout = [5820, "edge", notDone("unknown", "w:2", "TIMEOUT")] as const;
+  expect(outage(6000, ...lines, ...late, timeout)).toEqual({ lastOkMs: 10, firstOkMs: 950, failed: 3 });
+});
+
+test("an unresponsive primary counts as an outage after a second", () => {
+  const lines = [...saved("s:1", 0, 10), [100, "a", invoke("s:2")]] as const;
+  expect(outage(900, ...lines)).toBeNull();
+  expect(outage(1200, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 0 });
+});
+
+test("an injected delay extends the threshold for an outage", () => {
+  const slow = [20, "coordinator", fault("link", { from: "a", to: "b", delayMs: 600 })] as const;
+  const cities = ["a", "b"].map((id) => ({ id: id as SiteId, city: id, lat: 0, lon: 0 }));
+  const watch = createPodWatch(cities);
+  for (const event of traceOf(...saved("s:1", 0, 10), slow, [100, "a", invoke("s:2")])) watch.add(event);
+  expect([watch.outage(1300), watch.outage(3600)?.lastOkMs]).toEqual([null, 10]);
+});
+
+test("write latency and read counts start from the first fault", () => {
+  const watch = createPodWatch([]);
+  const read = (id: string, calledMs: number) =>
+    [
+      [calledMs, "edge", invoke(id, "get")],
+      [calledMs + 5, "edge", done(id, "a", 1, "get")],
+    ] as const;
+  const quiet = [...saved("s:1", 0, 10), ...saved("s:2", 20, 30), ...read("r:1", 40), ...read("r:2", 50)];
+  const slow = [...saved("s:3", 200, 1700), ...read("r:3", 1800)];
+  for (const event of traceOf(...quiet)) watch.add(event);
+  expect(watch.act(60).result).toMatchObject({ writeP50Ms: 10, reads: 2 });
+  for (const event of traceOf([100, "coordinator", fault("crash", { site: "b" })], ...slow)) watch.add(event);
+  expect(watch.act(2000).result).toMatchObject({ writeP50Ms: 1500, reads: 1, saved: 3 });
+});
+
+test("an outage reported by the coordinator counts without client traffic", () => {
+  const lines = [...saved("s:1", 0, 10), [2000, "coordinator", ability(false)]] as const;
+  expect(outage(20_000, ...lines)).toEqual({ lastOkMs: 10, firstOkMs: null, failed: 0 });
+  const over = [21_000, "coordinator", ability(true)] as const;
+  expect(outage(30_000, ...lines, over)).toEqual({ lastOkMs: 10, firstOkMs: 21_000, failed: 0 });
+});
+
+test("failures on one side of a partition are not an outage if the other can write", () => {
+  const lines = [
+    [0, "coordinator", ability(true)],
+    ...saved("s:1", 0, 10),
+    ...refused("t:1", 1000, 6000, "b"),
+  ] as const;
+  expect(outage(9000, ...lines)).toBeNull();
+});
+
+test("reports local and remote write latency separately", () => {
+  const watch = createPodWatch([]);
+  const events = traceOf(
+    [0, "mumbai", invoke("s:1")],
+    [4, "mumbai", done("s:1", "mumbai")],
+    [10, "pune", invoke("t:1")],
+    [71, "pune", done("t:1", "mumbai")],
+    [80, "pune", invoke("t:2", "get")],
+    [81, "pune", done("t:2", "pune", 1, "get")],
+  );
+  for (const event of events) watch.add(event);
+  expect(watch.act(1_000).result).toMatchObject({ writers: 1, nearMs: 4, farMs: 61 });
+});
+
+test("a client served only after the heal counts as waiting until the heal", () => {
+  const watch = createPodWatch([]);
+  const events = traceOf(
+    [1000, "coordinator", fault("crash", { site: "a" })],
+    [2000, "edge", invoke("s:1")],
+    [2001, "edge", notDone("fail", "s:1", "NOT_PRIMARY")],
+    [9000, "coordinator", fault("heal")],
+    [12_000, "edge", invoke("s:2")],
+    [12_001, "edge", done("s:2", "b", 2)],
+  );
+  for (const event of events.slice(0, 4)) watch.add(event);
+  expect(watch.act(11_000).measures.customersWaitMs).toBe(8000);
+  for (const event of events.slice(4)) watch.add(event);
+  expect(watch.act(13_000).measures.customersWaitMs).toBe(8000);
+});
