@@ -1,5 +1,6 @@
 import { writeFileSync } from "node:fs";
 import * as z from "zod/mini";
+import { jsonLinesOf } from "../formats/export/formats";
 import { replayOf } from "../history/writes/replay";
 import { err, ok, type Result } from "../kernel/result";
 import { bundledLessons } from "../lesson/bundled/all";
@@ -12,7 +13,7 @@ import { scenarioTitle } from "../scenario/bundled/titles";
 import { type Plan, planOf } from "../scenario/plan";
 import { presets } from "../scenario/presets/all";
 import { scenarioSchema } from "../scenario/schema";
-import { type Run, runPlan } from "../sim/run";
+import { runPlan } from "../sim/run";
 import { playAct } from "../solo/rehearsal/play";
 import { type Script, underPreset } from "../solo/scripts";
 import { whatIf } from "../solo/what-if";
@@ -152,7 +153,7 @@ function runOne(plan: Plan, args: RunArgs): number {
   const report: FullReport = { ...run.report, ...replayOf(run.events, run.report.config) };
   print(`${JSON.stringify(report)}\n`);
   if (args.reportFile !== null) writeFileSync(pathOf(args.reportFile), `${JSON.stringify(report)}\n`);
-  if (args.traceFile !== null) writeFileSync(pathOf(args.traceFile), traceText(run));
+  if (args.traceFile !== null) writeFileSync(pathOf(args.traceFile), jsonLinesOf(run));
   const isDeterministic = !args.checkDeterminism || verifyDeterminism(plan, report.digest);
   return isDeterministic && report.expect.every((each) => each.ok) ? 0 : exitFailed;
 }
@@ -164,10 +165,6 @@ function verifyDeterminism(plan: Plan, digest: string): boolean {
     `${plan.name}, seed ${plan.seed}: determinism check failed: two runs produced digests ${digest} and ${again}\n`,
   );
   return false;
-}
-
-function traceText({ header, events }: Run): string {
-  return [header, ...events].map((line) => `${JSON.stringify(line)}\n`).join("");
 }
 
 function listing(): string {

@@ -58,7 +58,7 @@ const trafficSchema = z.strictObject({
 });
 
 /** A verb and the time at which it runs. */
-type TimedVerb = Verb & { readonly atMs: number };
+export type TimedVerb = Verb & { readonly atMs: number };
 const [first, ...others] = verbSchema.def.options.map((option) => z.extend(option, { atMs: timeMs }));
 // The mapped options keep their shapes, which the compiler cannot follow through `map`.
 const timedVerbSchema = z.discriminatedUnion("do", [

@@ -4,6 +4,7 @@ import type { Vector } from "../../protocol/vector";
 import { type Arrival, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { maxTrackedWrites } from "../writes/judge";
+import { latestSeen } from "../writes/latest-seen";
 
 /** A vote modelled as a write of a new total to a last-write-wins register. */
 type Vote = {
@@ -50,15 +51,12 @@ export function createVotesUnderLww(): VotesUnderLww {
    * Infers a vote's predecessor when its author's trace is late or, for a closed tab, missing. Otherwise the chain of
    * totals would stop at that vote.
    */
-  function latestSeenBy(vote: Vote): Vote | null {
+  function inferPredecessor(vote: Vote): Vote | null {
     const isSeen = (other: Vote) =>
       other !== vote && other.key === vote.key && covers(vote.shadow, other.shadow);
-    return [...votes.entries.values()].reduceRight<Vote | null>(
-      (best, other) => ((best === null || isLater(other, best)) && isSeen(other) ? other : best),
-      null,
-    );
+    return latestSeen([...votes.entries.values()], isLater, isSeen);
   }
-  const predecessorOf = (vote: Vote) => (vote.over === undefined ? latestSeenBy(vote) : vote.over);
+  const predecessorOf = (vote: Vote) => (vote.over === undefined ? inferPredecessor(vote) : vote.over);
 
   return {
     add(event) {

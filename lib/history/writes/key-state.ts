@@ -1,6 +1,7 @@
 import type { Json } from "../../kernel/json";
 import { placementOf } from "../../protocol/ring";
 import type { RunEvidence, SiteAtEnd } from "../evidence";
+import { latestSeen } from "./latest-seen";
 import { hasRead, saw, type Write, type Writes } from "./write";
 import { isFieldRegisterWrite, keepsUnread, mergesConcurrent, replacesWholeValue } from "./write-kind";
 
@@ -131,7 +132,7 @@ export function addToGroup<Name>(map: Map<Name, Write[]>, name: Name, write: Wri
  */
 function replacedIn(keyWrites: readonly Write[]): (write: Write) => readonly string[] {
   const ownOf = (write: Write) => {
-    const parent = isUnreportedUpdate(write) ? (latestSeenBy(write, keyWrites) ?? write.over) : write.over;
+    const parent = isUnreportedUpdate(write) ? (inferParent(write, keyWrites) ?? write.over) : write.over;
     return parent === null ? [] : [parent];
   };
   if (!keyWrites.some(isBlind)) return ownOf;
@@ -166,10 +167,12 @@ function isUnreportedUpdate(write: Write): boolean {
 const searchRadius = 200;
 
 /** Guesses a write's parent: the newest write that it had seen. */
-function latestSeenBy(write: Write, keyWrites: readonly Write[]): string | undefined {
+function inferParent(write: Write, keyWrites: readonly Write[]): string | undefined {
   const place = indexAfter(keyWrites, write);
   const near = keyWrites.slice(Math.max(0, place - searchRadius), place + searchRadius);
-  return near.sort((a, b) => b.wallMs - a.wallMs).find((other) => saw(write, other))?.op;
+  // Of equal timestamps, the write accepted first wins.
+  const isLater = (a: Write, b: Write) => a.wallMs >= b.wallMs;
+  return latestSeen(near, isLater, (other) => saw(write, other))?.op;
 }
 
 /** True for a write of the whole value, which does not depend on what its coordinator has read. */

@@ -2,11 +2,12 @@ import { type Cluster, mergeRules } from "../../protocol/cluster";
 import { everySiteWrites } from "../../protocol/deciders";
 import type { SessionId, SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import { operationSchema, type WriteOperation } from "../../protocol/operation";
+import type { WriteOperation } from "../../protocol/operation";
 import type { FullReport } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import { manualResolutionSession } from "../../protocol/verb";
+import { recordedOperation } from "../operations";
 import {
   type Arrival,
   type Completion,
@@ -78,7 +79,7 @@ function onView(state: ReplayState, { members, merge, mode }: EventOf<"view">): 
 
 function onArrival(state: ReplayState, event: Arrival): void {
   const { sites, contexts } = state;
-  const { op: name, f, key, over, settled = [] } = event;
+  const { op: name, key, over, settled = [] } = event;
   const store = sites.at(event.site as SiteId, event.kind === "append" ? event : undefined);
   // The site held the versions that this write replaced, possibly through an untraced full sync.
   for (const version of [over, ...settled]) sites.bring(store, version);
@@ -93,12 +94,12 @@ function onArrival(state: ReplayState, event: Arrival): void {
     if (moved !== null) sites.keep(name, moved.op);
     return;
   }
-  const op = operationSchema.safeParse({ f, key, ...argumentsOf(f, event.arg) });
-  if (!op.success || op.data.f === "get") return;
+  const op = recordedOperation(event);
+  if (op === null || op.f === "get") return;
   write(
     state,
     event,
-    op.data,
+    op,
     session === manualResolutionSession ? "held" : (contexts.get(nameOf(session, key)) ?? null),
   );
 }
@@ -162,22 +163,6 @@ function nameOf(session: string, key: string): string {
 
 function sessionOf(opId: string): SessionId {
   return opId.slice(0, opId.lastIndexOf(":")) as SessionId;
-}
-
-/** The inverse of `argOf`. */
-function argumentsOf(f: string, arg: Arrival["arg"]): object {
-  switch (f) {
-    case "put":
-    case "add":
-    case "remove":
-      return { value: arg };
-    case "increment":
-      return { by: arg };
-    case "reserve":
-      return { amount: arg };
-    default:
-      return arg !== null && typeof arg === "object" ? arg : {};
-  }
 }
 
 /** The rights to a bounded counter that a site passed on to another stream; null for every other write. */

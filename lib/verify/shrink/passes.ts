@@ -1,11 +1,9 @@
 import { ddmin } from "../../kernel/ddmin";
-import type { Verb } from "../../protocol/verb";
 import { type Plan, planOf } from "../../scenario/plan";
-import type { ScenarioInput } from "../../scenario/schema";
+import type { ScenarioInput, TimedVerb } from "../../scenario/schema";
 import { createSchedule } from "../../sim/schedule";
 import { startTraffic } from "../../sim/workload";
 
-type TimedVerb = Verb & { readonly atMs: number };
 type Site = ScenarioInput["sites"][number];
 
 /** Makes a scenario smaller in one respect, as far as `fails` allows. */
@@ -185,7 +183,7 @@ function expandTraffic(scenario: ScenarioInput): ScenarioInput {
 function operationsOf(plan: Plan): NonNullable<ScenarioInput["timeline"]> {
   const schedule = createSchedule();
   const counts = new Map<string, number>();
-  const verbs: (Extract<Verb, { do: "op" }> & { atMs: number })[] = [];
+  const verbs: TimedVerb[] = [];
   startTraffic(plan, schedule, {
     invoke(session, { site, home }, make) {
       const n = (counts.get(session) ?? 0) + 1;

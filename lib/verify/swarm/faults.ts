@@ -1,6 +1,6 @@
 import { unreachable } from "../../kernel/assert";
 import { type NodeId, outsiders, type SiteId } from "../../protocol/ids";
-import type { Verb } from "../../protocol/verb";
+import type { TimedVerb } from "../../scenario/schema";
 import { type BlockedDirection, blockedDirections, type ShapeName, shapeNames } from "./shapes";
 import { type EntityRandom, faultMs, heavyTailMs, shuffled } from "./tables";
 
@@ -24,8 +24,6 @@ export const faultKinds = [
 ] as const;
 export type FaultKind = (typeof faultKinds)[number];
 type OtherKind = Exclude<FaultKind, ShapeName>;
-
-export type TimedVerb = Verb & { readonly atMs: number };
 
 /** One fault's time span and target: `site`, or its link to `peer`. */
 type Episode = {
