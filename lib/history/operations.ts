@@ -54,7 +54,8 @@ export function recordedOperation(traced: {
   return operation.success ? operation.data : null;
 }
 
-function argsOf(f: string, arg: Json): object {
+/** The fields of an operation that its traced argument stands for: the inverse of `argOf`. */
+export function argsOf(f: string, arg: Json): object {
   if (f === "put" || f === "add" || f === "remove") return { value: arg };
   if (f === "increment") return { by: arg };
   if (f === "reserve") return { amount: arg };

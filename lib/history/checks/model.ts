@@ -2,6 +2,7 @@ import { canonicalJson, type Json } from "../../kernel/json";
 import { applyWrite } from "../../merge/typed-value";
 import type { WriteOperation } from "../../protocol/operation";
 import type { TypedValue } from "../../protocol/site/replicated-op";
+import { argsOf } from "../operations";
 import type { CheckOp } from "./record";
 
 /** An operation's invocation and response times. */
@@ -143,18 +144,7 @@ function tokenOf(version: string | null): string {
   return version === null ? "initial" : `=${version}`;
 }
 
-/** The operation that a report's bare argument stands for: the inverse of `argOf`. */
+/** Skips validation, because the search calls this at every step. */
 function writeOperation({ f, key, arg }: CheckOp): WriteOperation {
-  switch (f) {
-    case "put":
-    case "add":
-    case "remove":
-      return { f, key, value: arg };
-    case "increment":
-      return { f, key, by: Number(arg) };
-    case "delete":
-      return { f, key };
-    default:
-      return { f, key, ...(arg as { readonly [field: string]: Json }) } as WriteOperation;
-  }
+  return { f, key, ...argsOf(f, arg) } as WriteOperation;
 }

@@ -119,3 +119,11 @@ test("a write sent under one primary and acknowledged by the next is not split b
   );
   expect(runCheck("split-brain", events).verdict).toBe("holds");
 });
+
+test("a read after a reservation must see the reduced count", () => {
+  const stocked = op("a:1", { f: "increment", arg: 5, value: 5 });
+  const reserved = op("a:2", { f: "reserve", arg: 2, value: 3, callMs: 20, retMs: 30 });
+  const verdictOf = (value: number) =>
+    runCheck("linearizable", [], [stocked, reserved, { ...read("b:1", "a:2", 40), value }]).verdict;
+  expect([verdictOf(3), verdictOf(5)]).toEqual(["holds", "violated"]);
+});
