@@ -5,6 +5,7 @@ import { replayOf } from "../history/writes/replay";
 import { err, ok, type Result } from "../kernel/result";
 import { bundledLessons } from "../lesson/bundled/all";
 import { lessonSchema } from "../lesson/schema";
+import type { AppRule } from "../protocol/cluster";
 import { type FullReport, reportSchema } from "../protocol/report";
 import { traceEventSchema } from "../protocol/trace";
 import { loadSandboxIfNeeded, openMergeCalls } from "../sandbox/for-rules";
@@ -21,7 +22,7 @@ import { withoutFaults } from "../solo/workload";
 import { brokenExpectation, shrink } from "../verify/shrink";
 import { pathOf, readLesson, readScenario, readScenarioInput } from "./command-line";
 import { checkOutputs } from "./output-files";
-import { print, reportInputError, warn } from "./print";
+import { print, printable, reportInputError, warn } from "./print";
 import { type CliArgs, readArgs, usage } from "./sim-args";
 
 type RunArgs = Extract<CliArgs, { action: "run" }>;
@@ -59,7 +60,7 @@ async function runAll(args: RunArgs): Promise<number> {
   if (!plans.ok) return reportInputError(plans.error);
   const problem = checkOutputs({ report: args.reportFile, trace: args.traceFile });
   if (problem !== null) return reportInputError(problem);
-  await loadSandboxIfNeeded(plans.value.flatMap(({ cluster }) => cluster.app.rules));
+  await loadSandboxIfNeeded(plans.value.flatMap(appRulesOf));
   let status = 0;
   for (const plan of plans.value) {
     for (const seed of args.seeds ?? [plan.seed]) {
@@ -67,6 +68,12 @@ async function runAll(args: RunArgs): Promise<number> {
     }
   }
   return status;
+}
+
+/** The application rules that a run starts with or configures later. */
+function appRulesOf({ cluster, timeline }: Plan): readonly AppRule[] {
+  const patches = timeline.flatMap((verb) => (verb.do === "configure" ? [verb.cluster] : []));
+  return [cluster, ...patches].flatMap(({ app }) => app?.rules ?? []);
 }
 
 /** Prints one row of metrics per scenario and preset. Incompatible presets are reported on stderr and skipped. */
@@ -97,10 +104,11 @@ function bundledInput(name: string): Result<unknown, string> {
 }
 
 /** Prints the smallest scenario found that fails the same expectation in the same way. */
-function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): number {
+async function shrinkFile({ file, seed }: Extract<CliArgs, { action: "shrink" }>): Promise<number> {
   const read = readScenarioInput(file);
   if (!read.ok) return reportInputError(read.error);
   const scenario = seed === null ? read.value : { ...read.value, seed };
+  await openMergeCalls();
   const shrunk = shrink(scenario, brokenExpectation);
   if (shrunk === null) return reportInputError(`${file}: $.expect: expected a failing expectation to shrink`);
   print(`${JSON.stringify(shrunk.scenario, null, 2)}\n`);
@@ -162,7 +170,7 @@ function verifyDeterminism(plan: Plan, digest: string): boolean {
   const again = runPlan(plan).report.digest;
   if (again === digest) return true;
   process.stderr.write(
-    `${plan.name}, seed ${plan.seed}: determinism check failed: two runs produced digests ${digest} and ${again}\n`,
+    `${printable(plan.name)}, seed ${plan.seed}: determinism check failed: two runs produced digests ${digest} and ${again}\n`,
   );
   return false;
 }

@@ -199,7 +199,7 @@ test("--presets prints one comparison row per preset", async () => {
   expect(etcd).toMatchObject({ preset: "etcd-raft", lostWrites: 0 });
 });
 
-test("every site converges on the result of a scenario's custom merge function", async () => {
+describe("a scenario's custom merge function", () => {
   const code = "function merge(a, b, before) { return a + b - before; }";
   const cluster = {
     mode: "active-active",
@@ -220,13 +220,35 @@ test("every site converges on the result of a scenario's custom merge function",
     like(1_600, "pune"),
   ];
   const sites = ["mumbai", "pune"];
-  const own = { name: "Own merge", durationMs: 3_000, sites, cluster, timeline };
-  const { status, stdout, stderr } = await sim(
-    file("own-merge.json", { ...own, expect: [{ key: "likes", everywhere: 3 }] }),
-  );
-  expect(stderr).toBe("");
-  expect(JSON.parse(stdout).expect).toMatchObject([{ ok: true }]);
-  expect(status).toBe(0);
+  const own = {
+    name: "Own merge",
+    durationMs: 3_000,
+    sites,
+    cluster,
+    timeline,
+    expect: [{ key: "likes", everywhere: 3 }],
+  };
+  const configured = {
+    ...own,
+    cluster: { mode: "active-active", merge: "app" },
+    timeline: [{ atMs: 0, do: "configure", cluster }, ...timeline],
+  };
+
+  test.each([
+    ["from the start", own],
+    ["by the timeline", configured],
+  ])("decides every site's value when set %s", async (_, scenario) => {
+    const { status, stdout, stderr } = await sim(file("own-merge.json", scenario));
+    expect(stderr).toBe("");
+    expect(JSON.parse(stdout).expect).toMatchObject([{ ok: true }]);
+    expect(status).toBe(0);
+  });
+
+  test("also runs under --shrink, so a passing scenario has nothing to shrink", async () => {
+    const { status, stderr } = await sim("--shrink", file("own-merge-shrink.json", own));
+    expect(stderr).toContain("expected a failing expectation to shrink");
+    expect(status).toBe(2);
+  });
 });
 
 test("--report and --trace replace their own earlier output and nothing else", async () => {
