@@ -60,8 +60,8 @@ function open(file: string): Result<readonly CheckableHistory[], string> {
 
 function checkFile({ file, subjects }: LoadedFile): ReadonlySet<VerdictName> {
   const verdicts = new Set<VerdictName>();
-  for (const { history, questions } of subjects) {
-    for (const runCheck of questions) {
+  for (const { history, checkers } of subjects) {
+    for (const runCheck of checkers) {
       const before = performance.now();
       const { model, check, verdict, witness, text, steps } = runCheck();
       const ms = Math.round((performance.now() - before) * 1000) / 1000;

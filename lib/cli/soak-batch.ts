@@ -15,13 +15,17 @@ export type SoakFailure = {
   readonly scenario: ScenarioInput | null;
 };
 
-/** Runs a range of seeds for one row and returns the violations, minimised if `shrinks` is set. */
-export function soakBatch(row: GuaranteeRow, { from, to }: Seeds, shrinks: boolean): readonly SoakFailure[] {
+/** Runs a range of seeds for one row and returns the violations, minimised if `shouldShrink` is set. */
+export function soakBatch(
+  row: GuaranteeRow,
+  { from, to }: Seeds,
+  shouldShrink: boolean,
+): readonly SoakFailure[] {
   const failures: SoakFailure[] = [];
   for (let seed = from; seed <= to; seed += 1) {
     try {
       for (const { property, what } of verifySeed(row.swarm, seed, row.holds).violations) {
-        const scenario = shrinks ? smallestOf(row, seed, property) : null;
+        const scenario = shouldShrink ? smallestOf(row, seed, property) : null;
         failures.push({ row: row.name, seed, property, what, scenario });
       }
     } catch (thrown) {

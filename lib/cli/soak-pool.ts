@@ -5,7 +5,7 @@ import type { Seeds } from "./command-line";
 import type { SoakFailure } from "./soak-batch";
 
 /** A unit of work for one worker. `row` indexes `guaranteeRows`. */
-export type Batch = { readonly row: number; readonly seeds: Seeds; readonly shrinks: boolean };
+export type Batch = { readonly row: number; readonly seeds: Seeds; readonly shouldShrink: boolean };
 
 /**
  * The young generation of V8's heap, in MB: large enough that the objects of a running seed are not

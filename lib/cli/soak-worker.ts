@@ -5,6 +5,6 @@ import { soakBatch } from "./soak-batch";
 import type { Batch } from "./soak-pool";
 
 /** Soak worker thread: runs each batch it receives and posts back the violations. */
-parentPort?.on("message", ({ row, seeds, shrinks }: Batch) => {
-  parentPort?.postMessage(soakBatch(must(guaranteeRows[row], "a row of the table"), seeds, shrinks));
+parentPort?.on("message", ({ row, seeds, shouldShrink }: Batch) => {
+  parentPort?.postMessage(soakBatch(must(guaranteeRows[row], "a row of the table"), seeds, shouldShrink));
 });

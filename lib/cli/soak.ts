@@ -59,7 +59,7 @@ async function soak(args: SoakArgs): Promise<number> {
 function* batchesOf({ rows, seeds, folder }: SoakArgs): Generator<Batch, undefined> {
   for (let from = seeds.from; from <= seeds.to; from += batchSeeds) {
     const part = { from, to: Math.min(seeds.to, from + batchSeeds - 1) };
-    for (const row of rows) yield { row, seeds: part, shrinks: folder !== null };
+    for (const row of rows) yield { row, seeds: part, shouldShrink: folder !== null };
   }
   return undefined;
 }

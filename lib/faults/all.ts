@@ -37,8 +37,8 @@ export function isFault<AnyVerb extends { readonly do: string }>(
 }
 
 /** The effect of a verb recorded in a trace, or null if it is not a fault verb. */
-export function effectOf(verb: string): Fault<FaultName>["does"] | null {
-  return isFault({ do: verb }) ? faultOf(verb as FaultName).does : null;
+export function effectOf(verb: string): Fault<FaultName>["effect"] | null {
+  return isFault({ do: verb }) ? faultOf(verb as FaultName).effect : null;
 }
 
 /** True if the verb can cause writes to fail. */

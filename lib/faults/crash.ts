@@ -7,42 +7,43 @@ import { type Fault, type NameOf, withSite } from "./fault";
 
 /** Kills a site's process, optionally losing its disk. */
 export const crash: Fault<"crash"> = {
-  means:
+  description:
     "Stops the site abruptly. With `graceful`, a primary first releases its lease, as it does when its tab is closed.",
-  does: "interrupts",
+  effect: "interrupts",
   inject: null,
-  ahead: ({ site, disk }, who) => (disk === "lost" ? `Destroy ${who(site)}’s disk` : `Crash ${who(site)}`),
+  ahead: ({ site, disk }, placeName) =>
+    disk === "lost" ? `Destroy ${placeName(site)}’s disk` : `Crash ${placeName(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} crashed`,
-  follows: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is down", nameOf),
+  describeEffect: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is down", nameOf),
 };
 
 export const restart: Fault<"restart"> = {
-  means: "Restarts the site from the data on its disk.",
-  does: "repairs",
+  description: "Restarts the site from the data on its disk.",
+  effect: "repairs",
   inject: null,
-  ahead: ({ site }, who) => `Restart ${who(site)}`,
+  ahead: ({ site }, placeName) => `Restart ${placeName(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} restarted`,
-  follows: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
+  describeEffect: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
 };
 
 /** Stalls a site, like swapping or a long GC pause. With `forMs` it resumes automatically. */
 export const pause: Fault<"pause"> = {
-  means: "Pauses the site's process. Incoming messages queue up and its clock keeps running.",
-  does: "interrupts",
+  description: "Pauses the site's process. Incoming messages queue up and its clock keeps running.",
+  effect: "interrupts",
   inject: (faults, { site }) => withSite(faults, site, { paused: true }),
   repair: (site, { paused }) => (paused ? { do: "resume", site } : null),
-  ahead: ({ site }, who) => `Pause ${who(site)}`,
+  ahead: ({ site }, placeName) => `Pause ${placeName(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} paused`,
-  follows: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is paused", nameOf),
+  describeEffect: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is paused", nameOf),
 };
 
 export const resume: Fault<"resume"> = {
-  means: "Resumes a paused site, which then processes its queued messages.",
-  does: "repairs",
+  description: "Resumes a paused site, which then processes its queued messages.",
+  effect: "repairs",
   inject: (faults, { site }) => withSite(faults, site, { paused: false }),
-  ahead: ({ site }, who) => `Resume ${who(site)}`,
+  ahead: ({ site }, placeName) => `Resume ${placeName(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} resumed`,
-  follows: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
+  describeEffect: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
 };
 
 function describeRecovery(site: SiteId, nameOf: NameOf): string {

@@ -22,9 +22,9 @@ export type ProcessFaultName = "crash" | "restart";
 /** Definition of a fault verb: its behaviour and its user-facing text. */
 export type Fault<Name extends FaultName> = {
   /** One or two sentences for the docs, in Markdown. */
-  readonly means: string;
+  readonly description: string;
   /** Whether it can make writes fail, only adds latency, or repairs a fault. */
-  readonly does: "interrupts" | "slows" | "repairs";
+  readonly effect: "interrupts" | "slows" | "repairs";
   /** Returns the pod's fault state after the verb. */
   readonly inject: [Name] extends [ProcessFaultName]
     ? null
@@ -34,11 +34,11 @@ export type Fault<Name extends FaultName> = {
    */
   readonly repair?: (site: SiteId, condition: SiteCondition) => Repair | null;
   /** Imperative label for a planned action, such as "Pause the primary". */
-  readonly ahead: (verb: Planned<VerbOf<Name>>, who: (place: string | undefined) => string) => string;
+  readonly ahead: (verb: Planned<VerbOf<Name>>, placeName: (place: string | undefined) => string) => string;
   /** Label for the timeline marker, or null for no marker. */
   readonly done: (verb: VerbOf<Name>, nameOf: NameOf) => string | null;
   /** Explains the consequences for the pod in a sentence or two. Null if there is nothing to add. */
-  readonly follows: (verb: VerbOf<Name>, pod: PodSnapshot, nameOf: NameOf) => string | null;
+  readonly describeEffect: (verb: VerbOf<Name>, pod: PodSnapshot, nameOf: NameOf) => string | null;
 };
 
 /** A pod's sites and the baseline link conditions that `heal` restores. */

@@ -24,7 +24,7 @@ function verbOf({ verb, fields }: RecordedVerb): Verb | null {
 
 /** The interval from an action until everything it broke was repaired. `toMs` is null while the fault is active. */
 export type FaultInterval<Action> = {
-  readonly deed: Action;
+  readonly action: Action;
   /** True if the action severed any link. */
   readonly isCut: boolean;
   readonly fromMs: number;
@@ -39,36 +39,36 @@ export function faultIntervalsOf<Action extends RecordedVerb & { readonly atMs: 
   actions: readonly Action[],
   sites: readonly SiteId[],
 ): readonly FaultInterval<Action>[] {
-  const found: { lasting: FaultInterval<Action>; broke: readonly string[] }[] = [];
+  const found: { interval: FaultInterval<Action>; faultLabels: readonly string[] }[] = [];
   let state: State = { faults: noFaults, down: [] };
   let before = new Set<string>();
-  for (const { atMs, told: recorded, deed } of stepsOf(actions)) {
+  for (const { atMs, recorded, action } of stepsOf(actions)) {
     state = applyVerb(state, recorded, sites);
     const broken = brokenIn(state);
     for (const each of found)
-      if (each.lasting.toMs === null && !each.broke.some((name) => broken.has(name)))
-        each.lasting = { ...each.lasting, toMs: atMs };
-    const broke = significantFaults([...broken].filter((name) => !before.has(name)));
-    const isCut = broke.some((name) => name.startsWith("cut"));
-    if (deed !== null && broke.length > 0)
-      found.push({ lasting: { deed, isCut, fromMs: atMs, toMs: null }, broke });
+      if (each.interval.toMs === null && !each.faultLabels.some((name) => broken.has(name)))
+        each.interval = { ...each.interval, toMs: atMs };
+    const faultLabels = significantFaults([...broken].filter((name) => !before.has(name)));
+    const isCut = faultLabels.some((name) => name.startsWith("cut"));
+    if (action !== null && faultLabels.length > 0)
+      found.push({ interval: { action, isCut, fromMs: atMs, toMs: null }, faultLabels });
     before = broken;
   }
-  return found.map(({ lasting }) => lasting);
+  return found.map(({ interval }) => interval);
 }
 
-type Step<Deed> = { readonly atMs: number; readonly told: RecordedVerb; readonly deed: Deed | null };
+type Step<Action> = { readonly atMs: number; readonly recorded: RecordedVerb; readonly action: Action | null };
 
 /** Adds the implicit `resume` at the end of each timed pause. */
 function stepsOf<Action extends RecordedVerb & { readonly atMs: number }>(
   actions: readonly Action[],
 ): Step<Action>[] {
-  const steps = actions.flatMap((deed): Step<Action>[] => {
-    const step = { atMs: deed.atMs, told: deed, deed };
-    const verb = deed.verb === "pause" ? verbOf(deed) : null;
+  const steps = actions.flatMap((action): Step<Action>[] => {
+    const step = { atMs: action.atMs, recorded: action, action };
+    const verb = action.verb === "pause" ? verbOf(action) : null;
     if (verb?.do !== "pause" || verb.forMs === undefined) return [step];
     const end = { verb: "resume", fields: { site: verb.site } };
-    return [step, { atMs: deed.atMs + verb.forMs, told: end, deed: null }];
+    return [step, { atMs: action.atMs + verb.forMs, recorded: end, action: null }];
   });
   return steps.sort((a, b) => a.atMs - b.atMs);
 }
@@ -99,7 +99,7 @@ function brokenIn({ faults: { links, sites }, down }: State): Set<string> {
  * A partition lasts until the sites reach each other again. Links to the coordinator and the edge count only
  * where no others were cut.
  */
-function significantFaults(broke: readonly string[]): readonly string[] {
-  const between = broke.filter((name) => !/ (coordinator|edge)\b/.test(name));
-  return between.length > 0 ? between : broke;
+function significantFaults(faultLabels: readonly string[]): readonly string[] {
+  const between = faultLabels.filter((name) => !/ (coordinator|edge)\b/.test(name));
+  return between.length > 0 ? between : faultLabels;
 }

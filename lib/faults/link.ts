@@ -6,9 +6,9 @@ import { describeCutEffect, describeMendEffect } from "./sides";
 
 /** Adds latency, a bandwidth limit, loss, duplication or reordering to a link. */
 export const link: Fault<"link"> = {
-  means:
+  description:
     "Degrades a link, for example with latency or packet loss. Omitted fields keep their current values.",
-  does: "interrupts",
+  effect: "interrupts",
   inject(faults, verb) {
     const { do: _do, from: _from, to: _to, oneWay: _oneWay, ...change } = verb;
     return withLinks(faults, directions(verb), change);
@@ -17,7 +17,7 @@ export const link: Fault<"link"> = {
   done: ({ from, to, lossPct, delayMs }, nameOf) =>
     `${nameOf(from)}–${nameOf(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "healthy"}`,
   /** Null if the link has neither latency nor loss. */
-  follows({ from, to }, { view, faults }, nameOf) {
+  describeEffect({ from, to }, { view, faults }, nameOf) {
     const { delayMs, lossPct } = linkCondition(faults, from, to);
     if (delayMs === 0 && lossPct === 0) return null;
     const how = lossPct > 0 ? "late, because lost messages must be resent" : `${delayMs / 1000} s later`;
@@ -32,12 +32,12 @@ export const link: Fault<"link"> = {
 
 /** Resets every link to its baseline. Site faults remain. */
 export const heal: Fault<"heal"> = {
-  means: "Restores every link. Clock faults, disk faults, pauses and crashes are not affected.",
-  does: "repairs",
+  description: "Restores every link. Clock faults, disk faults, pauses and crashes are not affected.",
+  effect: "repairs",
   inject: (faults, _, network) => ({ ...faults, links: baselineLinks(network), isolated: [] }),
   ahead: () => "Heal the network",
   done: () => "healed",
-  follows: (_, pod) => describeMendEffect(pod),
+  describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
 function baselineLinks({ sites, baseline }: Network): FaultState["links"] {
@@ -52,39 +52,39 @@ function baselineLinks({ sites, baseline }: Network): FaultState["links"] {
 
 /** Drops all traffic on a link, optionally in one direction only. */
 export const cut: Fault<"cut"> = {
-  means: "Silently drops all messages on one link.",
-  does: "interrupts",
+  description: "Silently drops all messages on one link.",
+  effect: "interrupts",
   inject: (faults, verb) => withCut(faults, directions(verb), true),
   ahead: () => "Cut a link",
   done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
-  follows: (_, pod) => describeCutEffect(pod),
+  describeEffect: (_, pod) => describeCutEffect(pod),
 };
 
 export const mend: Fault<"mend"> = {
-  means: "Restores a link that was cut.",
-  does: "repairs",
+  description: "Restores a link that was cut.",
+  effect: "repairs",
   inject: (faults, verb) => withCut(faults, directions(verb), false),
   ahead: () => "Restore the link",
   done: () => null,
-  follows: (_, pod) => describeMendEffect(pod),
+  describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
 /** Tears down the connection, like pulling a cable. `plug` undoes it; `mend` does not. */
 export const pull: Fault<"pull"> = {
-  means: "Closes the connection itself and refuses new ones.",
-  does: "interrupts",
+  description: "Closes the connection itself and refuses new ones.",
+  effect: "interrupts",
   ahead: () => "Cut a link",
-  follows: (_, pod) => describeCutEffect(pod),
+  describeEffect: (_, pod) => describeCutEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: true }),
   done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
 };
 
 export const plug: Fault<"plug"> = {
-  means: "Lets a connection that was closed by `pull` reconnect.",
-  does: "repairs",
+  description: "Lets a connection that was closed by `pull` reconnect.",
+  effect: "repairs",
   ahead: () => "Restore the link",
   done: () => null,
-  follows: (_, pod) => describeMendEffect(pod),
+  describeEffect: (_, pod) => describeMendEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: false }),
 };
 

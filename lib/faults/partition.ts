@@ -12,25 +12,25 @@ const sidePlaceholders: readonly (string | undefined)[] = ["$few", "$many"];
  * their links unless listed.
  */
 export const partition: Fault<"partition"> = {
-  means:
+  description:
     "Partitions the network, dropping all messages between the groups. Unlisted sites form one more group. `coordinator` and `edge` can reach every site unless they are listed.",
-  does: "interrupts",
+  effect: "interrupts",
   inject: (faults, { groups }, { sites }) => withCut(faults, directionsBetween(groups, sites), true),
-  ahead({ groups: [only, ...others] }, who) {
+  ahead({ groups: [only, ...others] }, placeName) {
     const isCity = others.length === 0 && only?.length === 1 && !sidePlaceholders.includes(only[0]);
-    return isCity ? `Isolate ${who(only[0])}` : "Partition the network";
+    return isCity ? `Isolate ${placeName(only[0])}` : "Partition the network";
   },
   done({ groups }, nameOf) {
     const alone = groups.find((group) => group.length === 1)?.[0];
     return alone === undefined ? "split" : `${nameOf(alone)} isolated`;
   },
-  follows: (_, pod) => describePartitionEffect(pod),
+  describeEffect: (_, pod) => describePartitionEffect(pod),
 };
 
 /** Cuts all of a site's links. Its local clients still reach it, unless their link was already cut. */
 export const isolate: Fault<"isolate"> = {
-  means: "Isolates the site from everything except its local clients.",
-  does: "interrupts",
+  description: "Isolates the site from everything except its local clients.",
+  effect: "interrupts",
   inject(faults, { site }, { sites }) {
     const keepsLocalClients =
       !faults.isolated.includes(site) &&
@@ -39,22 +39,22 @@ export const isolate: Fault<"isolate"> = {
     const next = keepsLocalClients ? [...faults.isolated, site] : faults.isolated;
     return withLinks({ ...faults, isolated: next }, directionsOfSite(site, sites), { cut: true });
   },
-  ahead: ({ site }, who) => `Isolate ${who(site)}`,
+  ahead: ({ site }, placeName) => `Isolate ${placeName(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} isolated`,
-  follows: (_, pod) => describePartitionEffect(pod),
+  describeEffect: (_, pod) => describePartitionEffect(pod),
 };
 
 export const reconnect: Fault<"reconnect"> = {
-  means: "Undoes `isolate` for one site. Its links to sites that are still isolated stay cut.",
-  does: "repairs",
+  description: "Undoes `isolate` for one site. Its links to sites that are still isolated stay cut.",
+  effect: "repairs",
   inject(faults, { site }, { sites }) {
     const isolated = faults.isolated.filter((other) => other !== site);
     const online = sites.filter((other) => !isolated.includes(other));
     return withLinks({ ...faults, isolated }, directionsOfSite(site, online), { cut: false });
   },
-  ahead: ({ site }, who) => `Reconnect ${who(site)}`,
+  ahead: ({ site }, placeName) => `Reconnect ${placeName(site)}`,
   done: ({ site }, nameOf) => `${nameOf(site)} reconnected`,
-  follows: (_, pod) => describeMendEffect(pod),
+  describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
 /** Every direction between members of different groups. */

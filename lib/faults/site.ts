@@ -5,9 +5,9 @@ const maxSkewMs = 86_400_000;
 
 /** Clock fault: `skewMs` sets the offset from true time, `jumpMs` adds to it, `driftPpm` changes the rate. */
 export const clock: Fault<"clock"> = {
-  means:
+  description:
     "Makes a clock inaccurate: `skewMs` sets its offset, `jumpMs` steps it once, and `driftPpm` changes its rate in parts per million.",
-  does: "interrupts",
+  effect: "interrupts",
   inject(faults, { site, skewMs, jumpMs = 0, driftPpm }) {
     const now = siteCondition(faults, site);
     const next = (skewMs ?? now.skewMs) + jumpMs;
@@ -20,7 +20,7 @@ export const clock: Fault<"clock"> = {
     skewMs !== 0 || driftPpm !== 0 ? { do: "clock", site, skewMs: 0, driftPpm: 0 } : null,
   ahead: () => "Skew a clock",
   done: ({ site }, nameOf) => `${nameOf(site)}’s clock`,
-  follows({ site }, { view, faults }, nameOf) {
+  describeEffect({ site }, { view, faults }, nameOf) {
     const { skewMs } = siteCondition(faults, site);
     const isByTime = view.cluster.mode !== "active-passive" && view.cluster.merge.startsWith("lww");
     if (skewMs === 0) return `${nameOf(site)}’s clock is correct again.`;
@@ -33,13 +33,13 @@ export const clock: Fault<"clock"> = {
 
 /** A slow disk: every commit takes at least `delayMs`. */
 export const disk: Fault<"disk"> = {
-  means: "Slows the disk so that each commit takes at least `delayMs`. 0 restores normal speed.",
-  does: "slows",
+  description: "Slows the disk so that each commit takes at least `delayMs`. 0 restores normal speed.",
+  effect: "slows",
   inject: (faults, { site, delayMs }) => withSite(faults, site, { diskDelayMs: delayMs }),
   repair: (site, { diskDelayMs }) => (diskDelayMs > 0 ? { do: "disk", site, delayMs: 0 } : null),
-  ahead: ({ site }, who) => `Slow ${who(site)} down`,
+  ahead: ({ site }, placeName) => `Slow ${placeName(site)} down`,
   done: ({ site }, nameOf) => `${nameOf(site)}’s disk`,
-  follows: ({ site }, { view }, nameOf) =>
+  describeEffect: ({ site }, { view }, nameOf) =>
     view.primary === site
       ? `Every write waits for ${nameOf(site)}'s disk.`
       : `Only writes that wait for ${nameOf(site)} are slower.`,
@@ -47,12 +47,12 @@ export const disk: Fault<"disk"> = {
 
 /** A slow replica: limits the replicated entries applied per second. */
 export const apply: Fault<"apply"> = {
-  means: "Limits how many replicated writes the site applies per second. `null` removes the limit.",
-  does: "slows",
+  description: "Limits how many replicated writes the site applies per second. `null` removes the limit.",
+  effect: "slows",
   inject: (faults, { site, opsPerSec }) => withSite(faults, site, { applyPerSec: opsPerSec }),
   repair: (site, { applyPerSec }) => (applyPerSec !== null ? { do: "apply", site, opsPerSec: null } : null),
-  ahead: ({ site }, who) => `Slow ${who(site)} down`,
+  ahead: ({ site }, placeName) => `Slow ${placeName(site)} down`,
   done: () => null,
-  follows: ({ site }, _, nameOf) =>
+  describeEffect: ({ site }, _, nameOf) =>
     `Replication lag grows in ${nameOf(site)}, so reads there stay stale for longer.`,
 };

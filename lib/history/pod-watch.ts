@@ -52,7 +52,7 @@ export type PodWatch = {
   /** The same, excluding background traffic. */
   readonly savedByStudents: () => CityCounts;
   /** Pending operations. */
-  readonly unanswered: () => readonly EventOf<"invoke">[];
+  readonly pendingOps: () => readonly EventOf<"invoke">[];
   /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
   readonly counted: (nowMs: number) => TraceTotals;
   /** The results of the pod's act so far. */
@@ -91,7 +91,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     newLeaders: tenures.changes,
     savedBy: () => run.savedBy(),
     savedByStudents: () => run.savedByStudents(),
-    unanswered: () => run.unanswered(),
+    pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
     act: (nowMs) => run.act(nowMs),
     served: (steps, nowMs) => run.served(steps, nowMs),
@@ -123,9 +123,9 @@ function watchRun(
   const partitions = createPartitionTracker(cities, absences);
   const failoverTimer = createFailoverTimer();
   // Injected delays count as usual latency, so that a slow answer is no outage.
-  const usualMs = () => Math.max(service.usualMs(), partitions.slowedMs());
-  const outages = createOutages(ops.open, usualMs);
-  const waits = createWaits(sites, ops.open, service.usualMs);
+  const typicalLatencyMs = () => Math.max(service.typicalLatencyMs(), partitions.slowedMs());
+  const outages = createOutages(ops.open, typicalLatencyMs);
+  const waits = createWaits(sites, ops.open, service.typicalLatencyMs);
   const steps = createFailoverPhases();
   const votes = createVotesUnderLww();
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), service.sinceMs);
@@ -180,8 +180,8 @@ function watchRun(
     const { figures, outage, wait, losses: gone = [] } = counted;
     tally.restore(figures);
     judge.restore(figures);
-    if (outage !== null) outages.recall(outage);
-    if (wait) waits.recall(wait);
+    if (outage !== null) outages.restore(outage);
+    if (wait) waits.restore(wait);
     allClients.restore(counted);
     students.restore(counted.students ?? counted);
     restoredLosses = gone;
@@ -205,7 +205,7 @@ function watchRun(
       diskLostMs,
       winnerOver,
       cut: partitions.latest(),
-      leaderAfter: tenures.after,
+      primaryAfter: tenures.after,
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });
     const known = new Set<string>(found.map(({ op }) => op));
@@ -232,7 +232,7 @@ function watchRun(
     figures,
     tally: tally.read,
     hasCaughtUp: judge.hasCaughtUp,
-    unanswered: () => [...ops.open()],
+    pendingOps: () => [...ops.open()],
     counted: (nowMs) => ({
       figures: figures(),
       outage: outages.longest(nowMs),
@@ -267,7 +267,7 @@ function watchRun(
           tally,
           service,
           steps,
-          cuts: partitions,
+          partitions,
           votes,
           staleReads,
           unreported,

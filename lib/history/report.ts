@@ -201,9 +201,9 @@ function downtimeOf(
 ): { readonly downMs: number; readonly worstMs: number } {
   const ops = createClientOps();
   const latencies = createLatencies();
-  const usualMs = () => latencies.quantile(0.5) ?? 0;
-  const outages = createOutages(ops.open, usualMs);
-  const waits = createWaits(sites, ops.open, usualMs);
+  const typicalLatencyMs = () => latencies.quantile(0.5) ?? 0;
+  const outages = createOutages(ops.open, typicalLatencyMs);
+  const waits = createWaits(sites, ops.open, typicalLatencyMs);
   for (const event of events) {
     if (event.atMs > untilMs) continue;
     outages.add(event);

@@ -5,7 +5,7 @@ import { presetOf } from "../scenario/preset-of";
 import { presets } from "../scenario/presets/all";
 import type { ActCluster } from "./schema";
 
-const nameOf = (preset: string | undefined) => presets.find(({ name }) => name === preset)?.plainly;
+const nameOf = (preset: string | undefined) => presets.find(({ name }) => name === preset)?.shortTitle;
 
 /** A preset's display name, such as "PostgreSQL, asynchronous". */
 export const presetLabel = (preset: string): string => nameOf(preset) ?? preset;

@@ -6,10 +6,10 @@ type Axis = keyof Cluster;
 type Decider = Cluster["failover"];
 
 /**
- * A validation rule. `axes` lists the settings involved, most likely culprit first. `broken` returns the error
+ * A validation rule. `axes` lists the settings involved, most likely culprit first. `validate` returns the error
  * message, or null if the cluster is valid.
  */
-type Rule = { readonly axes: readonly Axis[]; readonly broken: (cluster: Cluster) => string | null };
+type Rule = { readonly axes: readonly Axis[]; readonly validate: (cluster: Cluster) => string | null };
 
 /** Failover methods under which the coordinator can grant leases. The others have no lease store. */
 const withLeases: readonly Decider[] = ["lease", "managed", "manual", "none"];
@@ -42,7 +42,7 @@ const noExpiryReasons: Readonly<Partial<Record<Cluster["merge"], string>>> = {
 const rules: readonly Rule[] = [
   {
     axes: ["session", "mode"],
-    broken({ mode, session }) {
+    validate({ mode, session }) {
       const isMultiWriter = mode === "active-active" || mode === "quorum";
       return session.length > 0 && !isMultiWriter
         ? `expected no session guarantees in mode ${mode}: with a single writer, use readFrom token instead`
@@ -51,7 +51,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["session", "merge"],
-    broken({ mode, merge, session }) {
+    validate({ mode, merge, session }) {
       return mode === "active-active" && merge === "certify" && session.length > 0
         ? "expected no session guarantees with merge certify: writes are already totally ordered; use readFrom primary for fresh reads"
         : null;
@@ -59,7 +59,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["session", "mode"],
-    broken({ mode, session }) {
+    validate({ mode, session }) {
       const ordered = session.find((each) => each === "monotonic-writes" || each === "writes-follow-reads");
       return mode === "quorum" && ordered !== undefined
         ? `expected no ${ordered} in mode quorum: keys replicate independently, so order across keys is not preserved`
@@ -68,14 +68,14 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["session", "merge"],
-    broken: ({ mode, merge, session }) =>
+    validate: ({ mode, merge, session }) =>
       mode === "quorum" && merge === "siblings" && session.some((each) => each !== "sticky")
         ? "expected no session guarantees with merge siblings in mode quorum: session tokens use timestamps, which cannot distinguish siblings"
         : null,
   },
   {
     axes: ["session", "lww"],
-    broken: ({ mode, merge, lww, session }) =>
+    validate: ({ mode, merge, lww, session }) =>
       mode === "quorum" &&
       merge === "lww" &&
       lww.unit === "field" &&
@@ -85,14 +85,14 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["causal", "mode"],
-    broken: ({ mode, causal }) =>
+    validate: ({ mode, causal }) =>
       causal && mode !== "active-active"
         ? `expected causal false in mode ${mode}: causal delivery applies only to active-active replication`
         : null,
   },
   {
     axes: ["quorum"],
-    broken({ quorum: { n, r, w } }) {
+    validate({ quorum: { n, r, w } }) {
       const max = Math.max(r, w);
       return max > n
         ? `expected r and w of at most ${n}: a quorum cannot exceed the replication factor of ${n}`
@@ -101,14 +101,14 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["merge", "mode"],
-    broken: ({ mode, merge }) =>
+    validate: ({ mode, merge }) =>
       mode === "quorum" && merge !== "lww" && merge !== "siblings"
         ? `expected merge lww or siblings in mode quorum: quorum replicas exchange whole versions, which ${merge} cannot merge`
         : null,
   },
   {
     axes: ["repair", "merge"],
-    broken({ mode, merge, repair: { tombstoneMs } }) {
+    validate({ mode, merge, repair: { tombstoneMs } }) {
       const why = noExpiryReasons[merge];
       return mode === "active-active" && typeof tombstoneMs === "number" && why !== undefined
         ? `expected repair.tombstoneMs stable or keep with merge ${merge}: ${why}`
@@ -117,7 +117,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["ack", "mode"],
-    broken({ mode, ack }) {
+    validate({ mode, ack }) {
       const why = asyncOnlyReasons[mode];
       const isValid = ack === "async" || (ack === "off" && mode === "single");
       return why === undefined || isValid ? null : `expected ack async in mode ${mode}: ${why}`;
@@ -125,7 +125,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["failover", "mode"],
-    broken({ mode, failover }) {
+    validate({ mode, failover }) {
       if ((mode === "consensus") === (failover === "raft")) return null;
       return mode === "consensus"
         ? "expected failover raft in mode consensus: the same voters commit writes and elect the leader"
@@ -134,7 +134,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["fencing", "failover"],
-    broken({ mode, failover, fencing }) {
+    validate({ mode, failover, fencing }) {
       if (mode !== "active-passive") return null;
       const possible = possibleFencing(failover, fencing);
       const level = fencing.find((each) => !possible.includes(each));
@@ -150,14 +150,14 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["standby", "ack"],
-    broken({ standby, ack }) {
+    validate({ standby, ack }) {
       if (standby !== "cold" || ack === "async" || ack === "off") return null;
       return `expected ack async or off with a cold standby: a cold standby receives only periodic log segments, so it cannot confirm writes for ack ${ack}`;
     },
   },
   {
     axes: ["standby", "upstream"],
-    broken({ standby, upstream }) {
+    validate({ standby, upstream }) {
       const isTree = Object.values(upstream).some((each) => each !== null);
       return standby === "cold" && isTree
         ? "expected no upstreams with cold standbys: cold standbys do not stream, so they cannot cascade"
@@ -166,7 +166,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["detector", "failover"],
-    broken({ mode, detector, failover }) {
+    validate({ mode, detector, failover }) {
       if (mode === "active-active" || mode === "quorum" || mode === "single") return null;
       const { kind } = detector;
       if (kind === "topology" && failover !== "topology")
@@ -180,7 +180,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["failback", "failover"],
-    broken({ mode, failback, failover }) {
+    validate({ mode, failback, failover }) {
       const withoutPreemption: readonly Decider[] = ["raft", "votes", "manual", "none"];
       return mode === "active-passive" && failback === "preempt" && withoutPreemption.includes(failover)
         ? `expected failback manual with failover ${failover}: this failover method has no preferred primary`
@@ -189,7 +189,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["route", "failover"],
-    broken({ mode, route, failover }) {
+    validate({ mode, route, failover }) {
       const usesMonitors = route === "ask-monitors" || route === "ask-most-monitors";
       return usesMonitors && (mode !== "active-passive" || failover !== "votes")
         ? `expected failover votes with route ${route}: there are no monitors to ask`
@@ -198,7 +198,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["store", "failover"],
-    broken({ mode, store, failover }) {
+    validate({ mode, store, failover }) {
       const isUsed = store.members.length > 0 || store.failsafe;
       return isUsed && mode === "active-passive" && failover !== "lease"
         ? `expected no store with failover ${failover}: only lease-based failover uses a lease store`
@@ -207,7 +207,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["raft"],
-    broken({ mode, raft }) {
+    validate({ mode, raft }) {
       return mode === "consensus" && raft.reads === "lease" && !raft.checkQuorum
         ? "expected checkQuorum with lease reads: lease reads require a leader that steps down when it loses its majority"
         : null;
@@ -215,7 +215,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["monitors"],
-    broken({ monitors: { count, quorum } }) {
+    validate({ monitors: { count, quorum } }) {
       return quorum > count
         ? `expected a quorum of at most ${count}: there are only ${count} monitors`
         : null;
@@ -223,7 +223,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["detector"],
-    broken({ detector: { timeoutMs } }) {
+    validate({ detector: { timeoutMs } }) {
       return timeoutMs < leaseMarginMs + 300
         ? "expected a timeout of at least 800 ms: the lease must be 500 ms shorter than the failure timeout"
         : null;
@@ -231,7 +231,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["detector"],
-    broken({ detector: { heartbeatMs, timeoutMs } }) {
+    validate({ detector: { heartbeatMs, timeoutMs } }) {
       return heartbeatMs >= timeoutMs
         ? `expected a timeout longer than the heartbeat interval: a ${timeoutMs} ms timeout with heartbeats every ${heartbeatMs} ms would declare healthy sites dead`
         : null;
@@ -239,7 +239,7 @@ const rules: readonly Rule[] = [
   },
   {
     axes: ["detector"],
-    broken({ mode, fencing, detector: { heartbeatMs, timeoutMs } }) {
+    validate({ mode, fencing, detector: { heartbeatMs, timeoutMs } }) {
       const isLeased = fencing.includes("lease-request") || fencing.includes("lease-tick");
       if (
         mode === "active-active" ||
@@ -255,8 +255,8 @@ const rules: readonly Rule[] = [
 
 /** Returns the first invalid combination of settings, with a path into the patch that caused it. */
 export function impossibleCombination(cluster: Cluster, patch: ClusterPatch): Problem | null {
-  for (const { axes, broken } of rules) {
-    const expected = broken(cluster);
+  for (const { axes, validate } of rules) {
+    const expected = validate(cluster);
     if (expected === null) continue;
     const axis = axes.find((each) => patch[each] !== undefined) ?? axes[0] ?? "mode";
     return { path: jsonPath([axis, ...fieldOf(axis, patch)]), expected };

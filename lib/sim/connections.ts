@@ -23,14 +23,14 @@ export type Connections = {
 };
 
 /** One established connection: the incarnations at its ends. */
-type Established = { readonly number: number; readonly lifeA: number; readonly lifeB: number };
+type Established = { readonly number: number; readonly incarnationA: number; readonly incarnationB: number };
 type Pair = Connection & {
   readonly a: Endpoint;
   readonly b: Endpoint;
   /** A node's incarnation, null while it is down. */
-  readonly lifeA: () => number | null;
-  readonly lifeB: () => number | null;
-  standing: Established | null;
+  readonly incarnationA: () => number | null;
+  readonly incarnationB: () => number | null;
+  established: Established | null;
 };
 
 /**
@@ -69,7 +69,7 @@ export function createConnections(
     register(pair);
     const isPulled =
       conditions(activeFaults, site, clients).pulled || conditions(activeFaults, clients, site).pulled;
-    pair.standing = isPulled ? null : establish(pair);
+    pair.established = isPulled ? null : establish(pair);
     return pair;
   }
 
@@ -77,37 +77,38 @@ export function createConnections(
     const pair: Pair = {
       a,
       b,
-      lifeA: incarnationOf(a as NodeId),
-      lifeB: homeOf(b) === null ? incarnationOf(b as NodeId) : () => 0,
-      standing: null,
-      number: () => (pair.standing !== null && isCurrent(pair.standing, pair) ? pair.standing.number : null),
+      incarnationA: incarnationOf(a as NodeId),
+      incarnationB: homeOf(b) === null ? incarnationOf(b as NodeId) : () => 0,
+      established: null,
+      number: () =>
+        pair.established !== null && isCurrent(pair.established, pair) ? pair.established.number : null,
     };
     return pair;
   }
 
-  function isCurrent(standing: Established, { lifeA, lifeB }: Pair): boolean {
-    return lifeA() === standing.lifeA && lifeB() === standing.lifeB;
+  function isCurrent(established: Established, { incarnationA, incarnationB }: Pair): boolean {
+    return incarnationA() === established.incarnationA && incarnationB() === established.incarnationB;
   }
 
   function establish(pair: Pair): Established | null {
-    const lifeA = pair.lifeA();
-    const lifeB = pair.lifeB();
-    if (lifeA === null || lifeB === null) return null;
+    const incarnationA = pair.incarnationA();
+    const incarnationB = pair.incarnationB();
+    if (incarnationA === null || incarnationB === null) return null;
     lastId += 1;
-    return { number: lastId, lifeA, lifeB };
+    return { number: lastId, incarnationA, incarnationB };
   }
 
   function refreshPair(pair: Pair, faults: FaultState): ConnectionChange[] {
-    const { a, b, standing } = pair;
+    const { a, b, established } = pair;
     const outbound = conditions(faults, a, b);
     const inbound = conditions(faults, b, a);
     const isPulled = outbound.pulled || inbound.pulled;
     if (!isPulled && (outbound.cut || inbound.cut)) return [];
-    if (!isPulled && standing !== null && isCurrent(standing, pair)) return [];
-    pair.standing = isPulled ? null : establish(pair);
+    if (!isPulled && established !== null && isCurrent(established, pair)) return [];
+    pair.established = isPulled ? null : establish(pair);
     return [
-      ...(standing === null ? [] : [{ a, b, up: false }]),
-      ...(pair.standing === null ? [] : [{ a, b, up: true }]),
+      ...(established === null ? [] : [{ a, b, up: false }]),
+      ...(pair.established === null ? [] : [{ a, b, up: true }]),
     ];
   }
 

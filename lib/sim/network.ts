@@ -29,7 +29,7 @@ export type Network = {
    * Call just before a node crashes. Messages it has already put on the wire still arrive. Those queued for bandwidth
    * or retransmission are lost, as are those addressed to it.
    */
-  readonly dies: (node: NodeId) => void;
+  readonly beforeCrash: (node: NodeId) => void;
 };
 
 /** `connection` is the connection id at send time, or null if there was none. */
@@ -144,7 +144,7 @@ export function createNetwork(options: {
         for (const [to, link] of outgoing) set(link, conditions(faults, from, to));
     },
     condition: (from, to) => direction(from, to).condition,
-    dies(node) {
+    beforeCrash(node) {
       for (const link of directions.get(node)?.values() ?? []) markOrphans(link);
       for (const outgoing of directions.values())
         for (const flight of outgoing.get(node)?.flights ?? []) flight.isOrphan = false;

@@ -44,7 +44,7 @@ export function createOperator(pod: SimPod, baseline: Baseline): Operator {
     trace.record(node, { kind: "fault", verb: name, fields: plain, cause: "planned" });
     if (!isFaultVerb(verb)) performSiteVerb(pod, injector, verb);
     else if (verb.do !== "pause" || pod.host(verb.site)?.isUp()) {
-      injector.putInForce(injector.after(verb));
+      injector.apply(injector.after(verb));
       if (verb.do === "pause" && verb.forMs !== undefined) {
         schedule.after(verb.forMs, () => perform({ do: "resume", site: verb.site }));
       }
@@ -58,7 +58,7 @@ export function createOperator(pod: SimPod, baseline: Baseline): Operator {
       trace.record("coordinator", { kind: "fault", verb: "heal", fields, cause: "planned" });
       injector.healOnly(only);
     },
-    begin: () => injector.putInForce(injector.after({ do: "heal" })),
+    begin: () => injector.apply(injector.after({ do: "heal" })),
     connect: injector.connect,
     faults: injector.faults,
     isNetworkWhole() {
@@ -102,12 +102,11 @@ function crash(pod: SimPod, injector: FaultInjector, site: SiteId, disk: "kept" 
   const { host, coordinator, network } = pod;
   const crashed = host(site);
   if (crashed === undefined) return;
-  network.dies(site);
+  network.beforeCrash(site);
   crashed.crash(disk);
   if (disk === "lost") coordinator.input((mono) => ({ type: "forget", mono, site }));
   // A crash ends a pause.
-  if (siteCondition(injector.faults(), site).paused)
-    injector.putInForce(injector.after({ do: "resume", site }));
+  if (siteCondition(injector.faults(), site).paused) injector.apply(injector.after({ do: "resume", site }));
   else injector.connect();
 }
 
@@ -142,7 +141,7 @@ type FaultInjector = {
   readonly faults: () => FaultState;
   /** The fault state that a verb would produce, without applying it. */
   readonly after: (verb: FaultVerb) => FaultState;
-  readonly putInForce: (faults: FaultState) => void;
+  readonly apply: (faults: FaultState) => void;
   /** See `Operator.healOnly`. */
   readonly healOnly: (sites: readonly SiteId[]) => void;
   /** Refreshes connections and notifies their endpoints. */
@@ -156,7 +155,7 @@ function createFaultInjector(pod: SimPod, baseline: Baseline): FaultInjector {
 
   const after = (verb: FaultVerb) => reduceFaults(faults, verb, sites, baseline);
 
-  function putInForce(next: FaultState): void {
+  function apply(next: FaultState): void {
     const before = faults;
     faults = next;
     pod.network.apply(faults);
@@ -172,11 +171,11 @@ function createFaultInjector(pod: SimPod, baseline: Baseline): FaultInjector {
   return {
     faults: () => faults,
     after,
-    putInForce,
+    apply,
     healOnly(core) {
       const lost = sites.filter((site) => !core.includes(site));
       // Heal and isolate in one step, so that no traffic from the excluded sites gets through.
-      putInForce(
+      apply(
         lost.reduce(
           (state, site) => reduceFaults(state, { do: "isolate", site }, sites, baseline),
           after({ do: "heal" }),

@@ -26,11 +26,11 @@ export type Run = {
   /** True if the healed sites became quiescent within the time limit. */
   readonly isSettled: boolean;
   /** Describes the first strong-convergence violation. Null if there was none or it was not checked. */
-  readonly parted: string | null;
+  readonly divergence: string | null;
   /** Nodes that halted on a failed assertion, with the reason. */
   readonly stops: readonly string[];
   /** Scheduler statistics. */
-  readonly happened: SchedulerStats;
+  readonly schedulerStats: SchedulerStats;
 };
 
 /** A finished simulation, before its report is computed. */
@@ -58,7 +58,7 @@ export function simulate(
  */
 export function runPlan(plan: Plan, options: SimOptions = {}, setup?: (world: World) => void): Run {
   const checker = options.digests === true ? createConvergenceChecker() : null;
-  const machines = checker?.over(options.machines ?? productionMachines) ?? options.machines;
+  const machines = checker?.wrap(options.machines ?? productionMachines) ?? options.machines;
   const { world, isSettled } = simulate(plan, { ...options, machines }, setup);
   const report = reportOfRun(plan, world, options.checks);
   return {
@@ -66,9 +66,9 @@ export function runPlan(plan: Plan, options: SimOptions = {}, setup?: (world: Wo
     events: world.trace.events(),
     report,
     isSettled,
-    parted: checker?.parted() ?? null,
+    divergence: checker?.divergence() ?? null,
     stops: world.stops,
-    happened: world.schedule.count(),
+    schedulerStats: world.schedule.count(),
   };
 }
 
@@ -108,9 +108,9 @@ function siteAtEnd(host: SimSite): SiteAtEnd {
 /** Checks strong convergence: sites that have seen the same writes, in any order, store the same data. */
 type ConvergenceChecker = {
   /** Wraps the engines to sample their state at each `persist` and compare it once durable. */
-  readonly over: (machines: Machines) => Machines;
+  readonly wrap: (machines: Machines) => Machines;
   /** Describes the first violation, or null. */
-  readonly parted: () => string | null;
+  readonly divergence: () => string | null;
 };
 
 /** Compares active-active sites by version vector. Quorum sites have none and use `QuorumChecker`. */
@@ -130,18 +130,18 @@ function createConvergenceChecker(): ConvergenceChecker {
     /**
      * Samples awaiting their commit. Only durable state is compared, because a crash lets sequence numbers be reused.
      */
-    let waiting: readonly { readonly seq: number; readonly look: Sample }[] = [];
+    let waiting: readonly { readonly seq: number; readonly sample: Sample }[] = [];
     return {
       ...engine,
       step(input) {
         const outputs = engine.step(input);
-        versions.see(engine.identity.site, input, outputs);
+        versions.observe(engine.identity.site, input, outputs);
         if (violation !== null) return outputs;
         const last = outputs.findLast((output) => output.type === "persist");
         const sample = last === undefined ? null : sampleEngine(engine);
-        if (last !== undefined && sample !== null) waiting = [...waiting, { seq: last.seq, look: sample }];
+        if (last !== undefined && sample !== null) waiting = [...waiting, { seq: last.seq, sample }];
         if (input.type !== "persisted") return outputs;
-        for (const each of waiting) if (each.seq <= input.seq) compare(each.look);
+        for (const each of waiting) if (each.seq <= input.seq) compare(each.sample);
         waiting = waiting.filter(({ seq }) => seq > input.seq);
         return outputs;
       },
@@ -149,11 +149,11 @@ function createConvergenceChecker(): ConvergenceChecker {
   }
 
   return {
-    over: (machines) => ({
+    wrap: (machines) => ({
       ...machines,
       createEngine: (identity) => instrument(machines.createEngine(identity)),
     }),
-    parted: () => violation ?? versions.parted(),
+    divergence: () => violation ?? versions.divergence(),
   };
 }
 
@@ -168,9 +168,9 @@ function sampleEngine({ snapshot, dataDigest }: Engine): Sample | null {
 
 /** Checks that quorum replicas that have applied the same versions of a key, in any order, return the same result. */
 type QuorumChecker = {
-  readonly see: (site: SiteId, input: EngineInput, outputs: readonly EngineOutput[]) => void;
+  readonly observe: (site: SiteId, input: EngineInput, outputs: readonly EngineOutput[]) => void;
   /** Describes the first violation, or null. */
-  readonly parted: () => string | null;
+  readonly divergence: () => string | null;
 };
 
 type Arrival = Extract<TraceBody, { kind: "append" | "apply" }>;
@@ -200,7 +200,7 @@ function createQuorumChecker(): QuorumChecker {
   }
 
   return {
-    see(site, input, outputs) {
+    observe(site, input, outputs) {
       if (input.type === "start" && input.journal.length > 0) restarted.add(site);
       if (input.type === "coordination" && input.message.type === "view") views.set(site, input.message.view);
       const view = views.get(site);
@@ -212,6 +212,6 @@ function createQuorumChecker(): QuorumChecker {
         if (isArrival && placementOf(view)(event.key).includes(site)) judge(site, view, event);
       }
     },
-    parted: () => violation,
+    divergence: () => violation,
   };
 }

@@ -12,7 +12,7 @@ export type Schedule = {
   readonly runUntil: (untilMs: number) => void;
 };
 
-export type SchedulerStats = { readonly events: number; readonly mostPending: number };
+export type SchedulerStats = { readonly events: number; readonly peakPending: number };
 
 type Event = { readonly atUs: number; readonly order: number; run: (() => void) | null };
 
@@ -22,7 +22,7 @@ export function createSchedule(): Schedule {
   let nowUs = 0;
   let scheduled = 0;
   let executed = 0;
-  let mostPending = 0;
+  let peakPending = 0;
 
   return {
     nowMs: () => nowUs / 1000,
@@ -30,12 +30,12 @@ export function createSchedule(): Schedule {
       scheduled += 1;
       const event: Event = { atUs: nowUs + Math.max(0, Math.round(delayMs * 1000)), order: scheduled, run };
       events.push(event);
-      if (events.size() > mostPending) mostPending = events.size();
+      if (events.size() > peakPending) peakPending = events.size();
       return () => {
         event.run = null;
       };
     },
-    count: () => ({ events: executed, mostPending }),
+    count: () => ({ events: executed, peakPending }),
     runUntil(untilMs) {
       const untilUs = Math.round(untilMs * 1000);
       for (let next = events.peek(); next !== undefined && next.atUs <= untilUs; next = events.peek()) {

@@ -57,7 +57,7 @@ export type PodObservation = {
 
 type SnapshotSources = PodObservation & {
   readonly figures: PodMetrics;
-  readonly meetings: readonly WriteConflict[];
+  readonly conflicts: readonly WriteConflict[];
   readonly outage: Outage | null;
 };
 
@@ -95,7 +95,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     trafficPerSec: sources.trafficPerSec,
     outage: sources.outage,
     figures: sources.figures,
-    conflicts: sources.meetings.map((conflict) => conflictSnapshot(conflict, nameOf)),
+    conflicts: sources.conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: sides.length === 0 ? [] : sideSnapshots(sides, sidesFrom(sources)),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,

@@ -107,7 +107,7 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
         cut: watch.cut(),
         roles: watch.roles(),
         figures: watch.figures(),
-        meetings: watch.conflicts(conflictsShown),
+        conflicts: watch.conflicts(conflictsShown),
         outage: watch.outage(nowMs),
       });
       const shown = snapshot.sites.map((site) =>

@@ -47,10 +47,10 @@ export function openFile(text: string): Result<OpenedFile, string> {
   if (!histories.ok)
     return err(`This is not a trace, report, scenario or Jepsen history: ${histories.error.slice(0, 300)}.`);
   const { subjects, cutLine } = histories.value;
-  const lines = subjects.slice(0, maxHistories).flatMap(({ history, ops, questions }) =>
-    questions.map((runCheck) => {
+  const lines = subjects.slice(0, maxHistories).flatMap(({ history, ops, checkers }) =>
+    checkers.map((runCheck) => {
       const line = runCheck();
-      const labelOf = (id: string) => ops.find((op) => op.id === id)?.words ?? id;
+      const labelOf = (id: string) => ops.find((op) => op.id === id)?.label ?? id;
       const cycle = (line.witness?.cycle ?? []).map(({ from, why }) => ({ label: labelOf(from), why }));
       const proof = line.witness === null || cycle.length > 0 ? null : layOutWitness(ops, line.witness.ops);
       return { ...line, history, proof, cycle };

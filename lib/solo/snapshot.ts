@@ -26,7 +26,7 @@ export function simulatedPodSnapshot(
   const believed = podSnapshotOf({
     ...now,
     figures: watch.figures(),
-    meetings: conflicts,
+    conflicts,
     outage: watch.outage(now.nowMs),
   });
   // A simulation knows which sites are down, so a crash is shown before the coordinator has detected it.

@@ -57,7 +57,7 @@ const checkers: Readonly<Record<Exclude<Property, CheckName>, InvariantChecker>>
   "log-matching": ({ events }) => logMatching(events),
   settles: ({ isSettled, report }) =>
     isSettled ? null : `The healed cluster had not reached quiescence by ${report.virtualMs} ms.`,
-  "strong-convergence": ({ parted }) => parted,
+  "strong-convergence": ({ divergence }) => divergence,
   "no-stale-reads": ({ report: { metrics } }) =>
     metrics.staleReads === 0
       ? null

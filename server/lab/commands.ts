@@ -168,7 +168,7 @@ export function consequenceOf(
   closed: readonly SiteId[] = [],
 ): string | null {
   if (pod === undefined) return null;
-  if (isFault(verb)) return faultOf(verb.do).follows(verb, pod, nameOf);
+  if (isFault(verb)) return faultOf(verb.do).describeEffect(verb, pod, nameOf);
   if (verb.do !== "repair") return null;
   const [first, ...more] = closed.map(nameOf);
   if (first !== undefined)

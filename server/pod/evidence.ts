@@ -36,7 +36,7 @@ export type PodEvidence = {
   readonly isComplete: () => boolean;
   readonly read: () => {
     readonly figures: PodMetrics;
-    readonly meetings: readonly WriteConflict[];
+    readonly conflicts: readonly WriteConflict[];
     readonly outage: Outage | null;
   };
   /** What can be read without `loadStoredTrace`. */
@@ -100,7 +100,7 @@ export function createPodEvidence(
   }
   const verdicts = withVerdictCache(() => ({
     figures: watch.figures(),
-    meetings: watch.conflicts(conflictsShown),
+    conflicts: watch.conflicts(conflictsShown),
   }));
 
   function onEvents(events: readonly TraceEvent[]): void {
@@ -123,7 +123,7 @@ export function createPodEvidence(
 
   /** Edge operations that were in flight when the server died end as `unknown`. */
   function endInterrupted(): void {
-    for (const { site, id, session, f, key, arg } of watch.unanswered()) {
+    for (const { site, id, session, f, key, arg } of watch.pendingOps()) {
       if (site !== "edge") continue;
       const { status, ...end } = unserved("unknown", "CONNECTION_LOST", interrupted);
       trace.record("edge", { kind: status, id, session, f, key, arg, ...end });
@@ -154,8 +154,8 @@ export function createPodEvidence(
     isComplete: () => buffered === null,
     read() {
       void loadStoredTrace();
-      const { figures, meetings } = verdicts();
-      return { figures: { ...figures, ...watch.tally() }, meetings, outage: watch.outage(trace.nowMs()) };
+      const { figures, conflicts } = verdicts();
+      return { figures: { ...figures, ...watch.tally() }, conflicts, outage: watch.outage(trace.nowMs()) };
     },
     now: () => ({
       lastSavedMs: watch.lastSavedMs(),

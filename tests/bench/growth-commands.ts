@@ -108,7 +108,7 @@ function growLesson(students: number): void {
 function checkHistory(text: string): void {
   const read = readHistories(text);
   if (!read.ok) throw new Error(read.error);
-  for (const { questions } of read.value.subjects) for (const ask of questions) ask();
+  for (const { checkers } of read.value.subjects) for (const ask of checkers) ask();
 }
 
 function planOrNull(script: Script) {

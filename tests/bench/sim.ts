@@ -33,9 +33,9 @@ export async function benchSim(): Promise<void> {
     let pending = 1;
     const ms = cpuMs(() => {
       for (const plan of plans) {
-        const happened = simulate(plan, watch).world.schedule.count();
-        events += happened.events;
-        pending = Math.max(pending, happened.mostPending);
+        const stats = simulate(plan, watch).world.schedule.count();
+        events += stats.events;
+        pending = Math.max(pending, stats.peakPending);
       }
     });
     const perSecond = Math.round((events / ms) * 1000);

@@ -45,20 +45,20 @@ describe("reports missing prerequisites for running a real system", () => {
   const patroni = { packages: ["postgresql", "patroni"] } as const;
 
   test("permission to create network namespaces", () => {
-    expect(missingPrerequisite(patroni, { hasNetworks: false, versionOf: () => "1" })).toContain(
+    expect(missingPrerequisite(patroni, { hasNetworkNamespaces: false, versionOf: () => "1" })).toContain(
       "sudo npm run conformance",
     );
   });
 
   test("packages, with a command that installs them and disables their services", () => {
     const versionOf = (name: string) => (name === "postgresql" ? "15" : null);
-    expect(missingPrerequisite(patroni, { hasNetworks: true, versionOf })).toBe(
+    expect(missingPrerequisite(patroni, { hasNetworkNamespaces: true, versionOf })).toBe(
       "Required packages are missing: apt-get install --no-install-recommends util-linux iproute2 socat patroni && systemctl disable --now patroni",
     );
   });
 
   test("nothing if all are present", () => {
-    expect(missingPrerequisite(patroni, { hasNetworks: true, versionOf: () => "1" })).toBe(null);
+    expect(missingPrerequisite(patroni, { hasNetworkNamespaces: true, versionOf: () => "1" })).toBe(null);
   });
 });
 

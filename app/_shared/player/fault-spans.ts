@@ -17,8 +17,8 @@ export function labelledFaultSpansOf(
   });
   const ids = sites.map((site) => (typeof site === "string" ? site : site.id) as SiteId);
   const spans: LabelledFaultSpan[] = [];
-  for (const { deed, fromMs, toMs } of faultIntervalsOf(actions, ids)) {
-    const label = timelineLabelOf(deed.action, nameOf);
+  for (const { action, fromMs, toMs } of faultIntervalsOf(actions, ids)) {
+    const label = timelineLabelOf(action.action, nameOf);
     if (label !== null && fromMs >= (spans.at(-1)?.toMs ?? 0))
       spans.push({ label, fromMs, toMs: Math.min(toMs ?? durationMs, durationMs) });
   }

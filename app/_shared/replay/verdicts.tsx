@@ -113,13 +113,13 @@ function CounterexampleDiagram({ proof }: { readonly proof: NonNullable<HistoryV
             >
               {session}
             </span>
-            {bars.map(({ id, words, isProof, from, to }) => (
+            {bars.map(({ id, label, isWitness, from, to }) => (
               <span
                 key={id}
-                className={`mr-1 whitespace-nowrap rounded-lg px-3 py-1.5 text-note ${isProof ? "bg-text font-strong text-canvas" : "bg-sunken text-muted"}`}
+                className={`mr-1 whitespace-nowrap rounded-lg px-3 py-1.5 text-note ${isWitness ? "bg-text font-strong text-canvas" : "bg-sunken text-muted"}`}
                 style={{ gridColumn: `${from + 2} / ${to + 2}`, gridRow: row + 1 }}
               >
-                {words}
+                {label}
               </span>
             ))}
           </Fragment>

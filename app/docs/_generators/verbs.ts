@@ -38,7 +38,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
 function describeVerb(verb: CommandVerb["do"]): string {
   return verb in commandDescriptions
     ? commandDescriptions[verb as keyof typeof commandDescriptions]
-    : faultOf(verb as FaultName).means;
+    : faultOf(verb as FaultName).description;
 }
 
 /** The subset of JSON Schema that the table uses. */

@@ -165,14 +165,14 @@ export function jepsenSubject(placed: readonly LocatedValue[]): Result<Checkable
     if (others === undefined) found.set(workload, [...own]);
     else for (const call of own) others.push(call);
   }
-  const questions = [...found].flatMap(([{ model, checks }, own]) =>
+  const checkers = [...found].flatMap(([{ model, checks }, own]) =>
     Object.entries(checks).map(
       ([check, find]) =>
         () =>
           findingLine(model, check as HistoryCheckName, find(own)),
     ),
   );
-  return ok({ history: null, ops: calls.value.map(toObservedOp), questions });
+  return ok({ history: null, ops: calls.value.map(toObservedOp), checkers });
 }
 
 function workloadOf(calls: Calls): Workload | null {

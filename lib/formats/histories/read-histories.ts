@@ -48,8 +48,10 @@ function subjectsIn(document: Document): Result<readonly CheckableHistory[], str
   const trace = traceIn(document);
   if (trace !== null) return readTrace(trace);
   if (document.is === "value") return fromObject(document.value, "$");
-  const { values, numbers } = document;
-  return isJepsen(values[0]) ? asList(jepsenSubject(withLineNumbers(values, numbers))) : fromLines(values);
+  const { values, lineNumbers } = document;
+  return isJepsen(values[0])
+    ? asList(jepsenSubject(withLineNumbers(values, lineNumbers)))
+    : fromLines(values);
 }
 
 function asList(subject: Result<CheckableHistory, string>): Result<readonly CheckableHistory[], string> {
@@ -61,8 +63,11 @@ function isJepsen(value: unknown): boolean {
   return has(value, "type") && (has(value, "process") || has(value, "f"));
 }
 
-function withLineNumbers(values: readonly unknown[], numbers: readonly number[]): readonly LocatedValue[] {
-  return values.map((value, i) => ({ value: value as LocatedValue["value"], line: numbers[i] ?? 0 }));
+function withLineNumbers(
+  values: readonly unknown[],
+  lineNumbers: readonly number[],
+): readonly LocatedValue[] {
+  return values.map((value, i) => ({ value: value as LocatedValue["value"], line: lineNumbers[i] ?? 0 }));
 }
 
 /** The records of a trace, given as JSON Lines or one array; null if the document is not a trace. */
@@ -203,11 +208,11 @@ function labSubject(
     session,
     key,
     call: callMs,
-    words: historyOpLabel(f, key, arg, value),
-    isRefused: status === "fail",
+    label: historyOpLabel(f, key, arg, value),
+    isFailed: status === "fail",
     ret: status === "unknown" ? Number.POSITIVE_INFINITY : (retMs ?? Number.POSITIVE_INFINITY),
   }));
-  return { history: null, ops: seen, questions: checkNames.map(lazyCheck) };
+  return { history: null, ops: seen, checkers: checkNames.map(lazyCheck) };
 }
 
 /** True when two sites were primary in one epoch. */

@@ -124,10 +124,10 @@ function registerSubject(
       key,
       call,
       ret: ret ?? Number.POSITIVE_INFINITY,
-      words: historyOpLabel(f, key, wid, wid),
-      isRefused: false,
+      label: historyOpLabel(f, key, wid, wid),
+      isFailed: false,
     })),
-    questions: [
+    checkers: [
       ...(hasTimes ? [line("linearizable", linearizable)] : []),
       line("sequential", sequential),
       line("causal", () => checkCausal(history)),

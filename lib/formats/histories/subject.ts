@@ -26,20 +26,20 @@ type ObservedOp = {
   readonly session: string | null;
   readonly key: string;
   /** Short label, e.g. "reads x 1". */
-  readonly words: string;
+  readonly label: string;
   /** The operation definitely failed and had no effect. */
-  readonly isRefused: boolean;
+  readonly isFailed: boolean;
   readonly call: number;
   /** Completion time; Infinity if the outcome is unknown. */
   readonly ret: number;
 };
 
-/** A history to be checked. Each of `questions` runs one check when called. */
+/** A history to be checked. Each of `checkers` runs one check when called. */
 export type CheckableHistory = {
   /** The history's name if the file has several, otherwise null. */
   readonly history: string | null;
   readonly ops: readonly ObservedOp[];
-  readonly questions: readonly (() => CheckLine)[];
+  readonly checkers: readonly (() => CheckLine)[];
 };
 
 /** Maximum steps per search, which amounts to a few seconds. */
@@ -95,7 +95,7 @@ export function foreignSubject(history: z.infer<typeof foreignSchema>): Checkabl
   return {
     history: null,
     ops: history.ops.map(toObservedOp),
-    questions: [() => findingLine(history.model, "linearizable", checkForeign(history, searchBudget))],
+    checkers: [() => findingLine(history.model, "linearizable", checkForeign(history, searchBudget))],
   };
 }
 
@@ -107,8 +107,8 @@ export function toObservedOp({ id, key, f, in: given, out, call, ret, status }: 
     key,
     call,
     ret,
-    words: describeTransaction(status === "ok" ? out : given) ?? historyOpLabel(f, key, given, out),
-    isRefused: status === "fail",
+    label: describeTransaction(status === "ok" ? out : given) ?? historyOpLabel(f, key, given, out),
+    isFailed: status === "fail",
   };
 }
 
@@ -119,9 +119,9 @@ export function findingLine(model: string, check: HistoryCheckName, finding: Fin
 }
 
 /** An operation in the witness diagram, where columns represent time. */
-type Bar = Pick<ObservedOp, "id" | "words"> & {
+type Bar = Pick<ObservedOp, "id" | "label"> & {
   /** True for witness operations, false for those shown as context. */
-  readonly isProof: boolean;
+  readonly isWitness: boolean;
   /** Column range: `from` is inclusive and `to` exclusive. */
   readonly from: number;
   readonly to: number;
@@ -148,7 +148,7 @@ export function layOutWitness(ops: readonly ObservedOp[], witness: readonly stri
   const times = [...new Set(shown.flatMap(({ call, ret }) => [call, ret]))].sort((a, b) => a - b);
   const column = new Map(times.map((time, i) => [time, i]));
   const rows: { readonly session: string | null; readonly bars: Bar[]; end: number }[] = [];
-  for (const { id, session, words, call, ret } of shown.toSorted((a, b) => a.call - b.call)) {
+  for (const { id, session, label, call, ret } of shown.toSorted((a, b) => a.call - b.call)) {
     let row = rows.find((each) => each.session === session && each.end <= call);
     if (row === undefined) {
       row = { session, bars: [], end: 0 };
@@ -157,8 +157,8 @@ export function layOutWitness(ops: readonly ObservedOp[], witness: readonly stri
     row.end = ret;
     row.bars.push({
       id,
-      words,
-      isProof: named.has(id),
+      label,
+      isWitness: named.has(id),
       from: column.get(call) ?? 0,
       to: column.get(ret) ?? 0,
     });
@@ -170,7 +170,7 @@ export function layOutWitness(ops: readonly ObservedOp[], witness: readonly stri
 function contextOps(ops: readonly ObservedOp[], proof: readonly ObservedOp[]): readonly ObservedOp[] {
   const own = new Set(proof.map(({ id }) => id));
   const keys = new Set(proof.map(({ key }) => key));
-  const others = ops.filter(({ id, key, isRefused }) => !isRefused && !own.has(id) && keys.has(key));
+  const others = ops.filter(({ id, key, isFailed }) => !isFailed && !own.has(id) && keys.has(key));
   if (others.length + proof.length <= maxBars) return others;
   const from = Math.min(...proof.map(({ call }) => call));
   const to = Math.max(...proof.map(({ call }) => call));

@@ -11,7 +11,7 @@ export type Document =
       readonly is: "lines";
       readonly values: readonly unknown[];
       /** The line of each value, where it is known. */
-      readonly numbers: readonly number[];
+      readonly lineNumbers: readonly number[];
       /** The number of a truncated last line, which is skipped. */
       readonly cutLine: number | null;
     }
@@ -53,13 +53,13 @@ export function readValueOf(text: string, isJson: boolean): Result<unknown, stri
 
 function asValue(
   read: Result<unknown, string>,
-  numbers: () => readonly number[] = () => [],
+  lineNumbers: () => readonly number[] = () => [],
 ): Result<Document, string> {
   if (!read.ok) return read;
   const { value } = read;
   return ok(
     Array.isArray(value)
-      ? { is: "lines", values: value, numbers: numbers(), cutLine: null }
+      ? { is: "lines", values: value, lineNumbers: lineNumbers(), cutLine: null }
       : { is: "value", value },
   );
 }
@@ -67,7 +67,7 @@ function asValue(
 /** Parses JSON Lines. Null if the first line is not a complete JSON value. */
 function readLines(text: string): Result<Document, string> | null {
   const lines = text.split("\n").flatMap((line, i) => (line.trim() === "" ? [] : [{ line, number: i + 1 }]));
-  const numbers = lines.map(({ number }) => number);
+  const lineNumbers = lines.map(({ number }) => number);
   const values: unknown[] = [];
   for (const [i, { line, number }] of lines.entries()) {
     const value = parseJson(line);
@@ -77,10 +77,10 @@ function readLines(text: string): Result<Document, string> | null {
     }
     if (i === 0) return null;
     if (i === lines.length - 1 && isTruncatedJson(line))
-      return ok({ is: "lines", values, numbers, cutLine: number });
+      return ok({ is: "lines", values, lineNumbers, cutLine: number });
     return err(value.error.replace("line 1", `line ${number}`));
   }
-  return ok({ is: "lines", values, numbers, cutLine: null });
+  return ok({ is: "lines", values, lineNumbers, cutLine: null });
 }
 
 /** Maximum YAML length, which takes about two seconds to parse. Larger files are generated and can use JSON. */

@@ -38,7 +38,7 @@ type ActEvidence = {
   readonly tally: Tally;
   readonly service: Service;
   readonly steps: FailoverPhases;
-  readonly cuts: PartitionTracker;
+  readonly partitions: PartitionTracker;
   readonly votes: VotesUnderLww;
   readonly staleReads: StaleReads;
   readonly unreported: UnreportedWrites;
@@ -61,7 +61,7 @@ type ActEvidence = {
 
 /** Computes an act's result, which is provisional until the act ends. */
 export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
-  const { cities, judge, cuts, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
+  const { cities, judge, partitions, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
   const { lostWrites, silentConflicts } = judge.counts();
   const { failovers } = evidence.tally.read();
   const lost = judge.lost();
@@ -71,12 +71,12 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const staleReads = evidence.staleReads.count(nowMs);
   const downMs = outage === null ? 0 : lengthOf(outage, nowMs);
   const unknownWrites = evidence.unreported.count(nowMs);
-  const cut = cuts.latest();
+  const cut = partitions.latest();
   const sides = partitionSidesOf(cut, nowMs);
-  const fast = [...cuts.fast().keys()];
-  const slow = slowClockLosers(cuts.slow(), evidence.losses);
+  const fast = [...partitions.fast().keys()];
+  const slow = slowClockLosers(partitions.slow(), evidence.losses);
   const fastClock = fastClockOf({
-    fast: cuts.fast(),
+    fast: partitions.fast(),
     losses: evidence.losses,
     rule,
     saved: saved.keys(),
@@ -86,7 +86,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     rule === "siblings" &&
     lostWrites === 0 &&
     concurrentWritesOf([...saved.keys()].flatMap((op) => judge.write(op) ?? []));
-  const savedAt = (op: string) => saved.get(op)?.servedBy ?? "";
+  const ackSiteOf = (op: string) => saved.get(op)?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   return {
     result: {
@@ -101,7 +101,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       leaderChanges: failovers,
       customersWaitMs: served.customersWaitMs,
       lostBy: rankLossesByCity(evidence),
-      cause: causeOf({ lost, winnerOver, savedAt, cut, rule, isByUpdates, fast, slow, nameOf }),
+      cause: causeOf({ lost, winnerOver, ackSiteOf, cut, rule, isByUpdates, fast, slow, nameOf }),
       staleReads,
       reads,
       conflicts: silentConflicts,
@@ -110,7 +110,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       atOnce,
       ...localityOf(saved),
       sides,
-      gone: [...cuts.gone()],
+      gone: [...partitions.gone()],
       ...(fastClock !== null && { fastClock }),
       ...(concurrent && { concurrent }),
       merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
@@ -123,7 +123,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
         shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
         shareOf(lostWrites, served.saved),
       failoverMs: evidence.failover?.tookMs ?? null,
-      lostBySide: lostBySide(cut, lost, savedAt),
+      lostBySide: lostBySide(cut, lost, ackSiteOf),
       customersWaitMs: served.customersWaitMs,
       sidesThatSaved: cut === null ? onlySide(isServing) : sides.filter(({ canSave }) => canSave).length,
       staleShare: shareOf(staleReads, reads),

@@ -23,23 +23,25 @@ export type AckedWrite = {
  * sites report up to a second apart.
  */
 export function removedElementsOf(
-  cut: PartitionPeriod | null,
+  partition: PartitionPeriod | null,
   saved: ReadonlyMap<string, AckedWrite>,
   write: (op: string) => Write | undefined,
 ): readonly string[] {
-  if (cut === null) return [];
+  if (partition === null) return [];
   const writesOfKind = (f: string, untilMs = Number.POSITIVE_INFINITY) =>
     [...saved].flatMap(([op, { atMs }]) => {
       const one = write(op);
-      return one?.f === f && atMs <= untilMs ? { thing: String(one.arg), shadow: one.shadow } : [];
+      return one?.f === f && atMs <= untilMs ? { element: String(one.arg), shadow: one.shadow } : [];
     });
   const removals = writesOfKind("remove");
   if (removals.length === 0) return [];
   const knownToAdders = new Map<string, Vector>();
-  for (const { thing, shadow } of writesOfKind("add", cut.healedMs ?? undefined))
-    knownToAdders.set(thing, mergeVectors(knownToAdders.get(thing) ?? {}, shadow));
-  const standing = removals.filter(({ thing, shadow }) => !covers(knownToAdders.get(thing) ?? {}, shadow));
-  return [...new Set(standing.map(({ thing }) => thing))];
+  for (const { element, shadow } of writesOfKind("add", partition.healedMs ?? undefined))
+    knownToAdders.set(element, mergeVectors(knownToAdders.get(element) ?? {}, shadow));
+  const standing = removals.filter(
+    ({ element, shadow }) => !covers(knownToAdders.get(element) ?? {}, shadow),
+  );
+  return [...new Set(standing.map(({ element }) => element))];
 }
 
 /** The outcome of votes cast during a partition. `gone` holds the lost writes. */
@@ -58,11 +60,11 @@ type Votes = {
  * is measured and the others are replayed. A CRDT sums all votes; siblings keep each side's total.
  */
 export function mergesOf(
-  cut: PartitionPeriod | null,
+  partition: PartitionPeriod | null,
   { saved, gone, stranded, rule, keptUnderLww }: Votes,
 ): ActResult["merges"] {
-  if (cut === null) return null;
-  const { sinceMs, healedMs, sides } = cut;
+  if (partition === null) return null;
+  const { sinceMs, healedMs, sides } = partition;
   const isIn = ({ isVote, atMs }: AckedWrite) =>
     isVote && atMs >= sinceMs && (healedMs === null || atMs <= healedMs);
   const cast = [...saved].filter(([, write]) => isIn(write));
@@ -86,29 +88,29 @@ export function mergesOf(
 
 /** Which side of a partition lost the most writes: 0 for none, 1 for the side that wrote last, 2 for another. */
 export function lostBySide(
-  cut: PartitionPeriod | null,
+  partition: PartitionPeriod | null,
   lost: readonly JudgedLoss[],
-  savedAt: (op: string) => string,
+  ackSiteOf: (op: string) => string,
 ): number | null {
-  if (cut === null) return null;
-  const counts = cut.sides.map((side) => ({
+  if (partition === null) return null;
+  const counts = partition.sides.map((side) => ({
     side,
-    lost: lost.filter(({ op }) => sideOf(cut, savedAt(op)) === side).length,
+    lost: lost.filter(({ op }) => sideOf(partition, ackSiteOf(op)) === side).length,
   }));
   const loser = counts.reduce((a, b) => (b.lost > a.lost ? b : a));
   if (loser.lost === 0) return 0;
-  const wroteLater = cut.sides.some(({ lastMs }) => (lastMs ?? 0) > (loser.side.lastMs ?? 0));
+  const wroteLater = partition.sides.some(({ lastMs }) => (lastMs ?? 0) > (loser.side.lastMs ?? 0));
   return wroteLater ? 2 : 1;
 }
 
 /** The sides of a partition, and whether each still acknowledged writes shortly before it ended. */
 export function partitionSidesOf(
-  cut: PartitionPeriod | null,
+  partition: PartitionPeriod | null,
   nowMs: number,
 ): NonNullable<ActResult["sides"]> {
-  if (cut === null) return [];
-  const sinceMs = finalWindowStartOf(cut.sinceMs, cut.healedMs ?? nowMs);
-  return cut.sides.map(({ name, sites, lastMs }) => ({
+  if (partition === null) return [];
+  const sinceMs = finalWindowStartOf(partition.sinceMs, partition.healedMs ?? nowMs);
+  return partition.sides.map(({ name, sites, lastMs }) => ({
     name,
     sites: [...sites],
     canSave: lastMs !== null && lastMs >= sinceMs,

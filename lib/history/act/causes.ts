@@ -10,7 +10,7 @@ type LossContext = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
   /** The site that acknowledged a write. */
-  readonly savedAt: (op: string) => string;
+  readonly ackSiteOf: (op: string) => string;
   readonly cut: PartitionPeriod | null;
   /** The merge rule. */
   readonly rule: string;
@@ -27,16 +27,16 @@ type LossContext = {
 export function causeOf(context: LossContext): string | null {
   const { lost } = context;
   if (lost.length === 0) return null;
-  const overwritten = lost.filter(({ fate }) => fate === "silentlyLost");
+  const overwritten = lost.filter(({ outcome }) => outcome === "silentlyLost");
   return 2 * overwritten.length > lost.length ? describeOverwrite(context) : describeErasure(context);
 }
 
 /** Explains writes that were under-replicated when their site failed or was deposed. */
-function describeErasure({ lost, savedAt, nameOf }: LossContext): string {
-  const author = commonest(lost.map(({ op }) => savedAt(op)));
+function describeErasure({ lost, ackSiteOf, nameOf }: LossContext): string {
+  const author = mostCommon(lost.map(({ op }) => ackSiteOf(op)));
   if (lost.every(({ isStranded }) => isStranded))
     return `${nameOf(author)} was still unreachable when the act ended`;
-  const others = lost.map((write) => copiesOf(write, savedAt(write.op)));
+  const others = lost.map((write) => copiesOf(write, ackSiteOf(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
     return `${nameOf(author)} had not replicated them yet`;
   const few = others.reduce((a, b) => (b.length > a.length ? b : a));
@@ -71,7 +71,7 @@ function describeOverwrite(context: LossContext): string {
   );
   const late = pairs.filter(({ write, winner }) => winner.atMs - write.atMs > instantMs);
   if (winners.length === 0 && 2 * late.length > lost.length) {
-    const unaware = commonest(late.map(({ winner }) => winner.author ?? ""));
+    const unaware = mostCommon(late.map(({ winner }) => winner.author ?? ""));
     return `${nameOf(unaware)} wrote later without seeing them, and the later write wins`;
   }
   return describeConcurrentLoss(lost.length, winners);
@@ -81,7 +81,7 @@ function describeOverwrite(context: LossContext): string {
 function describeConcurrentLoss(lost: number, winners: readonly string[]): string {
   if (winners.length === 0)
     return "Cities wrote concurrently, and last-write-wins kept only one write each time";
-  const side = commonest(winners);
+  const side = mostCommon(winners);
   const isOneSided = 3 * winners.filter((name) => name === side).length >= 2 * winners.length;
   const because = isOneSided ? `${side} wrote later` : "Both sides accepted writes";
   if (2 * winners.length < lost)
@@ -101,7 +101,7 @@ export function slowClockLosers(slow: ReadonlySet<SiteId>, losses: readonly City
   return losses.filter(isMisjudged).map(({ savedBy }) => savedBy);
 }
 
-function commonest(names: readonly string[]): string {
+function mostCommon(names: readonly string[]): string {
   const counts = new Map<string, number>();
   for (const name of names) counts.set(name, (counts.get(name) ?? 0) + 1);
   return [...counts].reduce((a, b) => (b[1] > a[1] ? b : a), ["", 0] as [string, number])[0];

@@ -14,7 +14,7 @@ export type FailoverTimer = {
 type Signal = {
   readonly site: string | null;
   readonly atMs: number;
-  readonly is: "fault" | "timeout" | "vacancy";
+  readonly kind: "fault" | "timeout" | "vacancy";
 };
 
 const maxSignals = 500;
@@ -29,19 +29,19 @@ export function createFailoverTimer(): FailoverTimer {
       if (signals.length >= maxSignals) return;
       const { atMs } = event;
       if (event.kind === "fault" && (event.verb === "crash" || event.verb === "isolate"))
-        signals.push({ is: "fault", site: siteOf(event.fields), atMs: faultStartMs(event) });
+        signals.push({ kind: "fault", site: siteOf(event.fields), atMs: faultStartMs(event) });
       else if (event.kind === "detect" && (event.state === "dead" || event.state === "asleep"))
-        signals.push({ is: "timeout", site: event.target, atMs });
+        signals.push({ kind: "timeout", site: event.target, atMs });
       else if (event.kind === "view") {
-        if (event.primary !== primary) signals.push({ is: "vacancy", site: primary, atMs });
+        if (event.primary !== primary) signals.push({ kind: "vacancy", site: primary, atMs });
         primary = event.primary;
       }
     },
     first(changes) {
       for (const { before: from, site: to, atMs } of changes) {
-        const last = (is: Signal["is"]) =>
+        const last = (kind: Signal["kind"]) =>
           signals.findLast(
-            (signal) => signal.is === is && signal.site === from && signal.atMs <= atMs + closingMs,
+            (signal) => signal.kind === kind && signal.site === from && signal.atMs <= atMs + closingMs,
           )?.atMs;
         const faultMs = last("fault");
         if (faultMs === undefined) continue;

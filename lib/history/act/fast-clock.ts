@@ -52,6 +52,6 @@ function learnedFrom(
   const older = write(later?.over ?? "");
   const site = siteIdSchema.safeParse(later?.author);
   if (later === undefined || older?.author !== fast || !site.success || site.data === fast) return null;
-  const toComeMs = older.wallMs - later.wallMs;
-  return toComeMs > 0 ? { site: site.data, atMs: later.atMs, seenMs: later.atMs + toComeMs } : null;
+  const leadMs = older.wallMs - later.wallMs;
+  return leadMs > 0 ? { site: site.data, atMs: later.atMs, seenMs: later.atMs + leadMs } : null;
 }

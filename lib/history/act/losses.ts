@@ -17,7 +17,7 @@ export type LossSources = {
   /** Last-write-wins compares update counts before timestamps. */
   readonly isByUpdates: boolean;
   /** The successor of the site that was primary at `atMs`, if any. */
-  readonly leaderAfter: (site: SiteId, atMs: number) => SiteId | null;
+  readonly primaryAfter: (site: SiteId, atMs: number) => SiteId | null;
   /** When each site's disk was last lost. */
   readonly diskLostMs: ReadonlyMap<string, number>;
   /** When the loss was first detected. */
@@ -59,9 +59,9 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
 }
 
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
-  const { cut, leaderAfter, rule, isByUpdates, diskLostMs } = sources;
+  const { cut, primaryAfter, rule, isByUpdates, diskLostMs } = sources;
   if (write.isStranded) return { kind: "stranded" };
-  if (write.fate === "erased") {
+  if (write.outcome === "erased") {
     const copies = copiesOf(write, savedBy).length;
     const copied = copies > 0 && { copies };
     // After a reconfiguration, the last disk to hold the write may be another site's.
@@ -70,7 +70,7 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
     const lostDisk = (site: SiteId) => (diskLostMs.get(site) ?? -1) >= write.atMs - write.errMs;
     const site = write.discarded ? undefined : [savedBy, last ?? savedBy].find(lostDisk);
     if (site !== undefined) return { kind: "disk-lost", site, ...copied };
-    return { kind: "not-copied", leader: savedBy, by: leaderAfter(savedBy, mineMs), ...copied };
+    return { kind: "not-copied", leader: savedBy, by: primaryAfter(savedBy, mineMs), ...copied };
   }
   const winner = sources.winnerOver(write);
   const by = siteIdSchema.safeParse(winner?.author);

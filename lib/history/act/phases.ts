@@ -10,7 +10,7 @@ export type FailoverPhases = {
   readonly of: (outage: Outage | null) => ActResult["phases"];
 };
 
-type Step = { atMs: number; readonly is: "noticed" | "decided"; readonly site: string };
+type Step = { atMs: number; readonly kind: "detected" | "promoted"; readonly site: string };
 
 const maxSteps = 200;
 
@@ -27,8 +27,8 @@ export function createFailoverPhases(): FailoverPhases {
 
   function onLeader(site: string, atMs: number): void {
     if (isMultiWriter) return;
-    const last = steps.findLast(({ is }) => is === "decided");
-    if (site !== leader && leader !== null) note({ atMs, is: "decided", site });
+    const last = steps.findLast(({ kind }) => kind === "promoted");
+    if (site !== leader && leader !== null) note({ atMs, kind: "promoted", site });
     // In a live run the coordinator's view may be traced before the site's own event, although it is later: the
     // earlier time counts.
     else if (last?.site === site) last.atMs = Math.min(last.atMs, atMs);
@@ -39,9 +39,9 @@ export function createFailoverPhases(): FailoverPhases {
     add(event) {
       const { atMs, site } = event;
       if (event.kind === "detect" && event.state === "dead" && event.target === leader)
-        note({ atMs, is: "noticed", site: event.target });
+        note({ atMs, kind: "detected", site: event.target });
       // Under consensus, becoming a candidate marks detection of the leader's failure.
-      else if (event.kind === "role" && event.role === "candidate") note({ atMs, is: "noticed", site });
+      else if (event.kind === "role" && event.role === "candidate") note({ atMs, kind: "detected", site });
       else if (event.kind === "role" && event.role === "primary") onLeader(site, atMs);
       else if (event.kind === "view") {
         isMultiWriter = everySiteWrites(event.mode);
@@ -53,9 +53,9 @@ export function createFailoverPhases(): FailoverPhases {
       if (outage === null || outage.firstOkMs === null) return null;
       const { lastOkMs, firstOkMs } = outage;
       const within = steps.filter(({ atMs }) => atMs >= lastOkMs && atMs <= firstOkMs);
-      const decided = within.findLast(({ is }) => is === "decided");
+      const decided = within.findLast(({ kind }) => kind === "promoted");
       if (decided === undefined) return null;
-      const noticed = within.find(({ is, atMs }) => is === "noticed" && atMs <= decided.atMs) ?? decided;
+      const noticed = within.find(({ kind, atMs }) => kind === "detected" && atMs <= decided.atMs) ?? decided;
       return {
         noticedMs: noticed.atMs - lastOkMs,
         decidedMs: decided.atMs - noticed.atMs,

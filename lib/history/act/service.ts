@@ -10,7 +10,7 @@ export type Service = {
   readonly add: (event: TraceEvent) => void;
   readonly ended: (operation: CompletedOp) => void;
   /** Median write latency. */
-  readonly usualMs: () => number;
+  readonly typicalLatencyMs: () => number;
   /** The time of the first fault, or -Infinity before it, so that every request counts. */
   readonly sinceMs: () => number;
   readonly read: (nowMs: number) => {
@@ -52,7 +52,7 @@ export function createService(): Service {
   let latencies = createLatencies();
   const count = { saved: 0, refused: 0, reads: 0 };
   /** The interval from the first fault to the next action, and the writes issued in it. */
-  const first = { fromMs: Number.POSITIVE_INFINITY, toMs: Number.POSITIVE_INFINITY, asked: 0, quick: 0 };
+  const first = { fromMs: Number.POSITIVE_INFINITY, toMs: Number.POSITIVE_INFINITY, asked: 0, fastAcks: 0 };
   let brokenMs: number | null = null;
   let repairedMs: number | null = null;
   /** When everything was healed. A client that is served only after that counts as having waited until then. */
@@ -82,7 +82,7 @@ export function createService(): Service {
     // A write that overlaps the repair says nothing about the fault.
     if (call.atMs >= first.fromMs && Math.min(end.atMs, call.atMs + fastWriteMs) < first.toMs) {
       first.asked += 1;
-      if (isSaved && tookMs <= fastWriteMs) first.quick += 1;
+      if (isSaved && tookMs <= fastWriteMs) first.fastAcks += 1;
     }
     if (call.site === "edge") trackClientWait(call.session, isAnswered ? end.atMs : null);
   }
@@ -117,7 +117,7 @@ export function createService(): Service {
       if (!isRead(operation.end.f)) onWrite(operation);
       else if (operation.end.kind === "ok" && operation.call.atMs >= sinceMs()) count.reads += 1;
     },
-    usualMs: () => usual.quantile(0.5) ?? 0,
+    typicalLatencyMs: () => usual.quantile(0.5) ?? 0,
     sinceMs,
     read(nowMs) {
       const { saved, refused, reads } = count;
@@ -127,7 +127,7 @@ export function createService(): Service {
         reads,
         writeP50Ms: latencies.quantile(0.5),
         refused,
-        atOnce: { asked: first.asked, saved: first.quick },
+        atOnce: { asked: first.asked, saved: first.fastAcks },
         isServing: lastMs === null ? null : lastSavedMs >= finalWindowStartOf(lastMs, repairedMs ?? nowMs),
         customersWaitMs:
           lastMs === null

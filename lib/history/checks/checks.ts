@@ -182,7 +182,7 @@ function checkLostUpdate(
   for (const id of acked) {
     const write = writes.get(id);
     if (write === undefined || outcomes.get(id) !== "silentlyLost") continue;
-    const by = [...write.yieldedTo].find((other) => acked.has(other)) ?? [...write.yieldedTo][0];
+    const by = [...write.lostTo].find((other) => acked.has(other)) ?? [...write.lostTo][0];
     const winner = by === undefined ? undefined : writes.get(by);
     const text =
       winner !== undefined && saw(write, winner)

@@ -109,7 +109,7 @@ const maxEnumeratedAdds = 10;
 function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
   const byCall = (a: ForeignOp, b: ForeignOp) => a.call - b.call;
   const additions = ops.filter((op) => op.f === "add" && op.status !== "fail").sort(byCall);
-  let saved = 0;
+  let ackedSum = 0;
   let begun = 0;
   let open: readonly ForeignOp[] = [];
   for (const read of ops.filter(isOkRead).sort(byCall)) {
@@ -117,7 +117,7 @@ function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
     while ((additions[begun]?.call ?? Number.POSITIVE_INFINITY) <= read.call) begun += 1;
     open = [...open, ...additions.slice(before, begun)].filter((op) => {
       if (op.ret >= read.call) return true;
-      saved += Number(op.in);
+      ackedSum += Number(op.in);
       return false;
     });
     let ended = begun;
@@ -125,7 +125,7 @@ function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
     const during = additions.slice(begun, ended);
     const found = outOfRange(
       Number(read.out ?? 0),
-      saved,
+      ackedSum,
       [...open, ...during].map((op) => Number(op.in)),
     );
     if (found !== null)
@@ -134,17 +134,17 @@ function counterRule(ops: readonly ForeignOp[]): Contradiction | null {
   return null;
 }
 
-function outOfRange(value: number, saved: number, open: readonly number[]): string | null {
-  const least = open.reduce((sum, by) => sum + Math.min(by, 0), saved);
-  const most = open.reduce((sum, by) => sum + Math.max(by, 0), saved);
-  if (value >= least && value <= most && (open.length > maxEnumeratedAdds || sumsOf(saved, open).has(value)))
+function outOfRange(value: number, ackedSum: number, open: readonly number[]): string | null {
+  const min = open.reduce((sum, by) => sum + Math.min(by, 0), ackedSum);
+  const max = open.reduce((sum, by) => sum + Math.max(by, 0), ackedSum);
+  if (value >= min && value <= max && (open.length > maxEnumeratedAdds || sumsOf(ackedSum, open).has(value)))
     return null;
-  if (least === most) return `was ${least}`;
-  return value < least || value > most ? `was between ${least} and ${most}` : "cannot have had that value";
+  if (min === max) return `was ${min}`;
+  return value < min || value > max ? `was between ${min} and ${max}` : "cannot have had that value";
 }
 
-function sumsOf(saved: number, open: readonly number[]): ReadonlySet<number> {
-  const sums = new Set([saved]);
+function sumsOf(ackedSum: number, open: readonly number[]): ReadonlySet<number> {
+  const sums = new Set([ackedSum]);
   for (const by of open) for (const sum of [...sums]) sums.add(sum + by);
   return sums;
 }

@@ -19,17 +19,22 @@ export type VersionSequence = {
   /** Returns the version's index. */
   readonly push: (version: string) => number;
   /** Requires every version in [from, to) to precede `after`. */
-  readonly demand: (from: number, to: number, after: string, why: (before: string) => Contradiction) => void;
+  readonly constrain: (
+    from: number,
+    to: number,
+    after: string,
+    why: (before: string) => Contradiction,
+  ) => void;
 };
 
 /** Collects ordering constraints and decides whether any version order satisfies them all. */
 export type Constraints = {
   /** Adds a constraint. Returns a contradiction if the known order already violates it. */
-  readonly demand: (demand: Constraint) => Contradiction | null;
+  readonly constrain: (constrain: Constraint) => Contradiction | null;
   /** Starts a sequence, for versions whose order the cluster did not report. */
-  readonly line: () => VersionSequence;
+  readonly sequence: () => VersionSequence;
   /** The number of constraints added, including satisfied ones. */
-  readonly made: () => number;
+  readonly total: () => number;
   /** The number of undecided constraints, which determines the cost of `conclude`. */
   readonly open: () => number;
   /** Returns null if the constraints are jointly satisfiable. */
@@ -38,9 +43,9 @@ export type Constraints = {
 
 export function createConstraints(order: VersionOrder): Constraints {
   const graph = createGraph();
-  let made = 0;
+  let total = 0;
 
-  function line(): VersionSequence {
+  function sequence(): VersionSequence {
     const versions: number[] = [];
     const blocks = new Map<string, number>();
 
@@ -58,8 +63,8 @@ export function createConstraints(order: VersionOrder): Constraints {
 
     return {
       push: (version) => versions.push(graph.add(version)) - 1,
-      demand(from, to, after, why) {
-        made += 1;
+      constrain(from, to, after, why) {
+        total += 1;
         for (let at = from; at < to; ) {
           let level = 0;
           while (at % 2 ** (level + 1) === 0 && at + 2 ** (level + 1) <= to) level += 1;
@@ -71,15 +76,15 @@ export function createConstraints(order: VersionOrder): Constraints {
   }
 
   return {
-    demand({ before, after, why }) {
-      made += 1;
+    constrain({ before, after, why }) {
+      total += 1;
       if (before === after) return null;
       if (after === null || order.isBefore(after, before)) return why();
       if (!order.isBefore(before, after)) graph.join(graph.add(before), graph.add(after), why);
       return null;
     },
-    line,
-    made: () => made,
+    sequence,
+    total: () => total,
     open: graph.size,
     conclude() {
       if (graph.size() === 0) return null;

@@ -154,8 +154,10 @@ const versionedRegister = ((): Model<ForeignOp, Json> => {
     step(state, op) {
       const value = register.step(valueIn(state), plain(op));
       const version = Number((state as readonly Json[])[0]) + (op.f === "read" ? 0 : 1);
-      const [told = null] = op.out as readonly Json[];
-      return value === undefined || (told !== null && told !== version) ? undefined : [version, value];
+      const [reported = null] = op.out as readonly Json[];
+      return value === undefined || (reported !== null && reported !== version)
+        ? undefined
+        : [version, value];
     },
     nameOf: canonicalJson,
     isPureRead: register.isPureRead,

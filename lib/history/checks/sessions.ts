@@ -28,7 +28,7 @@ type Rule = {
   readonly binds: "read" | "write";
   readonly inherits: boolean;
   readonly isOrder: boolean;
-  readonly promise: string;
+  readonly holdsText: string;
 };
 
 const rules: Readonly<Record<Guarantee, Rule>> = {
@@ -37,28 +37,28 @@ const rules: Readonly<Record<Guarantee, Rule>> = {
     binds: "read",
     inherits: false,
     isOrder: false,
-    promise: "Every session saw its own writes.",
+    holdsText: "Every session saw its own writes.",
   },
   "monotonic-reads": {
     own: "read",
     binds: "read",
     inherits: false,
     isOrder: true,
-    promise: "No session saw an older version after a newer one.",
+    holdsText: "No session saw an older version after a newer one.",
   },
   "monotonic-writes": {
     own: "write",
     binds: "write",
     inherits: true,
     isOrder: true,
-    promise: "No client saw a session's later write without its earlier ones.",
+    holdsText: "No client saw a session's later write without its earlier ones.",
   },
   "writes-follow-reads": {
     own: "read",
     binds: "write",
     inherits: true,
     isOrder: false,
-    promise: "Every write was ordered after the writes that its session had read.",
+    holdsText: "Every write was ordered after the writes that its session had read.",
   },
 };
 
@@ -69,7 +69,7 @@ type Floor = { readonly version: string; readonly from: CheckOp };
 type Floors = {
   readonly raise: (from: CheckOp) => void;
   /** Constrains an operation to respect every floor. Returns an immediate contradiction, if any. */
-  readonly demand: (op: CheckOp) => Contradiction | null;
+  readonly constrain: (op: CheckOp) => Contradiction | null;
 };
 
 type Walk = {
@@ -94,20 +94,20 @@ export function checkGuarantee(guarantee: Guarantee, history: History, order: Ve
   const walk: Walk = { rule, order, writes, constraints, logs: sessionLogsOf(history.ops) };
   for (const [session, log] of walk.logs.sessions) {
     const found = walkSession(walk, log);
-    if (found !== null) return violated(`session ${session}`, found.ops, found.text, constraints.made());
+    if (found !== null) return violated(`session ${session}`, found.ops, found.text, constraints.total());
     if (constraints.open() > maxOpenConstraints) {
       return unknown(
         "all",
         "The cluster did not report a version order, and there are too many possible orders to check.",
-        constraints.made(),
+        constraints.total(),
       );
     }
   }
-  if (constraints.made() === 0) return noEvidence("No session's operations test this guarantee.");
+  if (constraints.total() === 0) return noEvidence("No session's operations test this guarantee.");
   const together = constraints.conclude();
   return together === null
-    ? holds(rule.promise, constraints.made())
-    : violated("all", together.ops, together.text, constraints.made());
+    ? holds(rule.holdsText, constraints.total())
+    : violated("all", together.ops, together.text, constraints.total());
 }
 
 function walkSession(walk: Walk, { events }: SessionLog): Contradiction | null {
@@ -121,8 +121,8 @@ function walkSession(walk: Walk, { events }: SessionLog): Contradiction | null {
       if (rule.inherits && op.isRead) inherit(walk, inherited, taken, op);
       continue;
     }
-    const alone = op.isRead === (rule.binds === "read") ? own.demand(op) : null;
-    const found = alone ?? (op.isRead ? inherited.demand(op) : null);
+    const alone = op.isRead === (rule.binds === "read") ? own.constrain(op) : null;
+    const found = alone ?? (op.isRead ? inherited.constrain(op) : null);
     if (found !== null) return found;
   }
   return null;
@@ -147,7 +147,7 @@ function inherit(
 }
 
 function floorsOf(walk: Walk): Floors {
-  return walk.order.isSilent && !walk.rule.isOrder ? allFloors(walk) : highestFloors(walk);
+  return walk.order.isEmpty && !walk.rule.isOrder ? allFloors(walk) : highestFloors(walk);
 }
 
 /** With a known version order, only the few maximal floors need to be stored. */
@@ -168,10 +168,10 @@ function highestFloors({ rule, order, constraints }: Walk): Floors {
       );
       highest.set(from.key, [...kept, { version, from }]);
     },
-    demand(op) {
+    constrain(op) {
       for (const floor of highest.get(op.key) ?? []) {
         const why = () => contradicting(op, floor);
-        const found = constraints.demand({ before: floor.version, after: op.version, why });
+        const found = constraints.constrain({ before: floor.version, after: op.version, why });
         if (found !== null) return found;
       }
       return null;
@@ -180,7 +180,7 @@ function highestFloors({ rule, order, constraints }: Walk): Floors {
 }
 
 type KeyFloors = {
-  readonly line: VersionSequence;
+  readonly sequence: VersionSequence;
   readonly places: Map<string, number>;
   readonly all: Floor[];
 };
@@ -192,22 +192,26 @@ function allFloors({ constraints }: Walk): Floors {
     raise(from) {
       const { version } = from;
       if (version === null) return;
-      const held: KeyFloors = keys.get(from.key) ?? { line: constraints.line(), places: new Map(), all: [] };
+      const held: KeyFloors = keys.get(from.key) ?? {
+        sequence: constraints.sequence(),
+        places: new Map(),
+        all: [],
+      };
       keys.set(from.key, held);
       if (held.places.has(version)) return;
-      held.places.set(version, held.line.push(version));
+      held.places.set(version, held.sequence.push(version));
       held.all.push({ version, from });
     },
-    demand(op) {
+    constrain(op) {
       const held = keys.get(op.key);
       const [lowest] = held?.all ?? [];
       if (held === undefined || lowest === undefined) return null;
       if (op.version === null) return contradicting(op, lowest);
-      const { line, places, all } = held;
+      const { sequence, places, all } = held;
       const own = places.get(op.version) ?? all.length;
       const why = (before: string) => contradicting(op, all[places.get(before) as number] as Floor);
-      line.demand(0, own, op.version, why);
-      line.demand(own + 1, all.length, op.version, why);
+      sequence.constrain(0, own, op.version, why);
+      sequence.constrain(own + 1, all.length, op.version, why);
       return null;
     },
   };

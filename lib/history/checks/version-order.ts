@@ -10,7 +10,7 @@ export type VersionOrder = {
   /** True if `a` is known to precede `b`. */
   readonly isBefore: (a: string, b: string) => boolean;
   /** True if the cluster reported no versions. */
-  readonly isSilent: boolean;
+  readonly isEmpty: boolean;
   /** [loser, winner] pairs decided by the merge rule. */
   readonly settled: readonly (readonly [string, string])[];
   /** A version's log position in a primary-replica cluster, or null if unknown. */
@@ -20,7 +20,7 @@ export type VersionOrder = {
 /** The empty order, which leaves only client observations as evidence. */
 export const noOrder: VersionOrder = {
   isBefore: () => false,
-  isSilent: true,
+  isEmpty: true,
   settled: [],
   placeOf: () => null,
 };
@@ -69,7 +69,7 @@ export function versionOrderOf(events: readonly TraceEvent[]): VersionOrder {
         return comparePositions(earlier.place, later.place) < 0;
       return covers(later.shadow, earlier.shadow) || isSettled(a, b);
     },
-    isSilent: versions.size === 0,
+    isEmpty: versions.size === 0,
     settled: [...settled.values()],
     placeOf: (version) => versions.get(version)?.place ?? null,
   };

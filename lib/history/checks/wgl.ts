@@ -23,10 +23,10 @@ type Search = {
   state: number;
   /** Completed operations that are not in the order yet. */
   left: number;
-  /** The longest linearization found: its length, last moves and the operation whose return blocked it (`wall`). */
+  /** The longest linearization found: its length, last moves and the operation whose return blocked it (`blockedBy`). */
   longest: number;
   last: readonly number[];
-  wall: number;
+  blockedBy: number;
   /**
    * A completed operation that still needs the state reached there, which the next write would replace; -1
    * where there is none.
@@ -61,11 +61,11 @@ export function searchOrder<Op extends TimedOp, State>(
     left: ops.length - isPending.reduce((sum, pending) => sum + pending, 0),
     longest: -1,
     last: [],
-    wall: -1,
+    blockedBy: -1,
     orphan: -1,
   };
   const { verdict, steps } = run(search, budget);
-  const shown = verdict === "violated" ? [...search.last, search.orphan, search.wall] : [];
+  const shown = verdict === "violated" ? [...search.last, search.orphan, search.blockedBy] : [];
   return { verdict, steps, stuck: [...new Set(shown)].flatMap((op) => ops[op]?.id ?? []) };
 }
 
@@ -107,7 +107,7 @@ function tryMove(search: Search, op: number): boolean {
   if (next < 0) return false;
   const before = search.state;
   make(search, { op, stateBefore: before, isEager: false }, next);
-  if (!orphans.leaves(before, next) && isNew(search)) return true;
+  if (!orphans.createsOrphan(before, next) && isNew(search)) return true;
   undo(search);
   return false;
 }
@@ -142,7 +142,7 @@ function undo(search: Search): Move | undefined {
   if (move === undefined) return undefined;
   const { op } = move;
   search.list.unlift(op);
-  search.orphans.giveBack(op);
+  search.orphans.restore(op);
   flip(search.done, op);
   if (search.isPending[op] === 0) search.left += 1;
   search.state = move.stateBefore;
@@ -176,7 +176,7 @@ function recordDeadEnd(search: Search, op: number): void {
   if (moves.length <= search.longest) return;
   search.longest = moves.length;
   search.last = moves.slice(-2).map((move) => move.op);
-  search.wall = op;
+  search.blockedBy = op;
   search.orphan = waitingFor(search, search.model.tokenOf(search.state));
 }
 
@@ -199,29 +199,29 @@ function flip(bits: Uint32Array, i: number): void {
 /** Counts the remaining consumers and producers of each token, for pruning. */
 type Orphans = {
   readonly take: (op: number) => void;
-  readonly giveBack: (op: number) => void;
+  readonly restore: (op: number) => void;
   /** True if the transition destroys a token that a completed operation needs and nothing can produce again. */
-  readonly leaves: (from: number, to: number) => boolean;
+  readonly createsOrphan: (from: number, to: number) => boolean;
 };
 
 /** An operation of unknown outcome may produce a token but never needs one. */
 function createOrphans({ needs, makes, tokens, tokenOf }: Interned, isPending: Uint8Array): Orphans {
   const needed = new Int32Array(tokens);
-  const makers = new Int32Array(tokens);
+  const producers = new Int32Array(tokens);
   const add = (op: number, n: number) => {
     const need = needs[op] as number;
     const make = makes[op] as number;
     if (need >= 0 && isPending[op] === 0) needed[need] = (needed[need] as number) + n;
-    if (make >= 0) makers[make] = (makers[make] as number) + n;
+    if (make >= 0) producers[make] = (producers[make] as number) + n;
   };
   for (let op = 0; op < needs.length; op += 1) add(op, 1);
   return {
     take: (op) => add(op, -1),
-    giveBack: (op) => add(op, 1),
-    leaves(from, to) {
+    restore: (op) => add(op, 1),
+    createsOrphan(from, to) {
       const token = tokenOf(from);
       if (token < 0 || token === tokenOf(to)) return false;
-      return (needed[token] as number) > 0 && makers[token] === 0;
+      return (needed[token] as number) > 0 && producers[token] === 0;
     },
   };
 }

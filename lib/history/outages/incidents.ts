@@ -30,14 +30,17 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
   const faults = evidence.events.filter(
     (event): event is Fault => event.kind === "fault" && isDisruptive(event.verb),
   );
-  const breaks = interruptionsOf(evidence.ops).map((each) => ({ ...each, cause: causeOf(each, faults) }));
+  const interruptions = interruptionsOf(evidence.ops).map((each) => ({
+    ...each,
+    cause: causeOf(each, faults),
+  }));
   const found = faults.map((fault) => ({
     fault,
-    breaks: breaks.filter(({ cause }) => cause === fault),
+    interruptions: interruptions.filter(({ cause }) => cause === fault),
     failover: evidence.failovers.find(({ atMs }) => lastBefore(faults, atMs) === fault) ?? null,
   }));
   const opened = found.filter(
-    ({ fault, breaks: own, failover }) =>
+    ({ fault, interruptions: own, failover }) =>
       own.length > 0 || (failover !== null && hadServedWrites(evidence.ops, fault.atMs)),
   );
   const lostOps = evidence.ops.filter((op) => evidence.lost.includes(op.id));
@@ -55,17 +58,17 @@ function ownerOf(op: ReportOp, opened: readonly IncidentCandidate[]): IncidentCa
 
 function interruptionsOf(ops: readonly ReportOp[]): readonly Interruption[] {
   const lastServed = new Map<string, ReportOp>();
-  const breaks: Interruption[] = [];
+  const interruptions: Interruption[] = [];
   const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null);
   for (const op of [...ended].sort((a, b) => (a.retMs ?? 0) - (b.retMs ?? 0))) {
     const before = lastServed.get(op.session);
     if (isServed(op.status, op.error)) lastServed.set(op.session, op);
     else if (before !== undefined) {
-      breaks.push({ session: op.session, before, first: op });
+      interruptions.push({ session: op.session, before, first: op });
       lastServed.delete(op.session);
     }
   }
-  return breaks;
+  return interruptions;
 }
 
 /** The first fault since the last write that was served; failing that, the last one before the failure. */
@@ -84,17 +87,17 @@ function hadServedWrites(ops: readonly ReportOp[], beforeMs: number): boolean {
 
 type IncidentCandidate = {
   readonly fault: Fault;
-  readonly breaks: readonly Interruption[];
+  readonly interruptions: readonly Interruption[];
   readonly failover: JudgedFailover | null;
 };
 
 function incident(
-  { fault, breaks, failover }: IncidentCandidate,
+  { fault, interruptions, failover }: IncidentCandidate,
   lostOps: readonly ReportOp[],
   { events, ops, isProvisional }: Evidence,
 ): Incident {
   const { atMs } = fault;
-  const recovered = ops.filter((op) => isRecovery(op, breaks, failover, atMs)).map(ackedMs);
+  const recovered = ops.filter((op) => isRecovery(op, interruptions, failover, atMs)).map(ackedMs);
   const firstSuccessMs = recovered.length === 0 ? null : Math.min(...recovered);
   const before = lostOps.filter((op) => ackedMs(op) <= atMs);
   return {
@@ -119,13 +122,13 @@ function ackedMs(op: ReportOp): number {
 /** True for a successful write in the new epoch or, without a failover, by an interrupted session. */
 function isRecovery(
   op: ReportOp,
-  breaks: readonly Interruption[],
+  interruptions: readonly Interruption[],
   failover: JudgedFailover | null,
   atMs: number,
 ): boolean {
   if (isRead(op.f) || op.status !== "ok") return false;
   if (failover !== null) return op.epoch >= failover.epoch && ackedMs(op) >= failover.atMs;
-  const own = breaks.find((each) => each.session === op.session);
+  const own = interruptions.find((each) => each.session === op.session);
   return own !== undefined && op.callMs > own.first.callMs && ackedMs(op) > atMs;
 }
 

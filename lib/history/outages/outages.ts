@@ -18,7 +18,7 @@ export type Outages = {
   readonly intervals: (nowMs: number) => readonly Interval[];
   readonly lastSavedMs: () => number | null;
   /** Restores an outage whose events are no longer in the trace. */
-  readonly recall: (outage: Outage) => void;
+  readonly restore: (outage: Outage) => void;
 };
 
 /** The shortest gap between acknowledged writes that counts as an outage. Clients pause between writes. */
@@ -27,11 +27,14 @@ export const noticeableMs = 500;
 const hangingMs = 1000;
 
 /**
- * `open` lists pending operations and `usualMs` is the typical write latency. The coordinator's report of whether any
+ * `open` lists pending operations and `typicalLatencyMs` is the typical write latency. The coordinator's report of whether any
  * site can write takes precedence, because one side of a partition may fail while the other works. Without it,
  * outages are inferred from client results.
  */
-export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: () => number): Outages {
+export function createOutages(
+  open: () => Iterable<EventOf<"invoke">>,
+  typicalLatencyMs: () => number,
+): Outages {
   /** Start of the current gap: the last acknowledged write or, before any, the first failed call. */
   let sinceMs: number | null = null;
   let savedMs: number | null = null;
@@ -44,12 +47,12 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
   const past: Interval[] = [];
 
   function hasHangingWrite(atMs: number): boolean {
-    const calledBefore = atMs - hangingMs - 2 * usualMs();
+    const calledBefore = atMs - hangingMs - 2 * typicalLatencyMs();
     for (const { f, atMs: calledMs } of open()) if (!isRead(f) && calledMs <= calledBefore) return true;
     return false;
   }
 
-  function underWay(nowMs: number): Outage | null {
+  function inProgress(nowMs: number): Outage | null {
     if (sinceMs === null || nowMs - sinceMs < noticeableMs || canWrite === true) return null;
     const isOut = canWrite === false || failed > 0 || hasHangingWrite(nowMs);
     return isOut ? { lastOkMs: sinceMs, firstOkMs: null, failed } : null;
@@ -67,7 +70,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
 
   /** An outage that has not ended, unless some client is only pausing between two writes. */
   function ongoing(nowMs: number): Outage | null {
-    const outage = underWay(nowMs);
+    const outage = inProgress(nowMs);
     return outage !== null && canWrite === null && served.someAt(nowMs) ? null : outage;
   }
 
@@ -79,14 +82,17 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
     savedMs = Math.max(savedMs ?? atMs, atMs);
     if (sinceMs !== null && atMs <= sinceMs) return;
     const tookMs = atMs - call.atMs;
-    const hasHung = tookMs > hangingMs && canWrite !== true && tookMs > hangingMs + 2 * usualMs();
+    const hasHung = tookMs > hangingMs && canWrite !== true && tookMs > hangingMs + 2 * typicalLatencyMs();
     const hung =
       hasHung && sinceMs !== null && atMs - sinceMs >= noticeableMs
         ? { lastOkMs: sinceMs, firstOkMs: null, failed }
         : null;
-    const outage = underWay(atMs) ?? hung;
+    const outage = inProgress(atMs) ?? hung;
     const isPause =
-      outage !== null && canWrite === null && tookMs < noticeableMs + usualMs() && served.includes(write);
+      outage !== null &&
+      canWrite === null &&
+      tookMs < noticeableMs + typicalLatencyMs() &&
+      served.includes(write);
     end(isPause ? null : outage, atMs);
   }
 
@@ -106,7 +112,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
       served.add(event);
       if (event.kind !== "note" || event.site !== "coordinator" || event.canWrite === undefined) return;
       // An outage also ends when the coordinator reports that writes are possible again, before any client has tried.
-      const over = event.canWrite ? underWay(event.atMs) : null;
+      const over = event.canWrite ? inProgress(event.atMs) : null;
       canWrite = event.canWrite;
       if (over !== null) end(over, event.atMs);
     },
@@ -122,7 +128,7 @@ export function createOutages(open: () => Iterable<EventOf<"invoke">>, usualMs: 
       return current === null ? past : [...past, { fromMs: current.lastOkMs, toMs: nowMs }];
     },
     lastSavedMs: () => savedMs,
-    recall(outage) {
+    restore(outage) {
       if (outage.firstOkMs === null) return;
       latest ??= outage;
       longest = longerOf(longest, outage, outage.firstOkMs);

@@ -46,7 +46,7 @@ type AckCount = { readonly count: number; readonly lastMs: number };
 
 /** Periods closer than this belong to one partition: a class does not go offline all at once. */
 const sameIncidentMs = 30_000;
-const maxSavesPerSite = 5_000;
+const maxAcksPerSite = 5_000;
 
 export function createPartitionTracker(cities: readonly City[], absences: Absences["all"]): PartitionTracker {
   const ids = cities.map(({ id }) => id);
@@ -58,12 +58,12 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   const slow = new Set<SiteId>();
   const gone = new Set<SiteId>();
   let sides: readonly Side[] = [];
-  let savedAt = new Map<string, AckCount>();
+  let acksBySite = new Map<string, AckCount>();
 
   /** The faults behind the last partition, before its sites began to reconnect one by one. */
   let widest = { faults, sides };
   /** Recent acknowledgement times per site. Stored because absences are detected only afterwards. */
-  const saveTimes = new Map<string, number[]>(ids.map((id) => [id, []]));
+  const ackTimes = new Map<string, number[]>(ids.map((id) => [id, []]));
 
   function follow(next: FaultState, { atMs, verb }: EventOf<"fault">): void {
     if (next === faults) return;
@@ -82,11 +82,11 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
     healedMs = isPartitioned ? null : atMs;
     if (!isPartitioned) return;
     sinceMs = atMs;
-    savedAt = new Map();
+    acksBySite = new Map();
   }
 
   function savedBy(side: Side): SideWrites {
-    const each = side.sites.flatMap((site) => savedAt.get(site) ?? []);
+    const each = side.sites.flatMap((site) => acksBySite.get(site) ?? []);
     const lastMs = each.length === 0 ? null : Math.max(...each.map((saved) => saved.lastMs));
     return { ...side, saved: each.reduce((sum, { count }) => sum + count, 0), lastMs };
   }
@@ -94,13 +94,13 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   const injected = (of: readonly Side[]) =>
     sinceMs === null ? null : { sinceMs, healedMs, sides: of.map(savedBy) };
 
-  function savesIn({ fromMs, toMs }: Period, site: SiteId): readonly number[] {
-    return (saveTimes.get(site) ?? []).filter((atMs) => atMs > fromMs && (toMs === null || atMs < toMs));
+  function acksIn({ fromMs, toMs }: Period, site: SiteId): readonly number[] {
+    return (ackTimes.get(site) ?? []).filter((atMs) => atMs > fromMs && (toMs === null || atMs < toMs));
   }
 
   function latest(): PartitionPeriod | null {
     const planned: Period[] = sinceMs === null ? [] : [{ fromMs: sinceMs, toMs: healedMs }];
-    const active = absences().filter((absence) => savesIn(absence, absence.site).length > 0);
+    const active = absences().filter((absence) => acksIn(absence, absence.site).length > 0);
     const periods = lastIncident([...planned, ...active]);
     const offline = active.filter((absence) => periods.includes(absence));
     if (offline.length === 0 || ids.length < 2) return injected(widest.sides);
@@ -113,7 +113,7 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
       sinceMs: whole.fromMs,
       healedMs: whole.toMs,
       sides: sidesOf(severed, cities).map((side) => {
-        const times = side.sites.flatMap((site) => savesIn(whole, site)).sort((a, b) => a - b);
+        const times = side.sites.flatMap((site) => acksIn(whole, site)).sort((a, b) => a - b);
         return { ...side, saved: times.length, lastMs: times.at(-1) ?? null };
       }),
     };
@@ -126,12 +126,12 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
       if (event.kind === "fault") follow(faultsAfter(faults, event, ids), event);
     },
     saved(servedBy, atMs) {
-      const times = saveTimes.get(servedBy) ?? [];
-      if (times.push(atMs) > maxSavesPerSite) times.shift();
+      const times = ackTimes.get(servedBy) ?? [];
+      if (times.push(atMs) > maxAcksPerSite) times.shift();
       // Use the timestamp, not arrival order: a live site's trace lags the faults by up to a second.
       if (sinceMs === null || atMs < sinceMs || (healedMs !== null && atMs >= healedMs)) return;
-      const { count, lastMs } = savedAt.get(servedBy) ?? { count: 0, lastMs: atMs };
-      savedAt.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
+      const { count, lastMs } = acksBySite.get(servedBy) ?? { count: 0, lastMs: atMs };
+      acksBySite.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
     },
     now: () => (isPartitioned ? injected(sides) : null),
     latest,

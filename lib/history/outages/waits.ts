@@ -17,7 +17,7 @@ export type Waits = {
   /** Write availability in each of `steps` equal intervals up to now. */
   readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
   /** Restores a wait whose events are no longer in the trace. */
-  readonly recall: (wait: Wait) => void;
+  readonly restore: (wait: Wait) => void;
 };
 
 /** A client that has not retried for this long has given up, in ms. */
@@ -32,11 +32,11 @@ type CityState = {
   triedMs: number;
 };
 
-/** `open` lists pending operations and `usualMs` is the typical write latency. */
+/** `open` lists pending operations and `typicalLatencyMs` is the typical write latency. */
 export function createWaits(
   sites: readonly SiteId[],
   open: () => Iterable<EventOf<"invoke">>,
-  usualMs: () => number,
+  typicalLatencyMs: () => number,
 ): Waits {
   const cities = new Map<SiteId, CityState>();
   const finished: Wait[] = [];
@@ -69,7 +69,7 @@ export function createWaits(
   }
 
   /** Clients count as waiting for `graceMs` after their last failure. */
-  function underWay(nowMs: number, graceMs: number): readonly Wait[] {
+  function inProgress(nowMs: number, graceMs: number): readonly Wait[] {
     return [...cities].flatMap(([site, { servedMs, sinceMs, triedMs }]): Wait[] => {
       const openMs = openSince(site, servedMs);
       const fromMs = Math.min(sinceMs ?? openMs, openMs);
@@ -80,8 +80,10 @@ export function createWaits(
 
   /** Ignores gaps that normal write latency explains. */
   function all(nowMs: number, graceMs: number): readonly Wait[] {
-    const leastMs = noticeableMs + usualMs();
-    return [...finished, ...underWay(nowMs, graceMs)].filter(({ fromMs, toMs }) => toMs - fromMs >= leastMs);
+    const leastMs = noticeableMs + typicalLatencyMs();
+    return [...finished, ...inProgress(nowMs, graceMs)].filter(
+      ({ fromMs, toMs }) => toMs - fromMs >= leastMs,
+    );
   }
 
   return {
@@ -123,7 +125,7 @@ export function createWaits(
         availabilityIn({ fromMs: i * stepMs, toMs: (i + 1) * stepMs }, cities.size, waits, outages),
       );
     },
-    recall(wait) {
+    restore(wait) {
       cityOf(wait.site);
       finished.push(wait);
     },

@@ -42,7 +42,7 @@ const forceJudgeMs = 30_000;
  */
 export function createMissedWriteFinder(
   writeOf: (op: string) => Write | undefined,
-  onJudged: (read: CompletedOp, lacked: readonly string[]) => void,
+  onJudged: (read: CompletedOp, missedWrites: readonly string[]) => void,
 ): MissedWriteFinder {
   const saved = createRecent<string, Ack[]>(maxKeys);
   /** For each local read, the writes missing from its site at invocation. */
@@ -213,7 +213,7 @@ type Answer = { readonly shown: Write; readonly value: Json; readonly mayBeRemov
 function isMissedByQuorum(write: Write, { shown, value, mayBeRemoved }: Answer): boolean {
   if (covers(shown.shadow, write.shadow)) return false;
   // Among siblings a deletion is invisible, and leaves the versions that its author had not read.
-  if (write.f === "delete" && write.yieldedTo.has(shown.op)) return false;
+  if (write.f === "delete" && write.lostTo.has(shown.op)) return false;
   const wouldBeSibling = write.era?.rule.startsWith("siblings") === true && !mayBeRemoved;
   // The response names only the newest version. Others are superseded or its siblings.
   return shown.wallMs < write.wallMs || (wouldBeSibling && siblingValuesOf(value) === null);

@@ -24,7 +24,7 @@ export type StaleRead = {
 };
 
 /** A read that lacked writes, of which some may turn out to be lost. */
-type Candidate = Omit<StaleRead, "missed"> & { readonly lacked: readonly string[] };
+type Candidate = Omit<StaleRead, "missed"> & { readonly missedWrites: readonly string[] };
 
 const maxListed = 200;
 /** This many recent reads are re-evaluated as write outcomes change. */
@@ -41,14 +41,14 @@ export function createStaleReads(
 ): StaleReads {
   let settled = 0;
   const isCounted = (read: Candidate) => read.calledMs >= sinceMs() && missedBy(read) !== undefined;
-  const missedBy = ({ lacked }: Candidate) => lacked.find((op) => !isLost(op));
+  const missedBy = ({ missedWrites }: Candidate) => missedWrites.find((op) => !isLost(op));
   const recent = createRecent<string, Candidate>(maxCandidates, (oldest) => {
     if (isCounted(oldest)) settled += 1;
   });
   const candidates = () => [...recent.entries.values()];
-  const { add, saved, read, settle } = createMissedWriteFinder(writeOf, ({ call, end }, lacked) => {
-    if (lacked.length === 0) recent.forget(end.id);
-    else recent.set(end.id, { op: end.id, lacked, calledMs: call.atMs, atMs: end.atMs });
+  const { add, saved, read, settle } = createMissedWriteFinder(writeOf, ({ call, end }, missedWrites) => {
+    if (missedWrites.length === 0) recent.forget(end.id);
+    else recent.set(end.id, { op: end.id, missedWrites, calledMs: call.atMs, atMs: end.atMs });
   });
   return {
     add,

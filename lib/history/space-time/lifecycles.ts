@@ -108,23 +108,25 @@ type Values = {
 
 /** An increment survives in the totals built on it, so only values that start a new chain are stored. */
 function createValues(): Values {
-  const keys = new Map<string, { shown: Arrival; readonly anew: Arrival[] }>();
+  const keys = new Map<string, { shown: Arrival; readonly chainStarts: Arrival[] }>();
   const buildsOn = (later: Arrival, earlier: Arrival) =>
     later.shows === later.op && !replacesWholeValue(later.f) && covers(later.shadow, earlier.shadow);
   return {
     add(event) {
       const name = `${event.site} ${event.key}`;
       const key = keys.get(name);
-      if (key === undefined) keys.set(name, { shown: event, anew: [] });
+      if (key === undefined) keys.set(name, { shown: event, chainStarts: [] });
       if (key === undefined || event.shows === key.shown.shows) return;
-      if (!buildsOn(event, key.shown)) key.anew.push(event);
+      if (!buildsOn(event, key.shown)) key.chainStarts.push(event);
       key.shown = event;
     },
     firstValueWithout(saved) {
       if (saved.shows !== saved.op) return saved;
       const isLater = ({ atMs, e }: Arrival) => (atMs - saved.atMs || e - saved.e) > 0;
-      const anew = keys.get(`${saved.site} ${saved.key}`)?.anew;
-      return anew?.find((later) => isLater(later) && later.shows !== saved.op && !buildsOn(later, saved));
+      const chainStarts = keys.get(`${saved.site} ${saved.key}`)?.chainStarts;
+      return chainStarts?.find(
+        (later) => isLater(later) && later.shows !== saved.op && !buildsOn(later, saved),
+      );
     },
   };
 }

@@ -28,7 +28,7 @@ type LinkEvent = EventOf<"send" | "recv" | "drop" | "duplicate">;
 
 /** One direction between two nodes. */
 type Link = {
-  readonly awaited: Stroke[];
+  readonly inFlight: Stroke[];
   /** The latency of the last delivered message. */
   tookMs: number;
   /** The latest send time of any delivered message. */
@@ -50,7 +50,7 @@ export function createStrokes(): Strokes {
   let longestMs = 0;
 
   function linkOf({ from, to }: LinkEvent): Link {
-    const link = links.get(`${from} ${to}`) ?? { awaited: [], tookMs: 0, latestMs: -Infinity };
+    const link = links.get(`${from} ${to}`) ?? { inFlight: [], tookMs: 0, latestMs: -Infinity };
     links.set(`${from} ${to}`, link);
     return link;
   }
@@ -80,21 +80,21 @@ export function createStrokes(): Strokes {
   function send(event: LinkEvent): void {
     const { from, to, msg, atMs, e, vc } = event;
     const stroke = { from, to, msg, sentMs: atMs, sentE: e, seen: vc, arrival: null, isDropped: false };
-    const { awaited } = linkOf(event);
-    awaited.push(stroke);
-    if (awaited.length > maxInFlight) awaited.shift();
+    const { inFlight } = linkOf(event);
+    inFlight.push(stroke);
+    if (inFlight.length > maxInFlight) inFlight.shift();
     all.push(stroke);
   }
 
   function finish(event: LinkEvent): void {
     const link = linkOf(event);
-    const candidates = link.awaited.filter(({ msg }) => msg === event.msg);
+    const candidates = link.inFlight.filter(({ msg }) => msg === event.msg);
     const stroke =
       event.kind === "recv"
         ? matchSend(event, candidates, link)
         : (candidates.find(({ sentMs }) => sentMs === event.atMs) ?? candidates[0]);
     if (stroke === undefined) return;
-    link.awaited.splice(link.awaited.indexOf(stroke), 1);
+    link.inFlight.splice(link.inFlight.indexOf(stroke), 1);
     longestMs = Math.max(longestMs, event.atMs - stroke.sentMs);
     stroke.isDropped = event.kind === "drop";
     if (stroke.isDropped) return;

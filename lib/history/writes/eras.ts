@@ -23,7 +23,7 @@ type Generation = {
   isAbandoned: boolean;
   era: Era | null;
   /** Its initial writes, as reported by the seed or else inferred from its first write's vector. */
-  takenOver: Vector | null;
+  initialWrites: Vector | null;
 };
 
 /** Tracks generations and eras through the views of a trace. */
@@ -45,7 +45,7 @@ type Eras = {
 const maxGenerations = 100;
 
 function generationOf(number: number, fromEpoch: number, isSeeded: boolean): Generation {
-  return { number, fromEpoch, isSeeded, isAbandoned: false, era: null, takenOver: null };
+  return { number, fromEpoch, isSeeded, isAbandoned: false, era: null, initialWrites: null };
 }
 
 export function createEras(): Eras {
@@ -84,20 +84,20 @@ export function createEras(): Eras {
     onBegun(generation, shadow) {
       const begun = [...past, now].find(({ number }) => number === generation);
       // The first report wins: a seed that loses its disk may start again empty, but the others have its data.
-      if (begun?.isSeeded) begun.takenOver ??= shadow;
+      if (begun?.isSeeded) begun.initialWrites ??= shadow;
     },
     onAppend({ position, shadow }) {
       const generation = of(position.epoch);
-      if (!generation.isSeeded || generation.takenOver !== null) return false;
-      generation.takenOver = shadow;
+      if (!generation.isSeeded || generation.initialWrites !== null) return false;
+      generation.initialWrites = shadow;
       return true;
     },
     isLeftOut(epoch, shadow) {
       if (epoch >= now.fromEpoch) return false;
-      for (const { fromEpoch, isSeeded, isAbandoned, takenOver } of [...past, now]) {
+      for (const { fromEpoch, isSeeded, isAbandoned, initialWrites } of [...past, now]) {
         if (fromEpoch <= epoch || isAbandoned) continue;
         if (!isSeeded) return false;
-        if (takenOver !== null && !covers(takenOver, shadow)) return true;
+        if (initialWrites !== null && !covers(initialWrites, shadow)) return true;
       }
       return false;
     },

@@ -34,13 +34,13 @@ export type Judge = {
  * An acknowledged write that is lost: `erased` with the log or disk that had it, or `silentlyLost` to a write whose
  * author had not seen it.
  */
-export type JudgedLoss = Write & { readonly fate: "erased" | "silentlyLost" };
+export type JudgedLoss = Write & { readonly outcome: "erased" | "silentlyLost" };
 
 /** Older writes are evicted and keep their last outcome. */
 export const maxTrackedWrites = 20_000;
 
 type KeyVerdicts = {
-  readonly fates: ReadonlyMap<string, LedgerOutcome>;
+  readonly outcomes: ReadonlyMap<string, LedgerOutcome>;
   readonly lost: readonly JudgedLoss[];
   readonly conflicts: number;
 };
@@ -56,15 +56,15 @@ export function createJudge(): Judge {
 
   function judge(key: string): void {
     const keyWrites = log.on(key);
-    const fates = outcomesForKey(keyWrites, inferKeyState(keyWrites));
+    const outcomes = outcomesForKey(keyWrites, inferKeyState(keyWrites));
     const lost: JudgedLoss[] = [];
     let conflicts = 0;
     for (const write of keyWrites) {
-      const fate = fates.get(write.op);
-      if (isSilentConflict(fate, write, ends.get(write.op))) conflicts += 1;
-      if (isLoss(fate) && ends.get(write.op) === "ok") lost.push({ fate, ...write });
+      const outcome = outcomes.get(write.op);
+      if (isSilentConflict(outcome, write, ends.get(write.op))) conflicts += 1;
+      if (isLoss(outcome) && ends.get(write.op) === "ok") lost.push({ outcome, ...write });
     }
-    keys.set(key, { fates, lost, conflicts });
+    keys.set(key, { outcomes, lost, conflicts });
   }
 
   function catchUp(): void {
@@ -74,9 +74,9 @@ export function createJudge(): Judge {
     if (log.size() <= maxTrackedWrites) return;
     for (const write of log.forget(maxTrackedWrites * 0.9)) {
       const { op, key } = write;
-      const fate = keys.get(key)?.fates.get(op);
-      if (isSilentConflict(fate, write, ends.get(op))) settled.silentConflicts += 1;
-      if (isLoss(fate) && ends.get(op) === "ok") settled.lostWrites += 1;
+      const outcome = keys.get(key)?.outcomes.get(op);
+      if (isSilentConflict(outcome, write, ends.get(op))) settled.silentConflicts += 1;
+      if (isLoss(outcome) && ends.get(op) === "ok") settled.lostWrites += 1;
     }
     catchUp();
   }
@@ -117,7 +117,7 @@ export function createJudge(): Judge {
         .filter(isAwaited)
         .every(({ holders }) => sites.every((site) => holders.has(site)));
     },
-    writeOutcomeOf: (op) => keys.get(log.get(op)?.key ?? "")?.fates.get(op),
+    writeOutcomeOf: (op) => keys.get(log.get(op)?.key ?? "")?.outcomes.get(op),
   };
 }
 

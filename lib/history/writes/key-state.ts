@@ -19,8 +19,8 @@ export type FinalKey = {
   readonly sites: readonly string[];
 };
 
-export function isLoss(fate: LedgerOutcome | undefined): fate is "silentlyLost" | "erased" {
-  return fate === "silentlyLost" || fate === "erased";
+export function isLoss(outcome: LedgerOutcome | undefined): outcome is "silentlyLost" | "erased" {
+  return outcome === "silentlyLost" || outcome === "erased";
 }
 
 /** Infers a key's state from the trace alone: the writes that were neither replaced nor beaten in a conflict. */
@@ -32,9 +32,7 @@ export function inferKeyState(keyWrites: readonly Write[]): FinalKey {
     const successors = children.get(write.op) ?? [];
     const isBeaten = write.era !== null && !keepsUnread(write.era.rule) && isBehind(write, successors, gone);
     // With a slow clock, a write can lose to its own parent.
-    const isReplaced = successors.some(
-      (successor) => !isGone(successor) && !successor.yieldedTo.has(write.op),
-    );
+    const isReplaced = successors.some((successor) => !isGone(successor) && !successor.lostTo.has(write.op));
     const isStanding = !isGone(write) && !isBeaten && !isReplaced;
     // A write that replaces siblings names only one of them as its parent, but its author had read all of them, and
     // so replaced them all.
@@ -49,12 +47,12 @@ export function inferKeyState(keyWrites: readonly Write[]): FinalKey {
  * represents both.
  */
 function isBehind(
-  { f, beatenAt, yieldedTo }: Write,
+  { f, beatenAt, lostTo }: Write,
   successors: readonly Write[],
   gone: ReadonlySet<string>,
 ): boolean {
   for (const other of beatenAt.values()) if (!gone.has(other)) return true;
-  return f === "delete" && [...yieldedTo].some((other) => successors.every(({ op }) => op !== other));
+  return f === "delete" && [...lostTo].some((other) => successors.every(({ op }) => op !== other));
 }
 
 /** The first write whose session had read `write`, ignoring those dropped by a reconfiguration. */
@@ -102,7 +100,7 @@ export function childrenIn(keyWrites: readonly Write[]): ReadonlyMap<string, rea
   for (const fresh of keyWrites.filter((write) => write.over === null)) {
     const gone = deletions.findLast(
       (deletion) =>
-        deletion !== fresh && (deletion.era === null || fresh.onNothing) && isAfter(fresh, deletion),
+        deletion !== fresh && (deletion.era === null || fresh.createsKey) && isAfter(fresh, deletion),
     );
     if (gone !== undefined) addToGroup(children, gone.op, fresh);
   }
@@ -136,15 +134,15 @@ function replacedIn(keyWrites: readonly Write[]): (write: Write) => readonly str
     return parent === null ? [] : [parent];
   };
   if (!keyWrites.some(isBlind)) return ownOf;
-  const named = new Map(keyWrites.map((write) => [write.op, write]));
+  const byId = new Map(keyWrites.map((write) => [write.op, write]));
   return (write) => {
     if (!isBlind(write)) return ownOf(write);
-    const found = [...write.tookOver].filter(([op, atMs]) => {
-      const before = named.get(op);
+    const found = [...write.replacedAtMs].filter(([op, atMs]) => {
+      const before = byId.get(op);
       return before !== undefined && isInTime(write, atMs) && isBefore(before, write);
     });
     const seen = new Set([...ownOf(write), ...found.map(([op]) => op)]);
-    return [...seen].filter((op) => (named.get(op)?.beatenMs ?? write.atMs) >= write.atMs);
+    return [...seen].filter((op) => (byId.get(op)?.beatenMs ?? write.atMs) >= write.atMs);
   };
 }
 
@@ -181,10 +179,10 @@ function isBlind({ f, era }: Write): boolean {
 }
 
 /** True if a blind write knowingly replaced (as in `replacedIn`) a version containing the earlier field write. */
-export function overwroteField(blind: Write, field: Write, named: ReadonlyMap<string, Write>): boolean {
+export function overwroteField(blind: Write, field: Write, byId: ReadonlyMap<string, Write>): boolean {
   if (!isBlind(blind) || !isBefore(field, blind)) return false;
-  return [...blind.tookOver].some(([op, atMs]) => {
-    const version = named.get(op);
+  return [...blind.replacedAtMs].some(([op, atMs]) => {
+    const version = byId.get(op);
     return version !== undefined && isInTime(blind, atMs) && saw(version, field);
   });
 }

@@ -10,20 +10,20 @@ import type { Arrival } from "../outcomes";
 /** The simulated sites of a merge replay, each with a store that maintains every merge rule. */
 export type ReplaySites = {
   /** Registers a site. Its index determines its Yjs client id. */
-  readonly enter: (site: SiteId) => void;
+  readonly register: (site: SiteId) => void;
   /** A site's store. Opens a fresh one if the write belongs to a new stream, after a lost disk. */
   readonly at: (site: SiteId, write?: Arrival) => MergeStore;
   /** The stream in which a site writes now. */
   readonly streamOf: (site: SiteId) => string;
-  readonly isMade: (name: string) => boolean;
+  readonly isRecorded: (name: string) => boolean;
   /** Records an accepted write under its id in the trace. */
-  readonly keep: (name: string, op: ReplicatedOp) => void;
+  readonly record: (name: string, op: ReplicatedOp) => void;
   /** Delivers a write, and its predecessors in the same stream, to a store. */
-  readonly bring: (store: MergeStore, name: string | null) => void;
+  readonly deliver: (store: MergeStore, name: string | null) => void;
   /** Copies a store's new receipts before it evicts them. Call after each write. */
-  readonly noteReceipts: (store: MergeStore) => void;
+  readonly collectReceipts: (store: MergeStore) => void;
   /** Brings the first store up to date with every write. In the end all sites hold the same, so one is enough. */
-  readonly gather: () => { readonly store: MergeStore | null; readonly receipts: readonly Receipt[] };
+  readonly converge: () => { readonly store: MergeStore | null; readonly receipts: readonly Receipt[] };
 };
 
 export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): ReplaySites {
@@ -34,12 +34,12 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
   /** The first store's latest receipt per write and rule. */
   const receipts = new Map<string, Receipt>();
 
-  function enter(site: SiteId): void {
+  function register(site: SiteId): void {
     if (!places.includes(site)) places.push(site);
   }
 
   function open(site: SiteId, stream: string): MergeStore {
-    enter(site);
+    register(site);
     const incarnation = Number(/#(\d+)$/.exec(stream)?.[1] ?? 1);
     const [first = site] = stores.keys();
     const actor = actorOf(places.indexOf(site), incarnation);
@@ -49,11 +49,11 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
     return store;
   }
 
-  function bringUpTo(store: MergeStore, stream: string, n: number): void {
+  function deliverUpTo(store: MergeStore, stream: string, n: number): void {
     const have = store.seen()[stream] ?? 0;
     for (const op of (streams.get(stream) ?? []).slice(have, n)) {
       store.apply(op, op.wallMs);
-      noteReceipts(store);
+      collectReceipts(store);
     }
   }
 
@@ -62,7 +62,7 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
     return first;
   }
 
-  function noteReceipts(store: MergeStore): void {
+  function collectReceipts(store: MergeStore): void {
     if (store !== firstStore()) return;
     const newReceipts: Receipt[] = [];
     for (const receipt of store.receipts()) {
@@ -80,7 +80,7 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
   }
 
   return {
-    enter,
+    register,
     at(site, write) {
       const known = stores.get(site);
       const stream = write?.stream ?? known?.stream ?? site;
@@ -88,26 +88,26 @@ export function createReplaySites({ lww, app }: Pick<Cluster, "lww" | "app">): R
       const store = open(site, stream);
       // After a lost disk the site was rebuilt by a full sync, which is not traced. The vector of its first write
       // shows what it received.
-      for (const [each, n] of Object.entries(write?.shadow ?? {})) bringUpTo(store, each, n);
+      for (const [each, n] of Object.entries(write?.shadow ?? {})) deliverUpTo(store, each, n);
       return store;
     },
     streamOf: (site) => stores.get(site)?.stream ?? site,
-    isMade: (name) => accepted.has(name),
-    keep(name, op) {
+    isRecorded: (name) => accepted.has(name),
+    record(name, op) {
       const stream = streamOf(op.origin, op.actor);
       accepted.set(name, op);
       const before = streams.get(stream);
       if (before === undefined) streams.set(stream, [op]);
       else before.push(op);
     },
-    bring(store, name) {
+    deliver(store, name) {
       const op = name === null ? undefined : accepted.get(name);
-      if (op !== undefined) bringUpTo(store, streamOf(op.origin, op.actor), op.seq);
+      if (op !== undefined) deliverUpTo(store, streamOf(op.origin, op.actor), op.seq);
     },
-    noteReceipts,
-    gather() {
+    collectReceipts,
+    converge() {
       const store = firstStore();
-      if (store !== null) for (const [stream, { length }] of streams) bringUpTo(store, stream, length);
+      if (store !== null) for (const [stream, { length }] of streams) deliverUpTo(store, stream, length);
       return { store, receipts: [...receipts.values()] };
     },
   };

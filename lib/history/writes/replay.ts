@@ -31,9 +31,9 @@ type ReplayState = {
   /** Receipts of the writes that were refused. */
   readonly refused: FullReport["receipts"];
   members: readonly SiteId[];
-  /** The active merge rule. `isMany` is true if every site accepts writes. */
+  /** The active merge rule. `isMultiWriter` is true if every site accepts writes. */
   rule: string;
-  isMany: boolean;
+  isMultiWriter: boolean;
 };
 
 type Config = Pick<Cluster, "lww" | "app">;
@@ -66,15 +66,15 @@ function begin(config: Config): ReplayState {
     refused: [],
     members: [],
     rule: "",
-    isMany: false,
+    isMultiWriter: false,
   };
 }
 
 function onView(state: ReplayState, { members, merge, mode }: EventOf<"view">): void {
-  for (const member of members) state.sites.enter(member);
+  for (const member of members) state.sites.register(member);
   state.members = members;
   state.rule = merge.replace(" by field", "");
-  state.isMany = everySiteWrites(mode);
+  state.isMultiWriter = everySiteWrites(mode);
 }
 
 function onArrival(state: ReplayState, event: Arrival): void {
@@ -82,16 +82,16 @@ function onArrival(state: ReplayState, event: Arrival): void {
   const { op: name, key, over, settled = [] } = event;
   const store = sites.at(event.site as SiteId, event.kind === "append" ? event : undefined);
   // The site held the versions that this write replaced, possibly through an untraced full sync.
-  for (const version of [over, ...settled]) sites.bring(store, version);
-  if (sites.isMade(name)) {
-    sites.bring(store, name);
+  for (const version of [over, ...settled]) sites.deliver(store, version);
+  if (sites.isRecorded(name)) {
+    sites.deliver(store, name);
     return;
   }
   const session = sessionOf(name);
   const rights = rightsIn(event);
   if (rights !== null) {
     const moved = store.transfer({ session, wall: event.wallMs, key, ...rights });
-    if (moved !== null) sites.keep(name, moved.op);
+    if (moved !== null) sites.record(name, moved.op);
     return;
   }
   const op = recordedOperation(event);
@@ -120,8 +120,8 @@ function write(
     const result = store.accept(request, each);
     if (!result.ok) continue;
     const { op: made } = result.value;
-    sites.keep(event.op, made);
-    sites.noteReceipts(store);
+    sites.record(event.op, made);
+    sites.collectReceipts(store);
     // The answer to an edit names its revision, so the session may build on that.
     if (rule === "revision-tree" && context !== "held")
       contexts.set(nameOf(session, op.key), { ...context, [store.stream]: made.seq });
@@ -130,7 +130,7 @@ function write(
 }
 
 function onCompletion(
-  { sites, contexts, answered, refused, rule, isMany }: ReplayState,
+  { sites, contexts, answered, refused, rule, isMultiWriter }: ReplayState,
   event: Completion,
 ): void {
   const { id, kind, f, key, session } = event;
@@ -138,15 +138,15 @@ function onCompletion(
   answered.add(id);
   if (kind === "ok" && isRead(f)) {
     const store = sites.at(event.servedBy as SiteId);
-    sites.bring(store, event.version);
+    sites.deliver(store, event.version);
     contexts.set(nameOf(session, key), store.context(key));
   }
-  if (kind === "fail" && !isRead(f) && isMany)
+  if (kind === "fail" && !isRead(f) && isMultiWriter)
     refused.push({ op: id, key, merge: rule, outcome: "refused", by: null, why: event.why });
 }
 
 function end({ sites, refused }: ReplayState): Replay {
-  const { store, receipts } = sites.gather();
+  const { store, receipts } = sites.converge();
   const merges = mergeRules.map((rule) => [rule, store?.values(rule) ?? {}] as const);
   const reported = receipts.map(({ op, key, merge, outcome, by, why }) => {
     return { op, key, merge, outcome, by, why };

@@ -22,7 +22,7 @@ export function createWinners(write: (op: string) => Write | undefined): WinnerO
     for (; next !== undefined && buildsOn(lost, next) && !passed.has(next); next = winners.get(next))
       passed.add(next);
     // The local replacement may merely follow the write that beat it elsewhere.
-    const beaters = [next, ...[...lost.yieldedTo].map(write)];
+    const beaters = [next, ...[...lost.lostTo].map(write)];
     return beaters.find((other) => other !== undefined && !saw(other, lost)) ?? next;
   }
 

@@ -74,7 +74,7 @@ export function createWriteLog(): WriteLog {
   const attemptOf = (op: string, of: number) =>
     attempts.get(op)?.find((write) => write.era !== null || write.epoch === of);
 
-  function begin(event: Arrival): Write {
+  function addAttempt(event: Arrival): Write {
     accepted += 1;
     const write = writeIn(event, accepted, eras.of(event.position.epoch).era);
     const end = ends.get(write.op);
@@ -92,7 +92,7 @@ export function createWriteLog(): WriteLog {
     const { op, kind, site, key, position } = event;
     changed.add(key);
     const known = attemptOf(op, position.epoch);
-    const write = known ?? begin(event);
+    const write = known ?? addAttempt(event);
     if (!isBeforeDiskLoss(event)) write.holders.add(site);
     // A late report from a finished era must not revive a write that the next one dropped.
     if (write.era?.isOver !== true) write.discarded = false;
@@ -165,7 +165,7 @@ export function createWriteLog(): WriteLog {
 
   /** Records which of two versions of a key won at a site. */
   function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arrival): void {
-    if (kind === "append" && over === null && shows === op) write.onNothing = true;
+    if (kind === "append" && over === null && shows === op) write.createsKey = true;
     if (shows === null) return;
     const hasPrevious = over !== null && over !== op;
     const previous = hasPrevious ? latest(over) : undefined;
@@ -175,7 +175,7 @@ export function createWriteLog(): WriteLog {
     const isBeating = hasPrevious && !(previous?.f === "delete" && write.f === "delete");
     for (const one of [write, previous]) {
       if (one === undefined || one.op === shows) continue;
-      one.yieldedTo.add(shows);
+      one.lostTo.add(shows);
       one.beatenMs = Math.min(atMs, one.beatenMs ?? atMs);
       if (isBeating) one.beatenAt.set(site, shows);
     }
@@ -190,7 +190,7 @@ export function createWriteLog(): WriteLog {
     // A write that its own site does not show, because a clock was ahead, has replaced nothing.
     if (over === null || shows !== op) return;
     if (write.era?.mode === "quorum" && over !== op)
-      write.tookOver.set(over, Math.min(atMs, write.tookOver.get(over) ?? atMs));
+      write.replacedAtMs.set(over, Math.min(atMs, write.replacedAtMs.get(over) ?? atMs));
     // Live replicas may report a write before its author, which alone knows what it replaced.
     if (write.over !== null && (kind !== "append" || write.era === null)) return;
     // At a replica it may displace a version that its author never saw, which is not its parent.

@@ -63,8 +63,8 @@ export function outcomesForKey(
   final: FinalKey,
 ): ReadonlyMap<string, LedgerOutcome> {
   const children = childrenIn(keyWrites);
-  const named = new Map(keyWrites.map((write) => [write.op, write]));
-  const key: KeyIndex = { on: keyWrites, named, takers: overwritersIn(keyWrites) };
+  const byId = new Map(keyWrites.map((write) => [write.op, write]));
+  const key: KeyIndex = { writes: keyWrites, byId, overwriters: overwritersIn(keyWrites) };
   const sameAs = sameRevisions(keyWrites);
   const afterLog = keyWrites.filter(({ era }) => era !== null);
   const outcomes = new Map<string, LedgerOutcome>();
@@ -152,8 +152,8 @@ export function outcomesForKey(
     );
   }
 
-  function yieldedToDeletionsOnly({ op, yieldedTo }: Write): boolean {
-    const beaters = [...yieldedTo].filter((other) => named.get(other)?.over !== op);
+  function yieldedToDeletionsOnly({ op, lostTo }: Write): boolean {
+    const beaters = [...lostTo].filter((other) => byId.get(other)?.over !== op);
     return beaters.every(isDeletion);
   }
 
@@ -163,14 +163,14 @@ export function outcomesForKey(
    */
   function lastConcurrentDelete(write: Write, passed: readonly Write[] = []): Write {
     if (write.f !== "delete" || !yieldedToDeletionsOnly(write)) return write;
-    const next = [...write.yieldedTo]
-      .flatMap((op) => named.get(op) ?? [])
+    const next = [...write.lostTo]
+      .flatMap((op) => byId.get(op) ?? [])
       .find((one) => one.f === "delete" && one.over !== write.op && !passed.includes(one));
     return next === undefined ? write : lastConcurrentDelete(next, [...passed, write]);
   }
 
   function isDeletion(op: string): boolean {
-    return named.get(op)?.f === "delete";
+    return byId.get(op)?.f === "delete";
   }
 
   /** The outcome that a child implies for its parent. */
@@ -202,18 +202,18 @@ export function isSilentConflict(
   return outcome === "silentlyLost" && (status === "ok" || (status !== "fail" && holders.size > 1));
 }
 
-/** The writes to one key, in acceptance order (`on`) and by operation id (`named`). */
+/** The writes to one key, in acceptance order (`writes`) and by operation id (`byId`). */
 type KeyIndex = {
-  readonly on: readonly Write[];
-  readonly named: ReadonlyMap<string, Write>;
+  readonly writes: readonly Write[];
+  readonly byId: ReadonlyMap<string, Write>;
   /** Writes that can undo others, by element or field. Whole-key writes are under null. */
-  readonly takers: ReadonlyMap<string | null, readonly Write[]>;
+  readonly overwriters: ReadonlyMap<string | null, readonly Write[]>;
 };
 
-function overwritersIn(keyWrites: readonly Write[]): KeyIndex["takers"] {
-  const takers = new Map<string | null, Write[]>();
-  for (const write of keyWrites) if (!isAdditive(write.f)) addToGroup(takers, slotOf(write), write);
-  return takers;
+function overwritersIn(keyWrites: readonly Write[]): KeyIndex["overwriters"] {
+  const overwriters = new Map<string | null, Write[]>();
+  for (const write of keyWrites) if (!isAdditive(write.f)) addToGroup(overwriters, slotOf(write), write);
+  return overwriters;
 }
 
 /** True for a sibling that the next generation's seed held but could not carry over. */
@@ -240,10 +240,10 @@ function isSeenByKept(writes: readonly Write[], write: Write): boolean {
 
 /** Under a rule that keeps concurrent writes, only a write that knew this one can have undone it. */
 function outcomeInMerge(write: Write, final: FinalKey, key: KeyIndex): LedgerOutcome {
-  if (write.holders.size === 0 && !isSeenByKept(key.on, write)) return "erased";
+  if (write.holders.size === 0 && !isSeenByKept(key.writes, write)) return "erased";
   if (isInForce(write, final, key)) {
     // Where the final version's author had seen this write, nothing had to be merged for it.
-    const shown = key.named.get(final.version ?? "");
+    const shown = key.byId.get(final.version ?? "");
     return shown !== undefined && saw(shown, write) ? "surviving" : "merged";
   }
   return isUndone(write, key) ? "overwrittenKnowingly" : "silentlyLost";
@@ -262,21 +262,21 @@ function outcomeInField(
   if (isInForce(write, final, key)) return outcomeInMerge(write, final, key);
   for (const outcome of ["surviving", "overwrittenKnowingly", "silentlyLost"] as const)
     if (childOutcomes.includes(outcome)) return outcome;
-  const isBeaten = knownAmong(write.yieldedTo, key).some((other) => !saw(other, write));
+  const isBeaten = knownAmong(write.lostTo, key).some((other) => !saw(other, write));
   // Under another system a write of the same field names the record before it as its parent, not the field.
   const canReplace = (other: Write) =>
     other.f === "patch" ? other.era !== write.era && !preservesEffect(other, write) : !isAdditive(other.f);
-  const isReplaced = key.on.some(
-    (other) => canReplace(other) && (saw(other, write) || overwroteField(other, write, key.named)),
+  const isReplaced = key.writes.some(
+    (other) => canReplace(other) && (saw(other, write) || overwroteField(other, write, key.byId)),
   );
   if (isReplaced && !isBeaten) return "overwrittenKnowingly";
   return write.holders.size === 0 ? "erased" : "silentlyLost";
 }
 
 /** A write of one element or field can be undone by a write of the same, or of the whole key; a whole value by any. */
-function isUndone(write: Write, { takers }: KeyIndex): boolean {
-  const slots = replacesWholeValue(write.f) ? [...takers.keys()] : [null, slotOf(write)];
-  return slots.some((slot) => isSeenIn(takers.get(slot) ?? [], write));
+function isUndone(write: Write, { overwriters }: KeyIndex): boolean {
+  const slots = replacesWholeValue(write.f) ? [...overwriters.keys()] : [null, slotOf(write)];
+  return slots.some((slot) => isSeenIn(overwriters.get(slot) ?? [], write));
 }
 
 /** True where a site shows another value of the same field, whose author had not seen this one. */
@@ -287,8 +287,8 @@ function isBeaten(write: Write, key: KeyIndex): boolean {
   );
 }
 
-function knownAmong(ops: Iterable<string>, { named }: KeyIndex): readonly Write[] {
-  return [...ops].flatMap((op) => named.get(op) ?? []);
+function knownAmong(ops: Iterable<string>, { byId }: KeyIndex): readonly Write[] {
+  return [...ops].flatMap((op) => byId.get(op) ?? []);
 }
 
 /** True if the write's effect is in the final value. Inferred from the other writes if that value is unknown. */
@@ -341,7 +341,7 @@ function memberOf(value: Json, name: string): Json {
 function sameRevisions(keyWrites: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
   const same = new Map<string, Write[]>();
   if (!keyWrites.some(({ era }) => era?.rule === "revision-tree")) return same;
-  const named = new Map(keyWrites.map((write) => [write.op, write]));
+  const byId = new Map(keyWrites.map((write) => [write.op, write]));
   /** The revision that each write made, by the edits that lead to it. */
   const numbers = new Map<string, number>();
   const made = new Map<string, { readonly revision: number; readonly writes: Write[] }>();
@@ -351,7 +351,7 @@ function sameRevisions(keyWrites: readonly Write[]): ReadonlyMap<string, readonl
     if (known !== undefined) return known;
     // Traces come from untrusted tabs and may contain parent cycles. This placeholder ends the recursion.
     numbers.set(write.op, -1);
-    const parent = write.over === null ? undefined : named.get(write.over);
+    const parent = write.over === null ? undefined : byId.get(write.over);
     const upon = parent === undefined ? write.over : revisionOf(parent);
     const edit = canonicalJson([upon, write.f, write.arg]);
     const found = made.get(edit) ?? { revision: made.size, writes: [] };

@@ -36,15 +36,15 @@ export type Write = {
   /** The version that its author replaced; null when there was none, or its author's trace is missing. */
   over: string | null;
   /** True if its site had no version of the key before, not even a tombstone. */
-  onNothing: boolean;
+  createsKey: boolean;
   /** Its act ended before its site returned and could replicate it. */
   isStranded: boolean;
   /** In quorum mode, each version that it replaced at any replica, with the earliest time. */
-  readonly tookOver: Map<string, number>;
+  readonly replacedAtMs: Map<string, number>;
   /** When a site first showed another write instead of it; null before. */
   beatenMs: number | null;
   /** The versions to which it lost at any site. */
-  readonly yieldedTo: Set<string>;
+  readonly lostTo: Set<string>;
   /** Per site, the write shown in its place, currently or when the disk was lost. */
   readonly beatenAt: Map<string, string>;
   /** Sites that have it on a disk that was not lost since. */
@@ -84,11 +84,11 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
     place: null,
     author: null,
     over: null,
-    onNothing: false,
+    createsKey: false,
     isStranded: false,
-    tookOver: new Map(),
+    replacedAtMs: new Map(),
     beatenMs: null,
-    yieldedTo: new Set(),
+    lostTo: new Set(),
     beatenAt: new Map(),
     holders: new Set(),
     formerHolders: [],

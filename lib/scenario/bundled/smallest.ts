@@ -2,7 +2,7 @@ import type { ScenarioInput } from "../schema";
 import type { BundledScenario } from "./bundled-scenario";
 
 type Expect = NonNullable<ScenarioInput["expect"]>[number];
-type ViolationSpec = { readonly says: string; readonly expect: Expect };
+type ViolationSpec = { readonly description: string; readonly expect: Expect };
 
 const violated = (check: Extract<Expect, { check: string }>["check"]): Expect => ({
   check,
@@ -13,44 +13,47 @@ const violated = (check: Extract<Expect, { check: string }>["check"]): Expect =>
  * Properties that the simulator must be able to violate, each with a description and the expectation that shows it.
  */
 export const demonstrations = {
-  available: { says: "not every write is served", expect: { metric: "availabilityWrites", atMost: 0.999 } },
+  available: {
+    description: "not every write is served",
+    expect: { metric: "availabilityWrites", atMost: 0.999 },
+  },
   "no-acked-loss": {
-    says: "an acknowledged write is lost",
+    description: "an acknowledged write is lost",
     expect: { metric: "lostWrites", atLeast: 1 },
   },
   "none-silently-lost": {
-    says: "an acknowledged write is overwritten unseen",
+    description: "an acknowledged write is overwritten unseen",
     expect: { metric: "silentConflicts", atLeast: 1 },
   },
   "none-resurrected": {
-    says: "a deleted value is back",
+    description: "a deleted value is back",
     expect: { metric: "lostWrites", atLeast: 1 },
   },
-  "split-brain": { says: "two primaries acknowledge writes", expect: violated("split-brain") },
+  "split-brain": { description: "two primaries acknowledge writes", expect: violated("split-brain") },
   "election-safety": {
-    says: "two sites reign in one epoch",
+    description: "two sites reign in one epoch",
     expect: { metric: "lostWrites", atLeast: 1 },
   },
   "log-matching": {
-    says: "one position holds two writes",
+    description: "one position holds two writes",
     expect: { metric: "lostWrites", atLeast: 1 },
   },
   regular: {
-    says: "a read misses what was acknowledged before it",
+    description: "a read misses what was acknowledged before it",
     expect: { metric: "staleReads", atLeast: 1 },
   },
-  convergence: { says: "the sites do not come to the same data", expect: violated("convergence") },
-  linearizable: { says: "reads and writes have no one order", expect: violated("linearizable") },
-  causal: { says: "an effect is seen before its cause", expect: violated("causal") },
-  "lost-update": { says: "one of two changes is gone", expect: violated("lost-update") },
-  "read-your-writes": { says: "a session misses its own write", expect: violated("read-your-writes") },
-  "monotonic-reads": { says: "a session goes back in time", expect: violated("monotonic-reads") },
+  convergence: { description: "the sites do not come to the same data", expect: violated("convergence") },
+  linearizable: { description: "reads and writes have no one order", expect: violated("linearizable") },
+  causal: { description: "an effect is seen before its cause", expect: violated("causal") },
+  "lost-update": { description: "one of two changes is gone", expect: violated("lost-update") },
+  "read-your-writes": { description: "a session misses its own write", expect: violated("read-your-writes") },
+  "monotonic-reads": { description: "a session goes back in time", expect: violated("monotonic-reads") },
   "monotonic-writes": {
-    says: "writes of a session are seen out of order",
+    description: "writes of a session are seen out of order",
     expect: violated("monotonic-writes"),
   },
   "writes-follow-reads": {
-    says: "a write is seen without what it answers",
+    description: "a write is seen without what it answers",
     expect: violated("writes-follow-reads"),
   },
 } as const satisfies Readonly<Record<string, ViolationSpec>>;
@@ -76,8 +79,8 @@ export type MinimalScenarioEntry = {
 
 /** Builds the bundled scenario for an entry, adding its name, defaults and expectation. */
 export function bundleMinimalScenario({ id, of, shows, found }: MinimalScenarioEntry): BundledScenario {
-  const { says, expect } = demonstrations[shows];
-  const name = `The smallest seed: ${of}, ${says}`;
+  const { description, expect } = demonstrations[shows];
+  const name = `The smallest seed: ${of}, ${description}`;
   const defaults = { settleMs: 30_000, timeoutMs: 2000, network: fastNetwork } as const;
   return { id, scenario: { name, ...defaults, expect: [expect], ...found } };
 }

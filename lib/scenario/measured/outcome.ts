@@ -101,7 +101,7 @@ function isNear(one: number | null, other: number | null): boolean {
 }
 
 /** Classifies a loss: in-flight writes only, a short window of writes, or a primary's whole tenure. */
-function lostBand(lost: number): "on the way" | "moments" | "a reign" {
-  if (lost <= 2) return "on the way";
-  return lost <= 20 ? "moments" : "a reign";
+function lostBand(lost: number): "in-flight" | "window" | "tenure" {
+  if (lost <= 2) return "in-flight";
+  return lost <= 20 ? "window" : "tenure";
 }

@@ -6,7 +6,7 @@ export const activeActivePresets: readonly Preset[] = [
   {
     name: "dynamodb-global-tables",
     title: "DynamoDB global tables (multi-Region, eventually consistent)",
-    plainly: "DynamoDB, last-write-wins",
+    shortTitle: "DynamoDB, last-write-wins",
     paragraph:
       "Every site serves reads and writes from its local disk and replicates asynchronously. Concurrent writes to an item are resolved by last-write-wins: the later timestamp wins everywhere, and the other write is discarded without an error. All sites stay available during a network partition, and conflicting writes are lost when it heals.",
     sites: 3,
@@ -86,7 +86,7 @@ export const activeActivePresets: readonly Preset[] = [
   {
     name: "pgactive",
     title: "PostgreSQL active-active (pgactive)",
-    plainly: "PostgreSQL, active-active",
+    shortTitle: "PostgreSQL, active-active",
     paragraph:
       "Every server commits writes locally and replicates them asynchronously. If two servers change the same row, the later commit timestamp wins for the whole row, and the losing writer is not notified. Clock skew therefore matters: an update based on the latest row can still lose if its server's clock is behind. A delete beats any concurrent update.",
     sites: 3,
@@ -157,7 +157,7 @@ export const activeActivePresets: readonly Preset[] = [
   {
     name: "yjs",
     title: "Yjs, conflict-free replicated data types",
-    plainly: "Yjs, CRDT",
+    shortTitle: "Yjs, CRDT",
     paragraph:
       "Every site accepts reads and writes, and the data types (CRDTs) merge automatically: concurrent edits to a text, map or list are all kept. Yjs has no counter or set type, so the lab builds them from Yjs maps, and increments from every site count. No write is rejected or rolled back, although only one of two concurrent values for the same map entry survives.",
     sites: 3,

@@ -21,7 +21,7 @@ export const consensus: readonly Preset[] = [
   {
     name: "etcd-raft",
     title: "etcd, Raft",
-    plainly: "etcd, Raft consensus",
+    shortTitle: "etcd, Raft consensus",
     paragraph:
       "A majority elects the leader and must store each write before it is acknowledged. Acknowledged writes are never lost, and two leaders can never both commit. In return, every write costs a round trip to the nearest majority, and the minority side of a network partition is unavailable.",
     sites: 3,
@@ -73,7 +73,7 @@ export const consensus: readonly Preset[] = [
   {
     name: "cockroachdb",
     title: "CockroachDB (YugabyteDB, TiDB)",
-    plainly: "CockroachDB, Raft with leases",
+    shortTitle: "CockroachDB, Raft with leases",
     paragraph:
       "Any node accepts requests and forwards them to the range's leaseholder. The leaseholder acknowledges a write once a majority has it, and serves reads locally under its lease. If it fails, the others elect a successor, which waits for the old lease to expire. No acknowledged write is lost, and reads are up to date as long as clock drift is bounded. Requests on the minority side of a network partition time out.",
     sites: 3,
@@ -164,7 +164,7 @@ export const consensus: readonly Preset[] = [
   {
     name: "mongodb-replica-set",
     title: "MongoDB replica set",
-    plainly: "MongoDB",
+    shortTitle: "MongoDB",
     paragraph:
       "An elected primary accepts all writes and acknowledges them once a majority has them. It serves reads from local data without checking with the other members, so a primary that has unknowingly been replaced can return stale data. A primary steps down when it has not heard from a majority within the election timeout.",
     sites: 3,
@@ -239,7 +239,7 @@ export const consensus: readonly Preset[] = [
   {
     name: "mysql-group-replication",
     title: "MySQL Group Replication, single primary",
-    plainly: "MySQL, Group Replication",
+    shortTitle: "MySQL, Group Replication",
     paragraph:
       "The group agrees on a total order of transactions, and a single primary accepts writes. A member that does not respond for five seconds is suspected, and is expelled five seconds later. If it was the primary, the others elect a new one. A minority blocks: its clients wait until it can reach the rest of the group.",
     sites: 3,

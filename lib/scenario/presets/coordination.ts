@@ -18,7 +18,7 @@ export const coordinationPresets: readonly Preset[] = [
   {
     name: "zookeeper",
     title: "Apache ZooKeeper",
-    plainly: "ZooKeeper, local reads",
+    shortTitle: "ZooKeeper, local reads",
     paragraph:
       "A majority commits every write, and any server serves reads from its local data, which may be stale. ZooKeeper guarantees ordering: a session gets read-your-writes and monotonic reads, even if it moves to another server. A server that loses contact with the leader closes its connections, so clients on the minority side of a network partition cannot even read.",
     sites: 3,
@@ -108,7 +108,7 @@ export const coordinationPresets: readonly Preset[] = [
   {
     name: "consul",
     title: "Consul, stale reads (the DNS default)",
-    plainly: "Consul, stale reads",
+    shortTitle: "Consul, stale reads",
     paragraph:
       "A majority commits every write, and every server serves reads from its local data, even with no leader. Reads are usually only a few milliseconds stale. During a network partition, the minority side cannot write but keeps serving increasingly stale data. Clients that need fresh reads must request a stronger consistency mode.",
     sites: 3,

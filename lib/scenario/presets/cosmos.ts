@@ -6,7 +6,7 @@ export const sessionTokenPresets: readonly Preset[] = [
   {
     name: "cosmosdb-session",
     title: "Azure Cosmos DB, session consistency, multi-region writes",
-    plainly: "Cosmos DB",
+    shortTitle: "Cosmos DB",
     paragraph:
       "Every region accepts reads and writes. Each client sends a session token that records what it has written and read, and a region that is behind the token makes it wait. This guarantees read-your-writes and monotonic reads in any region. Other clients may see stale data, and a client that restarts without its token has no guarantee. Concurrent writes to an item are resolved by last-write-wins, and a delete beats any concurrent write.",
     sites: 3,

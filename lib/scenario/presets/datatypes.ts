@@ -6,7 +6,7 @@ export const crdtPresets: readonly Preset[] = [
   {
     name: "redis-active-active",
     title: "Redis Active-Active (CRDT databases)",
-    plainly: "Redis, active-active",
+    shortTitle: "Redis, active-active",
     paragraph:
       "Every site accepts reads and writes, and CRDTs merge them automatically. Counters add up. Sets and hashes keep concurrent additions and updates, and a removal affects only the elements it had seen. Plain strings cannot be merged, so only one of two concurrent values survives. All sites stay available during a network partition, but nothing stops a counter from going below zero.",
     sites: 3,
@@ -91,7 +91,7 @@ export const crdtPresets: readonly Preset[] = [
   {
     name: "antidote-bounded-counter",
     title: "AntidoteDB, bounded counter (counter_b)",
-    plainly: "AntidoteDB, bounded counter",
+    shortTitle: "AntidoteDB, bounded counter",
     paragraph:
       "A counter that never goes below zero, yet can be decremented at any site without coordination. Each site holds rights to a share of the total and can spend only those. A site that runs out requests spare rights from the others, and rejects the operation if it gets none. Stock is never oversold, but a failed site's rights cannot be used until it recovers.",
     sites: 3,

@@ -6,7 +6,7 @@ export const documents: readonly Preset[] = [
   {
     name: "couchdb",
     title: "Apache CouchDB, continuous replication among all sites",
-    plainly: "CouchDB",
+    shortTitle: "CouchDB",
     paragraph:
       "Every site accepts writes. An update must name the revision it is based on, and is rejected as a conflict if that revision is out of date. Replication never rejects a revision, so concurrent updates at two sites become two branches of the document's revision tree. All sites pick the same winner: the branch with more edits, regardless of age. The loser stays hidden as a conflict until it is resolved, and reappears if the winner is deleted.",
     sites: 3,
@@ -90,7 +90,7 @@ export const documents: readonly Preset[] = [
   {
     name: "couchbase-xdcr",
     title: "Couchbase XDCR, bidirectional, by sequence number",
-    plainly: "Couchbase",
+    shortTitle: "Couchbase",
     paragraph:
       "Every site accepts reads and writes and streams its changes to the others. Each document counts its updates. In a conflict, the version with more updates wins, and timestamps only break ties. The most frequent writer therefore beats the most recent one, and clock skew does little harm. The losing version is discarded without an error.",
     sites: 3,
@@ -163,7 +163,7 @@ export const documents: readonly Preset[] = [
   {
     name: "active-directory",
     title: "Active Directory, domain controllers at several sites",
-    plainly: "Active Directory",
+    shortTitle: "Active Directory",
     paragraph:
       "Every domain controller accepts changes and replicates them asynchronously. Each attribute has its own stamp: a version number, a timestamp in whole seconds and the originating server, compared in that order. Changes to different attributes do not conflict. If two administrators change the same attribute, the higher version wins, then the later timestamp, and neither is notified.",
     sites: 3,

@@ -11,7 +11,7 @@ export const certificationPresets: readonly Preset[] = [
   {
     name: "galera",
     title: "Galera Cluster (MariaDB, Percona XtraDB)",
-    plainly: "Galera, certification",
+    shortTitle: "Galera, certification",
     paragraph:
       "Every site executes writes locally. At commit, the write set is broadcast in a total order and certified: if another write set has changed the same row in the meantime, the transaction is rolled back with a deadlock error at COMMIT. The first committer wins. Certification covers writes but not earlier reads, so a read-modify-write can still lose an update. A site without a majority leaves the primary component and rejects all requests. Reads on other sites may be slightly stale.",
     sites: 3,
@@ -83,7 +83,7 @@ export const certificationPresets: readonly Preset[] = [
   {
     name: "mysql-group-replication-multi",
     title: "MySQL Group Replication, multi-primary",
-    plainly: "MySQL, multi-primary",
+    shortTitle: "MySQL, multi-primary",
     paragraph:
       "Every member accepts writes. At COMMIT, a transaction's changed rows are broadcast in a total order. If two transactions changed the same row, the first wins and the second is rolled back. No transaction overwrites a change it has not seen, and no acknowledged write is lost. A member without a majority does not reject writes: they block until it can reach the group.",
     sites: 3,

@@ -11,7 +11,7 @@ export const replicatedLogs: readonly Preset[] = [
   {
     name: "kafka",
     title: "Apache Kafka, acks=all",
-    plainly: "Kafka, acks=all",
+    shortTitle: "Kafka, acks=all",
     paragraph:
       "One broker leads each partition and acknowledges a record once every in-sync replica (ISR) has it, rather than just a majority. A lagging replica is removed from the ISR so that writes can continue, on the leader alone if necessary. Only an in-sync replica can become leader. With the default min.insync.replicas of one, an acknowledged record may exist on a single broker; with two, that write is rejected instead.",
     sites: 3,

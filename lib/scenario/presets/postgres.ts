@@ -56,7 +56,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "postgres-async",
     title: "PostgreSQL with Patroni, asynchronous",
-    plainly: "PostgreSQL, asynchronous",
+    shortTitle: "PostgreSQL, asynchronous",
     paragraph:
       "One primary accepts all writes. It acknowledges each write once it is on the local disk, then streams its log to hot standbys. If the primary stops responding, its lease expires and the most up-to-date replica is promoted. Writes that were acknowledged but not yet replicated are lost.",
     sites: 3,
@@ -76,7 +76,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "postgres-sync",
     title: "PostgreSQL with Patroni, synchronous",
-    plainly: "PostgreSQL, synchronous",
+    shortTitle: "PostgreSQL, synchronous",
     paragraph:
       "The primary acknowledges a write only after a synchronous standby has also flushed it to disk, and only a synchronous standby can be promoted. No single failure loses an acknowledged write. With synchronous_mode_strict, writes block indefinitely when no standby is left; without it, Patroni lets the primary continue alone.",
     sites: 3,
@@ -118,7 +118,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "postgres-quorum-commit",
     title: "PostgreSQL with Patroni, quorum commit",
-    plainly: "PostgreSQL, quorum commit",
+    shortTitle: "PostgreSQL, quorum commit",
     paragraph:
       "The primary acknowledges a write once any two of its four replicas have flushed it to disk, so one slow data centre does not delay every write. Any replica can be promoted, but enough of the others must first report their log positions to prove that it has every acknowledged write.",
     sites: 5,
@@ -177,7 +177,7 @@ export const postgres: readonly Preset[] = [
   {
     name: "single",
     title: "Single server, no replica",
-    plainly: "Single server, no replica",
+    shortTitle: "Single server, no replica",
     paragraph:
       "One database on one disk: a single point of failure. Nothing is replicated, so a crash means downtime until the server restarts, and losing the disk loses all data. This is the baseline for every other preset.",
     sites: 1,

@@ -40,7 +40,7 @@ export type Preset = {
   readonly name: string;
   readonly title: string;
   /** Short display name, optionally followed by a comma and its distinguishing feature. */
-  readonly plainly: string;
+  readonly shortTitle: string;
   readonly paragraph: string;
   /** Default number of sites in a pod. */
   readonly sites: number;

@@ -22,7 +22,7 @@ export const primaryReplicaPresets: readonly Preset[] = [
   {
     name: "mysql-semisync",
     title: "MySQL semi-synchronous, with orchestrator",
-    plainly: "MySQL, semi-synchronous",
+    shortTitle: "MySQL, semi-synchronous",
     paragraph:
       "The primary waits for one replica to receive each write, but silently falls back to asynchronous replication after a timeout. The failover tool, orchestrator, declares the primary dead only if the replicas have lost contact with it too. There is no fencing, and writes acknowledged after the fallback can be lost.",
     sites: 3,
@@ -75,7 +75,7 @@ export const primaryReplicaPresets: readonly Preset[] = [
   {
     name: "oracle-data-guard",
     title: "Oracle Data Guard, maximum availability",
-    plainly: "Oracle Data Guard",
+    shortTitle: "Oracle Data Guard",
     paragraph:
       "The primary ships redo synchronously to one standby, but continues alone if the standby fails, favouring availability over protection. An observer starts a failover after a timeout, and only to a synchronised standby. A primary that cannot reach either the observer or the standby for that long shuts down, because it may have been replaced. It is later reinstated as a standby.",
     sites: 2,
@@ -165,7 +165,7 @@ export const primaryReplicaPresets: readonly Preset[] = [
   {
     name: "sql-server-always-on",
     title: "SQL Server Always On, synchronous commit",
-    plainly: "SQL Server, synchronous",
+    shortTitle: "SQL Server, synchronous",
     paragraph:
       "The primary acknowledges a commit once every connected synchronous secondary has hardened the log to disk. It stops waiting for a secondary that has not responded for ten seconds, so an acknowledged row may exist on only one server. The Windows cluster manages failover: only a synchronised secondary is promoted automatically, and a primary that loses contact with the cluster takes its database offline.",
     sites: 3,
@@ -274,7 +274,7 @@ export const primaryReplicaPresets: readonly Preset[] = [
   {
     name: "keepalived-pair",
     title: "keepalived pair with a virtual IP (VRRP)",
-    plainly: "keepalived, virtual IP",
+    shortTitle: "keepalived, virtual IP",
     paragraph:
       "Two servers share a virtual IP address, with no witness. The primary sends an advertisement every second. If the standby receives none for about three and a half seconds, it takes over the address, however stale its data is. Cutting the link between them causes split brain. The server with the higher priority takes the address back as soon as it recovers.",
     sites: 2,

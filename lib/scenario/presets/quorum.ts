@@ -50,7 +50,7 @@ export const quorums: readonly Preset[] = [
   {
     name: "cassandra-local-quorum",
     title: "Apache Cassandra, LOCAL_QUORUM in two data centres",
-    plainly: "Cassandra, two data centres",
+    shortTitle: "Cassandra, two data centres",
     paragraph:
       "Any site can coordinate a request. A write is sent to all six replicas and acknowledged once two of the three in the local data centre have it. A read uses the same quorum and returns the value with the newest timestamp, so within one data centre it sees the last acknowledged write. If the data centres are partitioned, both keep accepting writes, and one of two conflicting writes is lost when the partition heals.",
     sites: 6,
@@ -105,7 +105,7 @@ export const quorums: readonly Preset[] = [
   {
     name: "cassandra-one",
     title: "Apache Cassandra, consistency level ONE",
-    plainly: "Cassandra",
+    shortTitle: "Cassandra",
     paragraph:
       "A write is acknowledged as soon as one of three replicas has it, and a read returns the first replica's response. This is fast and almost always available. However, the read and the write may use different replicas (R + W ≤ N), so a read can miss a recently acknowledged write.",
     sites: 3,
@@ -142,7 +142,7 @@ export const quorums: readonly Preset[] = [
   {
     name: "riak",
     title: "Riak KV, sloppy quorums",
-    plainly: "Riak, siblings",
+    shortTitle: "Riak, siblings",
     paragraph:
       "Each key is stored on three of the five sites. If one of them is unreachable, the next site on the ring acts as a fallback and delivers the write later (hinted handoff). Both sides of a network partition can keep writing, but read and write quorums may not overlap, so a read can miss an acknowledged write. Concurrent writes are kept as siblings until a client reads them and writes back one value.",
     sites: 5,

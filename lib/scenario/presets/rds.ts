@@ -43,7 +43,7 @@ export const rds: readonly Preset[] = [
   {
     name: "rds-multi-az",
     title: "Amazon RDS Multi-AZ, instance",
-    plainly: "Amazon RDS, one standby",
+    shortTitle: "Amazon RDS, one standby",
     paragraph:
       "One synchronous standby in another data centre exists only for failover and serves no reads. AWS detects the failure, fences the old primary, promotes the standby and updates the database's DNS record. As long as the standby is in sync, a failover loses no acknowledged writes. Downtime covers detection, promotion and the expiry of clients' DNS caches.",
     sites: 2,
@@ -89,7 +89,7 @@ export const rds: readonly Preset[] = [
   {
     name: "rds-multi-az-cluster",
     title: "Amazon RDS Multi-AZ, cluster",
-    plainly: "Amazon RDS, two standbys",
+    shortTitle: "Amazon RDS, two standbys",
     paragraph:
       "One writer and two readable standbys run in three data centres. A write is acknowledged once either standby has it, and a failover completes when the standbys have applied all outstanding changes. Reads are spread across all three and may be slightly stale.",
     sites: 3,

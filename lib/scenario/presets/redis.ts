@@ -11,7 +11,7 @@ export const redis: readonly Preset[] = [
   {
     name: "redis-sentinel",
     title: "Redis with Sentinel",
-    plainly: "Redis with Sentinel",
+    shortTitle: "Redis with Sentinel",
     paragraph:
       "The primary acknowledges writes immediately and replicates asynchronously. Sentinels at each site monitor it: when a quorum of them cannot reach it, they elect one Sentinel to promote a replica. There is no fencing, so an old primary that was isolated with its clients, or restarted, keeps acknowledging writes. A few seconds after it reconnects, it is demoted to a replica and discards its data, and those writes are lost.",
     sites: 3,
@@ -90,7 +90,7 @@ export const redis: readonly Preset[] = [
   {
     name: "redis-cluster",
     title: "Redis Cluster, Valkey Cluster",
-    plainly: "Redis Cluster, asynchronous",
+    shortTitle: "Redis Cluster, asynchronous",
     paragraph:
       "Each shard has a primary that acknowledges writes from memory and replicates asynchronously. The primaries monitor each other, and when a majority cannot reach one, they authorise one of its replicas to take over. A primary that cannot reach a majority stops accepting writes after the same timeout. Any writes it acknowledged while isolated are lost.",
     sites: 3,

@@ -15,17 +15,17 @@ const errorSchema = z.object({ error: z.string() });
 export const etcd: RealSystem = {
   packages: ["etcd-server"],
   versions: (of) => `etcd ${of("etcd-server")}, three members`,
-  restMs: 8000,
-  prepare(sites, { index, place, disk }) {
+  convergenceTimeoutMs: 8000,
+  prepare(sites, { index, network, disk }) {
     const peer = (address: string) => `http://${address}:2380`;
-    const cluster = sites.map((site) => `${name(site.index)}=${peer(site.place.address)}`).join(",");
+    const cluster = sites.map((site) => `${name(site.index)}=${peer(site.network.address)}`).join(",");
     const flags = {
       name: name(index),
       "data-dir": join(disk, "etcd"),
       "listen-client-urls": `http://0.0.0.0:${port}`,
-      "advertise-client-urls": `http://${place.address}:${port}`,
+      "advertise-client-urls": `http://${network.address}:${port}`,
       "listen-peer-urls": "http://0.0.0.0:2380",
-      "initial-advertise-peer-urls": peer(place.address),
+      "initial-advertise-peer-urls": peer(network.address),
       "initial-cluster": cluster,
       "heartbeat-interval": "300",
       "election-timeout": `${timeoutMs}`,
@@ -40,7 +40,7 @@ export const etcd: RealSystem = {
       const timedOut = error instanceof Error && error.name === "TimeoutError";
       return {
         status: timedOut ? "unknown" : "fail",
-        words: error instanceof EtcdError ? error.message : null,
+        errorMessage: error instanceof EtcdError ? error.message : null,
       };
     }
   },
@@ -51,7 +51,7 @@ export const etcd: RealSystem = {
     return kvs.length > 0;
   },
   find: firstHealthySite,
-  async look(address) {
+  async inspect(address) {
     const { leader, header } = statusSchema.parse(await request(address, "maintenance/status", {}, 5000));
     const all = { key: encode("\0"), range_end: encode("\0"), keys_only: true };
     const { kvs } = rangeSchema.parse(await request(address, "kv/range", all, 5000));

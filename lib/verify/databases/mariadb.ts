@@ -55,8 +55,8 @@ export async function putInMariadb(address: string, key: string, timeoutMs: numb
     return acknowledged;
   } catch (error) {
     const { sqlState, message, code } = error as { sqlState?: string; message: string; code?: string };
-    if (sqlState !== undefined) return { status: "fail", words: message };
-    return { status: code === "ECONNREFUSED" ? "fail" : "unknown", words: null };
+    if (sqlState !== undefined) return { status: "fail", errorMessage: message };
+    return { status: code === "ECONNREFUSED" ? "fail" : "unknown", errorMessage: null };
   }
 }
 

@@ -14,14 +14,14 @@ const file = "lib/scenario/measured/results.json";
 const tools: readonly DebianPackage[] = ["util-linux", "iproute2", "socat"];
 
 export type HostCapabilities = {
-  readonly hasNetworks: boolean;
+  readonly hasNetworkNamespaces: boolean;
   readonly versionOf: (name: DebianPackage) => string | null;
 };
 
 /** Detects whether this host allows network namespaces, and which packages it has. */
 export function probeHost(): HostCapabilities {
   const { status } = spawnSync("unshare", ["--net", "--pid", "--fork", "true"]);
-  return { hasNetworks: status === 0 && existsSync("/dev/net/tun"), versionOf };
+  return { hasNetworkNamespaces: status === 0 && existsSync("/dev/net/tun"), versionOf };
 }
 
 /** Explains why the system cannot run on this host and how to fix that; null if it can run. */
@@ -29,7 +29,7 @@ export function missingPrerequisite(
   { packages }: Pick<RealSystem, "packages">,
   host: HostCapabilities,
 ): string | null {
-  if (!host.hasNetworks) {
+  if (!host.hasNetworkNamespaces) {
     return "Creating a network namespace for each site requires root: sudo npm run conformance. A container must be privileged.";
   }
   const missing = [...tools, ...packages].filter((name) => host.versionOf(name) === null);

@@ -29,16 +29,16 @@ const port = 4000;
 export async function createTestNetwork(
   count: number,
   delayMs: number,
-): Promise<{ readonly world: SiteNetwork; readonly places: readonly SiteNetwork[] }> {
+): Promise<{ readonly world: SiteNetwork; readonly networks: readonly SiteNetwork[] }> {
   ip("link set lo up");
   const hub = new Switch();
   const host = "127.0.0.1";
   const { setPlugged } = await hub.plug({ host, port }, { host, port: port + 1 }, 0);
   createTapDevice([], externalAddress, `${host}:${port}`, `${host}:${port + 1}`);
   const run = ([program = "", ...args]: readonly string[]) => spawn(program, args, { stdio: "ignore" });
-  const places: SiteNetwork[] = [];
-  for (let index = 0; index < count; index++) places.push(await createSiteNetwork(index, hub, delayMs / 2));
-  return { world: { address: externalAddress, inside: host, run, setPlugged }, places };
+  const networks: SiteNetwork[] = [];
+  for (let index = 0; index < count; index++) networks.push(await createSiteNetwork(index, hub, delayMs / 2));
+  return { world: { address: externalAddress, inside: host, run, setPlugged }, networks };
 }
 
 async function createSiteNetwork(index: number, hub: Switch, delayMs: number): Promise<SiteNetwork> {

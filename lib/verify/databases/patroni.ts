@@ -14,15 +14,15 @@ function patroni(synchronous: Readonly<Record<string, boolean>>): RealSystem {
     packages: ["postgresql", "patroni", "python3-etcd", "etcd-server"],
     versions: (of) => `PostgreSQL ${of("postgresql")} with Patroni ${of("patroni")} on etcd, no watchdog`,
     // A returning site waits for its old key to expire, then rewinds and restarts.
-    restMs: 60_000,
-    beside(disk) {
+    convergenceTimeoutMs: 60_000,
+    externalServices(disk) {
       const url = `http://${externalAddress}:${etcdPort}`;
       const urls = { "listen-client-urls": url, "advertise-client-urls": url };
       return [etcdCommand({ "data-dir": join(disk, "etcd"), "enable-v2": "true", ...urls })];
     },
-    prepare(_, { index, disk, place }) {
+    prepare(_, { index, disk, network }) {
       const file = join(disk, "patroni.json");
-      writeFileSync(file, JSON.stringify(configOf(index, place.address, disk, synchronous)));
+      writeFileSync(file, JSON.stringify(configOf(index, network.address, disk, synchronous)));
       return [runAs(user, disk, `patroni ${file}`)];
     },
     async put(address, key, timeoutMs) {
@@ -30,8 +30,8 @@ function patroni(synchronous: Readonly<Record<string, boolean>>): RealSystem {
         await runQuery(address, timeoutMs, (sql) => sql`insert into kept values (${key})`);
         return acknowledged;
       } catch (error) {
-        if (error instanceof postgres.PostgresError) return { status: "fail", words: error.message };
-        return { status: String(error).includes("ECONNREFUSED") ? "fail" : "unknown", words: null };
+        if (error instanceof postgres.PostgresError) return { status: "fail", errorMessage: error.message };
+        return { status: String(error).includes("ECONNREFUSED") ? "fail" : "unknown", errorMessage: null };
       }
     },
     async has(address, key, timeoutMs) {
@@ -40,14 +40,14 @@ function patroni(synchronous: Readonly<Record<string, boolean>>): RealSystem {
     },
     /** The driver is given every host and connects to the first writable one. */
     async find({ sites }) {
-      const host = sites.map(({ place }) => place.address);
+      const host = sites.map(({ network }) => network.address);
       const sql = postgres({ ...options, host, target_session_attrs: "primary", connect_timeout: 1 });
       const [row] = await sql<{ at: string }[]>`select host(inet_server_addr()) as at`.finally(() =>
         sql.end(),
       );
-      return sites.find(({ place }) => place.address === row?.at);
+      return sites.find(({ network }) => network.address === row?.at);
     },
-    async look(address) {
+    async inspect(address) {
       const [row] = await runQuery(address, 5000, (sql) => sql`select pg_is_in_recovery() as follows`);
       const kept = await runQuery(address, 5000, (sql) => sql`select key from kept`);
       return { isPrimary: row?.follows === false, keys: kept.map(({ key }) => String(key)) };

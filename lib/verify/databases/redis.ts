@@ -11,9 +11,9 @@ export const redis: RealSystem = {
   packages: ["redis-server"],
   versions: (of) => `Redis ${of("redis-server")} with three Sentinels`,
   // Sentinel takes over ten seconds to demote a stale primary.
-  restMs: 15_000,
-  prepare([first], { index, disk, place }, { setting }) {
-    const primary = first?.place.address ?? "";
+  convergenceTimeoutMs: 15_000,
+  prepare([first], { index, disk, network }, { setting }) {
+    const primary = first?.network.address ?? "";
     // Redis and Sentinel rewrite their configuration files, so a site that restarts has the role
     // that it was last given.
     const [config, sentinel] = [join(disk, "redis.conf"), join(disk, "sentinel.conf")];
@@ -26,7 +26,7 @@ export const redis: RealSystem = {
       `port ${sentinelPort}`,
       `dir ${disk}`,
       "protected-mode no",
-      `sentinel announce-ip ${place.address}`,
+      `sentinel announce-ip ${network.address}`,
       `sentinel monitor lab ${primary} ${port} 2`,
       `sentinel down-after-milliseconds lab ${timeoutMs}`,
     ];
@@ -38,9 +38,9 @@ export const redis: RealSystem = {
   has: hasRedis,
   /** Trusts the first Sentinel that responds. */
   async find({ sites }) {
-    for (const { place } of sites) {
+    for (const { network } of sites) {
       const named = await sendCommand(
-        place.address,
+        network.address,
         sentinelPort,
         300,
         "SENTINEL",
@@ -48,11 +48,11 @@ export const redis: RealSystem = {
         "lab",
       ).catch(() => null);
       const [address] = Array.isArray(named) ? named : [];
-      if (address !== undefined) return sites.find((site) => site.place.address === address);
+      if (address !== undefined) return sites.find((site) => site.network.address === address);
     }
     return undefined;
   },
-  look: inspectRedis,
+  inspect: inspectRedis,
 };
 
 /** Every write is on the disk before it is acknowledged. */
@@ -77,9 +77,9 @@ export async function putInRedis(
     return acknowledged;
   } catch (error) {
     if (error instanceof Error && error.name === "ReplyError")
-      return { status: "fail", words: error.message };
+      return { status: "fail", errorMessage: error.message };
     const isIndeterminate = /timed out|ETIMEDOUT|closed/i.test(String(error));
-    return { status: isIndeterminate ? "unknown" : "fail", words: null };
+    return { status: isIndeterminate ? "unknown" : "fail", errorMessage: null };
   }
 }
 

@@ -37,16 +37,19 @@ export async function runRealSystem(
   system: RealSystem,
   { timeout, sites: count }: PlannedSystem,
   run: PlannedRun,
-  { world, places }: Awaited<ReturnType<typeof createTestNetwork>>,
+  { world, networks }: Awaited<ReturnType<typeof createTestNetwork>>,
 ): Promise<Result> {
   const folder = join(scratchFolder(), "run");
   mkdirSync(folder);
-  const sites = places
+  const sites = networks
     .slice(0, count)
-    .map((place, index): Site => ({ index, place, disk: join(folder, `${index}`) }));
+    .map((network, index): Site => ({ index, network, disk: join(folder, `${index}`) }));
   const machines = sites.map((site) => createMachine(site, () => system.prepare(sites, site, run)));
-  const externalSite = { index: sites.length, place: world, disk: join(folder, "beside") };
-  const externalMachine = createMachine(externalSite, () => system.beside?.(externalSite.disk) ?? []);
+  const externalSite = { index: sites.length, network: world, disk: join(folder, "beside") };
+  const externalMachine = createMachine(
+    externalSite,
+    () => system.externalServices?.(externalSite.disk) ?? [],
+  );
   const operator = new AbortController();
   try {
     for (const machine of [externalMachine, ...machines]) {
@@ -86,7 +89,7 @@ async function untilReady(system: RealSystem, sites: readonly Site[]): Promise<v
   for (let i = 0; performance.now() < untilMs; i++) {
     const key = `ready ${i}`;
     const site = await system.find({ sites, failed: new Set() }).catch(() => undefined);
-    if (site !== undefined) await system.put(site.place.address, key, clientTimeoutMs);
+    if (site !== undefined) await system.put(site.network.address, key, clientTimeoutMs);
     await sleep(1000);
     const seen = await inspectSites(system, sites);
     if (seen.every((one) => one?.keys.includes(key))) return sleep(discoveryMs);
@@ -99,7 +102,7 @@ async function untilReady(system: RealSystem, sites: readonly Site[]): Promise<v
 
 /** Rotates the leader to the front, since faults target the first machine and any member may have been elected. */
 async function leaderFirst(system: RealSystem, machines: readonly Machine[]): Promise<readonly Machine[]> {
-  const states = await Promise.all(machines.map(({ site }) => system.look(site.place.inside)));
+  const states = await Promise.all(machines.map(({ site }) => system.inspect(site.network.inside)));
   const at = Math.max(
     0,
     states.findIndex(({ isPrimary }) => isPrimary),
@@ -142,7 +145,7 @@ async function injectFault(
   const targets = fault === "alone" ? others : first === undefined ? [] : [first];
   await until(faultMs);
   for (const { site, kill, freeze, wipe } of targets) {
-    if (fault === "isolate" || fault === "cut, then crash") site.place.setPlugged(false);
+    if (fault === "isolate" || fault === "cut, then crash") site.network.setPlugged(false);
     else if (fault === "freeze") freeze();
     else kill();
     if (fault === "wipe") wipe();
@@ -153,28 +156,28 @@ async function injectFault(
   }
   await until(untilMs);
   for (const { site, start, thaw } of targets) {
-    site.place.setPlugged(true);
+    site.network.setPlugged(true);
     if (fault === "freeze") thaw();
     else if (fault !== "isolate") start();
   }
 }
 
-type SiteState = Awaited<ReturnType<RealSystem["look"]>>;
+type SiteState = Awaited<ReturnType<RealSystem["inspect"]>>;
 
 /** Null for a site that does not answer. */
 async function inspectSites(
   system: RealSystem,
   sites: readonly Site[],
 ): Promise<readonly (SiteState | null)[]> {
-  return Promise.all(sites.map(({ place }) => system.look(place.inside).catch(() => null)));
+  return Promise.all(sites.map(({ network }) => system.inspect(network.inside).catch(() => null)));
 }
 
-/** Polls until all sites have the same keys or `restMs` elapses, and returns their state. */
+/** Polls until all sites have the same keys or `convergenceTimeoutMs` elapses, and returns their state. */
 async function awaitConvergence(
   system: RealSystem,
   sites: readonly Site[],
 ): Promise<readonly (SiteState | null)[]> {
-  const untilMs = performance.now() + system.restMs;
+  const untilMs = performance.now() + system.convergenceTimeoutMs;
   await sleep(settledMs);
   for (;;) {
     const seen = await inspectSites(system, sites);
@@ -199,7 +202,8 @@ function toObservedRun(seen: readonly (SiteState | null)[], ops: readonly Op[]):
 
 function mostCommonError(ops: readonly Op[]): string | null {
   const counts = new Map<string, number>();
-  for (const { words } of ops) if (words !== null) counts.set(words, (counts.get(words) ?? 0) + 1);
+  for (const { errorMessage } of ops)
+    if (errorMessage !== null) counts.set(errorMessage, (counts.get(errorMessage) ?? 0) + 1);
   const [most] = [...counts].sort(([, a], [, b]) => b - a);
   return most?.[0] ?? null;
 }
@@ -236,12 +240,12 @@ function createMachine(site: Site, prepare: () => readonly string[]): Machine {
       const before = [...scratch, `exec >>${site.disk}/log 2>&1`];
       const script = [...before, ...commands.map((line) => `${line} &`), "wait"].join("\n");
       const unshare = ["unshare", "--ipc", "--pid", "--fork", "--kill-child", "--mount-proc"];
-      initProcess = site.place.run([...unshare, "sh", "-c", script]);
+      initProcess = site.network.run([...unshare, "sh", "-c", script]);
     },
     kill() {
       initProcess?.kill("SIGKILL");
       initProcess = null;
-      site.place.run(["ip", "address", "flush", "dev", "world", "to", `${virtualIp}/32`]);
+      site.network.run(["ip", "address", "flush", "dev", "world", "to", `${virtualIp}/32`]);
     },
     freeze: () => signal("STOP"),
     thaw: () => signal("CONT"),
@@ -252,7 +256,7 @@ function createMachine(site: Site, prepare: () => readonly string[]): Machine {
 const errorProbeSession = "patient";
 const errorProbeTimeoutMs = 15_000;
 
-type Op = ObservedRun["ops"][number] & { readonly f: "put" | "get"; readonly words: string | null };
+type Op = ObservedRun["ops"][number] & { readonly f: "put" | "get"; readonly errorMessage: string | null };
 
 /** The clients of a run and their results. The first site is the initial primary. */
 type Clients = {
@@ -297,8 +301,8 @@ function createClients(system: RealSystem, sites: readonly Site[], nowMs: () => 
     const site = (isInside ? sites[0] : await route.take()) ?? null;
     const answer: WriteResult =
       site === null
-        ? { status: "fail", words: null }
-        : await system.put(isInside ? site.place.inside : site.place.address, key, waitMs);
+        ? { status: "fail", errorMessage: null }
+        : await system.put(isInside ? site.network.inside : site.network.address, key, waitMs);
     if (!isInside && site !== null && answer.status !== "ok") route.markFailed(site);
     const servedBy = site === null ? null : (names[sites.indexOf(site)] ?? null);
     return { f: "put", key, value: null, session, callMs, retMs: nowMs(), servedBy, ...answer };
@@ -311,7 +315,7 @@ function createClients(system: RealSystem, sites: readonly Site[], nowMs: () => 
     const has =
       second === undefined
         ? null
-        : await system.has(second.place.inside, key, clientTimeoutMs).catch(() => null);
+        : await system.has(second.network.inside, key, clientTimeoutMs).catch(() => null);
     const status = has === null ? "unknown" : "ok";
     const value = has === true ? 1 : null;
     return {
@@ -323,7 +327,7 @@ function createClients(system: RealSystem, sites: readonly Site[], nowMs: () => 
       retMs: nowMs(),
       servedBy: null,
       status,
-      words: null,
+      errorMessage: null,
     };
   }
 

@@ -8,7 +8,7 @@ const failureTimeoutMs = 3000;
 export const semisync: RealSystem = {
   packages: ["mariadb-server"],
   versions: (of) => `MariaDB ${of("mariadb-server")}, semi-synchronous, promoted by a script`,
-  restMs: 15_000,
+  convergenceTimeoutMs: 15_000,
   prepare: (_, site) => [
     prepareMariadb(site, {
       "server-id": site.index + 1,
@@ -37,7 +37,7 @@ export const semisync: RealSystem = {
       const leader = primary;
       if (leader === null) return;
       const toRepoint = alive.filter(
-        ({ site, follows }) => site !== leader && follows !== leader.place.address,
+        ({ site, follows }) => site !== leader && follows !== leader.network.address,
       );
       await Promise.all(toRepoint.map(({ site }) => follow(site, leader)));
     };
@@ -45,7 +45,7 @@ export const semisync: RealSystem = {
   put: putInMariadb,
   has: hasMariadb,
   find: firstWritableSite(isWritable),
-  async look(address) {
+  async inspect(address) {
     return { isPrimary: await isWritable(address), keys: await keysOfMariadb(address) };
   },
 };
@@ -67,7 +67,7 @@ type ReplicaStatus = {
 /** Null for a server that does not answer. */
 async function replicaStatusOf(site: Site): Promise<ReplicaStatus | null> {
   try {
-    const [row] = await queryMariadb("operator", site.place.address, 500, "show slave status");
+    const [row] = await queryMariadb("operator", site.network.address, 500, "show slave status");
     const position = String(row?.Gtid_IO_Pos ?? "");
     const received = Number(position.split("-").at(-1));
     return { site, follows: row === undefined ? null : String(row.Master_Host), position, received };
@@ -97,7 +97,7 @@ async function promote({ site, follows, position }: ReplicaStatus): Promise<void
 
 async function follow(site: Site, primary: Site): Promise<void> {
   const sourceOptions = [
-    `master_host = '${primary.place.address}'`,
+    `master_host = '${primary.network.address}'`,
     "master_user = 'operator'",
     "master_use_gtid = slave_pos",
   ];
@@ -110,6 +110,6 @@ async function follow(site: Site, primary: Site): Promise<void> {
   ]);
 }
 
-async function command({ place }: Site, sql: readonly string[]): Promise<void> {
-  await queryMariadb("operator", place.address, 6000, sql);
+async function command({ network }: Site, sql: readonly string[]): Promise<void> {
+  await queryMariadb("operator", network.address, 6000, sql);
 }

@@ -3,16 +3,16 @@ import type { PlannedRun } from "../../scenario/measured/measured";
 import type { SiteNetwork } from "./network";
 
 /** A real system's site: its network and data directory. */
-export type Site = { readonly index: number; readonly place: SiteNetwork; readonly disk: string };
+export type Site = { readonly index: number; readonly network: SiteNetwork; readonly disk: string };
 
 /** Outcome of a write: `fail` is definite, whereas `unknown` may have taken effect. */
 export type WriteResult = {
   readonly status: "ok" | "fail" | "unknown";
   /** The server's error message, if the server rejected the write. */
-  readonly words: string | null;
+  readonly errorMessage: string | null;
 };
 
-export const acknowledged: WriteResult = { status: "ok", words: null };
+export const acknowledged: WriteResult = { status: "ok", errorMessage: null };
 
 /** An external client's host list, in order, and the hosts on which its requests have failed. */
 type HostList = { readonly sites: readonly Site[]; readonly failed: ReadonlySet<Site> };
@@ -23,9 +23,9 @@ export type RealSystem = {
   /** Describes the set-up, given a lookup of Debian package versions. */
   readonly versions: (of: (name: DebianPackage) => string | null) => string;
   /** Maximum wait for convergence after the schedule. */
-  readonly restMs: number;
+  readonly convergenceTimeoutMs: number;
   /** Shell commands for services that belong to no site and are exempt from faults. */
-  readonly beside?: (disk: string) => readonly string[];
+  readonly externalServices?: (disk: string) => readonly string[];
   /** Writes the site's configuration and returns the shell commands that start it. */
   readonly prepare: (sites: readonly Site[], site: Site, run: PlannedRun) => readonly string[];
   /** Creates a failover script, which is called repeatedly during the run. */
@@ -38,7 +38,7 @@ export type RealSystem = {
    * Locates the site to write to, as the system's own clients would. Returns undefined or rejects if there is none.
    */
   readonly find: (choice: HostList) => Promise<Site | undefined>;
-  readonly look: (
+  readonly inspect: (
     address: string,
   ) => Promise<{ readonly isPrimary: boolean; readonly keys: readonly string[] }>;
 };
@@ -52,7 +52,7 @@ export async function firstHealthySite({ sites, failed }: HostList): Promise<Sit
 export function firstWritableSite(isWritable: (address: string) => Promise<boolean>) {
   return async ({ sites, failed }: HostList): Promise<Site | undefined> => {
     const candidates = [...sites.filter((site) => !failed.has(site)), ...failed];
-    for (const site of candidates) if (await isWritable(site.place.address).catch(() => false)) return site;
+    for (const site of candidates) if (await isWritable(site.network.address).catch(() => false)) return site;
     return undefined;
   };
 }

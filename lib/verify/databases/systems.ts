@@ -12,13 +12,13 @@ import { firstHealthySite, type RealSystem } from "./system";
 const galera: RealSystem = {
   packages: ["mariadb-server", "galera-4", "rsync"],
   versions: (of) => `MariaDB ${of("mariadb-server")} with Galera ${of("galera-4")}`,
-  restMs: 40_000,
+  convergenceTimeoutMs: 40_000,
   prepare(sites, site) {
     const line = prepareMariadb(site, {
       "wsrep-on": "ON",
       "wsrep-provider": "/usr/lib/galera/libgalera_smm.so",
-      "wsrep-cluster-address": `gcomm://${sites.map(({ place }) => place.address).join(",")}`,
-      "wsrep-node-address": site.place.address,
+      "wsrep-cluster-address": `gcomm://${sites.map(({ network }) => network.address).join(",")}`,
+      "wsrep-node-address": site.network.address,
       "wsrep-sst-method": "rsync",
       "wsrep-provider-options": '"evs.suspect_timeout=PT3S"',
       "binlog-format": "ROW",
@@ -33,7 +33,7 @@ const galera: RealSystem = {
   put: putInMariadb,
   has: hasMariadb,
   find: firstHealthySite,
-  async look(address) {
+  async inspect(address) {
     return { isPrimary: false, keys: await keysOfMariadb(address) };
   },
 };
@@ -42,9 +42,9 @@ const galera: RealSystem = {
 const keepalived: RealSystem = {
   packages: ["keepalived", "redis-server"],
   versions: (of) => `keepalived ${of("keepalived")}, with Redis ${of("redis-server")} behind the address`,
-  restMs: 15_000,
+  convergenceTimeoutMs: 15_000,
   prepare(sites, { index, disk }) {
-    const other = sites.find((site) => site.index !== index)?.place.address;
+    const other = sites.find((site) => site.index !== index)?.network.address;
     const [redis, config, lead, follow] = ["redis.conf", "keepalived.conf", "lead", "follow"].map((name) =>
       join(disk, name),
     ) as [string, string, string, string];
@@ -82,7 +82,7 @@ vrrp_instance lab {
     const disk = await redisDataDir(virtualIp, 500).catch(() => null);
     return sites.find((site) => site.disk === disk);
   },
-  look: inspectRedis,
+  inspect: inspectRedis,
 };
 
 /** The adapter for each preset in `plannedSystems`. */

@@ -32,7 +32,7 @@ type Episode = {
   readonly site: SiteId;
   readonly peer: NodeId;
   readonly sites: readonly SiteId[];
-  readonly chance: EntityRandom;
+  readonly random: EntityRandom;
 };
 
 const draws = { at: 0, lasts: 1, site: 2, peer: 3, detail: 5, order: 80 } as const;
@@ -49,7 +49,7 @@ export function episode(
   const site = random.pick(sites, draws.site);
   const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   const peer = random.pick(others, draws.peer);
-  const context: Episode = { atMs, endMs, site, peer, sites, chance: random };
+  const context: Episode = { atMs, endMs, site, peer, sites, random };
   return isShape(kind) ? partition(kind, context) : faultVerbs(kind, context);
 }
 
@@ -57,7 +57,7 @@ function isShape(kind: FaultKind): kind is ShapeName {
   return (shapeNames as readonly FaultKind[]).includes(kind);
 }
 
-function partition(shape: ShapeName, { atMs, endMs, sites, chance: random }: Episode): TimedVerb[] {
+function partition(shape: ShapeName, { atMs, endMs, sites, random }: Episode): TimedVerb[] {
   const cuts = blockedDirections(shape, sites, random);
   return [...cuts.map((each) => cut(atMs, each)), ...cuts.map((each) => mend(endMs, each))];
 }
@@ -71,7 +71,7 @@ function mend(atMs: number, direction: BlockedDirection): TimedVerb {
 }
 
 function faultVerbs(kind: OtherKind, context: Episode): TimedVerb[] {
-  const { atMs, endMs, site, peer, chance: random } = context;
+  const { atMs, endMs, site, peer, random } = context;
   const link = { do: "link", from: site, to: peer, oneWay: random.isLikely(50, draws.detail) } as const;
   switch (kind) {
     case "flaky":
@@ -153,7 +153,7 @@ function restoreLink(atMs: number, { site, peer }: Episode): TimedVerb {
 }
 
 /** A flapping link with heavy-tailed up and down times. */
-function flaky({ atMs, endMs, site, peer, chance: random }: Episode): TimedVerb[] {
+function flaky({ atMs, endMs, site, peer, random }: Episode): TimedVerb[] {
   const verbs: TimedVerb[] = [];
   let at = atMs;
   for (let i = 0; i < 10 && at < endMs; i += 1) {
@@ -165,7 +165,7 @@ function flaky({ atMs, endMs, site, peer, chance: random }: Episode): TimedVerb[
 }
 
 /** FoundationDB's swizzle: a site's links stop one by one, and come back one by one in another order. */
-function swizzle({ atMs, endMs, site, sites, chance: random }: Episode): TimedVerb[] {
+function swizzle({ atMs, endMs, site, sites, random }: Episode): TimedVerb[] {
   const others: NodeId[] = [...sites.filter((other) => other !== site), ...outsiders];
   const step = Math.max(1, Math.floor((endMs - atMs) / (2 * others.length)));
   const both = (peer: NodeId) => ({ from: site, to: peer, oneWay: false }) as const;

@@ -29,9 +29,9 @@ const draws = { sites: 0, delay: 1, jitter: 2, loss: 3, count: 4, core: 5, coreS
  * independent of one another.
  */
 export function swarmScenario(swarm: Swarm, seed: number): ScenarioInput {
-  const chance = entityRandom(keyedRandom(seed, "swarm"), 0);
+  const random = entityRandom(keyedRandom(seed, "swarm"), 0);
   const [min, max] = swarm.sites;
-  const sites = cities.slice(0, min + chance.below(max - min + 1, draws.sites));
+  const sites = cities.slice(0, min + random.below(max - min + 1, draws.sites));
   const untilMs = swarm.durationMs;
   const work = { work: swarm.work, untilMs };
   const entryPoints: (SiteId | "route")[] = [...sites.slice(0, 4), "route"];
@@ -44,20 +44,20 @@ export function swarmScenario(swarm: Swarm, seed: number): ScenarioInput {
     sites: [...sites],
     cluster: swarm.cluster,
     network: {
-      delayMs: Math.min(160, chance.pick(heavyTailMs, draws.delay)),
-      jitterMs: Math.min(50, chance.pick(heavyTailMs, draws.jitter)),
-      lossPct: chance.isLikely(50, draws.loss) ? 0 : chance.below(6, draws.loss + 30),
+      delayMs: Math.min(160, random.pick(heavyTailMs, draws.delay)),
+      jitterMs: Math.min(50, random.pick(heavyTailMs, draws.jitter)),
+      lossPct: random.isLikely(50, draws.loss) ? 0 : random.below(6, draws.loss + 30),
     },
     timeoutMs: 2000,
     traffic: entryPoints.flatMap((site, i) =>
-      sessionAt(i, site, sites, { ...work, chance: entityRandom(sessions, i) }).slice(),
+      sessionAt(i, site, sites, { ...work, random: entityRandom(sessions, i) }).slice(),
     ),
-    timeline: faultsOf(swarm, seed, sites, chance),
-    ...(swarm.core === null ? {} : { healOnly: coreOf(swarm.core(sites.length), sites, chance) }),
+    timeline: faultsOf(swarm, seed, sites, random),
+    ...(swarm.core === null ? {} : { healOnly: coreOf(swarm.core(sites.length), sites, random) }),
   };
 }
 
-function faultsOf(swarm: Swarm, seed: number, sites: readonly SiteId[], chance: EntityRandom) {
+function faultsOf(swarm: Swarm, seed: number, sites: readonly SiteId[], random: EntityRandom) {
   const kinds = keyedRandom(seed, "kind");
   // Each fault type is disabled in half of the seeds and randomly weighted in the rest.
   const weightedKinds = swarm.faults.flatMap((kind, i) => {
@@ -66,15 +66,15 @@ function faultsOf(swarm: Swarm, seed: number, sites: readonly SiteId[], chance: 
   });
   if (weightedKinds.length === 0) return [];
   const episodes = keyedRandom(seed, "episode");
-  return Array.from({ length: 1 + chance.below(5, draws.count) }, (_, i) => {
+  return Array.from({ length: 1 + random.below(5, draws.count) }, (_, i) => {
     const own = entityRandom(episodes, i);
     return episode(own.pick(weightedKinds, 4), sites, swarm.durationMs, own);
   }).flat();
 }
 
-function coreOf(min: number, sites: readonly SiteId[], chance: EntityRandom): SiteId[] {
-  const size = min + chance.below(sites.length - min + 1, draws.core);
-  const chosen = new Set(shuffled(sites, chance, draws.coreSites).slice(0, size));
+function coreOf(min: number, sites: readonly SiteId[], random: EntityRandom): SiteId[] {
+  const size = min + random.below(sites.length - min + 1, draws.core);
+  const chosen = new Set(shuffled(sites, random, draws.coreSites).slice(0, size));
   return sites.filter((site) => chosen.has(site));
 }
 
@@ -111,19 +111,19 @@ function sessionAt(
   index: number,
   site: SiteId | "route",
   sites: readonly SiteId[],
-  options: { readonly work: Workload; readonly untilMs: number; readonly chance: EntityRandom },
+  options: { readonly work: Workload; readonly untilMs: number; readonly random: EntityRandom },
 ): readonly Traffic[] {
-  const { chance, untilMs } = options;
-  const { mix, keys } = chance.pick(rows[options.work], sessionDraws.kind);
-  const isBurst = chance.isLikely(30, sessionDraws.from);
-  const fromMs = isBurst ? chance.below(untilMs, sessionDraws.from + 10) : 0;
-  const toMs = isBurst ? Math.min(untilMs, fromMs + 500 + chance.below(2000, sessionDraws.lasts)) : untilMs;
+  const { random, untilMs } = options;
+  const { mix, keys } = random.pick(rows[options.work], sessionDraws.kind);
+  const isBurst = random.isLikely(30, sessionDraws.from);
+  const fromMs = isBurst ? random.below(untilMs, sessionDraws.from + 10) : 0;
+  const toMs = isBurst ? Math.min(untilMs, fromMs + 500 + random.below(2000, sessionDraws.lasts)) : untilMs;
   // The fractional period keeps invocations from coinciding with earlier responses, so their order is unambiguous.
-  const every = chance.pick(everyMs, sessionDraws.every) / (isBurst ? 2 : 1) + 0.013;
+  const every = random.pick(everyMs, sessionDraws.every) / (isBurst ? 2 : 1) + 0.013;
   const row = { session: `s${index}`, fromMs, toMs, everyMs: every, mix: { ...mix }, keys: [...keys] };
   const next = sites[(index + 1) % sites.length];
   const roams =
-    site !== "route" && next !== undefined && next !== site && chance.isLikely(25, sessionDraws.roams);
+    site !== "route" && next !== undefined && next !== site && random.isLikely(25, sessionDraws.roams);
   return roams
     ? [
         { ...row, site, everyMs: 2 * every },

@@ -8,7 +8,7 @@ const sites = ["mumbai", "pune", "delhi"] as SiteId[];
 const action = (atMs: number, verb: string, fields: object = {}) => ({ atMs, verb, fields });
 const mend = (atMs: number, from: string, to: string) => action(atMs, "mend", { from, to });
 const timesOf = (...actions: ReturnType<typeof action>[]) =>
-  faultIntervalsOf(actions, sites).map(({ deed, fromMs, toMs }) => [deed.verb, fromMs, toMs]);
+  faultIntervalsOf(actions, sites).map(({ action, fromMs, toMs }) => [action.verb, fromMs, toMs]);
 
 test("a partition lasts until any verb restores its last link, and a later fault gets its own interval", () => {
   const split = action(1, "partition", { groups: [["mumbai"]] });

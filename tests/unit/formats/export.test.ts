@@ -91,7 +91,7 @@ test("Jepsen: an exported history gets the linearizability verdict expected of i
   const verdict = (text: string) => {
     const read = readHistories(text);
     if (!read.ok) throw new Error(read.error);
-    return read.value.subjects[0]?.questions[0]?.().verdict;
+    return read.value.subjects[0]?.checkers[0]?.().verdict;
   };
   expect(verdict(jepsenOf(recording))).toBe("violated");
   expect(verdict(jepsenOf(record("etcd-raft", { cluster: { preset: "etcd-raft" } })))).toBe("holds");
@@ -120,7 +120,7 @@ test("Jepsen: every operation type round-trips, with keys encoded as map entries
   const text = jepsenOf(record("etcd-raft", { cluster: { preset: "etcd-raft" }, traffic: [], timeline }));
   const read = readHistories(text);
   if (!read.ok) throw new Error(read.error);
-  const lines = read.value.subjects.flatMap(({ questions }) => questions.map((runCheck) => runCheck()));
+  const lines = read.value.subjects.flatMap(({ checkers }) => checkers.map((runCheck) => runCheck()));
   expect(new Set(lines.map(({ model }) => model))).toEqual(
     new Set(["cas-register", "counter", "set", "key-value"]),
   );
@@ -149,7 +149,7 @@ test("Jepsen: siblings round-trip and violate linearizability, as in the native 
   });
   for (const write of [jepsenOf, jsonLinesOf]) {
     const read = readHistories(write(cut));
-    const line = read.ok ? read.value.subjects[0]?.questions[0]?.() : null;
+    const line = read.ok ? read.value.subjects[0]?.checkers[0]?.() : null;
     expect(line).toMatchObject({ check: "linearizable", verdict: "violated" });
   }
 });
@@ -209,7 +209,7 @@ test("Perfetto: every slice ends and belongs to a named process", () => {
 
 test("JSON Lines: the history checker can read an exported trace", () => {
   const read = readHistories(jsonLinesOf(recording));
-  expect(read.ok && read.value.subjects[0]?.questions.length).toBeGreaterThan(5);
+  expect(read.ok && read.value.subjects[0]?.checkers.length).toBeGreaterThan(5);
 });
 
 /** Parses CSV according to RFC 4180. */

@@ -14,7 +14,7 @@ const edn = (lines: readonly Line[]) =>
 function checkHistory(text: string) {
   const read = readHistories(text);
   if (!read.ok) throw new Error(read.error);
-  return read.value.subjects.flatMap(({ questions }) => questions.map((runCheck) => runCheck()));
+  return read.value.subjects.flatMap(({ checkers }) => checkers.map((runCheck) => runCheck()));
 }
 
 const parseError = (text: string) => {

@@ -109,7 +109,7 @@ test("JSON array members are identified by line, as in Jepsen's history.edn", ()
   });
   const history = ["invoke", "ok"].map((type) => JSON.stringify({ process: 0, type, f: "read", value: 7 }));
   const read = readHistories(`[\n  ${history.join(",\n  ")}\n]`);
-  expect(read.ok && read.value.subjects[0]?.questions[0]?.().text).toContain("read 7 (line 2)");
+  expect(read.ok && read.value.subjects[0]?.checkers[0]?.().text).toContain("read 7 (line 2)");
 });
 
 test("a truncated last line is skipped and reported, but a malformed line is an error", () => {

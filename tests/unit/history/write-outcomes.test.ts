@@ -12,9 +12,9 @@ const activeActiveView = [0, "coordinator", view(null, 1, "active-active")] as c
 
 function ledgerOf(events: readonly TraceEvent[], final: FinalKey) {
   const writes = writesOf(events);
-  const fates = writeOutcomesOf(writes, () => final);
-  const { ledger } = balanceLedger(operationsOf(events), writes, fates, () => final);
-  return { fates: Object.fromEntries(fates), ledger };
+  const outcomes = writeOutcomesOf(writes, () => final);
+  const { ledger } = balanceLedger(operationsOf(events), writes, outcomes, () => final);
+  return { outcomes: Object.fromEntries(outcomes), ledger };
 }
 const shown = (version: string | null, value: FinalKey["value"] = version): FinalKey => ({
   version,
@@ -42,7 +42,7 @@ test("a write replaced by one that saw it is knowingly overwritten", () => {
     ...writtenAt("a", 3, "s:2", { a: 2 }, "s:1"),
   );
   expect(ledgerOf(events, shown("s:2"))).toMatchObject({
-    fates: { "s:1": "overwrittenKnowingly", "s:2": "surviving" },
+    outcomes: { "s:1": "overwrittenKnowingly", "s:2": "surviving" },
     ledger: { ackedWrites: 2, surviving: 1, overwrittenKnowingly: 1, unaccounted: 0 },
   });
 });
@@ -61,7 +61,7 @@ test("a write re-executed by a later primary is judged by that attempt", () => {
     [10, "a", discard("c:1")],
     [10, "a", discard("s:1")],
   );
-  expect(ledgerOf(events, shown("s:3")).fates).toEqual({
+  expect(ledgerOf(events, shown("s:3")).outcomes).toEqual({
     "s:1": "erased",
     "s:2": "overwrittenKnowingly",
     "c:1": "overwrittenKnowingly",
@@ -80,7 +80,7 @@ test("A1: rewound writes are erased, including those overwritten only in the rew
     [9, "a", discard("s:3")],
     [9, "a", discard("s:2")],
   );
-  expect(ledgerOf(events, shown("s:1")).fates).toEqual({
+  expect(ledgerOf(events, shown("s:1")).outcomes).toEqual({
     "s:1": "surviving",
     "s:2": "erased",
     "s:3": "erased",
@@ -98,7 +98,7 @@ test("A6: the loser of two concurrent writes is silently lost", () => {
     [5, "a", arrival("apply", "t:1", { b: 1 }, "s:1")],
     [5, "b", arrival("apply", "s:1", { a: 1 }, "t:1", "t:1")],
   );
-  expect(ledgerOf(events, shown("t:1")).fates).toEqual({ "s:1": "silentlyLost", "t:1": "surviving" });
+  expect(ledgerOf(events, shown("t:1")).outcomes).toEqual({ "s:1": "silentlyLost", "t:1": "surviving" });
 });
 
 test("a silently dropped write stays lost even in a later write's causal past", () => {
@@ -109,7 +109,7 @@ test("a silently dropped write stays lost even in a later write's causal past", 
     [5, "a", arrival("apply", "t:1", { b: 1 }, "s:1")],
     ...writtenAt("a", 6, "s:2", { a: 2, b: 1 }, "t:1"),
   );
-  expect(ledgerOf(events, shown("s:2")).fates).toEqual({
+  expect(ledgerOf(events, shown("s:2")).outcomes).toEqual({
     "s:1": "silentlyLost",
     "t:1": "overwrittenKnowingly",
     "s:2": "surviving",
@@ -125,7 +125,7 @@ test("A7: a write that a fast clock beats at its own site replaced nothing", () 
     [3, "b", arrival("append", "t:1", { a: 1, b: 1 }, "s:1", "s:1")],
     [4, "b", done("t:1", "b")],
   );
-  expect(ledgerOf(events, shown("s:1")).fates).toEqual({ "s:1": "surviving", "t:1": "silentlyLost" });
+  expect(ledgerOf(events, shown("s:1")).outcomes).toEqual({ "s:1": "surviving", "t:1": "silentlyLost" });
 });
 
 test("concurrent increments merge under a CRDT and are lost with their total under last-write-wins", () => {
@@ -146,12 +146,12 @@ test("concurrent increments merge under a CRDT and are lost with their total und
       [5, "b", add("apply", "s:1", { a: 1 }, "t:1", "t:1")],
       [5, "b", add("apply", "s:2", { a: 2 }, "t:1", "t:1")],
     );
-  expect(ledgerOf(under("lww"), shown("t:1", 1)).fates).toEqual({
+  expect(ledgerOf(under("lww"), shown("t:1", 1)).outcomes).toEqual({
     "s:1": "silentlyLost",
     "s:2": "silentlyLost",
     "t:1": "surviving",
   });
-  expect(ledgerOf(under("crdt"), shown("t:1", 3)).fates).toEqual({
+  expect(ledgerOf(under("crdt"), shown("t:1", 3)).outcomes).toEqual({
     "s:1": "merged",
     "s:2": "merged",
     "t:1": "surviving",
@@ -164,7 +164,7 @@ test("a lost disk erases unreplicated writes", () => {
     "a",
     fault("crash", { site: "a", disk: "lost" }),
   ]);
-  expect(ledgerOf(events, shown(null)).fates).toEqual({ "s:1": "erased" });
+  expect(ledgerOf(events, shown(null)).outcomes).toEqual({ "s:1": "erased" });
 });
 
 test("an untraced acknowledged write is unaccounted, unless it was a no-op", () => {
@@ -204,7 +204,7 @@ test("a write executed by two primaries is judged by the surviving log (swarm, c
     at("a", "s:3", { a: 3 }, "s:2", 3, 3),
     [4, "b", { ...discard("s:2"), position: { epoch: 2, lsn: 2 } }],
   );
-  expect(ledgerOf(events, shown("s:3")).fates).toEqual({
+  expect(ledgerOf(events, shown("s:3")).outcomes).toEqual({
     "s:1": "overwrittenKnowingly",
     "s:2": "overwrittenKnowingly",
     "s:3": "surviving",

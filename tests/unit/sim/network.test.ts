@@ -44,7 +44,7 @@ function createWorld() {
     },
     kinds: () => trace.events().map((event) => event.kind),
     crash(node: SiteId) {
-      network.dies(node);
+      network.beforeCrash(node);
       connection = null;
     },
   };

@@ -65,7 +65,7 @@ test("opening a file detects a scenario, checks a Jepsen history or reports the 
   const run = createSoloRun(scenario, 1000);
   const edn =
     "{:process 0, :type :invoke, :f :read, :value nil}\n{:process 0, :type :ok, :f :read, :value 7}";
-  const bar = { words: "reads 7", isProof: true, from: 0, to: 1 };
+  const bar = { label: "reads 7", isWitness: true, from: 0, to: 1 };
   expect(openOrThrow(edn)).toMatchObject({
     is: "history",
     lines: [{ verdict: "violated", proof: { columns: 1, rows: [{ bars: [bar] }] } }],

@@ -17,8 +17,8 @@ export function orderByLists(
   order: DependencyGraph,
 ): Anomaly | null {
   const writers = new Map<string, number[]>();
-  for (const [by, { wrote }] of all.entries())
-    for (const key of wrote.keys()) appendToGroup(writers, key, by);
+  for (const [by, { finalWrites }] of all.entries())
+    for (const key of finalWrites.keys()) appendToGroup(writers, key, by);
   for (const [key, reads] of readsOf(all)) {
     const longest = reads.reduce((a, b) => (b.versions.length > a.versions.length ? b : a));
     const incompatible = reads.find(({ versions }) =>
@@ -76,22 +76,22 @@ function link(
   const place = (at: number) => placeOf((all[at] as Transaction).op);
   const seen = new Set(list);
   const unseen = history.writers.flatMap((by) => {
-    const version = all[by]?.wrote.get(key)?.find((each) => !seen.has(each));
+    const version = all[by]?.finalWrites.get(key)?.find((each) => !seen.has(each));
     return version === undefined ? [] : [{ by, version }];
   });
   const follow = (from: number, count: number, why: (version: string, by: number) => string) => {
     const next = writers[count];
-    if (next !== undefined) order.put(from, next, why(list[count] as string, next));
-    else for (const { by, version } of unseen) order.put(from, by, why(version, by));
+    if (next !== undefined) order.addEdge(from, next, why(list[count] as string, next));
+    else for (const { by, version } of unseen) order.addEdge(from, by, why(version, by));
   };
   for (const [i, writer] of writers.entries())
     follow(writer, i + 1, (version, by) => `in ${key}, ${version} from ${place(by)} follows its ${list[i]}`);
   for (const reader of history.readers) {
-    const versions = all[reader]?.met.get(key);
+    const versions = all[reader]?.externalReads.get(key);
     if (versions === undefined) continue;
     const last = versions.length - 1;
     if (last >= 0)
-      order.put(writers[last] as number, reader, `${place(reader)} read its ${list[last]} in ${key}`);
+      order.addEdge(writers[last] as number, reader, `${place(reader)} read its ${list[last]} in ${key}`);
     follow(reader, versions.length, (version, by) => `it read ${key} without ${version} from ${place(by)}`);
   }
 }

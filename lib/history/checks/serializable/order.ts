@@ -5,7 +5,7 @@ type Dependency = { readonly from: number; readonly to: number; readonly why: st
 
 /** The dependencies between transactions, inferred from their reads. */
 export type DependencyGraph = {
-  readonly put: (from: number, to: number, why: string) => void;
+  readonly addEdge: (from: number, to: number, why: string) => void;
   /** A topological order, or null if there is a cycle. */
   readonly sorted: () => readonly number[] | null;
   /** A short dependency cycle. */
@@ -48,7 +48,7 @@ export function createDependencyGraph(size: number): DependencyGraph {
   }
 
   return {
-    put(from, to, why) {
+    addEdge(from, to, why) {
       if (from === to || after[from]?.has(to) === true) return;
       after[from]?.set(to, why);
       before[to]?.push(from);

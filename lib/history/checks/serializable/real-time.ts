@@ -21,7 +21,7 @@ export function realTimeOrder(all: readonly Transaction[]): DependencyGraph {
       frontier.add(at);
     } else {
       const why = `it finished before ${placeOf(op)} began`;
-      for (const earlier of frontier) order.put(earlier, at, why);
+      for (const earlier of frontier) order.addEdge(earlier, at, why);
     }
   }
   return order;

@@ -25,18 +25,19 @@ export function orderByValues(
 ): "explained" | "contradicted" | "open" {
   const seen = readsFromOf(all, writerOf);
   const place = (at: number) => placeOf((all[at] as Transaction).op);
-  const version = (at: number, key: string) => all[at]?.wrote.get(key)?.[0];
+  const version = (at: number, key: string) => all[at]?.finalWrites.get(key)?.[0];
   const putAfterRead = ({ key, reader }: ReadFrom, other: number) =>
-    order.put(reader, other, `it read ${key} before ${place(other)} wrote ${version(other, key)}`);
+    order.addEdge(reader, other, `it read ${key} before ${place(other)} wrote ${version(other, key)}`);
   const putBeforeWrite = ({ key, reader, writer }: ReadFrom, other: number) =>
-    order.put(
+    order.addEdge(
       other,
       writer,
       `${place(reader)} read ${key} ${version(writer, key)}, not its ${version(other, key)}`,
     );
   for (const each of seen) {
     const { key, reader, writer, others } = each;
-    if (writer >= 0) order.put(writer, reader, `${place(reader)} read its ${key} ${version(writer, key)}`);
+    if (writer >= 0)
+      order.addEdge(writer, reader, `${place(reader)} read its ${key} ${version(writer, key)}`);
     else for (const other of others) putAfterRead(each, other);
   }
   const byAnswer = [...all.keys()].sort((a, b) => endOf(all, a) - endOf(all, b) || 0);
@@ -74,10 +75,10 @@ const endOf = (all: readonly Transaction[], at: number) => (all[at] as Transacti
 
 function readsFromOf(all: readonly Transaction[], writerOf: WriterOf): readonly ReadFrom[] {
   const writers = new Map<string, number[]>();
-  for (const [at, { wrote }] of all.entries())
-    for (const key of wrote.keys()) appendToGroup(writers, key, at);
-  return all.flatMap(({ met }, reader) =>
-    [...met].map(([key, [version]]) => {
+  for (const [at, { finalWrites }] of all.entries())
+    for (const key of finalWrites.keys()) appendToGroup(writers, key, at);
+  return all.flatMap(({ externalReads }, reader) =>
+    [...externalReads].map(([key, [version]]) => {
       const writer = version === undefined ? -1 : writerOf(key, version);
       const others = (writers.get(key) ?? []).filter((other) => other !== reader && other !== writer);
       return { key, reader, writer, others };

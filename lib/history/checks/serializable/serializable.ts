@@ -153,7 +153,7 @@ function sourcesOf(
             ops: [writer.op, reader.op],
             text: `${read}, written by ${placeOf(writer.op)}, which had failed.`,
           };
-        const left = writer.wrote.get(key) ?? [];
+        const left = writer.finalWrites.get(key) ?? [];
         if (writer !== reader && !left.includes(version))
           return {
             ops: [writer.op, reader.op],

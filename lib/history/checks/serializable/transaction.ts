@@ -14,9 +14,9 @@ export type Transaction = {
   readonly op: ForeignOp;
   readonly steps: readonly Step[];
   /** External reads: what each key held before the transaction. */
-  readonly met: Map<string, readonly string[]>;
+  readonly externalReads: Map<string, readonly string[]>;
   /** Its final writes, per key. */
-  readonly wrote: Map<string, readonly string[]>;
+  readonly finalWrites: Map<string, readonly string[]>;
 };
 
 /** Something that no order of the transactions can explain. */
@@ -53,20 +53,25 @@ export function stepsOf(value: Json, isLists = true): readonly Step[] | null {
 
 export function transactionOf(op: ForeignOp, isLists: boolean): Transaction {
   const steps = stepsOf(op.status === "ok" ? op.out : op.in, isLists) ?? [];
-  return { op, steps, met: new Map(), wrote: new Map() };
+  return { op, steps, externalReads: new Map(), finalWrites: new Map() };
 }
 
-/** Checks that each read reflects the transaction's earlier steps. Fills in `met` and `wrote`. */
-export function checkInternalConsistency({ op, steps, met, wrote }: Transaction): Anomaly | null {
+/** Checks that each read reflects the transaction's earlier steps. Fills in `externalReads` and `finalWrites`. */
+export function checkInternalConsistency({
+  op,
+  steps,
+  externalReads,
+  finalWrites,
+}: Transaction): Anomaly | null {
   for (const { f, key, versions } of steps) {
-    const own = wrote.get(key) ?? [];
+    const own = finalWrites.get(key) ?? [];
     if (f !== "r") {
-      wrote.set(key, f === "append" ? [...own, ...versions] : versions);
+      finalWrites.set(key, f === "append" ? [...own, ...versions] : versions);
       continue;
     }
     if (op.status !== "ok") continue;
     const isList = steps.some((step) => step.f === "append");
-    const before = met.get(key);
+    const before = externalReads.get(key);
     // A register shows only what was written last; a list ends with it.
     const found = isList ? versions.slice(0, versions.length - own.length) : versions;
     const expected = isList ? [...(before ?? found), ...own] : own.length > 0 ? own : (before ?? versions);
@@ -74,10 +79,11 @@ export function checkInternalConsistency({ op, steps, met, wrote }: Transaction)
       const text = `${placeOf(op)} read ${key} as ${shown(versions)}, although its own earlier operations imply ${shown(expected)}.`;
       return { ops: [op], text };
     }
-    if (before === undefined && (isList || own.length === 0)) met.set(key, found);
+    if (before === undefined && (isList || own.length === 0)) externalReads.set(key, found);
   }
   for (const { f, key, versions } of steps) {
-    const early = f === "r" ? undefined : versions.find((version) => met.get(key)?.includes(version));
+    const early =
+      f === "r" ? undefined : versions.find((version) => externalReads.get(key)?.includes(version));
     if (early !== undefined)
       return {
         ops: [op],
