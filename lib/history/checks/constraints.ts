@@ -98,7 +98,7 @@ type Reason = ((before: string) => Contradiction) | null;
 
 /** A precedence graph over versions and blocks of versions. */
 function createGraph() {
-  /** Null is a block. */
+  /** Each node's version, or null for a block of versions. */
   const names: (string | null)[] = [];
   const numbers = new Map<string, number>();
   const before: Map<number, Reason>[] = [];

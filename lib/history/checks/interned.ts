@@ -6,7 +6,7 @@ export type Interned = {
   /** -1 where the operation could not have had this outcome. */
   readonly step: (state: number, op: number) => number;
   readonly tokenOf: (state: number) => number;
-  /** -1 where there is none. */
+  /** Per operation, the token that it needs or makes, or -1. */
   readonly needs: Int32Array;
   readonly makes: Int32Array;
   readonly tokens: number;

@@ -27,7 +27,7 @@ export const noticeableMs = 500;
 const hangingMs = 1000;
 
 /**
- * `open` lists pending operations and `typicalLatencyMs` is the typical write latency. The coordinator's report of whether any
+ * `open` lists pending operations. The coordinator's report of whether any
  * site can write takes precedence, because one side of a partition may fail while the other works. Without it,
  * outages are inferred from client results.
  */

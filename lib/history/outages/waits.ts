@@ -32,7 +32,7 @@ type CityState = {
   triedMs: number;
 };
 
-/** `open` lists pending operations and `typicalLatencyMs` is the typical write latency. */
+/** `open` lists pending operations. */
 export function createWaits(
   sites: readonly SiteId[],
   open: () => Iterable<EventOf<"invoke">>,

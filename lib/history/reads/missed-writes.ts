@@ -49,7 +49,7 @@ export function createMissedWriteFinder(
   const missingAtInvoke = createRecent<string, readonly string[]>(maxReads);
   /** Per key, the merged version vectors of all removals. */
   const seenByRemovals = createRecent<string, Vector>(maxKeys);
-  /** By the site that served them. */
+  /** Reads not yet evaluated, by the site that served them. */
   const waiting = new Map<string, CompletedOp[]>();
   const judgedOnce = new Map<string, Judged[]>();
   /** Earliest possible arrival times of recent writes, for each site that serves reads. */

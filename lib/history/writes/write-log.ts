@@ -150,7 +150,7 @@ export function createWriteLog(): WriteLog {
     return atMs - errMs < (diskLostMs.get(site) ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Marks writes that a new generation omitted. Quorum sites report only their last discards, and spares none. */
+  /** Marks writes that a new generation omitted. Quorum sites report only their last discards, and spare sites report none. */
   function leaveOut(): void {
     for (const write of allAttempts()) write.absent ||= eras.isLeftOut(write.epoch, write.shadow);
     changed = new Set(byKey.keys());
@@ -351,7 +351,7 @@ function survivingAttemptOf(attempts: readonly Write[]): Write | undefined {
   return latest.find(({ discarded }) => !discarded) ?? latest[0];
 }
 
-/** False where the site did not have it. */
+/** Returns false if the site did not hold the write. */
 function removeHolder(site: string, write: Write): boolean {
   const had = write.holders.delete(site);
   if (had) write.formerHolders = [...write.formerHolders, site];

@@ -202,7 +202,7 @@ export function isSilentConflict(
   return outcome === "silentlyLost" && (status === "ok" || (status !== "fail" && holders.size > 1));
 }
 
-/** The writes to one key, in acceptance order (`writes`) and by operation id (`byId`). */
+/** The writes to one key, in acceptance order and by operation id. */
 type KeyIndex = {
   readonly writes: readonly Write[];
   readonly byId: ReadonlyMap<string, Write>;
