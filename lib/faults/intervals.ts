@@ -57,7 +57,11 @@ export function faultIntervalsOf<Action extends RecordedVerb & { readonly atMs: 
   return found.map(({ interval }) => interval);
 }
 
-type Step<Action> = { readonly atMs: number; readonly recorded: RecordedVerb; readonly action: Action | null };
+type Step<Action> = {
+  readonly atMs: number;
+  readonly recorded: RecordedVerb;
+  readonly action: Action | null;
+};
 
 /** Adds the implicit `resume` at the end of each timed pause. */
 function stepsOf<Action extends RecordedVerb & { readonly atMs: number }>(

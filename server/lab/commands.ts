@@ -141,9 +141,7 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     case "go": {
       if (lab.conductor === null) return refuse("This lab has no lesson.");
       const { do: type, ...fields } = verb;
-      const refused = await lab.conductor.run({ type, ...fields } as Parameters<
-        typeof lab.conductor.run
-      >[0]);
+      const refused = await lab.conductor.run({ type, ...fields } as Parameters<typeof lab.conductor.run>[0]);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }
     default:
