@@ -11,9 +11,9 @@ export const crash: Fault<"crash"> = {
     "Stops the site abruptly. With `graceful`, a primary first releases its lease, as it does when its tab is closed.",
   effect: "interrupts",
   inject: null,
-  ahead: ({ site, disk }, placeName) =>
+  actionLabel: ({ site, disk }, placeName) =>
     disk === "lost" ? `Destroy ${placeName(site)}’s disk` : `Crash ${placeName(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} crashed`,
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} crashed`,
   describeEffect: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is down", nameOf),
 };
 
@@ -21,8 +21,8 @@ export const restart: Fault<"restart"> = {
   description: "Restarts the site from the data on its disk.",
   effect: "repairs",
   inject: null,
-  ahead: ({ site }, placeName) => `Restart ${placeName(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} restarted`,
+  actionLabel: ({ site }, placeName) => `Restart ${placeName(site)}`,
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} restarted`,
   describeEffect: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
 };
 
@@ -32,8 +32,8 @@ export const pause: Fault<"pause"> = {
   effect: "interrupts",
   inject: (faults, { site }) => withSite(faults, site, { paused: true }),
   repair: (site, { paused }) => (paused ? { do: "resume", site } : null),
-  ahead: ({ site }, placeName) => `Pause ${placeName(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} paused`,
+  actionLabel: ({ site }, placeName) => `Pause ${placeName(site)}`,
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} paused`,
   describeEffect: ({ site }, pod, nameOf) => describeSiteLoss(pod, site, "is paused", nameOf),
 };
 
@@ -41,8 +41,8 @@ export const resume: Fault<"resume"> = {
   description: "Resumes a paused site, which then processes its queued messages.",
   effect: "repairs",
   inject: (faults, { site }) => withSite(faults, site, { paused: false }),
-  ahead: ({ site }, placeName) => `Resume ${placeName(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} resumed`,
+  actionLabel: ({ site }, placeName) => `Resume ${placeName(site)}`,
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} resumed`,
   describeEffect: ({ site }, _, nameOf) => describeRecovery(site, nameOf),
 };
 

@@ -34,9 +34,12 @@ export type Fault<Name extends FaultName> = {
    */
   readonly repair?: (site: SiteId, condition: SiteCondition) => Repair | null;
   /** Imperative label for a planned action, such as "Pause the primary". */
-  readonly ahead: (verb: Planned<VerbOf<Name>>, placeName: (place: string | undefined) => string) => string;
+  readonly actionLabel: (
+    verb: Planned<VerbOf<Name>>,
+    placeName: (place: string | undefined) => string,
+  ) => string;
   /** Label for the timeline marker, or null for no marker. */
-  readonly done: (verb: VerbOf<Name>, nameOf: NameOf) => string | null;
+  readonly timelineLabel: (verb: VerbOf<Name>, nameOf: NameOf) => string | null;
   /** Explains the consequences for the pod in a sentence or two. Null if there is nothing to add. */
   readonly describeEffect: (verb: VerbOf<Name>, pod: PodSnapshot, nameOf: NameOf) => string | null;
 };

@@ -13,8 +13,8 @@ export const link: Fault<"link"> = {
     const { do: _do, from: _from, to: _to, oneWay: _oneWay, ...change } = verb;
     return withLinks(faults, directions(verb), change);
   },
-  ahead: ({ delayMs }) => (delayMs === undefined ? "Degrade the network" : "Add network latency"),
-  done: ({ from, to, lossPct, delayMs }, nameOf) =>
+  actionLabel: ({ delayMs }) => (delayMs === undefined ? "Degrade the network" : "Add network latency"),
+  timelineLabel: ({ from, to, lossPct, delayMs }, nameOf) =>
     `${nameOf(from)}–${nameOf(to)} ${lossPct ? "lossy" : delayMs ? "slow" : "healthy"}`,
   /** Null if the link has neither latency nor loss. */
   describeEffect({ from, to }, { view, faults }, nameOf) {
@@ -35,8 +35,8 @@ export const heal: Fault<"heal"> = {
   description: "Restores every link. Clock faults, disk faults, pauses and crashes are not affected.",
   effect: "repairs",
   inject: (faults, _, network) => ({ ...faults, links: baselineLinks(network), isolated: [] }),
-  ahead: () => "Heal the network",
-  done: () => "healed",
+  actionLabel: () => "Heal the network",
+  timelineLabel: () => "healed",
   describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
@@ -55,8 +55,8 @@ export const cut: Fault<"cut"> = {
   description: "Silently drops all messages on one link.",
   effect: "interrupts",
   inject: (faults, verb) => withCut(faults, directions(verb), true),
-  ahead: () => "Cut a link",
-  done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
+  actionLabel: () => "Cut a link",
+  timelineLabel: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
   describeEffect: (_, pod) => describeCutEffect(pod),
 };
 
@@ -64,8 +64,8 @@ export const mend: Fault<"mend"> = {
   description: "Restores a link that was cut.",
   effect: "repairs",
   inject: (faults, verb) => withCut(faults, directions(verb), false),
-  ahead: () => "Restore the link",
-  done: () => null,
+  actionLabel: () => "Restore the link",
+  timelineLabel: () => null,
   describeEffect: (_, pod) => describeMendEffect(pod),
 };
 
@@ -73,17 +73,17 @@ export const mend: Fault<"mend"> = {
 export const pull: Fault<"pull"> = {
   description: "Closes the connection itself and refuses new ones.",
   effect: "interrupts",
-  ahead: () => "Cut a link",
+  actionLabel: () => "Cut a link",
   describeEffect: (_, pod) => describeCutEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: true }),
-  done: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
+  timelineLabel: ({ from, to }, nameOf) => `${nameOf(from)}–${nameOf(to)} cut`,
 };
 
 export const plug: Fault<"plug"> = {
   description: "Lets a connection that was closed by `pull` reconnect.",
   effect: "repairs",
-  ahead: () => "Restore the link",
-  done: () => null,
+  actionLabel: () => "Restore the link",
+  timelineLabel: () => null,
   describeEffect: (_, pod) => describeMendEffect(pod),
   inject: (faults, verb) => withLinks(faults, directions(verb), { pulled: false }),
 };

@@ -16,11 +16,11 @@ export const partition: Fault<"partition"> = {
     "Partitions the network, dropping all messages between the groups. Unlisted sites form one more group. `coordinator` and `edge` can reach every site unless they are listed.",
   effect: "interrupts",
   inject: (faults, { groups }, { sites }) => withCut(faults, directionsBetween(groups, sites), true),
-  ahead({ groups: [only, ...others] }, placeName) {
+  actionLabel({ groups: [only, ...others] }, placeName) {
     const isCity = others.length === 0 && only?.length === 1 && !sidePlaceholders.includes(only[0]);
     return isCity ? `Isolate ${placeName(only[0])}` : "Partition the network";
   },
-  done({ groups }, nameOf) {
+  timelineLabel({ groups }, nameOf) {
     const alone = groups.find((group) => group.length === 1)?.[0];
     return alone === undefined ? "split" : `${nameOf(alone)} isolated`;
   },
@@ -39,8 +39,8 @@ export const isolate: Fault<"isolate"> = {
     const next = keepsLocalClients ? [...faults.isolated, site] : faults.isolated;
     return withLinks({ ...faults, isolated: next }, directionsOfSite(site, sites), { cut: true });
   },
-  ahead: ({ site }, placeName) => `Isolate ${placeName(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} isolated`,
+  actionLabel: ({ site }, placeName) => `Isolate ${placeName(site)}`,
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} isolated`,
   describeEffect: (_, pod) => describePartitionEffect(pod),
 };
 
@@ -52,8 +52,8 @@ export const reconnect: Fault<"reconnect"> = {
     const online = sites.filter((other) => !isolated.includes(other));
     return withLinks({ ...faults, isolated }, directionsOfSite(site, online), { cut: false });
   },
-  ahead: ({ site }, placeName) => `Reconnect ${placeName(site)}`,
-  done: ({ site }, nameOf) => `${nameOf(site)} reconnected`,
+  actionLabel: ({ site }, placeName) => `Reconnect ${placeName(site)}`,
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)} reconnected`,
   describeEffect: (_, pod) => describeMendEffect(pod),
 };
 

@@ -18,8 +18,8 @@ export const clock: Fault<"clock"> = {
   },
   repair: (site, { skewMs, driftPpm }) =>
     skewMs !== 0 || driftPpm !== 0 ? { do: "clock", site, skewMs: 0, driftPpm: 0 } : null,
-  ahead: () => "Skew a clock",
-  done: ({ site }, nameOf) => `${nameOf(site)}’s clock`,
+  actionLabel: () => "Skew a clock",
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)}’s clock`,
   describeEffect({ site }, { view, faults }, nameOf) {
     const { skewMs } = siteCondition(faults, site);
     const isByTime = view.cluster.mode !== "active-passive" && view.cluster.merge.startsWith("lww");
@@ -37,8 +37,8 @@ export const disk: Fault<"disk"> = {
   effect: "slows",
   inject: (faults, { site, delayMs }) => withSite(faults, site, { diskDelayMs: delayMs }),
   repair: (site, { diskDelayMs }) => (diskDelayMs > 0 ? { do: "disk", site, delayMs: 0 } : null),
-  ahead: ({ site }, placeName) => `Slow ${placeName(site)} down`,
-  done: ({ site }, nameOf) => `${nameOf(site)}’s disk`,
+  actionLabel: ({ site }, placeName) => `Slow ${placeName(site)} down`,
+  timelineLabel: ({ site }, nameOf) => `${nameOf(site)}’s disk`,
   describeEffect: ({ site }, { view }, nameOf) =>
     view.primary === site
       ? `Every write waits for ${nameOf(site)}'s disk.`
@@ -51,8 +51,8 @@ export const apply: Fault<"apply"> = {
   effect: "slows",
   inject: (faults, { site, opsPerSec }) => withSite(faults, site, { applyPerSec: opsPerSec }),
   repair: (site, { applyPerSec }) => (applyPerSec !== null ? { do: "apply", site, opsPerSec: null } : null),
-  ahead: ({ site }, placeName) => `Slow ${placeName(site)} down`,
-  done: () => null,
+  actionLabel: ({ site }, placeName) => `Slow ${placeName(site)} down`,
+  timelineLabel: () => null,
   describeEffect: ({ site }, _, nameOf) =>
     `Replication lag grows in ${nameOf(site)}, so reads there stay stale for longer.`,
 };

@@ -45,8 +45,8 @@ export type PodWatch = {
   /** Lost acknowledged writes, each with its reason. */
   readonly losses: (nowMs: number) => readonly CityLoss[];
   /** A bounded list of stale reads, oldest first. */
-  readonly oldReads: () => readonly StaleRead[];
-  readonly newLeaders: () => readonly PrimaryChange[];
+  readonly staleReads: () => readonly StaleRead[];
+  readonly primaryChanges: () => readonly PrimaryChange[];
   /** Acknowledged writes per originating city. */
   readonly savedBy: () => CityCounts;
   /** The same, excluding background traffic. */
@@ -87,8 +87,8 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     absences: absences.all,
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
-    oldReads: () => run.oldReads(),
-    newLeaders: tenures.changes,
+    staleReads: () => run.staleReads(),
+    primaryChanges: tenures.changes,
     savedBy: () => run.savedBy(),
     savedByStudents: () => run.savedByStudents(),
     pendingOps: () => run.pendingOps(),
@@ -253,8 +253,8 @@ function watchRun(
     roles: () => roles,
     savedBy: allClients.savedBy,
     savedByStudents: students.savedBy,
-    oldReads: staleReads.reads,
-    newLeaders: tenures.changes,
+    staleReads: staleReads.reads,
+    primaryChanges: tenures.changes,
     losses,
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     act(nowMs) {

@@ -86,7 +86,7 @@ function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
   const name = (place: string | undefined) => describePlaceholder(place, primary);
   if (isByHand(line))
     return `Ask ${"site" in line ? whoIsAsked(line.site, primary) : "everybody"} to ${requests[line.do]}`;
-  if (isFault(line)) return faultOf(line.do).ahead(line, name);
+  if (isFault(line)) return faultOf(line.do).actionLabel(line, name);
   switch (line.do) {
     case "promote":
       return `Promote ${name(line.site)}`;

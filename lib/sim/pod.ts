@@ -116,7 +116,7 @@ export function createPod(
       inboxItems,
       send: (to, lane, frame, message) => transport.carry(site, to, lane, frame, message),
       coordinate(message) {
-        observer.overhear(site, message);
+        observer.recordHeartbeat(site, message);
         transport.coordinate(site, message);
       },
       trace: traceOf(site, trace, (body) => {
@@ -147,7 +147,7 @@ export function createPod(
     conditions,
     frames,
     inspect,
-    ends: (): Recipients => ends,
+    recipients: (): Recipients => recipients,
   });
   const observer = createEdgeObserver({
     cities: plan.sites,
@@ -195,7 +195,7 @@ export function createPod(
     around: observer.from,
     canReachCity,
   });
-  const ends: Recipients = { host, coordinator, clients };
+  const recipients: Recipients = { host, coordinator, clients };
   return {
     schedule,
     trace,
@@ -256,7 +256,7 @@ type EdgeObserver = {
   /** From a city, or with null from the edge itself. */
   readonly from: (home: SiteId | null) => RoutingEnvironment;
   /** Caches a site's heartbeat as its reply to health checks. */
-  readonly overhear: (site: SiteId, message: SiteToCoordinator) => void;
+  readonly recordHeartbeat: (site: SiteId, message: SiteToCoordinator) => void;
   /** True if the site is running, not paused, and reachable in both directions. */
   readonly reaches: (site: SiteId, home: SiteId | null) => boolean;
 };
@@ -290,7 +290,7 @@ function createEdgeObserver(options: {
       },
       delayMs: (from, to) => distanceMs(cities, from, to),
     }),
-    overhear(site, message) {
+    recordHeartbeat(site, message) {
       if (message.type === "heartbeat") lastHeartbeats.set(site, message);
     },
   };

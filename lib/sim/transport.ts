@@ -49,7 +49,7 @@ type SimTransport = {
 
 type EdgeAnswer = { readonly opId: OpId; readonly outcome: Outcome };
 
-/** `ends` is a getter because the recipients are created after the transport. */
+/** `recipients` is a getter because the recipients are created after the transport. */
 export function createSimTransport(options: {
   readonly seed: number;
   readonly schedule: Schedule;
@@ -59,9 +59,18 @@ export function createSimTransport(options: {
   readonly timeoutMs: number;
   readonly frames: Frames;
   readonly inspect: Inspect;
-  readonly ends: () => Recipients;
+  readonly recipients: () => Recipients;
 }): SimTransport {
-  const { seed, schedule, trace, connections, conditions, timeoutMs: deadlineMs, inspect, ends } = options;
+  const {
+    seed,
+    schedule,
+    trace,
+    connections,
+    conditions,
+    timeoutMs: deadlineMs,
+    inspect,
+    recipients,
+  } = options;
   const network = createNetwork({ seed, schedule, trace, connections, conditions, deliver });
   let edgeView: View | null = null;
 
@@ -76,7 +85,7 @@ export function createSimTransport(options: {
 
   function deliver(packet: Packet): void {
     const { from, to, frame } = packet;
-    const site = ends().host(to);
+    const site = recipients().host(to);
     if (site === undefined) {
       receive(packet);
       deliverToCoordinatorOrEdge(packet);
@@ -106,12 +115,12 @@ export function createSimTransport(options: {
 
   /** A site that has crashed meanwhile sends no reply. */
   function reply(from: SiteId, opId: OpId, outcome: Outcome, home: SiteId | undefined): void {
-    if (!ends().host(from)?.isUp()) return;
+    if (!recipients().host(from)?.isUp()) return;
     send({ from, to: "edge", name: "reply", opId, message: { opId, outcome } satisfies EdgeAnswer }, home);
   }
 
   function deliverToCoordinatorOrEdge({ from, to, frame, home }: Packet): void {
-    const { coordinator, clients } = ends();
+    const { coordinator, clients } = recipients();
     if (to === "coordinator") {
       const message = validate(siteToCoordinatorSchema, frame as SiteToCoordinator);
       coordinator.input((mono) => ({ type: "message", mono, from: from as SiteId, message }));
@@ -147,11 +156,11 @@ export function createSimTransport(options: {
       const { opId, session, op, token } = request;
       if (from === "edge") send({ from, to: site, name: "client", opId, message: request }, home);
       else
-        ends()
+        recipients()
           .host(site)
           ?.host()
           ?.ask({ opId, session, op, token, deadlineMs }, (outcome) =>
-            ends().clients.inside(site).answer(opId, outcome),
+            recipients().clients.inside(site).answer(opId, outcome),
           );
     },
     sendViewToEdge: (view) =>

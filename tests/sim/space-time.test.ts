@@ -39,9 +39,9 @@ test("a lost vote shows its primary, the dropped replication and the message tha
   expect(lossAt(losses, run.lossMarkers()[0]?.atMs ?? 0)).toBe(0);
 
   const piece = run.spaceTime().piece({ fromMs: 1500, toMs: 11_000, ops: [loss.op], areLost: true });
-  const [life] = piece.lives;
+  const [life] = piece.lifecycles;
   expect(life).toMatchObject({ saved: { node: "frankfurt" }, gone: { node: "frankfurt" } });
-  expect(piece.parted.map(({ sides }) => sides.map(({ sites }) => [...sites].sort()))).toEqual([
+  expect(piece.partitions.map(({ sides }) => sides.map(({ sites }) => [...sites].sort()))).toEqual([
     [["lagos", "tokyo"], ["frankfurt"]],
   ]);
   const own = piece.strokes.filter(({ weight }) => weight === "own");
@@ -57,7 +57,7 @@ test("every arrival follows its send, and nothing after the loss is in its causa
   const run = lostVotes();
   const [loss] = run.stops().losses;
   const query = { fromMs: 0, toMs: 11_000, ops: [loss?.op ?? ""], areLost: true };
-  const { strokes, leftOut, lives } = run.spaceTime().piece(query);
+  const { strokes, leftOut, lifecycles } = run.spaceTime().piece(query);
   const arrived = strokes.flatMap(({ arrival, sentMs }) => (arrival === null ? [] : [arrival.atMs - sentMs]));
   expect(arrived.length).toBeGreaterThan(100);
   expect(Math.min(...arrived)).toBeGreaterThanOrEqual(0);
@@ -65,7 +65,7 @@ test("every arrival follows its send, and nothing after the loss is in its causa
   const sent = run.events().filter(({ kind, atMs }) => kind === "send" && atMs < query.toMs);
   expect(strokes.length + leftOut).toBe(sent.length);
   expect(strokes.length).toBeLessThanOrEqual(400);
-  const endMs = lives[0]?.gone?.atMs ?? 0;
+  const endMs = lifecycles[0]?.gone?.atMs ?? 0;
   const past = strokes.filter(({ weight }) => weight === "past");
   expect(past.length).toBeGreaterThan(10);
   expect(past.every(({ arrival }) => (arrival?.atMs ?? 0) <= endMs)).toBe(true);
@@ -73,7 +73,7 @@ test("every arrival follows its send, and nothing after the loss is in its causa
 
 test("highlights the causal past and future of a chosen event", () => {
   const run = lostVotes();
-  const leader = run.stops().newLeaders[0];
+  const leader = run.stops().primaryChanges[0];
   expect(leader).toMatchObject({ before: "frankfurt", site: "lagos" });
   const atMs = leader?.atMs ?? 0;
   const query = { fromMs: atMs - 2000, toMs: atMs + 2000, ops: [], areLost: false };
@@ -113,7 +113,7 @@ test("chained increments are lost together when the other side's total arrives",
   expect(losses).toMatchObject([{ savedBy: "frankfurt", count: 6, why: { kind: "other-side" } }]);
   expect(losses[0]?.goneAtMs).toBeGreaterThan(6000);
   const query = { fromMs: 0, toMs: 9000, ops: losses.map(({ op }) => op), areLost: true };
-  expect(run.spaceTime().piece(query).lives, "named as the headline names it").toMatchObject([
+  expect(run.spaceTime().piece(query).lifecycles, "named as the headline names it").toMatchObject([
     { by: "frankfurt" },
   ]);
 });

@@ -34,10 +34,10 @@ export function clusterSentencesOf(context: ClusterContext): ClusterSentences {
 function vendorSettingsSentence(cluster: Cluster): Sentence {
   const system = systemOf(cluster);
   const settings = settingsOf(system);
-  const speaker = vendorErrorsOf(system)?.speaker;
-  if (settings.length === 0 || speaker === undefined) return [];
+  const product = vendorErrorsOf(system)?.product;
+  if (settings.length === 0 || product === undefined) return [];
   return settings.flatMap(({ name, values }, i): Sentence => {
-    const separator = i === 0 ? `In ${speaker} terms, ` : i === settings.length - 1 ? " and " : ", ";
+    const separator = i === 0 ? `In ${product} terms, ` : i === settings.length - 1 ? " and " : ", ";
     const answers = values.map(({ value, patch }) => ({ text: value, patch }));
     const phrase = { kind: "one", title: `What is ${name} set to?`, answers, isVerbatim: true } as const;
     return [`${separator}${name} is `, phrase, ...(i === settings.length - 1 ? ["."] : [])];

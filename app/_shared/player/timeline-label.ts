@@ -4,7 +4,7 @@ import type { NameOf } from "../site/names";
 
 /** The timeline label of an action, or null if it is not marked there. */
 export function timelineLabelOf(action: TimedAction, nameOf: NameOf): string | null {
-  if (isFault(action)) return faultOf(action.do).done(action, nameOf);
+  if (isFault(action)) return faultOf(action.do).timelineLabel(action, nameOf);
   if (action.do === "promote") return `${nameOf(action.site)} promoted`;
   return action.do === "configure" ? "settings changed" : null;
 }

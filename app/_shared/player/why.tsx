@@ -28,7 +28,7 @@ import type { TimeState } from "./time-bar";
 const minSpanMs = 100;
 /** The span shown when the run has no stops. */
 const defaultSpanMs = 4000;
-const noStops: Stops = { losses: [], oldReads: [], newLeaders: [] };
+const noStops: Stops = { losses: [], staleReads: [], primaryChanges: [] };
 
 /** What the diagram shows: a stop, or a point that the user selected (`index` is then null). */
 type DiagramFocus = Pick<Stop, "query" | "caption"> & {

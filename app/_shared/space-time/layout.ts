@@ -29,18 +29,18 @@ const sideGap = 1.75;
 
 /** `sites` is in pod order. The side that contains `nearClients` is placed next to the clients' row. */
 export function layoutOf(
-  piece: Pick<SpaceTimeWindow, "fromMs" | "toMs" | "parted" | "speakers">,
+  piece: Pick<SpaceTimeWindow, "fromMs" | "toMs" | "partitions" | "activeNodes">,
   sites: readonly string[],
   nearClients: string | null,
   { width, height, left }: { readonly width: number; readonly height: number; readonly left: number },
 ): DiagramLayout {
   const right = width - 16;
   const x = (ms: number) => left + ((ms - piece.fromMs) / (piece.toMs - piece.fromMs)) * (right - left);
-  const groups = groupsOf(piece.parted[0], sites, nearClients);
+  const groups = groupsOf(piece.partitions[0], sites, nearClients);
   const steps = groups.flatMap((group, i) =>
     group.map((node, j) => ({ node, gap: j === 0 && i > 0 ? sideGap : 1 })),
   );
-  const outside = (node: string) => (piece.speakers.includes(node) ? [{ node, gap: 1 }] : []);
+  const outside = (node: string) => (piece.activeNodes.includes(node) ? [{ node, gap: 1 }] : []);
   const lines = [...outside("coordinator"), ...steps, ...outside("edge")].map((line, i) =>
     i === 0 ? { ...line, gap: 0.6 } : line,
   );
@@ -60,19 +60,19 @@ export function layoutOf(
     x,
     y: (node) => places.get(node),
     ticks: ticksOf(piece, (right - left) / tickPx),
-    bands: piece.parted.flatMap((parted) => sideBandsOf(parted, siteRows, frame)),
-    cracks: piece.parted.flatMap((parted) => cracksOf(parted, siteRows, frame)),
+    bands: piece.partitions.flatMap((partition) => sideBandsOf(partition, siteRows, frame)),
+    cracks: piece.partitions.flatMap((partition) => cracksOf(partition, siteRows, frame)),
   };
 }
 
 /** Groups the sites by side of the partition. */
 function groupsOf(
-  parted: PartitionSpan | undefined,
+  partition: PartitionSpan | undefined,
   sites: readonly string[],
   nearClients: string | null,
 ): readonly (readonly string[])[] {
-  if (parted === undefined) return [sites];
-  const sides = parted.sides.map((side) => sites.filter((site) => side.sites.some((id) => id === site)));
+  if (partition === undefined) return [sites];
+  const sides = partition.sides.map((side) => sites.filter((site) => side.sites.some((id) => id === site)));
   return sides.sort((a, b) => Number(a.includes(nearClients ?? "")) - Number(b.includes(nearClients ?? "")));
 }
 
@@ -87,28 +87,28 @@ function xRangeOf({ fromMs, toMs }: PartitionSpan, { left, right, x }: PlotArea)
   return [Math.max(left - 80, x(fromMs)), Math.min(right + 80, x(toMs))];
 }
 
-function sideBandsOf(parted: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly SideBand[] {
-  const [from, to] = xRangeOf(parted, area);
+function sideBandsOf(partition: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly SideBand[] {
+  const [from, to] = xRangeOf(partition, area);
   const bands: SideBand[] = [];
   for (const [i, { node, y }] of rows.entries()) {
-    const side = sideOf(parted, node);
+    const side = sideOf(partition, node);
     const top = i === 0 ? y - area.unit * 0.55 : (y + (rows[i - 1]?.y ?? y)) / 2;
     const bottom = i === rows.length - 1 ? y + area.unit * 0.5 : (y + (rows[i + 1]?.y ?? y)) / 2;
     const last = bands.at(-1);
     if (last?.side === side) bands[bands.length - 1] = { ...last, height: bottom - last.y };
     else {
-      const name = parted.sides[side]?.name ?? "";
+      const name = partition.sides[side]?.name ?? "";
       bands.push({ x: from, y: top, width: Math.max(0, to - from), height: bottom - top, name, side });
     }
   }
   return bands;
 }
 
-function cracksOf(parted: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly Crack[] {
-  const [from, to] = xRangeOf(parted, area);
+function cracksOf(partition: PartitionSpan, rows: readonly Row[], area: PlotArea): readonly Crack[] {
+  const [from, to] = xRangeOf(partition, area);
   return rows.flatMap(({ node, y }, i) => {
     const next = rows[i + 1];
-    if (next === undefined || sideOf(parted, node) === sideOf(parted, next.node)) return [];
+    if (next === undefined || sideOf(partition, node) === sideOf(partition, next.node)) return [];
     return [crackAt(from, to, (y + next.y) / 2, Math.min(1, (next.y - y) / 110))];
   });
 }

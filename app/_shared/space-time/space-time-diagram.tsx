@@ -49,7 +49,7 @@ export function SpaceTimeDiagram({
   const width = (size?.width ?? 0) / scale;
   const height = (size?.height ?? 0) / scale;
   const left = width < 700 ? 92 : 136;
-  const nearClients = piece.lives[0]?.saved?.node ?? null;
+  const nearClients = piece.lifecycles[0]?.saved?.node ?? null;
   const layout = layoutOf(piece, sites, nearClients, { width, height, left });
   return (
     <div ref={frame} className="relative size-full overflow-hidden">
@@ -78,13 +78,13 @@ export function SpaceTimeDiagram({
               </g>
             ))}
             <SideNames layout={layout} />
-            {piece.lives.map((life) => (
+            {piece.lifecycles.map((life) => (
               <OperationPath
                 key={life.op}
                 life={life}
                 layout={layout}
                 nameOf={nameOf}
-                isAlone={piece.lives.length === 1}
+                isAlone={piece.lifecycles.length === 1}
               />
             ))}
             <PrimaryMarks piece={piece} layout={layout} primary={primary} />
@@ -146,7 +146,7 @@ function Lines({
       {outer.map((row) => (
         <path key={row.node} d={`M${left} ${row.y}H${right}`} className="stroke-outline" strokeWidth="1.5" />
       ))}
-      {piece.stretches.map(({ node, role, fromMs, toMs, epoch }) => {
+      {piece.roleSpans.map(({ node, role, fromMs, toMs, epoch }) => {
         const [from, to] = [Math.max(left, x(fromMs)), Math.min(right, x(toMs))];
         return (
           <path
@@ -211,7 +211,7 @@ function Strokes({ piece, layout }: LayerProps) {
 
 /** Marks each primary, and labels those promoted within the visible range. */
 function PrimaryMarks({ piece, layout, primary }: LayerProps & { readonly primary: PrimaryNoun }) {
-  const tenures = piece.stretches.filter(({ role }) => role === "primary");
+  const tenures = piece.roleSpans.filter(({ role }) => role === "primary");
   return tenures.map(({ node, fromMs, epoch }) => {
     const isNew = fromMs > piece.fromMs;
     const [x, y] = [Math.max(layout.left, layout.x(fromMs)), layout.y(node) ?? 0];

@@ -25,8 +25,8 @@ export type Proof = {
 /** The kinds of stop, with their labels. */
 export const stopKinds = {
   losses: { one: "loss", many: "Data loss" },
-  oldReads: { one: "stale read", many: "Stale reads" },
-  newLeaders: { one: "failover", many: "Failovers" },
+  staleReads: { one: "stale read", many: "Stale reads" },
+  primaryChanges: { one: "failover", many: "Failovers" },
   proofs: { one: "violation", many: "Violations" },
 } as const;
 export type StopKind = keyof typeof stopKinds;
@@ -45,30 +45,30 @@ export function groupStopsByKind(
   nameOf: NameOf,
   primary: PrimaryNoun,
 ): StopsByKind {
-  const { losses, oldReads, newLeaders } = stops;
+  const { losses, staleReads, primaryChanges } = stops;
   return {
     losses: losses.map((loss) => ({
       atMs: loss.goneAtMs,
       query: { ...withContext(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
       caption: (piece) => {
-        const isPartitioned = piece?.parted.some(
+        const isPartitioned = piece?.partitions.some(
           (cut) => cut.fromMs <= loss.savedAtMs && cut.toMs > loss.savedAtMs,
         );
         return describeLostWrite(loss, isPartitioned === true, nameOf);
       },
     })),
-    oldReads: oldReads.map(({ op, missed, calledMs, atMs }) => ({
+    staleReads: staleReads.map(({ op, missed, calledMs, atMs }) => ({
       atMs,
       query: { ...withContext(calledMs - contextMs, atMs), ops: [op, missed], areLost: false },
       caption: (piece) => {
-        const wrote = piece?.lives.find((life) => life.op === missed);
+        const wrote = piece?.lifecycles.find((life) => life.op === missed);
         const who = (session = op) => nameOf(session.replace(/[.:].*$/, ""));
         const savedMs = wrote?.answered?.atMs ?? null;
         const before = savedMs === null ? "earlier" : `${seconds(calledMs - savedMs)} earlier`;
         return [`${who()} read a stale value.`, `${who(missed)}’s write was acknowledged ${before}.`];
       },
     })),
-    newLeaders: newLeaders.map(({ site, before, atMs }) => ({
+    primaryChanges: primaryChanges.map(({ site, before, atMs }) => ({
       atMs,
       query: {
         fromMs: Math.max(0, atMs - electionMs),
@@ -99,7 +99,7 @@ export function stopAt(
   atMs: number,
 ): { readonly kind: StopKind; readonly index: number } | null {
   if (losses.length > 0) return { kind: "losses", index: lossAt(losses, atMs) };
-  const kind = (["oldReads", "newLeaders"] as const).find((each) => stops[each].length > 0);
+  const kind = (["staleReads", "primaryChanges"] as const).find((each) => stops[each].length > 0);
   if (kind === undefined) return null;
   const distances = stops[kind].map((stop) => Math.abs(stop.atMs - atMs));
   return { kind, index: distances.indexOf(Math.min(...distances)) };
@@ -118,13 +118,13 @@ export function diagramEventsOf(
   nameOf: NameOf,
   primary: PrimaryNoun,
 ): readonly DiagramEvent[] {
-  const { fromMs, toMs, stretches, parted, lives, strokes } = piece;
-  const roles = stretches.flatMap(({ node, role, epoch, fromMs: atMs }) => {
+  const { fromMs, toMs, roleSpans, partitions, lifecycles, strokes } = piece;
+  const roles = roleSpans.flatMap(({ node, role, epoch, fromMs: atMs }) => {
     if (role === "primary")
       return [{ node, atMs, text: `${nameOf(node)} becomes ${primary}, epoch ${epoch}` }];
     return role === "dead" ? [{ node, atMs, text: `${nameOf(node)} crashes` }] : [];
   });
-  const partitionEvents = parted.flatMap((cut) => [
+  const partitionEvents = partitions.flatMap((cut) => [
     {
       node: null,
       atMs: cut.fromMs,
@@ -132,7 +132,7 @@ export function diagramEventsOf(
     },
     { node: null, atMs: cut.toMs, text: "The partition ends" },
   ]);
-  const operationEvents = lives.flatMap(({ f, by, asked, saved, answered, gone }) => {
+  const operationEvents = lifecycles.flatMap(({ f, by, asked, saved, answered, gone }) => {
     const subject = `${nameOf(by)}’s ${f === "get" ? "read" : nounOf(f)}`;
     return [
       ...(asked === null ? [] : [{ ...pointOf(asked), text: `A client sends ${subject}` }]),

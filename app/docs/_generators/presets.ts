@@ -98,10 +98,10 @@ function describeRetries({ attemptMs, attempts, fall, backAfterMs, needsCaughtUp
 }
 
 /** Maps the lab's errors to the real system's messages. */
-function errorSection({ speaker, errors }: VendorErrors): string {
+function errorSection({ product, errors }: VendorErrors): string {
   const rows = Object.entries(errors).map(([name, message]) => [
     escapeMarkdown(errorCodes[name as ErrorCode]),
     code(message),
   ]);
-  return blocks([`## ${speaker} error messages`, table(["In this lab", speaker], rows)]);
+  return blocks([`## ${product} error messages`, table(["In this lab", product], rows)]);
 }

@@ -155,33 +155,33 @@ export type PartitionSpan = {
 /** The diagram's background: roles and partitions over time. */
 type Background = {
   readonly add: (event: TraceEvent) => void;
-  readonly stretches: () => readonly RoleSpan[];
-  readonly parted: () => readonly PartitionSpan[];
+  readonly roleSpans: () => readonly RoleSpan[];
+  readonly partitions: () => readonly PartitionSpan[];
 };
 
 export function createBackground(cities: readonly City[]): Background {
   const ids = cities.map(({ id }) => id);
-  const stretches: RoleSpan[] = [];
+  const roleSpans: RoleSpan[] = [];
   const open = new Map<string, number>();
-  const parted: PartitionSpan[] = [];
+  const partitions: PartitionSpan[] = [];
   let faults: FaultState = noFaults;
 
   function begin(stretch: Omit<RoleSpan, "toMs">): void {
     const place = open.get(stretch.node);
-    const last = place === undefined ? undefined : stretches[place];
+    const last = place === undefined ? undefined : roleSpans[place];
     if (last?.role === stretch.role && last.epoch === stretch.epoch) return;
-    if (place !== undefined && last !== undefined) stretches[place] = { ...last, toMs: stretch.fromMs };
-    open.set(stretch.node, stretches.length);
-    stretches.push({ ...stretch, toMs: Number.POSITIVE_INFINITY });
+    if (place !== undefined && last !== undefined) roleSpans[place] = { ...last, toMs: stretch.fromMs };
+    open.set(stretch.node, roleSpans.length);
+    roleSpans.push({ ...stretch, toMs: Number.POSITIVE_INFINITY });
   }
 
   function cut(atMs: number): void {
     const sides = sidesOf(faults, cities);
-    const last = parted.at(-1);
+    const last = partitions.at(-1);
     const isOpen = last?.toMs === Number.POSITIVE_INFINITY;
     if (isOpen && JSON.stringify(last.sides) === JSON.stringify(sides)) return;
-    if (isOpen) parted[parted.length - 1] = { ...last, toMs: atMs };
-    if (sides.length > 0) parted.push({ fromMs: atMs, toMs: Number.POSITIVE_INFINITY, sides });
+    if (isOpen) partitions[partitions.length - 1] = { ...last, toMs: atMs };
+    if (sides.length > 0) partitions.push({ fromMs: atMs, toMs: Number.POSITIVE_INFINITY, sides });
   }
 
   return {
@@ -196,7 +196,7 @@ export function createBackground(cities: readonly City[]): Background {
         cut(atMs);
       }
     },
-    stretches: () => stretches,
-    parted: () => parted,
+    roleSpans: () => roleSpans,
+    partitions: () => partitions,
   };
 }

@@ -58,11 +58,11 @@ export function lossAt(losses: readonly Loss[], atMs: number): number {
 /** The points of interest in a run, each list in time order. */
 export type Stops = {
   readonly losses: readonly Loss[];
-  readonly oldReads: readonly StaleRead[];
-  readonly newLeaders: readonly PrimaryChange[];
+  readonly staleReads: readonly StaleRead[];
+  readonly primaryChanges: readonly PrimaryChange[];
 };
 
 export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): Stops {
   const losses = groupLosses(watch.losses(nowMs), life);
-  return { losses, oldReads: watch.oldReads(), newLeaders: watch.newLeaders() };
+  return { losses, staleReads: watch.staleReads(), primaryChanges: watch.primaryChanges() };
 }

@@ -27,13 +27,13 @@ export type SpaceTimeWindow = {
   readonly fromMs: number;
   readonly toMs: number;
   /** Nodes that send, receive or invoke anywhere in the run. A live trace has no coordinator messages. */
-  readonly speakers: readonly string[];
-  readonly stretches: readonly RoleSpan[];
-  readonly parted: readonly PartitionSpan[];
+  readonly activeNodes: readonly string[];
+  readonly roleSpans: readonly RoleSpan[];
+  readonly partitions: readonly PartitionSpan[];
   readonly strokes: readonly WeighedStroke[];
   /** The number of omitted messages. */
   readonly leftOut: number;
-  readonly lives: readonly OpLifecycle[];
+  readonly lifecycles: readonly OpLifecycle[];
   /** The event that was chosen, or the one nearest to it. */
   readonly chosen: TimePoint | null;
 };
@@ -61,25 +61,25 @@ const maxStrokes = 400;
 
 export function createSpaceTime(cities: readonly City[]): SpaceTime {
   const strokes = createStrokes();
-  const lives = createLifecycles();
+  const lifecycles = createLifecycles();
   const background = createBackground(cities);
-  const speakers = new Set<string>();
-  const parts = [strokes, lives, background];
+  const activeNodes = new Set<string>();
+  const parts = [strokes, lifecycles, background];
   const isIn = (query: SpaceTimeQuery) => (time: { readonly fromMs: number; readonly toMs: number }) =>
     time.fromMs < query.toMs && time.toMs > query.fromMs;
 
   return {
     add(event) {
       for (const part of parts) part.add(event);
-      if (event.kind === "invoke") speakers.add(event.site);
-      else if ("msg" in event) speakers.add(event.from).add(event.to);
+      if (event.kind === "invoke") activeNodes.add(event.site);
+      else if ("msg" in event) activeNodes.add(event.from).add(event.to);
     },
-    life: lives.of,
+    life: lifecycles.of,
     piece(query) {
       const inWindow = strokes.between(query.fromMs, query.toMs);
       const chosen = query.chosen ? nearestTo(query.chosen, inWindow) : null;
       const about = (chosen === null ? query.ops : []).flatMap((op) => {
-        const life = lives.of(op);
+        const life = lifecycles.of(op);
         return life === null ? [] : [query.areLost ? life : { ...life, gone: null }];
       });
       const weighed = chosen === null ? weigh(inWindow, about) : weighAround(chosen, inWindow);
@@ -91,11 +91,11 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
       return {
         fromMs: query.fromMs,
         toMs: query.toMs,
-        lives: about,
+        lifecycles: about,
         strokes: shown,
-        speakers: [...speakers],
-        stretches: background.stretches().filter(isIn(query)),
-        parted: background.parted().filter(isIn(query)),
+        activeNodes: [...activeNodes],
+        roleSpans: background.roleSpans().filter(isIn(query)),
+        partitions: background.partitions().filter(isIn(query)),
         leftOut: weighed.length - shown.length,
         chosen: chosen && { node: chosen.node, atMs: chosen.atMs, e: chosen.e },
       };
@@ -145,11 +145,11 @@ const withWeight = (
   arrival: arrival && { atMs: arrival.atMs },
 });
 
-function weigh(strokes: readonly Stroke[], lives: readonly OpLifecycle[]): readonly WeighedStroke[] {
-  const ends = lives.map(({ gone, answered }) => (gone ?? answered)?.vc ?? {});
+function weigh(strokes: readonly Stroke[], lifecycles: readonly OpLifecycle[]): readonly WeighedStroke[] {
+  const ends = lifecycles.map(({ gone, answered }) => (gone ?? answered)?.vc ?? {});
   const past = ends.reduce<Vector>(mergeVectors, {});
   const own = new Set<Stroke>();
-  for (const life of lives) for (const stroke of ownOf(life, strokes)) own.add(stroke);
+  for (const life of lifecycles) for (const stroke of ownOf(life, strokes)) own.add(stroke);
   return strokes.map((stroke) => {
     const { to, arrival } = stroke;
     const isPast = arrival !== null && arrival.e <= (past[to] ?? 0);

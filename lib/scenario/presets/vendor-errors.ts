@@ -3,13 +3,13 @@ import type { ErrorCode } from "../../protocol/error-code";
 /** A real system's error messages, keyed by the lab's equivalent error code. */
 export type VendorErrors = {
   /** The product that emits them, e.g. "PostgreSQL". */
-  readonly speaker: string;
+  readonly product: string;
   readonly errors: Partial<Readonly<Record<ErrorCode, string>>>;
 };
 
 const readOnly = "cannot execute INSERT in a read-only transaction";
 const postgres: VendorErrors = {
-  speaker: "PostgreSQL",
+  product: "PostgreSQL",
   errors: {
     NOT_PRIMARY: readOnly,
     NO_PRIMARY: readOnly,
@@ -30,7 +30,7 @@ const lostConnection = "Lost connection to MySQL server during query";
 const rolledBack = "Plugin instructed the server to rollback the current transaction. (3101)";
 
 const cassandra = (level: string): VendorErrors => ({
-  speaker: "Cassandra",
+  product: "Cassandra",
   errors: {
     UNAVAILABLE: `Cannot achieve consistency level ${level}`,
     TIMEOUT: "Operation timed out - received only 1 responses.",
@@ -38,7 +38,7 @@ const cassandra = (level: string): VendorErrors => ({
 });
 
 const rds: VendorErrors = {
-  speaker: "MySQL on RDS",
+  product: "MySQL on RDS",
   errors: {
     NOT_PRIMARY: mysql,
     NO_PRIMARY: lostConnection,
@@ -59,7 +59,7 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
   "postgres-quorum-commit": postgres,
   single: postgres,
   "redis-sentinel": {
-    speaker: "Redis",
+    product: "Redis",
     errors: {
       NOT_PRIMARY: "READONLY You can't write against a read only replica.",
       NO_PRIMARY: "READONLY You can't write against a read only replica.",
@@ -68,7 +68,7 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   "redis-cluster": {
-    speaker: "Redis",
+    product: "Redis",
     errors: {
       NOT_PRIMARY: "MOVED 3999 127.0.0.1:6381",
       NO_PRIMARY: "CLUSTERDOWN The cluster is down",
@@ -78,13 +78,13 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   "mysql-semisync": {
-    speaker: "MariaDB",
+    product: "MariaDB",
     errors: { NOT_PRIMARY: mariadb, NO_PRIMARY: mariadb, FENCED: mariadb },
   },
   "rds-multi-az": rds,
   "rds-multi-az-cluster": rds,
   "oracle-data-guard": {
-    speaker: "Oracle",
+    product: "Oracle",
     errors: {
       NOT_PRIMARY: "ORA-16000: database or pluggable database open for read-only access",
       NO_PRIMARY: "ORA-16000: database or pluggable database open for read-only access",
@@ -94,7 +94,7 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   "sql-server-always-on": {
-    speaker: "SQL Server",
+    product: "SQL Server",
     errors: {
       NOT_PRIMARY: `The target database, 'votes', is participating in an availability group and is currently not accessible for queries. (976)`,
       NO_PRIMARY: resolving,
@@ -104,7 +104,7 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   kafka: {
-    speaker: "Kafka",
+    product: "Kafka",
     errors: {
       NOT_PRIMARY: "NOT_LEADER_OR_FOLLOWER (6)",
       NO_PRIMARY: "LEADER_NOT_AVAILABLE (5)",
@@ -116,13 +116,13 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   // When no server holds the virtual IP, the error comes from the operating system.
-  "keepalived-pair": { speaker: "Linux", errors: { NO_PRIMARY: "No route to host" } },
+  "keepalived-pair": { product: "Linux", errors: { NO_PRIMARY: "No route to host" } },
   "etcd-raft": {
-    speaker: "etcd",
+    product: "etcd",
     errors: { NO_PRIMARY: "etcdserver: no leader", TIMEOUT: "context deadline exceeded" },
   },
   cockroachdb: {
-    speaker: "CockroachDB",
+    product: "CockroachDB",
     errors: {
       NO_PRIMARY: "replica unavailable: unable to serve request",
       TIMEOUT: "result is ambiguous (40003)",
@@ -130,7 +130,7 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   zookeeper: {
-    speaker: "ZooKeeper",
+    product: "ZooKeeper",
     errors: {
       UNAVAILABLE: "KeeperErrorCode = ConnectionLoss",
       TIMEOUT: "KeeperErrorCode = ConnectionLoss",
@@ -138,11 +138,11 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   consul: {
-    speaker: "Consul",
+    product: "Consul",
     errors: { NO_PRIMARY: "500: No cluster leader", TIMEOUT: "500: No cluster leader" },
   },
   "mongodb-replica-set": {
-    speaker: "MongoDB",
+    product: "MongoDB",
     errors: {
       NOT_PRIMARY: "not primary (10107, NotWritablePrimary)",
       NO_PRIMARY: "not primary (10107, NotWritablePrimary)",
@@ -150,12 +150,12 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   "mysql-group-replication": {
-    speaker: "MySQL",
+    product: "MySQL",
     errors: { NOT_PRIMARY: superReadOnly, NO_PRIMARY: superReadOnly, FENCED: rolledBack },
   },
-  "mysql-group-replication-multi": { speaker: "MySQL", errors: { CERTIFICATION_FAILED: rolledBack } },
+  "mysql-group-replication-multi": { product: "MySQL", errors: { CERTIFICATION_FAILED: rolledBack } },
   galera: {
-    speaker: "MariaDB",
+    product: "MariaDB",
     errors: {
       UNAVAILABLE: "WSREP has not yet prepared node for application use",
       CERTIFICATION_FAILED: "Deadlock found when trying to get lock; try restarting transaction (1213)",
@@ -164,19 +164,19 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
   "cassandra-local-quorum": cassandra("LOCAL_QUORUM"),
   "cassandra-one": cassandra("ONE"),
   riak: {
-    speaker: "Riak",
+    product: "Riak",
     errors: {
       UNAVAILABLE: "503: Too many write failures to satisfy W/DW",
       TIMEOUT: "503: request timed out",
     },
   },
-  couchdb: { speaker: "CouchDB", errors: { REVISION_CONFLICT: "409 Conflict: Document update conflict." } },
+  couchdb: { product: "CouchDB", errors: { REVISION_CONFLICT: "409 Conflict: Document update conflict." } },
   "couchbase-xdcr": {
-    speaker: "Couchbase",
+    product: "Couchbase",
     errors: { CAS_MISMATCH: "CasMismatchException", TIMEOUT: "AmbiguousTimeoutException" },
   },
   "active-directory": {
-    speaker: "Active Directory",
+    product: "Active Directory",
     errors: {
       SITE_DOWN: "The server is not operational. (8250)",
       TOO_BUSY: "The directory service is busy. (8206)",
@@ -184,28 +184,28 @@ const errorsByPreset: Readonly<Record<string, VendorErrors>> = {
     },
   },
   "redis-active-active": {
-    speaker: "Redis",
+    product: "Redis",
     errors: {
       WRONG_TYPE: "WRONGTYPE Operation against a key holding the wrong kind of value",
       REBUILDING: loading,
     },
   },
   "cosmosdb-session": {
-    speaker: "Cosmos DB",
+    product: "Cosmos DB",
     errors: {
       STALE: "404, 1002: The read session is not available for the input session token.",
       CAS_MISMATCH: "412: One of the specified pre-condition is not met",
     },
   },
   "dynamodb-global-tables": {
-    speaker: "DynamoDB",
+    product: "DynamoDB",
     errors: {
       CAS_MISMATCH: "ConditionalCheckFailedException: The conditional request failed",
       SITE_DOWN: "Could not connect to the endpoint URL",
     },
   },
-  pgactive: { speaker: "PostgreSQL", errors: { SITE_DOWN: "server closed the connection unexpectedly" } },
-  "antidote-bounded-counter": { speaker: "AntidoteDB", errors: { RIGHTS_EXHAUSTED: "no_permissions" } },
+  pgactive: { product: "PostgreSQL", errors: { SITE_DOWN: "server closed the connection unexpectedly" } },
+  "antidote-bounded-counter": { product: "AntidoteDB", errors: { RIGHTS_EXHAUSTED: "no_permissions" } },
 };
 
 /** Undefined where the real system has no errors of its own. */

@@ -176,7 +176,7 @@ test("reads from a silent site are eventually evaluated without a query", () => 
   );
   const reads = traceOf(...Array.from({ length: 70 }, (_, i) => readAt(i + 1)).flat());
   for (const event of [...saved, ...reads]) watch.add(event);
-  expect(watch.oldReads()[0]).toMatchObject({ op: "e:1", missed: "s:1" });
+  expect(watch.staleReads()[0]).toMatchObject({ op: "e:1", missed: "s:1" });
 });
 
 test("a reset clears metrics, conflicts and outages but retains the merge rule", () => {

@@ -55,7 +55,7 @@ export function VendorError({ view: { ops, podSnapshot } }: { readonly view: Run
   if (error === undefined) return null;
   return (
     <p className="mt-2 text-label text-pretty text-muted wide:text-words">
-      For your last write, {vendor.speaker} would report:{" "}
+      For your last write, {vendor.product} would report:{" "}
       <span translate="no" className="font-medium text-text">
         {error}
       </span>

@@ -17,7 +17,7 @@ const cut = {
 };
 
 test("a partition groups rows by side, with a rift between them and the losing side next to the clients", () => {
-  const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: ["edge", "coordinator"] };
+  const piece = { fromMs: 0, toMs: 4000, partitions: [cut], activeNodes: ["edge", "coordinator"] };
   const layout = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(layout.rows.map(({ node }) => node)).toEqual(["coordinator", "lagos", "tokyo", "mumbai", "edge"]);
   expect(layout.bands.map(({ name }) => name)).toEqual(["The rest", "Mumbai"]);
@@ -29,14 +29,19 @@ test("a partition groups rows by side, with a rift between them and the losing s
 });
 
 test("a silent coordinator and edge get no row, and every site lies on a side's background", () => {
-  const piece = { fromMs: 0, toMs: 4000, parted: [cut], speakers: [lagos] };
+  const piece = { fromMs: 0, toMs: 4000, partitions: [cut], activeNodes: [lagos] };
   const { rows, bands } = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(rows.map(({ node }) => node)).toEqual(["lagos", "tokyo", "mumbai"]);
   expect(rows.every(({ y }) => bands.some((band) => y > band.y && y < band.y + band.height))).toBe(true);
 });
 
 test("a delivered message joins two rows, a dropped one stops short, and one in flight is not drawn", () => {
-  const layout = layoutOf({ fromMs: 0, toMs: 900, parted: [], speakers: [] }, [lagos, tokyo], null, sheet);
+  const layout = layoutOf(
+    { fromMs: 0, toMs: 900, partitions: [], activeNodes: [] },
+    [lagos, tokyo],
+    null,
+    sheet,
+  );
   const sent: WeighedStroke = {
     from: "lagos",
     to: "tokyo",
