@@ -191,7 +191,7 @@ test("without a lesson, writes made offline are counted although the page was re
   await vote(online, 1);
   for (const phone of [online, offline]) phone.goOnline();
   expect(await offline.scan(lab.code)).toBe(city);
-  await expect(headline(offline.page())).toHaveText("19 votes were saved, then lost.");
+  await expect(headline(offline.page())).toHaveText("19 writes were saved, then lost.");
   await expect(offline.page().getByText("last-write-wins counts 2 and a CRDT counts 21")).toBeVisible();
   await expect
     .poll(() => readLab(server, lab, "/report"))
