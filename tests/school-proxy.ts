@@ -5,7 +5,7 @@ import type { Duplex } from "node:stream";
 /** How the proxy handles a WebSocket upgrade: forwards it, closes it, or leaves it hanging. */
 type UpgradePolicy = "carries" | "refuses" | "swallows";
 
-export type SchoolProxy = {
+type SchoolProxy = {
   readonly origin: string;
   readonly treat: (treatment: UpgradePolicy) => void;
   /** The number of upgrades handled this way. */

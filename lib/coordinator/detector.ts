@@ -113,7 +113,7 @@ export type DetectorState = {
 };
 
 /** `empty` means that no seat has taken the site. */
-export type DetectorStatus = "empty" | "alive" | "suspect" | "dead" | "asleep";
+type DetectorStatus = "empty" | "alive" | "suspect" | "dead" | "asleep";
 
 /** A status change with user-facing evidence. */
 export type Finding = { readonly state: Exclude<DetectorStatus, "empty">; readonly evidence: string };

@@ -77,7 +77,7 @@ export function eligible(pod: PodState): readonly Member[] {
 }
 
 /** True if unclean leader election (Kafka) is enabled and every in-sync site is gone. Suspects are still awaited. */
-export function mayBeUnclean(pod: PodState): boolean {
+function mayBeUnclean(pod: PodState): boolean {
   const { view, incumbent, syncSet } = pod;
   if (view.cluster.sync.unclean !== true || !hasSyncSet(view.cluster) || incumbent === null) return false;
   return [incumbent.primary, ...syncSet].every((site) => {

@@ -43,7 +43,7 @@ export type Change = {
 };
 
 /** A requested promotion. `orderly`: only if no write is lost. */
-export type WantedPrimary = {
+type WantedPrimary = {
   readonly site: SiteId;
   readonly orderly: boolean;
   readonly promotionReason: string;
@@ -53,7 +53,7 @@ export type WantedPrimary = {
  * How the preferred primary catches up: the position it has to reach next, when that was set, and
  * since when it keeps up.
  */
-export type CatchUpProgress = {
+type CatchUpProgress = {
   readonly end: Position;
   readonly setMono: number;
   readonly keptUpSince: number | null;

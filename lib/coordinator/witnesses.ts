@@ -4,7 +4,7 @@ import { type Finding, suspectAfterMs } from "./detector";
 import { listCities, type Member, type PodState, viewMembers } from "./pod";
 
 /** The other sites' verdict on a site: failed, alive, or no witnesses. */
-export type WitnessVerdict =
+type WitnessVerdict =
   | { readonly verdict: "gone"; readonly finding: Finding }
   | { readonly verdict: "there"; readonly why: string }
   | { readonly verdict: "none" };

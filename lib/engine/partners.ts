@@ -13,7 +13,7 @@ export function roundsForAll(site: Site): number {
 }
 
 /** Chooses anti-entropy partners. Large pods rely on gossip (Demers et al., 1987). */
-export type Partners = {
+type Partners = {
   /** The next round's partners, in even rotation. */
   readonly next: () => readonly SiteId[];
   /** Whether to sync at once over a new link. Sampled in large pods. */

@@ -22,7 +22,7 @@ import type {
 type Gate = { readonly seq: number; readonly run: () => void };
 
 /** Heartbeat, grant and lease state. */
-export type Beats = {
+type Beats = {
   /** Number of the last heartbeat sent in this incarnation. */
   number: number;
   /** When unanswered heartbeats were sent, by number; bounded. */

@@ -4,7 +4,7 @@ import type { SiteId } from "../protocol/ids";
 import type { WriteOperation } from "../protocol/operation";
 
 /** What a client knows when it writes. `clock` is the site's local time in seconds, which may be skewed. */
-export type WriteContext = {
+type WriteContext = {
   readonly city: SiteId;
   /** The number of earlier client turns in the test case. */
   readonly n: number;
@@ -15,7 +15,7 @@ export type WriteContext = {
 };
 export type ClientWrite = { readonly city: SiteId; readonly op: WriteOperation };
 /** The key's final value, and every write that was not lost in a crash. */
-export type WorkloadOutcome = { readonly end: Json; readonly clientWrites: readonly ClientWrite[] };
+type WorkloadOutcome = { readonly end: Json; readonly clientWrites: readonly ClientWrite[] };
 
 /** How clients use an exercise's key, and the invariant that the final value must satisfy. */
 export type ExerciseWorkload = {
@@ -38,7 +38,7 @@ const foods =
   "salad soup cake rice juice pizza fruit cheese noodles pie beans tea chips jam bread nuts olives waffles milk curry";
 const goods =
   "apples rice soap tea honey beans salt cheese onions juice jam nuts paper oil pasta plums sugar flour carrots candles";
-export const stops = [
+const stops = [
   "ordered",
   "paid",
   "packed",

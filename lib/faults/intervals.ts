@@ -4,7 +4,7 @@ import { type Verb, verbSchema } from "../protocol/verb";
 import { isFaultVerb, reduceFaults } from "./reducer";
 
 /** A verb as recorded in a trace. `reset` clears all faults. */
-export type RecordedVerb = { readonly verb: string; readonly fields: unknown };
+type RecordedVerb = { readonly verb: string; readonly fields: unknown };
 
 /** The active faults after a recorded verb. */
 export function faultsAfter(
@@ -23,7 +23,7 @@ function verbOf({ verb, fields }: RecordedVerb): Verb | null {
 }
 
 /** The interval from an action until everything it broke was repaired. `toMs` is null while the fault is active. */
-export type FaultInterval<Action> = {
+type FaultInterval<Action> = {
   readonly action: Action;
   /** True if the action severed any link. */
   readonly isCut: boolean;

@@ -19,7 +19,7 @@ const alternatives = [...byName.keys()]
   .map((name) => name.replaceAll(/[^\w ]/g, "\\$&").replaceAll(" ", "[ -]"));
 const mention = new RegExp(`\\b(${alternatives.join("|")})s?\\b`, "gi");
 
-export type TextPart = { readonly text: string; readonly term?: Term };
+type TextPart = { readonly text: string; readonly term?: Term };
 
 /** Splits a text at the first mention of each term. Joined together, the parts are the text. */
 export function splitAtTerms(text: string): readonly TextPart[] {

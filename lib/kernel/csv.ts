@@ -1,5 +1,5 @@
 /** Null and undefined become empty fields. */
-export type Cell = string | number | null | undefined;
+type Cell = string | number | null | undefined;
 
 /** Without it Excel reads a file in the local 8-bit encoding, not in UTF-8. */
 const byteOrderMark = "\ufeff";

@@ -1,5 +1,5 @@
 /** A binary min-heap ordered by a total comparator; ties must be broken by the comparator itself. */
-export type Heap<T> = {
+type Heap<T> = {
   readonly push: (item: T) => void;
   readonly pop: () => T | undefined;
   readonly peek: () => T | undefined;

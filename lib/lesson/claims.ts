@@ -5,7 +5,7 @@ import { fiveNinesBudgetMs, times } from "./answers";
  * A textbook claim that a class can test. `measured` comments on it given an act's result, or returns null if the
  * result has no bearing on it.
  */
-export type Claim = {
+type Claim = {
   readonly says: string;
   /** Ids of the acts that test the claim, best first. */
   readonly acts: readonly string[];

@@ -207,7 +207,7 @@ function trafficOf({ acts }: Lesson, index: number): readonly LessonCommand[] {
 }
 
 /** Students work on the task at all times except while making a prediction. */
-export function isWorking({ predict }: Pick<Act, "predict">, step: ActStep): boolean {
+function isWorking({ predict }: Pick<Act, "predict">, step: ActStep): boolean {
   return step !== "predict" || predict === null;
 }
 

@@ -287,7 +287,7 @@ function createDelayedAck(timing: Timing, send: () => void): DelayedAck {
 }
 
 /** After this much silence the peer, or a path that looks open, is presumed dead. */
-export const silenceMs = 5_000;
+const silenceMs = 5_000;
 /**
  * Timeout for relay-only peers, whose heartbeats are rare (`relayedBeats`). The lab server pings both ends and
  * reports a failure within 7 s.

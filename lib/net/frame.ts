@@ -33,7 +33,7 @@ export type Frame =
     });
 type FrameHeader = { readonly instance: number; readonly stamp: number };
 
-export type FrameError = "frame-too-short" | "frame-too-long" | "frame-version" | "frame-kind" | "frame-port";
+type FrameError = "frame-too-short" | "frame-too-long" | "frame-version" | "frame-kind" | "frame-port";
 
 const wireVersion = 0xf1;
 const headerBytes = 20;

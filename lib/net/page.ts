@@ -51,7 +51,7 @@ export type SharedPage = {
   readonly close: () => void;
 };
 
-export type SharedPageOptions = {
+type SharedPageOptions = {
   readonly site: SiteId;
   readonly city: string;
   /** Yjs client id: the site's index and incarnation packed, so that no two tabs ever share one. */

@@ -8,7 +8,7 @@ const probeTimeoutMs = 500;
 /**
  * A failure detector for a direct path that still looks open: a firewall may begin to drop its packets at any moment.
  */
-export type PathMonitor = {
+type PathMonitor = {
   /** Starts monitoring a newly opened path. */
   readonly begin: () => void;
   readonly recordFrame: () => void;

@@ -23,7 +23,7 @@ const connectionLimitRetryMs = 30_000;
 export type MakePeerConnection = () => RTCPeerConnection;
 
 /** A peer connection factory whose first connection is created in advance. */
-export type PrewarmedConnections = {
+type PrewarmedConnections = {
   readonly make: MakePeerConnection;
   /** Closes the prewarmed connection if it is unused. */
   readonly close: () => void;
@@ -70,7 +70,7 @@ export type DirectPathOptions = {
   readonly events: DirectEvents;
 };
 
-export type State =
+type State =
   | { readonly name: "stopped" }
   /** Waiting on a timer for backoff, for a permit or (at the answerer) for an offer. */
   | { readonly name: "waiting"; readonly cancel: () => void }

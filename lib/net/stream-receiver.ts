@@ -3,7 +3,7 @@ import type { FramePort } from "./frame";
 import type { Fragment } from "./stream-sender";
 
 /** Why a fragment or message was dropped. */
-export type StreamError = "stream-window" | "stream-message-too-large" | "stream-port-changed";
+type StreamError = "stream-window" | "stream-message-too-large" | "stream-port-changed";
 
 /** Limits of the reorder buffer, which fills while a slower path delivers the missing fragments. */
 const maxEarlyFragments = 16_384;
@@ -13,7 +13,7 @@ const maxEarlyBytes = 2 * 1024 * 1024;
  * The receiving half of a `stream` lane: reorders fragments and reassembles messages. A higher epoch discards any
  * partial message.
  */
-export type StreamReceiver = {
+type StreamReceiver = {
   readonly receive: (fragment: Fragment) => void;
   /** The cumulative acknowledgement: all fragments of stream `epoch` before `next`. */
   readonly progress: () => { readonly epoch: number; readonly next: number };

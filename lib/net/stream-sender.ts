@@ -20,7 +20,7 @@ export type Fragment = {
  * The sending half of a `stream` lane: go-back-N with cumulative acknowledgements, so that switching paths never
  * loses, duplicates or reorders a message.
  */
-export type StreamSender = {
+type StreamSender = {
   /** Takes a message of any size; `payload` must not change afterwards. */
   readonly send: (port: FramePort, payload: Uint8Array) => void;
   readonly acknowledged: (epoch: number, next: number) => void;

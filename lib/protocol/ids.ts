@@ -3,7 +3,7 @@ import * as z from "zod/mini";
 declare const brand: unique symbol;
 
 /** A nominal type over a structural one, so that two kinds of id cannot be swapped by accident. */
-export type Brand<T, Name extends string> = T & { readonly [brand]: Name };
+type Brand<T, Name extends string> = T & { readonly [brand]: Name };
 
 /** Id of a data centre within its pod: a city's slug such as `mumbai`. */
 export type SiteId = Brand<string, "SiteId">;

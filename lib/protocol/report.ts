@@ -139,7 +139,7 @@ const ledgerSchema = z.object({
 export type Ledger = z.infer<typeof ledgerSchema>;
 
 /** What one merge rule did to one write: only conflicts and refusals get a receipt. */
-export const receiptSchema = z.object({
+const receiptSchema = z.object({
   op: z.string(),
   key: z.string(),
   merge: z.string(),

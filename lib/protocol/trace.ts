@@ -160,7 +160,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
   }),
 ]);
 const stampSchema = z.object(stamp);
-export type TraceStamp = z.infer<typeof stampSchema>;
+type TraceStamp = z.infer<typeof stampSchema>;
 /** A write has its own `wallMs`, which replaces the observer's. */
 type WithoutStamp<Event> = Event extends { readonly kind: "append" | "apply" }
   ? Omit<Event, Exclude<keyof TraceStamp, "wallMs">>

@@ -1,7 +1,7 @@
 import type { Store } from "./view-model";
 
 /** A store whose value is rebuilt only after `touch`, and at most 20 times a second. */
-export type PacedStore<T> = Store<T> & {
+type PacedStore<T> = Store<T> & {
   /** Marks the value as possibly out of date. */
   readonly touch: () => void;
   /** Runs any pending rebuild and returns the result. A significant change is published immediately. */

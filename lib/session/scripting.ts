@@ -43,7 +43,7 @@ type ScriptEvents = {
 type EventName = keyof ScriptEvents;
 
 /** `window.faultline` on a seat. Every operation's promise resolves. */
-export type SeatScript = {
+type SeatScript = {
   readonly ready: Promise<void>;
   readonly site: string;
   /** Null in the lobby. */
@@ -67,7 +67,7 @@ export type SeatScript = {
 };
 
 /** `window.faultline` on a console. `state` is null until the first snapshot. */
-export type ConsoleScript = {
+type ConsoleScript = {
   readonly command: (
     verb: string,
     fields?: Readonly<Record<string, Json>>,

@@ -14,7 +14,7 @@ import type { SimSite } from "./site";
 import type { Trace } from "./trace";
 
 /** Where a client runs: inside a site, or ("route") at the edge with an optional home city. */
-export type ClientLocation = { readonly site: SiteId | "route"; readonly home?: SiteId | undefined };
+type ClientLocation = { readonly site: SiteId | "route"; readonly home?: SiteId | undefined };
 
 /** All simulated clients, at the edge (`world`) and inside the sites. */
 export type Sessions = {

@@ -31,7 +31,7 @@ export type SimCoordinator = {
   readonly setFence: (fence: Fence) => void;
 };
 
-export type Fence = (site: SiteId, incarnation: number) => boolean;
+type Fence = (site: SiteId, incarnation: number) => boolean;
 
 /** Creates the coordinator of one pod. `onView` is called whenever a new view is stored. */
 export function createSimCoordinator(options: {

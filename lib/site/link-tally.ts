@@ -3,11 +3,11 @@ import type { SiteId } from "../protocol/ids";
 import type { SiteMessage } from "../protocol/site/message";
 
 /** The categories of link traffic shown in the UI. */
-export type TrafficKind = "data" | "ack" | "repair" | "page";
+type TrafficKind = "data" | "ack" | "repair" | "page";
 export type LinkRate = Readonly<Partial<Record<TrafficKind, number>>>;
 
 /** Counts the messages sent on each link. `take` returns the counts and resets them. */
-export type LinkTally = {
+type LinkTally = {
   readonly count: (to: SiteId, kind: TrafficKind) => void;
   readonly take: () => ReadonlyMap<SiteId, LinkRate>;
 };

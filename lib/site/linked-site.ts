@@ -11,7 +11,7 @@ import type { Recorder } from "../runtime/recorder";
 import { createSiteHost, type SiteHost, type SitePorts } from "../runtime/site-host";
 
 /** The dependencies of a live site, supplied by a tab or, for a bot, by the server. */
-export type LinkedSiteOptions = Pick<
+type LinkedSiteOptions = Pick<
   SitePorts<Uint8Array>,
   "now" | "after" | "coordinate" | "disk" | "gather" | "onChange" | "onStopped" | "onDropped"
 > & {
@@ -27,7 +27,7 @@ export type LinkedSiteOptions = Pick<
 };
 
 /** The shared page's link callbacks. */
-export type LinkedPage = {
+type LinkedPage = {
   readonly onMessage: (from: SiteId, payload: Uint8Array) => void;
   /** A link came up or went down. */
   readonly onLink: (peer: SiteId, isUp: boolean, status: LinkStatus) => void;

@@ -25,7 +25,7 @@ export type SiteProcess<Site> = {
   readonly snapshot: () => EngineSnapshot | null;
 };
 
-export type SiteProcessOptions<Site> = {
+type SiteProcessOptions<Site> = {
   /** Acquires an incarnation's resources. Resolves to null if the start was superseded. */
   readonly prepare: (incarnation: number, isSuperseded: () => boolean) => Promise<PreparedSite<Site> | null>;
   /** The fault state to apply at start. */

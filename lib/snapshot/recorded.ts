@@ -14,7 +14,7 @@ import type { City } from "../scenario/cities";
 import { podSnapshotOf } from "./pod-snapshot";
 
 /** Reconstructs a pod's snapshots from its trace alone, without an engine. */
-export type PodPlayback = {
+type PodPlayback = {
   readonly add: (event: TraceEvent) => void;
   readonly picture: (nowMs: number) => PodSnapshot;
   readonly watch: PodWatch;

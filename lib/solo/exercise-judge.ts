@@ -27,7 +27,7 @@ import type { World } from "../sim/world";
 import type { Script } from "./scripts";
 
 /** The result of one merge-exercise test case, under a merge function or an alternative cluster configuration. */
-export type MergeTestResult = {
+type MergeTestResult = {
   /** One-sentence failure message; null if the test passed. */
   readonly wrong: string | null;
   /** Whether any write was acknowledged. */

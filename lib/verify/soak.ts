@@ -13,7 +13,7 @@ import {
 import { type Swarm, swarmScenario } from "./swarm/swarm";
 
 /** A completed run and its violations. */
-export type VerifiedRun = {
+type VerifiedRun = {
   readonly scenario: ScenarioInput;
   readonly run: Run;
   readonly violations: readonly Violation[];

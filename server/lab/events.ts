@@ -14,7 +14,7 @@ const pod = podIdSchema;
 const seatId = seatIdSchema;
 const hash = z.string().length(64);
 
-export const trafficSchema = z.object({
+const trafficSchema = z.object({
   ratePerSec: z.number().min(0),
   mix: trafficMixSchema,
   keys: z.array(z.string()).min(1),

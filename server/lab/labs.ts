@@ -40,7 +40,7 @@ export type Labs = {
   readonly close: () => Promise<void>;
 };
 type NewLab = NewLabPlan & { readonly title: string };
-export type CreatedLab = { readonly code: LabCode; readonly key: string; readonly replayToken: string };
+type CreatedLab = { readonly code: LabCode; readonly key: string; readonly replayToken: string };
 
 export type LabsOptions = {
   readonly config: Config;

@@ -17,7 +17,7 @@ import type { Seating } from "./seating";
 import { type LabLog, podOf, seatAt } from "./state";
 
 /** The sites that did not confirm a verb and, for `op`, the operation's outcome. */
-export type VerbResult = Pick<CommandDone, "unreached"> & { readonly outcome?: Outcome };
+type VerbResult = Pick<CommandDone, "unreached"> & { readonly outcome?: Outcome };
 export type VerbAnswer = Result<VerbResult, ApiError>;
 
 /** A command for one pod, from the console or a lesson. */

@@ -22,7 +22,7 @@ export async function probeWritable(redis: Redis): Promise<void> {
   await redis.set("faultline:check", 1, "PX", 1_000);
 }
 
-export type Script = (
+type Script = (
   redis: Redis,
   keys: readonly string[],
   values: readonly (string | number | Buffer)[],

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import type { BenchLine } from "./results";
 
 /** A lower or upper bound for one metric. `by` selects its value or its ratio to the baseline. */
-export type Goal = {
+type Goal = {
   readonly bench: string;
   /** Prefix of the metric's name. `notes`, also a prefix, distinguishes metrics that share a name. */
   readonly metric: string;

@@ -36,7 +36,7 @@ const session = "bench" as SessionId;
 const noop = () => undefined;
 
 /** Optional overrides for the scheduler, network and trace. */
-export type LoopOverrides = {
+type LoopOverrides = {
   readonly schedule: Schedule;
   /** Calls `arrive` to deliver the message, or drops it. */
   readonly wire: (from: SiteId, to: SiteId, message: SiteMessage, arrive: () => void) => void;

@@ -8,7 +8,7 @@ import { journalName, openIdbJournal } from "../../lib/session/disk/journal-idb"
 
 const by = "mumbai" as SiteId;
 const meta: SiteMeta = { epochSeen: 2, generation: 0, history: [{ epoch: 2, by, beginLsn: 1 }], view: null };
-export const metaRecord: JournalRecord = { type: "meta", meta };
+const metaRecord: JournalRecord = { type: "meta", meta };
 
 /** A primary-replica log entry. */
 export function entryRecord(lsn: number): JournalRecord {

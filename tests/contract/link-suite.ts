@@ -6,7 +6,7 @@ import type { SiteId } from "@/lib/protocol/ids";
 export const lima = "lima" as SiteId;
 export const pune = "pune" as SiteId;
 
-export type Received = { readonly port: Port; readonly lane: Lane; readonly payload: Uint8Array };
+type Received = { readonly port: Port; readonly lane: Lane; readonly payload: Uint8Array };
 /** One end of the link under test, and everything it has received. */
 export type End = {
   readonly self: Peer;
@@ -15,7 +15,7 @@ export type End = {
   readonly statuses: LinkStatus[];
 };
 /** The network provided by the implementation under test. */
-export type LinkWorld = {
+type LinkWorld = {
   readonly join: (self: Peer, events: MeshEvents) => Mesh;
   /** Puts faults in force at both ends. */
   readonly setFaults: (faults: FaultState) => void;

@@ -5,7 +5,7 @@ import { relayParser } from "@/lib/net/relay-parser";
 import type { RelayedFrame } from "@/lib/protocol/lab/wire";
 import { socketPath } from "@/lib/protocol/lab/wire";
 
-export type RelayServer = {
+type RelayServer = {
   readonly url: string;
   readonly close: () => Promise<void>;
   /** Sets whether new connections are refused. */

@@ -8,7 +8,7 @@ import { createSqliteStore } from "../../server/store/sqlite-store";
 import { type Release, released, releasedFile } from "./released";
 
 /** A lab recorded with an earlier release: three tabs wrote `keys` and were then closed. */
-export type ReleasedLab = {
+type ReleasedLab = {
   readonly preset: string;
   readonly code: string;
   readonly key: string;

@@ -12,7 +12,7 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, resolve } from "node:path";
 
 /** A copy of the build that simulates the next release. */
-export type NextVersion = { readonly program: string; readonly remove: () => void };
+type NextVersion = { readonly program: string; readonly remove: () => void };
 
 /** Copies the build and bumps its wire version, making old and new tabs incompatible. Changed scripts get new URLs. */
 export function makeNextVersion(): NextVersion {

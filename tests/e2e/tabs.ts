@@ -9,14 +9,14 @@ type SeatScript = {
   state: () => SeatState;
   crash: () => Promise<void>;
 } & Record<string, (...args: unknown[]) => Promise<OpResult>>;
-export type OpResult = {
+type OpResult = {
   status: string;
   value: unknown;
   version: string | null;
   error: string | null;
   tookMs: number;
 };
-export type SeatState = {
+type SeatState = {
   role: string;
   epoch: number;
   primary: string | null;

@@ -7,7 +7,7 @@ import { build } from "esbuild";
 type Result = { readonly status: number; readonly stdout: string; readonly stderr: string };
 
 /** One of the project's CLIs, with a temporary working folder. */
-export type CommandLine = {
+type CommandLine = {
   readonly folder: string;
   /** Writes a file there; returns its name. */
   readonly write: (name: string, text: string) => string;

@@ -12,7 +12,7 @@ export type Class = {
 };
 
 /** Context for injecting one fault. `others` excludes the first class, an untouched control. */
-export type Round = {
+type Round = {
   readonly random: Random;
   readonly others: readonly Class[];
   readonly server: () => ServerProcess;

@@ -107,7 +107,7 @@ function reasonOf(expected: string): string {
 }
 
 /** Formats as "1 s", "0.5 s" or "2 min". */
-export function duration(ms: number): string {
+function duration(ms: number): string {
   if (ms >= 120_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
   return ms < 100 && ms > 0 ? `${ms} ms` : `${Number((ms / 1000).toFixed(2))} s`;
 }

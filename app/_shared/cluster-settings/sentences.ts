@@ -15,7 +15,7 @@ import {
 import { route, routeAdvanced } from "./shared-phrases";
 
 /** A configuration as sentences, split into main and advanced settings. */
-export type ClusterSentences = {
+type ClusterSentences = {
   readonly main: readonly Sentence[];
   readonly advanced: readonly Sentence[];
 };

@@ -14,7 +14,7 @@ const createdSchema = z.object({
   joinUrls: z.array(z.string()),
 });
 /** The response to creating a lab. Anyone who holds `key` has the teacher's rights. */
-export type CreatedLab = z.infer<typeof createdSchema>;
+type CreatedLab = z.infer<typeof createdSchema>;
 
 const errorResponseSchema = z.object({
   error: z.object({ code: z.enum(apiErrorCodes), message: z.string() }),

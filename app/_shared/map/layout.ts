@@ -40,7 +40,7 @@ export type Layout = {
 const outageMarkRadius = 5.2;
 
 /** `em` is the height of a city label in pixels; `mark` is a replica marker's radius in label heights. */
-export type Scale = Box & { readonly em: number; readonly mark: number };
+type Scale = Box & { readonly em: number; readonly mark: number };
 
 export type MapLayoutInput = {
   readonly cities: readonly MapCity[];

@@ -5,7 +5,7 @@ import { presets } from "@/lib/scenario/presets/all";
 import type { Preset } from "@/lib/scenario/presets/preset";
 
 /** A criterion for grouping systems: a question, and each preset's answer to it. */
-export type Question = { readonly title: string; readonly answerOf: (preset: Preset) => string };
+type Question = { readonly title: string; readonly answerOf: (preset: Preset) => string };
 
 export const replicationModeLabels: Readonly<Record<ClusterMode, string>> = {
   "active-passive": "Active-passive: one primary",
@@ -56,7 +56,7 @@ export const questions: readonly Question[] = [
   },
 ];
 
-export type Group = { readonly label: string; readonly presets: readonly Preset[] };
+type Group = { readonly label: string; readonly presets: readonly Preset[] };
 
 /** Groups the presets by their answer, in preset order. */
 export function groupsBy({ answerOf }: Question): readonly Group[] {

@@ -2,7 +2,7 @@ import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 
 type Row = { readonly icon: FeedbackLine["icon"]; readonly name: string; readonly value: string };
-export type Verdict = {
+type Verdict = {
   readonly headline: string;
   /** Recommended action for the teacher. */
   readonly advice: string;

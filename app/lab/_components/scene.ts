@@ -4,7 +4,7 @@ import type { RunningSeat } from "@/lib/session/view-model";
 import { type DoubleBooking, findDoubleBooking } from "./tasks/bookings";
 
 /** The screen that a student's page shows. */
-export type Scene =
+type Scene =
   | "missed-act"
   | "close-tab"
   | "go-offline"

@@ -24,7 +24,7 @@ export function batchesOf(ops: readonly LoggedOp[]): readonly (readonly LoggedOp
 }
 
 /** The lane that a batch fits: a datagram must not be fragmented. */
-export function laneOf(batch: readonly LoggedOp[]): "replication" | "stream" {
+function laneOf(batch: readonly LoggedOp[]): "replication" | "stream" {
   return batch.reduce((sum, { bytes }) => sum + bytes, 0) > batchBytes ? "stream" : "replication";
 }
 

@@ -101,7 +101,7 @@ export type Stage =
 export type PrimaryStage = Extract<Stage, { kind: "primary" }>;
 
 /** An answer that is due once the entry at `lsn` is committed, whoever is primary then. */
-export type Waiting = {
+type Waiting = {
   readonly lsn: number;
   readonly request: Request;
   readonly sinceMono: number;

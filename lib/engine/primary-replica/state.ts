@@ -31,7 +31,7 @@ export type Progress = SendWindow & {
 };
 
 /** An answer that is due once the log is acknowledged up to `lsn`. */
-export type Waiting = { readonly lsn: number; readonly request: Request; readonly outcome: Outcome };
+type Waiting = { readonly lsn: number; readonly request: Request; readonly outcome: Outcome };
 
 /** Which sites may succeed this primary under `ack: sync`, as far as this primary knows (SPEC: S rules). */
 type SyncState = {
@@ -49,10 +49,10 @@ type SyncState = {
 };
 
 /** A read waiting for its session's position to be applied. */
-export type PendingRead = { readonly request: Request; readonly sinceMono: number };
+type PendingRead = { readonly request: Request; readonly sinceMono: number };
 
 /** What a replica knows of the site whose log it follows, and of the primary behind it. */
-export type Upstream = {
+type Upstream = {
   /** The site being followed, if any, and since when. */
   readonly site: SiteId | null;
   readonly sinceMono: number;
@@ -80,12 +80,12 @@ export const noUpstream: Upstream = {
 };
 
 /** Why a replica is not replicating: it diverged and may not rewind, or it awaits a full sync. */
-export type Detachment =
+type Detachment =
   | { readonly kind: "diverged"; readonly from: SiteId; readonly message: SiteMessageOf<"diverged"> }
   | { readonly kind: "copying"; readonly from: SiteId };
 
 /** What `ack: semi` remembers (MySQL's semi-synchronous replication, wait point AFTER_SYNC). */
-export type SemiSyncState = {
+type SemiSyncState = {
   /** The farthest entry that any one replica has received. */
   confirmedLsn: number;
   /** Since when there have been entries that no replica has, without any progress; null while there are none. */
@@ -120,7 +120,7 @@ type Applying = {
   lastPrimary: SiteId | null;
 };
 
-export const idle: Applying = { doneMono: null, restoredMono: null, lastPrimary: null };
+const idle: Applying = { doneMono: null, restoredMono: null, lastPrimary: null };
 
 /** State of a primary-replica site. It covers both roles, since the role can change. */
 export type PrimaryReplica = {

@@ -9,7 +9,7 @@ import { note, peersOf, type Site } from "../site";
 import { freshSemi, type PrimaryReplica, type Progress } from "./state";
 
 /** What a replica must have done with a write before it counts. */
-export type Stage = "received" | "flushed" | "applied";
+type Stage = "received" | "flushed" | "applied";
 
 /** Which stage each level waits for (PostgreSQL's `synchronous_commit`, MySQL's semi-sync); the others wait for nobody. */
 const stages: Readonly<Partial<Record<Cluster["ack"], Stage>>> = {
@@ -26,7 +26,7 @@ export function stageOf({ view }: Site): Stage | null {
 }
 
 /** The last LSN known to have reached `stage` on a replica. */
-export function lsnAtStage({ received, acked, appliedLsn }: Progress, stage: Stage | null): number {
+function lsnAtStage({ received, acked, appliedLsn }: Progress, stage: Stage | null): number {
   if (stage === "received") return received.lsn;
   return stage === "applied" ? appliedLsn : acked.lsn;
 }

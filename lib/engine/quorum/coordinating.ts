@@ -236,7 +236,7 @@ function versionOf(
  * Resolves siblings before a partial update, as in Riak's client examples: union for sets, maximum for counters
  * (which may lose increments). Null if the user must resolve them.
  */
-export function resolveSiblings(op: WriteOperation, values: readonly TypedValue[]): TypedValue | null {
+function resolveSiblings(op: WriteOperation, values: readonly TypedValue[]): TypedValue | null {
   const counts = values.flatMap((each) => (each.type === "counter" ? [each.value] : []));
   const sets = values.flatMap((each) => (each.type === "set" ? [each.value] : []));
   const wanted = typeOfWrite[op.f] ?? "counter";

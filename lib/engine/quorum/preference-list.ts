@@ -55,7 +55,7 @@ export function quorumRequirementOf(
 }
 
 /** Requests that wait for a quorum. */
-export type Waits = {
+type Waits = {
   /** `why` builds the refusal for a timeout. */
   readonly add: (request: Request, why: () => Refusal) => void;
   /** Times out waiting requests. */

@@ -15,7 +15,7 @@ import { observeVersion, type Quorum, storeVersion, versionsHere } from "./state
 import { join, none, type Versions } from "./version";
 
 /** The minimum versions that session guarantees require. Per key, since keys replicate independently. */
-export function floorsOf({ site }: Quorum, { token: { past } }: Request): readonly StampedVersion[] {
+function floorsOf({ site }: Quorum, { token: { past } }: Request): readonly StampedVersion[] {
   if (past === undefined || past.generation !== site.generation) return [];
   const axis = site.view?.cluster.session ?? [];
   const { wrote, read } = past.stamps;
@@ -29,7 +29,7 @@ export function floorsOf({ site }: Quorum, { token: { past } }: Request): readon
  * True if `newest` satisfies the floors. Once all owners have answered, an equal timestamp means that another write
  * won the tie, and no version means that the key was deleted and purged.
  */
-export function isFresh(
+function isFresh(
   newest: Version | null,
   floors: readonly StampedVersion[],
   allAnswered: boolean,

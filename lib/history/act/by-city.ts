@@ -3,7 +3,7 @@ import type { SiteId } from "../../protocol/ids";
 export type CityCounts = Readonly<Record<string, number>>;
 
 /** Counts of acknowledged and lost writes, by originating city. */
-export type ByCity = {
+type ByCity = {
   readonly saved: (op: string, city: SiteId) => void;
   readonly savedBy: () => CityCounts;
   readonly lostBy: () => CityCounts;

@@ -6,7 +6,7 @@ import { siteOf } from "../outcomes";
 import type { PrimaryChange } from "./tenures";
 
 /** Times an act's first failover, from the primary's failure to its successor's promotion. Needs no client traffic. */
-export type FailoverTimer = {
+type FailoverTimer = {
   readonly add: (event: TraceEvent) => void;
   readonly first: (changes: readonly PrimaryChange[]) => TimedFailover | null;
 };

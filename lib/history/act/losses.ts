@@ -7,7 +7,7 @@ import type { WinnerOver } from "../writes/winners";
 import { isStudentWrite } from "./by-city";
 import type { AckedWrite } from "./by-side";
 
-export type LossSources = {
+type LossSources = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
   readonly saved: ReadonlyMap<string, AckedWrite>;

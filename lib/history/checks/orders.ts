@@ -48,7 +48,7 @@ export function sessionOrderOf(ops: readonly CheckOp[]): SessionOrder {
 }
 
 /** A topological order, or a cycle if there is none. */
-export type Topology = {
+type Topology = {
   readonly order: readonly number[] | null;
   readonly cycle: readonly number[];
 };

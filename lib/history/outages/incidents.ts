@@ -13,7 +13,7 @@ type Interruption = {
 };
 
 /** `lost` holds the ids of the lost acknowledged writes. */
-export type Evidence = {
+type Evidence = {
   readonly events: readonly TraceEvent[];
   readonly ops: readonly ReportOp[];
   readonly failovers: readonly JudgedFailover[];

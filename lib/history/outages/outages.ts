@@ -7,7 +7,7 @@ import type { Interval } from "./availability";
 import { createServedClients } from "./served-clients";
 
 /** Periods in which no site could acknowledge a write, whether or not a client tried. */
-export type Outages = {
+type Outages = {
   readonly add: (event: TraceEvent) => void;
   /** Records a completed write. */
   readonly ended: (write: CompletedOp) => void;

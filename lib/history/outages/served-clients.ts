@@ -7,7 +7,7 @@ import { type EventOf, isRead, siteOf } from "../outcomes";
  * Clients for whom the cluster is still working. Downtime means that nobody can write, so the pause between two writes
  * of such a client is no outage, however many other clients fail meanwhile.
  */
-export type ServedClients = {
+type ServedClients = {
   readonly add: (event: TraceEvent) => void;
   readonly ended: (write: CompletedOp) => void;
   /** True if this write's client has been served by the same site since its last write, with no sign of trouble. */

@@ -9,7 +9,7 @@ import { noticeableMs } from "./outages";
 export type Wait = { readonly site: SiteId; readonly fromMs: number; readonly toMs: number };
 
 /** Tracks write unavailability per city. */
-export type Waits = {
+type Waits = {
   /** Records a completed write. */
   readonly ended: (write: CompletedOp) => void;
   /** Includes ongoing waits. */

@@ -55,7 +55,7 @@ export function createRows(map: Y.Map<unknown>): (key: string) => Row {
 }
 
 /** Splits an entry name into row and name. Null if it is malformed. */
-export function parseEntryName(entry: string): { readonly row: string; readonly name: string } | null {
+function parseEntryName(entry: string): { readonly row: string; readonly name: string } | null {
   const end = entry.indexOf(separator);
   return end > 0 ? { row: entry.slice(0, end), name: entry.slice(end + 1) } : null;
 }

@@ -5,7 +5,7 @@ import type { Vector } from "../../protocol/vector";
 export type Sums = (key: string) => Vector;
 
 /** Per-stream totals for `sum` rules. Sites that have received the same writes have the same sums. */
-export type DeltaSums = {
+type DeltaSums = {
   readonly of: Sums;
   readonly has: (key: string) => boolean;
   readonly apply: (key: string, write: Write, deltas: Vector) => void;

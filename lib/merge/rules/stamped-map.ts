@@ -7,7 +7,7 @@ import { hasSeen, type TombstoneStamp } from "../write";
  * The writes that contributed to a value, newest first. An increment's result includes all earlier increments, so
  * losing the value loses them all.
  */
-export type Chain = { readonly write: Write; readonly base: Chain | null; readonly depth: number };
+type Chain = { readonly write: Write; readonly base: Chain | null; readonly depth: number };
 
 /** Older contributions are not tracked. */
 const maxChainWrites = 64;

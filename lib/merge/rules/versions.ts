@@ -11,7 +11,7 @@ import { type MergeArguments, type Merged, mergeTwo } from "./merge-function";
  * Heads are merged pairwise in hybrid clock order against their common ancestor. Several common ancestors are merged
  * first with the same function (Git's recursive merge, in a fixed order).
  */
-export type Versions = {
+type Versions = {
   readonly has: (key: string) => boolean;
   readonly take: (key: string, version: Version) => void;
   readonly show: (key: string, program: string) => Merged;

@@ -41,7 +41,6 @@ export const roomSchema = z.object({
 });
 /** The devices in the room check and their measurements. */
 export type Room = z.infer<typeof roomSchema>;
-export type RoomDevice = Room["devices"][number];
 
 export const roomSignalSchema = z.object({ to: deviceIdSchema, signal: signalSchema });
 export const roomSignalFromSchema = z.object({ from: deviceIdSchema, signal: signalSchema });

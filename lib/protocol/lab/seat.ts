@@ -79,7 +79,7 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
 export type LossReason = z.infer<typeof lossReasonSchema>;
 
 /** An acknowledged write of this seat that was lost. Times are ms since the pod started. */
-export const lostWriteSchema = z.object({
+const lostWriteSchema = z.object({
   op: opIdSchema,
   what: operationSchema,
   savedBy: siteIdSchema,

@@ -41,7 +41,7 @@ export const cities = [
   "mumbai",
   "tokyo",
 ] as readonly string[] as readonly SiteId[];
-export const fromMs = 8_000;
+const fromMs = 8_000;
 export const untilMs = 22_000;
 export const durationMs = 30_000;
 /** Length of the window before the repair in which `served` is measured. */

@@ -24,7 +24,7 @@ const outcomeSchema = z.strictObject({
 export type ConformanceOutcome = z.infer<typeof outcomeSchema>;
 
 /** A known deviation of the lab's model from the real system: the lab's value and the reason. */
-export type Difference<Value> = { readonly inLab: Value; readonly why: string };
+type Difference<Value> = { readonly inLab: Value; readonly why: string };
 export type Differences = {
   readonly [Name in keyof ConformanceOutcome]?: Difference<ConformanceOutcome[Name]>;
 };
@@ -67,7 +67,6 @@ export const resultsSchema = z.record(
     runs: z.record(z.string(), resultSchema),
   }),
 );
-export type Results = z.infer<typeof resultsSchema>;
 
 export type MeasuredRun = PlannedRun & { readonly real: ConformanceOutcome; readonly error: string | null };
 export type MeasuredSystem = Omit<PlannedSystem, "runs"> & {

@@ -13,7 +13,7 @@ export const apiErrorSchema = z.object({
 export const errorBodySchema = z.object({ error: apiErrorSchema });
 
 /** A request to resume a seat (`old`) or take a free one. */
-export type Claim = {
+type Claim = {
   readonly code: string;
   readonly old: SeatSecret | null;
   /** Seats of this browser that may be resumed if no live tab is using them. */

@@ -1,7 +1,7 @@
 import type { Now } from "../../engine/types";
 
 /** A reading of the server's wall clock. `sent` and `received` are local `raw` times. */
-export type ClockSample = {
+type ClockSample = {
   readonly sent: number;
   readonly received: number;
   readonly wallMs: number;
@@ -24,7 +24,7 @@ export type SiteClock = {
   readonly info: () => { readonly offsetMs: number; readonly errMs: number; readonly skewMs: number };
 };
 
-export type Readings = { readonly performanceNow: () => number; readonly dateNow: () => number };
+type Readings = { readonly performanceNow: () => number; readonly dateNow: () => number };
 export const platformReadings: Readings = {
   performanceNow: () => performance.now(),
   dateNow: () => Date.now(),

@@ -13,7 +13,7 @@ const file = "lib/scenario/measured/results.json";
 /** `util-linux` and `iproute2` create each site's network namespace; `socat` connects it to the switch. */
 const tools: readonly DebianPackage[] = ["util-linux", "iproute2", "socat"];
 
-export type HostCapabilities = {
+type HostCapabilities = {
   readonly hasNetworkNamespaces: boolean;
   readonly versionOf: (name: DebianPackage) => string | null;
 };

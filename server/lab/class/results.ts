@@ -13,7 +13,7 @@ import type { Pod } from "../../pod/pod";
 import { type ClassState, type LabLog, podOf } from "../state";
 
 /** Measures the act under way, and keeps its result up to date while evidence arrives. */
-export type Results = {
+type Results = {
   /** Measures if the result is on show and due. */
   readonly refresh: () => void;
   /** Measures now, unless the result is final: the class is about to leave the act. */

@@ -4,7 +4,7 @@ import { WebSocket } from "ws";
 import { socketPath } from "../../../lib/protocol/lab/wire";
 
 /** A Socket.IO connection that exchanges raw, type-prefixed packets. */
-export type PlainSocket = {
+type PlainSocket = {
   /** Authenticates on a namespace and resolves once accepted. */
   readonly join: (plane: string, auth: object) => Promise<void>;
   readonly send: (packet: string | Uint8Array) => void;

@@ -22,10 +22,10 @@ import {
 } from "./fake-site";
 
 /** Decides how long a message travels, in ms; null loses it. */
-export type Network = () => number | null;
+type Network = () => number | null;
 
 /** A promotion, with the persisted state before and after. */
-export type Promotion = {
+type Promotion = {
   /** Index in the event log. */
   readonly order: number;
   readonly atMs: number;

@@ -32,7 +32,7 @@ type Host = {
 };
 
 /** Datagram faults. Only partitions affect the `stream` lane. */
-export type NetworkFaults = {
+type NetworkFaults = {
   readonly lossPct: number;
   readonly duplicatePct: number;
   readonly reorder: boolean;

@@ -1,7 +1,7 @@
 import type { Timing } from "@/lib/net/timing";
 
 /** A manually advanced clock. Timers fire in time order. */
-export type VirtualTiming = Timing & { readonly advance: (ms: number) => void };
+type VirtualTiming = Timing & { readonly advance: (ms: number) => void };
 
 export function createVirtualTiming(): VirtualTiming {
   let now = 0;

@@ -15,7 +15,7 @@ export function bookedBy(view: RunningSeat, key: string): string | null {
 }
 
 /** A place has several owners if it was booked on both sides of a partition. */
-export function ownersIn(value: Json): readonly string[] {
+function ownersIn(value: Json): readonly string[] {
   return (siblingValuesOf(value) ?? [value]).filter((owner) => typeof owner === "string");
 }
 

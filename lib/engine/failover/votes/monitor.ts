@@ -6,7 +6,7 @@ import type { PauseGuard } from "../pause-guard";
 import { createWatch, type PingReport, pingReportOf, type Watch } from "./watch";
 
 /** What a monitor is doing to replace a primary that is objectively down, or to give one a new epoch. */
-export type Attempt =
+type Attempt =
   | { readonly phase: "waiting"; readonly startMono: number }
   | {
       readonly phase: "election";
