@@ -13,7 +13,7 @@ export type Exercise = {
   /** Four multiple-choice functions, for phones. The first is correct, unless the exercise has no solution. */
   readonly answers: readonly { readonly name: string; readonly code: string }[];
   /** For exercises that no merge function can solve: a configuration that does preserve the invariant. */
-  readonly cure: { readonly name: string; readonly how: string; readonly cluster: ClusterPatch } | null;
+  readonly remedy: { readonly name: string; readonly how: string; readonly cluster: ClusterPatch } | null;
   /** The takeaway and its standard term. */
   readonly principle: { readonly text: string; readonly called: string; readonly name: string };
 };

@@ -38,16 +38,7 @@ const foods =
   "salad soup cake rice juice pizza fruit cheese noodles pie beans tea chips jam bread nuts olives waffles milk curry";
 const goods =
   "apples rice soap tea honey beans salt cheese onions juice jam nuts paper oil pasta plums sugar flour carrots candles";
-const stops = [
-  "ordered",
-  "paid",
-  "packed",
-  "sent",
-  "in town",
-  "on the van",
-  "at the door",
-  "delivered",
-];
+const stops = ["ordered", "paid", "packed", "sent", "in town", "on the van", "at the door", "delivered"];
 
 type Fields = Readonly<Record<string, Json | undefined>>;
 const listIn = (value: Json): readonly Json[] => (Array.isArray(value) ? value : []);

@@ -48,7 +48,7 @@ function qualifierOf({
   route,
   writeAt,
 }: ActCluster): string | null {
-  if (mode === "active-active") return ruleFacts[merge ?? "lww"].plainly;
+  if (mode === "active-active") return ruleFacts[merge ?? "lww"].shortName;
   if (quorum?.sloppy === true) return "sloppy quorum";
   if (quorum?.r !== undefined) return quorum.r === "majority" ? "majority reads" : `R = ${quorum.r}`;
   if (fencing?.length === 0) return "no fencing";

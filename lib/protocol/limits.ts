@@ -39,7 +39,7 @@ export const limits = {
   receiptsReported: 10_000,
   /** Siblings per key: the first limit adds a note, and the second rejects writes. */
   siblingsWarn: 5,
-  siblingsMost: 12,
+  maxSiblings: 12,
   /** Items in a Yjs document, including overwritten ones. Each takes about 190 bytes of memory. */
   documentItems: 250_000,
   /** A scenario's total traffic rate. */

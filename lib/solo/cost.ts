@@ -6,7 +6,7 @@ import { planOf } from "../scenario/plan";
 import { runPlan } from "../sim/run";
 
 /** A configuration's latency, downtime and data loss in a run where the first city is partitioned, then crashes. */
-export type Price = {
+export type Cost = {
   /** Median write latency before any fault. Null if most writes fail. */
   readonly writeLatencyMs: number | null;
   /** The longest write outage. Null if it outlasted `watchedMs`. */
@@ -26,7 +26,7 @@ const crashAtMs = 4_000;
  * Simulates a cluster on the first few cities, with geographic delays. Local clients write until the partition;
  * routed clients, each with its own counter, continue through it. Null if the configuration cannot run.
  */
-export function priceOf(cluster: Cluster, cities: readonly City[]): Price | null {
+export function costOf(cluster: Cluster, cities: readonly City[]): Cost | null {
   const few = cities.slice(0, defaultCityCount);
   const fits = (some: readonly City[]) =>
     membershipProblem(

@@ -31,7 +31,7 @@ type MergeTestResult = {
   /** One-sentence failure message; null if the test passed. */
   readonly wrong: string | null;
   /** Whether any write was acknowledged. */
-  readonly saidYes: boolean;
+  readonly hasAckedWrite: boolean;
   /** The final value of the key. */
   readonly end: Json;
   /** Why the sandbox stopped the function, if it did. */
@@ -95,13 +95,13 @@ export function runMergeTest(
   testCase: MergeTestCase,
   cluster: ClusterPatch,
 ): MergeTestResult {
-  const { wrong, saidYes, end, fault } = play(
+  const { wrong, hasAckedWrite, end, fault } = play(
     workload,
     testCase,
     cluster,
     cluster.merge === "app" ? verdictOnlyMachines : productionMachines,
   );
-  return { wrong, saidYes, end, ...(isRunaway(fault) && { runaway: fault }) };
+  return { wrong, hasAckedWrite, end, ...(isRunaway(fault) && { runaway: fault }) };
 }
 
 /** Runs a test case and returns its result with a narrative, the merge calls and a replayable scenario. */
@@ -110,7 +110,7 @@ export function replayMergeTest(
   testCase: MergeTestCase,
   cluster: ClusterPatch,
 ): MergeTestReplay {
-  const { wrong, saidYes, end, ...seen } = play(workload, testCase, cluster, productionMachines);
+  const { wrong, hasAckedWrite, end, ...seen } = play(workload, testCase, cluster, productionMachines);
   const { clientWrites, program, scenario, recorded } = seen;
   const versions = seen.replicated.map((op) => versionOf(op));
   // Without a merge function, the cluster protects the invariant by refusing some writes; list those too.
@@ -118,7 +118,7 @@ export function replayMergeTest(
     program === undefined ? [...recorded.values()].filter(({ isAcknowledged }) => !isAcknowledged) : [];
   return {
     wrong,
-    saidYes,
+    hasAckedWrite,
     end,
     lines: [
       workload.intro,
@@ -180,10 +180,10 @@ function play(
     : fault === undefined
       ? workload.findViolation({ end, clientWrites: [...clientWrites.values()] })
       : `Your function failed: ${fault}.`;
-  const saidYes = [...recorded.values()].some(({ isAcknowledged }) => isAcknowledged);
+  const hasAckedWrite = [...recorded.values()].some(({ isAcknowledged }) => isAcknowledged);
   return {
     wrong,
-    saidYes,
+    hasAckedWrite,
     end,
     fault,
     program,

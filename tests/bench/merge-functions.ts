@@ -23,7 +23,7 @@ export async function benchFunctions(): Promise<void> {
   await openMergeCalls();
   const report = (metric: string, value: number | null, n: number, notes: string) =>
     emit({ bench: "merge", metric, value: round(value, 2), unit: "ms", n, notes });
-  for (const { id, answers } of exercises.filter(({ cure }) => cure === null)) {
+  for (const { id, answers } of exercises.filter(({ remedy }) => remedy === null)) {
     const cluster = clusterWith(must(answers[0], "a model answer").code);
     const tookMs = cpuMs(() => {
       for (let seed = 1; seed <= testCaseCount; seed += 1)

@@ -87,11 +87,11 @@ function longDiagram(): void {
   const took = Array.from({ length: 200 }, (_, i) => {
     const fromMs = (run.nowMs() * i) / 200;
     const before = performance.now();
-    lines.piece({ fromMs, toMs: fromMs + 4000, ops: [], areLost: false });
+    lines.slice({ fromMs, toMs: fromMs + 4000, ops: [], areLost: false });
     return performance.now() - before;
   });
   const notes = `of ${run.events().length} events; a frame lasts 16.7 ms`;
-  report("a piece of the diagram, 95 %", quantile(took, 0.95), "ms", took.length, notes);
+  report("a slice of the diagram, 95 %", quantile(took, 0.95), "ms", took.length, notes);
 }
 
 const isAlive = (page: Page) =>

@@ -4,7 +4,7 @@ import { ConsoleLayout } from "@/app/console/_components/console-layout";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { LabClient } from "@/lib/session/view-model";
-import { priceOf } from "@/lib/solo/cost";
+import { costOf } from "@/lib/solo/cost";
 import { aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./lab-builders";
 import type { PageState } from "./page-state";
 
@@ -12,7 +12,7 @@ import type { PageState } from "./page-state";
 class PageWorker {
   onmessage: ((event: { data: CostResponse }) => void) | null = null;
   postMessage({ name, cluster, sites }: CostRequest): void {
-    setTimeout(() => this.onmessage?.({ data: { name, price: priceOf(cluster, sites) } }));
+    setTimeout(() => this.onmessage?.({ data: { name, cost: costOf(cluster, sites) } }));
   }
   terminate(): void {
     this.onmessage = null;

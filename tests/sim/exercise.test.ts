@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
-import firstStories from "../../lib/exercise/first-stories.json";
+import firstStories from "../../lib/exercise/first-examples.json";
 import { generateTestCase, type MergeTestCase } from "../../lib/exercise/test-cases";
 import { exerciseWorkloads } from "../../lib/exercise/workloads";
 import { must } from "../../lib/kernel/assert";
@@ -27,27 +27,27 @@ function failure(id: string, cluster: ReturnType<typeof clusterWith>): string | 
 test.each(exercises)(
   "$id: the correct function passes every test case and each wrong one fails",
   (exercise) => {
-    const { id, answers, cure, start } = exercise;
+    const { id, answers, remedy, start } = exercise;
     const [right, ...wrong] = answers;
-    if (cure === null) expect(failure(id, clusterWith(must(right, "four answers").code))).toBeNull();
-    for (const { code } of cure === null ? wrong : answers)
+    if (remedy === null) expect(failure(id, clusterWith(must(right, "four answers").code))).toBeNull();
+    for (const { code } of remedy === null ? wrong : answers)
       expect(failure(id, clusterWith(code))).not.toBeNull();
     expect(failure(id, clusterWith(start))).not.toBeNull();
-    if (cure !== null) expect(failure(id, cure.cluster)).toBeNull();
+    if (remedy !== null) expect(failure(id, remedy.cluster)).toBeNull();
   },
 );
 
 test("judging with a single merge rule matches a full simulation", () => {
-  for (const { id, answers, cure } of exercises) {
+  for (const { id, answers, remedy } of exercises) {
     const about = must(exerciseWorkloads[id], id);
     const clusters = [
       ...answers.slice(0, 2).map(({ code }) => clusterWith(code)),
-      ...(cure ? [cure.cluster] : []),
+      ...(remedy ? [remedy.cluster] : []),
     ];
     for (const cluster of clusters)
       for (const seed of seeds.slice(0, 12)) {
-        const { wrong, saidYes, end } = replayMergeTest(about, generateTestCase(seed), cluster);
-        expect(runMergeTest(about, generateTestCase(seed), cluster)).toEqual({ wrong, saidYes, end });
+        const { wrong, hasAckedWrite, end } = replayMergeTest(about, generateTestCase(seed), cluster);
+        expect(runMergeTest(about, generateTestCase(seed), cluster)).toEqual({ wrong, hasAckedWrite, end });
       }
   }
 });

@@ -211,7 +211,7 @@ test("a message timestamped as received before it was sent is drawn as delivered
   const lines = createSpaceTime(room);
   for (const event of inCausalOrder(told.map((each) => ({ ...each, e: 1, vc: { [from]: 1 } }))))
     lines.add(event);
-  const { strokes } = lines.piece({ fromMs: 0, toMs: 20, ops: [], areLost: false });
+  const { strokes } = lines.slice({ fromMs: 0, toMs: 20, ops: [], areLost: false });
   expect(strokes).toMatchObject([{ sentMs: 10, arrival: { atMs: 9 } }]);
 });
 
@@ -235,7 +235,7 @@ test("a message lost in a partition is not drawn as delivered, even without a dr
   const arrivedIn = (told: readonly TraceEvent[]) => {
     const spaceTime = createSpaceTime(room);
     for (const event of told) spaceTime.add(event);
-    const { strokes } = spaceTime.piece({ fromMs: 9_000, toMs: 11_000, ops: [], areLost: false });
+    const { strokes } = spaceTime.slice({ fromMs: 9_000, toMs: 11_000, ops: [], areLost: false });
     return strokes.filter(({ arrival }) => arrival !== null);
   };
   expect(arrivedIn(events).length).toBeGreaterThan(100);

@@ -16,10 +16,10 @@ function runWithSeed(scenario: Outage["incident"], seed: number) {
 
 test.each(outages.map((outage) => [outage.id, outage] as const))(
   "%s: the incident reproduces and the fix prevents it, with 100 seeds",
-  (_, { incident, cure, measured }) => {
+  (_, { incident, remedy, measured }) => {
     for (const seed of seeds) {
-      const [report, cured] = [runWithSeed(incident, seed), runWithSeed(cure.scenario, seed)];
-      for (const { expect: expectations, ledger } of [report, cured]) {
+      const [report, remedied] = [runWithSeed(incident, seed), runWithSeed(remedy.scenario, seed)];
+      for (const { expect: expectations, ledger } of [report, remedied]) {
         expect(expectations.length).toBeGreaterThan(0);
         expect(
           expectations.filter(({ ok }) => !ok),
@@ -28,7 +28,7 @@ test.each(outages.map((outage) => [outage.id, outage] as const))(
         expect(ledger.unaccounted).toBe(0);
       }
       // The summaries of the two runs must differ.
-      expect(measured(cured), `seed ${seed}`).not.toBe(measured(report));
+      expect(measured(remedied), `seed ${seed}`).not.toBe(measured(report));
     }
   },
 );

@@ -38,13 +38,13 @@ test("a lost vote shows its primary, the dropped replication and the message tha
   expect(loss.why).toEqual({ kind: "not-copied", leader: "frankfurt", by: "lagos" });
   expect(lossAt(losses, run.lossMarkers()[0]?.atMs ?? 0)).toBe(0);
 
-  const piece = run.spaceTime().piece({ fromMs: 1500, toMs: 11_000, ops: [loss.op], areLost: true });
-  const [life] = piece.lifecycles;
+  const slice = run.spaceTime().slice({ fromMs: 1500, toMs: 11_000, ops: [loss.op], areLost: true });
+  const [life] = slice.lifecycles;
   expect(life).toMatchObject({ saved: { node: "frankfurt" }, gone: { node: "frankfurt" } });
-  expect(piece.partitions.map(({ sides }) => sides.map(({ sites }) => [...sites].sort()))).toEqual([
+  expect(slice.partitions.map(({ sides }) => sides.map(({ sites }) => [...sites].sort()))).toEqual([
     [["lagos", "tokyo"], ["frankfurt"]],
   ]);
-  const own = piece.strokes.filter(({ weight }) => weight === "own");
+  const own = slice.strokes.filter(({ weight }) => weight === "own");
   const dropped = own.filter(({ isDropped }) => isDropped);
   expect(dropped.map(({ from, to }) => `${from} ${to}`)).toEqual(
     expect.arrayContaining(["frankfurt lagos", "frankfurt tokyo"]),
@@ -57,7 +57,7 @@ test("every arrival follows its send, and nothing after the loss is in its causa
   const run = lostVotes();
   const [loss] = run.stops().losses;
   const query = { fromMs: 0, toMs: 11_000, ops: [loss?.op ?? ""], areLost: true };
-  const { strokes, leftOut, lifecycles } = run.spaceTime().piece(query);
+  const { strokes, leftOut, lifecycles } = run.spaceTime().slice(query);
   const arrived = strokes.flatMap(({ arrival, sentMs }) => (arrival === null ? [] : [arrival.atMs - sentMs]));
   expect(arrived.length).toBeGreaterThan(100);
   expect(Math.min(...arrived)).toBeGreaterThanOrEqual(0);
@@ -77,7 +77,7 @@ test("highlights the causal past and future of a chosen event", () => {
   expect(leader).toMatchObject({ before: "frankfurt", site: "lagos" });
   const atMs = leader?.atMs ?? 0;
   const query = { fromMs: atMs - 2000, toMs: atMs + 2000, ops: [], areLost: false };
-  const { strokes, chosen } = run.spaceTime().piece({ ...query, chosen: { node: "lagos", atMs } });
+  const { strokes, chosen } = run.spaceTime().slice({ ...query, chosen: { node: "lagos", atMs } });
   expect(Math.abs((chosen?.atMs ?? 0) - atMs)).toBeLessThan(5);
   const of = (weight: string) => strokes.filter((stroke) => stroke.weight === weight);
   expect(of("past").length).toBeGreaterThan(5);
@@ -113,7 +113,7 @@ test("chained increments are lost together when the other side's total arrives",
   expect(losses).toMatchObject([{ savedBy: "frankfurt", count: 6, why: { kind: "other-side" } }]);
   expect(losses[0]?.goneAtMs).toBeGreaterThan(6000);
   const query = { fromMs: 0, toMs: 9000, ops: losses.map(({ op }) => op), areLost: true };
-  expect(run.spaceTime().piece(query).lifecycles, "named as the headline names it").toMatchObject([
+  expect(run.spaceTime().slice(query).lifecycles, "named as the headline names it").toMatchObject([
     { by: "frankfurt" },
   ]);
 });

@@ -5,7 +5,7 @@ import type { Exercise } from "@/lib/exercise/exercises";
 import { must } from "@/lib/kernel/assert";
 import { type MergeAttempt, mergeTestCount } from "@/lib/protocol/lab/lesson";
 import type { MergeTestReplay } from "@/lib/solo/exercise-judge";
-import firstStories from "../../../lib/exercise/first-stories.json" with { type: "json" };
+import firstStories from "../../../lib/exercise/first-examples.json" with { type: "json" };
 import { Button } from "../ui/button";
 import { lazyComponent } from "../ui/lazy-component";
 import { useWide } from "../ui/use-size";
@@ -18,7 +18,7 @@ import { Verdict } from "./verdict";
 
 const CodeEditor = lazyComponent(async () => (await import("./code-editor")).CodeEditor);
 /**
- * In exercises that no merge function can solve, the real fix (`cure`) is offered after this many distinct attempts.
+ * In exercises that no merge function can solve, the real fix (`remedy`) is offered after this many distinct attempts.
  */
 const attemptsBeforeFix = 3;
 const debounceMs = 80;
@@ -98,18 +98,18 @@ export function ExerciseWorkspace({
     setTried((before) => new Set([...before, code]));
     runSuite(clusterWith(code));
   }
-  function cure(): void {
-    if (exercise.cure === null) return;
+  function remedy(): void {
+    if (exercise.remedy === null) return;
     setFixApplied(true);
-    replay(exercise.cure.cluster);
-    runSuite(exercise.cure.cluster);
+    replay(exercise.remedy.cluster);
+    runSuite(exercise.remedy.cluster);
   }
 
   const current = merges[step];
   const isEnd = step === last;
   const failure = isEnd ? shown.played.wrong : null;
   const canAdvance = isSolved && onNext !== undefined;
-  const offersFix = exercise.cure !== null && !isFixApplied && isOver && tried.size >= attemptsBeforeFix;
+  const offersFix = exercise.remedy !== null && !isFixApplied && isOver && tried.size >= attemptsBeforeFix;
   const output = current?.output !== undefined && <ConsoleOutput lines={current.output} />;
   const editor = (
     <CodeEditor code={code} onChange={change} onRunTests={runTests} fault={current?.fault ?? null} />
@@ -165,8 +165,8 @@ export function ExerciseWorkspace({
         <div className="flex gap-3 max-lg:flex-col">
           {isWide && aside}
           {offersFix && (
-            <Button size="large" onClick={cure}>
-              {exercise.cure?.name}
+            <Button size="large" onClick={remedy}>
+              {exercise.remedy?.name}
             </Button>
           )}
           <Button tone="strong" size="large" className={mainButton} onClick={canAdvance ? onNext : runTests}>
@@ -180,7 +180,7 @@ export function ExerciseWorkspace({
           testResults={testResults}
           shown={seed}
           onOpen={(wanted) =>
-            open(wanted, isFixApplied && exercise.cure ? exercise.cure.cluster : clusterWith(code))
+            open(wanted, isFixApplied && exercise.remedy ? exercise.remedy.cluster : clusterWith(code))
           }
         />
       )}

@@ -24,7 +24,7 @@ export type TestCaseResult = {
   readonly seed: number;
   readonly hasFailed: boolean;
   /** Whether any write was acknowledged. */
-  readonly saidYes: boolean;
+  readonly hasAckedWrite: boolean;
   /** Hash of the sites' final state. */
   readonly stateHash: number;
   /** Why the sandbox stopped the function. This ends the test, as every further partition would be as slow. */
@@ -54,11 +54,11 @@ function judge(workload: ExerciseWorkload, cluster: ClusterPatch, seeds: readonl
   let testResults: TestCaseResult[] = [];
   let postedAt = Number.NEGATIVE_INFINITY;
   for (const seed of seeds) {
-    const { wrong, saidYes, end, runaway } = runMergeTest(workload, generateTestCase(seed), cluster);
+    const { wrong, hasAckedWrite, end, runaway } = runMergeTest(workload, generateTestCase(seed), cluster);
     testResults.push({
       seed,
       hasFailed: wrong !== null,
-      saidYes,
+      hasAckedWrite,
       stateHash: hash32(canonicalJson(end)),
       runaway,
     });

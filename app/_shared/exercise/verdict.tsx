@@ -11,7 +11,12 @@ type VerdictProps = {
 };
 
 /** How many tests the function fails or, if it passes them all, the principle behind it. */
-export function Verdict({ exercise: { cure, principle }, testResults, isFixApplied, isOpen }: VerdictProps) {
+export function Verdict({
+  exercise: { remedy, principle },
+  testResults,
+  isFixApplied,
+  isOpen,
+}: VerdictProps) {
   const all = [...testResults.values()];
   if (all.length === 0)
     return (
@@ -39,13 +44,13 @@ export function Verdict({ exercise: { cure, principle }, testResults, isFixAppli
         tests fail.{isOpen && " Above is a minimal example."}
       </>
     );
-  const refused = all.filter(({ saidYes }) => !saidYes).length;
+  const refused = all.filter(({ hasAckedWrite }) => !hasAckedWrite).length;
   return (
     <span className="block text-words">
       <b className="font-strong">
         {isFixApplied ? "Nothing is oversold." : `All ${mergeTestCount} tests pass.`}
       </b>{" "}
-      {isFixApplied ? cure?.how : principle.text}
+      {isFixApplied ? remedy?.how : principle.text}
       {isFixApplied &&
         refused > 0 &&
         ` The cost: in ${refused} of ${mergeTestCount} tests no sale was confirmed.`}

@@ -7,7 +7,7 @@ const sizes = {
   thumb:
     "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:flex-none wide:h-[min(21rem,46dvh)]",
   /** For navigation, such as Continue. */
-  plain: "min-h-23 shrink-0 rounded-[2rem] px-4 text-deed tracking-[-0.03em]",
+  plain: "min-h-23 shrink-0 rounded-[2rem] px-4 text-action tracking-[-0.03em]",
 } as const;
 
 /** The main button of a student's page. Drawn in the text colour, because blue is reserved for the primary. */

@@ -4,12 +4,12 @@ import { clockTime } from "../ui/format";
 
 /** A text alternative to the diagram. Events on a node can be selected, as in the diagram. */
 export function DiagramEventList({
-  piece,
+  slice,
   nameOf,
   primary,
   onChoose,
 }: {
-  readonly piece: SpaceTimeWindow;
+  readonly slice: SpaceTimeWindow;
   readonly nameOf: (node: string) => string;
   readonly primary: PrimaryNoun;
   readonly onChoose: (node: string, atMs: number) => void;
@@ -18,7 +18,7 @@ export function DiagramEventList({
     <details className="mt-5">
       <summary className="min-h-11 cursor-pointer py-2 font-city">Show these events as a list</summary>
       <ol className="mt-1">
-        {diagramEventsOf(piece, nameOf, primary).map(({ atMs, text, node }) => (
+        {diagramEventsOf(slice, nameOf, primary).map(({ atMs, text, node }) => (
           <li key={`${atMs} ${text}`} className="flex min-h-9 items-center">
             <span className="mr-3 text-muted tabular-nums">
               {clockTime(atMs)}.{String(Math.floor(atMs % 1000)).padStart(3, "0")}

@@ -27,7 +27,7 @@ export type RunQueries = {
   /** Runs the consistency checks. */
   readonly checked: () => Promise<CheckedRun>;
   /** A time slice for the space-time diagram. */
-  readonly piece: (piece: SpaceTimeQuery) => Promise<SpaceTimeWindow>;
+  readonly slice: (slice: SpaceTimeQuery) => Promise<SpaceTimeWindow>;
   /** Exports the run so far. */
   readonly save: (format: FormatName) => Promise<string>;
 };
@@ -115,7 +115,7 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     report,
     checked: report,
     stops: () => query({ of: "stops" }),
-    piece: (piece) => query({ of: "piece", piece }),
+    slice: (slice) => query({ of: "slice", slice }),
     save: (format) => query({ of: "save", format }),
     async link() {
       const scenario = await script();

@@ -31,7 +31,7 @@ export type ToSoloWorker =
 export type SoloQuery =
   | { readonly of: "scenario" | "report" | "stops" }
   /** A time slice for the space-time diagram. */
-  | { readonly of: "piece"; readonly piece: SpaceTimeQuery }
+  | { readonly of: "slice"; readonly slice: SpaceTimeQuery }
   /** Exports the run so far. */
   | { readonly of: "save"; readonly format: FormatName };
 type QueryResult = string | Script | Report | Stops | SpaceTimeWindow;
@@ -107,8 +107,8 @@ function runQuery(question: SoloQuery, run: SoloRun): QueryResult {
       return run.report();
     case "stops":
       return run.stops();
-    case "piece":
-      return run.spaceTime().piece(question.piece);
+    case "slice":
+      return run.spaceTime().slice(question.slice);
     case "save":
       return exporters[question.format](run.recording());
     default:

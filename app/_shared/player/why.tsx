@@ -55,7 +55,7 @@ export function Why({
   const [found, setFound] = useState<Stops | null>(null);
   const [checked, setChecked] = useState<CheckedRun | "pending" | null>(null);
   const [focus, setFocus] = useState<DiagramFocus | null>(null);
-  const piece = useDiagramSlice(run, focus?.query ?? null);
+  const slice = useDiagramSlice(run, focus?.query ?? null);
   const primary = primaryTerm(state.snapshot.view.cluster.mode);
   const names = useRef(nameOf);
   names.current = nameOf;
@@ -121,7 +121,7 @@ export function Why({
           className="min-h-[2em] font-strong text-headline max-lg:text-title min-[112rem]:text-[3.5rem]"
           aria-live="polite"
         >
-          {focus.caption(piece).map((sentence) => (
+          {focus.caption(slice).map((sentence) => (
             <span key={sentence} className="block">
               {sentence}
             </span>
@@ -144,9 +144,9 @@ export function Why({
         </p>
       )}
       <div className="mt-3 h-[min(46rem,55dvh)] min-h-80">
-        {piece !== null && (
+        {slice !== null && (
           <SpaceTimeDiagram
-            piece={piece}
+            slice={slice}
             sites={state.snapshot.sites.map(({ id }) => id)}
             primary={primary}
             isEverySiteWritable={everySiteWrites(state.snapshot.view.cluster.mode)}
@@ -170,8 +170,8 @@ export function Why({
         </button>
         <OverviewBar state={state} losses={found.losses} shown={query} onPan={pan} />
       </div>
-      {piece !== null && (
-        <DiagramEventList piece={piece} primary={primary} nameOf={lineName} onChoose={choose} />
+      {slice !== null && (
+        <DiagramEventList slice={slice} primary={primary} nameOf={lineName} onChoose={choose} />
       )}
       <Checks
         checked={checked}
@@ -190,7 +190,7 @@ export function Why({
 
 /** Fetches a slice of the diagram. One request is in flight at a time, and only the latest is queued. */
 function useDiagramSlice(run: RunQueries, query: SpaceTimeQuery | null): SpaceTimeWindow | null {
-  const [piece, setPiece] = useState<SpaceTimeWindow | null>(null);
+  const [slice, setSlice] = useState<SpaceTimeWindow | null>(null);
   const queued = useRef<SpaceTimeQuery | null>(null);
   const isFetching = useRef(false);
   useEffect(() => {
@@ -202,13 +202,13 @@ function useDiagramSlice(run: RunQueries, query: SpaceTimeQuery | null): SpaceTi
         const next = queued.current;
         queued.current = null;
         // After a failure the previous slice stays, and the next pan or zoom tries again.
-        await run.piece(next).then(setPiece, reportError);
+        await run.slice(next).then(setSlice, reportError);
       }
       isFetching.current = false;
     }
     void fetchQueued();
   }, [run, query]);
-  return piece;
+  return slice;
 }
 
 const button =

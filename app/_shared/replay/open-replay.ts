@@ -37,7 +37,7 @@ export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> 
     stops: () => request({ of: "stops" }),
     checked: () => request({ of: "checked" }),
     toScenario: () => request({ of: "scenario" }),
-    piece: (piece) => request({ of: "piece", piece }),
+    slice: (slice) => request({ of: "slice", slice }),
     save: (format) => request({ of: "save", format }),
   };
   return { ok: true, value: { shown: opened.value, run, close: () => worker.terminate() } };

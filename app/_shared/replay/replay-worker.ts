@@ -17,7 +17,7 @@ export type ShownFile =
 export type ReplayQuery =
   | { readonly of: "file"; readonly file: Blob }
   | { readonly of: "stops" | "checked" | "scenario" }
-  | { readonly of: "piece"; readonly piece: SpaceTimeQuery }
+  | { readonly of: "slice"; readonly slice: SpaceTimeQuery }
   | { readonly of: "save"; readonly format: FormatName };
 export type ToReplay = { readonly id: number; readonly question: ReplayQuery };
 export type FromReplay = { readonly id: number; readonly value: unknown } | { readonly failed: string };
@@ -45,8 +45,8 @@ function runQuery(question: Exclude<ReplayQuery, { of: "file" }>, recorded: Reco
       return recorded.checked();
     case "scenario":
       return recorded.toScenario();
-    case "piece":
-      return recorded.spaceTime().piece(question.piece);
+    case "slice":
+      return recorded.spaceTime().slice(question.slice);
     case "save":
       return exporters[question.format](recorded.recording);
     default:

@@ -29,18 +29,18 @@ const sideGap = 1.75;
 
 /** `sites` is in pod order. The side that contains `nearClients` is placed next to the clients' row. */
 export function layoutOf(
-  piece: Pick<SpaceTimeWindow, "fromMs" | "toMs" | "partitions" | "activeNodes">,
+  slice: Pick<SpaceTimeWindow, "fromMs" | "toMs" | "partitions" | "activeNodes">,
   sites: readonly string[],
   nearClients: string | null,
   { width, height, left }: { readonly width: number; readonly height: number; readonly left: number },
 ): DiagramLayout {
   const right = width - 16;
-  const x = (ms: number) => left + ((ms - piece.fromMs) / (piece.toMs - piece.fromMs)) * (right - left);
-  const groups = groupsOf(piece.partitions[0], sites, nearClients);
+  const x = (ms: number) => left + ((ms - slice.fromMs) / (slice.toMs - slice.fromMs)) * (right - left);
+  const groups = groupsOf(slice.partitions[0], sites, nearClients);
   const steps = groups.flatMap((group, i) =>
     group.map((node, j) => ({ node, gap: j === 0 && i > 0 ? sideGap : 1 })),
   );
-  const outside = (node: string) => (piece.activeNodes.includes(node) ? [{ node, gap: 1 }] : []);
+  const outside = (node: string) => (slice.activeNodes.includes(node) ? [{ node, gap: 1 }] : []);
   const lines = [...outside("coordinator"), ...steps, ...outside("edge")].map((line, i) =>
     i === 0 ? { ...line, gap: 0.6 } : line,
   );
@@ -59,9 +59,9 @@ export function layoutOf(
     rows,
     x,
     y: (node) => places.get(node),
-    ticks: ticksOf(piece, (right - left) / tickPx),
-    bands: piece.partitions.flatMap((partition) => sideBandsOf(partition, siteRows, frame)),
-    cracks: piece.partitions.flatMap((partition) => cracksOf(partition, siteRows, frame)),
+    ticks: ticksOf(slice, (right - left) / tickPx),
+    bands: slice.partitions.flatMap((partition) => sideBandsOf(partition, siteRows, frame)),
+    cracks: slice.partitions.flatMap((partition) => cracksOf(partition, siteRows, frame)),
   };
 }
 

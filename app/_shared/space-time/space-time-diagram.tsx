@@ -22,7 +22,7 @@ const maxUnscaledWidthPx = 1376;
  * selected event are dark, the rest faint.
  */
 export function SpaceTimeDiagram({
-  piece,
+  slice,
   sites,
   isEverySiteWritable,
   primary,
@@ -30,7 +30,7 @@ export function SpaceTimeDiagram({
   onChoose,
   onMove,
 }: {
-  readonly piece: SpaceTimeWindow;
+  readonly slice: SpaceTimeWindow;
   /** In pod order. */
   readonly sites: readonly string[];
   /** Every site accepts writes, so no line is emphasised as the primary. */
@@ -49,8 +49,8 @@ export function SpaceTimeDiagram({
   const width = (size?.width ?? 0) / scale;
   const height = (size?.height ?? 0) / scale;
   const left = width < 700 ? 92 : 136;
-  const nearClients = piece.lifecycles[0]?.saved?.node ?? null;
-  const layout = layoutOf(piece, sites, nearClients, { width, height, left });
+  const nearClients = slice.lifecycles[0]?.saved?.node ?? null;
+  const layout = layoutOf(slice, sites, nearClients, { width, height, left });
   return (
     <div ref={frame} className="relative size-full overflow-hidden">
       {width > left && (
@@ -69,8 +69,8 @@ export function SpaceTimeDiagram({
                 className={tints[band.side % tints.length]}
               />
             ))}
-            <Lines piece={piece} layout={layout} isEverySiteWritable={isEverySiteWritable} />
-            <Strokes piece={piece} layout={layout} />
+            <Lines slice={slice} layout={layout} isEverySiteWritable={isEverySiteWritable} />
+            <Strokes slice={slice} layout={layout} />
             {layout.cracks.map(({ hole, cliff }) => (
               <g key={hole}>
                 <path d={hole} className="fill-rift" />
@@ -78,17 +78,17 @@ export function SpaceTimeDiagram({
               </g>
             ))}
             <SideNames layout={layout} />
-            {piece.lifecycles.map((life) => (
+            {slice.lifecycles.map((life) => (
               <OperationPath
                 key={life.op}
                 life={life}
                 layout={layout}
                 nameOf={nameOf}
-                isAlone={piece.lifecycles.length === 1}
+                isAlone={slice.lifecycles.length === 1}
               />
             ))}
-            <PrimaryMarks piece={piece} layout={layout} primary={primary} />
-            {piece.chosen !== null && <SelectedEvent {...piece.chosen} layout={layout} />}
+            <PrimaryMarks slice={slice} layout={layout} primary={primary} />
+            {slice.chosen !== null && <SelectedEvent {...slice.chosen} layout={layout} />}
           </g>
           {layout.rows.map(({ node, y }) => (
             <text
@@ -125,7 +125,7 @@ function SelectedEvent({ node, atMs, layout }: TimePoint & { readonly layout: Di
   return <circle cx={layout.x(atMs)} cy={y} r="11" className="fill-canvas stroke-text" strokeWidth="5" />;
 }
 
-type LayerProps = { readonly piece: SpaceTimeWindow; readonly layout: DiagramLayout };
+type LayerProps = { readonly slice: SpaceTimeWindow; readonly layout: DiagramLayout };
 
 /** Any other role is drawn as a replica. */
 const roleClasses: Readonly<Record<string, string>> = {
@@ -135,7 +135,7 @@ const roleClasses: Readonly<Record<string, string>> = {
 };
 
 function Lines({
-  piece,
+  slice,
   layout,
   isEverySiteWritable,
 }: LayerProps & { readonly isEverySiteWritable: boolean }) {
@@ -146,7 +146,7 @@ function Lines({
       {outer.map((row) => (
         <path key={row.node} d={`M${left} ${row.y}H${right}`} className="stroke-outline" strokeWidth="1.5" />
       ))}
-      {piece.roleSpans.map(({ node, role, fromMs, toMs, epoch }) => {
+      {slice.roleSpans.map(({ node, role, fromMs, toMs, epoch }) => {
         const [from, to] = [Math.max(left, x(fromMs)), Math.min(right, x(toMs))];
         return (
           <path
@@ -186,9 +186,9 @@ function SideNames({ layout: { bands, rows, right } }: Pick<LayerProps, "layout"
 /** Messages get fainter as their number grows. */
 const opacityOf = (count: number) => Math.max(0.14, Math.min(0.85, 45 / Math.max(1, count)));
 
-function Strokes({ piece, layout }: LayerProps) {
+function Strokes({ slice, layout }: LayerProps) {
   const of = (weight: Weight, isDropped: boolean) =>
-    piece.strokes.filter((stroke) => stroke.weight === weight && stroke.isDropped === isDropped);
+    slice.strokes.filter((stroke) => stroke.weight === weight && stroke.isDropped === isDropped);
   // The causal past and future share a style: they lie on opposite sides of the selected event.
   const past = [...of("past", false), ...of("future", false)];
   const other = of("other", false);
@@ -210,10 +210,10 @@ function Strokes({ piece, layout }: LayerProps) {
 }
 
 /** Marks each primary, and labels those promoted within the visible range. */
-function PrimaryMarks({ piece, layout, primary }: LayerProps & { readonly primary: PrimaryNoun }) {
-  const tenures = piece.roleSpans.filter(({ role }) => role === "primary");
+function PrimaryMarks({ slice, layout, primary }: LayerProps & { readonly primary: PrimaryNoun }) {
+  const tenures = slice.roleSpans.filter(({ role }) => role === "primary");
   return tenures.map(({ node, fromMs, epoch }) => {
-    const isNew = fromMs > piece.fromMs;
+    const isNew = fromMs > slice.fromMs;
     const [x, y] = [Math.max(layout.left, layout.x(fromMs)), layout.y(node) ?? 0];
     return (
       <g key={`${node} ${epoch}`} transform={`translate(${x} ${y})`}>

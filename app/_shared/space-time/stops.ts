@@ -11,7 +11,7 @@ import { seconds } from "../ui/format";
 export type Stop = {
   readonly atMs: number;
   readonly query: SpaceTimeQuery;
-  readonly caption: (piece: SpaceTimeWindow | null) => readonly string[];
+  readonly caption: (slice: SpaceTimeWindow | null) => readonly string[];
 };
 
 /** The operations that witness a violated guarantee. */
@@ -50,8 +50,8 @@ export function groupStopsByKind(
     losses: losses.map((loss) => ({
       atMs: loss.goneAtMs,
       query: { ...withContext(loss.savedAtMs, loss.goneAtMs), ops: [loss.op], areLost: true },
-      caption: (piece) => {
-        const isPartitioned = piece?.partitions.some(
+      caption: (slice) => {
+        const isPartitioned = slice?.partitions.some(
           (cut) => cut.fromMs <= loss.savedAtMs && cut.toMs > loss.savedAtMs,
         );
         return describeLostWrite(loss, isPartitioned === true, nameOf);
@@ -60,8 +60,8 @@ export function groupStopsByKind(
     staleReads: staleReads.map(({ op, missed, calledMs, atMs }) => ({
       atMs,
       query: { ...withContext(calledMs - contextMs, atMs), ops: [op, missed], areLost: false },
-      caption: (piece) => {
-        const wrote = piece?.lifecycles.find((life) => life.op === missed);
+      caption: (slice) => {
+        const wrote = slice?.lifecycles.find((life) => life.op === missed);
         const who = (session = op) => nameOf(session.replace(/[.:].*$/, ""));
         const savedMs = wrote?.answered?.atMs ?? null;
         const before = savedMs === null ? "earlier" : `${seconds(calledMs - savedMs)} earlier`;
@@ -114,11 +114,11 @@ type DiagramEvent = {
 
 /** The diagram's text alternative: role changes, partitions and the steps of each operation, in time order. */
 export function diagramEventsOf(
-  piece: SpaceTimeWindow,
+  slice: SpaceTimeWindow,
   nameOf: NameOf,
   primary: PrimaryNoun,
 ): readonly DiagramEvent[] {
-  const { fromMs, toMs, roleSpans, partitions, lifecycles, strokes } = piece;
+  const { fromMs, toMs, roleSpans, partitions, lifecycles, strokes } = slice;
   const roles = roleSpans.flatMap(({ node, role, epoch, fromMs: atMs }) => {
     if (role === "primary")
       return [{ node, atMs, text: `${nameOf(node)} becomes ${primary}, epoch ${epoch}` }];

@@ -122,7 +122,9 @@ function AnswerButton({
         translate="no"
         className={cx(
           "grid shrink-0 place-items-center border-[2.5px] font-[650]",
-          isLong ? "size-9 rounded-[0.625rem] text-xl" : "size-13 rounded-[0.875rem] text-deed short:size-10",
+          isLong
+            ? "size-9 rounded-[0.625rem] text-xl"
+            : "size-13 rounded-[0.875rem] text-action short:size-10",
           isChosen ? "border-canvas bg-canvas text-text" : "border-text",
         )}
       >

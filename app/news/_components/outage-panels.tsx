@@ -119,7 +119,7 @@ export function Question({
 }
 
 /** The original incident, or the same faults with the fix applied. */
-export type OutageVariant = "incident" | "cure";
+export type OutageVariant = "incident" | "remedy";
 /** A summary of each run's measured result. */
 export type OutageResults = { readonly [variant in OutageVariant]?: string };
 
@@ -144,14 +144,14 @@ export function Outcome({
   readonly onWhatIf: () => void;
   readonly onChange: () => void;
 }) {
-  const { question, who, facts, cameTo, simplified, cure } = outage;
-  const isCure = variant === "cure";
+  const { question, who, facts, reportedImpact, simplified, remedy } = outage;
+  const isRemedy = variant === "remedy";
   return (
     <div aria-live="polite">
       <h2 className="pb-[0.55em] font-strong text-[1.28em] leading-[1.2] tracking-[-0.035em] text-balance">
-        {isCure ? <WithTerms text={cure.says} /> : `${question.answers[question.right]}.`}
+        {isRemedy ? <WithTerms text={remedy.says} /> : `${question.answers[question.right]}.`}
       </h2>
-      {!isCure && answer !== null && (
+      {!isRemedy && answer !== null && (
         <p className="-mt-[0.3em] pb-[0.7em] text-muted">
           {answer === question.right
             ? "You were right."
@@ -159,26 +159,30 @@ export function Outcome({
         </p>
       )}
       <dl className="grid gap-[0.8em]">
-        {!isCure && (
+        {!isRemedy && (
           <ResultRow where={`At ${who}`}>
-            <WithTerms text={cameTo.says} />
+            <WithTerms text={reportedImpact.says} />
           </ResultRow>
         )}
-        <ResultRow where={isCure ? "Without the fix" : "In this simulation"}>{results.incident}</ResultRow>
-        {isCure && <ResultRow where="With the fix">{results.cure ?? "Running…"}</ResultRow>}
+        <ResultRow where={isRemedy ? "Without the fix" : "In this simulation"}>{results.incident}</ResultRow>
+        {isRemedy && <ResultRow where="With the fix">{results.remedy ?? "Running…"}</ResultRow>}
       </dl>
-      {!isCure && (
+      {!isRemedy && (
         <p className="pt-[0.8em] text-[0.83em] text-muted">
           <WithTerms text={simplified} />
         </p>
       )}
       <div className="flex flex-wrap gap-[0.55em] pt-[0.9em]">
-        {isCure ? (
+        {isRemedy ? (
           <button type="button" className={plain} onClick={() => onPlay("incident")}>
             Replay the outage
           </button>
         ) : (
-          <button type="button" className={cx(button, "bg-text text-canvas")} onClick={() => onPlay("cure")}>
+          <button
+            type="button"
+            className={cx(button, "bg-text text-canvas")}
+            onClick={() => onPlay("remedy")}
+          >
             What would have helped?
           </button>
         )}
@@ -188,7 +192,7 @@ export function Outcome({
         <button type="button" className={plain} onClick={onChange}>
           Break it yourself
         </button>
-        {isCure && (
+        {isRemedy && (
           <a
             href={outageHref(outageAfter(outage).id)}
             className={cx(button, "flex items-center bg-text text-canvas")}
@@ -197,7 +201,7 @@ export function Outcome({
           </a>
         )}
       </div>
-      <Sources facts={[...facts, cameTo]} />
+      <Sources facts={[...facts, reportedImpact]} />
     </div>
   );
 }

@@ -32,7 +32,7 @@ const widePadding = { top: 4, right: 3, bottom: 4, left: 3 };
 const phonePadding = { top: 1.5, right: 2, bottom: 2.5, left: 2 };
 
 const scriptOf = (outage: Outage, variant: OutageVariant) =>
-  (variant === "incident" ? outage.incident : outage.cure.scenario) as Script;
+  (variant === "incident" ? outage.incident : outage.remedy.scenario) as Script;
 
 /**
  * Maps simulation time to the real incident's UTC time. Null if the sources give no time, or before the first they
@@ -95,7 +95,7 @@ function Stage({
   const atMs = state?.atMs ?? 0;
   const isScriptLoaded = state?.name === script.name;
   const isOver = isScriptLoaded && atMs >= script.durationMs;
-  const isPastQuestion = variant === "cure" || atMs >= outage.question.byMs;
+  const isPastQuestion = variant === "remedy" || atMs >= outage.question.byMs;
   const snapshot = state?.snapshot ?? null;
   const facts = useMemo(() => mapModelOf([], snapshot), [snapshot]);
 

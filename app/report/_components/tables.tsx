@@ -162,7 +162,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                   // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
                   key={i}
                   className={cx(
-                    "pl-2 text-right text-lg tracking-[-0.03em] sheet:text-deed",
+                    "pl-2 text-right text-lg tracking-[-0.03em] sheet:text-action",
                     Number(value) === 0 ? "text-muted" : "font-strong",
                   )}
                 >

@@ -3,7 +3,7 @@ import { exercises } from "@/lib/exercise/exercises";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Merge } from "@/lib/solo/exercise-judge";
-import firstStories from "../../../lib/exercise/first-stories.json" with { type: "json" };
+import firstStories from "../../../lib/exercise/first-examples.json" with { type: "json" };
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
 
 type Example = { readonly played: { readonly merges: readonly Merge[]; readonly wrong: string | null } };

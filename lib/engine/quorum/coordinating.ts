@@ -136,7 +136,7 @@ function modifyAndWrite(by: RequestCoordinator, request: Request, op: WriteOpera
 function isByField({ state: { site, rule } }: RequestCoordinator, found: Versions, field: string): boolean {
   if (rule !== "lww" || site.view?.cluster.lww.unit !== "field") return false;
   const parts = found.filter((version) => version.field !== undefined);
-  return parts.length < limits.siblingsMost || parts.some((version) => version.field === field);
+  return parts.length < limits.maxSiblings || parts.some((version) => version.field === field);
 }
 
 type Change = Pick<Version, "value" | "field"> & {

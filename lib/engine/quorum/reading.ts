@@ -29,11 +29,7 @@ function floorsOf({ site }: Quorum, { token: { past } }: Request): readonly Stam
  * True if `newest` satisfies the floors. Once all owners have answered, an equal timestamp means that another write
  * won the tie, and no version means that the key was deleted and purged.
  */
-function isFresh(
-  newest: Version | null,
-  floors: readonly StampedVersion[],
-  allAnswered: boolean,
-): boolean {
+function isFresh(newest: Version | null, floors: readonly StampedVersion[], allAnswered: boolean): boolean {
   return floors.every(({ stamp, version }) => {
     if (newest === null) return allAnswered;
     return newest.stamp > stamp || newest.opId === version || (newest.stamp === stamp && allAnswered);

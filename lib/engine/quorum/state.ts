@@ -171,7 +171,7 @@ export function purgeVersion(state: Quorum, { key, opId }: Version): void {
 export function hasTooManySiblings(state: Quorum, version: Version): boolean {
   const { rule } = state;
   const after = rule === "lww" ? none : join(rule, versionsHere(state, version.key), [version]);
-  return presentIn(after).length > limits.siblingsMost;
+  return presentIn(after).length > limits.maxSiblings;
 }
 
 function warnOfSiblings({ site, rule }: Quorum, key: string, before: Versions, after: Versions): void {

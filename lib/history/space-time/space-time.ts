@@ -52,7 +52,7 @@ export type SpaceTimeQuery = {
 /** A run as a space-time (Lamport) diagram, indexed for fast window queries. */
 export type SpaceTime = {
   readonly add: (event: TraceEvent) => void;
-  readonly piece: (query: SpaceTimeQuery) => SpaceTimeWindow;
+  readonly slice: (query: SpaceTimeQuery) => SpaceTimeWindow;
   readonly life: (op: string) => OpLifecycle | null;
 };
 
@@ -75,7 +75,7 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
       else if ("msg" in event) activeNodes.add(event.from).add(event.to);
     },
     life: lifecycles.of,
-    piece(query) {
+    slice(query) {
       const inWindow = strokes.between(query.fromMs, query.toMs);
       const chosen = query.chosen ? nearestTo(query.chosen, inWindow) : null;
       const about = (chosen === null ? query.ops : []).flatMap((op) => {

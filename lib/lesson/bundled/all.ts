@@ -35,7 +35,7 @@ const realOutages: BundledLesson = {
     ],
     acts: featuredOutages.map(({ act }) => act),
   },
-  facts: featuredOutages.map(({ cameTo: { says, source } }) => {
+  facts: featuredOutages.map(({ reportedImpact: { says, source } }) => {
     const { title, publisher, date } = source;
     return { says, source: `${publisher}’s report “${title}”, ${date}` };
   }),

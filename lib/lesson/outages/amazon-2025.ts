@@ -50,7 +50,7 @@ export const amazon2025: Outage = {
     right: 2,
     byMs: 8500,
   },
-  cameTo: {
+  reportedImpact: {
     says: "Clients could not reach DynamoDB for almost three hours. Services that depend on it were disrupted for over 14.",
     source: report,
   },
@@ -58,7 +58,7 @@ export const amazon2025: Outage = {
   simplified: "In the simulation the DNS record is an ordinary key, and the clients do not depend on it.",
   clock: { atMs: 11_000, utc: "2025-10-20T06:48:00Z", timesAsFast: 1000 },
   incident,
-  cure: {
+  remedy: {
     says: "Use compare-and-swap: write plan 2 only if plan 1 is still current, in one atomic step.",
     scenario: {
       ...incident,

@@ -47,7 +47,7 @@ export const cloudflare2017: Outage = {
     right: 1,
     byMs: 5200,
   },
-  cameTo: {
+  reportedImpact: {
     says: "At the peak, 0.2% of DNS queries failed. The worst-affected machines were fixed within 90 minutes.",
     source: report,
   },
@@ -56,7 +56,7 @@ export const cloudflare2017: Outage = {
     "Cloudflare’s bug was not in a database, but last-write-wins makes the same assumption: that time only moves forward.",
   clock: { atMs: 5000, utc: "2017-01-01T00:00:00Z", timesAsFast: 1 },
   incident,
-  cure: {
+  remedy: {
     says: "Use a hybrid logical clock, which never goes backwards even if the system clock does.",
     scenario: {
       ...incident,

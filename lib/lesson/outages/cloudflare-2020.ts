@@ -52,7 +52,7 @@ export const cloudflare2020: Outage = {
     right: 1,
     byMs: 8500,
   },
-  cameTo: {
+  reportedImpact: {
     says: "Elections repeated until the switch recovered six minutes later. The knock-on effects lasted over six hours.",
     source: report,
   },
@@ -63,7 +63,7 @@ export const cloudflare2020: Outage = {
   simplified: "The simulation shows the elections, but not the database failovers that they triggered.",
   clock: { atMs: 5000, utc: "2020-11-02T14:43:00Z", timesAsFast: 20 },
   incident,
-  cure: {
+  remedy: {
     says: "Turn on pre-vote. Servers that still hear from the leader refuse to back an election.",
     scenario: {
       ...incident,

@@ -57,7 +57,7 @@ export const github2012: Outage = {
     right: 2,
     byMs: 7500,
   },
-  cameTo: {
+  reportedImpact: {
     says: "Some pairs ended up in split brain, with both servers claiming to be active. Recovery took over five hours.",
     source: report,
   },
@@ -66,7 +66,7 @@ export const github2012: Outage = {
   simplified:
     "The simulation has one pair where GitHub had several, and its lost files are not GitHub’s figures.",
   incident,
-  cure: {
+  remedy: {
     says: "Let a coordinator outside the pair choose the primary and grant it a lease.",
     scenario: {
       ...incident,

@@ -46,7 +46,7 @@ export const github2018: Outage = {
     right: 1,
     byMs: 9200,
   },
-  cameTo: {
+  reportedImpact: {
     says: "One busy cluster had 954 writes that existed only on the East Coast. Service was degraded for a day.",
     source: report,
   },
@@ -56,7 +56,7 @@ export const github2018: Outage = {
     "The simulation has one cluster where GitHub had many, and discards the unreplicated writes that GitHub kept.",
   clock: { atMs: 5000, utc: "2018-10-21T22:52:00Z", timesAsFast: 10 },
   incident,
-  cure: {
+  remedy: {
     says: "Make cross-region failover manual. Clients wait out the partition, and the data never diverges.",
     scenario: {
       ...incident,

@@ -40,7 +40,7 @@ export const gitlab2017: Outage = {
     right: 1,
     byMs: 11_900,
   },
-  cameTo: {
+  reportedImpact: {
     says: "GitLab restored a six-hour-old snapshot, losing changes to about 5,000 projects and 700 new accounts.",
     source: report,
   },
@@ -49,7 +49,7 @@ export const gitlab2017: Outage = {
     "GitLab’s replica had been wiped too, so the simulated replica stands for the old snapshot that was restored.",
   clock: { atMs: 4000, utc: "2017-01-31T23:00:00Z", timesAsFast: 225 },
   incident,
-  cure: {
+  remedy: {
     says: "Keep a second replica that is up to date.",
     scenario: {
       ...incident,

@@ -72,7 +72,7 @@ export const monzo2019: Outage = {
     right: 1,
     byMs: 4200,
   },
-  cameTo: {
+  reportedImpact: {
     says: "From about 13:10, some customers could not log in or pay, or saw wrong balances. Most of it was fixed that day.",
     source: report,
   },
@@ -83,7 +83,7 @@ export const monzo2019: Outage = {
   simplified:
     "Monzo added six servers to 21, whereas the simulation has three and replaces two with empty ones.",
   incident,
-  cure: {
+  remedy: {
     says: "Add one server at a time and let it finish bootstrapping, so that every quorum has the data.",
     scenario: {
       ...incident,

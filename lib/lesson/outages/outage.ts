@@ -36,7 +36,7 @@ export type Outage = {
     readonly byMs: number;
   };
   /** The real impact, as reported. */
-  readonly cameTo: Fact;
+  readonly reportedImpact: Fact;
   /** Describes the impact measured in a simulated run. */
   readonly measured: (report: Report) => string;
   /** How the simulation differs from the real incident, in one sentence. */
@@ -45,7 +45,7 @@ export type Outage = {
   readonly clock?: { readonly atMs: number; readonly utc: string; readonly timesAsFast: number };
   readonly incident: ScenarioInput;
   /** The same incident with one mitigation applied. */
-  readonly cure: { readonly says: string; readonly scenario: ScenarioInput };
+  readonly remedy: { readonly says: string; readonly scenario: ScenarioInput };
   /** The classroom version, in which the students' cities are the sites. */
   readonly act: ActInput;
 };

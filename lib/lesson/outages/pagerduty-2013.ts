@@ -50,7 +50,7 @@ export const pagerduty2013: Outage = {
     right: 1,
     byMs: 5300,
   },
-  cameTo: {
+  reportedImpact: {
     says: "One data centre was not enough for a quorum: alerts were delayed, and requests failed.",
     source: report,
   },
@@ -61,7 +61,7 @@ export const pagerduty2013: Outage = {
   simplified:
     "The simulation isolates both sites at once, whereas the real outage began with a degraded peering point.",
   incident,
-  cure: {
+  remedy: {
     says: "Put each data centre in its own failure domain, so that one fault still leaves a majority.",
     scenario: {
       ...incident,

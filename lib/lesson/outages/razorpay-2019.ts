@@ -44,7 +44,7 @@ export const razorpay2019: Outage = {
     right: 1,
     byMs: 5900,
   },
-  cameTo: {
+  reportedImpact: {
     says: "Replication to five other replicas stopped with duplicate-key errors.",
     source: report,
   },
@@ -52,7 +52,7 @@ export const razorpay2019: Outage = {
   simplified:
     "The simulation omits those replicas, and shows one way to lose data: acknowledging a write before it is on disk.",
   incident,
-  cure: {
+  remedy: {
     says: "Use synchronous replication to both disks. Each payment takes a little longer, and none is lost.",
     scenario: {
       ...incident,

@@ -52,7 +52,7 @@ export const stripe2019: Outage = {
     right: 1,
     byMs: 7900,
   },
-  cameTo: {
+  reportedImpact: {
     says: "Most requests failed for 27 minutes, until the cluster was restarted, and for another 93 minutes that evening.",
     source: report,
   },
@@ -61,7 +61,7 @@ export const stripe2019: Outage = {
     "At Stripe a database bug blocked the election, whereas in the simulation the cause is a missing majority.",
   clock: { atMs: 8000, utc: "2019-07-10T16:35:00Z", timesAsFast: 150 },
   incident,
-  cure: {
+  remedy: {
     says: "Check that each replica makes progress, not just that it responds, and fix stalled ones early.",
     scenario: {
       ...incident,

@@ -53,7 +53,7 @@ export const twilio2013: Outage = {
     right: 1,
     byMs: 6200,
   },
-  cameTo: {
+  reportedImpact: {
     says: "Payments did not update the balances, so cards were charged repeatedly. This affected 1.4% of customers.",
     source: report,
   },
@@ -62,7 +62,7 @@ export const twilio2013: Outage = {
     "The simulation restarts the primary with an empty disk, and omits the billing system that charged the cards.",
   clock: { atMs: 6000, utc: "2013-07-18T09:42:00Z", timesAsFast: 230 },
   incident,
-  cure: {
+  remedy: {
     says: "Promote a replica that has the data, and let the restarted server catch up from it.",
     scenario: {
       ...incident,

@@ -24,7 +24,7 @@ type RuleFacts = {
   /** What it does, in one sentence. */
   readonly how: string;
   /** Short name for use within a sentence, such as "last-write-wins". */
-  readonly plainly: string;
+  readonly shortName: string;
   /**
    * Conflict outcome by data type (SPEC.md, M6, M7, M20, M23, M30, M41, M50 and M70). Only a CRDT stores the four
    * composite types by part. Other rules store them whole, like a register.
@@ -36,56 +36,56 @@ export const ruleFacts: Readonly<Record<Cluster["merge"], RuleFacts>> = {
   lww: {
     name: "Last-write-wins",
     how: "The write with the later wall-clock timestamp wins, and the other is lost.",
-    plainly: "last-write-wins",
+    shortName: "last-write-wins",
     meetings: forAllTypes("one is kept"),
   },
   "lww-hlc": {
     name: "Last-write-wins, hybrid clock",
     how: "A hybrid logical clock orders each write after those it has seen. One of two concurrent writes is still lost.",
-    plainly: "hybrid clocks",
+    shortName: "hybrid clocks",
     meetings: forAllTypes("one is kept"),
   },
   siblings: {
     name: "Siblings",
     how: "Concurrent values are all kept as siblings until a client resolves them.",
-    plainly: "siblings",
+    shortName: "siblings",
     meetings: forAllTypes("side by side"),
   },
   "siblings-vv": {
     name: "Siblings, one version vector",
     how: "A single version vector per key cannot tell siblings apart, so a value that was already read and replaced may reappear.",
-    plainly: "version vectors",
+    shortName: "version vectors",
     meetings: forAllTypes("side by side"),
   },
   app: {
     name: "Application rules",
     how: "The application's rules merge concurrent values by key or by field. Any other conflict is resolved manually.",
-    plainly: "application rules",
+    shortName: "application rules",
     // Defaults when no application rule matches. Equal fields, and fields on one side only, merge without one.
     meetings: { ...forAllTypes("side by side"), record: "both count" },
   },
   "revision-tree": {
     name: "Revision tree",
     how: "The branch with the most edits wins. The others are kept as conflicts until they are resolved.",
-    plainly: "revision tree",
+    shortName: "revision tree",
     meetings: forAllTypes("one is shown"),
   },
   bounded: {
     name: "Bounded counter",
     how: "Each site can spend only its share of a counter, so the total never goes below zero. Other types merge as CRDTs.",
-    plainly: "bounded counter",
+    shortName: "bounded counter",
     meetings: merged,
   },
   crdt: {
     name: "CRDT (Yjs)",
     how: "Concurrent edits to text and maps merge automatically. The lab builds counters and sets from Yjs maps.",
-    plainly: "CRDT",
+    shortName: "CRDT",
     meetings: merged,
   },
   certify: {
     name: "Certification",
     how: "A majority orders all writes before they commit. If two conflict, the first committer wins.",
-    plainly: "certification",
+    shortName: "certification",
     meetings: { ...forAllTypes("one is refused"), counter: "both count", set: "both count" },
   },
 };

@@ -110,7 +110,7 @@ function recordSiblings(
     receipts.add({ key, merge, op: old.opId, outcome: "overwritten", by: opId, unseen: false, why });
   }
   // Bounds the work if a peer floods the key with blind writes.
-  const others = beside.slice(-limits.siblingsMost);
+  const others = beside.slice(-limits.maxSiblings);
   const last = others.at(-1)?.write;
   for (const { write: other } of others) {
     const hadRead = context !== undefined && hasSeen(context, other);

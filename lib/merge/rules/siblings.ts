@@ -70,7 +70,7 @@ export function planSibling(
 ): Result<TypedValue | null, Refusal> {
   const present = liveSiblings(all);
   const unread = present.filter(({ write }) => (context[write.stream] ?? -1) < write.seq && write.seq > 0);
-  const isFull = unread.length >= limits.siblingsMost;
+  const isFull = unread.length >= limits.maxSiblings;
   const replaces = op.f === "put" || op.f === "delete";
   if (replaces && isFull) return err(tooManySiblingsError(op.key));
   const folded = fold?.(all, op.key) ?? unfolded;
@@ -121,6 +121,6 @@ export function unresolvedSiblingsError({ f, key }: WriteOperation, count: numbe
 }
 
 export function tooManySiblingsError(key: string): Refusal {
-  const why = `The key "${key}" already holds ${limits.siblingsMost} values that this session has not read: read them and write one that settles them.`;
+  const why = `The key "${key}" already holds ${limits.maxSiblings} values that this session has not read: read them and write one that settles them.`;
   return { error: "TOO_MANY_SIBLINGS", why };
 }

@@ -58,7 +58,7 @@ export const quorumJournalSchema = z.discriminatedUnion("kind", [
 export type QuorumJournal = z.infer<typeof quorumJournalSchema>;
 
 /** Each coordinating site can add its own quota of siblings. Multi-key messages stay below this. */
-const maxVersionsPerMessage = limits.siblingsMost * limits.sitesPerPod;
+const maxVersionsPerMessage = limits.maxSiblings * limits.sitesPerPod;
 const generation = z.int().check(z.gte(0));
 const request = z.int().check(z.gte(0));
 

@@ -12,8 +12,8 @@ test("every outage file is listed, newest first", () => {
 
 test.each(outages.map((outage) => [outage.id, outage] as const))(
   "%s has short, sourced facts and asks its question before the run ends",
-  (_, { facts, cameTo, question, incident, cure, simplified, clock }) => {
-    for (const { says, source } of [...facts, cameTo]) {
+  (_, { facts, reportedImpact, question, incident, remedy, simplified, clock }) => {
+    for (const { says, source } of [...facts, reportedImpact]) {
       expect(says.length, says).toBeLessThanOrEqual(115);
       expect(new URL(source.url).protocol).toBe("https:");
       expect(source.title.length * source.publisher.length).toBeGreaterThan(0);
@@ -21,7 +21,7 @@ test.each(outages.map((outage) => [outage.id, outage] as const))(
     }
     expect(question.answers[question.right]).toBeDefined();
     expect(question.byMs).toBeLessThan(incident.durationMs);
-    expect(cure.scenario.durationMs).toBe(incident.durationMs);
+    expect(remedy.scenario.durationMs).toBe(incident.durationMs);
     expect(simplified.match(/[.!?]/g)).toHaveLength(1);
     if (clock !== undefined)
       expect(new Date(clock.utc).toISOString().slice(0, 19)).toBe(clock.utc.slice(0, 19));

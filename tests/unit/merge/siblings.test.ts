@@ -47,12 +47,12 @@ test("[M21] a write that arrives after its replacement stays replaced", () => {
 
 test("[M22] blind puts are capped at twelve siblings, and a manual resolution replaces them all", () => {
   const site = testSite("lima", 0);
-  for (let n = 1; n <= limits.siblingsMost; n += 1) site.write(put(`v${n}`), n, "siblings", null);
+  for (let n = 1; n <= limits.maxSiblings; n += 1) site.write(put(`v${n}`), n, "siblings", null);
   expect(() => site.write(put("one more"), 99, "siblings", null)).toThrow("TOO_MANY_SIBLINGS");
   expect(() => site.write({ f: "cas", key: "cart", from: "v1", to: "x" }, 99, "siblings")).toThrow(
     "CAS_MISMATCH",
   );
-  expect(site.store.read("siblings", "cart").beside).toHaveLength(limits.siblingsMost);
+  expect(site.store.read("siblings", "cart").beside).toHaveLength(limits.maxSiblings);
   site.write(put("settled"), 100, "siblings", "held");
   expect(shown(site)).toBe("settled");
 });

@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { cities } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
-import { priceOf } from "@/lib/solo/cost";
+import { costOf } from "@/lib/solo/cost";
 
-function price(preset: string) {
+function cost(preset: string) {
   const cluster = resolveCluster({ preset });
-  return cluster.ok ? priceOf(cluster.value, cities.slice(0, 5)) : null;
+  return cluster.ok ? costOf(cluster.value, cities.slice(0, 5)) : null;
 }
 
 test("synchronous replication adds latency and loses nothing, while asynchronous loses votes in a failover", () => {
-  const [asynchronous, synchronous] = [price("postgres-async"), price("postgres-sync")];
+  const [asynchronous, synchronous] = [cost("postgres-async"), cost("postgres-sync")];
   expect(asynchronous?.lost).toBeGreaterThan(2);
   expect(synchronous?.lost).toBe(0);
   expect(synchronous?.writeLatencyMs).toBeGreaterThan(1.5 * (asynchronous?.writeLatencyMs ?? 0));
@@ -17,12 +17,12 @@ test("synchronous replication adds latency and loses nothing, while asynchronous
 });
 
 test("a single server stays down after a crash, while active-active has no downtime", () => {
-  expect(price("single")).toMatchObject({ downMs: null, lost: 0 });
-  expect(price("yjs")).toMatchObject({ downMs: 0, lost: 0 });
+  expect(cost("single")).toMatchObject({ downMs: null, lost: 0 });
+  expect(cost("yjs")).toMatchObject({ downMs: 0, lost: 0 });
 });
 
 test("clients follow a replica's redirect to the primary", () => {
-  expect(price("kafka")?.writeLatencyMs).toBeGreaterThan(price("postgres-async")?.writeLatencyMs ?? 0);
+  expect(cost("kafka")?.writeLatencyMs).toBeGreaterThan(cost("postgres-async")?.writeLatencyMs ?? 0);
 });
 
 test.each([
@@ -32,8 +32,6 @@ test.each([
 ])(
   "%s replicas reject writes, so the driver finds the primary and latency is at least that of %s",
   (preset, baseline) => {
-    expect(price(preset)?.writeLatencyMs).toBeGreaterThanOrEqual(
-      price(baseline)?.writeLatencyMs ?? Number.NaN,
-    );
+    expect(cost(preset)?.writeLatencyMs).toBeGreaterThanOrEqual(cost(baseline)?.writeLatencyMs ?? Number.NaN);
   },
 );

@@ -15,7 +15,7 @@ import { leadingPunctuationOf, PhraseButton } from "@/app/_shared/ui/phrase";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
 import { presetOf } from "@/lib/scenario/preset-of";
-import { CostPanel, type PriceOf, usePrices } from "./cost-panel";
+import { type CostOf, CostPanel, useCosts } from "./cost-panel";
 import { CustomAmount, clusterOptionsOf, PhraseMenu } from "./phrase-menu";
 import { RulesEditor, ruleProblem } from "./rules-editor";
 import { isSameCluster, shortName, systemName, systemOptionGroups } from "./systems";
@@ -47,7 +47,7 @@ export function ClusterEditor({
   const { main, advanced } = clusterSentencesOf(context);
   const [search, setSearch] = useState<SystemFilter>({ query: "", grouping: whoWrites.title });
   const systems = open === "system" ? systemOptionGroups(context, search) : [];
-  const priceOf = usePrices(sites, [current, edited, ...candidateClusters(context, open, systems)]);
+  const costOf = useCosts(sites, [current, edited, ...candidateClusters(context, open, systems)]);
   const isDirty = !isSameCluster(edited, current);
   const isValid = edited.app.rules.every((rule) => ruleProblem(rule) === null);
   const id = useId();
@@ -55,7 +55,7 @@ export function ClusterEditor({
   const name = shortName(systemName(edited));
   const lastWord = name.lastIndexOf(" ") + 1;
   const choose = (cluster: Cluster) => setDraft(cluster);
-  const page = { context, open, setOpen, priceOf, choose };
+  const page = { context, open, setOpen, costOf, choose };
   return (
     <div className="grid min-h-0 flex-1 grid-cols-[minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26.25rem]">
       <div className="flex min-h-0 flex-col px-6 lg:overflow-y-auto lg:px-10">
@@ -80,7 +80,7 @@ export function ClusterEditor({
               id={id}
               title="Which system?"
               groups={systems}
-              priceOf={priceOf}
+              costOf={costOf}
               onChoose={choose}
               onClose={() => setOpen(null)}
               head={
@@ -116,7 +116,7 @@ export function ClusterEditor({
         </div>
         {children}
       </div>
-      <CostPanel present={current} wanted={edited} priceOf={priceOf}>
+      <CostPanel present={current} wanted={edited} costOf={costOf}>
         {isDirty && (
           <button type="button" className="mb-2 min-h-10 font-city underline" onClick={() => setDraft(null)}>
             Discard changes
@@ -162,7 +162,7 @@ type PageState = {
   readonly context: ClusterContext;
   readonly open: OpenMenu;
   readonly setOpen: (open: OpenMenu) => void;
-  readonly priceOf: PriceOf;
+  readonly costOf: CostOf;
   readonly choose: (cluster: Cluster) => void;
 };
 
@@ -212,7 +212,7 @@ function OpenPhrase({
   phrase,
   context,
   setOpen,
-  priceOf,
+  costOf,
   choose,
 }: PageState & { readonly id: string; readonly phrase: Phrase }) {
   return (
@@ -221,7 +221,7 @@ function OpenPhrase({
       title={phrase.title}
       groups={[{ options: clusterOptionsOf(context, phrase) }]}
       isOneOf={phrase.kind !== "several"}
-      priceOf={priceOf}
+      costOf={costOf}
       onChoose={choose}
       onClose={() => setOpen(null)}
     >

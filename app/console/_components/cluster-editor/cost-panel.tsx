@@ -7,21 +7,21 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { City } from "@/lib/scenario/cities";
-import type { Price } from "@/lib/solo/cost";
+import type { Cost } from "@/lib/solo/cost";
 import type { CostRequest, CostResponse } from "./cost-worker";
 
 /** A metric formatted for display. */
 type FormattedMetric = { readonly value: string; readonly unit: string };
 
-const formatLatency = ({ writeLatencyMs }: Price): FormattedMetric =>
+const formatLatency = ({ writeLatencyMs }: Cost): FormattedMetric =>
   writeLatencyMs === null
     ? { value: "rejected", unit: "" }
     : { value: String(Math.round(writeLatencyMs)), unit: "ms" };
-const formatDowntime = ({ downMs, watchedMs }: Price): FormattedMetric => {
+const formatDowntime = ({ downMs, watchedMs }: Cost): FormattedMetric => {
   if (downMs === null) return { value: `> ${watchedMs / 1000}`, unit: "s" };
   return { value: downMs === 0 ? "0" : (downMs / 1000).toFixed(1), unit: "s" };
 };
-const lost = ({ lost }: Price): FormattedMetric => ({ value: String(lost), unit: "" });
+const lost = ({ lost }: Cost): FormattedMetric => ({ value: String(lost), unit: "" });
 
 const rows = [
   { of: formatLatency, what: "median write latency" },
@@ -36,16 +36,16 @@ const rows = [
 export function CostPanel({
   present,
   wanted,
-  priceOf,
+  costOf,
   children,
 }: {
   readonly present: Cluster;
   readonly wanted: Cluster;
-  readonly priceOf: PriceOf;
+  readonly costOf: CostOf;
   /** Action buttons. */
   readonly children: ReactNode;
 }) {
-  const [before, after] = [priceOf(present), priceOf(wanted)];
+  const [before, after] = [costOf(present), costOf(wanted)];
   return (
     <aside
       aria-label="Trade-offs and guarantees"
@@ -102,13 +102,13 @@ function Change({
   readonly before: FormattedMetric | null | undefined;
   readonly after: FormattedMetric | null | undefined;
 }) {
-  if (after === undefined) return <span className="text-deed text-muted">measuring…</span>;
-  if (after === null) return <span className="text-deed text-muted">–</span>;
+  if (after === undefined) return <span className="text-action text-muted">measuring…</span>;
+  if (after === null) return <span className="text-action text-muted">–</span>;
   const isChanged = before && (before.value !== after.value || before.unit !== after.unit);
   return (
     <>
       {isChanged && (
-        <span className="text-deed text-muted">
+        <span className="text-action text-muted">
           {before.value}
           {before.unit !== after.unit && ` ${before.unit}`} <span aria-hidden="true">→</span>
           <span className="sr-only">becomes</span>
@@ -121,16 +121,16 @@ function Change({
 }
 
 /** Write latency and lost writes for one menu option. */
-export function PriceTag({ price }: { readonly price: Price | null | undefined }) {
-  if (price === undefined) return <span className="text-muted">…</span>;
-  if (price === null) return <span className="text-muted">unavailable</span>;
-  const { value, unit } = formatLatency(price);
+export function CostTag({ cost }: { readonly cost: Cost | null | undefined }) {
+  if (cost === undefined) return <span className="text-muted">…</span>;
+  if (cost === null) return <span className="text-muted">unavailable</span>;
+  const { value, unit } = formatLatency(cost);
   return (
     <span className="flex gap-4 whitespace-nowrap max-lg:text-note max-lg:text-muted">
       <span className="min-w-16 lg:text-right">{`${value} ${unit}`}</span>
       <span className="flex min-w-20 items-center gap-1.5 lg:justify-end">
-        {price.lost > 0 && <LossMark className="size-5" />}
-        {price.lost} lost
+        {cost.lost > 0 && <LossMark className="size-5" />}
+        {cost.lost} lost
       </span>
     </span>
   );
@@ -188,13 +188,13 @@ function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number 
 }
 
 /** Looks up a configuration's simulated cost: null if the simulation failed, `undefined` while pending. */
-export type PriceOf = (cluster: Cluster) => Price | null | undefined;
+export type CostOf = (cluster: Cluster) => Cost | null | undefined;
 
 type CostStore = {
   readonly subscribe: (listener: () => void) => () => void;
   /** The number of results, used as the store's snapshot. */
   readonly count: () => number;
-  readonly priceOf: PriceOf;
+  readonly costOf: CostOf;
   /** Replaces the queue. A simulation in progress still completes. */
   readonly setQueue: (clusters: readonly Cluster[]) => void;
   readonly close: () => void;
@@ -204,14 +204,14 @@ const cacheKeyOf = (cluster: Cluster) => canonicalJson(cluster as unknown as Jso
 
 /** Simulates configurations one at a time in a Worker and caches the results. */
 export function createCostStore(sites: readonly City[]): CostStore {
-  const cache = new Map<string, Price | null>();
+  const cache = new Map<string, Cost | null>();
   const listeners = new Set<() => void>();
   let queue: readonly Cluster[] = [];
   let busy = false;
   let hasFailed = false;
   const worker = new Worker(new URL("./cost-worker.ts", import.meta.url), { type: "module" });
-  worker.onmessage = ({ data: { name, price } }: MessageEvent<CostResponse>) => {
-    cache.set(name, price);
+  worker.onmessage = ({ data: { name, cost } }: MessageEvent<CostResponse>) => {
+    cache.set(name, cost);
     busy = false;
     next();
     for (const listener of listeners) listener();
@@ -242,7 +242,7 @@ export function createCostStore(sites: readonly City[]): CostStore {
       return () => listeners.delete(listener);
     },
     count: () => cache.size,
-    priceOf: (cluster) => cache.get(cacheKeyOf(cluster)),
+    costOf: (cluster) => cache.get(cacheKeyOf(cluster)),
     setQueue(clusters) {
       queue = clusters;
       next();
@@ -254,19 +254,19 @@ export function createCostStore(sites: readonly City[]): CostStore {
 const emptyStore = { subscribe: () => () => undefined, count: () => 0 };
 
 /** Simulates the given configurations in order while the component is mounted. */
-export function usePrices(sites: readonly City[], wanted: readonly Cluster[]): PriceOf {
-  const [prices, setPrices] = useState<CostStore | null>(null);
+export function useCosts(sites: readonly City[], wanted: readonly Cluster[]): CostOf {
+  const [costs, setCosts] = useState<CostStore | null>(null);
   const siteIds = sites.map(({ id }) => id).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: every snapshot has a new array, so compare by id.
   useEffect(() => {
     const store = createCostStore(sites);
-    setPrices(store);
+    setCosts(store);
     return store.close;
   }, [siteIds]);
-  const source = prices ?? emptyStore;
+  const source = costs ?? emptyStore;
   useSyncExternalStore(source.subscribe, source.count, source.count);
   const names = wanted.map(cacheKeyOf).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: equal configurations need not be queued again.
-  useEffect(() => prices?.setQueue(wanted), [prices, names]);
-  return prices?.priceOf ?? (() => undefined);
+  useEffect(() => costs?.setQueue(wanted), [costs, names]);
+  return costs?.costOf ?? (() => undefined);
 }

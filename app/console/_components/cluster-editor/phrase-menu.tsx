@@ -9,7 +9,7 @@ import {
 } from "@/app/_shared/cluster-settings/phrase";
 import { PhraseMenuFrame } from "@/app/_shared/ui/phrase";
 import type { Cluster } from "@/lib/protocol/cluster";
-import { type PriceOf, PriceTag } from "./cost-panel";
+import { type CostOf, CostTag } from "./cost-panel";
 
 /** A menu option and the cluster that results from it, or the reason why that configuration is invalid. */
 export type ClusterOption = { readonly text: string; readonly isOn: boolean } & (
@@ -57,7 +57,7 @@ export function PhraseMenu({
   title,
   groups,
   isOneOf = true,
-  priceOf,
+  costOf,
   onChoose,
   onClose,
   head,
@@ -68,7 +68,7 @@ export function PhraseMenu({
   readonly title: string;
   readonly groups: readonly { readonly label?: string; readonly options: readonly ClusterOption[] }[];
   readonly isOneOf?: boolean;
-  readonly priceOf: PriceOf;
+  readonly costOf: CostOf;
   readonly onChoose: (cluster: Cluster) => void;
   readonly onClose: () => void;
   /** Rendered above the options. */
@@ -87,7 +87,7 @@ export function PhraseMenu({
               name={id}
               option={option}
               isOneOf={isOneOf}
-              priceOf={priceOf}
+              costOf={costOf}
               onChoose={onChoose}
             />
           ))}
@@ -102,13 +102,13 @@ function OptionRow({
   name,
   option,
   isOneOf,
-  priceOf,
+  costOf,
   onChoose,
 }: {
   readonly name: string;
   readonly option: ClusterOption;
   readonly isOneOf: boolean;
-  readonly priceOf: PriceOf;
+  readonly costOf: CostOf;
   readonly onChoose: (cluster: Cluster) => void;
 }) {
   const { text, isOn, cluster } = option;
@@ -130,7 +130,7 @@ function OptionRow({
         {cluster === null ? (
           <span className="text-note lg:max-w-[60%] lg:text-right">{option.why}</span>
         ) : (
-          <PriceTag price={priceOf(cluster)} />
+          <CostTag cost={costOf(cluster)} />
         )}
       </span>
     </label>

@@ -57,9 +57,9 @@ test("the sandbox reports a failed Worker and rejects pending and later queries"
 test("costs stop being pending when their Worker fails", () => {
   const store = createCostStore([]);
   store.setQueue([modeDefaults.single]);
-  expect(store.priceOf(modeDefaults.single)).toBeUndefined();
+  expect(store.costOf(modeDefaults.single)).toBeUndefined();
   workers[0]?.onerror?.();
-  expect(store.priceOf(modeDefaults.single)).toBeNull();
+  expect(store.costOf(modeDefaults.single)).toBeNull();
   store.setQueue([modeDefaults.quorum]);
-  expect(store.priceOf(modeDefaults.quorum)).toBeNull();
+  expect(store.costOf(modeDefaults.quorum)).toBeNull();
 });

@@ -17,8 +17,8 @@ const cut = {
 };
 
 test("a partition groups rows by side, with a rift between them and the losing side next to the clients", () => {
-  const piece = { fromMs: 0, toMs: 4000, partitions: [cut], activeNodes: ["edge", "coordinator"] };
-  const layout = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
+  const slice = { fromMs: 0, toMs: 4000, partitions: [cut], activeNodes: ["edge", "coordinator"] };
+  const layout = layoutOf(slice, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(layout.rows.map(({ node }) => node)).toEqual(["coordinator", "lagos", "tokyo", "mumbai", "edge"]);
   expect(layout.bands.map(({ name }) => name)).toEqual(["The rest", "Mumbai"]);
   expect(layout.bands.every(({ x }) => x === layout.x(1000))).toBe(true);
@@ -29,8 +29,8 @@ test("a partition groups rows by side, with a rift between them and the losing s
 });
 
 test("a silent coordinator and edge get no row, and every site lies on a side's background", () => {
-  const piece = { fromMs: 0, toMs: 4000, partitions: [cut], activeNodes: [lagos] };
-  const { rows, bands } = layoutOf(piece, [lagos, mumbai, tokyo], mumbai, sheet);
+  const slice = { fromMs: 0, toMs: 4000, partitions: [cut], activeNodes: [lagos] };
+  const { rows, bands } = layoutOf(slice, [lagos, mumbai, tokyo], mumbai, sheet);
   expect(rows.map(({ node }) => node)).toEqual(["lagos", "tokyo", "mumbai"]);
   expect(rows.every(({ y }) => bands.some((band) => y > band.y && y < band.y + band.height))).toBe(true);
 });
