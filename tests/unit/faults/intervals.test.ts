@@ -71,7 +71,7 @@ test("a run's fault spans end even when links are restored one at a time", () =>
     ],
   };
   expect(labelledFaultSpansOf(script, (site) => site)).toEqual([
-    { words: "mumbai isolated", fromMs: 1000, toMs: 5000 },
-    { words: "pune crashed", fromMs: 9000, toMs: 20_000 },
+    { label: "mumbai isolated", fromMs: 1000, toMs: 5000 },
+    { label: "pune crashed", fromMs: 9000, toMs: 20_000 },
   ]);
 });

@@ -105,7 +105,7 @@ test("JSON array members are identified by line, as in Jepsen's history.edn", ()
   const values = JSON.parse(array);
   expect(readDocument(array)).toEqual({
     ok: true,
-    value: { is: "lines", values, numbers: [1, 4, 4, 4, 5], cutLine: null },
+    value: { is: "lines", values, lineNumbers: [1, 4, 4, 4, 5], cutLine: null },
   });
   const history = ["invoke", "ok"].map((type) => JSON.stringify({ process: 0, type, f: "read", value: 7 }));
   const read = readHistories(`[\n  ${history.join(",\n  ")}\n]`);
