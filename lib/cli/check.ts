@@ -52,9 +52,9 @@ function open(file: string): Result<readonly CheckableHistory[], string> {
   if (!text.ok) return err(`$: ${text.error}`);
   const found = readHistories(text.value);
   if (!found.ok) return err(oneLine(found.error));
-  const { subjects, cutLine } = found.value;
-  if (cutLine !== null)
-    reportInputError(`${file}: line ${cutLine} is truncated: only the lines before it are checked`);
+  const { subjects, truncatedLine } = found.value;
+  if (truncatedLine !== null)
+    reportInputError(`${file}: line ${truncatedLine} is truncated: only the lines before it are checked`);
   return ok(subjects);
 }
 

@@ -5,13 +5,13 @@ import type { SiteId } from "../protocol/ids";
 import { isGone, vacate, whyTenureEnded } from "./decider";
 import { restartSilenceTimers } from "./detector";
 import { beginDrain, busy, keepsAuthority } from "./drain";
-import { changeKind, seedOf, whyNoSeed } from "./generation";
+import { changeGeneration, seedOf, whyNoSeed } from "./generation";
 import {
   changedAxes,
   describeClusterChange,
   isAppointed,
   isTuning,
-  keepsKind,
+  keepsGeneration,
   type PresetNames,
 } from "./kind";
 import { type Change, highestEpoch, isUnused, memberOf, type PodState, type Turn } from "./pod";
@@ -25,15 +25,15 @@ export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): s
   const before = pod.view.cluster;
   if (pod.change !== null) return busy;
   if (changedAxes(before, cluster).length === 0) return null;
-  const words = describeClusterChange(before, cluster, presets);
-  const reason = `The operator ${words}.`;
+  const description = describeClusterChange(before, cluster, presets);
+  const reason = `The operator ${description}.`;
   if (isUnused(pod)) {
     const { number: _, reason: __, ...fresh } = firstView(pod.members, cluster);
     issueView(turn, fresh, reason);
     return null;
   }
-  const plan: Plan = { kind: "configure", cluster, description: capitalise(words) };
-  if (!keepsKind(before, cluster)) {
+  const plan: Plan = { kind: "configure", cluster, description: capitalise(description) };
+  if (!keepsGeneration(before, cluster)) {
     if (seedOf(pod) === null) return `${whyNoSeed(pod)} So nobody can carry the data into another mode.`;
     beginDrain(turn, plan, `${reason} Writes pause until every site holds the same.`);
   } else if (isTuning(before, cluster, presets)) {
@@ -47,7 +47,7 @@ export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): s
 /** Applies the new configuration in a new epoch, once writes are paused. */
 export function finishConfigure(turn: Turn, plan: Plan, settled: boolean): void {
   if (keepsAuthority(turn.pod, plan)) applyConfiguration(turn, plan);
-  else changeKind(turn, plan, settled);
+  else changeGeneration(turn, plan, settled);
 }
 
 /** Why the primary that should have stayed through the change has lost its role, or null. */
@@ -59,8 +59,12 @@ export function whyInterrupted({ pod, now }: Turn, plan: Change["plan"]): string
 function applyConfiguration(turn: Turn, { cluster, description }: Plan): void {
   const { pod, now } = turn;
   const before = pod.view.cluster;
-  const above = highestEpoch(pod);
-  const next = { cluster, members: membersUnder(pod, cluster), change: { above, words: description } };
+  const previousEpoch = highestEpoch(pod);
+  const next = {
+    cluster,
+    members: membersUnder(pod, cluster),
+    change: { above: previousEpoch, words: description },
+  };
   const serving = { ...next, phase: "serving" } as const;
   const livePrimary = livePrimaryOf(pod);
   restartSilenceTimers(pod.sites.values(), now);
@@ -70,12 +74,16 @@ function applyConfiguration(turn: Turn, { cluster, description }: Plan): void {
   if (livePrimary !== null || syncGuaranteeOf(cluster) !== syncGuaranteeOf(before)) pod.syncSet = [];
   if (isDecidedBySites(cluster)) issueView(turn, serving, `${description}: the sites begin a new epoch.`);
   else if (hasNoLog(cluster))
-    issueView(turn, { ...serving, epoch: above + 1 }, `${description}: every site goes on taking writes.`);
+    issueView(
+      turn,
+      { ...serving, epoch: previousEpoch + 1 },
+      `${description}: every site goes on taking writes.`,
+    );
   else if (livePrimary === null) vacate(turn, `${description}: the next primary begins a new epoch.`, next);
   else
     issueView(
       turn,
-      { ...serving, epoch: above + 1 },
+      { ...serving, epoch: previousEpoch + 1 },
       `${description}: ${cityOf(livePrimary)} stays primary.`,
     );
 }

@@ -1,6 +1,6 @@
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import { compareLogs } from "./eligible";
-import { keepsKind } from "./kind";
+import { keepsGeneration } from "./kind";
 import { isLeaseOver } from "./lease";
 import {
   type Change,
@@ -27,7 +27,7 @@ export function beginDrain(turn: Turn, plan: Change["plan"], reason: string): vo
 
 /** True for a configuration change that keeps the same decider and data generation. */
 export function keepsAuthority({ view }: PodState, plan: Change["plan"]): boolean {
-  return plan.kind === "configure" && keepsKind(view.cluster, plan.cluster);
+  return plan.kind === "configure" && keepsGeneration(view.cluster, plan.cluster);
 }
 
 /**

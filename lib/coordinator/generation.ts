@@ -16,7 +16,7 @@ import {
 import { issueView } from "./view";
 
 /** Begins a generation with another kind of cluster: the seed keeps its data, and every other site copies it. */
-export function changeKind(
+export function changeGeneration(
   turn: Turn,
   { cluster, description }: { readonly cluster: Cluster; readonly description: string },
   settled: boolean,

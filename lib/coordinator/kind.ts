@@ -28,7 +28,7 @@ export function isAppointed(cluster: Cluster): boolean {
 }
 
 /** True if the change needs no new generation. */
-export function keepsKind(before: Cluster, after: Cluster): boolean {
+export function keepsGeneration(before: Cluster, after: Cluster): boolean {
   return kindOf(before) === kindOf(after);
 }
 

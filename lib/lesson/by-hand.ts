@@ -27,8 +27,8 @@ const hasHappened: Readonly<Record<HandStep["do"], typeof isDown>> = {
   heal: (site, progress) => !isOffline(site, progress),
 };
 
-export function failsPrimary(line: BreakVerb): boolean {
-  return (line.do === "crash" || line.do === "isolate" || line.do === "pause") && line.site === "$leader";
+export function failsPrimary(step: BreakVerb): boolean {
+  return (step.do === "crash" || step.do === "isolate" || step.do === "pause") && step.site === "$leader";
 }
 
 /** Keeps `$leader` on a primary that fails early, so that the script does not go on to fail its successor too. */
@@ -43,43 +43,43 @@ export function trackPrimary(act: Act, run: ActRun, progress: Progress): ActRun 
 
 /** Begins to ask the students concerned. For bots, and for sites that a repair can reach anyway, the lab acts at once. */
 export function startManualStep(
-  line: BreakVerb & { readonly do: HandStep["do"] },
+  step: BreakVerb & { readonly do: HandStep["do"] },
   run: ActRun,
   places: ResolvedPlaceholders,
   progress: Progress,
 ): RunTurn {
   const sites =
-    line.do === "heal"
+    step.do === "heal"
       ? run.formation.sites.filter((site) => isOffline(site, progress))
-      : expandStep(line, places).flatMap((verb) =>
+      : expandStep(step, places).flatMap((verb) =>
           run.formation.sites.filter((site) => "site" in verb && verb.site === site),
         );
   const bots = sites.filter((site) => run.sites.some((each) => each.site === site && each.isBot));
   // A phone that went offline just as the lab isolated it should have to reconnect only once.
   const { unreachable, isolated }: NonNullable<Progress["failed"]> = progress.failed ?? noFailures;
-  const isolatedAndOffline = line.do === "heal" ? isolated.filter((site) => unreachable.includes(site)) : [];
+  const isolatedAndOffline = step.do === "heal" ? isolated.filter((site) => unreachable.includes(site)) : [];
   const students = sites.filter((site) => !bots.includes(site));
   return {
     run: {
       ...run,
-      manualStep: { do: line.do, sites: students, done: [], isOverdue: false },
-      scriptedAbsences: isDisruptive(line.do) ? [...run.scriptedAbsences, ...sites] : run.scriptedAbsences,
+      manualStep: { do: step.do, sites: students, done: [], isOverdue: false },
+      scriptedAbsences: isDisruptive(step.do) ? [...run.scriptedAbsences, ...sites] : run.scriptedAbsences,
       isOffScript:
-        run.isOffScript || (line.do === "restart" && students.some((site) => !isDown(site, progress))),
+        run.isOffScript || (step.do === "restart" && students.some((site) => !isDown(site, progress))),
     },
-    commands: [...bots, ...isolatedAndOffline].map((site) => injection(line, site)),
+    commands: [...bots, ...isolatedAndOffline].map((site) => injection(step, site)),
   };
 }
 
 /** Notices who has done the step. `manualStep` becomes null once all have, or the lab has done it for the rest. */
-export function pollManualStep(line: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
+export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
   const { manualStep } = run;
   if (manualStep === null) return { run, commands: [] };
   const pending = pendingIn(manualStep);
   const noticed = pending.filter((site) => hasHappened[manualStep.do](site, progress));
   const notes = noticed.map((site): LessonCommand => ({ do: "note", verb: manualStep.do, site }));
   const rest = pending.filter((site) => !noticed.includes(site));
-  if (rest.length > 0 && !manualStep.isOverdue && atMs < deadlineOf(line, run)) {
+  if (rest.length > 0 && !manualStep.isOverdue && atMs < deadlineOf(step, run)) {
     const done = [...manualStep.done, ...noticed];
     return {
       run: noticed.length === 0 ? run : { ...run, manualStep: { ...manualStep, done } },
@@ -89,7 +89,7 @@ export function pollManualStep(line: BreakVerb, run: ActRun, atMs: number, progr
   const injected: readonly LessonCommand[] =
     manualStep.do === "heal"
       ? [{ do: "perform", verb: { do: "heal" } }]
-      : rest.map((site) => injection(line, site));
+      : rest.map((site) => injection(step, site));
   const isLeftDown = manualStep.do === "restart" && rest.some((site) => isOffline(site, progress));
   return {
     run: { ...run, manualStep: null, isOffScript: run.isOffScript || isLeftDown },
@@ -104,36 +104,36 @@ export function assistStudent(
   event: LessonEventOf<"assist">,
 ): LessonTurn {
   const { run } = state;
-  const line = lesson.acts[run?.index ?? -1]?.break[run?.done ?? -1];
+  const step = lesson.acts[run?.index ?? -1]?.break[run?.done ?? -1];
   if (
-    line === undefined ||
+    step === undefined ||
     run?.manualStep?.do !== event.do ||
     !pendingIn(run.manualStep).includes(event.site)
   )
     return { state, commands: [] };
   const manualStep = { ...run.manualStep, done: [...run.manualStep.done, event.site] };
-  return { state: { ...state, run: { ...run, manualStep } }, commands: [injection(line, event.site)] };
+  return { state: { ...state, run: { ...run, manualStep } }, commands: [injection(step, event.site)] };
 }
 
 export function deadlineOf({ byHand }: BreakVerb, { lastMs }: ActRun): number {
   return lastMs + (byHand?.withinMs ?? 0);
 }
 
-function injection(line: BreakVerb, site: SiteId): LessonCommand {
-  if (line.do === "crash")
+function injection(step: BreakVerb, site: SiteId): LessonCommand {
+  if (step.do === "crash")
     return {
       do: "perform",
-      verb: { do: "crash", site, disk: line.disk, ...(line.graceful && { graceful: true }) },
+      verb: { do: "crash", site, disk: step.disk, ...(step.graceful && { graceful: true }) },
     };
   return {
     do: "perform",
-    verb: { do: line.do === "isolate" || line.do === "restart" ? line.do : "reconnect", site },
+    verb: { do: step.do === "isolate" || step.do === "restart" ? step.do : "reconnect", site },
   };
 }
 
 /** The longest time from asking students to go offline until the act wants them back; null if it never asks. */
 export function offlineForMs({ break: lines, seeMs }: Act): number | null {
-  const from = lines.findIndex((line) => line.do === "isolate" && line.byHand !== undefined);
+  const from = lines.findIndex((step) => step.do === "isolate" && step.byHand !== undefined);
   if (from === -1) return null;
   let totalMs = lines[from]?.byHand?.withinMs ?? 0;
   for (const line of lines.slice(from + 1)) {

@@ -105,10 +105,10 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
         ),
       );
     case "see": {
-      const isHealed = lesson.acts[run.index]?.heal === true;
+      const shouldHeal = lesson.acts[run.index]?.heal === true;
       return ok({
         state: to("explain", { fastForwardedStep: run.done, manualStep: null }),
-        commands: isHealed ? [{ do: "heal" }] : [],
+        commands: shouldHeal ? [{ do: "heal" }] : [],
       });
     }
     case "explain":

@@ -74,13 +74,17 @@ function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress):
     run = turn.run;
     commands.push(...turn.commands);
   }
-  for (const line of act.break.slice(start.done)) {
+  for (const faultStep of act.break.slice(start.done)) {
     if (run.manualStep === null) {
-      if (run.done !== run.fastForwardedStep && !isDoneEarly(line, run) && !isDue(line, run, atMs, progress))
+      if (
+        run.done !== run.fastForwardedStep &&
+        !isDoneEarly(faultStep, run) &&
+        !isDue(faultStep, run, atMs, progress)
+      )
         break;
-      take(beginStep(act, line, { ...run, lastMs: atMs }, progress));
+      take(beginStep(act, faultStep, { ...run, lastMs: atMs }, progress));
     }
-    take(pollManualStep(line, run, atMs, progress));
+    take(pollManualStep(faultStep, run, atMs, progress));
     if (run.manualStep !== null) break;
     run = { ...run, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy };
   }
@@ -88,11 +92,13 @@ function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress):
 }
 
 /** A student cannot lose a disk by closing a tab, so that step is still performed. */
-function isDoneEarly(line: BreakVerb, { hasLeaderFailed }: ActRun): boolean {
-  return hasLeaderFailed && failsPrimary(line) && !(line.do === "crash" && line.disk === "lost");
+function isDoneEarly(faultStep: BreakVerb, { hasLeaderFailed }: ActRun): boolean {
+  return (
+    hasLeaderFailed && failsPrimary(faultStep) && !(faultStep.do === "crash" && faultStep.disk === "lost")
+  );
 }
 
-function beginStep(act: Act, line: BreakVerb, before: ActRun, progress: Progress): RunTurn {
+function beginStep(act: Act, faultStep: BreakVerb, before: ActRun, progress: Progress): RunTurn {
   const places =
     before.places ??
     resolvePlaceholders(before.sites, {
@@ -101,16 +107,16 @@ function beginStep(act: Act, line: BreakVerb, before: ActRun, progress: Progress
       cluster: before.formation.cluster,
       chance: `${act.id} ${before.round}`,
     });
-  const run = { ...before, places, hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(line) };
-  if (isDoneEarly(line, before)) {
-    const verb = line.do === "isolate" ? "isolate" : "crash";
+  const run = { ...before, places, hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(faultStep) };
+  if (isDoneEarly(faultStep, before)) {
+    const verb = faultStep.do === "isolate" ? "isolate" : "crash";
     return {
       run: { ...run, scriptedAbsences: [...run.scriptedAbsences, ...places.$leader] },
       commands: places.$leader.map((site) => ({ do: "note", verb, site })),
     };
   }
-  if (isByHand(line)) return startManualStep(line, run, places, progress);
-  return { run, commands: expandStep(line, places).map((verb) => ({ do: "perform", verb })) };
+  if (isByHand(faultStep)) return startManualStep(faultStep, run, places, progress);
+  return { run, commands: expandStep(faultStep, places).map((verb) => ({ do: "perform", verb })) };
 }
 
 function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
@@ -124,13 +130,13 @@ function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress
 /** When the act will advance to its next fault or its result. Null if that depends on more than time. */
 export function nextTransitionAt(act: Act, run: ActRun, progress: Progress): number | null {
   if (run.step === "predict" || run.step === "explain" || run.pod !== "ready") return null;
-  const line = act.break[run.done];
-  if (line === undefined) return Math.max(run.sinceMs, run.lastMs) + act.seeMs;
-  if (run.manualStep !== null) return deadlineOf(line, run);
-  const { afterMs, when } = line;
+  const faultStep = act.break[run.done];
+  if (faultStep === undefined) return Math.max(run.sinceMs, run.lastMs) + act.seeMs;
+  if (run.manualStep !== null) return deadlineOf(faultStep, run);
+  const { afterMs, when } = faultStep;
   const waitMs = when !== undefined && isGateUnreachable(when, run) ? Math.max(afterMs, when.byMs) : afterMs;
   const atMs = run.lastMs + waitMs;
-  return isDue(line, run, atMs, progress) ? atMs : null;
+  return isDue(faultStep, run, atMs, progress) ? atMs : null;
 }
 
 /** True if the gate needs more cities than the class has, so that only its timeout can open it. */

@@ -29,7 +29,7 @@ export const rowTextSchema = z
 /** Undefined for an event that carries a full vector. */
 export type RowText = string | undefined;
 
-export function withDittos<Row extends RowText>(rows: readonly Row[]): readonly (Row | "")[] {
+export function elideRepeats<Row extends RowText>(rows: readonly Row[]): readonly (Row | "")[] {
   return rows.map((row, n) => (row !== undefined && row === rows[n - 1] ? "" : row));
 }
 

@@ -1,6 +1,6 @@
 import { jsonBytes } from "../kernel/json";
 import { every, type Timing } from "../net/timing";
-import { withDittos } from "../protocol/clock-row";
+import { elideRepeats } from "../protocol/clock-row";
 import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
 
@@ -101,7 +101,7 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     wasFull = start + batch.length < backlog.length;
     send(
       batch.map(({ event }) => event),
-      withDittos(batch.map(({ row }) => row)),
+      elideRepeats(batch.map(({ row }) => row)),
     );
   }
 

@@ -10,10 +10,14 @@ import { soloReport } from "./solo";
 
 /** The parsed contents of a file, by detected type. */
 export type OpenedFile =
-  | { readonly is: "recording"; readonly run: RecordedRun; readonly cutLine: TruncatedLine }
+  | { readonly is: "recording"; readonly run: RecordedRun; readonly truncatedLine: TruncatedLine }
   | { readonly is: "scenario"; readonly scenario: Script }
   /** A client history without sites, which supports only consistency checks. */
-  | { readonly is: "history"; readonly lines: readonly HistoryVerdict[]; readonly cutLine: TruncatedLine };
+  | {
+      readonly is: "history";
+      readonly lines: readonly HistoryVerdict[];
+      readonly truncatedLine: TruncatedLine;
+    };
 /** The number of a truncated last line that was ignored. */
 type TruncatedLine = number | null;
 /** A verdict, with a counterexample if it is a violation. */
@@ -46,7 +50,7 @@ export function openFile(text: string): Result<OpenedFile, string> {
   const histories = historiesIn(document.value);
   if (!histories.ok)
     return err(`This is not a trace, report, scenario or Jepsen history: ${histories.error.slice(0, 300)}.`);
-  const { subjects, cutLine } = histories.value;
+  const { subjects, truncatedLine } = histories.value;
   const lines = subjects.slice(0, maxHistories).flatMap(({ history, ops, checkers }) =>
     checkers.map((runCheck) => {
       const line = runCheck();
@@ -56,7 +60,7 @@ export function openFile(text: string): Result<OpenedFile, string> {
       return { ...line, history, proof, cycle };
     }),
   );
-  return ok({ is: "history", lines, cutLine });
+  return ok({ is: "history", lines, truncatedLine });
 }
 
 /** The bundled scenario behind a report, if rerunning it gives the same digest. */
@@ -70,8 +74,8 @@ function runOf(report: unknown): Script | null {
   return soloReport(scenario).digest === digest ? scenario : null;
 }
 
-function openTrace(lines: readonly unknown[], cutLine: TruncatedLine): Result<OpenedFile, string> {
+function openTrace(lines: readonly unknown[], truncatedLine: TruncatedLine): Result<OpenedFile, string> {
   const recording = readRecording(lines);
   if (!recording.ok) return err(`This trace cannot be read. ${recording.error}.`);
-  return ok({ is: "recording", run: createRecordedRun(recording.value), cutLine });
+  return ok({ is: "recording", run: createRecordedRun(recording.value), truncatedLine });
 }

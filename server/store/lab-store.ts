@@ -1,6 +1,6 @@
 import { promisify } from "node:util";
 import { deflateRaw, inflateRaw } from "node:zlib";
-import { type RowText, vectorJsonOf, withDittos, withoutDittos } from "../../lib/protocol/clock-row";
+import { elideRepeats, type RowText, vectorJsonOf, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import type { LabEvent } from "../lab/events";
@@ -95,7 +95,7 @@ export type TraceChunk = {
 /** Serialises a non-empty, ascending run of one site's events. `rows` are their vector clocks. */
 export function chunkOf(events: readonly TraceEvent[], rows: readonly RowText[] = []): TraceChunk {
   const { site, e: lastE } = events.at(-1) as TraceEvent;
-  const kept = withDittos(rows);
+  const kept = elideRepeats(rows);
   const lineOf = (event: TraceEvent, n: number) => {
     const row = kept[n];
     return row === undefined ? JSON.stringify(event) : `${JSON.stringify(event)}\t${row}`;

@@ -1,7 +1,7 @@
 import { beforeAll, expect, test } from "vitest";
 import { clusterWith } from "../../lib/exercise/cluster";
 import { exercises } from "../../lib/exercise/exercises";
-import firstStories from "../../lib/exercise/first-examples.json";
+import firstExamples from "../../lib/exercise/first-examples.json";
 import { generateTestCase, type MergeTestCase } from "../../lib/exercise/test-cases";
 import { exerciseWorkloads } from "../../lib/exercise/workloads";
 import { must } from "../../lib/kernel/assert";
@@ -55,7 +55,7 @@ test("judging with a single merge rule matches a full simulation", () => {
 test.each(exercises)(
   "$id: the precomputed first test case matches a run of the starter function",
   ({ id, start }) => {
-    const { story, played } = must(new Map(Object.entries(firstStories)).get(id), id);
+    const { story, played } = must(new Map(Object.entries(firstExamples)).get(id), id);
     const again = replayMergeTest(
       must(exerciseWorkloads[id], id),
       story as unknown as MergeTestCase,

@@ -5,7 +5,7 @@ import type { Exercise } from "@/lib/exercise/exercises";
 import { must } from "@/lib/kernel/assert";
 import { type MergeAttempt, mergeTestCount } from "@/lib/protocol/lab/lesson";
 import type { MergeTestReplay } from "@/lib/solo/exercise-judge";
-import firstStories from "../../../lib/exercise/first-examples.json" with { type: "json" };
+import firstExamples from "../../../lib/exercise/first-examples.json" with { type: "json" };
 import { Button } from "../ui/button";
 import { lazyComponent } from "../ui/lazy-component";
 import { useWide } from "../ui/use-size";
@@ -24,7 +24,7 @@ const attemptsBeforeFix = 3;
 const debounceMs = 80;
 
 /** Each exercise's initial example, precomputed with its starter code. */
-const initialExamples = firstStories as unknown as Readonly<Record<string, DisplayedExample>>;
+const initialExamples = firstExamples as unknown as Readonly<Record<string, DisplayedExample>>;
 
 type ExerciseWorkspaceProps = {
   readonly exercise: Exercise;

@@ -27,7 +27,7 @@ const phonePadding = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 /** Plays back a recorded pod on the map, with a timeline and the same analysis views as a live run. */
 export function Recording({
   replay,
-  cutLine,
+  truncatedLine,
   run,
   title,
   takeaway,
@@ -35,7 +35,7 @@ export function Recording({
   onPlay,
 }: {
   readonly replay: Replay;
-  readonly cutLine: number | null;
+  readonly truncatedLine: number | null;
   readonly run: OpenFile["run"];
   readonly title: string;
   readonly takeaway: Act["takeaway"];
@@ -124,7 +124,7 @@ export function Recording({
         <p className="min-w-36 flex-1 text-muted tabular-nums">
           Writes: {writesOk} acknowledged, {lostWrites} lost
         </p>
-        <TruncationNote line={cutLine} />
+        <TruncationNote line={truncatedLine} />
         <div className="ml-auto flex flex-wrap gap-2.5">
           <SaveMenu write={run.save} className={quiet} />
           <button type="button" className={quiet} onClick={() => openDiagram(atMs)}>

@@ -97,12 +97,12 @@ export function Recordings({
     return <SoloPage moment={{ scenario: shown.scenario, atMs: 0 }} isEmbedded={false} onBack={onClose} />;
   }
   if (shown.is === "history")
-    return <Verdicts lines={shown.lines} cutLine={shown.cutLine} onClose={onClose} />;
+    return <Verdicts lines={shown.lines} truncatedLine={shown.truncatedLine} onClose={onClose} />;
   return (
     <Recording
       key={chosen}
       replay={shown.replay}
-      cutLine={shown.cutLine}
+      truncatedLine={shown.truncatedLine}
       run={run}
       title={title}
       takeaway={recordings[chosen]?.takeaway}

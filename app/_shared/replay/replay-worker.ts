@@ -13,7 +13,7 @@ const maxFileBytes = 150_000_000;
 /** The part of a parsed file that is sent to the page. The full recording stays in the Worker. */
 export type ShownFile =
   | Exclude<OpenedFile, { is: "recording" }>
-  | { readonly is: "recording"; readonly replay: Replay; readonly cutLine: number | null };
+  | { readonly is: "recording"; readonly replay: Replay; readonly truncatedLine: number | null };
 export type ReplayQuery =
   | { readonly of: "file"; readonly file: Blob }
   | { readonly of: "stops" | "checked" | "scenario" }
@@ -34,7 +34,10 @@ async function open(file: Blob): Promise<Result<ShownFile, string>> {
   const read = openFile(text.value);
   if (!read.ok || read.value.is !== "recording") return read as Result<ShownFile, string>;
   run = read.value.run;
-  return { ok: true, value: { is: "recording", replay: run.replay, cutLine: read.value.cutLine } };
+  return {
+    ok: true,
+    value: { is: "recording", replay: run.replay, truncatedLine: read.value.truncatedLine },
+  };
 }
 
 function runQuery(question: Exclude<ReplayQuery, { of: "file" }>, recorded: RecordedRun): unknown {

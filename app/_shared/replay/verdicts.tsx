@@ -15,11 +15,11 @@ const checkLabels: Readonly<Record<HistoryVerdict["check"], string>> = {
 /** Check results and counterexamples for an imported history, which has no sites to draw on a map. */
 export function Verdicts({
   lines,
-  cutLine,
+  truncatedLine,
   onClose,
 }: {
   readonly lines: readonly HistoryVerdict[];
-  readonly cutLine: number | null;
+  readonly truncatedLine: number | null;
   readonly onClose: () => void;
 }) {
   const violated = lines.filter(({ verdict }) => verdict === "violated");
@@ -30,7 +30,7 @@ export function Verdicts({
         <h1 className="font-strong text-headline max-lg:text-title">{headlineOf(lines)}</h1>
         <Button onClick={onClose}>Open another file</Button>
       </header>
-      <TruncationNote line={cutLine} />
+      <TruncationNote line={truncatedLine} />
       <List lines={violated} />
       {violated.length === 0 ? (
         <List lines={others} />

@@ -23,16 +23,16 @@ export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly 
   const rows = rowsOf(merges);
   const widest = Math.max(...rows.map((row) => row.cast));
   // If the act's own system lost nothing, last-write-wins is only a hypothetical comparison.
-  const isCompared = act.result.lostWrites === 0 && lww < cast;
+  const isHypothetical = act.result.lostWrites === 0 && lww < cast;
   const kept = [
     <>
-      Last-write-wins {isCompared ? "keeps" : "kept"} <Kept count={lww} of={cast} />.
+      Last-write-wins {isHypothetical ? "keeps" : "kept"} <Kept count={lww} of={cast} />.
     </>,
     <>
       The CRDT kept <Kept count={crdt} of={cast} />.
     </>,
   ];
-  const lines = [<>{cast} votes were cast.</>, ...(isCompared ? kept.reverse() : kept)];
+  const lines = [<>{cast} votes were cast.</>, ...(isHypothetical ? kept.reverse() : kept)];
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
@@ -178,7 +178,7 @@ const maxLineWidthEm = 41.5;
 function LostVotesByCity({
   lab,
   result,
-  isMore,
+  isMore: hasLossOutsidePartition,
 }: {
   readonly lab: LabSnapshot;
   readonly result: ActResult;
@@ -191,7 +191,7 @@ function LostVotesByCity({
     const shown = result.lostBy.slice(0, count).map(({ site, count: lost }) => `${nameOf(site)} ${lost}`);
     return `${shown.join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
   };
-  const title = isMore ? "Lost in the whole act:" : "Lost:";
+  const title = hasLossOutsidePartition ? "Lost in the whole act:" : "Lost:";
   const fitting = result.lostBy
     .map((_, i) => listCities(i + 1))
     .filter((line) => textWidth(title) + textWidth(line) < maxLineWidthEm);

@@ -3,17 +3,17 @@ import { exercises } from "@/lib/exercise/exercises";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Merge } from "@/lib/solo/exercise-judge";
-import firstStories from "../../../lib/exercise/first-examples.json" with { type: "json" };
+import firstExamples from "../../../lib/exercise/first-examples.json" with { type: "json" };
 import { ActFooter, fitFontSize, ProjectorFrame } from "./projector-frame";
 
 type Example = { readonly played: { readonly merges: readonly Merge[]; readonly wrong: string | null } };
-const examples = firstStories as unknown as Readonly<Record<string, Example>>;
+const examples = firstExamples as unknown as Readonly<Record<string, Example>>;
 
 /**
  * The projector during a merge exercise: an example conflict and an anonymous count of students who have solved it.
  * The explain step shows the underlying principle instead of the example.
  */
-export function Merging({
+export function MergeExerciseScreen({
   lab,
   act,
 }: {

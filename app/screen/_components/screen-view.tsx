@@ -20,7 +20,7 @@ import { Systems } from "./systems";
 import { TakeawayScreen } from "./takeaway";
 
 /** Loaded lazily, because only merge lessons need the exercises. */
-const Merging = lazyComponent(async () => (await import("./merging")).Merging);
+const Merging = lazyComponent(async () => (await import("./merging")).MergeExerciseScreen);
 
 type ScreenProps = {
   readonly lab: LabSnapshot;

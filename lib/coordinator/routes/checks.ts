@@ -4,7 +4,7 @@ import type { SelfReport } from "./environment";
 type Health = { up: boolean; streak: number };
 
 /** HAProxy-style health checks: down after `fall` consecutive failures, up after `rise` successes. */
-export function createChecks() {
+export function createHealthChecks() {
   const sites = new Map<SiteId, Health>();
 
   return {

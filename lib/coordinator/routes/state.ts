@@ -1,6 +1,6 @@
 import { cityOf } from "../../protocol/format";
 import type { SessionId, SiteId } from "../../protocol/ids";
-import { createChecks } from "./checks";
+import { createHealthChecks } from "./checks";
 import { type Choice, noRoute, type RoutingEnvironment } from "./environment";
 
 /** The router's mutable state. */
@@ -9,7 +9,7 @@ export type Routing = {
   /** The clients' DNS caches and connections. */
   dns: ReturnType<typeof createDns>;
   /** Which sites pass the checks of a proxy or a name server. */
-  checks: ReturnType<typeof createChecks>;
+  checks: ReturnType<typeof createHealthChecks>;
   /** The site of each sticky session. */
   stickySites: Map<SessionId, SiteId>;
   /** Counter of the round robin. */
@@ -28,7 +28,7 @@ export function forgetRoutes(routing: Routing): void {
 }
 
 function emptyCaches(): Pick<Routing, "dns" | "checks" | "stickySites"> {
-  return { dns: createDns(), checks: createChecks(), stickySites: new Map() };
+  return { dns: createDns(), checks: createHealthChecks(), stickySites: new Map() };
 }
 
 type Record = { readonly site: SiteId; readonly untilMs: number };

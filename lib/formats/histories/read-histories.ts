@@ -25,7 +25,7 @@ const recordedHeaderSchema = z.extend(traceHeaderSchema, { config: clusterSchema
 export type RecordedPod = Recording & { readonly header: z.infer<typeof recordedHeaderSchema> };
 
 /** A file's histories. `cutLine` is the number of a truncated last line, which is skipped. */
-type Histories = { readonly subjects: readonly CheckableHistory[]; readonly cutLine: number | null };
+type Histories = { readonly subjects: readonly CheckableHistory[]; readonly truncatedLine: number | null };
 
 /**
  * Detects the format and parses the histories: JSON (a report, a linearizability history, litmus cases or a Jepsen
@@ -40,7 +40,7 @@ export function historiesIn(document: Document): Result<Histories, string> {
   const subjects = subjectsIn(document);
   if (!subjects.ok) return subjects;
   if (subjects.value.length === 0) return err("$: expected at least one history");
-  return ok({ subjects: subjects.value, cutLine: truncatedLineOf(document) });
+  return ok({ subjects: subjects.value, truncatedLine: truncatedLineOf(document) });
 }
 
 function subjectsIn(document: Document): Result<readonly CheckableHistory[], string> {

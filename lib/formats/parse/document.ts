@@ -13,7 +13,7 @@ export type Document =
       /** The line of each value, where it is known. */
       readonly lineNumbers: readonly number[];
       /** The number of a truncated last line, which is skipped. */
-      readonly cutLine: number | null;
+      readonly truncatedLine: number | null;
     }
   | ({ readonly is: "edn" } & EdnFile);
 
@@ -43,7 +43,7 @@ export function readDocument(text: string): Result<Document, string> {
 
 /** The line at which the file is truncated, or null. */
 export function truncatedLineOf(document: Document): number | null {
-  return document.is === "value" ? null : document.cutLine;
+  return document.is === "value" ? null : document.truncatedLine;
 }
 
 /** Parses a single JSON or YAML value. */
@@ -59,7 +59,7 @@ function asValue(
   const { value } = read;
   return ok(
     Array.isArray(value)
-      ? { is: "lines", values: value, lineNumbers: lineNumbers(), cutLine: null }
+      ? { is: "lines", values: value, lineNumbers: lineNumbers(), truncatedLine: null }
       : { is: "value", value },
   );
 }
@@ -77,10 +77,10 @@ function readLines(text: string): Result<Document, string> | null {
     }
     if (i === 0) return null;
     if (i === lines.length - 1 && isTruncatedJson(line))
-      return ok({ is: "lines", values, lineNumbers, cutLine: number });
+      return ok({ is: "lines", values, lineNumbers, truncatedLine: number });
     return err(value.error.replace("line 1", `line ${number}`));
   }
-  return ok({ is: "lines", values, lineNumbers, cutLine: null });
+  return ok({ is: "lines", values, lineNumbers, truncatedLine: null });
 }
 
 /** Maximum YAML length, which takes about two seconds to parse. Larger files are generated and can use JSON. */

@@ -9,7 +9,7 @@ export type LocatedValue = { readonly value: Json; readonly line: number };
 export type EdnFile = {
   readonly values: readonly LocatedValue[];
   /** The line of a truncated last value, which is skipped. */
-  readonly cutLine: number | null;
+  readonly truncatedLine: number | null;
 };
 
 const maxDepth = 64;
@@ -31,14 +31,14 @@ export function readEdn(text: string): Result<EdnFile, string> {
       at += 1;
       continue;
     }
-    if (at >= text.length) return ok({ values, cutLine: null });
+    if (at >= text.length) return ok({ values, truncatedLine: null });
     line += lineAt(text.slice(counted, at), at - counted) - 1;
     counted = at;
     const read = readValue(text, at, 0);
     if (!read.ok) {
       const isTruncated =
         read.error === unterminatedError && values.length > 0 && !/\n\s*\{\s*:/.test(text.slice(at));
-      return isTruncated ? ok({ values, cutLine: line }) : err(`${read.error} (line ${line})`);
+      return isTruncated ? ok({ values, truncatedLine: line }) : err(`${read.error} (line ${line})`);
     }
     if (read.value.value !== undefined) values.push({ value: read.value.value, line });
     at = read.value.end;

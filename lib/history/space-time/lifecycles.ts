@@ -52,16 +52,17 @@ export function createLifecycles(): Lifecycles {
   function goneAt(events: readonly TraceEvent[], saved: Arrival): TraceEvent | null {
     const discarded = events.findLast(({ kind }) => kind === "discard");
     if (discarded !== undefined) return discarded;
-    const isWithout = ({ atMs, end }: EventOf<"role">) =>
+    const lacksWrite = ({ atMs, end }: EventOf<"role">) =>
       atMs > saved.atMs && end !== undefined && isBefore(end, saved.position);
-    const isItsDisk = (event: TraceEvent) =>
+    const losesOriginDisk = (event: TraceEvent) =>
       event.atMs > saved.atMs && event.kind === "fault" && siteOf(event.fields) === saved.site;
     // A quorum coordinator may not be a replica, so fall back to the sites that are.
-    let hidden = values.firstValueWithout(saved);
-    for (const event of events) if (isArrival(event)) hidden ??= values.firstValueWithout(event);
-    const disk = diskLosses.find(isItsDisk);
-    const first = hidden === undefined || (disk !== undefined && disk.atMs < hidden.atMs) ? disk : hidden;
-    return promotions.find(isWithout) ?? first ?? null;
+    let overwrite = values.firstValueWithout(saved);
+    for (const event of events) if (isArrival(event)) overwrite ??= values.firstValueWithout(event);
+    const disk = diskLosses.find(losesOriginDisk);
+    const first =
+      overwrite === undefined || (disk !== undefined && disk.atMs < overwrite.atMs) ? disk : overwrite;
+    return promotions.find(lacksWrite) ?? first ?? null;
   }
 
   return {
@@ -175,7 +176,7 @@ export function createBackground(cities: readonly City[]): Background {
     roleSpans.push({ ...stretch, toMs: Number.POSITIVE_INFINITY });
   }
 
-  function cut(atMs: number): void {
+  function updatePartitionSpans(atMs: number): void {
     const sides = sidesOf(faults, cities);
     const last = partitions.at(-1);
     const isOpen = last?.toMs === Number.POSITIVE_INFINITY;
@@ -193,7 +194,7 @@ export function createBackground(cities: readonly City[]): Background {
         const node = siteOf(event.fields);
         if (event.verb === "crash" && node !== null) begin({ node, role: "dead", epoch: 0, fromMs: atMs });
         faults = faultsAfter(faults, event, ids);
-        cut(atMs);
+        updatePartitionSpans(atMs);
       }
     },
     roleSpans: () => roleSpans,

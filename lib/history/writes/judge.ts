@@ -52,7 +52,7 @@ export function createJudge(): Judge {
   const ends = createRecent<string, "ok" | "fail" | "unknown">(2 * maxTrackedWrites);
   const keys = new Map<string, KeyVerdicts>();
   const settled = { lostWrites: 0, silentConflicts: 0 };
-  let answered = new Set<string>();
+  let dirtyKeys = new Set<string>();
 
   function judge(key: string): void {
     const keyWrites = log.on(key);
@@ -68,8 +68,8 @@ export function createJudge(): Judge {
   }
 
   function catchUp(): void {
-    const changed = new Set([...log.takeChanged(), ...answered]);
-    answered = new Set();
+    const changed = new Set([...log.takeChanged(), ...dirtyKeys]);
+    dirtyKeys = new Set();
     for (const key of changed) judge(key);
     if (log.size() <= maxTrackedWrites) return;
     for (const write of log.forget(maxTrackedWrites * 0.9)) {
@@ -97,7 +97,7 @@ export function createJudge(): Judge {
       const end = completionIn(event);
       if (end === null || isRead(end.f)) return;
       ends.set(end.id, end.kind);
-      answered.add(end.key);
+      dirtyKeys.add(end.key);
     },
     write: log.get,
     counts,

@@ -9,7 +9,7 @@ export type SeatFeed = {
   /** Connection event handlers. */
   readonly handlers: Pick<
     ConnectionEvents,
-    "onServer" | "onSnapshot" | "onTimeline" | "onPrivateState" | "onDropped"
+    "onConnectionChange" | "onSnapshot" | "onTimeline" | "onPrivateState" | "onDropped"
   >;
   readonly status: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
   /** The timeline of the seat's current pod. */
@@ -45,7 +45,7 @@ export function createSeatFeed(onChange: () => void): SeatFeed {
 
   return {
     handlers: {
-      onServer(connected, sinceMs) {
+      onConnectionChange(connected, sinceMs) {
         server = connected ? "connected" : "away";
         awaySince = connected ? null : sinceMs;
         onChange();

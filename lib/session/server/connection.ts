@@ -64,7 +64,7 @@ export type OverReason = z.infer<typeof overSchema>;
 /** Handlers for the server's messages to a seat. Payloads are validated unless typed `unknown`. */
 export type ConnectionEvents = {
   /** `sinceMs` is on the page's clock: a dead connection may be noticed seconds after its last packet. */
-  readonly onServer: (connected: boolean, sinceMs: number) => void;
+  readonly onConnectionChange: (connected: boolean, sinceMs: number) => void;
   readonly onVersion: (version: unknown) => void;
   /** The server has permanently rejected this seat. There are no retries. */
   readonly onRefused: (error: ApiError) => void;
@@ -142,8 +142,8 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
   manager.on("packet", () => {
     lastPacketMs = performance.now();
   });
-  control.on("connect", () => events.onServer(true, performance.now()));
-  control.on("disconnect", () => events.onServer(false, lastPacketMs));
+  control.on("connect", () => events.onConnectionChange(true, performance.now()));
+  control.on("disconnect", () => events.onConnectionChange(false, lastPacketMs));
   control.on("version", events.onVersion);
   control.on("connect_error", (error) => {
     const refusal = refusalOf(error);

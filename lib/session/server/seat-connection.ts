@@ -28,12 +28,12 @@ export function createSeatConnection(claim: ClaimReply, events: ConnectionEvents
   const auth = () => ({ as: "seat", code, seatId, secret, incarnation }) as const;
   const connection = createConnection(auth, {
     ...events,
-    onServer(connected, sinceMs) {
+    onConnectionChange(connected, sinceMs) {
       if (connected) {
         clock.resync();
         void sync.burst();
       }
-      events.onServer(connected, sinceMs);
+      events.onConnectionChange(connected, sinceMs);
     },
   });
   const sync = createClockSync(clock, connection.fetchServerTime, timing);

@@ -92,7 +92,7 @@ test("EDN comments, tags, sets, characters and trailing whitespace are parsed", 
         // Top-level brackets are ignored, and an unsafe integer stays a string.
         ...[":x", 1500, null, "12345678901234567890"].map((value) => ({ value, line: 3 })),
       ],
-      cutLine: null,
+      truncatedLine: null,
     },
   });
   expect(readEdn('{:a "x\\n\\u0041\\"" :b "two\nlines"}')).toMatchObject({
@@ -105,7 +105,7 @@ test("JSON array members are identified by line, as in Jepsen's history.edn", ()
   const values = JSON.parse(array);
   expect(readDocument(array)).toEqual({
     ok: true,
-    value: { is: "lines", values, lineNumbers: [1, 4, 4, 4, 5], cutLine: null },
+    value: { is: "lines", values, lineNumbers: [1, 4, 4, 4, 5], truncatedLine: null },
   });
   const history = ["invoke", "ok"].map((type) => JSON.stringify({ process: 0, type, f: "read", value: 7 }));
   const read = readHistories(`[\n  ${history.join(",\n  ")}\n]`);
@@ -114,15 +114,19 @@ test("JSON array members are identified by line, as in Jepsen's history.edn", ()
 
 test("a truncated last line is skipped and reported, but a malformed line is an error", () => {
   const edn = [0, 1, 2].map((value) => `{:process 0, :type :invoke, :f :write, :value ${value}}\n`);
-  expect(readEdn(edn.join("").slice(0, -9))).toMatchObject({ value: { values: { length: 2 }, cutLine: 3 } });
+  expect(readEdn(edn.join("").slice(0, -9))).toMatchObject({
+    value: { values: { length: 2 }, truncatedLine: 3 },
+  });
   expect(readEdn(edn.join("").replace("0}", "0 "))).toMatchObject({
     error: expect.stringContaining("line 1"),
   });
   const lines = ['{"a":1}', '{"a":2}', '{"a":3}'].join("\n");
-  expect(readDocument(lines.slice(0, -2))).toMatchObject({ value: { values: { length: 2 }, cutLine: 3 } });
+  expect(readDocument(lines.slice(0, -2))).toMatchObject({
+    value: { values: { length: 2 }, truncatedLine: 3 },
+  });
   const last = '{"a":["b\\"",12]}';
   for (let end = 1; end < last.length; end += 1)
-    expect(readDocument(`${lines}\n${last.slice(0, end)}`)).toMatchObject({ value: { cutLine: 4 } });
+    expect(readDocument(`${lines}\n${last.slice(0, end)}`)).toMatchObject({ value: { truncatedLine: 4 } });
   // A malformed last line is not truncated: skipping it could change the verdict.
   for (const [broken, line] of [
     [lines.replace("2}", "2"), 2],
