@@ -1,4 +1,4 @@
-/** Steps that students carry out themselves: who is asked, how the lab notices, and what it does for the rest. */
+/** Steps that students carry out by hand: prompts them, detects completion, and injects the step at the deadline. */
 
 import { isDisruptive } from "../faults/all";
 import type { SiteId } from "../protocol/ids";
@@ -41,7 +41,7 @@ export function trackPrimary(act: Act, run: ActRun, progress: Progress): ActRun 
   return leader === run.leader ? run : { ...run, leader };
 }
 
-/** Begins to ask the students concerned. For bots, and for sites that a repair can reach anyway, the lab acts at once. */
+/** Prompts the affected students, and runs the step at once for bots. */
 export function startManualStep(
   step: BreakVerb & { readonly do: HandStep["do"] },
   run: ActRun,

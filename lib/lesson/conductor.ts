@@ -149,6 +149,7 @@ function begin(
   if (act === undefined) {
     return ok({ state: { ...state, run: null, isOver: true }, commands: [{ do: "disband" }] });
   }
+  // Roles rotate: `held` and `led` count the acts in which a site was a member and the primary.
   // The site with the lowest counts becomes primary, so -1 hands the role to the one that the earlier act promoted.
   const promoted = state.results[act.compareWith ?? ""]?.result?.failover?.to;
   const known = here.map((city) => ({

@@ -24,7 +24,7 @@ export type LinkInfo = {
   readonly relayReason: string | null;
 };
 
-/** One bidirectional path between two sites. Every implementation passes `tests/contract/link`. */
+/** One bidirectional path between two sites. Every implementation passes `tests/contract/link-suite.ts`. */
 export type Link = {
   readonly peer: SiteId;
   /** Never throws and never blocks; over the queue limit replication datagrams are dropped, streams wait. */

@@ -20,11 +20,13 @@ export type OpLifecycle = {
   readonly f: string;
   /** The client's city, or its session name if the city is unknown. */
   readonly by: string;
+  /** The client's invocation. */
   readonly asked: TimePoint | null;
   /** Where the write was first appended. */
   readonly saved: TimePoint | null;
   /** The number of other sites that applied it. */
   readonly copies: number;
+  /** The reply to the client. */
   readonly answered: (TimePoint & { readonly vc: Vector }) | null;
   /** The event at which a site lost the write, including any total that contained it. */
   readonly gone: (TimePoint & { readonly vc: Vector }) | null;

@@ -80,6 +80,7 @@ export type ConnectionEvents = {
   readonly onOver: (why: OverReason) => void;
   readonly onCoordination: (message: CoordinatorToSite) => void;
   readonly onEdge: (request: z.infer<typeof edgeSchema>, answer: (outcome: Outcome) => void) => void;
+  /** An invalid message was discarded. */
   readonly onDropped: (name: string) => void;
 };
 
@@ -104,7 +105,9 @@ export type Connection = {
   /** Uploads events of a finished act; resolves to the last number that the server has. */
   readonly lateTrace: (pod: PodId, batch: readonly RecordedEvent[]) => Promise<number | null>;
   readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
+  /** Asks the lab to carry out the student's hands-on step. */
   readonly assist: LabClientEvents["assist"];
+  /** Obtains a new incarnation number for a restart. */
   readonly incarnate: () => Promise<number | null>;
   /** Requests that this site rejoin the cluster. */
   readonly rejoin: () => Promise<{ readonly refused: string | null } | null>;
@@ -114,6 +117,7 @@ export type Connection = {
   readonly run: (request: SeatClientRequest) => Promise<Outcome | null>;
   /** Submits a prediction. */
   readonly answer: (act: string, index: number) => Promise<boolean | null>;
+  /** Submits a merge function with its test result. */
   readonly tried: (act: string, tried: MergeAttempt) => Promise<boolean | null>;
   readonly fetchServerTime: () => Promise<number | null>;
   readonly connected: () => boolean;
@@ -150,6 +154,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     if (refusal !== null && !isRetryableApiError(refusal)) events.onRefused(refusal);
   });
   const decodeDelta = createDeltaDecoder();
+  // Event names such as "picture" and "word" are part of the released wire protocol.
   control.on("picture", (changes: unknown) =>
     withValidated(seatSnapshotSchema, decodeDelta(changes), bad("PICTURE"), events.onSnapshot),
   );
