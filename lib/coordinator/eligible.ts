@@ -39,9 +39,9 @@ function whyAbsent({ status, left }: Member): string | null {
 }
 
 /**
- * Under synchronous replication an acknowledged write is on the disks of the last primary and, by rule
- * `first` or `all`, of every site of the recorded set; by rule `any` of `count` of its sites, whichever they were.
- * Elsewhere nothing of the kind is promised.
+ * True if the site is known to hold every acknowledged write. Under synchronous replication these are on the last
+ * primary and on the whole sync set (`first`, `all`), or on some `count` of its sites (`any`). Other modes give no
+ * such guarantee, so every site passes.
  */
 function holdsEverything(pod: PodState, site: SiteId): boolean {
   const { view, incumbent, syncSet } = pod;

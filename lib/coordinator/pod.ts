@@ -65,6 +65,7 @@ export type PodState = {
   readonly members: readonly SiteId[];
   readonly sites: ReadonlyMap<SiteId, Member>;
   view: View;
+  /** The synchronous standbys, as last proposed by the primary and persisted. */
   syncSet: readonly SiteId[];
   /** The current or last primary. Null while there is no acknowledged data. */
   incumbent: Incumbent | null;
@@ -73,9 +74,9 @@ export type PodState = {
   vacatedMono: number;
   /** True if the pod started without persisted state. */
   readonly isNew: boolean;
-  /** A restarted coordinator promotes nobody before this. */
+  /** End of the quiet period after a coordinator restart, during which no site is promoted. */
   readonly quietUntil: number;
-  /** When somebody first connected to a pod without data; null while nobody has. */
+  /** When the first site connected to a pod without data; null until then. */
   waitingSince: number | null;
   lastTick: number;
   /** How late recent ticks were, in ms: late ticks add to it, punctual ones reduce it. */

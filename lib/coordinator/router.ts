@@ -16,9 +16,9 @@ import { createRouting, forgetRoutes } from "./routes/state";
 export type Router = {
   readonly setView: (view: View) => void;
   readonly route: (session: SessionId, nowMs: number) => Choice;
-  /** A site has become primary and says so on its network (gratuitous ARP); one that resumes says nothing. */
+  /** A new primary claims the virtual IP (gratuitous ARP). A primary that only resumes does not. */
   readonly announce: (site: SiteId) => void;
-  /** The connections to a site broke: its clients look its name up again. */
+  /** Reports that all connections to a site broke, so its clients resolve the DNS name again. */
   readonly lost: (site: SiteId) => void;
   /** Reports a request's outcome. Some errors close the session's connection. */
   readonly ended: (session: SessionId, error: ErrorCode | null) => void;

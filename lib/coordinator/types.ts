@@ -76,14 +76,14 @@ export type CoordinatorOutput =
   | { readonly type: "persist"; readonly memory: CoordinatorMemory }
   | { readonly type: "record"; readonly event: TraceBody }
   /**
-   * Stop this incarnation of the site (`stonith`) and answer `fenced` once that is certain; where it cannot
-   * be done, or cannot be known, say nothing. It is asked again every second.
+   * Asks the host to stop this incarnation (`stonith`). The host sends `fenced` only once that is certain. The
+   * request repeats every second until then.
    */
   | { readonly type: "fence"; readonly site: SiteId; readonly incarnation: number }
   /** Result of an operator command: null if accepted. The simulator traces refusals, so digests cover their text. */
   | { readonly type: "answer"; readonly refused: string | null };
 
-/** What the coordinator believes of one site; `role` is what the site itself last said. */
+/** The coordinator's view of one site. `role` is from the site's last heartbeat. */
 export type SiteBelief = {
   readonly site: SiteId;
   readonly status: Status;
@@ -93,8 +93,9 @@ export type SiteBelief = {
   readonly incarnation: number;
   /** Ms since its last heartbeat arrived; null before the first. */
   readonly silentMs: number | null;
+  /** The site's browser tab is in the background. */
   readonly hidden: boolean;
-  /** Whom a replica streams from; null for a primary, and where nothing is known. */
+  /** The site a replica streams from; null for a primary or if unknown. */
   readonly upstream: SiteId | null;
   /** The primary according to the site's monitor; null without a monitor. */
   readonly configured: Configured | null;

@@ -3,7 +3,7 @@ import type { SiteId } from "../protocol/ids";
 import { type Finding, suspectAfterMs } from "./detector";
 import { listCities, type Member, type PodState, viewMembers } from "./pod";
 
-/** The other sites' verdict on a site: failed, alive, or no witnesses. */
+/** The other sites' verdict: failure confirmed (`gone`), not confirmed (`there`), or no witnesses (`none`). */
 type WitnessVerdict =
   | { readonly verdict: "gone"; readonly finding: Finding }
   | { readonly verdict: "there"; readonly why: string }

@@ -10,7 +10,7 @@ import { mayAcknowledge, siteRules } from "./invariants";
 import { cancelTimer, record, type Site, send } from "./site";
 import { isRetriedAcrossEpochs, type Request, type Requester } from "./types";
 
-/** Answers `ok`; `version` is the id of the write made or seen, `position` where in a log that stands. */
+/** Answers `ok`. `version` is the id of the write made or read; `position` is its log position. */
 export function succeed(
   site: Site,
   request: Request,

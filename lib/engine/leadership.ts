@@ -2,7 +2,7 @@ import { isDecidedBySites } from "../protocol/deciders";
 import type { SiteId } from "../protocol/ids";
 import type { View } from "../protocol/view";
 
-/** Who is primary, since which epoch, and the sentence that says why. */
+/** The current primary and its epoch, with a user-facing reason. */
 export type Leadership = {
   readonly epoch: number;
   readonly primary: SiteId | null;

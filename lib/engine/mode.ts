@@ -10,7 +10,7 @@ import type { DiscardedWrite, EngineSnapshot, JournalRecord, Request } from "./t
 /** How a site replicates, by the kind of data it keeps. */
 export type ModeKind = FullSync["kind"];
 
-/** A site's data in a form that belongs to no mode: what is handed over when the mode changes. */
+/** Mode-independent data, handed over when the mode changes. `shadow` is the version vector of its writes. */
 export type Portable = {
   readonly keys: readonly StoredKey[];
   readonly shadow: Vector;
@@ -18,7 +18,7 @@ export type Portable = {
   readonly lost: readonly DiscardedWrite[];
 };
 
-/** The role a mode plays now, and the sentence that explains it. */
+/** The current role, with a user-facing reason. */
 export type RoleStatus = { readonly role: Role; readonly reason: string };
 
 /** The part of a heartbeat that only the mode knows. */
@@ -58,7 +58,7 @@ export type Mode = {
   readonly copy: () => FullSync;
   /** Replaces everything held here. The caller then journals `journal()`. */
   readonly install: (copy: FullSync) => void;
-  /** The data without the mode, and its inverse at the seed of a new generation. */
+  /** `portable` exports the data; `adopt` imports it at the seed of a new generation. */
   readonly portable: () => Portable;
   readonly adopt: (data: Omit<Portable, "lost">) => void;
   /** The records that, after `meta`, make a compact journal of the present state. */
@@ -67,7 +67,7 @@ export type Mode = {
   /** `beat` is the number of the heartbeat that will carry these. */
   readonly beatFields: (beat: number) => BeatFields;
   readonly position: () => Position;
-  /** Where the log ends here, on disk or not; null where there is no one log, or another site orders it. */
+  /** The end of the local log, including unflushed entries. Null without a single log, or on a Raft follower. */
   readonly end: () => Position | null;
   /** Writes lost when `copy` replaces what is held here. */
   readonly lostTo: (copy: FullSync) => readonly DiscardedWrite[];

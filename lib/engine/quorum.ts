@@ -138,11 +138,11 @@ function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void
   }
 }
 
-/** Stores versions, as a replica of the key or as a stand-in for one, and acknowledges them once they are on disk. */
+/** Stores versions, as an owner or as a stand-in for the owner `owed`, and acknowledges them once durable. */
 function onWrite(parts: QuorumParts, from: SiteId, message: SiteMessageOf<"quorum-write">): void {
   const { site, state, hints, tombstones } = parts;
   const { request, owed, versions, generation } = message;
-  // What does not fit is not acknowledged, so its coordinator keeps the hint.
+  // A full store sends no acknowledgement, so the coordinator retains its hint.
   if (versions.some(({ key }) => isFull(state, key))) return;
   for (const version of versions) {
     if (isForged(state, version))
@@ -213,6 +213,7 @@ function recover({ state, hints }: QuorumParts, records: readonly JournalRecord[
   }
 }
 
+/** In a `version` record, `guest` marks a key not owned here, and `owed` lists the sites with a pending hint. */
 function replay({ state, hints }: Pick<QuorumParts, "state" | "hints">, record: QuorumJournal): void {
   if (record.kind === "life") {
     state.diskIncarnation = record.incarnation;

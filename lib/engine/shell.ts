@@ -46,7 +46,10 @@ export function recordRoleChange(shell: Shell): boolean {
   return true;
 }
 
-/** A configuration change in effect but not yet traced. Deferred while the role is `candidate` or `rebuilding`. */
+/**
+ * A configuration change in effect but not yet traced. It applies to epochs after `above`; `words` describes it.
+ * Deferred while the role is `candidate` or `rebuilding`.
+ */
 function untracedChange(site: Site, role: Role): View["change"] {
   const change = site.view?.change ?? null;
   if (change === null || site.leadership.epoch <= change.above || site.changeTraced === change.above)

@@ -70,7 +70,7 @@ export type Site = {
   epochSeen: number;
   /** The highest epoch at start. Epochs up to it belong to an earlier incarnation. */
   epochAtStart: number;
-  /** Observer-only: every write this site has seen in this generation, and has numbered itself. */
+  /** Version vector of the writes made or seen here in this generation. Observer-only. */
   shadow: Vector;
   /** The primaries' tenures in this log, oldest first. Primary-replica only. */
   history: readonly Tenure[];
@@ -78,6 +78,7 @@ export type Site = {
   changeTraced: number | null;
   /** The role and epoch last recorded; null before the first. */
   role: { readonly role: Role; readonly epoch: number } | null;
+  /** The browser tab is in the background. */
   hidden: boolean;
   /** How many entries a second this site can apply, as injected; null is without a limit. */
   applyPerSec: number | null;
@@ -85,7 +86,7 @@ export type Site = {
   deferredView: View | null;
   /** Why this site, although named primary, must not act yet; null once it is ready. */
   preparing: string | null;
-  /** True once the page has gone: nothing is answered any more. */
+  /** True once the tab has closed. All further inputs are ignored. */
   left: boolean;
   readonly beats: Beats;
   /** Open operations, by their `key`. */
@@ -96,11 +97,12 @@ export type Site = {
   readonly answered: Map<string, Outcome>;
   /** Members awaiting a snapshot of a generation that this site has not reached yet. */
   readonly snapshotRequesters: Set<SiteId>;
-  /** Writes held here once that the surviving history does not have, oldest first. Bounded. */
+  /** Local writes missing from the surviving history, oldest first. Bounded. */
   discarded: readonly DiscardedWrite[];
-  /** What the runtime last said of each link; absent means nothing is known. */
+  /** The last reported state of each link; absent if unknown. */
   readonly linkUp: Map<SiteId, boolean>;
   outputs: EngineOutput[];
+  /** Sequence number of the last journal write issued; `persistedSeq` is the last one known to be durable. */
   persistSeq: number;
   persistedSeq: number;
   gates: Gate[];

@@ -37,7 +37,7 @@ export type JournalRecord =
   | { readonly type: "forget"; readonly keys: readonly string[] }
   /** Active-active: no later write of this site is stamped lower. */
   | { readonly type: "stamps"; readonly wallMs: number }
-  /** Leaderless: what this site holds, of its own keys and for others. */
+  /** Leaderless: changes to owned and hinted versions. */
   | { readonly type: "quorum"; readonly record: QuorumJournal }
   /** A full snapshot, which supersedes earlier data records. */
   | { readonly type: "copy"; readonly copy: FullSync; readonly generation: number };
@@ -190,6 +190,7 @@ export type EngineSnapshot = {
   readonly merges: Readonly<Partial<Record<MergeRule, Readonly<Record<string, Json>>>>>;
   /** Active-active: what each rule made of each key's concurrent writes, newest first, bounded. */
   readonly receipts: readonly Receipt[];
+  /** Version vector of the writes this site has seen. */
   readonly seen: Vector;
   /** Why a primary with `ack: semi` acknowledges writes that no other site has; null where it does not. */
   readonly degraded: string | null;
@@ -224,7 +225,7 @@ export type Request = {
   readonly requester: Requester;
   /** What the client's session has seen and done before. */
   readonly token: SessionToken;
-  /** True once it was appended or sent away: from then on only an answer can prove that it failed. */
+  /** True once appended or forwarded. From then on a timeout means `unknown`, not `fail`. */
   mayHaveHappened: boolean;
   /** A more specific refusal to use on timeout. */
   timeoutRefusal?: Refusal;
@@ -242,7 +243,7 @@ export function isRetriedAcrossEpochs({ forwardedEpochs, op }: Request): boolean
   return forwardedEpochs !== null && forwardedEpochs.first < forwardedEpochs.last && op.f !== "get";
 }
 
-/** One site's assessment of a peer, for display. `agreed-down` is more than its own opinion. */
+/** One site's assessment of a peer, for display. `agreed-down`: confirmed by a monitor quorum, or dead under SWIM. */
 export type SiteOpinion = {
   readonly site: SiteId;
   readonly state: "up" | "down" | "agreed-down";
@@ -256,7 +257,7 @@ export type MonitorView = {
   /** True in tilt mode, after a local pause. */
   readonly tilted: boolean;
   readonly opinions: readonly SiteOpinion[];
-  /** What it is doing about a primary that is down, in one sentence; null while nothing is to be done. */
+  /** User-facing status of its failover attempt or slowed probing, or null. */
   readonly doing: string | null;
 };
 
@@ -268,5 +269,6 @@ export type DeciderPart = {
   readonly onTick: () => void;
   /** In how many ms it wants the next tick; it comes after 10 ms at the earliest and `tickMs` at the latest. */
   readonly dueMs?: () => number;
+  /** Its state for display; null on a site that runs no monitor. */
   readonly show: () => MonitorView | null;
 };

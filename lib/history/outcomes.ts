@@ -21,7 +21,10 @@ export function isServed(status: "ok" | "fail" | "unknown", error: ErrorCode | n
 /** One kind of trace event, with its stamp. */
 export type EventOf<Kind extends TraceBody["kind"]> = TraceEvent & Extract<TraceBody, { kind: Kind }>;
 export type Completion = EventOf<"ok"> | EventOf<"fail" | "unknown">;
-/** A write entering a site's data: there (`append`) or from elsewhere (`apply`). */
+/**
+ * A write reaching a site, from a client (`append`) or by replication (`apply`). `over` and `shows` are the versions
+ * of its key visible there before and after; `shadow` is its version vector.
+ */
 export type Arrival = EventOf<"append" | "apply">;
 
 /** True for the end of an operation, as the client's own node saw it. */

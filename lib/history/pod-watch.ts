@@ -29,6 +29,7 @@ import { createWinners } from "./writes/winners";
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = {
   readonly add: (event: TraceEvent) => void;
+  /** The pod's metrics so far, including lost writes and conflicts. */
   readonly figures: () => PodMetrics;
   /** The subset of metrics that are plain counters, and so cheap to read. */
   readonly tally: Tally["read"];
@@ -36,6 +37,7 @@ export type PodWatch = {
   /** The last few conflicts between writers, newest first. */
   readonly conflicts: (count: number) => readonly WriteConflict[];
   readonly outage: (nowMs: number) => Outage | null;
+  /** Time of the last acknowledged write. */
   readonly lastSavedMs: () => number | null;
   /** The current partition, if any. */
   readonly cut: () => PartitionPeriod | null;

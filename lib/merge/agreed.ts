@@ -10,7 +10,7 @@ import { hasSeen } from "./write";
 /**
  * Shared state of a key that has had no concurrent writes. Every merge rule would hold the same value, so it is
  * stored once. The first write that is concurrent, or that some rule could treat differently, permanently splits the
- * key into per-rule state.
+ * key into per-rule state. `covered` is the key's causal context; `edits` and `hash` identify its revision.
  */
 export type Agreed = Omit<AgreedKey, "key"> & {
   /** Null if the write arrived in a snapshot, which omits operations. */
@@ -28,8 +28,9 @@ export function leafOf({ value, write, edits, hash }: Agreed): Leaf {
 }
 
 /**
- * The agreed state after a write that causally follows `held` (undefined for an absent key). Null if some rule might
- * treat the two as concurrent.
+ * The agreed state after a write that causally follows `held`, the current state (undefined for an absent key). Null
+ * if some rule might treat the two as concurrent. That includes writes flagged `unread` (the session had not read
+ * every value at the origin) or `apart` (the origin's Yjs document lacked earlier edits).
  */
 export function advanceAgreed(
   held: Agreed | undefined,

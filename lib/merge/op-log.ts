@@ -19,6 +19,7 @@ export type OpLog = {
   readonly forget: (stream: string, n: number) => void;
 };
 
+/** `floor` is the sequence number just before the first retained write. */
 type Stream = { floor: number; ops: LoggedOp[] };
 
 export function createOpLog(): OpLog {

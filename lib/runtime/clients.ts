@@ -27,6 +27,7 @@ export type Clients = {
   readonly answer: (opId: OpId, outcome: Outcome) => void;
   /** The connection to a site was lost, so attempts pending there have an unknown outcome. */
   readonly lost: (site: SiteId) => void;
+  /** The number of pending operations. */
   readonly open: () => number;
   /** Ends all pending operations as unknown. */
   readonly giveUp: () => void;

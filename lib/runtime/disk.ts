@@ -124,6 +124,7 @@ const maxBytes = 32 * 1024 * 1024;
 function createInbox<T>(maxItems = defaultMaxItems): Inbox<T> {
   let items: { readonly item: T; readonly bytes: number }[] = [];
   let head = 0;
+  /** Total bytes queued. */
   let held = 0;
 
   function clear(): void {

@@ -10,6 +10,7 @@ import type { TraceBody } from "../protocol/trace";
 /** One handler for each type of engine output. */
 export type EffectHandlers = {
   readonly send: (to: SiteId, lane: Lane, message: SiteMessage) => void;
+  /** Sends a message to the coordinator. */
   readonly coordinate: (message: SiteToCoordinator) => void;
   readonly reply: (opId: OpId, outcome: Outcome) => void;
   readonly persist: (seq: number, records: readonly JournalRecord[], replace: boolean) => void;

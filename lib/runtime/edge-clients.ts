@@ -20,7 +20,9 @@ export type EdgeClients = {
   readonly cities: () => Iterable<readonly [home: SiteId, clients: EdgeHost]>;
   /** Sends a view to each city that the coordinator can reach now. The others get it later. */
   readonly publishView: (view: View) => void;
+  /** The number of pending operations in all groups. */
   readonly open: () => number;
+  /** Ends all pending operations as unknown. */
   readonly giveUp: () => void;
   readonly close: () => void;
 };

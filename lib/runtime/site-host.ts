@@ -31,6 +31,7 @@ export type SitePorts<Frame> = {
   readonly codec: Codec<Frame>;
   /** Sends a frame. `message` is its unencoded content, for metrics. */
   readonly send: (to: SiteId, lane: Lane, frame: Frame, message: SiteMessage) => void;
+  /** Sends a message to the coordinator. */
   readonly coordinate: (message: SiteToCoordinator) => void;
   readonly trace: Pick<Recorder, "record" | "sent" | "received" | "dropped" | "stamp">;
   /** The site handled input, so its snapshot may have changed. */
@@ -66,10 +67,13 @@ export type SiteHost<Frame> = {
   readonly start: (records: readonly JournalRecord[]) => void;
   /** A frame from the link to `from`. */
   readonly receive: (from: SiteId, frame: Frame) => void;
-  /** `onTaken` runs when the message is dequeued, which a pause delays. */
+  /** Delivers a coordinator message. `onTaken` runs when it is dequeued, which a pause delays. */
   readonly coordination: (message: CoordinatorToSite, onTaken?: () => void) => void;
   readonly link: (peer: SiteId, up: boolean) => void;
-  /** `answer` is called at most once, and not while the site is paused, so callers need their own timeout. */
+  /**
+   * Submits a client request. `answer` is called at most once, and not while the site is paused, so callers need
+   * their own timeout.
+   */
   readonly ask: (request: SiteRequest, answer: (outcome: Outcome) => void, onTaken?: () => void) => void;
   readonly visibility: (hidden: boolean) => void;
   /** Applies site faults other than clock faults. While paused, time passes and inputs queue up to the inbox limit. */

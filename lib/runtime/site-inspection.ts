@@ -23,6 +23,7 @@ export function inspectionOf(engine: EngineSnapshot | null): SiteInspection {
   return jsonBytes(inspection) <= limits.frameBytes ? inspection : null;
 }
 
+/** For keys with a custom merge function, `under` holds their values under `lww` and `crdt`, for comparison. */
 function valuesUnderOtherRules({ view, merges }: EngineSnapshot): Pick<NonNullable<SiteInspection>, "under"> {
   if (view === null || !isMergedByFunction(view.cluster)) return {};
   const merged = view.cluster.app.rules.filter(isCodeRule);

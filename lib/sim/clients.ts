@@ -25,6 +25,7 @@ export type Sessions = {
   readonly world: EdgeClients;
   /** A site's local clients. */
   readonly inside: (site: SiteId) => Clients;
+  /** The number of pending operations. */
   readonly open: () => number;
   /** Ends all pending operations as unknown when the run finishes. */
   readonly giveUp: () => void;

@@ -35,6 +35,7 @@ export type Network = {
 /** `connection` is the connection id at send time, or null if there was none. */
 type InFlight = {
   readonly packet: Packet;
+  /** The link's generation at send time. A cut starts a new one, which drops the packet. */
   readonly generation: number;
   readonly connection: number | null;
   /** The sender crashed after transmitting it, so it arrives without a connection. */

@@ -174,6 +174,7 @@ type QuorumChecker = {
 };
 
 type Arrival = Extract<TraceBody, { kind: "append" | "apply" }>;
+/** What a replica returned for a key: the id of the visible write, then those of its siblings. */
 type Shown = { readonly site: SiteId; readonly what: string };
 
 /**

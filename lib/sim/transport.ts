@@ -35,6 +35,7 @@ type SimTransport = {
   readonly network: Network;
   /** Sends a site-to-site frame. The sender has already traced it. */
   readonly carry: (from: SiteId, to: SiteId, lane: Lane, frame: unknown, message: SiteMessage) => void;
+  /** Sends a site's message to the coordinator. `command` is the opposite direction. */
   readonly coordinate: (from: SiteId, message: SiteToCoordinator) => void;
   readonly command: (to: SiteId, message: CoordinatorToSite) => void;
   /**

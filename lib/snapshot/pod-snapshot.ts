@@ -48,7 +48,9 @@ export type PodObservation = {
   readonly isHandsOn?: boolean;
   /** The latest report from each connected seat. */
   readonly reports: ReadonlyMap<SiteId, SeatReport>;
+  /** Time of the last acknowledged write. */
   readonly lastSavedMs: number | null;
+  /** The current network partition, if any. */
   readonly cut: PartitionPeriod | null;
   /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: ReadonlyMap<string, Role>;
@@ -127,7 +129,7 @@ function sidesFrom(now: PodObservation) {
   const { coordinator, roles, running, reports, faults, customers, isRouted, nowMs } = now;
   const working = [...reports].filter(([site]) => running.has(site) && !siteCondition(faults, site).paused);
   const refusals = new Map(working.map(([site, { cannotWrite }]) => [site, cannotWrite]));
-  // A site that the coordinator no longer hears may still have traced its role.
+  // Traced roles override the coordinator's, which are stale for a site it cannot reach.
   const believed = coordinator.sites.map(({ site, role }) => [site as string, role] as const);
   const inReach = () => now.cities.flatMap(({ id }) => (isSevered(faults, id, "edge") ? [] : id));
   return {

@@ -16,6 +16,7 @@ import { podSnapshotOf } from "./pod-snapshot";
 /** Reconstructs a pod's snapshots from its trace alone, without an engine. */
 type PodPlayback = {
   readonly add: (event: TraceEvent) => void;
+  /** The pod's snapshot after the events added so far. */
   readonly picture: (nowMs: number) => PodSnapshot;
   readonly watch: PodWatch;
 };
@@ -28,6 +29,7 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
   const sites = cities.map((city) => city.id);
   const watch = createPodWatch(cities);
   const down = new Set<string>();
+  /** Each site's status according to the coordinator's failure detector. */
   const believed = new Map<string, Status>();
   const epochs = new Map<string, number>();
   let faults: FaultState = noFaults;

@@ -1,6 +1,7 @@
 import type { SiteId } from "../../protocol/ids";
 import type { SelfReport } from "./environment";
 
+/** `streak` counts consecutive check results that contradict `up`. */
 type Health = { up: boolean; streak: number };
 
 /** HAProxy-style health checks: down after `fall` consecutive failures, up after `rise` successes. */

@@ -27,7 +27,7 @@ export type RoutingEnvironment = {
   readonly delayMs: (from: SiteId, to: SiteId) => number;
 };
 
-/** A site to send a request to, or the sentence that says why there is none. */
+/** The site for a request, or an error with a user-facing explanation. */
 export type Choice =
   | { readonly site: SiteId }
   | { readonly site: null; readonly error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED"; readonly why: string };
@@ -37,8 +37,8 @@ export function noRoute(error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED", why: strin
 }
 
 /**
- * The members in the order in which a session tries them: from its home the nearest first. Sessions without a
- * home have one of the members for it, and numbered ones are spread evenly.
+ * The members in the order a session tries them: nearest first if it has a home city. Otherwise the list is rotated
+ * by session, which spreads numbered sessions evenly.
  */
 export function fromHome(
   { members }: View,

@@ -20,7 +20,7 @@ export type Intake = {
 /** Maximum number of (origin, reason) counters. */
 const maxRefusalCounters = 100;
 
-/** Takes writes in, each stream in order, journals them and asks for those that are missing. */
+/** Applies each stream's writes in order, journals them and requests missing ones. */
 export function createIntake(
   site: Site,
   replica: ReplicaState,
@@ -111,12 +111,12 @@ export function createIntake(
 /** A bounded buffer for writes that arrived before their predecessors or dependencies. */
 type Inbox = {
   readonly hold: (stream: string, op: ReplicatedOp) => void;
-  /** Takes out a write that need not wait any longer, if there is one. */
+  /** Removes and returns a write whose dependencies are met, or null. */
   readonly next: () => ReplicatedOp | null;
   readonly isEmpty: () => boolean;
 };
 
-/** What does not fit is dropped: anti-entropy brings it again. */
+/** Writes beyond this are dropped; anti-entropy resends them. */
 const maxBufferedOps = 256;
 
 /** An empty inbox; `isDue` says that a write has nothing left to wait for. */

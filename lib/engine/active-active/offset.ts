@@ -8,7 +8,7 @@ import { note, peersOf, type Site, send } from "../site";
 
 /** Enforces the maximum clock offset under `lww-hlc` (CockroachDB's `--max-offset`). */
 export type ClockOffsetGuard = {
-  /** False for a stamp that is too far ahead: what carries it waits until the clock here is near. */
+  /** False for a timestamp too far ahead. Its write or snapshot waits until the local clock catches up. */
   readonly isNear: (hlc: Hlc) => boolean;
   /** Traces a write deferred because its timestamp is too far ahead. */
   readonly holdBack: (op: ReplicatedOp) => void;

@@ -25,7 +25,7 @@ export type Repair = {
 
 /** Minimum gap between requests, so that a burst of reordered datagrams triggers only one. */
 const askEveryMs = 100;
-/** In a large pod all would answer with the same writes: another peer is asked only after this long without an answer. */
+/** In a large pod every peer would send the same writes, so another is asked only after this long without a reply. */
 const answerMs = 500;
 /** Minimum gap between snapshots to one peer. Its next digest requests whatever it still lacks. */
 const copyEveryMs = 2_000;

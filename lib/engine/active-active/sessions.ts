@@ -15,7 +15,7 @@ import type { ReplicaState } from "./state";
  * until the site covers those that the `session` setting requires.
  */
 export type Sessions = {
-  /** Runs `run` as soon as this site may serve the request, at once where it may now. */
+  /** Calls `run` once this site satisfies the request's session guarantees, which may be immediately. */
   readonly admit: (request: Request, run: () => void) => void;
   /** Rechecks waiting requests after replicated writes arrive. */
   readonly retry: () => void;
@@ -73,7 +73,7 @@ export function createSessions(site: Site, replica: ReplicaState): Sessions {
     return stream.replace(/#\d+$/, "") as SiteId;
   }
 
-  /** True where its author has lost the disk and every other member has said that it lacks these writes too. */
+  /** True if the required writes are lost for good: their origin lost its disk and no other member has them. */
   function isGone(need: Vector, stream: string): boolean {
     const author = authorOf(stream);
     const now =

@@ -27,7 +27,9 @@ export type ReplicaState = {
 
 /** `stampsFrom`: the peer's timestamp floor, if reported. `isNew`: it has lost its disk. */
 export type PeerDigest = {
+  /** Name of the peer's write stream. It changes when the peer loses its disk. */
   readonly stream: string;
+  /** The peer's version vector. */
   readonly seen: Vector;
   readonly stampsFrom: number | null;
   readonly isNew: boolean;
@@ -48,7 +50,10 @@ export function ruleOf(view: View | null): MergeRule {
   return merge === "certify" ? "lww" : merge;
 }
 
-/** Runs `change` and traces the write with the versions visible before and after, under the serving rule. */
+/**
+ * Runs `change` and traces the write under the serving rule. In the event, `over` and `shows` are the versions
+ * visible before and after, `beside` the unresolved siblings, and `settled` the siblings that this write resolved.
+ */
 export function withWriteTrace<T extends { readonly op: ReplicatedOp } | null>(
   site: Site,
   replica: ReplicaState,

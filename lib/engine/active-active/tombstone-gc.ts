@@ -31,6 +31,7 @@ export function expiresTombstonesByAge({ view }: Site): boolean {
 
 export function createTombstoneGc(site: Site, replica: ReplicaState, stamps: Stamps): TombstoneGc {
   let remembered = 0;
+  /** The lowest tombstone timestamp not yet below every site's floor. Peers that receive it raise their floor. */
   let waits = Number.POSITIVE_INFINITY;
   const policy = () => site.view?.cluster.repair.tombstoneMs ?? "keep";
 
@@ -132,7 +133,7 @@ function trackPurged({ store, rule, purged }: ReplicaState, key: string): void {
   if (purged.size > maxPurgedTracked && !oldest.done) purged.delete(oldest.value);
 }
 
-/** Equal for sites that hold the same under every rule. */
+/** A digest of the data under every merge rule, for comparing replicas. */
 export function dataDigestOf({ store }: ReplicaState): string {
   return digestOf(mergeRules.map((rule) => store.digest(rule)).join(" "));
 }

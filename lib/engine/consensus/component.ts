@@ -15,8 +15,8 @@ export function isInComponent(state: Consensus): boolean {
 }
 
 /**
- * True once a site outside refuses its clients. Without `checkQuorum` it never does: it keeps their writes waiting and
- * answers reads, as MySQL's Group Replication.
+ * True if a site outside the primary component refuses requests. Without `checkQuorum` it queues writes and serves
+ * reads instead, like MySQL Group Replication.
  */
 export function refusesOutside(state: Consensus): boolean {
   return state.site.view?.cluster.raft.checkQuorum === true && !isSettling(state);
@@ -62,7 +62,7 @@ function isExpelled(state: Consensus): boolean {
   return state.site.now.mono < state.expelledUntilMono || isStopped(state);
 }
 
-/** No timer has run here for so long that the others have gone on without this site. */
+/** True if this site was paused for longer than an election timeout, so its peers have evicted it. */
 function isStopped(state: Consensus): boolean {
   return state.tickedMono !== null && state.site.now.mono - state.tickedMono > timeoutMs(state);
 }

@@ -47,7 +47,7 @@ export type Progress = SendWindow & {
   readonly votes: boolean;
   /** Raft's matchIndex: the last durable entry known to match the leader's. */
   acked: number;
-  /** The latest round it has answered. */
+  /** The latest heartbeat round it has acknowledged. */
   round: number;
 };
 
@@ -127,6 +127,7 @@ export type Consensus = Forwarder & {
   electionWaitMs: number;
   /** Last contact with each peer, for status messages. */
   readonly lastContact: Map<SiteId, number>;
+  /** Requests waiting for their entry to commit. */
   waiting: Waiting[];
   /** `certify`: the last write of each key that this site has executed. */
   readonly executing: Map<string, Request>;
@@ -134,7 +135,7 @@ export type Consensus = Forwarder & {
   /** `certify`: the time of the last tick, and the end of an expulsion caused by a pause. */
   tickedMono: number | null;
   expelledUntilMono: number;
-  /** True once the present generation has begun here. */
+  /** True once the first view of this generation has initialised the election state. */
   begun: boolean;
   readonly calls: Calls;
 };

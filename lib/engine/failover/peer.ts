@@ -18,11 +18,11 @@ export function priorityOf(members: readonly SiteId[], site: SiteId): number {
 type Peer = {
   readonly shell: Shell;
   readonly pauseGuard: PauseGuard;
-  /** When a primary of a high enough priority was last heard. */
+  /** Time of the last advertisement from a primary of sufficient priority. */
   lastContactMono: number;
   /** When it last advertised itself. */
   advertMono: number;
-  /** The highest epoch that anybody has claimed to this site. */
+  /** The highest epoch reported by any peer. */
   claimed: number;
 };
 

@@ -24,6 +24,7 @@ type Write = Pick<LogEntry, "op" | "opId" | "shadow">;
  * `appliedKeys` after the last one visible to readers. A rewind truncates and replays from the base.
  */
 export type Log<Entry extends Position> = {
+  /** The position of the last compacted entry. */
   base: Position;
   baseKeys: Keys;
   entries: Entry[];
@@ -32,7 +33,7 @@ export type Log<Entry extends Position> = {
   appliedLsn: number;
   /** The end of what is on disk. */
   flushed: Position;
-  /** Every write still in `entries`, so that a repeat of it is answered and not applied again. */
+  /** The writes in `entries` by id, to deduplicate retries. */
   readonly logged: Map<OpId, Logged>;
   /** Incremented when `appliedKeys` changes, for cache invalidation. */
   changes: number;

@@ -120,7 +120,7 @@ function whyPrimaryCannot(writer: PrimaryReplica): string | null {
   return whyWaiting(writer, oldest.lsn);
 }
 
-/** Whom the oldest unacknowledged write waits for, and for what. */
+/** Describes the replica acknowledgements that the write at `lsn` still needs. */
 function whyWaiting(writer: PrimaryReplica, lsn: number): string | null {
   const ack = writer.site.view?.cluster.ack;
   if (ack === "semi" && acknowledgedLsn(writer) !== null && writer.semi.degradedLsn === null) {

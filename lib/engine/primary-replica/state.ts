@@ -13,11 +13,11 @@ import type { WriterLog } from "./tenures";
 
 /** What the primary knows of one replica. */
 export type Progress = SendWindow & {
-  /** The end of what is on the replica's disk. */
+  /** The replica's flushed position. */
   acked: Position;
   /** Its last LSN when it asked to follow. Entries up to here need not be sent, flushed or not. */
   heldLsn: number;
-  /** The end of what the replica has received, and the last entry that its readers see. */
+  /** The replica's received position, which may not be durable yet. */
   received: Position;
   appliedLsn: number;
   /** True from when it had caught up; only then may it join the sync set. */
@@ -39,12 +39,13 @@ type SyncState = {
   recorded: readonly SiteId[] | null;
   /** Replies to earlier heartbeats are ignored. */
   recordsFrom: number;
-  /** Sets asked for and not yet answered, each with the last heartbeat that carried it. */
+  /** Proposals awaiting the coordinator's reply, each with the last heartbeat that carried it. */
   readonly proposals: Map<string, { readonly set: readonly SiteId[]; lastBeat: number }>;
+  /** The most recent proposal. */
   proposed: readonly SiteId[];
   /** The target set. Writes already wait for it. */
   wanted: readonly SiteId[];
-  /** Since when no replica could have been in the set; null while one can. */
+  /** Start of the current period without a healthy replica, or null. */
   aloneSinceMono: number | null;
 };
 
@@ -60,9 +61,9 @@ type Upstream = {
   lastContactMono: number | null;
   /** The highest known position of the primary in this epoch. */
   end: Position | null;
-  /** The farthest end of the upstream's own log. */
+  /** The highest known position of the upstream itself. Differs from `end` under cascading replication. */
   reach: Position | null;
-  /** True once this log is known to be a part of the upstream's. */
+  /** True once this log is known to be a prefix of the upstream's. */
   joined: boolean;
   followRequestedMono: number;
   fullSyncRequestedMono: number;
@@ -88,9 +89,9 @@ type Detachment =
 type SemiSyncState = {
   /** The farthest entry that any one replica has received. */
   confirmedLsn: number;
-  /** Since when there have been entries that no replica has, without any progress; null while there are none. */
+  /** When replica acknowledgements last made progress; null while none is outstanding. */
   sinceMono: number | null;
-  /** The end of the log when this primary stopped waiting for replicas; null while it waits. */
+  /** The last LSN when the primary fell back to asynchronous replication; null unless degraded. */
   degradedLsn: number | null;
 };
 

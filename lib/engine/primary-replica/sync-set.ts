@@ -151,8 +151,8 @@ export function aloneForMs(writer: PrimaryReplica): number | null {
 }
 
 /**
- * The wanted set, once enough of its members hold everything acknowledged so far. Strict replication never asks
- * for the empty set: a write acknowledged by nobody else is what it exists to prevent.
+ * The target set once enough of its members hold every acknowledged write; until then, the previous proposal. Strict
+ * mode never proposes the empty set, which would allow unreplicated writes.
  */
 function proposal(writer: PrimaryReplica): readonly SiteId[] {
   const { log, sync } = writer;
@@ -217,7 +217,7 @@ export function whyDegraded({ site, semi }: PrimaryReplica): string | null {
   return `Degraded: ${me} has fallen back to asynchronous replication, because no replica responded in time.`;
 }
 
-/** The end of what one replica has received, or of everything while this primary does not wait. */
+/** The highest LSN received by any replica, or infinity while degraded to asynchronous. */
 function semiConfirmedLsn({ semi }: PrimaryReplica): number {
   return semi.degradedLsn === null ? semi.confirmedLsn : Number.POSITIVE_INFINITY;
 }

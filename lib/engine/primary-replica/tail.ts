@@ -18,7 +18,7 @@ export const coldStandby = {
   replayPerSec: 200,
 } as const;
 
-/** The last entry that may leave this site: what is not yet written stays, and cold standbys get what is archived. */
+/** The last LSN that may be replicated. Excludes unwritten entries and, for cold standbys, unarchived ones. */
 export function shippableLsn({ site, log, tail }: PrimaryReplica): number {
   const end = endOf(log).lsn;
   if (!isNamedPrimary(site)) return end;
@@ -40,7 +40,7 @@ export function beginArchive({ site, log, tail }: PrimaryReplica): void {
   tail.archivedMono = site.now.mono;
 }
 
-/** Archives what is on disk, once its time has come. True when there is a new segment to ship. */
+/** Archives the flushed entries every `archiveMs`. Returns true if there is a new segment to ship. */
 export function archive({ site, log, tail }: PrimaryReplica): boolean {
   if (site.view?.cluster.standby !== "cold") return false;
   if (site.now.mono - tail.archivedMono < coldStandby.archiveMs) return false;

@@ -7,14 +7,14 @@ import type { Reachability, ReplicaRpc } from "./rpc";
 import { persistQuorumRecord, type Quorum, traceGuest, type VersionSource } from "./state";
 import { join, none, type Versions } from "./version";
 
-/** Hinted handoff (Dynamo, section 4.6): what other sites have not confirmed is offered to them again. */
+/** Hinted handoff (Dynamo, section 4.6): resends writes that a replica has not acknowledged. */
 export type Hints = {
   /** Adds a hint for an unconfirmed version. `forever`: it never expires. */
   readonly add: (to: SiteId, version: Version, forever: boolean) => void;
   readonly confirm: (by: SiteId, version: Version) => void;
   /**
-   * Keeps a version of a key that this site does not own, for those that do: one written here (`append`), one
-   * that it stands in for (`apply`), or one that has to move because the owners have changed (`repair`).
+   * Stores a version of a key this site does not own, with a hint for each of `targets`. It was written here
+   * (`append`), received as a stand-in (`apply`), or must move after an ownership change (`repair`).
    */
   readonly host: (
     version: Version,
@@ -38,14 +38,14 @@ type Hint = {
   isPersisted: boolean;
 };
 
-/** One key of which another site has not confirmed a version: its hint, and the versions held here. */
+/** A hint due for delivery, with the key's local versions. */
 type DueHint = { readonly key: string; readonly hint: Hint; readonly versions: Versions };
 
-/** The hints, by the site that they are for and by key. */
 type HintStore = {
   readonly state: Quorum;
   readonly rpc: ReplicaRpc;
   readonly reach: Reachability;
+  /** Pending hints, by target site and key. */
   readonly owed: Map<SiteId, Map<string, Hint>>;
 };
 
@@ -139,7 +139,7 @@ function deliverHints(store: HintStore, to: SiteId, hints: Map<string, Hint>): v
   for (const { hint } of offered) hint.sentMono = store.state.site.now.mono;
   const versions = offered.flatMap((each) => each.versions);
   store.rpc.write(to, versions, null, () => {
-    // What was sent may be newer than the hinted version; whoever has it does not need that one any more.
+    // The versions sent may be newer than the hinted one, in which case they supersede it.
     for (const { key, hint } of offered) if (hints.get(key) === hint) removeHint(store, hints, key);
   });
 }

@@ -54,9 +54,10 @@ type Read = {
   readonly answers: Map<SiteId, Versions>;
   /** Replies from outside the preference list. With sloppy quorums any site may hold the session's version. */
   readonly beyond: Map<SiteId, Versions | null>;
-  /** What will be answered, and the owners that are known to have it; null until that is decided. */
+  /** The read's result, and the replicas counted as holding it. Null until a quorum has replied. */
   decided: { readonly found: Versions; readonly holders: Set<SiteId> } | null;
   isDone: boolean;
+  /** Called once with the result, after any blocking read repair. */
   readonly done: (found: Versions) => void;
 };
 
@@ -129,7 +130,7 @@ function decide(reading: Read): void {
   for (const [each, theirs] of answers) countOrRepair(reading, each, theirs);
 }
 
-/** Counts an owner that has what will be answered, and repairs one that is behind. */
+/** Counts an up-to-date replica towards the quorum, and repairs a stale one. */
 function countOrRepair(reading: Read, owner: SiteId, versions: Versions): void {
   const { by, preferred, decided } = reading;
   const { site, rule } = by.state;

@@ -6,7 +6,7 @@ import { none, type Versions } from "./version";
 
 /** Request-response calls to other replicas. Unanswered calls expire. */
 export type ReplicaRpc = {
-  /** Asks a site to keep versions; `owed` is the owner that it stands in for. `done`: they are on its disk. */
+  /** Stores versions on `to`, as a stand-in for the owner `owed` if set. Calls `done` once they are durable. */
   readonly write: (to: SiteId, versions: Versions, owed: SiteId | null, done: (by: SiteId) => void) => void;
   readonly read: (to: SiteId, key: string, done: (by: SiteId, versions: Versions) => void) => void;
   /** Delivers a tombstone to a member before it is purged. */
@@ -85,7 +85,7 @@ export type Reachability = {
 /** A longer gap between ticks is a local pause and restarts the silence timers. */
 const sleptMs = 1000;
 
-/** At first everybody counts as reachable, for one timeout. */
+/** Every peer counts as reachable for the first timeout. */
 export function createReachability(site: Site): Reachability {
   const lastContactMono = new Map<SiteId, number>();
   /** Peers whose link was reported down, until they are heard again. */

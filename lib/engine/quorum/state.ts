@@ -30,12 +30,13 @@ export type Quorum = {
   diskIncarnation: number;
   /** The merge rule, fixed for a generation. */
   rule: QuorumRule;
-  /** What this site holds of each key that it owns, tombstones included. */
+  /** The versions of each owned key, including tombstones. */
   readonly held: Map<string, Versions>;
-  /** Versions kept for others: of keys that this site does not own. */
+  /** Versions of keys that this site does not own, stored for hinted handoff. */
   readonly hinted: Map<string, Versions>;
   /** Observer-only: the versions of a key heard of here, so that a trace can say what a write replaced. Bounded. */
   readonly known: Map<string, Versions>;
+  /** The client-visible values of `held`, cached with their digest. */
   readonly shown: RuleView;
   readonly merkle: Merkle;
   ring: Ring;
@@ -221,6 +222,10 @@ export function traceGuest(
   trace(state, version, source, prior, before, join(state.rule, against, [version]));
 }
 
+/**
+ * In the event, `over` and `shows` are the versions visible before and after, `beside` the unresolved siblings, and
+ * `settled` the siblings that this write resolved.
+ */
 function trace(
   { site, rule }: Quorum,
   version: Version,

@@ -79,8 +79,8 @@ export function isNewer(rule: QuorumRule, after: Versions, before: Versions): bo
 }
 
 /**
- * True when the writer of `by` had read `one`. What a version had read includes what that had read in turn,
- * so no more is needed than the versions that are left (dotted version vectors: Preguiça et al., 2012).
+ * True if the writer of `by` had read `one`. Causal contexts are transitive, so the surviving versions are enough to
+ * decide this (dotted version vectors: Preguiça et al., 2012).
  */
 function replaces(by: Version, one: Version): boolean {
   // Every write supersedes inherited data.
@@ -112,7 +112,7 @@ export function competingVersionIn(versions: Versions, { field }: Version): stri
   return versions.find((each) => each.field === undefined || each.field === field)?.opId ?? null;
 }
 
-/** What a key shows: its value, or `{siblings: [...]}` in an order that is the same everywhere. */
+/** A key's visible value, or `{siblings: [...]}` in a deterministic order with their write ids in `beside`. */
 export function shownOf(versions: Versions): ShownValue {
   const present = presentIn(versions);
   const [first = null] = present;

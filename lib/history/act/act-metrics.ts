@@ -42,6 +42,7 @@ type ActEvidence = {
   readonly votes: VotesUnderLww;
   readonly staleReads: StaleReads;
   readonly unreported: UnreportedWrites;
+  /** Acknowledged writes, by operation id. */
   readonly saved: ReadonlyMap<string, AckedWrite>;
   /** Lost acknowledged writes per city. */
   readonly lostBy: CityCounts;

@@ -4,6 +4,7 @@ export type CityCounts = Readonly<Record<string, number>>;
 
 /** Counts of acknowledged and lost writes, by originating city. */
 type ByCity = {
+  /** Counts one acknowledged write. */
   readonly saved: (op: string, city: SiteId) => void;
   readonly savedBy: () => CityCounts;
   readonly lostBy: () => CityCounts;

@@ -11,6 +11,7 @@ type LossContext = {
   readonly winnerOver: WinnerOver;
   /** The site that acknowledged a write. */
   readonly ackSiteOf: (op: string) => string;
+  /** The act's latest network partition, if any. */
   readonly cut: PartitionPeriod | null;
   /** The merge rule. */
   readonly rule: string;

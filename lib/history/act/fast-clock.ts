@@ -15,7 +15,10 @@ type Evidence = {
   readonly rule: string;
 };
 
-/** The clock that was furthest ahead and its effect on another city's write. Null if no clock was fast. */
+/**
+ * The clock that was furthest ahead, or null if none was fast. `beat` is a newer write that lost because of it;
+ * `learned` is one that still won thanks to its hybrid logical clock.
+ */
 export function fastClockOf({ fast, losses, saved, write, rule }: Evidence): FastClock | null {
   const [first] = [...fast].sort(([, a], [, b]) => b - a);
   if (first === undefined) return null;

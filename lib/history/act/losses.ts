@@ -11,6 +11,7 @@ type LossSources = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
   readonly saved: ReadonlyMap<string, AckedWrite>;
+  /** The act's latest network partition, if any. */
   readonly cut: PartitionPeriod | null;
   /** The merge rule. */
   readonly rule: string;
@@ -58,6 +59,7 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
   });
 }
 
+/** `savedBy` acknowledged the lost write at `mineMs`. `theirsMs` is the time of the write that won. */
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
   const { cut, primaryAfter, rule, isByUpdates, diskLostMs } = sources;
   if (write.isStranded) return { kind: "stranded" };

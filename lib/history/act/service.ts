@@ -14,6 +14,7 @@ export type Service = {
   /** The time of the first fault, or -Infinity before it, so that every request counts. */
   readonly sinceMs: () => number;
   readonly read: (nowMs: number) => {
+    /** Acknowledged writes. */
     readonly saved: number;
     /** Successful reads and median write latency, both since the first fault. */
     readonly reads: number;
@@ -21,6 +22,7 @@ export type Service = {
     readonly refused: number;
     /** Writes issued between the first fault and the next action, and how many succeeded within a second. */
     readonly atOnce: { readonly asked: number; readonly saved: number };
+    /** Median time from the last fault to a client's first served write. */
     readonly customersWaitMs: number | null;
     /** Whether writes still succeeded shortly before the repair. Null if there was no fault. */
     readonly isServing: boolean | null;

@@ -93,7 +93,7 @@ function setRule(ops: readonly ForeignOp[]): Contradiction | null {
   return null;
 }
 
-/** An empty set is read as nothing, or as the sentinel that stands for an absent key. */
+/** An empty set is read as nil or as the absent-key sentinel. */
 function membersOf(value: Json): ReadonlySet<string> {
   return new Set(Array.isArray(value) ? value.map(canonicalJson) : []);
 }

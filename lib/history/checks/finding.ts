@@ -35,7 +35,7 @@ export function violated(scope: string, ops: readonly string[], text: string, st
   return { verdict: "violated", scope, ops: [...new Set(ops)], text, steps };
 }
 
-/** Why no order of the operations explains what clients saw: a few operations and one sentence. */
+/** A counterexample: the ids of a few operations and a one-sentence explanation. */
 export type Contradiction = {
   readonly ops: readonly string[];
   readonly text: string;

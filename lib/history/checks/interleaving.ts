@@ -7,6 +7,7 @@ import type { OrderSearchResult } from "./wgl";
 type Move = {
   readonly op: number;
   readonly chain: number;
+  /** The key's state before the move. */
   readonly held: KeyValue;
   readonly isEager: boolean;
 };
@@ -19,10 +20,13 @@ type Search = {
   readonly keys: Map<string, KeyValue>;
   /** Reads of each version that are still to come. */
   readonly readers: Map<string, number>;
+  /** Memo of the search states already visited. */
   readonly seen: Set<string>;
   readonly moves: Move[];
+  /** Completed operations not yet scheduled. */
   left: number;
   longest: number;
+  /** The operations blocked at the deepest point reached, which was `longest` moves in. */
   stuck: readonly string[];
 };
 

@@ -3,10 +3,10 @@ import type { Model, TimedOp } from "./model";
 /** A model over numbers: states and tokens are interned, and every step is computed once. */
 export type Interned = {
   readonly initial: number;
-  /** -1 where the operation could not have had this outcome. */
+  /** The next state, or -1 if the operation's result is illegal in `state`. */
   readonly step: (state: number, op: number) => number;
   readonly tokenOf: (state: number) => number;
-  /** Per operation, the token that it needs or makes, or -1. */
+  /** Per operation, the token (observable part of a state) that it requires or produces, or -1. */
   readonly needs: Int32Array;
   readonly makes: Int32Array;
   readonly tokens: number;
@@ -35,7 +35,7 @@ export function intern<Op extends TimedOp, State>(ops: readonly Op[], model: Mod
     const token = model.tokenOf(state);
     stateIds.set(name, states.length);
     steps.push(new Map());
-    // A token that no operation names is of no interest.
+    // Tokens that no operation uses cannot help pruning.
     stateTokens.push(token === null ? -1 : (tokenIds.get(token) ?? -1));
     return states.push(state) - 1;
   };

@@ -13,6 +13,7 @@ export type CheckOp = {
   readonly id: string;
   readonly session: string;
   readonly key: string;
+  /** The operation's name, such as `get` or `cas` (Jepsen's `:f`). */
   readonly f: string;
   readonly arg: Json;
   readonly value: Json;

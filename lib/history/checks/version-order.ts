@@ -75,7 +75,10 @@ export function versionOrderOf(events: readonly TraceEvent[]): VersionOrder {
   };
 }
 
-/** The [loser, winner] pair when a write arrives at a site, or null if neither lost. */
+/**
+ * The [loser, winner] pair when a write arrives at a site, or null if neither lost. `over` and `shows` are the
+ * versions visible there before and after.
+ */
 function conflictOrderOf({ op, over, shows }: Arrival): readonly [string, string] | null {
   if (over === null || shows === null || over === op) return null;
   return shows === op ? [over, op] : shows === over ? [op, over] : null;

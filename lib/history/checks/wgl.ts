@@ -17,7 +17,9 @@ type Search = {
   readonly orphans: Orphans;
   readonly isPureRead: Uint8Array;
   readonly isPending: Uint8Array;
+  /** Bitset of the linearized operations. */
   readonly done: Uint32Array;
+  /** Lowe's memo: for each model state, the `done` sets already visited. */
   readonly seen: Map<number, Set<string>>;
   readonly moves: Move[];
   state: number;

@@ -42,11 +42,12 @@ export function createAbsences(): Absences {
   };
 }
 
+/** True for a physical fault detected by the server (`cause: "accident"`), as opposed to an injected one. */
 function isObserved(event: TraceEvent): event is FaultEvent & { readonly cause: "accident" } {
   return event.kind === "fault" && event.site === "coordinator" && event.cause === "accident";
 }
 
-/** Silence is noticed seconds after it begins, so its event says since when. */
+/** When a fault began. A silent site is detected seconds late, so its event carries the real start. */
 export function faultStartMs({ fields, atMs }: FaultEvent): number {
   const { sinceMs } = (fields ?? {}) as { readonly sinceMs?: unknown };
   return typeof sinceMs === "number" ? sinceMs : atMs;

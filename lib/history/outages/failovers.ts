@@ -80,7 +80,7 @@ export function createFailoverWatch(): FailoverWatch {
     add(event) {
       if (event.kind === "fault" && event.verb === "promote") requested = siteOf(event.fields) ?? "";
       if (event.kind !== "view") return null;
-      // Where every site is a primary there is nobody to fail over from.
+      // Multi-writer modes have no failover.
       if (everySiteWrites(event.mode)) primary = null;
       if (event.primary === null || event.epoch <= epoch) return null;
       const from = primary;

@@ -16,6 +16,7 @@ type Outages = {
   readonly longest: (nowMs: number) => Outage | null;
   /** Every outage in the trace, including one that has not ended. */
   readonly intervals: (nowMs: number) => readonly Interval[];
+  /** Time of the last acknowledged write. */
   readonly lastSavedMs: () => number | null;
   /** Restores an outage whose events are no longer in the trace. */
   readonly restore: (outage: Outage) => void;

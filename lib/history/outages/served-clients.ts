@@ -9,6 +9,7 @@ import { type EventOf, isRead, siteOf } from "../outcomes";
  */
 type ServedClients = {
   readonly add: (event: TraceEvent) => void;
+  /** Records a completed write. */
   readonly ended: (write: CompletedOp) => void;
   /** True if this write's client has been served by the same site since its last write, with no sign of trouble. */
   readonly includes: (write: CompletedOp) => boolean;
@@ -16,6 +17,7 @@ type ServedClients = {
   readonly someAt: (nowMs: number) => boolean;
 };
 
+/** A client's last acknowledged write. `everyMs` is the interval since the one before. */
 type Client = {
   readonly servedBy: string;
   readonly epoch: number;

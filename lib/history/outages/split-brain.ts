@@ -97,7 +97,7 @@ function replyTimesOf(events: readonly TraceEvent[]): ReadonlyMap<string, number
   return sent;
 }
 
-/** To a client, or to the site that forwarded its request. */
+/** True for a reply to a client or to a forwarding site. */
 function isAnswer(msg: string): boolean {
   return msg.startsWith("reply ") || msg.startsWith("forward-reply ");
 }

@@ -13,7 +13,9 @@ import { canEmpty, mergesConcurrent, preservesEffect } from "../writes/write-kin
 export type MissedWriteFinder = {
   /** Must receive each event before the write log does. */
   readonly add: (event: TraceEvent) => void;
+  /** Records an acknowledged write. */
   readonly saved: (write: CompletedOp) => void;
+  /** Queues a completed read for evaluation. */
   readonly read: (read: CompletedOp) => void;
   /** Evaluates the pending reads that are decidable at `nowMs`. */
   readonly settle: (nowMs: number) => void;

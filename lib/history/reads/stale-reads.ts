@@ -39,6 +39,7 @@ export function createStaleReads(
   isLost: (op: string) => boolean,
   sinceMs: () => number,
 ): StaleReads {
+  /** Stale reads evicted from `recent`, whose verdict is final. */
   let settled = 0;
   const isCounted = (read: Candidate) => read.calledMs >= sinceMs() && missedBy(read) !== undefined;
   const missedBy = ({ missedWrites }: Candidate) => missedWrites.find((op) => !isLost(op));

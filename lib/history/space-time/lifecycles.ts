@@ -109,7 +109,10 @@ type Values = {
   readonly firstValueWithout: (saved: Arrival) => Arrival | undefined;
 };
 
-/** An increment survives in the totals built on it, so only values that start a new chain are stored. */
+/**
+ * An increment survives in the totals built on it, so only values that start a new chain are stored. An event's
+ * `shows` is the id of the write visible after it.
+ */
 function createValues(): Values {
   const keys = new Map<string, { shown: Arrival; readonly chainStarts: Arrival[] }>();
   const buildsOn = (later: Arrival, earlier: Arrival) =>

@@ -12,9 +12,11 @@ export type Loss = {
   readonly f: string;
   /** The city that made it. */
   readonly city: SiteId;
+  /** The site that acknowledged it, at `savedAtMs`. */
   readonly savedBy: SiteId;
   readonly why: LostWrite["why"];
   readonly savedAtMs: number;
+  /** When it was lost or, if the trace does not show that, when the loss was detected. */
   readonly goneAtMs: number;
   /** The size of the group. */
   readonly count: number;

@@ -53,6 +53,7 @@ export type SpaceTimeQuery = {
 export type SpaceTime = {
   readonly add: (event: TraceEvent) => void;
   readonly slice: (query: SpaceTimeQuery) => SpaceTimeWindow;
+  /** An operation's lifecycle, or null if it is not in the trace. */
   readonly life: (op: string) => OpLifecycle | null;
 };
 
@@ -103,6 +104,7 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
   };
 }
 
+/** An event with its vector clock. */
 type Seen = TimePoint & { readonly seen: Vector };
 
 /** The event of a node that is nearest to a time, such as that of a tap on its line. */

@@ -21,7 +21,8 @@ type ConflictingWrite = {
 
 /**
  * How concurrent writes to a key were first resolved or rejected. `beside` means kept as siblings, `ruled` merged by
- * application rules, and `settled` that siblings were resolved.
+ * application rules, `settled` that siblings were resolved, and `hidden` kept as a losing revision. `shown` is the
+ * write that ended up visible.
  */
 export type WriteConflict = { readonly atMs: number; readonly key: string } & (
   | {
@@ -142,7 +143,7 @@ function outcomeOf(rule: string, shown: Write, other: Write): "overwritten" | "m
     return fieldOf(shown.arg) === fieldOf(other.arg) ? "overwritten" : null;
   if (mergesConcurrent(rule, shown) && mergesConcurrent(rule, other))
     return preservesEffect(shown, other) || shown.f === "put" ? "merged" : null;
-  // Equal edits are one revision: nothing is hidden, and what was added twice counts once.
+  // Identical edits collapse into one revision, so one of two equal additions is lost.
   const isSame =
     isAdditive(shown.f) && shown.f === other.f && canonicalJson(shown.arg) === canonicalJson(other.arg);
   if (rule === "revision-tree") return isSame ? "overwritten" : "hidden";

@@ -51,6 +51,7 @@ export function createJudge(): Judge {
   const completionIn = createClientCompletions();
   const ends = createRecent<string, "ok" | "fail" | "unknown">(2 * maxTrackedWrites);
   const keys = new Map<string, KeyVerdicts>();
+  /** Counts for writes that are not in `log`: evicted, or restored from a checkpoint. */
   const settled = { lostWrites: 0, silentConflicts: 0 };
   let dirtyKeys = new Set<string>();
 

@@ -53,7 +53,7 @@ export function mergesConcurrent(rule: string, write: Kind): boolean {
   return scopeOf(write.f, null).type !== "key" || (rule === "bounded" && opensCount(write));
 }
 
-/** A whole number put where there was nothing opens a bounded counter, and two at once add up (M30). */
+/** A put of a non-negative integer to an absent key creates a bounded counter. Concurrent ones add up (M30). */
 function opensCount({ f, arg, over }: Kind): boolean {
   return f === "put" && over === null && Number.isSafeInteger(arg) && Number(arg) >= 0;
 }
@@ -63,7 +63,7 @@ export function isFieldRegisterWrite(rule: string, f: string): boolean {
   return rule.endsWith("by field") && f === "patch";
 }
 
-/** True when the rule drops no value that some writer had not read. */
+/** True if the rule retains every value until a writer that has read it replaces it. */
 export function keepsUnread(rule: string): boolean {
   return rule === "siblings" || rule === "siblings-vv" || rule === "app" || rule === "revision-tree";
 }

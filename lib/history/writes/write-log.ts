@@ -132,10 +132,11 @@ export function createWriteLog(): WriteLog {
     }
   }
 
+  /** Marks writes of `site` as lost if only the unreachable sites in `missing` hold them. */
   function strand({ site, missing }: { readonly site: string; readonly missing: readonly string[] }): void {
     for (const write of allAttempts()) {
       const { author, era, holders } = write;
-      // The log of a primary that nobody replaced is the database itself.
+      // A primary that was never replaced still has the authoritative log.
       const isLeftBehind = era === null ? write.epoch < epoch : holders.size < memberCount;
       if (author !== site || !isLeftBehind || [...holders].some((holder) => !missing.includes(holder)))
         continue;
@@ -163,7 +164,7 @@ export function createWriteLog(): WriteLog {
     if (before.wallMs < write.wallMs) before.beatenAt.set(site, write.op);
   }
 
-  /** Records which of two versions of a key won at a site. */
+  /** Records which version won at a site. `over` was visible before the write arrived, `shows` after. */
   function recordConflict(write: Write, { op, over, shows, site, kind, atMs }: Arrival): void {
     if (kind === "append" && over === null && shows === op) write.createsKey = true;
     if (shows === null) return;
@@ -187,7 +188,7 @@ export function createWriteLog(): WriteLog {
       if (kind === "append") write.over = over;
       return;
     }
-    // A write that its own site does not show, because a clock was ahead, has replaced nothing.
+    // A write that lost on arrival, for example to a fast clock, replaced nothing.
     if (over === null || shows !== op) return;
     if (write.era?.mode === "quorum" && over !== op)
       write.replacedAtMs.set(over, Math.min(atMs, write.replacedAtMs.get(over) ?? atMs));
@@ -198,7 +199,7 @@ export function createWriteLog(): WriteLog {
     if (kind === "append" || (previous !== undefined && covers(shadow, previous.shadow))) write.over = over;
   }
 
-  /** Both the serving site and the node that the client asked trace the end; the client's node is the later one. */
+  /** The serving site and the client's node both trace the completion. The later one, the client's, counts. */
   function onEnd(end: Completion): void {
     if (isRead(end.f) || eras.now().era?.mode !== "quorum") return;
     ends.set(end.id, end);
@@ -250,10 +251,7 @@ export function createWriteLog(): WriteLog {
     }
   }
 
-  /**
-   * What the log of a new primary lacks is lost, even if another site holds it, unless that site
-   * becomes primary later.
-   */
+  /** Writes missing from a new primary's log are lost, unless a site that holds them later becomes primary. */
   function onRole({ site, epoch: roleEpoch, end }: EventOf<"role">): void {
     primaries.delete(site);
     if (end === undefined) return;

@@ -238,7 +238,7 @@ function isSeenByKept(writes: readonly Write[], write: Write): boolean {
   return findAfter(writes, write, (other) => other.holders.size > 0 && saw(other, write)) !== undefined;
 }
 
-/** Under a rule that keeps concurrent writes, only a write that knew this one can have undone it. */
+/** The outcome under a rule that merges concurrent writes, where only a causally later write can undo this one. */
 function outcomeInMerge(write: Write, final: FinalKey, key: KeyIndex): LedgerOutcome {
   if (write.holders.size === 0 && !isSeenByKept(key.writes, write)) return "erased";
   if (isInForce(write, final, key)) {
@@ -273,7 +273,10 @@ function outcomeInField(
   return write.holders.size === 0 ? "erased" : "silentlyLost";
 }
 
-/** A write of one element or field can be undone by a write of the same, or of the whole key; a whole value by any. */
+/**
+ * True if a causally later write undid this one. An element or field write is undone by a write to the same slot or
+ * the whole key; a whole-key write by any non-additive write.
+ */
 function isUndone(write: Write, { overwriters }: KeyIndex): boolean {
   const slots = replacesWholeValue(write.f) ? [...overwriters.keys()] : [null, slotOf(write)];
   return slots.some((slot) => isSeenIn(overwriters.get(slot) ?? [], write));

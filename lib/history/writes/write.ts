@@ -11,15 +11,17 @@ export type Write = {
   readonly n: number;
   readonly op: string;
   readonly key: string;
+  /** The operation's name, such as `put` or `increment`. */
   f: string;
   arg: Json;
+  /** Version vector of its causal past, including itself. */
   readonly shadow: Vector;
   /** Its position in its site's stream. Null with a single log. */
   readonly dot: { readonly stream: string; readonly seq: number } | null;
   /** Its session's read context for the key. */
   readonly read: Vector;
   readonly wallMs: number;
-  /** When its author accepted it, or the first time anybody else was seen to have it. */
+  /** When its origin accepted it, or else when a replica first reported it. */
   atMs: number;
   /** When its client received the result. Null while pending. */
   endedMs: number | null;
@@ -41,7 +43,7 @@ export type Write = {
   isStranded: boolean;
   /** In quorum mode, each version that it replaced at any replica, with the earliest time. */
   readonly replacedAtMs: Map<string, number>;
-  /** When a site first showed another write instead of it; null before. */
+  /** When another write first displaced it at any site, or null. */
   beatenMs: number | null;
   /** The versions to which it lost at any site. */
   readonly lostTo: Set<string>;

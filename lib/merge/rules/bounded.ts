@@ -27,6 +27,10 @@ export type Accounts = {
 };
 
 type Grid = Record<string, Record<string, number>>;
+/**
+ * One counter. `made[a][b]`: rights that stream a created for b. `moved[a][b]`: rights that a transferred to b.
+ * `used[a]`: rights that a spent.
+ */
 type Account = { made: Grid; moved: Grid; used: Record<string, number>; latest: Write | null };
 
 export function createAccounts(): Accounts {

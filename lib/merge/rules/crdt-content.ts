@@ -79,7 +79,7 @@ function readAs(content: Content, type: DataType, key: string): TypedValue | nul
   }
 }
 
-/** The key's visible type and text length, which is all that validating a text edit needs. */
+/** The key's visible type (`shows`) and text length in UTF-16 code units, enough to validate a text edit. */
 export function textShape(
   content: Content,
   key: string,

@@ -26,6 +26,7 @@ export type Crdt = {
   readonly plan: (op: WriteOperation) => Result<TypedValue | null, Refusal>;
   /** True at the item limit. Yjs never discards overwritten items. */
   readonly isFull: () => boolean;
+  /** The key's visible value and type, or null if it is absent. */
   readonly typed: (key: string) => TypedValue | null;
   /** Id of the write visible in a register or record field, or null. */
   readonly author: (key: string, field: string | null) => OpId | null;

@@ -10,6 +10,7 @@ type DeltaSums = {
   readonly has: (key: string) => boolean;
   readonly apply: (key: string, write: Write, deltas: Vector) => void;
   readonly copy: () => SumKey[];
+  /** Merges one key from a snapshot. Per stream, the totals with the higher sequence number (`upTo`) win. */
   readonly install: (theirs: SumKey) => void;
 };
 

@@ -12,9 +12,9 @@ export type Sibling = { readonly value: TypedValue | null; readonly write: Write
 export type SiblingChange = { readonly replaced: readonly Sibling[]; readonly beside: readonly Sibling[] };
 
 /**
- * A dotted version vector set for each key (Preguiça et al., 2012; Riak's `dvvset`): every value keeps
- * the dot of its write, and a write takes away exactly the values that its context covers. Our dots
- * count a stream's writes and not one key's, so each value keeps its number instead of its place.
+ * A dotted version vector set for each key (Preguiça et al., 2012; Riak's `dvvset`). Every value carries the dot of
+ * its write, and a write replaces exactly the values that its context covers. Dots here count a stream's writes
+ * across all keys, so each value stores its sequence number explicitly.
  */
 export type DottedMap = {
   /** Current siblings, including tombstones, in dot order. */
@@ -32,7 +32,7 @@ export type DottedMap = {
   readonly keys: () => Iterable<string>;
 };
 
-/** Callers retain references, so both fields are replaced rather than mutated. */
+/** A key's causal context (`covered`) and siblings (`live`). Replaced, never mutated: callers retain references. */
 type Cell = { covered: Vector; live: readonly Sibling[] };
 
 export function createDottedMap(): DottedMap {

@@ -6,6 +6,7 @@ import type { Refusal } from "../typed-value";
 /** The rules under which a key holds whole values, each made by one write. */
 type WholeRule = "lww" | "lww-hlc" | (typeof wholeRules)[number];
 type WriteResult = Result<TypedValue | null, Refusal>;
+/** A write's result under `lww`. `lwwHlc` and `whole` (by rule) hold other rules' results only if they differ. */
 type Packed = Pick<ReplicatedOp, "lww" | "lwwHlc" | "whole">;
 
 /** The resulting values that a replicated write must carry. Empty if the operation alone determines the result. */

@@ -65,7 +65,10 @@ function planRevision(
   return agreedResult ?? applyWrite(winner?.value ?? null, op);
 }
 
-/** A write's new revision. Its parent is the winner, or every leaf for a manual resolution. */
+/**
+ * A write's new revision: its depth (`edits`), hash and parents (`upon`). The parent is the winner, or every leaf for
+ * a manual resolution (context "held").
+ */
 function revise(leaves: readonly Leaf[], value: TypedValue | null, context: Context): Revision {
   const upon = context === "held" ? leaves : winningLeaves(leaves);
   const { edits, hash } = revisionOf(leaves[0], value);

@@ -6,7 +6,7 @@ import type { Revision, StreamPosition, TypedValue } from "../../protocol/site/r
 import type { Vector } from "../../protocol/vector";
 import { compareDots, type Knowledge, type TombstoneStamp } from "../write";
 
-/** The tip of a branch. A null value is a tombstone. */
+/** The tip of a branch, `edits` revisions deep. A null value is a tombstone. */
 export type Leaf = TreeKey["leaves"][number];
 
 /** The leaves that a revision replaced, and those it conflicts with. */

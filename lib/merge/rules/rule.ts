@@ -35,6 +35,7 @@ export type Rule = {
     knowledge: Knowledge | null,
     logged: readonly LoggedWrite[],
   ) => void;
+  /** The key's visible value under this rule. */
   readonly show: (key: string) => ShownValue;
   /** Id of the visible write, if it can be found without computing the value. */
   readonly version?: (key: string) => string | null;
@@ -58,6 +59,7 @@ export type Rule = {
   readonly beats?: (next: Agreed, held: Agreed) => boolean;
   /** Sentence fragment for receipts, giving another reason the rule may have rejected a write. */
   readonly alsoRefuses?: string;
+  /** True if the rule stores a value or tombstone for the key. */
   readonly holds: (key: string) => boolean;
   /** The key's tombstones, or null if it is unknown or has a live value. */
   readonly tombstonesOf?: (key: string) => readonly TombstoneStamp[] | null;
@@ -109,7 +111,9 @@ type PatchOperation = Extract<WriteOperation, { readonly f: "patch" }>;
 export type ProposedWrite = {
   readonly op: WriteOperation;
   readonly context: Context;
+  /** The streams that share a bounded counter's rights. */
   readonly holders: readonly string[];
+  /** The effective causal context: `context` resolved to a vector, plus the announced writes. */
   readonly read: Vector;
   /** True if the site has values that the session has not read. */
   readonly isUnread: boolean;

@@ -77,12 +77,14 @@ export type StampedMap = {
   ) => readonly string[];
   /** Purges a deleted key. */
   readonly purge: (key: string) => void;
+  /** An update count above that of every purged tombstone. */
   readonly floor: () => number;
   /** Accounts for tombstones purged elsewhere, with update counts up to `edits`. */
   readonly raiseFloor: (edits: number) => void;
   readonly copy: () => StampedKey[];
 };
 
+/** One register: its winning write (`top`) and the latest writes offered to it. */
 type Cell = { top: Stamped; readonly recent: Stamped[] };
 type Row = { whole: Cell | null; readonly fields: Map<string, Cell> };
 

@@ -13,7 +13,9 @@ import { type MergeArguments, type Merged, mergeTwo } from "./merge-function";
  */
 type Versions = {
   readonly has: (key: string) => boolean;
+  /** Adds a version, unless it is already known or was pruned. */
   readonly take: (key: string, version: Version) => void;
+  /** Merges the key's heads with the function whose source is `program`. */
   readonly show: (key: string, program: string) => Merged;
   /** Number of retained versions, over all keys, that `seen` does not cover. */
   readonly lackedBy: (seen: Vector) => number;

@@ -1,7 +1,7 @@
 import type { SiteId } from "../../../protocol/ids";
 import type { MemberRow } from "../../../protocol/site/peer-failover";
 
-/** A member as one site sees it. `by` are those who suspect it, `sinceMono` is when the first of them did. */
+/** A membership table entry. `by` lists the sites that suspect the member; `sinceMono` is when it entered `state`. */
 export type Row = {
   incarnation: number;
   state: MemberRow["state"];

@@ -13,7 +13,7 @@ type Attempt =
       readonly epoch: number;
       readonly sinceMono: number;
       readonly votes: Set<SiteId>;
-      /** The primary that is to go on in this epoch; null to replace the one that is down. */
+      /** The healthy primary to re-elect in this epoch; null for a failover. */
       readonly renews: SiteId | null;
     }
   | {
@@ -24,7 +24,7 @@ type Attempt =
       readonly reason: string;
     };
 
-/** What another monitor said last about the primary. */
+/** Another monitor's latest reply on whether the primary `about` is down. */
 type Answer = { readonly mono: number; readonly about: SiteId; readonly down: boolean };
 
 /** A monitor's volatile state. Its vote and configuration live in `site`, which is journalled. */
@@ -43,6 +43,7 @@ export type Monitor = {
   /** True while enough monitors agree that the primary is down. */
   isAgreed: boolean;
   attempt: Attempt | null;
+  /** When it last started or abandoned an election, or voted for another monitor. Back-off counts from here. */
   triedMono: number;
 };
 

@@ -8,7 +8,7 @@ import { peersOf, record, send } from "../../site";
 import { isReady } from "../adopt-leadership";
 import type { PauseGuard } from "../pause-guard";
 
-/** A site's reply to a ping. */
+/** A site's reply to a ping. `leads`: it is acting as primary. `ready`: it could be promoted. */
 export type PingReport = Omit<SiteMessageOf<"pong">, "type">;
 
 /** What one monitor knows of one site. */
@@ -16,11 +16,11 @@ export type Watched = {
   readonly site: SiteId;
   /** When it last answered; the start of the watch before the first answer. */
   lastContactMono: number;
-  /** What it said then; null before the first answer. */
+  /** Its latest ping reply; null before the first. */
   report: PingReport | null;
   /** Subjectively down: this monitor has had no answer for too long. */
   down: boolean;
-  /** Since when it has been leading although another configuration is in force; null while it is not. */
+  /** When it was first seen acting as primary after being replaced; otherwise null. */
   strayMono: number | null;
 };
 

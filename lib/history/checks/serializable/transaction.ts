@@ -93,6 +93,7 @@ export function checkInternalConsistency({
   return null;
 }
 
+/** Formats versions for a message, truncated to the last 60 characters. */
 export function shown(versions: readonly string[]): string {
   const text = versions.length === 0 ? "nothing" : versions.join(" ");
   return text.length > 60 ? `… ${text.slice(-60)}` : text;
