@@ -91,8 +91,9 @@ async function voteUntilSaved(seat: FirefoxPage): Promise<void> {
 }
 
 test("Firefox: a preset's old anchor leads to its page", async ({ server }) => {
-  const page = await firefox.open(`${server.origin}/docs/presets`);
-  await page.read("location.hash = 'etcd-raft'");
+  const page = await firefox.open(`${server.origin}/docs`);
+  // Not through `open`, whose wait for the load event the redirect could abort.
+  await page.read("void setTimeout(() => location.assign('/docs/presets#etcd-raft'))");
   // A read can throw while the page is being replaced.
   await expect(async () => {
     expect(await page.read("document.querySelector('h1').textContent")).toBe("etcd, Raft");

@@ -58,7 +58,7 @@ test("an outage pauses for a prediction, reveals the outcome and replays with th
   await expect(
     page.getByRole("button", { name: "Heal everything" }).or(page.getByText("Click a city")),
   ).toBeVisible();
-  await page.getByRole("button", { name: "Back" }).click();
+  await page.getByRole("button", { name: "Back", exact: true }).click();
   await page.getByRole("button", { name: "What if?" }).click();
   await expect(page.getByRole("row", { name: /^etcd/ })).toBeVisible(slow);
 });
