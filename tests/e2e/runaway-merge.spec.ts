@@ -3,7 +3,7 @@ import { clusterWith } from "../../lib/exercise/cluster";
 import { runawayMerge } from "../runaway-merge";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { openClass, run, state, type Tab, until } from "./tabs";
+import { openClass, putUntilOk, run, state, type Tab, until } from "./tabs";
 
 test("testing a runaway function stops early and says so", async ({ page, server }) => {
   await page.goto(`${server.origin}/merge`);
@@ -29,6 +29,12 @@ test("seats and bots that run a runaway function keep serving and agree", async 
   const [first] = seats;
   const sites = [first.site, ...(await state(first)).links.map(({ to }) => to)];
   const ask = (site: string, op: object) => command(server, lab, { do: "op", session: site, site, op });
+  // A site that is partitioned while it copies the new configuration's data would not take part in the merge.
+  await putUntilOk(first, "ready", true);
+  for (const site of sites)
+    await expect
+      .poll(() => ask(site, { f: "get", key: "ready" }), { timeout: 60_000 })
+      .toMatchObject({ value: true });
 
   await command(server, lab, { do: "partition", groups: [[first.site]] });
   for (let n = 0; n < 20; n += 1)
