@@ -75,6 +75,7 @@ export type BreakVerb = PlacedVerb & {
   readonly byHand?: z.infer<typeof byHandSchema> | undefined;
 };
 
+/** Whether students carry out this line of the act's break script themselves. */
 export function isByHand(
   line: BreakVerb,
 ): line is BreakVerb & { readonly do: HandStep["do"]; readonly byHand: object } {

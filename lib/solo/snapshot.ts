@@ -51,6 +51,7 @@ function observePod(
     faults: world.faults(),
     trafficPerSec: 0,
     coordinator: world.coordinator.snapshot(),
+    // Sites assigned to a seat. In solo, every site counts as assigned.
     held: new Set(cities.map(({ id }) => id)),
     running: new Set(up.map(({ site }) => site)),
     reports: new Map(up.map((host) => [host.site, reportOf(world, host)])),

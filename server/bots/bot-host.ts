@@ -143,6 +143,7 @@ export function createBotHost(options: BotHostOptions): BotHost {
       },
       ship: (...batch) => void (control.connected && control.emit("trace", pod, ...batch, created.stored)),
       // Bot trace batches are never urgent: nobody is waiting to see a bot's vote on the projector.
+      // A null connection id (`line`) turns urgent uploads off.
       line: () => null,
       onEvent: () => {},
       onSkipped: () => {},

@@ -200,6 +200,7 @@ export function createPod(options: PodOptions): Pod {
     customers: clientCitiesOf(log.state(), id),
     isRouted: act?.task.by === "route",
     isHandsOn: act !== undefined && offlineForMs(act) !== null,
+    // Sites assigned to a seat, whether or not its tab is open.
     held: new Set(seatsOf(log.state(), id).map(({ site }) => site)),
     running: new Set(
       sites.filter((site) => connections.at(site)?.sockets.coordination && !reachability.isOverdue(site)),

@@ -29,7 +29,7 @@ export const classReportSchema = z.object({
       question: z.nullable(z.object({ ask: text, answers: z.array(text) })),
     }),
   ),
-  /** Merge exercises, with the number of cities that attempted and solved each. */
+  /** Merge exercises, with the number of cities that attempted (`tried`) and solved each. `ask` is the prompt. */
   written: z.optional(
     z.array(
       z.object({

@@ -87,6 +87,7 @@ export const actResultSchema = z.object({
   /** The longest write outage seen by the clients of any one city, and that city. */
   worstMs: z.optional(z.number().check(z.gte(0))),
   worstCity: z.optional(z.nullable(siteIdSchema)),
+  /** Consecutive durations: last acknowledged write to detection, to the decision, to the next acknowledged write. */
   phases: z.nullable(z.object({ noticedMs: z.number(), decidedMs: z.number(), savedMs: z.number() })),
   /** The outage that `downMs` measures had not ended. */
   isStillDown: z.optional(z.literal(true)),
@@ -112,7 +113,7 @@ export const actResultSchema = z.object({
   writeP50Ms: z.nullable(z.number()),
   /** Writes that ended without an acknowledgement. */
   refused: z.optional(count),
-  /** Writes issued between the first fault and the next step, and how many were acknowledged within a second. */
+  /** Writes issued between the first fault and the next step (`asked`), and acknowledged within a second (`saved`). */
   atOnce: z.optional(z.object({ asked: count, saved: count })),
   /** The number of sites that accepted writes, and the write latency there (`nearMs`) and elsewhere (`farMs`). */
   writers: z.optional(count),
@@ -180,7 +181,7 @@ export const actSnapshotSchema = z.object({
   minutes: z.number(),
   /** A label such as "PostgreSQL, asynchronous". */
   system: text,
-  /** The result view of the last step. */
+  /** Which result view the act shows in its last step, `explain`. */
   shows: z.enum(["failover", "merge", "systems"]),
   /** What the students were asked to do. */
   does: z.optional(actTaskSchema.shape.do),

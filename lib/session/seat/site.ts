@@ -189,6 +189,7 @@ function startRecorder(
         recorder.stored(upTo);
         outbox.stored(upTo);
       }),
+    // The connection id, by which the trace uploader detects a reconnection.
     line: connection.line,
     onEvent(event, row) {
       outbox.add({ event, row });
