@@ -171,7 +171,7 @@ function respellings(given: unknown): readonly unknown[] {
       ];
 }
 
-/** What a takeaway, topic or objective means when it is written in another shape than the schema's. */
+/** Converts a takeaway, topic or objective written in shorthand, such as a bare string, to the schema's shape. */
 function shorthands(steps: readonly PathSegment[], given: unknown): readonly unknown[] {
   if (steps.at(-1) === "takeaway" && typeof given === "string") {
     const known = findTerm(given);

@@ -62,7 +62,7 @@ const gateSchema = z.strictObject({
 });
 export type Gate = z.infer<typeof gateSchema>;
 
-/** The students concerned are asked to do it; after `withinMs` the lab does it for those who have not. */
+/** Asks the affected students to carry out the step. After `withinMs` the lab does it for those who have not. */
 const byHandSchema = z.strictObject({ withinMs: waitMs });
 
 export function canBeByHand(verb: string | undefined): verb is HandStep["do"] {
@@ -132,6 +132,11 @@ const measureExpectation = z.strictObject({
 });
 export type MeasureExpectation = z.infer<typeof measureExpectation>;
 
+/**
+ * One act of a lesson. `say` is the teacher's script for each step, `predict` is the question for the class, and
+ * `break` lists the faults to inject. `result` selects the result view, and `expect` holds assertions that are
+ * checked when the act is simulated.
+ */
 const actSchema = z.strictObject({
   id,
   title,

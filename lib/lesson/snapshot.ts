@@ -56,6 +56,7 @@ export function lessonSnapshot(
   };
 }
 
+/** The snapshot fields for faults that students cause themselves, by closing their tab or going offline. */
 function handsOn(act: Act, { manualStep }: ActRun) {
   const forMs = offlineForMs(act);
   return {
@@ -66,6 +67,7 @@ function handsOn(act: Act, { manualStep }: ActRun) {
   };
 }
 
+/** When the act advances automatically, in ms since the pod started. Null if nothing is scheduled. */
 function goesOnMs(
   act: Act,
   { run, stoppedAtMs }: LessonState,

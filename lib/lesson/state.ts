@@ -88,7 +88,7 @@ export type ActRun = {
   readonly sites: readonly PlacedSite[];
   /** Faults and timers wait until the pod has been ready once. */
   readonly pod: "unchecked" | "starting" | "ready";
-  /** Null until the first verb of the act needs them. */
+  /** The sites behind placeholders such as `$leader`. Null until the act's first verb needs them. */
   readonly places: ResolvedPlaceholders | null;
   /** The number of completed break steps. `lastMs` is the time of the latest, or of the start of the break. */
   readonly done: number;

@@ -46,7 +46,10 @@ export type FaultModel = {
 /** Index of each independent random draw for a message. */
 const draws = { loss: 0, duplicate: 1, reorder: 2, transit: 3, secondTransit: 4, retransmission: 5 } as const;
 
-/** Mutable state of one direction. */
+/**
+ * Mutable state of one direction. `offered` counts messages and keys their random draws. `freeAt` is the earliest
+ * next departure under the bandwidth limit. `streamAt` is the last `stream` arrival, which no later one may precede.
+ */
 type Direction = {
   readonly random: KeyedRandom;
   condition: LinkCondition;

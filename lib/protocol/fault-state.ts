@@ -2,7 +2,10 @@ import * as z from "zod/mini";
 import { nodeIdSchema, siteIdSchema } from "./ids";
 import { limits } from "./limits";
 
-/** The faults injected into one direction of a link. */
+/**
+ * The faults injected into one direction of a link. Both `cut` and `pulled` block all traffic: `cut` drops it
+ * silently, while `pulled` also breaks the connection, like an unplugged cable.
+ */
 const linkConditionSchema = z.object({
   cut: z.boolean(),
   pulled: z.boolean(),

@@ -81,7 +81,7 @@ const operations = z.discriminatedUnion("f", [
   z.strictObject({ f: z.literal("reserve"), key, amount: integer.check(z.gte(1)) }),
 ]);
 
-/** A client operation on one key. The names are public: scripts and scenario files use them. */
+/** A client operation on one key, with `f` as its type. The names are public: scripts and scenario files use them. */
 export const operationSchema = operations.check(
   z.refine(isWellFormedText, "expected valid Unicode, without lone surrogates"),
 );

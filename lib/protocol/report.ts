@@ -18,7 +18,7 @@ const quantilesSchema = z.object({
 });
 export type Quantiles = z.infer<typeof quantilesSchema>;
 
-/** One operation as its client saw it. */
+/** One operation as its client saw it. `f` is its type, such as `put`, and `callMs` is when it was invoked. */
 const reportOpSchema = z.object({
   id: z.string(),
   session: z.string(),
@@ -30,11 +30,11 @@ const reportOpSchema = z.object({
   key: z.string(),
   arg: z.json(),
   value: z.json(),
-  /** Id of the write made or seen; null is the initial state, or nothing was answered. */
+  /** Id of the write made or read. Null for the initial state, or if there was no response. */
   version: z.nullable(z.string()),
   status: z.enum(["ok", "fail", "unknown"]),
   callMs: z.number(),
-  /** When the answer came, or the client gave up; null while it still waits. */
+  /** When the response arrived or the client timed out. Null while pending. */
   retMs: z.nullable(z.number()),
   error: z.nullable(z.enum(errorCodeNames)),
   servedBy: z.nullable(z.string()),

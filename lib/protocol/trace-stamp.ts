@@ -2,7 +2,10 @@ import * as z from "zod/mini";
 import type { Json } from "../kernel/json";
 import { nodeIdSchema } from "./ids";
 
-/** The fields common to all trace events. `atMs` is on the observer's clock, accurate to ±`errMs`. */
+/**
+ * The fields common to all trace events. `atMs` is on the observer's clock, accurate to ±`errMs`. `vc` is the vector
+ * clock, and `hlc` is the hybrid logical clock as [ms, counter].
+ */
 export const stamp = {
   site: nodeIdSchema,
   /** Per-site event number, starting at 1 with no gaps. */

@@ -8,7 +8,10 @@ import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";
 
 const byCity = z.record(z.string(), z.int());
-/** Running totals at an event, so that metrics survive the truncation of earlier events. */
+/**
+ * Running totals at an event, so that metrics (`figures`) survive the truncation of earlier events. `savedBy` counts
+ * acknowledged writes per city.
+ */
 const traceTotalsSchema = z.object({
   figures: podMetricsSchema,
   /** The longest time without an acknowledged write. */
@@ -23,6 +26,7 @@ const traceTotalsSchema = z.object({
   students: z.optional(z.object({ savedBy: byCity, lostBy: byCity })),
 });
 export type TraceTotals = z.infer<typeof traceTotalsSchema>;
+/** A client operation. `f` is its type, such as `put`, and `arg` holds its arguments other than the key. */
 const operationFields = {
   id: opIdSchema,
   session: z.string(),

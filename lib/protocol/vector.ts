@@ -25,7 +25,7 @@ export function isCount(value: unknown): value is number {
   return typeof value === "number" && Number.isSafeInteger(value) && value >= 0;
 }
 
-/** A hybrid logical clock's reading: physical part in ms, and a counter. */
+/** A hybrid logical clock timestamp: `l` is the physical part in ms, and `c` is the logical counter. */
 export const hlcSchema = z.object({
   l: z.number().check(z.gte(-(2 ** 52)), z.lte(2 ** 52)),
   c: z.int().check(z.gte(0)),

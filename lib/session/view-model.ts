@@ -111,6 +111,7 @@ export type SeatAct = {
   readonly side: { readonly name: string; readonly cities: readonly SiteId[] } | null;
 };
 
+/** One entry in the student's operation log. */
 export type OpLine = {
   readonly id: string;
   readonly op: Operation;

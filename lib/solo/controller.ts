@@ -6,7 +6,7 @@ import type { Verb } from "../protocol/verb";
 import type { Script, TimedAction } from "./scripts";
 import { createSoloRun, type LossMarker, longestRunMs, type SoloRun, snapshotEveryMs } from "./solo";
 
-/** The commands that control a solo run and its playback. */
+/** The commands that control a solo run and its playback. `go` seeks, and `return` reopens an archived run. */
 export type SoloCommand =
   /** Starts another run and archives the current one. */
   | { readonly do: "open"; readonly scenario: Script; readonly atMs: number }
@@ -35,7 +35,7 @@ export type ArchivedRun = {
 };
 export type SoloResult = Omit<ActResult, "truth">;
 
-/** Everything that the solo page renders. */
+/** Everything that the solo page renders. `isWhole` is true if no network fault is active at the playhead. */
 export type SoloState = {
   readonly name: string;
   readonly system: SystemName;

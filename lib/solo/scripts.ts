@@ -55,10 +55,7 @@ export function underPreset(scenario: Script, preset: string): Script {
 const isWriter = ({ mix = {} }: NonNullable<Script["traffic"]>[number]) =>
   Object.entries(mix).some(([f, share = 0]) => f !== "get" && share > 0);
 
-/**
- * Where replicas do not forward writes, a client at one of them is routed instead, as by the
- * drivers of such a system.
- */
+/** Makes a client use the cluster's route, as real drivers do when replicas do not forward writes. */
 function asRouted<Client extends { readonly site: string }>(client: Client): Client {
   return client.site === "route" ? client : { ...client, site: "route", home: client.site };
 }

@@ -92,7 +92,7 @@ function createScriptEditor(scenario: Script) {
         "what was just written",
       );
     },
-    /** The expectations of a scenario apply for as long as nobody has changed it. */
+    /** The full scenario, including future actions. Its expectations are dropped once it is edited or extended. */
     whole(nowMs: number): Script {
       if (isAsWritten && nowMs <= scenario.durationMs) return scenario;
       return { ...scenario, timeline, durationMs: Math.max(nowMs, scenario.durationMs), expect: [] };

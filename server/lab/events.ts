@@ -66,7 +66,7 @@ export const labEventSchema = z.discriminatedUnion("type", [
     /** For an act's pod: its cluster, and the site that serves each client. */
     act: actPodSchema.nullable().default(null),
   }),
-  /** The act of this pod is over; its trace stays. Repeated with new counts when a missing site returns. */
+  /** The pod's act has ended, and its trace is retained. Logged again with new counts when a missing site returns. */
   z.object({
     type: z.literal("pod-closed"),
     pod,

@@ -37,7 +37,7 @@ export type Lab = {
   readonly subscribe: Broadcast["subscribe"];
   /** Broadcasts a snapshot immediately. */
   readonly broadcastNow: () => void;
-  /** Stops everything; `ended` tells the pages that the lab is over for good. */
+  /** Stops the lab. If `ended`, also notifies its pages that it has ended permanently. */
   readonly close: (ended: boolean) => Promise<void>;
 };
 

@@ -36,6 +36,7 @@ export type SeatState = {
   readonly claimedAs: number;
 };
 
+/** The durable record of a pod. `memory` is its coordinator's persisted state. */
 export type LabPod = {
   readonly id: PodId;
   readonly sites: readonly SiteId[];
@@ -51,7 +52,7 @@ export type LabPod = {
   readonly customers: readonly { readonly site: SiteId; readonly servedBy: SiteId }[];
   /** The first incarnation of each site in this pod; 1 where none is named. */
   readonly firstLives: Readonly<Record<string, number>>;
-  /** The act that it plays; null in a lab without a lesson. */
+  /** The id of the pod's act. Null in a lab without a lesson. */
   readonly act: string | null;
   /** The act is over. */
   readonly isClosed: boolean;

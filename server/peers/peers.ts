@@ -47,7 +47,7 @@ function isDemoted({ message }: Error): boolean {
   return message.includes("READONLY");
 }
 
-/** Connects to Redis; rejects where it cannot be reached, or nothing can be written. */
+/** Connects to Redis. Rejects if it is unreachable or not writable. */
 export async function openPeers(redisUrl: string): Promise<Peers> {
   let ownership: Ownership | null = null;
   let lastError: Error = new Error("Redis is not responding");
@@ -125,7 +125,7 @@ async function ensureStoreVersion(redis: Redis): Promise<void> {
 }
 
 type ForwardingOptions = {
-  /** Finds who serves a lab. Where that is this server, the lab is open when this resolves. */
+  /** Finds the server that owns a lab. If it is this one, the lab is loaded before the promise resolves. */
   readonly find: (lab: string) => Promise<LabLocation>;
   /** A request with this secret comes from a peer server, so its forwarding headers are trusted. */
   readonly peerSecret: string;

@@ -33,7 +33,7 @@ export type SeatConnection = {
 export type Connections = {
   readonly at: (site: SiteId) => SeatConnection | null;
   readonly all: () => readonly SeatConnection[];
-  /** Adds a socket; the first of a new incarnation replaces everything of the older one, which is returned. */
+  /** Adds a socket. A new incarnation's first socket replaces the previous connection, which is returned. */
   readonly attach: <P extends Plane>(
     plane: P,
     seat: Omit<SeatConnection, "sockets">,
@@ -43,7 +43,7 @@ export type Connections = {
   readonly detach: (plane: Plane, site: SiteId, socketId: string) => boolean;
   /** The same tab starts its site again: the control socket stays, the others are returned to be closed. */
   readonly reincarnate: (site: SiteId, incarnation: number) => SeatConnection | null;
-  /** Forgets the seat at a site, returning what was connected. */
+  /** Removes and returns a site's connection, without closing its sockets. */
   readonly drop: (site: SiteId) => SeatConnection | null;
 };
 

@@ -107,7 +107,10 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
   };
 }
 
-/** The links between a pod's coordinator and its sites, with the faults injected into them. */
+/**
+ * The links between a pod's coordinator and its sites, with injected faults. `up` sends from a site to the
+ * coordinator, and `down` sends the other way.
+ */
 type CoordinatorPaths = {
   /** The site's coordination socket is open, or gone (`null`). */
   readonly setConnection: (site: SiteId, incarnation: number | null) => void;

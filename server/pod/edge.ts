@@ -157,6 +157,7 @@ type EdgeLinks = {
 };
 
 type Answer = { readonly opId: OpId; readonly outcome: Outcome };
+/** One client-to-site link: `there` carries requests and `back` carries responses. */
 type Link = { readonly there: FaultPipe<ClientRequest>; readonly back: FaultPipe<Answer> };
 
 function createEdgeLinks(options: {

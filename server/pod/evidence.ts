@@ -39,7 +39,10 @@ export type PodEvidence = {
     readonly conflicts: readonly WriteConflict[];
     readonly outage: Outage | null;
   };
-  /** What can be read without `loadStoredTrace`. */
+  /**
+   * Live state that needs no `loadStoredTrace`. `lastSavedMs` is the time of the last acknowledged write, and `cut`
+   * is the partition, if any.
+   */
   readonly now: () => {
     readonly lastSavedMs: number | null;
     readonly cut: PartitionPeriod | null;

@@ -39,7 +39,7 @@ export type PodTraceOptions = Omit<TraceValidatorOptions, "startedAtMs"> & {
   readonly onError: (error: unknown) => void;
   /** Totals for the whole run, which outlive trimmed events. Nothing is trimmed while this returns null. */
   readonly counted: () => TraceTotals | null;
-  /** Most events kept; `limits.traceEventsPerPod` unless a test wants fewer. */
+  /** Maximum events retained. Defaults to `limits.traceEventsPerPod`; tests lower it. */
   readonly keep?: number;
 };
 
@@ -115,7 +115,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     return written;
   }
 
-  /** Events that the store refuses are kept for the next attempt, and are not acknowledged before. */
+  /** If the store rejects a batch, it stays unacknowledged and is retried on the next flush. */
   async function write(): Promise<void> {
     if (waiting.length === 0) return;
     const isFull = noteIfFull();

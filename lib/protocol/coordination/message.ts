@@ -11,6 +11,7 @@ const peerBeliefSchema = z.object({
 });
 export type PeerBelief = z.infer<typeof peerBeliefSchema>;
 
+/** The primary and epoch according to one site's monitor. */
 const configuredSchema = z.object({ epoch: z.int().check(z.gte(0)), primary: z.nullable(siteIdSchema) });
 export type Configured = z.infer<typeof configuredSchema>;
 

@@ -13,8 +13,8 @@ const count = z.int().check(z.gte(0));
 const text = z.string().check(z.maxLength(300));
 
 /**
- * The students' task. `by` sends operations to their own `site` or through the cluster's client `route`. A `merge`
- * task is to write the function for `exercise`.
+ * The students' task. `do` is its kind and `ask` is its prompt. `by` sends operations to their own `site` or through
+ * the cluster's client `route`. A `merge` task is to write the function for `exercise`.
  */
 export const actTaskSchema = z.object({
   do: z.enum(["vote", "write", "book", "cart", "merge", "none"]),

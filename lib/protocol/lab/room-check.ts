@@ -39,7 +39,7 @@ export const roomSchema = z.object({
   origins: z.array(z.string()),
   iceServers: z.array(iceServerSchema),
 });
-/** The devices in the room check and their measurements. */
+/** The devices in the room check and their measurements (`found`). `me` is the recipient's own id. */
 export type Room = z.infer<typeof roomSchema>;
 
 export const roomSignalSchema = z.object({ to: deviceIdSchema, signal: signalSchema });

@@ -47,8 +47,8 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
   /** The old primary acknowledged it before the new primary had received it. */
   z.object({ kind: z.literal("not-copied"), leader: siteIdSchema, by: z.nullable(siteIdSchema), copies }),
   /**
-   * A concurrent write won on its timestamp. Times are real times. `aheadMs` is the winner's clock skew, which can
-   * make an older write look newer.
+   * A concurrent write won on its timestamp. `mineMs` and `theirsMs` are the real times of the lost and the winning
+   * write. `aheadMs` is the winner's clock skew, which can make an older write look newer.
    */
   z.object({
     kind: z.literal("overwritten"),
@@ -78,7 +78,10 @@ const lossReasonSchema = z.discriminatedUnion("kind", [
 ]);
 export type LossReason = z.infer<typeof lossReasonSchema>;
 
-/** An acknowledged write of this seat that was lost. Times are ms since the pod started. */
+/**
+ * An acknowledged write of this seat that was lost. `op` is its id, `what` is the operation, and `savedBy` is the
+ * site that acknowledged it. Times are ms since the pod started.
+ */
 const lostWriteSchema = z.object({
   op: opIdSchema,
   what: operationSchema,
@@ -109,7 +112,10 @@ export const privateSeatStateSchema = z.object({
 });
 export type PrivateSeatState = z.infer<typeof privateSeatStateSchema>;
 
-/** What became of a student's writes in an act that ended while the student was away. */
+/**
+ * The outcome of a student's writes in an act that ended while the student was away. `does` is the act's task, and
+ * `saved` counts acknowledged writes.
+ */
 export const missedActSchema = z.object({
   pod: podIdSchema,
   title: z.string(),

@@ -89,7 +89,7 @@ export const podSnapshotSchema = z.object({
   sites: z.array(podSiteSnapshotSchema),
   links: z.array(linkSnapshotSchema),
   faults: faultStateSchema,
-  /** Why nobody is primary, or what a failover waits for; null when all is well. */
+  /** Why there is no primary, or what a failover is waiting for. Otherwise null. */
   waitingFor: z.nullable(z.string()),
   /** Sentences the console shows about the faults in force ("updates still travel mumbai → pune → delhi"). */
   hints: z.array(z.string()),

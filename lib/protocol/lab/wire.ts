@@ -194,7 +194,7 @@ export type LabServerEvents = {
   placed: (placed: AssignmentUpdate) => void;
   /** The seat's private state, sent on every change. */
   word: (word: PrivateSeatState) => void;
-  /** "Is this tab still running the seat?", asked when another tab claims it. */
+  /** Liveness check, sent when another tab claims this seat. */
   probe: (alive: () => void) => void;
   /** The seat has been revoked. */
   over: (why: "kicked" | "superseded" | "lab-ended") => void;
@@ -240,6 +240,7 @@ export type LabClientEvents = {
   /** Console only. Body as in `POST /api/labs/CODE/command`. */
   command: (body: unknown, answer: (result: Result<CommandDone, ApiError>) => void) => void;
 };
+/** The result of a successful command. `unreached` lists the sites that did not confirm it in time. */
 export type CommandDone = {
   readonly tookMs: number;
   readonly unreached: readonly SiteId[];

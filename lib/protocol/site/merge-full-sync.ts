@@ -88,7 +88,10 @@ const versionedKeySchema = z.object({
 export type VersionedKey = z.infer<typeof versionedKeySchema>;
 
 const gridSchema = z.record(z.string().check(z.maxLength(48)), vectorSchema);
-/** A bounded counter: the rights that each stream has created, transferred (by recipient) and consumed. */
+/**
+ * A bounded counter: the rights that each stream has created (`made`), transferred (`moved`, by recipient) and
+ * consumed (`used`).
+ */
 const accountKeySchema = z.object({
   key: z.string().check(z.maxLength(limits.keyChars)),
   made: gridSchema,

@@ -179,5 +179,5 @@ const causalStampSchema = z.object({
 });
 export type CausalStamp = z.infer<typeof causalStampSchema>;
 
-/** What travels on a link's `engine` port: one message and the stamp of its sender's trace. */
+/** A frame on a link's `engine` port: the message (`m`) and the sender's trace clocks (`t`). */
 export const siteFrameSchema = z.object({ m: siteMessageSchema, t: causalStampSchema });

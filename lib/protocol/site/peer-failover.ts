@@ -11,7 +11,7 @@ const sentence = z.string().check(z.maxLength(300));
 /** Monitor to site. Combines Redis Sentinel's PING and INFO. */
 const ping = z.object({ type: z.literal("ping") });
 
-/** The site's known primary, whether it is primary itself, and its durable log position. */
+/** Reply to `ping`: the site's known primary, whether it is primary itself (`leads`), and its durable log position. */
 const pong = z.object({
   type: z.literal("pong"),
   epoch,

@@ -103,6 +103,7 @@ const quorumLeaf = z.object({
   path: z.string().check(z.regex(/^[0-9a-f]{2}$/)),
   entries: z.array(z.tuple([key, opIdSchema])).check(z.maxLength(limits.keysPerSite)),
 });
+/** Anti-entropy: requests the receiver's versions of these keys. */
 const quorumWant = z.object({
   type: z.literal("quorum-want"),
   generation,

@@ -9,7 +9,7 @@ const channelOf = (seatId: string) => new BroadcastChannel(`faultline-seat-${sea
 /** A tab that is too busy to answer by then is still protected by the server's probe. */
 const answerMs = 250;
 
-/** Answers for this seat until the returned function is called. */
+/** Replies to other tabs that this seat is in use, until the returned function is called. */
 export function announceSeat(seatId: string): () => void {
   const channel = channelOf(seatId);
   channel.onmessage = ({ data }) => {
@@ -18,6 +18,7 @@ export function announceSeat(seatId: string): () => void {
   return () => channel.close();
 }
 
+/** Returns the seats that no other tab of this browser is using. */
 export async function withoutLiveTab(seats: readonly SeatSecret[]): Promise<readonly SeatSecret[]> {
   const inUse = await Promise.all(seats.map(isInUse));
   return seats.filter((_, i) => !inUse[i]);

@@ -5,6 +5,7 @@ import { openTraceOutbox } from "../disk/trace-outbox";
 import type { SeatSecret } from "../disk/vault";
 import type { SeatConnection } from "../server/seat-connection";
 
+/** The pods that this seat took part in and may still have to catch up on, each with its role there (`part`). */
 type Unsettled = NonNullable<SeatSecret["unsettled"]>;
 
 /** Catches up on acts that ended while this seat was away: uploads its trace and fetches the outcome of its writes. */

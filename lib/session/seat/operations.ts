@@ -14,7 +14,7 @@ export type SeatOperations = {
   /** Validates and runs another client's operation. */
   readonly runFor: (session: string, opId: string, op: unknown, token: unknown) => Promise<Outcome>;
   readonly lines: () => readonly OpLine[];
-  /** False once the oldest have been dropped. */
+  /** Whether `lines`, the student's operation log, is complete. False once its oldest entries have been dropped. */
   readonly hasAllLines: () => boolean;
   /** How many acknowledged writes the student has made since this time on the page's clock. */
   readonly savedSince: (ms: number) => number;
