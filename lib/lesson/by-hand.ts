@@ -71,7 +71,10 @@ export function startManualStep(
   };
 }
 
-/** Notices who has done the step. `manualStep` becomes null once all have, or the lab has done it for the rest. */
+/**
+ * Records which sites have completed the step. Clears `manualStep` once all have, or at the deadline, when the step
+ * is injected for the rest.
+ */
 export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progress: Progress): RunTurn {
   const { manualStep } = run;
   if (manualStep === null) return { run, commands: [] };
@@ -97,7 +100,7 @@ export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progr
   };
 }
 
-/** The button for a student who cannot comply. It does nothing unless that student is being asked for that step. */
+/** Performs the current manual step for a student who asked for help. Ignored unless it is pending for them. */
 export function assistStudent(
   lesson: Lesson,
   state: LessonState,

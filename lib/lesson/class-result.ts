@@ -6,7 +6,10 @@ export type ClassResult = ActResult & {
   readonly backgroundLost: number;
 };
 
-/** Where the class only watches, each student is told of their city's background writes, so those count as theirs. */
+/**
+ * Separates the students' lost writes from background traffic. `does` is the act's task. Without one, phones report
+ * their city's background writes, so those count as the students' own.
+ */
 export function classResultOf(result: ActResult, does: ActTask["do"] | undefined): ClassResult {
   if (does === undefined || does === "none") return { ...result, backgroundLost: 0 };
   const backgroundLost = result.lostBy.reduce((sum, { count, own = count }) => sum + count - own, 0);

@@ -37,6 +37,10 @@ function keyOf(task: ActTask["do"], isMerged: boolean): string {
 /** Only this many of the most common functions are listed. */
 const maxListedFunctions = 12;
 
+/**
+ * `written` holds merge attempts by act and seat, and `chosen` holds the teacher's choice by act. In an attempt,
+ * `wrong` counts the failed test cases and `made` is a digest of all results.
+ */
 type Submissions = Pick<LessonState, "written" | "chosen">;
 
 /** The merge exercise that supplies this act's functions: the act itself, or the one named by `runs`. */

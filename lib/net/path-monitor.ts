@@ -6,7 +6,8 @@ const probeAfterMs = 500;
 const probeTimeoutMs = 500;
 
 /**
- * A failure detector for a direct path that still looks open: a firewall may begin to drop its packets at any moment.
+ * A failure detector for a direct path that still looks open, since a firewall may start dropping packets at any
+ * time. `isQuiet` is true from an unanswered probe until the next frame arrives.
  */
 type PathMonitor = {
   /** Starts monitoring a newly opened path. */

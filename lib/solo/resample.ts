@@ -1,6 +1,6 @@
 /**
- * Redraws an availability strip for another time range, with the same number of bars across that range. `from` and
- * `to` are fractions of the run. Bars mostly past the end of the run are left out.
+ * Resamples an availability strip (`served`, one value per bar) to another time range with the same number of bars.
+ * `from` and `to` are fractions of the run. Bars mostly past the end of the run are left out.
  */
 export function resample(served: readonly number[], from: number, to: number): readonly number[] {
   const width = to - from;

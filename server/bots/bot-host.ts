@@ -38,6 +38,7 @@ export type BotHost = {
   readonly leave: () => void;
 };
 
+/** `index` is the site's position in its pod, and `firstLife` is its first incarnation there. */
 type BotHostOptions = {
   readonly site: SiteId;
   readonly index: number;

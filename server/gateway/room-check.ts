@@ -18,6 +18,7 @@ import type { Metrics } from "../metrics";
 import { guardSocket } from "./guard";
 
 type Device = Socket<RoomClientEvents, RoomServerEvents>;
+/** A connected device. `found` holds its latest measurements, received in the event of the same name. */
 type RoomMember = {
   readonly id: string;
   readonly socket: Device;

@@ -330,7 +330,7 @@ function recordingsOf({ title, code, pods, class: classState }: LabState): Recor
   };
 }
 
-/** The recorded pod that `?pod=` names; it may be left out where only one can be meant. */
+/** The recorded pod named by `?pod=`. Defaults to the only live pod, or else the only recorded one. */
 function recordedPod(lab: Lab, url: string | undefined): Result<PodId, ApiError> {
   const requested = new URL(url ?? "/", "http://lab").searchParams.get("pod");
   const recorded = lab.state().pods.map(({ id }) => id);

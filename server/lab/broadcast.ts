@@ -142,7 +142,7 @@ export function createBroadcast(options: {
   };
 }
 
-/** Pages that share a snapshot. Each gets it in full on joining, then deltas. */
+/** Pages that share a snapshot, sent as the `picture` event: in full on joining (`enter`), then as deltas (`show`). */
 type SubscriberGroup = {
   readonly room: string;
   readonly hasSubscribers: () => boolean;

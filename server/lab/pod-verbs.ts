@@ -94,6 +94,7 @@ export async function runForPod(lab: VerbContext, pod: Pod, verb: PodVerb): Prom
   }
 }
 
+/** Runs a client operation. With the context `held`, the write replaces every version of the key at that site. */
 async function runOp(pod: Pod, verb: VerbOf<"op">, context?: "held"): Promise<VerbAnswer> {
   const { session, site, home, op } = verb;
   const opId = pod.nextOpId(session);

@@ -33,7 +33,7 @@ export type Seating = {
   readonly sendPlacement: (seatId: SeatId) => void;
   /** Sends every seat its new placement after a change of act. */
   readonly moveAll: () => void;
-  /** Sends a seat its private feedback. */
+  /** Sends a seat its private feedback, as the `word` event. */
   readonly sendFeedback: (seatId: SeatId) => void;
   /** Notifies every seat that the lab has ended. */
   readonly end: () => void;
@@ -54,8 +54,8 @@ type SeatingOptions = {
 /** Timeout of the liveness probe to a seat's current tab. */
 const probeMs = 500;
 /**
- * The same for a seat that the claim does not name. A busy tab must not lose its seat to a new one, so this outlasts
- * the ping timeout that disconnects a dead tab. A tab that has claimed a seat has as long to connect.
+ * Probe timeout for a seat in the claim's `held` list. It exceeds the ping timeout that disconnects a dead tab, so a
+ * busy tab keeps its seat. Also the time allowed for a tab to connect after claiming.
  */
 const patientProbeMs = 8_000;
 
@@ -91,7 +91,7 @@ export function createSeating(options: SeatingOptions): Seating {
     });
   }
 
-  /** Of the seats that a browser holds, the one that was left most recently and that no live tab is using. */
+  /** Resumes the most recently disconnected of the browser's seats (`held`) that no live tab is using. */
   async function resumeHeld({ held = [], pod }: ClaimRequest): Promise<ClaimedSeat | null> {
     const proven = held.flatMap((proof) => {
       const seat = authenticatedSeat(state(), proof);

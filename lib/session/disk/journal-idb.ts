@@ -211,8 +211,8 @@ async function takeOver(db: IDBPDatabase<JournalDb>, incarnation: number): Promi
 }
 
 /**
- * Rows that cannot be read may be of another version, so they are put aside and not erased. The site starts with an
- * empty disk.
+ * Loads the journal. Unreadable rows may come from another version, so they are backed up under an `aside …` key, and
+ * the site starts with an empty disk.
  */
 async function load(db: IDBPDatabase<JournalDb>): Promise<JournalContents> {
   const rows = rowsSchema.safeParse(await db.getAll("groups"));

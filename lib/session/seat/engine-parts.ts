@@ -7,6 +7,7 @@ import { untilLoaded } from "../until-loaded";
 
 type Factory<Table, Kind extends keyof Table> = NonNullable<Table[Kind]>;
 type Modes = { [Kind in ModeKind]?: Factory<Parts["modes"], Kind> };
+/** Failure detection and failover protocols run by the sites: Sentinel (`votes`), VRRP (`peer`) and SWIM. */
 type Deciders = { [Kind in DeciderKind]?: Factory<Parts["deciders"], Kind> };
 
 /** The engine modules loaded so far. Mutated in place, so that running engines see later additions. */

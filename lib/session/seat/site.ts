@@ -29,9 +29,9 @@ export type SeatSite = {
   readonly recorder: () => Recorder | null;
   /** False while start-up work still keeps the event loop busy. */
   readonly isResponsive: () => boolean;
-  /** Since when an injected fault has isolated the site, on the page's clock; null if none does. */
+  /** When an injected fault isolated the site, on the page's clock. Null if it is not isolated. */
   readonly isolatedSince: () => number | null;
-  /** Resolves when everything that the site has recorded so far would survive the page. */
+  /** Resolves once all trace events recorded so far are on disk. */
   readonly flushTrace: () => Promise<void>;
   readonly leave: () => void;
 };

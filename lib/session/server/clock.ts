@@ -11,7 +11,7 @@ type ClockSample = {
 export type SiteClock = {
   /** Monotonic time that includes sleep but not injected drift. For clock samples and the page's own timeouts. */
   readonly raw: () => number;
-  /** What the engine's inputs carry, with the injected skew and drift. */
+  /** The engine's monotonic and wall clocks, with injected skew and drift. */
   readonly now: () => Now;
   /** The observer's clock: the estimated server time and its error bound. */
   readonly observed: () => { readonly wallMs: number; readonly errMs: number };

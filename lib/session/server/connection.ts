@@ -154,7 +154,8 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     if (refusal !== null && !isRetryableApiError(refusal)) events.onRefused(refusal);
   });
   const decodeDelta = createDeltaDecoder();
-  // Event names such as "picture" and "word" are part of the released wire protocol.
+  // Released wire names: "picture" is a snapshot delta, "placed" a seat assignment, "word" the seat's private state,
+  // and "over" the seat's revocation.
   control.on("picture", (changes: unknown) =>
     withValidated(seatSnapshotSchema, decodeDelta(changes), bad("PICTURE"), events.onSnapshot),
   );

@@ -151,7 +151,9 @@ export function createConductor(options: ConductorOptions): Conductor {
     results.refresh();
   }
 
-  /** A phone that has gone offline keeps its socket for a few seconds, and must not be counted on. */
+  /**
+   * The connected, reachable seats. An open socket is not enough: it lingers for seconds after a phone goes offline.
+   */
   function present(): readonly SeatState[] {
     const unreachable = options.pods()[0]?.reachability.unreachable() ?? [];
     return log

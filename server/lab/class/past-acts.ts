@@ -12,11 +12,14 @@ import type { PodTrace } from "../../pod/pod-trace";
 import type { LabEvent } from "../events";
 import type { LabPod } from "../state";
 
-/** Reopens the record of a finished act for a student who was away when it ended. */
+/** Reopens the trace of a finished act for a student who was disconnected when it ended. */
 export type PastActs = {
   /** Null unless the act is over and this site was part of it. */
   readonly traceOf: (pod: PodId | null, site: SiteId) => Promise<PodTrace | null>;
-  /** Corrects the act's result now that the city's record is complete, and says what became of its writes. */
+  /**
+   * Recomputes the act's result after the site's late trace upload. Returns the outcome of the student's writes, or
+   * null if none was acknowledged.
+   */
   readonly settle: (pod: PodId, site: SiteId) => Promise<MissedAct | null>;
   readonly close: () => Promise<void>;
 };
@@ -26,7 +29,7 @@ type PastActsOptions = Pick<PodOptions, "log" | "store" | "clock" | "metrics" | 
   readonly closing: () => Promise<unknown>;
 };
 
-/** A reopened record is dropped from memory after this long without use. */
+/** A reopened trace is dropped from memory after this long without use. */
 const idleMs = 60_000;
 
 export function createPastActs(options: PastActsOptions): PastActs {
@@ -133,7 +136,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
   };
 }
 
-/** A late record changes what was saved and lost. Times stay as measured, since the act's clock has stopped. */
+/** Updates the write counts after a late trace upload. Durations stay as measured, since the act has ended. */
 function correctResult(
   act: Act,
   before: ActResult,

@@ -14,7 +14,10 @@ export function reportTokenOf({ keyHash, code }: Pick<LabState, "keyHash" | "cod
   return createHmac("sha256", keyHash).update(`report of ${code}`).digest("base64url").slice(0, 22);
 }
 
-/** Predictions and results, act by act. Null in a lab without a lesson. */
+/**
+ * Predictions and results by act. `written` lists the submitted merge functions, and a city's `deeds` are its
+ * acknowledged (`saved`) and lost writes in each act. Null in a lab without a lesson.
+ */
 export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport | null {
   const { class: classState, code, title } = lab;
   if (classState === null) return null;

@@ -12,9 +12,9 @@ import { inspectSites } from "../../pod/connections";
 import type { Pod } from "../../pod/pod";
 import { type ClassState, type LabLog, podOf } from "../state";
 
-/** Measures the act under way, and keeps its result up to date while evidence arrives. */
+/** Measures the current act, and updates its result as trace events arrive. */
 type Results = {
-  /** Measures if the result is on show and due. */
+  /** Measures again while the result is displayed, at most once a second. */
   readonly refresh: () => void;
   /** Measures now, unless the result is final: the class is about to leave the act. */
   readonly measure: () => void;
