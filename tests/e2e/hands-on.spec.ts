@@ -138,6 +138,8 @@ test("a student who returns after the act learns what was lost, and the provisio
   for (const phone of [stays, closes, waits]) await vote(phone, 1);
   for (const phone of [stays, closes, waits])
     await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(3);
+  // A phone dates its outage from the server's last packet. Every seat confirms this command, so that is after its vote.
+  await command(server, lab, { do: "unlock" });
   for (const phone of [closes, waits]) phone.goOffline();
   for (const phone of [closes, waits]) {
     await expect(headline(phone.page())).toContainText("You’re offline.");
