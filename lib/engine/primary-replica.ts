@@ -85,6 +85,7 @@ export function createPrimaryReplica(site: Site): Mode {
     },
     copy: () => logCopy(site, log),
     install: (copy) => installLog(site, log, copy),
+    // `site.shadow` is the version vector of the writes made or seen here in this generation.
     portable: () => ({ keys: storedKeys(log.tip), shadow: site.shadow, lost: [] }),
     adopt({ keys, shadow }) {
       restartAt(log, origin, keys);

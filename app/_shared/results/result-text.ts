@@ -53,6 +53,7 @@ export function formatSpokenDuration(ms: number): string {
 export function partitionHeadline(sides: readonly SeatSide[]): string {
   const writing = sides.filter(({ canWrite }) => canWrite);
   const unavailable = sides.filter(({ canWrite }) => !canWrite);
+  // Sides whose own sites cannot write, but whose clients can reach a primary on another side.
   const served = writing.filter(isServedAcross);
   const all = sides.length === 2 ? "Both" : "All";
   // Matches the outage screen, which is about to appear.

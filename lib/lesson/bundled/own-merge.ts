@@ -23,6 +23,7 @@ const lwwCart: ActInput = {
     ask: "Both sides keep adding items. What is in the cart after the partition heals?",
     answers: ["Both sides’ items", "Only one side’s items"],
     whyNot: ["The shop keeps the later cart and discards the other.", ""],
+    // `lostBySide` is a code for who lost writes (0: nobody), and `upTo` has one bound per answer.
     truth: { metric: "lostBySide", upTo: [0, 3] },
   },
   ...cartPartition,
