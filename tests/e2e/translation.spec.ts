@@ -68,6 +68,8 @@ test("a translated lesson stays live on the projector, the console and a seat", 
 
   await next(teacher);
   await shows(seat, "PIZZA ON FRIDAY?");
+  // The act leaves its break step only once the cluster has formed, which isolating a site would delay.
+  await shows(teacher, "KEEP VOTING.");
   await command(server, lab, { do: "isolate", site });
   await seat.getByRole("button", { name: /^vote/i }).click();
   await shows(seat, /SAVED .*IN .*\d/);
