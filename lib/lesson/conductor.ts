@@ -154,7 +154,7 @@ function begin(
   const promoted = state.results[act.compareWith ?? ""]?.result?.failover?.to;
   const known = here.map((city) => ({
     ...city,
-    held: city.site === promoted ? -1 : (state.held[city.site] ?? 0),
+    held: city.site === promoted ? -1 : (city.turns ?? state.held[city.site] ?? 0),
     led: city.site === promoted ? -1 : (state.led[city.site] ?? 0),
   }));
   const formed = formationOf({ ...act, cluster: clusterOf(lesson, state, act) }, known);

@@ -19,7 +19,16 @@ const count = z.int().check(z.gte(0));
 
 /** The cities present, including bots. Carried by every event that may start an act. */
 const here = z
-  .array(z.object({ site: siteIdSchema, lat: z.number(), lon: z.number(), isBot: z.boolean() }))
+  .array(
+    z.object({
+      site: siteIdSchema,
+      lat: z.number(),
+      lon: z.number(),
+      isBot: z.boolean(),
+      /** Only for a city with several students: how often the one whose turn is next has run its site. */
+      turns: z.optional(count),
+    }),
+  )
   .check(z.maxLength(100));
 
 /** The status of the act's pod. */

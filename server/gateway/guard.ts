@@ -6,7 +6,7 @@ import { type ApiError, socketAuthSchema } from "../../lib/protocol/lab/wire";
 import { apiError } from "../api-error";
 import type { Lab } from "../lab/lab";
 import type { Labs } from "../lab/labs";
-import type { SeatState } from "../lab/state";
+import { type SeatState, seatById } from "../lab/seats";
 import type { Metrics } from "../metrics";
 import type { Plane } from "../pod/connections";
 import { createTokenBucket } from "../rate-limits";
@@ -46,8 +46,8 @@ export function authenticate(labs: Labs, raw: unknown): Result<SocketIdentity, R
       ? ok({ as: auth.as, lab })
       : refuse(apiError("FORBIDDEN"), true);
   }
-  const seat = lab.state().seats.find(({ seatId }) => seatId === auth.seatId);
-  if (seat === undefined) return refuse(apiError("SEAT_EXPIRED"), false);
+  const seat = seatById(lab.state(), auth.seatId);
+  if (seat === null) return refuse(apiError("SEAT_EXPIRED"), false);
   const byBot = seat.isBot && labs.isBot(auth.secret);
   if (!byBot && !matchesHash(auth.secret, seat.secretHash)) return refuse(apiError("SEAT_EXPIRED"), true);
   // All incarnations since the last claim belong to one tab, which may not know the newest yet.

@@ -8,6 +8,7 @@ import { operationSchema, unserved } from "../../lib/protocol/operation";
 import { apiError } from "../api-error";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
+import { seatById } from "../lab/seats";
 import { placeOf, podOf, type SeatState } from "../lab/state";
 import type { Pod } from "../pod/pod";
 import { publicStoreMessage } from "../start-error";
@@ -17,6 +18,7 @@ import { serveTrace } from "./seat-trace";
 
 const noArguments = z.tuple([]);
 const reportMessage = z.compile(z.tuple([seatReportSchema]));
+const assistMessage = z.tuple([z.string().max(16)]);
 const signalMessage = z.tuple([signalToSchema]);
 
 /** Serves the page of one seat. Its site may be in another pod, or in none, from one message to the next. */
@@ -61,6 +63,10 @@ function serveSeat(
     }
     peer.sockets.control?.emit("signal", { from: site, fromIncarnation: from.incarnation, signal });
   });
+  guard.on("assist", assistMessage, ([verb]) => {
+    if (currentPod() === null) guard.drop("NOT_ALLOWED");
+    else lab.conductor?.assist(site, verb);
+  });
   serveTrace(lab, site, guard, currentPod);
   onSite("disk-lost", async (pod, ack) => {
     await pod.coordinator.forget(site);
@@ -80,7 +86,6 @@ const requestMessage = z.tuple([
   z.object({ opId: opIdSchema, session: sessionIdSchema, op: operationSchema }),
 ]);
 const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int().min(0).max(10) })]);
-const assistMessage = z.tuple([z.string().max(16)]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);
 
 /** Handles events open to any seat, with or without a site: lesson answers and client requests. */
@@ -90,7 +95,6 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
     if (isAccepted) lab.seating.sendFeedback(seatId);
     ack(isAccepted);
   });
-  guard.on("assist", assistMessage, ([verb]) => lab.conductor?.assist(site, verb));
   guard.on("tried", triedMessage, ([{ act, tried }], ack) => {
     const isAccepted = lab.conductor?.tried(seatId, act, tried) ?? false;
     if (isAccepted) lab.seating.sendFeedback(seatId);
@@ -100,8 +104,8 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
     const { session, opId, op } = request;
     const isOwn = session.startsWith(`${site}.`) && opId.startsWith(`${session}:`);
     if (!isOwn) return guard.drop("NOT_ALLOWED");
-    const seat = lab.state().seats.find((known) => known.seatId === seatId);
-    const place = seat === undefined ? null : placeOf(lab.state(), seat);
+    const seat = seatById(lab.state(), seatId);
+    const place = seat === null ? null : placeOf(lab.state(), seat);
     const pod = place === null || place.part === "waiting" ? null : lab.pod(place.pod);
     if (lab.state().frozen) answer(unserved("fail", "FROZEN"));
     else if (pod === null)

@@ -19,6 +19,7 @@ import {
   type LabPod,
   type LabState,
   podOf,
+  runnersOf,
   type SeatState,
   seatsOf,
   servedBy,
@@ -169,7 +170,7 @@ export function createPod(options: PodOptions): Pod {
     connections,
     trace,
     onChange,
-    seats: () => seatsOf(log.state(), id).filter(({ site }) => sites.includes(site)),
+    seats: () => runnersOf(log.state(), id),
     heartbeatMs: () => (state().memory?.view ?? state()).cluster.detector.heartbeatMs,
     isPaused: (site) => siteCondition(state().faults, site).paused,
     recorded: () => (evidence.isComplete() ? evidence.absences() : null),
@@ -201,7 +202,7 @@ export function createPod(options: PodOptions): Pod {
     isRouted: act?.task.by === "route",
     isHandsOn: act !== undefined && offlineForMs(act) !== null,
     // Sites assigned to a seat, whether or not its tab is open.
-    held: new Set(seatsOf(log.state(), id).map(({ site }) => site)),
+    held: new Set(runnersOf(log.state(), id).map(({ site }) => site)),
     running: new Set(
       sites.filter((site) => connections.at(site)?.sockets.coordination && !reachability.isOverdue(site)),
     ),
@@ -265,15 +266,16 @@ export function createPod(options: PodOptions): Pod {
 }
 
 function botsOf(lab: LabState, id: PodId): ReadonlySet<SiteId> {
-  return new Set(seatsOf(lab, id).flatMap(({ site, isBot }) => (isBot ? [site] : [])));
+  return new Set(runnersOf(lab, id).flatMap(({ site, isBot }) => (isBot ? [site] : [])));
 }
 
 /** Maps each client-only city, including latecomers, to the site that serves it. */
 function clientCitiesOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
   const { sites } = podOf(lab, id);
-  const outside = seatsOf(lab, id).filter(({ site }) => !sites.includes(site));
+  const cities = new Set(seatsOf(lab, id).map(({ site }) => site));
+  const outside = [...cities].filter((site) => !sites.includes(site));
   return new Map(
-    outside.flatMap(({ site }) => {
+    outside.flatMap((site) => {
       const server = servedBy(lab, site);
       return server === null ? [] : [[site, server] as const];
     }),
@@ -290,7 +292,7 @@ function startCoordinator(
   const record = (body: TraceBody) => trace.record("coordinator", body);
   const isBack = ({ site }: SeatState) => connections.at(site)?.sockets.coordination !== undefined;
   const coordinator: CoordinatorHost = createCoordinatorHost({
-    isAwaitingReconnects: () => memory !== null && isSettling() && !seatsOf(log.state(), id).every(isBack),
+    isAwaitingReconnects: () => memory !== null && isSettling() && !runnersOf(log.state(), id).every(isBack),
     sites,
     cluster,
     memory,

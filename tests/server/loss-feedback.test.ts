@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import type { SeatId, SiteId } from "../../lib/protocol/ids";
 import type { CityLoss, LossReason } from "../../lib/protocol/lab/seat";
 import type { ServerClock } from "../../server/clock";
-import { createFeedbackTracker } from "../../server/lab/class/snapshot";
+import { createFeedbackTracker } from "../../server/lab/class/feedback";
 import type { LabState } from "../../server/lab/state";
 import type { Pod } from "../../server/pod/pod";
 

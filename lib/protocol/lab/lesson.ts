@@ -36,7 +36,7 @@ export const mergeAttemptSchema = z.object({
 });
 export type MergeAttempt = z.infer<typeof mergeAttemptSchema>;
 
-/** A merge function and how many cities submitted it. `isChosen` marks the one that the class runs. */
+/** A merge function and how many students (`cities`) submitted it. `isChosen` marks the one that the class runs. */
 export const classFunctionSchema = z.object({
   code: mergeAttemptSchema.shape.code,
   wrong: mergeAttemptSchema.shape.wrong,
@@ -221,7 +221,7 @@ export const lessonSnapshotSchema = z.object({
       question: z.nullable(questionSchema),
       /** The number of predictions so far. The choices stay hidden. */
       answered: count,
-      /** The number of present cities whose function passes. Only in merge exercises. */
+      /** The number of present students whose function passes. Only in merge exercises. */
       solved: z.optional(count),
       /** The cluster is still starting up, so faults are held back. */
       isForming: z.boolean(),
@@ -253,8 +253,10 @@ export const teacherSnapshotSchema = z.object({
   isTakeawayNext: z.optional(z.literal(true)),
   /** How many chose each answer so far. */
   counts: z.array(count),
-  /** Present students who have not yet done what the act asks. Lists them all before anything is asked. */
+  /** The city of each present student who has not yet done what the act asks. All, before anything is asked. */
   quiet: z.array(siteIdSchema),
+  /** Attempts to join that were refused because the class is full. Absent once there is room again. */
+  refusedJoins: z.optional(count),
   /** The submitted merge functions, most common first, in acts that use them. */
   functions: z.optional(z.array(classFunctionSchema)),
   /** The intended number of cities. Set before the break step if the act started with fewer. */
@@ -266,7 +268,7 @@ export const teacherSnapshotSchema = z.object({
 });
 export type TeacherSnapshot = z.infer<typeof teacherSnapshotSchema>;
 
-/** A city on the class map, whether or not it holds data in this act. */
+/** A city on the class map, whether or not it holds data. If it does, `isHere` and `isBot` describe its site. */
 export const citySnapshotSchema = z.object({
   site: siteIdSchema,
   city: z.string(),
@@ -278,6 +280,8 @@ export const citySnapshotSchema = z.object({
   servedBy: z.nullable(siteIdSchema),
   isHere: z.boolean(),
   isBot: z.boolean(),
+  /** Connected students here who run no site. Only for a city with several seats. */
+  clients: z.optional(count),
   /** Join time since the lab started. The newest city is highlighted. */
   joinedMs: z.number(),
 });

@@ -27,7 +27,7 @@ const picked = {
   },
 } as const;
 const omitted = {
-  lab: { teacher: true },
+  lab: { teacher: true, students: true },
   site: { position: true, lagOps: true },
   side: { saved: true },
 } as const;

@@ -103,6 +103,8 @@ export const claimReplySchema = z.object({
   title: z.string(),
   site: siteIdSchema,
   city: z.string(),
+  /** The seat's number within its city; 1 if absent. Any of a city's seats may run its site. */
+  number: z.optional(z.int().check(z.gte(1))),
   incarnation: z.int().check(z.gte(1)),
   place: seatAssignmentSchema,
   iceServers: z.array(iceServerSchema),
