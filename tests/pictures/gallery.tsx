@@ -3,6 +3,7 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 // Imported eagerly, so that no screenshot lacks the land outlines.
 import "@/app/_shared/map/land";
+import { classSizeStates } from "./class-size-states";
 import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
 import { actCount, drawMoment, type PageOf, play } from "./lesson-pages";
@@ -23,6 +24,7 @@ const states: readonly PageState[] = [
   ...takeawayStates,
   ...seatStates,
   ...reportStates,
+  ...classSizeStates,
 ];
 
 const container = document.getElementById("root");
