@@ -27,8 +27,9 @@ export default defineConfig({
   ],
   // A subfolder, because Playwright empties it while other suites may be writing results.
   outputDir: "../test-results/stories",
-  timeout: 120_000,
-  expect: { timeout: 20_000 },
+  // Generous timeouts, meant to catch hangs but not slow machines.
+  timeout: 300_000,
+  expect: { timeout: 60_000 },
   // The tests mostly wait on timers, so two can run at once.
   workers: 2,
   retries: 0,

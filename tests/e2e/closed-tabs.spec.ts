@@ -89,7 +89,7 @@ test("a primary that closes early is the only one to fail, and projector, phone 
 
   await primaryOf(tabs.filter((tab) => tab !== primary));
   const back = await openSeat(context, lab.seatUrl);
-  await expect(headline(projector)).toContainText("3 saved votes are gone.", { timeout: 40_000 });
+  await expect(headline(projector)).toContainText("3 saved votes are gone.");
   await expect(projector.getByText("Mumbai lost 3")).toBeVisible();
   await expect(projector.getByText(/Background traffic lost \d+ write/)).toBeVisible();
   await expect(headline(back.page)).toHaveText("3 votes were saved, then lost.");

@@ -37,9 +37,7 @@ test("tombstones are retained for an isolated site; with a fixed grace period, t
   await changeSetting(console, "until every city has seen them", "for a fixed grace period");
   await changeSetting(console, "30 s", "3 s");
   await applySettings(console);
-  await expect
-    .poll(async () => (await run(first, "put", "y", "undead")).status, { timeout: 30_000 })
-    .toBe("ok");
+  await expect.poll(async () => (await run(first, "put", "y", "undead")).status).toBe("ok");
   for (const tab of tabs) await until(tab, "has y", ({ keys }) => keys.y === "undead");
   await command(server, lab, { do: "isolate", site: isolated.site });
   expect((await run(first, "delete", "y")).status).toBe("ok");

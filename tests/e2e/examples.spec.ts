@@ -8,9 +8,6 @@ import { test } from "./fixtures";
 import { type CreatedLab, createLab, type LabServer, startLabServer } from "./lab-server";
 import { openClass, waitForMesh } from "./tabs";
 
-// These tests open whole classes, and one also runs a comparison of systems.
-test.describe.configure({ timeout: 300_000 });
-
 /** The text of the code block with this label. */
 async function codeBlock(page: Page, label: string): Promise<string> {
   return (await page.getByRole("region", { name: label, exact: true }).textContent()) ?? "";

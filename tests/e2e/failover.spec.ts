@@ -142,7 +142,7 @@ test("after a server restart, seats reconnect and the epoch does not decrease", 
   await server.kill();
   await expect(primary.page.getByText(/the lab server is unreachable/i).first()).toBeVisible();
   const refused = await expect
-    .poll(async () => (await run(primary, "put", "x", "during")).status, { timeout: 20_000 })
+    .poll(async () => (await run(primary, "put", "x", "during")).status)
     .not.toBe("ok");
   expect(refused).toBeUndefined();
   await server.start();

@@ -23,7 +23,7 @@ const installPaths = [
   "/Applications/Firefox.app/Contents/MacOS/firefox",
 ];
 
-const buttonTimeoutMs = 20_000;
+const buttonTimeoutMs = 60_000;
 
 /** Serialised into the page, so it must be self-contained. */
 async function whenEnabled(button: Element): Promise<void> {

@@ -1,11 +1,10 @@
-import { expect as base, type Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { openFile } from "../../lib/solo/replay";
 import { type Phone, test } from "./classroom";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
 import { openDetails, putUntilOk, state, waitForMesh } from "./tabs";
 
-const expect = base.configure({ timeout: 45_000 });
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const stateOf = (phone: Phone) => state({ page: phone.page() });
 

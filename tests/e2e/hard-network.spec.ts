@@ -7,7 +7,6 @@ import { openClass, pressNext, primaryOf, run, showTakeaway, state, until, waitF
 test("with WebSocket and WebRTC blocked, a class completes an act over HTTP polling", {
   tag: "@long",
 }, async ({ context, server }) => {
-  test.setTimeout(240_000);
   // Relay-only ICE without a TURN server yields no candidates, so every direct connection fails.
   await context.addInitScript(() => {
     const Real = window.RTCPeerConnection;
@@ -95,8 +94,8 @@ test("behind a proxy that silently drops WebSockets, pages use polling and upgra
     [...transportsByPage.values()].flat().filter((transport) => transport === "polling").length;
   const begun = connections();
   proxy.treat("carries");
-  // One each for console and screen, two for a seat with its relay.
-  await expect.poll(() => proxy.count("carries"), { timeout: 45_000 }).toBe(6);
+  // One each for console and screen, two for a seat with its relay. Each tries again every 30 s.
+  await expect.poll(() => proxy.count("carries"), { timeout: 100_000 }).toBe(6);
   await expect.poll(() => relayed(seats[0] as Page)).toBe("up via relay");
   expect(connections()).toBe(begun);
   proxy.close();

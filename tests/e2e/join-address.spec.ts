@@ -18,8 +18,7 @@ test("console and projector follow a change of the server's address", async ({ c
       await expect(page.locator("body")).toContainText(host);
     }
     host = "192.0.2.2";
-    for (const page of context.pages())
-      await expect(page.locator("body")).toContainText(host, { timeout: 30_000 });
+    for (const page of context.pages()) await expect(page.locator("body")).toContainText(host);
   } finally {
     await server.close();
   }

@@ -65,7 +65,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     await step("Explain");
     // The phone never votes, and background traffic in its city must not count as its vote.
     await expect(teacher.getByText(/not yet: Mumbai/)).toBeVisible();
-    await expect(headline).toHaveText(shows, { timeout: 30_000 });
+    await expect(headline).toHaveText(shows);
     await showTakeaway(teacher);
   }
 

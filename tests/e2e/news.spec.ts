@@ -18,7 +18,6 @@ test("an outage pauses for a prediction, reveals the outcome and replays with th
   server,
   page,
 }) => {
-  test.setTimeout(300_000);
   await page.goto(server.origin);
   await page.getByRole("link", { name: "Real outages" }).click();
   const main = page.getByRole("main");

@@ -56,7 +56,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   // The bots must join the act even if Next is pressed immediately.
   await pressNext(page);
   const now = page.getByRole("region", { name: "Now" });
-  await expect(now.getByRole("heading")).toHaveText("1 The primary crashes", { timeout: 30_000 });
+  await expect(now.getByRole("heading")).toHaveText("1 The primary crashes");
   for (const seat of seats) await seat.getByRole("button", { name: "No, some are gone" }).press("Enter");
   await pressNext(page);
   for (const seat of seats) {

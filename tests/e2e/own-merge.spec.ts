@@ -85,7 +85,6 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await expect(currentStep).toHaveText("Explain", { timeout: 60_000 });
   await expect(headline).toHaveText(
     /^Your merge lost nothing\.\s*Last-write-wins loses [1-4]\.\s*The CRDT loses nothing\.$/,
-    { timeout: 30_000 },
   );
 
   await command(server, lab, { do: "skip" });

@@ -107,7 +107,7 @@ async function writeEverywhere(tabs: readonly Tab[], { name }: Preset): Promise<
   for (const tab of tabs) {
     for (const { site } of tabs) {
       const isRead = async () => (await run(tab, "get", `by ${site}`)).value;
-      await expect.poll(isRead, { timeout: 30_000, intervals: [100] }).toBe(name);
+      await expect.poll(isRead, { intervals: [100] }).toBe(name);
     }
   }
 }
@@ -134,7 +134,7 @@ async function writeFromEdge({ lab }: RunningClass, key: string): Promise<void> 
   const op = { f: "put", key, value: "by the world" };
   const write = async () =>
     (await command(server, lab, { do: "op", session: "world", site: "route", op })).status;
-  await expect.poll(write, { timeout: 30_000, intervals: [200] }).toBe("ok");
+  await expect.poll(write, { intervals: [200] }).toBe("ok");
 }
 
 const hasPrimary = ({ cluster: { mode } }: Preset) => mode === "active-passive" || mode === "consensus";
@@ -166,7 +166,6 @@ const deciders = { "rds-multi-az-cluster": "managed", "mysql-semisync": "topolog
 test("under three deciders, closing the primary's tab causes a failover, writes resume and the tab rejoins", {
   tag: "@long",
 }, async ({ context }) => {
-  test.setTimeout(120_000);
   const scene = await startClass(context, "postgres-async", 3);
   let tabs = scene.tabs;
   let from = "postgres-async";

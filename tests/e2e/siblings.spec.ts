@@ -136,7 +136,7 @@ test("riak: a sloppy quorum accepts writes on both sides of a partition, and a s
   ] as const) {
     const [writer] = side as [Tab, Tab];
     // Fallback sites are used only after the failure timeout.
-    await expect.poll(async () => (await run(writer, "get", "room")).status, { timeout: 15_000 }).toBe("ok");
+    await expect.poll(async () => (await run(writer, "get", "room")).status).toBe("ok");
     expect((await run(writer, "put", "room", room)).status).toBe("ok");
   }
   await command(server, lab, { do: "heal" });
@@ -158,7 +158,7 @@ async function holdersOf(tabs: readonly Tab[], key: string, count: number): Prom
         holders = tabs.filter((_, i) => key in (seats[i]?.keys ?? {}));
         return holders.length;
       },
-      { message: `${key} lives at ${count} sites`, timeout: 30_000 },
+      { message: `${key} lives at ${count} sites` },
     )
     .toBe(count);
   return holders;

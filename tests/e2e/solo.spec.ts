@@ -27,7 +27,6 @@ test("a user breaks and heals a cluster, shares the run by link and compares sys
   page,
   context,
 }) => {
-  test.setTimeout(300_000);
   await page.goto(`${server.origin}/solo`);
   const city = (name: string) => page.getByRole("group", { name, exact: true });
   await expect(city("Frankfurt")).toHaveText(/primary/);

@@ -110,7 +110,7 @@ export async function until(tab: Tab, what: string, probe: (seat: SeatState) => 
         // Return the state instead of false, so that a failure prints it.
         return probe(last) || last;
       },
-      { message: `${tab.site}: ${what}`, timeout: 30_000, intervals: [100] },
+      { message: `${tab.site}: ${what}`, intervals: [100] },
     )
     .toBe(true);
   if (last === null) throw new Error("no state");
@@ -148,7 +148,7 @@ export async function putUntilOk(tab: Tab, key: string, value: unknown): Promise
         last = await run(tab, "put", key, value);
         return last.status;
       },
-      { timeout: 30_000, intervals: [50] },
+      { intervals: [50] },
     )
     .toBe("ok");
   if (last === null) throw new Error("no result");

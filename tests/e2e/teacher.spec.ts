@@ -5,7 +5,7 @@ import { openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
 
 /** Presses Tab until the control has focus. */
 async function tabTo(control: Locator): Promise<void> {
-  await expect(control).toBeEnabled({ timeout: 30_000 });
+  await expect(control).toBeEnabled();
   await expect(async () => {
     await control.page().keyboard.press("Tab");
     await expect(control).toBeFocused({ timeout: 50 });
@@ -93,7 +93,7 @@ test("an act with too few cities says so and offers to add bots", async ({ page,
   const now = page.getByRole("region", { name: "Now" });
   await expect(now).toContainText("designed for 5 cities.");
   await now.getByRole("button", { name: "Add 2 bots" }).click();
-  await expect(now).not.toContainText("designed for", { timeout: 30_000 });
+  await expect(now).not.toContainText("designed for");
   await expect(page.getByRole("button", { name: /, (primary|replica), epoch/ })).toHaveCount(5, {
     timeout: 60_000,
   });

@@ -1,12 +1,10 @@
-import { expect as base } from "@playwright/test";
+import { expect } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { randomStream } from "../../lib/kernel/random";
 import type { Report } from "../../lib/protocol/report";
 import { type Phone, test } from "./classroom";
 import { type CreatedLab, command, createLab, type LabServer, lessonReport, readLab } from "./lab-server";
 import { run, siteOf, until } from "./tabs";
-
-const expect = base.configure({ timeout: 60_000 });
 
 /** The seed fixes the order of the students' actions, but not how they interleave with the lesson's timers. */
 const seed = Number(process.env.FAULTLINE_UNRULY_SEED ?? 1);

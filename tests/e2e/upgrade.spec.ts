@@ -28,7 +28,7 @@ test("after a server upgrade, tabs reload, keep their seats, data and drafts, an
   const newcomer = await openSeat(device, `${server.origin}/lab/${lab.code}`);
   await Promise.all(
     old.map(async (tab) => {
-      await expect(tab.page.locator("html")).toHaveAttribute("data-version", /\+next$/, { timeout: 40_000 });
+      await expect(tab.page.locator("html")).toHaveAttribute("data-version", /\+next$/);
       expect(await siteOf(tab.page)).toBe(tab.site);
       await expect(await openValueField(tab)).toHaveValue("half a thought");
     }),
