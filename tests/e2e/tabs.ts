@@ -31,6 +31,13 @@ type SeatState = {
 /** One real tab that runs a site. */
 export type Tab = { readonly page: Page; readonly site: string };
 
+/** Navigates and waits for hydration, which can follow the load event. Until then, a page's controls have no handlers. */
+export async function gotoHydrated(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  // Next adds this element once the page has hydrated.
+  await expect(page.locator("next-route-announcer"), url).toBeAttached();
+}
+
 /** Opens a seat and waits until its site runs. */
 export async function openSeat(context: BrowserContext, url: string): Promise<Tab> {
   const page = await context.newPage();
