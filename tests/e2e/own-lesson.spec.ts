@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { gotoHydrated, pressNext, showTakeaway } from "./tabs";
+import { gotoHydrated, pressNext, showTakeaway, siteOf } from "./tabs";
 
 const simulationWait = { timeout: 120_000 };
 const title = "Who leads our café?";
@@ -11,6 +11,7 @@ async function openStudentPages(browser: Browser, address: string, count: number
   for (let n = 0; n < count; n += 1) {
     const seat = await (await browser.newContext()).newPage();
     await seat.goto(address);
+    await siteOf(seat);
     seats.push(seat);
   }
   return seats;

@@ -1,5 +1,6 @@
 import { type Browser, type BrowserContext, expect, type Page } from "@playwright/test";
-import type { CreatedLab, LabServer } from "./lab-server";
+import type { ActStep } from "../../lib/protocol/lab/lesson";
+import { type CreatedLab, command, type LabServer, readLab } from "./lab-server";
 
 /** The part of a seat's `window.faultline` API that the tests use. */
 type SeatScript = {
@@ -160,6 +161,15 @@ export async function putUntilOk(tab: Tab, key: string, value: unknown): Promise
     .toBe("ok");
   if (last === null) throw new Error("no result");
   return last;
+}
+
+/** Sends Next until the act is at `step`. One Next may not do: the server ignores it just after an automatic step. */
+export async function advanceTo(server: LabServer, lab: CreatedLab, step: ActStep): Promise<void> {
+  await expect(async () => {
+    const { lesson } = await readLab<{ lesson: { act: { step: ActStep } | null } }>(server, lab);
+    if (lesson.act?.step !== step) await command(server, lab, { do: "next" });
+    expect(lesson.act?.step).toBe(step);
+  }).toPass({ intervals: [1000], timeout: 60_000 });
 }
 
 export const nextButton = (teacher: Page) => teacher.getByRole("button", { name: /^Next/ });
