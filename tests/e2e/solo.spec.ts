@@ -48,6 +48,8 @@ test("a user breaks and heals a cluster, shares the run by link and compares sys
   await expect(city("Frankfurt")).toHaveText(/replica/);
 
   await page.getByRole("button", { name: "Pause playback" }).click();
+  // The address already holds an earlier moment of the run, which must not pass for the link.
+  await page.evaluate(() => history.replaceState(null, "", location.pathname));
   await page.getByRole("button", { name: "Copy link" }).click();
   await expect(page).toHaveURL(/#1./);
   const time = (on: typeof page) => on.getByLabel("Elapsed time").textContent();
