@@ -2,6 +2,9 @@ import { type Browser, type BrowserContext, expect, type Page } from "@playwrigh
 import type { ActStep } from "../../lib/protocol/lab/lesson";
 import { type CreatedLab, command, type LabServer, readLab } from "./lab-server";
 
+/** Explicit, because the benchmarks use these helpers without Playwright's configuration. */
+const timeout = 60_000;
+
 /** The part of a seat's `window.faultline` API that the tests use. */
 type SeatScript = {
   ready: Promise<unknown>;
@@ -118,7 +121,7 @@ export async function until(tab: Tab, what: string, probe: (seat: SeatState) => 
         // Return the state instead of false, so that a failure prints it.
         return probe(last) || last;
       },
-      { message: `${tab.site}: ${what}`, intervals: [100] },
+      { message: `${tab.site}: ${what}`, timeout, intervals: [100] },
     )
     .toBe(true);
   if (last === null) throw new Error("no state");
@@ -156,7 +159,7 @@ export async function putUntilOk(tab: Tab, key: string, value: unknown): Promise
         last = await run(tab, "put", key, value);
         return last.status;
       },
-      { intervals: [50] },
+      { timeout, intervals: [50] },
     )
     .toBe("ok");
   if (last === null) throw new Error("no result");
@@ -169,7 +172,7 @@ export async function advanceTo(server: LabServer, lab: CreatedLab, step: ActSte
     const { lesson } = await readLab<{ lesson: { act: { step: ActStep } | null } }>(server, lab);
     if (lesson.act?.step !== step) await command(server, lab, { do: "next" });
     expect(lesson.act?.step).toBe(step);
-  }).toPass({ intervals: [1000], timeout: 60_000 });
+  }).toPass({ intervals: [1000], timeout });
 }
 
 export const nextButton = (teacher: Page) => teacher.getByRole("button", { name: /^Next/ });
