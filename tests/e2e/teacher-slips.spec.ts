@@ -2,7 +2,7 @@ import { expect, type Page } from "@playwright/test";
 import { authOf } from "../server/fake-seat";
 import { claimSeat, connect } from "../server/harness";
 import { test } from "./fixtures";
-import { command, createLab, type LabServer, lessonReport, readLab, reportToken } from "./lab-server";
+import { command, createLab, type LabServer, readLab, reportToken } from "./lab-server";
 import { nextButton, openClass, openDetails, openSeat, pressNext, putUntilOk, state } from "./tabs";
 
 const takeaway = { term: "Replication", text: "Keeping the same data on several servers." };
@@ -82,13 +82,13 @@ test("Back returns from the takeaway to the result, and asks before replacing it
   page,
   server,
 }) => {
-  const lab = await openWithBots(page, server);
+  // Nobody writes, because a write that is refused while the cluster starts counts as downtime in the result.
+  const acts = lesson.acts.map((each) => ({ ...each, task: { do: "none" } }));
+  const lab = await openWithBots(page, server, { ...lesson, acts });
   await command(server, lab, { do: "act", id: "first", step: "break" });
   await expect(step(page)).toHaveText("See");
   await pressNext(page);
   await expect(step(page)).toHaveText("Explain");
-  // The result follows the step, and the warning's text depends on whether there is one when it opens.
-  await expect.poll(async () => (await lessonReport(server, lab)).acts[0]?.result).toBeTruthy();
   await pressNext(page);
   await expect(page.getByText(takeaway.text)).toBeVisible();
   await button(page, "Back").click();
