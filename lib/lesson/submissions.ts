@@ -56,8 +56,11 @@ export function exerciseActFor(lesson: Lesson, act: Act | undefined): Act | null
  */
 export function functionsIn({ written, chosen }: Submissions, act: string): readonly ClassFunction[] {
   const groups = new Map<number, MergeAttempt[]>();
-  for (const tried of Object.values(written[act] ?? {}))
-    groups.set(tried.made, [...(groups.get(tried.made) ?? []), tried]);
+  for (const tried of Object.values(written[act] ?? {})) {
+    const same = groups.get(tried.made);
+    if (same === undefined) groups.set(tried.made, [tried]);
+    else same.push(tried);
+  }
   const functions = [...groups.values()].map((same) => {
     const [shortest] = same.toSorted((a, b) => a.code.length - b.code.length || (a.code < b.code ? -1 : 1));
     const { code = "", wrong = 0 } = shortest ?? {};

@@ -4,9 +4,10 @@ import type { ActTask } from "../../../lib/protocol/lab/lesson";
 import type { Bots } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
 import type { ClaimedSeat, Seating } from "../seating";
+import { seatById } from "../seats";
 import type { LabLog, LabState, SeatState } from "../state";
 
-/** The bots of one lab. They have cities of their own, and never run an absent student's site. */
+/** The bots of one lab. They take only empty cities, and never run an absent student's site. */
 export type LabBots = {
   /** Resolves to null if all joined, or to the reason why not. */
   readonly add: (count: number) => Promise<string | null>;
@@ -30,17 +31,26 @@ export function createLabBots(options: {
   const { log, seating, bots, clock } = options;
   const { code } = log.state();
   const awaySince = new Map<SeatId, number>();
+  const started = new Set<SeatId>();
   let lastSentTask = "null";
   let known: LabState | null = null;
   let cancel = clock.after(0, restartMissing);
 
   function restartMissing(): void {
     cancel = clock.after(checkEveryMs, restartMissing);
+    // A bot that lost its seat before it had connected was never told.
+    for (const seatId of started) if (seatById(log.state(), seatId) === null) stop(seatId);
     for (const seat of log.state().seats) {
       const { seatId } = seat;
       if (!seat.isBot || seating.isHere(seatId)) awaySince.delete(seatId);
       else if (isAwayTooLong(seat)) void restartBot(seat).catch(options.onError);
     }
+  }
+
+  function stop(seatId: SeatId): void {
+    started.delete(seatId);
+    awaySince.delete(seatId);
+    bots.send({ do: "leave", seat: seatId });
   }
 
   function isAwayTooLong({ seatId }: SeatState): boolean {
@@ -52,6 +62,7 @@ export function createLabBots(options: {
 
   /** Also sends the task, since this join may have started the thread. */
   function join(claim: ClaimedSeat): void {
+    started.add(claim.seatId);
     bots.send({ do: "join", claim });
     bots.send({ do: "task", lab: code, task: taskOf(log.state()) });
   }
@@ -76,9 +87,10 @@ export function createLabBots(options: {
       return null;
     },
     changed() {
-      // Hot path: called for every report and trace batch.
-      if (known === log.state()) return;
-      known = log.state();
+      // Hot path: called for every join, prediction, report and trace batch.
+      const lab = log.state();
+      if (known?.frozen === lab.frozen && known.class?.lessonState.run === lab.class?.lessonState.run) return;
+      known = lab;
       const task = taskOf(known);
       const text = JSON.stringify(task);
       if (text === lastSentTask) return;
@@ -87,7 +99,7 @@ export function createLabBots(options: {
     },
     close() {
       cancel();
-      for (const { seatId, isBot } of log.state().seats) if (isBot) bots.send({ do: "leave", seat: seatId });
+      for (const seatId of started) stop(seatId);
     },
   };
 }
