@@ -2,7 +2,9 @@ import type { Socket } from "socket.io-client";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { AssignmentUpdate } from "../../lib/protocol/lab/seat";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
+import type { StudentText } from "../../lib/protocol/lab/student-text";
 import type { ClaimReply } from "../../lib/protocol/lab/wire";
+import { seatNameOf, sessionOf } from "../../lib/protocol/seat-name";
 import type { LabStore } from "../../server/store/lab-store";
 import { authOf } from "./fake-seat";
 import {
@@ -187,6 +189,31 @@ test("a client cannot act as its city's site, and its leaving does not affect th
   const site = teacher.picture?.pods[0]?.sites.find(({ id }) => id === city.site);
   expect(site).toMatchObject({ lagOps: null });
   expect(site).not.toHaveProperty("isUnreachable");
+});
+
+test("merge functions and typed text are attributed to the seat, not its city", async () => {
+  lab = await createLab(server, { lesson: "write-your-own-merge" });
+  const first = await joinOne();
+  await joinMany(39);
+  const second = await joinOne();
+  const act = "write-your-own-merge";
+  await startAct(act, []);
+  await first.socket.emitWithAck("tried", { act, tried: { code: "return a", wrong: 9, made: 1 } });
+  await second.socket.emitWithAck("tried", { act, tried: { code: "return b", wrong: 0, made: 2 } });
+  const [name, session] = [seatNameOf(second.claim), sessionOf(second.claim, second.claim.incarnation)];
+  const op = { f: "add", key: `page-${name}`, value: { line: "Hello", by: name } };
+  second.socket.emit("run", { opId: `${session}:1`, session, op });
+
+  async function authorsByText() {
+    const headers = { Authorization: `Bearer ${lab.key}` };
+    const response = await fetch(`${server.origin}/api/labs/${lab.code}/student-text`, { headers });
+    const { entries }: StudentText = await response.json();
+    return Object.fromEntries(entries.map(({ text, authors }) => [text, authors]));
+  }
+  const { city } = first.claim;
+  await expect
+    .poll(authorsByText)
+    .toEqual({ "return a": [city], "return b": [`${city} 2`], Hello: [`${city} 2`] });
 });
 
 test("a bot gives its city to a student at once in the lobby, but finishes a running act", async () => {
