@@ -2,11 +2,13 @@ import type { ActMetrics } from "../../lib/history/act/act-metrics";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
 import type { PartitionPeriod } from "../../lib/history/outages/partitions";
 import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
+import { createTraceExpander } from "../../lib/history/summaries/expand";
 import type { WriteConflict } from "../../lib/history/writes/conflicts";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { Outage, PodMetrics } from "../../lib/protocol/lab/snapshot";
 import { unserved } from "../../lib/protocol/operation";
 import type { TraceEvent } from "../../lib/protocol/trace";
+import type { TraceLine } from "../../lib/protocol/trace-summary";
 import type { Role } from "../../lib/protocol/view";
 import { cityOf } from "../catalogue";
 import type { Metrics } from "../metrics";
@@ -195,13 +197,14 @@ async function replayStoredTrace(
   add: (event: TraceEvent) => void,
   isCancelled: () => boolean,
 ): Promise<void> {
+  const expand = createTraceExpander();
   // The metrics need no vector clocks, so pass no sites.
   for await (const lines of traceLines(store, lab, pod, [])) {
     if (isCancelled()) return;
     for (const line of lines.split("\n")) {
       if (line === "" || messages.test(line)) continue;
-      const event = JSON.parse(line) as TraceEvent;
-      if (event.e <= (summary.lastE[event.site] ?? 0)) add(event);
+      for (const event of expand(JSON.parse(line) as TraceLine))
+        if (event.e <= (summary.lastE[event.site] ?? 0)) add(event);
     }
   }
 }

@@ -41,7 +41,7 @@ test("a reloaded tab continues from the last event received, even if not yet sto
   const { trace } = await start();
   const mumbai = "mumbai" as SiteId;
   void trace.accept(mumbai, [note("mumbai", 1), note("mumbai", 2)]);
-  const first = ((await trace.accept(mumbai, [])) ?? 0) + 1;
+  const first = Number(await trace.accept(mumbai, [])) + 1;
   const stored = trace.accept(mumbai, [note("mumbai", first)]);
   await trace.flush();
   expect(await stored).toBe(3);
@@ -52,7 +52,7 @@ test("a lost trace batch is retransmitted, so every vote is eventually counted",
   const { trace, savedBy } = await start();
   const mumbai = "mumbai" as SiteId;
   const timing = createFakeTiming();
-  const numbered = ((await trace.accept(mumbai, [])) ?? 0) + 1;
+  const numbered = Number(await trace.accept(mumbai, [])) + 1;
   const shipped: number[][] = [];
   const recorder = createRecorder({
     site: mumbai,

@@ -185,9 +185,9 @@ function startRecorder(
       return { atMs: wallMs - claim.openedAtMs, errMs, wallMs: clock.now().wall };
     },
     ship: (batch, rows) =>
-      connection.trace(claim.pod, batch, rows, (upTo) => {
-        recorder.stored(upTo);
-        outbox.stored(upTo);
+      connection.trace(claim.pod, batch, rows, (reply) => {
+        recorder.stored(reply);
+        if (typeof reply === "number") outbox.stored(reply);
       }),
     // The connection id, by which the trace uploader detects a reconnection.
     line: connection.line,

@@ -41,7 +41,7 @@ import { limits } from "../../protocol/limits";
 import { type Outcome, outcomeSchema, unserved } from "../../protocol/operation";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultEventSchema } from "../../protocol/trace-stamp";
-import type { RecordedEvent } from "../../runtime/shipping";
+import type { Batch } from "../../runtime/trace-batch";
 import { isRetryableApiError } from "../disk/claim";
 import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 
@@ -103,7 +103,7 @@ export type Connection = {
   /** The number of this site's last trace event that the server has stored. */
   readonly fetchLastStoredEvent: (pod: PodId) => Promise<number | null>;
   /** Uploads events of a finished act; resolves to the last number that the server has. */
-  readonly lateTrace: (pod: PodId, batch: readonly RecordedEvent[]) => Promise<number | null>;
+  readonly lateTrace: (pod: PodId, batch: Pick<Batch, "lines" | "rows">) => Promise<number | null>;
   readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
   /** Asks the lab to carry out the student's hands-on step. */
   readonly assist: LabClientEvents["assist"];
@@ -227,15 +227,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     fetchLastStoredEvent: (pod) =>
       call(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], [], answer)),
     lateTrace: (pod, batch) =>
-      call(z.int(), (answer) =>
-        control.emit(
-          "late-trace",
-          pod,
-          batch.map(({ event }) => event),
-          batch.map(({ row }) => row),
-          answer,
-        ),
-      ),
+      call(z.int(), (answer) => control.emit("late-trace", pod, batch.lines, batch.rows, answer)),
     missedAct: (pod) => call(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
     assist: (verb) => void (control.connected && control.emit("assist", verb)),
     incarnate: () => call(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
