@@ -87,8 +87,8 @@ export type Guard = {
   /** Registers a disconnect handler. */
   readonly onClose: (handle: (reason: string) => void) => void;
   readonly drop: Drop;
-  /** Charges one more item of a batch to the rate limit. Returns false, and counts a drop, if over the limit. */
-  readonly admits: () => boolean;
+  /** Charges the equivalent of `messages` to the rate limit. Returns false, and counts a drop, if over the limit. */
+  readonly admits: (messages: number) => boolean;
 };
 
 /** How many bursts' worth of drops are tolerated before a connection counts as flooding. */
@@ -121,8 +121,8 @@ export function guardSocket(
     if (!dropBudget.take()) options.onFlood();
   };
 
-  function admits(): boolean {
-    const isWithinLimit = bucket.take();
+  function admits(messages: number): boolean {
+    const isWithinLimit = bucket.take(messages);
     if (!isWithinLimit) drop("RATE");
     return isWithinLimit;
   }
@@ -133,7 +133,7 @@ export function guardSocket(
     if (!socket.connected) return;
     const handler = handlers.get(event);
     if (handler === undefined) drop("UNKNOWN_EVENT");
-    else if (admits()) handler(args);
+    else if (admits(1)) handler(args);
   });
 
   /** Sends both exceptions and rejections to `onError`. */
