@@ -110,6 +110,8 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
     if (lab.state().frozen) answer(unserved("fail", "FROZEN"));
     else if (pod === null)
       answer(unserved("fail", "SITE_DOWN", "No act has started, so there is no database yet."));
+    // Refused before the edge traces it, so it counts as neither a failed write nor downtime.
+    else if (op.f !== "get" && !pod.admitsWrite(seatId)) answer(unserved("fail", "THROTTLED"));
     else answer(await pod.edge.run({ opId, session, op }, site));
   });
 }

@@ -39,6 +39,7 @@ import { createStonith } from "./stonith";
 import type { Timeline } from "./timeline";
 import { createTraffic, type TrafficSource } from "./traffic";
 import { watchWriteAvailability } from "./write-availability";
+import { createWriteThrottle, type WriteThrottle } from "./write-throttle";
 
 /** One running cluster: its coordinator, server-side links and trace. */
 export type Pod = {
@@ -49,6 +50,7 @@ export type Pod = {
   readonly coordinator: CoordinatorHost;
   readonly edge: Edge;
   readonly relay: FrameRelay;
+  readonly admitsWrite: WriteThrottle;
   readonly trace: PodTrace;
   readonly timeline: Timeline;
   readonly traffic: TrafficSource;
@@ -233,6 +235,7 @@ export function createPod(options: PodOptions): Pod {
     coordinator,
     edge,
     relay,
+    admitsWrite: createWriteThrottle(clock.now),
     trace,
     timeline,
     traffic,

@@ -16,6 +16,7 @@ import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
 import { describeLocalTotal, taskParts, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
+import { useTapLimit } from "./tasks/use-tap-limit";
 
 /**
  * The student's task below a headline on the city's situation. The control stays in place when the headline changes.
@@ -47,6 +48,8 @@ export function TaskScene({
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);
+  const { perform, notice } = useTapLimit(seat, view);
+  const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const comparison = comparisonOf(view, task.key, past.wasOffline);
   // Lets students on different sides of a partition compare their totals.
@@ -113,17 +116,11 @@ export function TaskScene({
       {offline !== null && acceptsWritesOffline(view, task) ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (
-        <Feedback lines={feedbackLines(view, { nameOf, cut, cutSince })} />
+        <Feedback lines={notice === null ? lines : [notice, ...lines.slice(-1)]} />
       )}
       <fieldset disabled={isStarting} className="contents">
         {control ?? (
-          <TaskControl
-            view={view}
-            task={task}
-            nameOf={nameOf}
-            value={shown.value}
-            onAction={(action) => void seat.perform(action)}
-          />
+          <TaskControl view={view} task={task} nameOf={nameOf} value={shown.value} onAction={perform} />
         )}
       </fieldset>
     </Frame>
