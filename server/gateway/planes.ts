@@ -210,10 +210,10 @@ const framesMessage = z.compile(
 );
 
 /**
- * What each further frame of a batch counts towards the rate limit, in messages. A primary in a full lecture hall sends
- * 240 writes a second to as many as 39 replicas, and Raft follows each with its commit index.
+ * Every write goes to every peer, so the limit on batched frames grows with the number of peers, up to this factor. A
+ * primary in a full lecture hall sends 240 writes a second to as many as 39 replicas.
  */
-const batchedFrameCost = 0.1;
+const maxFanOutFactor = 10;
 
 /** The outgoing frame batcher of each relay socket. */
 const outgoing = new WeakMap<PlaneSocket<"relay">, Bundler>();
@@ -242,7 +242,8 @@ function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPl
   }
 
   guard.on("frames", framesMessage, ([frames]) => {
-    for (const [n, frame] of frames.entries())
-      if (n === 0 || guard.admits(batchedFrameCost)) forwardFrame(frame);
+    const peers = Math.max(1, pod.connections.all().length - 1);
+    const cost = 1 / Math.min(peers, maxFanOutFactor);
+    for (const [n, frame] of frames.entries()) if (n === 0 || guard.admits(cost)) forwardFrame(frame);
   });
 }
