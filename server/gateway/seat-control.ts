@@ -5,6 +5,7 @@ import { opIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
 import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
+import { authorOf, seatNameOf } from "../../lib/protocol/seat-name";
 import { apiError } from "../api-error";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
@@ -89,7 +90,7 @@ const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int(
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);
 
 /** Handles events open to any seat, with or without a site: lesson answers and client requests. */
-function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
+function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard): void {
   guard.on("answer", choiceMessage, ([{ act, index }], ack) => {
     const isAccepted = lab.conductor?.answer(seatId, act, index) ?? false;
     if (isAccepted) lab.seating.sendFeedback(seatId);
@@ -102,7 +103,7 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
   });
   guard.on("run", requestMessage, async ([request], answer) => {
     const { session, opId, op } = request;
-    const isOwn = session.startsWith(`${site}.`) && opId.startsWith(`${session}:`);
+    const isOwn = authorOf(session) === seatNameOf({ site, number }) && opId.startsWith(`${session}:`);
     if (!isOwn) return guard.drop("NOT_ALLOWED");
     const seat = seatById(lab.state(), seatId);
     const place = seat === null ? null : placeOf(lab.state(), seat);
