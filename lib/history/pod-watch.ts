@@ -1,14 +1,16 @@
+import type { SiteId } from "../protocol/ids";
 import type { CityLoss } from "../protocol/lab/seat";
 import type { Outage, PodMetrics } from "../protocol/lab/snapshot";
 import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { type ActMetrics, actMetricsOf } from "./act/act-metrics";
-import { type CityCounts, createByCity, isStudentWrite } from "./act/by-city";
+import { type CityCounts, createWriteCounts, type SeatCounts, seatOfWrite, sumByCity } from "./act/by-city";
 import type { AckedWrite } from "./act/by-side";
 import { createFailoverTimer } from "./act/failover-time";
-import { latestLossesPerCity, lossesOf } from "./act/losses";
+import { lossesOf } from "./act/losses";
 import { createFailoverPhases } from "./act/phases";
+import { lossesToKeep, type PodReceipts, receiptsOf } from "./act/receipts";
 import { createService } from "./act/service";
 import { createTenures, type PrimaryChange, type Tenures } from "./act/tenures";
 import { createVotesUnderLww } from "./act/votes";
@@ -46,6 +48,7 @@ export type PodWatch = {
   readonly roles: () => ReadonlyMap<string, Role>;
   /** Lost acknowledged writes, each with its reason. */
   readonly losses: (nowMs: number) => readonly CityLoss[];
+  readonly receipts: (nowMs: number) => PodReceipts;
   /** A bounded list of stale reads, oldest first. */
   readonly staleReads: () => readonly StaleRead[];
   readonly primaryChanges: () => readonly PrimaryChange[];
@@ -53,6 +56,7 @@ export type PodWatch = {
   readonly savedBy: () => CityCounts;
   /** The same, excluding background traffic. */
   readonly savedByStudents: () => CityCounts;
+  readonly savedBySeat: () => SeatCounts;
   /** Pending operations. */
   readonly pendingOps: () => readonly EventOf<"invoke">[];
   /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
@@ -89,10 +93,12 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     absences: absences.all,
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
+    receipts: (nowMs) => run.receipts(nowMs),
     staleReads: () => run.staleReads(),
     primaryChanges: tenures.changes,
     savedBy: () => run.savedBy(),
     savedByStudents: () => run.savedByStudents(),
+    savedBySeat: () => run.savedBySeat(),
     pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
     act: (nowMs) => run.act(nowMs),
@@ -116,7 +122,7 @@ function watchRun(
   tenures: Tenures,
   absences: Absences["all"],
 ): PodWatch {
-  const judge = createJudge();
+  const judge = createJudge(settleLosses);
   const conflictTracker = createConflictTracker(judge.write);
   const tally = createTally();
   const ops = createClientOps();
@@ -146,13 +152,16 @@ function watchRun(
     failoverTimer,
   ];
   const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
-  const allClients = createByCity(lostWithCity, () => true);
-  const students = createByCity(lostWithCity, isStudentWrite);
+  /** Each session's city, for writes that `saved` has evicted before the judge. */
+  const homes = createRecent<string, SiteId>(maxTrackedWrites);
+  const allClients = createWriteCounts(lostWithCity, (_, city) => city);
+  const students = createWriteCounts(lostWithCity, seatOfWrite);
   /** When each site's disk was last lost. */
   const diskLostMs = new Map<string, number>();
   const knownAt = createRecent<string, number>(maxTrackedWrites);
-  /** Recent losses from a checkpoint, which may predate the retained trace. */
-  let restoredLosses: readonly CityLoss[] = [];
+  /** Losses that the judge may not know: restored from a checkpoint, or evicted. */
+  let olderLosses: readonly CityLoss[] = [];
+  let lastExplained: readonly CityLoss[] = [];
   let merging = { rule: "", isByUpdates: false };
 
   function onEnd(operation: CompletedOp): void {
@@ -173,6 +182,7 @@ function watchRun(
     const { id, servedBy, atMs } = end;
     saved.set(id, { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs });
     if (by === null) return;
+    homes.set(call.session, by);
     allClients.saved(id, by);
     students.saved(id, by);
   }
@@ -186,15 +196,28 @@ function watchRun(
     if (wait) waits.restore(wait);
     allClients.restore(counted);
     students.restore(counted.students ?? counted);
-    restoredLosses = gone;
+    olderLosses = gone;
+    lastExplained = gone;
     for (const { op, lostAtMs } of gone) if (knownAt.get(op) === undefined) knownAt.set(op, lostAtMs);
   }
 
+  function withCity(op: string) {
+    const by = saved.get(op)?.by ?? homes.get(op.slice(0, op.lastIndexOf(":")));
+    return by === undefined ? [] : [[op, by] as const];
+  }
+
   function lostWithCity() {
-    return judge.lost().flatMap(({ op }) => {
-      const by = saved.get(op)?.by ?? null;
-      return by === null ? [] : [[op, by] as const];
-    });
+    return judge.lost().flatMap(({ op }) => withCity(op));
+  }
+
+  /** A full lecture hall outgrows the judge's window within one act. */
+  function settleLosses(ops: readonly string[]): void {
+    for (const [op, city] of ops.flatMap(withCity)) {
+      allClients.settleLoss(op, city);
+      students.settleLoss(op, city);
+    }
+    const older = new Set([...ops, ...olderLosses.map(({ op }) => op)]);
+    olderLosses = lossesToKeep(lastExplained.filter(({ op }) => older.has(op)));
   }
 
   function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
@@ -212,7 +235,8 @@ function watchRun(
     });
     const known = new Set<string>(found.map(({ op }) => op));
     const isStillLost = (op: string) => isLoss(judge.writeOutcomeOf(op) ?? "erased");
-    return [...restoredLosses.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
+    lastExplained = [...olderLosses.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
+    return lastExplained;
   }
 
   const figures = () => ({ ...tally.read(), ...judge.counts() });
@@ -240,7 +264,7 @@ function watchRun(
       outage: outages.longest(nowMs),
       savedBy: allClients.savedBy(),
       lostBy: allClients.lostBy(),
-      losses: latestLossesPerCity(losses(nowMs)),
+      losses: lossesToKeep(losses(nowMs)),
       wait: waits.longest(nowMs),
       students: { savedBy: students.savedBy(), lostBy: students.lostBy() },
     }),
@@ -254,10 +278,12 @@ function watchRun(
     absences,
     roles: () => roles,
     savedBy: allClients.savedBy,
-    savedByStudents: students.savedBy,
+    savedByStudents: () => sumByCity(students.savedBy()),
+    savedBySeat: students.savedBy,
     staleReads: staleReads.reads,
     primaryChanges: tenures.changes,
     losses,
+    receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     act(nowMs) {
       const winnerOver = createWinners(judge.write);
@@ -278,9 +304,9 @@ function watchRun(
           outage: outages.longest(nowMs),
           wait: waits.longest(nowMs),
           lostBy: allClients.lostBy(),
-          lostByStudents: students.lostBy(),
+          lostByStudents: sumByCity(students.lostBy()),
           losses: losses(nowMs, winnerOver),
-          savedByStudents: students.savedBy(),
+          savedByStudents: sumByCity(students.savedBy()),
           failover: failoverTimer.first(tenures.changes()),
         },
         nowMs,

@@ -7,8 +7,10 @@ import { presets } from "../scenario/presets/all";
 import type { Act, ActCluster, Lesson } from "./schema";
 import type { LessonState } from "./state";
 
-/** An act's task and its key. Outside active-active, each city writes its own page, and `taskAt` fills in `$city`. */
-export function taskOf({ task, cluster }: Pick<Act, "task" | "cluster">): ActTask {
+/** An act's task and its key. Outside active-active, each seat writes its own page, and `taskAt` fills in `$city`. */
+export function taskOf({ task, cluster, break: script }: Pick<Act, "task" | "cluster" | "break">): ActTask {
+  // A class that only watches looks at the key that the act itself writes.
+  if (task.do === "none") return { ...task, key: script.find((line) => line.do === "op")?.op.key ?? "" };
   return { ...task, key: keyOf(task.do, modeOf(cluster) === "active-active") };
 }
 
@@ -16,7 +18,7 @@ export function modeOf(cluster: ActCluster): ActCluster["mode"] {
   return cluster.mode ?? presets.find(({ name }) => name === cluster.preset)?.cluster.mode;
 }
 
-function keyOf(task: ActTask["do"], isMerged: boolean): string {
+function keyOf(task: Exclude<ActTask["do"], "none">, isMerged: boolean): string {
   switch (task) {
     case "vote":
       return "votes";
@@ -27,7 +29,6 @@ function keyOf(task: ActTask["do"], isMerged: boolean): string {
     case "cart":
       return "cart";
     case "merge":
-    case "none":
       return "";
     default:
       return unreachable(task);

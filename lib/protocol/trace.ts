@@ -22,7 +22,7 @@ const traceTotalsSchema = z.object({
   /** Lost write counts per city, and the latest losses with their reasons. Absent in older traces. */
   lostBy: z.optional(byCity),
   losses: z.optional(z.array(cityLossSchema)),
-  /** Both counts without background traffic. Absent in older traces. */
+  /** Both counts without background traffic, by seat name. Absent in older traces. */
   students: z.optional(z.object({ savedBy: byCity, lostBy: byCity })),
 });
 export type TraceTotals = z.infer<typeof traceTotalsSchema>;

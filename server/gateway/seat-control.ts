@@ -68,7 +68,7 @@ function serveSeat(
     if (currentPod() === null) guard.drop("NOT_ALLOWED");
     else lab.conductor?.assist(site, verb);
   });
-  serveTrace(lab, site, guard, currentPod);
+  serveTrace(lab, seat, guard, currentPod);
   onSite("disk-lost", async (pod, ack) => {
     await pod.coordinator.forget(site);
     ack();

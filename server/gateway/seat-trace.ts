@@ -1,8 +1,9 @@
 import { z } from "zod";
 import { rowTextSchema } from "../../lib/protocol/clock-row";
-import { podIdSchema, type SiteId } from "../../lib/protocol/ids";
+import { podIdSchema } from "../../lib/protocol/ids";
 import { type TraceLine, type TraceReply, traceLineSchema } from "../../lib/protocol/trace-summary";
 import type { Lab } from "../lab/lab";
+import type { SeatState } from "../lab/seats";
 import type { Pod } from "../pod/pod";
 import type { PodTrace } from "../pod/pod-trace";
 import { createTokenBucket } from "../rate-limits";
@@ -30,7 +31,8 @@ function timesOf(line: TraceLine): number | readonly number[] {
 }
 
 /** Receives a seat's trace. `currentPod` returns the pod in which its tab runs a site. */
-export function serveTrace(lab: Lab, site: SiteId, guard: Guard, currentPod: () => Pod | null): void {
+export function serveTrace(lab: Lab, seat: SeatState, guard: Guard, currentPod: () => Pod | null): void {
+  const { site } = seat;
   const now = () => performance.now();
   const eventBudget = createTokenBucket({ ...traceRateLimit, now });
   // Each correction re-evaluates a whole act.
@@ -60,11 +62,11 @@ export function serveTrace(lab: Lab, site: SiteId, guard: Guard, currentPod: () 
     return store(pod.trace, batch, stored);
   });
   guard.on("late-trace", traceMessage, async (batch, stored) => {
-    const trace = await lab.pastActs.traceOf(batch[0], site);
+    const trace = await lab.pastActs.traceOf(batch[0], seat);
     return trace === null ? guard.drop("NOT_ALLOWED") : store(trace, batch, stored);
   });
   guard.on("missed-act", podMessage, async ([pod], answer) => {
-    if (corrections.take()) answer({ act: await lab.pastActs.settle(pod, site) });
+    if (corrections.take()) answer({ act: await lab.pastActs.settle(pod, seat) });
     else guard.drop("RATE");
   });
 }

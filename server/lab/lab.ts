@@ -86,7 +86,13 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   const labBots = createLabBots({ ...options, seating });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
-  const feedback = createFeedbackTracker({ state, clock, pods: allPods, notify: seating.sendFeedback });
+  const feedback = createFeedbackTracker({
+    state,
+    clock,
+    pods: allPods,
+    isHere: seating.isHere,
+    notify: seating.sendFeedback,
+  });
 
   function startPod(id: PodId, summary: TraceSummary): void {
     pods.set(id, createPod({ ...options, id, summary, onChange, onMetricsChange }));

@@ -52,7 +52,7 @@ export type PodEvidence = {
     readonly nowMs: number;
   };
   /** Acknowledged writes that were lost, each with its cause. */
-  readonly losses: () => ReturnType<PodWatch["losses"]>;
+  readonly receipts: () => ReturnType<PodWatch["receipts"]>;
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
   readonly absences: PodWatch["absences"];
   /** Sites that are back from an absence, and are still uploading what they recorded during it. */
@@ -60,6 +60,7 @@ export type PodEvidence = {
   /** Acknowledged writes by originating city. */
   readonly savedBy: PodWatch["savedBy"];
   readonly savedByStudents: PodWatch["savedByStudents"];
+  readonly savedBySeat: PodWatch["savedBySeat"];
   /** The act's results so far. */
   readonly act: () => ActMetrics;
   /** Flushes the trace and abandons any replay in progress. */
@@ -168,7 +169,7 @@ export function createPodEvidence(
       roles: watch.roles(),
       nowMs: trace.nowMs(),
     }),
-    losses: withVerdictCache(() => watch.losses(trace.nowMs())),
+    receipts: withVerdictCache(() => watch.receipts(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
     absences: watch.absences,
     uploading: () =>
@@ -180,6 +181,7 @@ export function createPodEvidence(
       }),
     savedBy: watch.savedBy,
     savedByStudents: watch.savedByStudents,
+    savedBySeat: watch.savedBySeat,
     act: () => watch.act(trace.nowMs()),
     async close() {
       isClosed = true;

@@ -72,11 +72,12 @@ export type Pod = {
   /** Whether every running site has reported all writes up to this wall-clock time. */
   readonly hasCaughtUp: (wallMs: number) => boolean;
   /** Acknowledged writes that were lost, each with its cause. */
-  readonly losses: PodEvidence["losses"];
+  readonly receipts: PodEvidence["receipts"];
   readonly lostWrites: () => number;
   /** Acknowledged writes by originating city. */
   readonly savedBy: PodEvidence["savedBy"];
   readonly savedByStudents: PodEvidence["savedByStudents"];
+  readonly savedBySeat: PodEvidence["savedBySeat"];
   /** The act's results so far. */
   readonly act: () => ActMetrics;
   readonly close: () => Promise<void>;
@@ -125,6 +126,7 @@ export function createPod(options: PodOptions): Pod {
     socketAt: (site) => connections.at(site)?.sockets.edge ?? null,
     ask: (site) => selfReportOf(coordinator.snapshot(), site),
     checkHealthNearby: (site) => selfReportNear(site),
+    isTaskLocal: () => act?.task.by === "site",
   });
   const relay = createRelay({ faults: state().faults, timing: clock });
   const coordinator = startCoordinator(options, { connections, trace, edge });
@@ -246,7 +248,8 @@ export function createPod(options: PodOptions): Pod {
     isComplete: evidence.isComplete,
     savedBy: evidence.savedBy,
     savedByStudents: evidence.savedByStudents,
-    losses: evidence.losses,
+    savedBySeat: evidence.savedBySeat,
+    receipts: evidence.receipts,
     lostWrites: () => evidence.read().figures.lostWrites,
     act: evidence.act,
     isOperational: () => isPodOperational(sources()),

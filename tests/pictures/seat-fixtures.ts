@@ -230,6 +230,7 @@ function factsOf(id: SiteId, snapshot: LabSnapshot) {
     site: id,
     city: placeOf(id).city,
     seatId: "s",
+    seatName: id,
     freshSeat: false,
     server: "connected" as const,
     serverAwaySince: null,

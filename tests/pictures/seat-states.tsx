@@ -131,7 +131,51 @@ export const seatStates: readonly PageState[] = [
       engine: { keys: {} },
     }),
   ),
-  seatState("customer", aClientSeat("nairobi", healthy, { act: act(), ops: [op(1, aVote, "unknown")] })),
+  seatState("customer", aClientSeat("delhi", healthy, { act: act(), ops: [op(1, aVote, "unknown")] })),
+  seatState(
+    "shared-city-lobby",
+    waitingSeat("mumbai", { ...healthy, cities: healthy.cities.map((city) => ({ ...city, clients: 7 })) }),
+  ),
+  seatState(
+    "shared-city-predict",
+    aClientSeat("mumbai", healthy, {
+      act: act({
+        step: "predict",
+        question: { ask: "Will every vote count?", answers: ["Yes", "No"], soon: null },
+      }),
+    }),
+  ),
+  seatState(
+    "shared-city-vote",
+    aClientSeat("mumbai", healthy, { act: act(), ops: [op(1, aVote, "mumbai")] }),
+  ),
+  seatState(
+    "shared-city-book",
+    aClientSeat("singapore", partitioned, {
+      seatName: "singapore.2",
+      act: act({ task: { do: "book", ask: "Book a seat.", key: "seat", by: "site" } }),
+      ops: [
+        {
+          ...op(1, { f: "cas", key: "seat-12", from: null, to: "singapore.2" }, "refused"),
+          outcome: {
+            status: "fail",
+            error: "CAS_MISMATCH",
+            why: "",
+            value: "singapore.3",
+            servedBy: "singapore",
+            epoch: 3,
+          },
+        },
+      ],
+    }),
+  ),
+  seatState(
+    "shared-city-lost",
+    aClientSeat("mumbai", healthy, {
+      act: act(),
+      lost: [lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("tokyo") })],
+    }),
+  ),
   seatState("hands-on-close-tab", siteSeat("mumbai", healthy, { act: act({ prompt: "close-tab" }) })),
   seatState("hands-on-go-offline", siteSeat("nairobi", healthy, { act: act({ prompt: "go-offline" }) })),
   ...([null, "reconnect"] as const).map((prompt) =>

@@ -181,9 +181,12 @@ test("metrics, per-city counts and losses survive a restart after the trace is t
     else first.trace.record("edge", { kind: "ok", ...ended, version: ended.id });
     if (n % 20 === 0) await first.trace.flush();
   }
-  const knownOf = ({ read, savedBy, savedByStudents, losses, act }: typeof first) => {
+  const knownOf = ({ read, savedBy, savedByStudents, receipts, act }: typeof first) => {
     const { lostBy } = act().result;
-    return { ...read().figures, by: savedBy(), own: savedByStudents(), losses: losses(), lostBy };
+    const losses = [...receipts().byCity].flatMap(([city, own]) =>
+      own.losses.map((loss) => ({ city, ...loss })),
+    );
+    return { ...read().figures, by: savedBy(), own: savedByStudents(), losses, lostBy };
   };
   const before = knownOf(first);
   expect(before).toMatchObject({

@@ -7,7 +7,7 @@ import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
-import { type SeatPartition, sideOf, singleServerOf } from "./situation";
+import { ownSiteOf, type SeatPartition, sideOf, singleServerOf } from "./situation";
 import { lineOf } from "./tasks/lines";
 import { isTooEarly } from "./tasks/too-early";
 
@@ -41,7 +41,7 @@ export function feedbackLines(
     const detail = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
     const singleServer = singleServerOf(view.podSnapshot);
     const feedback = describeOutcome(line, {
-      me: view.site,
+      me: ownSiteOf(view),
       nameOf,
       singleServer,
       detail,
@@ -106,7 +106,7 @@ const rejectionReasons = (primary: string): Partial<Readonly<Record<ErrorCode, s
 });
 
 type OutcomeContext = {
-  readonly me: string;
+  readonly me: string | null;
   /** What this cluster calls its primary: "leader" under consensus. */
   readonly primary: string;
   readonly nameOf: NameOf;

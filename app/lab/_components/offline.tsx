@@ -44,7 +44,7 @@ export function OfflineHeadline({
       </>
     );
   const canSave = acceptsWritesOffline(view, task);
-  const isPartOfLesson = view.snapshot?.lesson?.act?.offlineForMs !== undefined;
+  const isPartOfLesson = view.part === "site" && view.snapshot?.lesson?.act?.offlineForMs !== undefined;
   return (
     <>
       <Headline size="lines">{`You’re offline.${canSave ? `\nKeep ${task.do === "vote" ? "voting" : "writing"}.` : ""}`}</Headline>

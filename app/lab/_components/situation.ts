@@ -3,6 +3,7 @@ import { describeNoMajority } from "@/app/_shared/site/majority";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import type { RunningSeat } from "@/lib/session/view-model";
 
 /** A network partition from one city's point of view. */
 export type SeatPartition = {
@@ -31,6 +32,11 @@ export type CitySituation =
       readonly next: string | null;
       readonly noMajority: string | null;
     };
+
+/** The site that the page calls "you". Null for a client, even if a classmate runs a site in its city. */
+export function ownSiteOf({ part, site }: Pick<RunningSeat, "part" | "site">): SiteId | null {
+  return part === "site" ? site : null;
+}
 
 /** The server's site id in single-server mode, otherwise null. */
 export function singleServerOf(pod: SeatPod | null): string | null {

@@ -55,7 +55,7 @@ export function TaskScene({
   // Lets students on different sides of a partition compare their totals.
   const totalText =
     situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
-      ? describeLocalTotal(shown.value)
+      ? describeLocalTotal(view, shown.value)
       : null;
   return (
     <Frame

@@ -45,8 +45,8 @@ type KeyVerdicts = {
   readonly conflicts: number;
 };
 
-/** Re-evaluates only the keys that have changed. */
-export function createJudge(): Judge {
+/** Re-evaluates only the keys that have changed. `onSettled` gets the lost writes of each eviction. */
+export function createJudge(onSettled: (lost: readonly string[]) => void = () => {}): Judge {
   const log = createWriteLog();
   const completionIn = createClientCompletions();
   const ends = createRecent<string, "ok" | "fail" | "unknown">(2 * maxTrackedWrites);
@@ -73,12 +73,15 @@ export function createJudge(): Judge {
     dirtyKeys = new Set();
     for (const key of changed) judge(key);
     if (log.size() <= maxTrackedWrites) return;
+    const lost: string[] = [];
     for (const write of log.forget(maxTrackedWrites * 0.9)) {
       const { op, key } = write;
       const outcome = keys.get(key)?.outcomes.get(op);
       if (isSilentConflict(outcome, write, ends.get(op))) settled.silentConflicts += 1;
-      if (isLoss(outcome) && ends.get(op) === "ok") settled.lostWrites += 1;
+      if (isLoss(outcome) && ends.get(op) === "ok") lost.push(op);
     }
+    settled.lostWrites += lost.length;
+    onSettled(lost);
     catchUp();
   }
 

@@ -1,10 +1,11 @@
-import type { CityCounts } from "../../../lib/history/act/by-city";
+import type { SeatCounts } from "../../../lib/history/act/by-city";
 import { minSitesFor } from "../../../lib/lesson/sizes";
 import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
 import type { LessonState, Progress } from "../../../lib/lesson/state";
 import type { SiteId } from "../../../lib/protocol/ids";
 import type { CitySnapshot, TeacherSnapshot } from "../../../lib/protocol/lab/lesson";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
+import { seatNameOf } from "../../../lib/protocol/seat-name";
 import { cityOf } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
 import type { Seating } from "../seating";
@@ -42,7 +43,7 @@ export function classSnapshot(
     },
     teacher: classState && {
       ...teacherSnapshot(classState.lesson, classState.lessonState),
-      quiet: inactiveStudents(lab, seating, pod?.savedByStudents() ?? {}),
+      quiet: inactiveStudents(lab, seating, pod?.savedBySeat() ?? {}),
       ...(refusedJoins > 0 && { refusedJoins }),
       ...(pod && stallOf(lab, seating, pod)),
     },
@@ -73,16 +74,18 @@ function stallOf(
 function inactiveStudents(
   { class: classState, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
-  savedByStudents: CityCounts,
+  savedBySeat: SeatCounts,
 ): SiteId[] {
   const run = classState?.lessonState.run ?? null;
   const act = classState?.lesson.acts[run?.index ?? -1];
   const isPredicting = run?.step === "predict" && act?.predict !== null;
   const answers = (act && classState?.lessonState.answers[act.id]) ?? {};
   const tried = act?.task.do === "merge" ? (classState?.lessonState.written[act.id] ?? {}) : null;
-  const isDone = ({ seatId, site }: SeatState) => {
+  const isDone = ({ seatId, site, number }: SeatState) => {
     if (tried !== null) return tried[seatId] !== undefined;
-    return isPredicting ? answers[seatId] !== undefined : (savedByStudents[site] ?? 0) > 0;
+    return isPredicting
+      ? answers[seatId] !== undefined
+      : (savedBySeat[seatNameOf({ site, number })] ?? 0) > 0;
   };
   return seats.filter((seat) => !seat.isBot && isHere(seat.seatId) && !isDone(seat)).map(({ site }) => site);
 }

@@ -168,7 +168,7 @@ function BookTask({
     <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-3 gap-3 wide:flex-none wide:h-75">
       {bookableSeats.map((place) => {
         const owner = bookedBy(view, `${taskKey}-${place}`);
-        const isMine = owner === view.site;
+        const isMine = owner === view.seatName;
         return (
           <li key={place} className="min-h-24">
             <button
