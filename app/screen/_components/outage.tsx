@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { clientsIn } from "@/app/_shared/lab/attendance";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity, MapLink } from "@/app/_shared/map/types";
@@ -148,7 +149,7 @@ export function SingleServerOutage(props: OutageProps) {
   const { value, unit } = useDowntime(props);
   const { cities, links } = mapModelOf(lab.cities, pod);
   const server = pod.sites.find(({ status }) => status !== "empty");
-  const clientCount = cities.filter(({ state }) => state === "customer").length;
+  const clientCount = lab.cities.reduce((sum, city) => sum + clientsIn(city), 0);
   return (
     <ProjectorFrame>
       <main className="min-h-0 flex-1 text-wall-city">

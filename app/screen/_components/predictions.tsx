@@ -108,8 +108,8 @@ function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly is
             {row.count > 0 && (
               <i
                 aria-hidden="true"
-                // The longest bar leaves room for "40 were right".
-                style={{ width: `calc(min(62%, 100% - 7em) * ${row.count / largest})` }}
+                // The longest bar leaves room for "300 were right".
+                style={{ width: `calc(min(62%, 100% - 7.6em) * ${row.count / largest})` }}
                 className={cx(
                   "border-4",
                   classes.bar,

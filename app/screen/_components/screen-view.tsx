@@ -99,7 +99,7 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
 function announcementOf(scene: Scene, lab: LabSnapshot): string {
   switch (scene.show) {
     case "by-hand":
-      return requestLines(scene.step, namesOfClass(lab)).join(" ");
+      return requestLines(scene.step, lab).join(" ");
     case "outage":
     case "single-server-outage":
       return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
