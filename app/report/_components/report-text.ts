@@ -112,6 +112,7 @@ const columns = [
   "why lost",
   "worst-off city s",
 ];
+const cityColumns = ["city", "who", "act", "writes saved", "writes lost", "students"];
 
 /** The report as CSV: one row per act, then one per city and act. */
 export function csvOf({ acts, cities }: ClassReport): string {
@@ -137,9 +138,16 @@ export function csvOf({ acts, cities }: ClassReport): string {
     ];
   });
   const names = new Map(acts.map(({ id, title }) => [id, title]));
-  const cityRows = cities.flatMap(({ city, isBot, deeds }) =>
-    deeds.map(({ act, saved, lost }) => [city, isBot ? "bot" : "student", names.get(act), saved, lost]),
+  const cityRows = cities.flatMap(({ city, isBot, students = isBot ? 0 : 1, deeds }) =>
+    deeds.map(({ act, saved, lost }) => [
+      city,
+      isBot ? "bot" : "student",
+      names.get(act),
+      saved,
+      lost,
+      students,
+    ]),
   );
-  const lines = [columns, ...rows, [], ["city", "who", "act", "writes saved", "writes lost"], ...cityRows];
+  const lines = [columns, ...rows, [], cityColumns, ...cityRows];
   return csvTable(lines);
 }
