@@ -1,10 +1,13 @@
 import { takeawayFor } from "@/lib/glossary/glossary";
+import { spreadOut } from "@/lib/lesson/distance";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActSnapshot, CitySnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { cities } from "@/lib/scenario/cities";
 import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite } from "./lab-builders";
 import { aReport } from "./report-states";
+
+const fortyCities = spreadOut(cities, 40);
 
 const question = {
   ask: "Will every saved vote still be there?",
@@ -14,7 +17,7 @@ const question = {
 
 /** The occupied cities, with the students spread evenly over them. */
 function seatingOf(students: number) {
-  const occupied = cities.slice(0, Math.min(students, 40));
+  const occupied = fortyCities.slice(0, students);
   return occupied.map((city, i) => ({ ...city, seats: Math.ceil((students - i) / occupied.length) }));
 }
 
@@ -50,7 +53,9 @@ function actsOf(students: number) {
     ...losses(36),
     downMs: 4200,
     phases: { noticedMs: 3100, decidedMs: 400, savedMs: 700 },
-    gone: cities.slice(0, 1).map(({ id }) => id),
+    gone: seatingOf(students)
+      .slice(0, 1)
+      .map(({ id }) => id),
     leaderChanges: 1,
     cause: "The primary had not replicated them yet",
   });
@@ -61,6 +66,7 @@ function actsOf(students: number) {
     merges: { cast: lost + kept, lww: kept, crdt: lost + kept, siblings: [lost, kept], bySide },
   });
   const majority = aResult({
+    downMs: 4400,
     sides: sides.map((side) => ({ ...side, canSave: side.sites.length > west.length })),
     truth: 1,
   });
