@@ -83,7 +83,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     feedbackFor: (seat) => feedback.of(seat),
   });
 
-  const labBots = createLabBots({ ...options, seating });
+  const labBots = createLabBots({ ...options, seating, pods: allPods });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
   const feedback = createFeedbackTracker({

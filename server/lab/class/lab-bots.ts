@@ -3,6 +3,7 @@ import type { SeatId } from "../../../lib/protocol/ids";
 import type { ActTask } from "../../../lib/protocol/lab/lesson";
 import type { Bots } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
+import type { Pod } from "../../pod/pod";
 import type { ClaimedSeat, Seating } from "../seating";
 import { seatById } from "../seats";
 import type { LabLog, LabState, SeatState } from "../state";
@@ -25,6 +26,7 @@ export function createLabBots(options: {
   readonly log: LabLog;
   readonly seating: Seating;
   readonly bots: Bots;
+  readonly pods: () => readonly Pod[];
   readonly clock: ServerClock;
   readonly onError: (error: unknown) => void;
 }): LabBots {
@@ -34,6 +36,8 @@ export function createLabBots(options: {
   const started = new Set<SeatId>();
   let lastSentTask = "null";
   let known: LabState | null = null;
+  /** The latest round whose pod has been operational. */
+  let operationalRound = 0;
   let cancel = clock.after(0, restartMissing);
 
   function restartMissing(): void {
@@ -60,11 +64,27 @@ export function createLabBots(options: {
     return isTooLong;
   }
 
+  /** A write that a starting pod refused would count as downtime, so bots wait until it has been operational once. */
+  function isPodStarting(): boolean {
+    const { class: classState, pods } = log.state();
+    const run = classState?.lessonState.run ?? null;
+    if (run === null || run.pod === "ready" || run.round === operationalRound) return false;
+    const pod = options.pods().find(({ id }) => id === pods[run.round - 1]?.id);
+    if (pod?.isOperational()) operationalRound = run.round;
+    return run.round !== operationalRound;
+  }
+
+  function sendTask(task: ActTask | null): void {
+    lastSentTask = JSON.stringify(task);
+    bots.send({ do: "task", lab: code, task });
+  }
+
   /** Also sends the task, since this join may have started the thread. */
   function join(claim: ClaimedSeat): void {
     started.add(claim.seatId);
+    known = null;
     bots.send({ do: "join", claim });
-    bots.send({ do: "task", lab: code, task: taskOf(log.state()) });
+    sendTask(isPodStarting() ? null : taskOf(log.state()));
   }
 
   /** A new bot has an empty disk, so the coordinator must forget what the site held. */
@@ -88,14 +108,12 @@ export function createLabBots(options: {
     },
     changed() {
       // Hot path: called for every join, prediction, report and trace batch.
+      if (started.size === 0) return;
       const lab = log.state();
       if (known?.frozen === lab.frozen && known.class?.lessonState.run === lab.class?.lessonState.run) return;
-      known = lab;
-      const task = taskOf(known);
-      const text = JSON.stringify(task);
-      if (text === lastSentTask) return;
-      lastSentTask = text;
-      bots.send({ do: "task", lab: code, task });
+      known = isPodStarting() ? null : lab;
+      const task = known && taskOf(known);
+      if (JSON.stringify(task) !== lastSentTask) sendTask(task);
     },
     close() {
       cancel();
