@@ -2,6 +2,7 @@ import { err, ok, type Result } from "../../lib/kernel/result";
 import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import type { ApiError, ClaimRequest } from "../../lib/protocol/lab/wire";
 import { limits } from "../../lib/protocol/limits";
+import { seatNameOf } from "../../lib/protocol/seat-name";
 import { apiError } from "../api-error";
 import { type SeatState, seatsInCity } from "./seats";
 import { actPod, type LabState, seatAt } from "./state";
@@ -18,35 +19,42 @@ export type FreeSeat = {
 };
 type SeatPreference = Pick<ClaimRequest, "pod" | "site">;
 
-const classFullMessage = `This class is full: a lesson has room for ${limits.studentsPerLesson} students. Share a neighbour's phone, or ask your teacher to free a seat.`;
+/** What the lab's log does not record. */
+type LiveState = {
+  readonly isHere: (seat: SeatId) => boolean;
+  /** Whether a seat of this name has acknowledged writes in the current act. */
+  readonly hasWritten: (seatName: string) => boolean;
+};
+
+const classFullMessage = `This class is full: a lesson has room for ${limits.studentsPerLesson} students. Share a neighbour's phone, or try again in a few minutes.`;
 
 /** Picks a place for a new seat, honouring its preference where possible. */
 export function findFreeSeat(
   lab: LabState,
   newcomer: SeatPreference & { readonly isBot: boolean },
-  isHere: (seat: SeatId) => boolean,
+  live: LiveState,
 ): Result<FreeSeat, ApiError> {
   if (lab.locked) return err(apiError("LAB_LOCKED"));
   if (lab.class === null) return findFreePodSite(lab, newcomer);
-  return newcomer.isBot ? findCityForBot(lab) : findCityForStudent(lab, newcomer, isHere);
+  return newcomer.isBot ? findCityForBot(lab, live) : findCityForStudent(lab, newcomer, live);
 }
 
 export function isClassFull({ seats }: LabState): boolean {
   return seats.filter(({ isBot }) => !isBot).length >= limits.studentsPerLesson;
 }
 
-function findCityForBot(lab: LabState): Result<FreeSeat, ApiError> {
+function findCityForBot(lab: LabState, live: LiveState): Result<FreeSeat, ApiError> {
   const site = lab.sites.find((each) => seatsInCity(lab, each).length === 0);
   if (site === undefined)
     return err(apiError("LAB_FULL", "Every city is taken, so there is no room for a bot."));
-  return ok({ pod: null, site, isNewPod: false, number: freeNumberIn(lab, site) });
+  return ok({ pod: null, site, isNewPod: false, number: freeNumberIn(lab, site, live) });
 }
 
 /** Spreads students evenly: empty cities first, then those of bots, then those with the fewest students. */
 function findCityForStudent(
   lab: LabState,
   preference: SeatPreference,
-  isHere: (seat: SeatId) => boolean,
+  live: LiveState,
 ): Result<FreeSeat, ApiError> {
   const cities = lab.sites.map((site) => {
     const seats = seatsInCity(lab, site);
@@ -54,7 +62,7 @@ function findCityForStudent(
       site,
       seats,
       students: seats.filter(({ isBot }) => !isBot).length,
-      present: seats.filter(({ seatId }) => isHere(seatId)).length,
+      present: seats.filter(({ seatId }) => live.isHere(seatId)).length,
     };
   });
   const [city] = cities.sort(
@@ -72,18 +80,19 @@ function findCityForStudent(
     pod: null,
     site,
     isNewPod: false,
-    number: replaces?.number ?? freeNumberIn(lab, site),
+    number: replaces?.number ?? freeNumberIn(lab, site, live),
     replaces,
   });
 }
 
 /** The lowest free number, except that a newcomer takes over a site whose runner the teacher has removed. */
-function freeNumberIn(lab: LabState, city: SiteId): number {
+function freeNumberIn(lab: LabState, city: SiteId, { hasWritten }: LiveState): number {
   const taken = seatsInCity(lab, city).map(({ number }) => number);
   const runner = actPod(lab)?.runners[city];
   if (runner !== undefined && !taken.includes(runner)) return runner;
   let number = 1;
-  while (taken.includes(number)) number += 1;
+  // Reusing the number of a client who has left would give the newcomer their receipts.
+  while (taken.includes(number) || hasWritten(seatNameOf({ site: city, number }))) number += 1;
   return number;
 }
 

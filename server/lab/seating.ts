@@ -9,7 +9,7 @@ import type { Pod } from "../pod/pod";
 import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
 import { type FreeSeat, findFreeSeat, isClassFull } from "./free-seat";
 import { runsSite, type SeatState, seatById } from "./seats";
-import { type LabLog, type LabState, placeOf } from "./state";
+import { actPod, type LabLog, type LabState, placeOf } from "./state";
 
 /** A claim reply, before the caller adds the ICE servers. */
 export type ClaimedSeat = Omit<ClaimReply, "iceServers">;
@@ -65,6 +65,8 @@ const patientProbeMs = 8_000;
 /** A claimed seat is freed if no page connects in this time, or sooner if the lab is full. */
 const unusedMs = 30_000;
 const unusedWhenFullMs = 5_000;
+/** In a full class, a newcomer takes the seat of a client who has been away for this long. */
+const abandonedAfterMs = 5 * 60_000;
 
 type Page = { readonly socket: ControlSocket; readonly claimedAs: number };
 
@@ -78,6 +80,7 @@ export function createSeating(options: SeatingOptions): Seating {
   /** When each seat was claimed, until its tab connects. */
   const connecting = new Map<SeatId, number>();
   const leftAtMs = new Map<SeatId, number>();
+  const openedAtMs = options.wallMs();
   let refusedJoins = 0;
   const seatOf = (id: SeatId) => seatById(state(), id);
   const isHere = (id: SeatId) => pages.has(id);
@@ -125,8 +128,9 @@ export function createSeating(options: SeatingOptions): Seating {
     const resumed = await resumeHeld(request);
     if (resumed !== null) return ok(resumed);
     freeUnused(unusedMs);
-    const find = () => findFreeSeat(state(), { ...request, isBot }, isHere);
+    const find = () => findFreeSeat(state(), { ...request, isBot }, { isHere, hasWritten });
     if (!find().ok) freeUnused(unusedWhenFullMs);
+    if (!isBot && !state().locked) freeAbandonedIfFull();
     const spot = find();
     if (spot.ok) return take(spot.value, isBot);
     if (!isBot && spot.error.code === "LAB_FULL") {
@@ -134,6 +138,24 @@ export function createSeating(options: SeatingOptions): Seating {
       onChange();
     }
     return spot;
+  }
+
+  function hasWritten(seatName: string): boolean {
+    const pod = actPod(state());
+    return pod !== null && (options.pod(pod.id)?.savedBySeat()[seatName] ?? 0) > 0;
+  }
+
+  /** A student who rejoins from another browser leaves a seat behind, and those would otherwise fill the class. */
+  function freeAbandonedIfFull(): void {
+    const lab = state();
+    if (lab.class === null || !isClassFull(lab)) return;
+    const lastSeenMs = ({ seatId }: SeatState) =>
+      connecting.get(seatId) ?? leftAtMs.get(seatId) ?? openedAtMs;
+    const [seat] = lab.seats
+      .filter((each) => !each.isBot && !isHere(each.seatId) && placeOf(lab, each).part !== "site")
+      .sort((a, b) => lastSeenMs(a) - lastSeenMs(b));
+    if (seat !== undefined && options.wallMs() - lastSeenMs(seat) >= abandonedAfterMs)
+      void kick(seat).catch(options.onError);
   }
 
   /** Frees seats that were claimed but never connected. Claims are cheap and could otherwise fill the lab. */
