@@ -53,6 +53,17 @@ function healedState(name: string, id: string, more: Parameters<typeof siteSeat>
   return { name: `seat-${name}`, on: phoneAndLaptop, draw: () => <Healed before={before} after={after} /> };
 }
 
+/** Taps Vote faster than a class of 300 allows. */
+function Frantic() {
+  useEffect(() => {
+    for (let n = 0; n < 5; n += 1) document.querySelector<HTMLElement>("fieldset button")?.click();
+  }, []);
+  const clients = 300 - healthy.cities.length;
+  const cities = healthy.cities.map((city, n) => (n === 0 ? { ...city, clients } : city));
+  const view = siteSeat("nairobi", { ...healthy, cities }, { act: act(), ops: [op(1, aVote, "mumbai")] });
+  return seatState("", view).draw();
+}
+
 const healthy = lab([pod("postgres-async", "mumbai")]);
 const partitioned = lab([pod("postgres-async", "mumbai", { sides: sides() })]);
 const noQuorum = lab([
@@ -278,6 +289,7 @@ export const seatStates: readonly PageState[] = [
     }),
   ),
   seatState("you-lead-alone", siteSeat("mumbai", isolatedPrimary, { act: act({ step: "break" }) })),
+  { name: "seat-slowed", on: ["phone"], draw: () => <Frantic /> },
   seatState("you-lead-book", siteSeat("mumbai", healthy, { act: act({ task: book }) })),
   seatState(
     "you-lead-write",

@@ -13,7 +13,7 @@ const noticeMs = 3_000;
  * log or figure.
  */
 export function useTapLimit(
-  seat: Seat,
+  seat: Pick<Seat, "perform">,
   { snapshot, offline }: RunningSeat,
 ): {
   /** Returns whether the action was sent. */
