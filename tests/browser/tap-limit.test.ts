@@ -5,6 +5,11 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { useTapLimit } from "../../app/lab/_components/tasks/use-tap-limit";
 import type { RunningSeat, Seat } from "../../lib/session/view-model";
 
+function Vote({ sent, view }: { readonly sent: Seat["perform"]; readonly view: RunningSeat }) {
+  const { perform, notice } = useTapLimit({ perform: sent }, view);
+  return createElement("button", { type: "button", onClick: () => perform({ do: "vote" }) }, notice?.detail);
+}
+
 /** A Vote button in a class of 40 sites, with `clients` more students in the first city. */
 function mount(clients: number, offline: RunningSeat["offline"] = null) {
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] });
@@ -15,17 +20,9 @@ function mount(clients: number, offline: RunningSeat["offline"] = null) {
   }));
   const view = { snapshot: { cities }, offline } as RunningSeat;
   const sent = vi.fn<Seat["perform"]>();
-  function Vote() {
-    const { perform, notice } = useTapLimit({ perform: sent }, view);
-    return createElement(
-      "button",
-      { type: "button", onClick: () => perform({ do: "vote" }) },
-      notice?.detail,
-    );
-  }
   const container = document.body.appendChild(document.createElement("div"));
   const root = createRoot(container);
-  flushSync(() => root.render(createElement(Vote)));
+  flushSync(() => root.render(createElement(Vote, { sent, view })));
   onTestFinished(() => {
     root.unmount();
     vi.useRealTimers();
