@@ -18,13 +18,13 @@ type MapModel = {
  * connected. Without a lesson `cities` is empty, so it shows just the pod's sites.
  */
 export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | null): MapModel {
-  if (pod === null)
-    return { cities: cities.filter(({ isHere }) => isHere).map(toLobbyCity), links: [], sides: [] };
+  if (pod === null) return { cities: cities.filter(isInhabited).map(toLobbyCity), links: [], sides: [] };
   const clients = cities
-    .filter(({ part, isHere }) => part === "customer" && isHere)
+    .filter((city) => city.part === "customer" && isInhabited(city))
     .map((city) => rerouteClient(city, pod));
   const sites = pod.sites.filter(({ status }) => status !== "empty");
   const bots = new Set(cities.flatMap(({ site, isBot }) => (isBot ? site : [])));
+  const clientsIn = new Map(cities.map((city) => [city.site, city.clients]));
   const leaders = currentPrimariesOf(pod);
   // If every site accepts writes, none is labelled as primary, even while some are still starting.
   const hasSinglePrimary = !everySiteWrites(pod.view.cluster.mode);
@@ -43,9 +43,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
     cities: [
       ...sites.map((site) => ({
         ...placeOf(site),
-        state: isMember(site, pod) ? siteStateIn(site, pod.view) : ("customer" as const),
-        description: `${isMember(site, pod) ? describeSite(site, pod.view) : `${site.city}, client`}${botSuffix(bots.has(site.id))}`,
-        isBot: bots.has(site.id),
+        ...siteFacts(site, pod, bots.has(site.id), clientsIn.get(site.id)),
         ...(hasPrimaryLabel(site) && isSiteRunning(site) && !site.isUnreachable
           ? { label: `${site.city} (${primaryTerm(pod)})` }
           : {}),
@@ -54,8 +52,9 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
       ...clients.map((city) => ({
         ...placeOf({ ...city, id: city.site }),
         state: "customer" as const,
-        description: `${city.city}, client${servedBy(city, pod)}${botSuffix(city.isBot)}`,
+        description: `${city.city}, ${describeClients(city.clients)}${servedBy(city, pod)}${botSuffix(city.isBot)}`,
         isBot: city.isBot,
+        ...headcountOf(city.clients),
       })),
     ],
     links: [
@@ -99,11 +98,34 @@ function rerouteClient(client: CitySnapshot, { sites, view }: PodSnapshot): City
 }
 
 function toLobbyCity(city: CitySnapshot): MapCity {
-  const { city: name, site, isBot } = city;
-  const description = `${name}, here${botSuffix(isBot)}`;
-  return { ...placeOf({ ...city, id: site }), state: "learner", description, isBot };
+  const { city: name, site, isBot, clients } = city;
+  const description = `${name}, ${clients ? `${clients} ` : ""}here${botSuffix(isBot)}`;
+  return { ...placeOf({ ...city, id: site }), state: "learner", description, isBot, ...headcountOf(clients) };
 }
 
+function siteFacts(site: PodSiteSnapshot, pod: PodSnapshot, isBot: boolean, clients: number | undefined) {
+  if (!isMember(site, pod)) {
+    const everyone = clients === undefined ? undefined : clients + 1;
+    const description = `${site.city}, ${describeClients(everyone)}${botSuffix(isBot)}`;
+    return { state: "customer" as const, description, isBot, ...headcountOf(everyone) };
+  }
+  const description = `${describeSite(site, pod.view)}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
+  return {
+    state: siteStateIn(site, pod.view),
+    description,
+    isBot,
+    ...(clients !== undefined && { clients }),
+  };
+}
+
+/** A city with a single seat has no count. */
+function describeClients(count: number | undefined): string {
+  if (count === undefined) return "client";
+  return count === 1 ? "1 client" : `${count} clients`;
+}
+
+const isInhabited = ({ isHere, clients = 0 }: CitySnapshot) => isHere || clients > 0;
+const headcountOf = (headcount = 0) => (headcount === 0 ? {} : { headcount });
 const botSuffix = (isBot: boolean) => (isBot ? ", a bot" : "");
 
 type Placed = { readonly id: string; readonly city: string; readonly lat: number; readonly lon: number };

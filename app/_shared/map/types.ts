@@ -15,7 +15,15 @@ export type MapCity = {
   readonly isHighlighted?: boolean;
   /** Bots are labelled in italics. */
   readonly isBot?: boolean;
+  /** Clients in a city that also has a site. Shown after the name, such as "Lima +7". */
+  readonly clients?: number;
+  /** Students in a city without a site. Shown in the marker. */
+  readonly headcount?: number;
 };
+
+/** A highlighted label is a sentence, such as "Lima is down", so it takes no count. */
+export const clientsSuffix = ({ clients = 0, isHighlighted }: MapCity) =>
+  clients === 0 || isHighlighted === true ? "" : ` +${clients}`;
 
 export type MapLink = {
   readonly from: string;
