@@ -1,5 +1,6 @@
 import { currentPrimariesOf, mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
+import type { MapCity } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import {
   describeUnreachable,
@@ -62,7 +63,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
           foot={
             <ActFooter
               lab={lab}
-              more={durationText}
+              more={durationText + clientsKey(cities)}
               right={(!isPartitioned && pod.conflicts[0]?.plain) || footerNote}
             />
           }
@@ -72,6 +73,12 @@ export function LiveMap({ lab, pod }: LiveProps) {
       </main>
     </ProjectorFrame>
   );
+}
+
+/** Explains the counts beside city names, using one of them as the example. */
+function clientsKey(cities: readonly MapCity[]): string {
+  const count = Math.max(0, ...cities.map(({ clients = 0 }) => clients));
+  return count === 0 ? "" : ` (+${count} means ${count} ${count === 1 ? "client" : "clients"})`;
 }
 
 /** A running count of lost writes for labs without a lesson, which have no result screen. Otherwise null. */
