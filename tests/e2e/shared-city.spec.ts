@@ -49,7 +49,8 @@ test("two students share a city, and swap roles between acts", async ({ context,
   await expect(second.page.getByRole("region", { name: "Why it was lost" })).toContainText(
     "Mumbai lost its disk",
   );
-  await expect(headline(first)).toHaveText("You are the server.");
+  // A receipt would have replaced the owner's task.
+  await expect(first.page.getByRole("button", { name: "Vote" })).toBeVisible();
 
   await command(server, lab, { do: "act", id: "second", step: "see" });
   await voteThrough(second, first);
