@@ -26,6 +26,7 @@ import { createTally, type Tally } from "./tally";
 import { createConflictTracker, type WriteConflict } from "./writes/conflicts";
 import { createJudge, createUnreportedWrites, type Judge, maxTrackedWrites } from "./writes/judge";
 import { isLoss } from "./writes/key-state";
+import { maxArchivedVotes } from "./writes/vote-archive";
 import { createWinners } from "./writes/winners";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
@@ -135,7 +136,9 @@ function watchRun(
   const outages = createOutages(ops.open, typicalLatencyMs);
   const waits = createWaits(sites, ops.open, service.typicalLatencyMs);
   const steps = createFailoverPhases();
-  const votes = createVotesUnderLww();
+  /** The act's result compares these, however many writes follow them. */
+  const partitionVotes = createRecent<string, AckedWrite>(maxArchivedVotes);
+  const votes = createVotesUnderLww((op) => partitionVotes.get(op) !== undefined);
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
   const parts = [
@@ -180,7 +183,9 @@ function watchRun(
     const isVote = end.f === "increment";
     const by = homeOf(call, sites);
     const { id, servedBy, atMs } = end;
-    saved.set(id, { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs });
+    const acked = { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs };
+    saved.set(id, acked);
+    if (isVote && partitions.includes(atMs)) partitionVotes.set(id, acked);
     if (by === null) return;
     homes.set(call.session, by);
     allClients.saved(id, by);
@@ -211,10 +216,10 @@ function watchRun(
   }
 
   /** A full lecture hall outgrows the judge's window within one act. */
-  function settleLosses(ops: readonly string[]): void {
-    for (const [op, city] of ops.flatMap(withCity)) {
-      allClients.settleLoss(op, city);
-      students.settleLoss(op, city);
+  function settleLosses(ops: readonly string[], regained: readonly string[]): void {
+    for (const counts of [allClients, students]) {
+      for (const [op, city] of ops.flatMap(withCity)) counts.settleLoss(op, city, 1);
+      for (const [op, city] of regained.flatMap(withCity)) counts.settleLoss(op, city, -1);
     }
     const older = new Set([...ops, ...olderLosses.map(({ op }) => op)]);
     olderLosses = lossesToKeep(lastExplained.filter(({ op }) => older.has(op)));
@@ -301,6 +306,7 @@ function watchRun(
           unreported,
           winnerOver,
           saved: saved.entries,
+          partitionVotes: partitionVotes.entries,
           outage: outages.longest(nowMs),
           wait: waits.longest(nowMs),
           lostBy: allClients.lostBy(),

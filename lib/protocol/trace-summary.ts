@@ -1,7 +1,8 @@
 import * as z from "zod/mini";
 import { opIdSchema } from "./ids";
-import { type TraceEvent, traceEventSchema } from "./trace";
+import { arrivalSchema, type TraceEvent, traceEventSchema } from "./trace";
 import { stamp } from "./trace-stamp";
+import { vectorSchema } from "./vector";
 
 const version = z.optional(z.nullable(z.string()));
 
@@ -29,8 +30,10 @@ export type ApplySummary = z.infer<typeof applySummarySchema>;
 
 /** A line of a trace as it is uploaded, stored and downloaded. Readers expand summaries before any analysis. */
 export const traceLineSchema = z.discriminatedUnion("kind", [
-  ...traceEventSchema.def.options,
   applySummarySchema,
+  ...traceEventSchema.def.options.filter((option) => option !== arrivalSchema),
+  // A record schema would copy the vector into a hash table, which is several times larger for forty sites.
+  z.extend(arrivalSchema, { shadow: vectorSchema }),
 ]);
 export type TraceLine = TraceEvent | ApplySummary;
 

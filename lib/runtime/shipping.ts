@@ -2,7 +2,7 @@ import { every, type Timing } from "../net/timing";
 import { elideRepeats } from "../protocol/clock-row";
 import type { TraceEvent } from "../protocol/trace";
 import type { TraceLine, TraceReply } from "../protocol/trace-summary";
-import { type Batch, packBatch } from "./trace-batch";
+import { type Batch, packBatch, type RecordedEvent } from "./trace-batch";
 
 /** Uploads a site's trace in periodic batches, and sooner for events that the class is watching for. */
 export type Shipping = {
@@ -32,9 +32,6 @@ export type ShippingOptions = {
   /** Events that an earlier page of this site recorded and could not send. */
   readonly unsent?: readonly RecordedEvent[];
 };
-
-/** An event and its encoded vector clock. */
-export type RecordedEvent = { readonly event: TraceEvent; readonly row: string };
 
 const maxBatchEvents = 500;
 /** Batches are infrequent because each costs the server and most of the trace is read only after the run. */

@@ -4,7 +4,9 @@ import { jsonBytes } from "../kernel/json";
 import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
 import type { TraceLine } from "../protocol/trace-summary";
-import type { RecordedEvent } from "./shipping";
+
+/** An event and its encoded vector clock. */
+export type RecordedEvent = { readonly event: TraceEvent; readonly row: string };
 
 /** The lines of one upload with their encoded vector clocks, and the number of events that they stand for. */
 export type Batch = { readonly lines: TraceLine[]; readonly rows: string[]; events: number };

@@ -11,6 +11,7 @@ import { type Wait, worstDowntimeOf } from "../outages/waits";
 import type { StaleReads } from "../reads/stale-reads";
 import type { Tally } from "../tally";
 import type { Judge, UnreportedWrites } from "../writes/judge";
+import { isLoss } from "../writes/key-state";
 import type { WinnerOver } from "../writes/winners";
 import type { CityCounts } from "./by-city";
 import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
@@ -44,6 +45,8 @@ type ActEvidence = {
   readonly unreported: UnreportedWrites;
   /** Acknowledged writes, by operation id. */
   readonly saved: ReadonlyMap<string, AckedWrite>;
+  /** The votes acknowledged during a partition, including those too old for `saved`. */
+  readonly partitionVotes: ReadonlyMap<string, AckedWrite>;
   /** Lost acknowledged writes per city. */
   readonly lostBy: CityCounts;
   readonly lostByStudents: CityCounts;
@@ -67,6 +70,9 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const { failovers } = evidence.tally.read();
   const lost = judge.lost();
   const gone = new Set(lost.map(({ op }) => op));
+  const { partitionVotes } = evidence;
+  for (const op of partitionVotes.keys()) if (!gone.has(op) && isLoss(judge.writeOutcomeOf(op))) gone.add(op);
+  const acked = [...partitionVotes].filter(([op]) => !saved.has(op)).concat([...saved]);
   const stranded = new Set(lost.flatMap(({ op, isStranded }) => (isStranded ? [op] : [])));
   const { reads, isServing, refused, atOnce, ...served } = evidence.service.read(nowMs);
   const staleReads = evidence.staleReads.count(nowMs);
@@ -87,7 +93,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     rule === "siblings" &&
     lostWrites === 0 &&
     concurrentWritesOf([...saved.keys()].flatMap((op) => judge.write(op) ?? []));
-  const ackSiteOf = (op: string) => saved.get(op)?.servedBy ?? "";
+  const ackSiteOf = (op: string) => (saved.get(op) ?? partitionVotes.get(op))?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   return {
     result: {
@@ -114,7 +120,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       gone: [...partitions.gone()],
       ...(fastClock !== null && { fastClock }),
       ...(concurrent && { concurrent }),
-      merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
+      merges: mergesOf(cut, { saved: acked, gone, stranded, rule, keptUnderLww: votes.kept }),
     },
     measures: {
       downMs,
@@ -124,7 +130,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
         shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
         shareOf(lostWrites, served.saved),
       failoverMs: evidence.failover?.tookMs ?? null,
-      lostBySide: lostBySide(cut, lost, ackSiteOf),
+      lostBySide: lostBySide(cut, [...gone].map(ackSiteOf)),
       customersWaitMs: served.customersWaitMs,
       sidesThatSaved: cut === null ? onlySide(isServing) : sides.filter(({ canSave }) => canSave).length,
       staleShare: shareOf(staleReads, reads),

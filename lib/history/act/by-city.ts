@@ -10,8 +10,8 @@ type Counts = CityCounts | SeatCounts;
 type WriteCounts = {
   /** Counts one acknowledged write. */
   readonly saved: (op: string, city: SiteId) => void;
-  /** Keeps counting a lost write that has become too old to track. */
-  readonly settleLoss: (op: string, city: SiteId) => void;
+  /** Keeps counting a lost write that has become too old to track. A `change` of -1 takes that back. */
+  readonly settleLoss: (op: string, city: SiteId, change: 1 | -1) => void;
   readonly savedBy: () => Counts;
   readonly lostBy: () => Counts;
   /** Restores a checkpoint, which may include losses older than the retained trace. */
@@ -54,12 +54,12 @@ export function createWriteCounts(
 
   return {
     saved: (op, city) => add(saved, groupOf(op, city)),
-    settleLoss: (op, city) => add(settled, groupOf(op, city)),
+    settleLoss: (op, city, change) => add(settled, groupOf(op, city), change),
     savedBy: () => ({ ...saved }),
     lostBy() {
       // First, because listing the tracked losses may settle some.
       const tracked = trackedLosses();
-      const all = { ...settled };
+      const all = Object.fromEntries(Object.entries(settled).filter(([, count]) => count !== 0));
       for (const [group, count] of Object.entries(tracked)) add(all, group, count);
       return all;
     },

@@ -26,11 +26,18 @@ type LossSources = {
 
 /** Lists the lost acknowledged writes, each with its reason. */
 export function lossesOf(sources: LossSources): readonly CityLoss[] {
+  // Thousands of lost votes are the same operation, and validating each would stall the server.
+  let last: { readonly write: JudgedLoss; readonly what: ReturnType<typeof recordedOperation> } | undefined;
+  function operationOf(write: JudgedLoss) {
+    if (last?.write.f !== write.f || last.write.key !== write.key || last.write.arg !== write.arg)
+      last = { write, what: recordedOperation(write) };
+    return last.what;
+  }
   return sources.lost.flatMap((write) => {
     const saved = sources.saved.get(write.op);
     const op = opIdSchema.safeParse(write.op);
     const savedBy = siteIdSchema.safeParse(saved?.servedBy);
-    const what = recordedOperation(write);
+    const what = operationOf(write);
     if (saved === undefined || saved.by === null || what === null || !op.success || !savedBy.success)
       return [];
     return [

@@ -30,6 +30,8 @@ type ResultsOptions = {
 };
 
 const measureEveryMs = 1_000;
+/** Measuring takes time in proportion to the writes, so a large act waits 1 ms per write, up to this long. */
+const maxMeasureEveryMs = 4_000;
 /** How long a result may still change after the repair or a site's return, while sites exchange what they missed. */
 const settledMs = 10_000;
 /** How long the first result waits for sites that are still merging. */
@@ -83,6 +85,7 @@ export function createResults(options: ResultsOptions): Results {
     const current = unsettled();
     if (current === null) return;
     const { act, run, pod } = current;
+    if (clock.now() - measuredAt < Math.min(current.known?.saved ?? 0, maxMeasureEveryMs)) return;
 
     const isMerging = act.heal && clock.wall() - run.sinceMs < mergedByMs && !pod.hasCaughtUp(run.sinceMs);
     if (isMerging && current.known === null) return;
