@@ -6,9 +6,7 @@ import { describeLoad, readUsage, withServer } from "./room";
 import { emitRow } from "./rows";
 import { inSlowMotion, pause } from "./slow-motion";
 
-const warmUpMs = 4_000;
-const measureMs = 6_000;
-const slowdown = 4;
+const slowdown = 5;
 
 type Cost = { readonly msPerVote: number; readonly votes: number; readonly notes: string };
 
@@ -33,6 +31,8 @@ export async function benchBaselineCpu(): Promise<void> {
 
 /** All the server's CPU time per acknowledged vote, heartbeats included, in a healthy active-active cluster. */
 function measureCost(programs: Programs, students: number, act: string): Promise<Cost> {
+  // A hall casts enough votes in less time, and each of its seconds takes several.
+  const [warmUpMs, measureMs] = students === hallSize ? [3_000, 4_000] : [8_000, 10_000];
   return withServer(programs, async (openRoom) => {
     const room = await openRoom();
     await room.seat(students);

@@ -26,7 +26,6 @@ type Lecture = LectureOptions & {
   readonly nextMs: number[];
 };
 
-const partitionMs = 6_000;
 /** How long results and receipts may take to agree with the ledger. */
 const settleMs = 10_000;
 
@@ -84,7 +83,7 @@ async function playPartition(lecture: Lecture) {
   await pause(1_000);
   const from = await readUsage(room);
   await startVoting(lecture);
-  await pause(partitionMs);
+  await pause(lecture.hasFortySites ? 4_000 : 10_000);
   const load = describeLoad(from, await readUsage(room));
   const notices = await Promise.all(lecture.phones.map(({ page }) => page.getByText("Too fast").count()));
   const ledger = await stopVoting(lecture);
@@ -109,6 +108,10 @@ async function beginAct(lecture: Lecture, id: string): Promise<void> {
   await (lecture.hasFortySites ? lecture.room.startAct(id) : pressNext(lecture));
   await lecture.room.whenFormed(id);
   await lecture.room.students("predict");
+  await until(
+    "the predictions",
+    () => lecture.room.snapshot().lesson?.act?.answered === lecture.students - 2,
+  );
   await savePictures(lecture, `${id}-predict`);
 }
 
@@ -126,11 +129,11 @@ async function finishAct(lecture: Lecture, id: string, ledger: Ledger) {
       saved: result.saved,
       problems: audit(ledger, receipts, result).map((problem) => `${id}, ${problem}`),
       summary: `${id}: ${describeAnswers(ledger)}, ${result.lostWrites} lost`,
-      // Both acts lose votes. A result without losses is from before the sites had merged.
-      hasLosses: result.lostWrites > 0,
+      // Both healed acts lose votes, so a result without losses is from before the sites had merged.
+      isFinal: lecture.hasFortySites ?? result.lostWrites > 0,
     };
   }
-  const checked = await settle(check, ({ problems, hasLosses }) => hasLosses && problems.length === 0);
+  const checked = await settle(check, ({ problems, isFinal }) => isFinal && problems.length === 0);
   await savePictures(lecture, `${id}-result`);
   return checked;
 }

@@ -56,6 +56,7 @@ export const hallLesson: LessonInput = {
       result: "failover",
     },
     partition,
-    { ...partition, id: "forty-sites", title: "A partition of 40 sites", cities: 40 },
+    // Never healed: 40 engines catching up at once stall the load generator for minutes.
+    { ...partition, id: "forty-sites", title: "A partition of 40 sites", cities: 40, heal: false },
   ],
 };
