@@ -110,9 +110,10 @@ export function saw(later: Write, earlier: Write): boolean {
  * so one entry decides. That needs a replicated write: after a crash, the number of any other may be used again.
  */
 export function isInPastOf(later: Write, { dot, era, holders, shadow }: Write): boolean {
-  if (dot !== null && era === later.era && era?.mode === "active-active" && holders.size > 1)
-    return (later.shadow[dot.stream] ?? 0) >= dot.seq;
-  return covers(later.shadow, shadow);
+  if (dot === null) return covers(later.shadow, shadow);
+  if ((later.shadow[dot.stream] ?? 0) < (shadow[dot.stream] ?? 0)) return false;
+  const isDecided = era === later.era && era?.mode === "active-active" && holders.size > 1;
+  return isDecided || covers(later.shadow, shadow);
 }
 
 /** True when the session of `later` had read `earlier`, or what had replaced it. */
