@@ -5,7 +5,7 @@ import { applyWrite, setOf, typeOfWrite } from "../../merge/typed-value";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import type { WriteOperation } from "../../protocol/operation";
+import { returnsCount, type WriteOperation } from "../../protocol/operation";
 import type { Version } from "../../protocol/site/quorum";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
@@ -157,7 +157,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     fail(site, request, tooManySiblingsError(version.key));
     return;
   }
-  const value = made.op.f === "increment" ? (made.value?.value ?? null) : null;
+  const value = returnsCount(made.op) ? (made.value?.value ?? null) : null;
   const needed = requiredQuorum(by, preferred, "w");
   const least = minAcks(by, preferred);
   const ackedBy = new Set<SiteId>();
