@@ -4,6 +4,7 @@ import type { Refusal } from "../merge/typed-value";
 import type { MergeRule } from "../protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../protocol/coordination/message";
 import type { OpId, SessionId, SiteId } from "../protocol/ids";
+import type { SiteLoad } from "../protocol/load";
 import type { Operation, Outcome } from "../protocol/operation";
 import type { Position, Tenure } from "../protocol/position";
 import type { SessionToken } from "../protocol/session-token";
@@ -204,6 +205,8 @@ export type EngineSnapshot = {
   /** Null if no versions are retained. */
   readonly versions: KeptVersions | null;
   readonly pendingOps: number;
+  /** Over the last few seconds. Absent without a capacity. */
+  readonly load?: SiteLoad;
   /** Why a write here would not be acknowledged now, in one sentence; null when it would. */
   readonly cannotWrite: string | null;
   /** What this site believes of the others, where it watches them itself; null elsewhere. */

@@ -57,6 +57,18 @@ export function isCodeRule({ rule }: AppRule): boolean {
   return rule === "code";
 }
 
+/** How much work each site can do (engine SPEC, "Capacity"). */
+const capacitySchema = z.strictObject({
+  /** A client's read or write occupies a site for `1 / opsPerSec` s. */
+  opsPerSec: z.number().check(z.gte(0.1), z.lte(100_000)),
+  /** The cost of applying a replicated write, relative to executing it. */
+  applyCost: z.number().check(z.gte(0), z.lte(1)),
+  /** A client operation that would queue for longer fails with `OVERLOADED`. */
+  queueMs: z.int().check(z.gte(0), z.lte(60_000)),
+});
+export type Capacity = z.infer<typeof capacitySchema>;
+export const capacityDefaults = { applyCost: 0.25, queueMs: 2000 } as const;
+
 /** A cluster's configuration axes. Modes and presets are combinations of these settings. */
 export const clusterSchema = z.strictObject({
   mode: z.enum(["single", "active-passive", "active-active", "quorum", "consensus"]),
@@ -187,6 +199,8 @@ export const clusterSchema = z.strictObject({
     /** Tombstone retention: a duration, until every member has seen it (`stable`), or for ever (`keep`). */
     tombstoneMs: z.union([z.enum(["stable", "keep"]), tombstoneMs]),
   }),
+  /** Default: unlimited. */
+  capacity: z.optional(capacitySchema),
 });
 export type Cluster = z.infer<typeof clusterSchema>;
 export type ClusterMode = Cluster["mode"];
@@ -217,6 +231,8 @@ export const clusterPatchSchema = z.extend(z.partial(clusterSchema), {
   lww: z.optional(z.partial(clusterSchema.shape.lww)),
   quorum: z.optional(z.partial(clusterSchema.shape.quorum)),
   repair: z.optional(z.partial(clusterSchema.shape.repair)),
+  /** Null removes the limit. */
+  capacity: z.optional(z.nullable(z.partial(capacitySchema))),
 });
 export type ClusterPatch = z.infer<typeof clusterPatchSchema>;
 

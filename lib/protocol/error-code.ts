@@ -31,6 +31,7 @@ export const errorCodes = {
   CLOCK_AHEAD: "This site's clock is too far ahead of the others'.",
   TOO_MANY_SIBLINGS: "The key has too many siblings; read and resolve them first.",
   TOO_BUSY: "Too many operations are open at this site.",
+  OVERLOADED: "The site is at capacity and its queue is full.",
   THROTTLED: "You are writing faster than your share of a large class.",
   BAD_OPERATION: "The operation is malformed.",
   UNSUPPORTED: "This mode does not support that operation.",

@@ -3,6 +3,7 @@ import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
 import { cityLossSchema } from "./lab/seat";
 import { outageSchema, podMetricsSchema } from "./lab/snapshot";
+import { loadSampleSchema } from "./load";
 import { positionSchema } from "./position";
 import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";
@@ -143,6 +144,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     state: z.enum(["alive", "suspect", "dead", "asleep"]),
     evidence: z.string(),
   }),
+  z.object({ ...stamp, kind: z.literal("load"), ...loadSampleSchema.shape }),
   faultEventSchema,
   z.object({
     ...stamp,

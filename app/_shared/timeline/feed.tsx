@@ -82,6 +82,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
     case "append":
     case "apply":
     case "persist":
+    case "load":
       return null;
     default:
       return unreachable(event);

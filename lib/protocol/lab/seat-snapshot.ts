@@ -28,7 +28,7 @@ const picked = {
 } as const;
 const omitted = {
   lab: { teacher: true, students: true },
-  site: { position: true, lagOps: true },
+  site: { position: true, lagOps: true, load: true },
   side: { saved: true },
 } as const;
 

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { faultStateSchema } from "../fault-state";
 import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
+import { siteLoadSchema } from "../load";
 import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
 import {
@@ -40,6 +41,8 @@ export const podSiteSnapshotSchema = z.object({
   incarnation: z.int(),
   hidden: z.boolean(),
   lagOps: z.nullable(z.int()),
+  /** Over the last few seconds. Absent without a capacity, and while the site is down. */
+  load: z.optional(siteLoadSchema),
   /** Why a write at this site would not be acknowledged now; null when it would. */
   cannotWrite: z.nullable(z.string()),
   /** The lab server cannot reach its tab, and cannot tell whether it has crashed or is partitioned. */
