@@ -138,8 +138,8 @@ function lessonArgs(
     return err("command line: expected --lesson with no options other than --seed, --seeds or --students");
   }
   const count = Number(students);
-  if (!Number.isInteger(count) || count < 1 || count > limits.sitesPerPod) {
-    return err(`--students: expected a number from 1 to ${limits.sitesPerPod}`);
+  if (!Number.isInteger(count) || count < 1 || count > limits.studentsPerLesson) {
+    return err(`--students: expected a number from 1 to ${limits.studentsPerLesson}`);
   }
   return ok({ action: "lesson", lesson, students: count, seeds });
 }

@@ -132,6 +132,25 @@ const measureExpectation = z.strictObject({
 });
 export type MeasureExpectation = z.infer<typeof measureExpectation>;
 
+export const maxTrafficPerSec = 200;
+export const maxTrafficLoad = 40;
+export const maxCapacityPerStudent = 10;
+
+const trafficSchema = z
+  .strictObject({
+    ratePerSec: z.optional(z.number().check(z.gte(0), z.lte(maxTrafficPerSec))),
+    /** The total rate as a multiple of one site's capacity. */
+    load: z.optional(z.number().check(z.gte(0), z.lte(maxTrafficLoad))),
+    /** Default: half of the requests are reads. */
+    readShare: z.optional(z.number().check(z.gte(0), z.lte(1))),
+  })
+  .check(
+    z.refine(({ ratePerSec, load }) => (ratePerSec === undefined) !== (load === undefined), {
+      path: ["ratePerSec"],
+      error: "expected either ratePerSec or load",
+    }),
+  );
+
 /**
  * One act of a lesson. `say` is the teacher's script for each step, `predict` is the question for the class, and
  * `break` lists the faults to inject. `result` selects the result view, and `expect` holds assertions that are
@@ -157,10 +176,9 @@ const actSchema = z.strictObject({
   runs: z.optional(id),
   /** An earlier act. The site that it promoted starts as primary, and the result shows both failover times. */
   compareWith: z.optional(id),
-  traffic: z._default(
-    z.nullable(z.strictObject({ ratePerSec: z.number().check(z.gte(0), z.lte(200)) })),
-    null,
-  ),
+  /** Raises `cluster.capacity.opsPerSec` to this many operations a second for each student present. */
+  capacityPerStudent: z.optional(z.number().check(z.gte(0), z.lte(maxCapacityPerStudent))),
+  traffic: z._default(z.nullable(trafficSchema), null),
   say: z.strictObject({ predict: text, break: text, see: text, explain: text }),
   predict: z._default(z.nullable(predictSchema), null),
   break: z._default(z.array(breakVerbSchema).check(z.maxLength(100)), []),

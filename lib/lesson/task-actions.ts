@@ -65,14 +65,14 @@ const readEvery = 4;
 /** A bot's `n`th operation, live or simulated. `find` is its side's exclusive item. Null if the task has no actions. */
 export function botOperation(
   task: ActTask,
-  city: SiteId,
+  seatName: string,
   { n, draw, find }: { readonly n: number; readonly draw: () => number; readonly find: string | null },
 ): Operation | null {
   if (!hasActions(task)) return null;
   const { do: kind } = task;
-  const { key } = taskAt(task, city);
+  const { key } = taskAt(task, seatName);
   const isRead = (n % readEvery === 0) !== (kind === "book");
-  return isRead ? { f: "get", key } : operationOf(botAction(kind, n, draw(), find), key, city);
+  return isRead ? { f: "get", key } : operationOf(botAction(kind, n, draw(), find), key, seatName);
 }
 
 /** `draw` is a random number in [0, 1). */

@@ -109,8 +109,7 @@ export function createConductor(options: ConductorOptions): Conductor {
         return;
       case "traffic": {
         if (pod === undefined) return;
-        const { ratePerSec, keys } = command;
-        const { mix } = podOf(log.state(), pod.id).traffic;
+        const { ratePerSec, keys, mix = podOf(log.state(), pod.id).traffic.mix } = command;
         await runForPod(options, pod, { do: "traffic", ratePerSec, mix, keys: [...keys] });
         return;
       }

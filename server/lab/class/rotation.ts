@@ -27,7 +27,9 @@ export function presentCities(lab: LabState, isPresent: IsPresent): LessonEventO
     if (runner === undefined || !isPresent(runner)) return [];
     const { site, isBot, turns } = runner;
     const { lat, lon } = cityOf(site);
-    return [{ site, lat, lon, isBot, ...(seats.length > 1 && { turns }) }];
+    return [
+      { site, lat, lon, isBot, ...(seats.length > 1 && { turns, students: seats.filter(isPresent).length }) },
+    ];
   });
 }
 
