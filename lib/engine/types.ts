@@ -88,6 +88,7 @@ export type TimerId =
   | "apply"
   | "election"
   | "watch"
+  | "work"
   | `deadline:${OpId}`;
 
 /** One thing that happens to a site. The engine handles one at a time, to the end. */
@@ -230,6 +231,8 @@ export type Request = {
   readonly token: SessionToken;
   /** True once appended or forwarded. From then on a timeout means `unknown`, not `fail`. */
   mayHaveHappened: boolean;
+  /** True once it has entered the site's work queue, which it does at most once. */
+  wasQueued?: boolean;
   /** A more specific refusal to use on timeout. */
   timeoutRefusal?: Refusal;
   /** `certify`: the key's version when the write was executed. */

@@ -22,6 +22,7 @@ import { createWaits, homeOf } from "./outages/waits";
 import { type EventOf, isDiskLoss, isRead, siteOf } from "./outcomes";
 import { createStaleReads, type StaleRead } from "./reads/stale-reads";
 import { createRecent } from "./recent";
+import { createSiteLoads, type SiteLoads } from "./site-loads";
 import { createTally, type Tally } from "./tally";
 import { createConflictTracker, type WriteConflict } from "./writes/conflicts";
 import { createJudge, createUnreportedWrites, type Judge, maxTrackedWrites } from "./writes/judge";
@@ -44,6 +45,7 @@ export type PodWatch = {
   readonly lastSavedMs: () => number | null;
   /** The current partition, if any. */
   readonly cut: () => PartitionPeriod | null;
+  readonly loads: SiteLoads["current"];
   readonly absences: Absences["all"];
   /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: () => ReadonlyMap<string, Role>;
@@ -91,6 +93,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     outage: (nowMs) => run.outage(nowMs),
     lastSavedMs: () => run.lastSavedMs(),
     cut: () => run.cut(),
+    loads: (nowMs) => run.loads(nowMs),
     absences: absences.all,
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
@@ -131,10 +134,12 @@ function watchRun(
   const sites = cities.map(({ id }) => id);
   const partitions = createPartitionTracker(cities, absences);
   const failoverTimer = createFailoverTimer();
+  const siteLoads = createSiteLoads();
+  const queuedLatencyMs = () => Math.max(service.typicalLatencyMs(), siteLoads.longestWaitMs());
   // Injected delays count as usual latency, so that a slow answer is no outage.
-  const typicalLatencyMs = () => Math.max(service.typicalLatencyMs(), partitions.slowedMs());
+  const typicalLatencyMs = () => Math.max(queuedLatencyMs(), partitions.slowedMs());
   const outages = createOutages(ops.open, typicalLatencyMs);
-  const waits = createWaits(sites, ops.open, service.typicalLatencyMs);
+  const waits = createWaits(sites, ops.open, queuedLatencyMs);
   const steps = createFailoverPhases();
   /** The act's result compares these, however many writes follow them. */
   const partitionVotes = createRecent<string, AckedWrite>(maxArchivedVotes);
@@ -142,6 +147,7 @@ function watchRun(
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
   const parts = [
+    siteLoads,
     unreported,
     judge,
     conflictTracker,
@@ -280,6 +286,7 @@ function watchRun(
     outage: outages.latest,
     lastSavedMs: outages.lastSavedMs,
     cut: partitions.now,
+    loads: siteLoads.current,
     absences,
     roles: () => roles,
     savedBy: allClients.savedBy,

@@ -18,6 +18,7 @@ import type {
   PodSnapshot,
 } from "../protocol/lab/snapshot";
 import type { SeatReport } from "../protocol/lab/wire";
+import type { SiteLoad } from "../protocol/load";
 import { origin } from "../protocol/position";
 import type { Role, Status, View } from "../protocol/view";
 import type { City } from "../scenario/cities";
@@ -61,6 +62,7 @@ type SnapshotSources = PodObservation & {
   readonly figures: PodMetrics;
   readonly conflicts: readonly WriteConflict[];
   readonly outage: Outage | null;
+  readonly loads: ReadonlyMap<string, SiteLoad>;
 };
 
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
@@ -87,7 +89,8 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       const isCutOff = partitioned.has(site) || isSevered(faults, site, "coordinator");
       const isWorking = running.has(site) && !siteCondition(faults, site).paused && !offline.includes(site);
       const status = statusOf({ isHeld: held.has(site), belief, report, isCutOff, isWorking });
-      const snapshot = siteSnapshot(city, belief, report, status);
+      const load = running.has(site) ? sources.loads.get(site) : undefined;
+      const snapshot = { ...siteSnapshot(city, belief, report, status), ...(load && { load }) };
       return unreachable.includes(site) ? { ...snapshot, isUnreachable: true } : snapshot;
     }),
     links: linksOf(reports),

@@ -40,6 +40,7 @@ export type PodEvidence = {
     readonly figures: PodMetrics;
     readonly conflicts: readonly WriteConflict[];
     readonly outage: Outage | null;
+    readonly loads: ReturnType<PodWatch["loads"]>;
   };
   /**
    * Live state that needs no `loadStoredTrace`. `lastSavedMs` is the time of the last acknowledged write, and `cut`
@@ -161,7 +162,12 @@ export function createPodEvidence(
     read() {
       void loadStoredTrace();
       const { figures, conflicts } = verdicts();
-      return { figures: { ...figures, ...watch.tally() }, conflicts, outage: watch.outage(trace.nowMs()) };
+      return {
+        figures: { ...figures, ...watch.tally() },
+        conflicts,
+        outage: watch.outage(trace.nowMs()),
+        loads: watch.loads(trace.nowMs()),
+      };
     },
     now: () => ({
       lastSavedMs: watch.lastSavedMs(),

@@ -10,6 +10,7 @@ import type { Version } from "../../protocol/site/quorum";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import { fail, finish } from "../answer";
+import { takeTurn } from "../capacity";
 import { siteRules } from "../invariants";
 import { whenDurable } from "../site";
 import type { Request } from "../types";
@@ -30,6 +31,7 @@ const stampStepMs = 1 / 1024;
 
 /** Coordinates a client request across the key's replicas, which need not include this site. */
 export function coordinate(by: RequestCoordinator, request: Request): void {
+  if (!takeTurn(by.state.site, request)) return;
   const { op } = request;
   const preferred = preferenceListOf(by, op.key);
   if (op.f !== "get") coordinateWrite(by, request, op, preferred);
