@@ -1,3 +1,4 @@
+import { type Machines, productionMachines } from "../../lib/sim/pod";
 import { describe, expect, test } from "vitest";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { podIdSchema } from "../../lib/protocol/ids";
@@ -23,7 +24,7 @@ type Setup = {
   readonly timeline?: readonly object[];
 };
 
-function run({ cluster, n, perSec, f = "put", isRouted = false, timeline = [] }: Setup) {
+function run({ cluster, n, perSec, f = "put", isRouted = false, timeline = [] }: Setup, machines?: Machines) {
   const sites = cities.slice(0, n);
   const plan = planOf({
     name: "capacity",
@@ -41,7 +42,7 @@ function run({ cluster, n, perSec, f = "put", isRouted = false, timeline = [] }:
     })),
   });
   if (!plan.ok) throw new Error(`${plan.error.path}: ${plan.error.expected}`);
-  return { ...runPlan(plan.value, { detail: "outline", checks: [] }), plan: plan.value };
+  return { ...runPlan(plan.value, { detail: "outline", checks: [], machines }), plan: plan.value };
 }
 
 function throughput({ report }: Run, fromMs = steadyMs, toMs = durationMs): number {
@@ -175,6 +176,28 @@ test("E193: a crash loses the queue, and a paused site does no work", () => {
   const { report, events } = run({ ...setup, timeline: [{ atMs: 10_020, do: "crash", site: "mumbai" }] });
   expect(report.ops.filter(({ status }) => status === "unknown").length).toBeGreaterThanOrEqual(20);
   expect(events.filter(({ kind, atMs }) => kind === "append" && atMs > 10_020)).toEqual([]);
+});
+
+test("E193: timers that fire only once a second cost no throughput", () => {
+  const createEngine: Machines["createEngine"] = (identity) => {
+    const engine = productionMachines.createEngine(identity);
+    return {
+      ...engine,
+      step: (input) =>
+        engine.step(input).map((output) =>
+          output.type === "set-timer" ? { ...output, afterMs: 1000 * Math.ceil(output.afterMs / 1000) } : output,
+        ),
+    };
+  };
+  const result = run({ cluster: { mode: "single" }, n: 1, perSec: 13 }, { ...productionMachines, createEngine });
+  expectSaturatedAt(result, opsPerSec);
+});
+
+test("E191: rejections are not blamed on an unrelated fault", () => {
+  const timeline = [{ atMs: 10_000, do: "crash", site: "frankfurt" }];
+  const { report } = run({ cluster: { mode: "active-passive" }, n: 2, perSec: 23, isRouted: true, timeline });
+  expect(report.load?.mumbai?.rejected).toBeGreaterThan(0);
+  expect(report.incidents).toEqual([]);
 });
 
 test("E194: capacity can be set, changed and removed without a new epoch or any downtime", () => {

@@ -13,6 +13,7 @@ export const topicsByReader = {
   Students: {
     joining: "Joining a class",
     sandbox: "Studying alone",
+    capacity: "Capacity and load",
     merging: "Merge rules",
     "merge-functions": "Merge functions",
     presets: "Systems compared",

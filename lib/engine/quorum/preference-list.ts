@@ -1,3 +1,4 @@
+import { capacityOf } from "../capacity";
 import { unreachable } from "../../kernel/assert";
 import type { Refusal } from "../../merge/typed-value";
 import { cityOf, listOf } from "../../protocol/format";
@@ -69,7 +70,8 @@ export function createWaits(site: Site): Waits {
       waiting.set(request, { sinceMono: site.now.mono, why });
     },
     tick() {
-      const maxWaitMs = site.view?.cluster.detector.timeoutMs ?? 0;
+      // A busy replica answers only after its queue.
+      const maxWaitMs = (site.view?.cluster.detector.timeoutMs ?? 0) + (capacityOf(site)?.queueMs ?? 0);
       for (const [request, { sinceMono, why }] of [...waiting]) {
         if (!isOpen(site, request)) waiting.delete(request);
         else if (site.now.mono - sinceMono >= maxWaitMs) {

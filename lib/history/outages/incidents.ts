@@ -70,7 +70,8 @@ function interruptionsOf(ops: readonly ReportOp[]): Record<"failures" | "stalls"
   const lastServed = new Map<string, ReportOp>();
   const failures: Interruption[] = [];
   const stalls: Interruption[] = [];
-  const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null);
+  // An overloaded site is still serving, so its rejections interrupt nothing.
+  const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null && op.error !== "OVERLOADED");
   for (const op of [...ended].sort((a, b) => (a.retMs ?? 0) - (b.retMs ?? 0))) {
     const before = lastServed.get(op.session);
     if (isServed(op.status, op.error)) {
