@@ -1,8 +1,8 @@
-import { type Machines, productionMachines } from "../../lib/sim/pod";
 import { describe, expect, test } from "vitest";
 import type { ClusterPatch } from "../../lib/protocol/cluster";
 import { podIdSchema } from "../../lib/protocol/ids";
 import { planOf } from "../../lib/scenario/plan";
+import { type Machines, productionMachines } from "../../lib/sim/pod";
 import { type Run, runPlan } from "../../lib/sim/run";
 import { createPodPlayback } from "../../lib/snapshot/recorded";
 import { guaranteeRows } from "../../lib/verify/guarantees";
@@ -74,7 +74,7 @@ function expectSaturatedAt(result: Run, perSec: number): void {
   expect(isSettled).toBe(true);
 }
 
-describe.each([1.15, 4])("E190, E191: at %f times saturation", (factor) => {
+describe.each([1.15, 4])("[E190] [E191] at %f times saturation", (factor) => {
   test.each([
     ["single", 1],
     ["active-passive", 2],
@@ -117,7 +117,7 @@ describe.each([1.15, 4])("E190, E191: at %f times saturation", (factor) => {
   });
 });
 
-test("E195: the survivor of two sites at 70% shows 140% and rejects 2 reads in 7", () => {
+test("[E195] the survivor of two sites at 70% shows 140% and rejects 2 reads in 7", () => {
   const { report, events, plan } = run({
     cluster: { mode: "active-active" },
     n: 2,
@@ -142,7 +142,7 @@ test("E195: the survivor of two sites at 70% shows 140% and rejects 2 reads in 7
 });
 
 test.each(["active-passive", "active-active", "consensus", "quorum"] as const)(
-  "E192: a replica in %s that is busy with reads lags, but applies every write",
+  "[E192] a replica in %s that is busy with reads lags, but applies every write",
   (mode) => {
     const timeline = [10_000, 15_000].map((atMs) => ({
       atMs,
@@ -168,7 +168,7 @@ test.each(["active-passive", "active-active", "consensus", "quorum"] as const)(
   },
 );
 
-test("E193: a crash loses the queue, and a paused site does no work", () => {
+test("[E193] a crash loses the queue, and a paused site does no work", () => {
   const setup = { cluster: { mode: "single" }, n: 1, perSec: 2 * opsPerSec } as const;
   const paused = run({ ...setup, timeline: [{ atMs: 10_000, do: "pause", site: "mumbai", forMs: 2000 }] });
   expectWithin5Pct(throughput(paused, 10_050, 16_050), (4 / 6) * opsPerSec);
@@ -178,29 +178,34 @@ test("E193: a crash loses the queue, and a paused site does no work", () => {
   expect(events.filter(({ kind, atMs }) => kind === "append" && atMs > 10_020)).toEqual([]);
 });
 
-test("E193: timers that fire only once a second cost no throughput", () => {
+test("[E193] timers that fire only once a second cost no throughput", () => {
   const createEngine: Machines["createEngine"] = (identity) => {
     const engine = productionMachines.createEngine(identity);
     return {
       ...engine,
       step: (input) =>
-        engine.step(input).map((output) =>
-          output.type === "set-timer" ? { ...output, afterMs: 1000 * Math.ceil(output.afterMs / 1000) } : output,
-        ),
+        engine
+          .step(input)
+          .map((output) =>
+            "afterMs" in output ? { ...output, afterMs: 1000 * Math.ceil(output.afterMs / 1000) } : output,
+          ),
     };
   };
-  const result = run({ cluster: { mode: "single" }, n: 1, perSec: 13 }, { ...productionMachines, createEngine });
+  const result = run(
+    { cluster: { mode: "single" }, n: 1, perSec: 13 },
+    { ...productionMachines, createEngine },
+  );
   expectSaturatedAt(result, opsPerSec);
 });
 
-test("E191: rejections are not blamed on an unrelated fault", () => {
+test("[E191] rejections are not blamed on an unrelated fault", () => {
   const timeline = [{ atMs: 10_000, do: "crash", site: "frankfurt" }];
   const { report } = run({ cluster: { mode: "active-passive" }, n: 2, perSec: 23, isRouted: true, timeline });
   expect(report.load?.mumbai?.rejected).toBeGreaterThan(0);
   expect(report.incidents).toEqual([]);
 });
 
-test("E194: capacity can be set, changed and removed without a new epoch or any downtime", () => {
+test("[E194] capacity can be set, changed and removed without a new epoch or any downtime", () => {
   const timeline = [{ opsPerSec: 10 }, { opsPerSec: 20 }, null].map((capacity, i) => ({
     atMs: 10_000 * (i + 1),
     do: "configure",

@@ -1,4 +1,3 @@
-import { capacityOf } from "../capacity";
 import { unreachable } from "../../kernel/assert";
 import type { Refusal } from "../../merge/typed-value";
 import { cityOf, listOf } from "../../protocol/format";
@@ -6,6 +5,7 @@ import type { SiteId } from "../../protocol/ids";
 import { regionOf } from "../../protocol/ring";
 import type { View } from "../../protocol/view";
 import { fail, giveUp, isOpen } from "../answer";
+import { capacityOf } from "../capacity";
 import type { Site } from "../site";
 import type { Request } from "../types";
 import type { Hints } from "./hints";

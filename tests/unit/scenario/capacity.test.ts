@@ -14,7 +14,10 @@ const limited = resolve({ preset: "postgres-async", capacity: { opsPerSec: 20 } 
 
 test("a capacity has defaults, and a patch changes only the fields that it names", () => {
   expect(limited.capacity).toEqual({ opsPerSec: 20, applyCost: 0.25, queueMs: 2000 });
-  expect(resolve({ capacity: { queueMs: 0 } }, limited).capacity).toEqual({ ...limited.capacity, queueMs: 0 });
+  expect(resolve({ capacity: { queueMs: 0 } }, limited).capacity).toEqual({
+    ...limited.capacity,
+    queueMs: 0,
+  });
 });
 
 test("capacity is independent of the preset and mode", () => {
@@ -37,6 +40,9 @@ test.each([
   [{ opsPerSec: 20, queueMs: -1 }, "queueMs", "0"],
 ])("the error for %j names %s", (capacity, field, hint) => {
   expect(planOf({ name: "bad", durationMs: 1, sites: ["mumbai"], cluster: { capacity } })).toMatchObject({
-    error: { path: expect.stringContaining(`cluster.capacity.${field}`), expected: expect.stringContaining(hint) },
+    error: {
+      path: expect.stringContaining(`cluster.capacity.${field}`),
+      expected: expect.stringContaining(hint),
+    },
   });
 });
