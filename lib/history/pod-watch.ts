@@ -321,6 +321,7 @@ function watchRun(
           losses: losses(nowMs, winnerOver),
           savedByStudents: sumByCity(students.savedBy()),
           failover: failoverTimer.first(tenures.changes()),
+          failbackMs: failoverTimer.failbackMs(tenures.changes()),
         },
         nowMs,
       );

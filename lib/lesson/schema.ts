@@ -8,7 +8,7 @@ import { type Verb, verbSchema } from "../protocol/verb";
 import { expectSchema } from "../scenario/schema";
 
 /** Placeholders for sites that are unknown until an act runs. See `resolvePlaceholders`. */
-export const placeholderNames = ["$leader", "$replicas", "$random", "$few", "$many"] as const;
+export const placeholderNames = ["$leader", "$replicas", "$random", "$few", "$many", "$upstream"] as const;
 const placeholderSchema = z.enum(placeholderNames);
 export type PlaceholderName = z.infer<typeof placeholderSchema>;
 
@@ -165,10 +165,14 @@ const actSchema = z.strictObject({
   cities: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
   /** The side of a partition that has the primary. */
   leader: z.optional(z.enum(["few", "many"])),
+  /** One replica, `$upstream`, follows the primary and feeds all the others. */
+  cascade: z.optional(z.boolean()),
   task: z.strictObject({
     do: actTaskSchema.shape.do,
     ask: z._default(z.string().check(z.maxLength(300)), ""),
     by: z._default(actTaskSchema.shape.by, "site"),
+    /** In a `vote` task, each student has a counter that nobody else writes. */
+    ownCounter: z.optional(z.boolean()),
     /** The exercise id, for a `merge` task. */
     exercise: actTaskSchema.shape.exercise,
   }),

@@ -8,9 +8,14 @@ import type { Act, ActCluster, Lesson } from "./schema";
 import type { LessonState } from "./state";
 
 /** An act's task and its key. Outside active-active, each seat writes its own page, and `taskAt` fills in `$city`. */
-export function taskOf({ task, cluster, break: script }: Pick<Act, "task" | "cluster" | "break">): ActTask {
+export function taskOf({
+  task: { ownCounter, ...task },
+  cluster,
+  break: script,
+}: Pick<Act, "task" | "cluster" | "break">): ActTask {
   // A class that only watches looks at the key that the act itself writes.
   if (task.do === "none") return { ...task, key: script.find((line) => line.do === "op")?.op.key ?? "" };
+  if (task.do === "vote" && ownCounter) return { ...task, key: "votes-$city" };
   return { ...task, key: keyOf(task.do, modeOf(cluster) === "active-active") };
 }
 

@@ -72,5 +72,6 @@ function readRoutingLabel(readFrom: Cluster["readFrom"]): string {
 
 function routeLabel(route: Cluster["route"]): string {
   if (typeof route === "string") return "virtual IP";
-  return "dnsTtlMs" in route ? "DNS failover" : "behind a proxy";
+  if ("dnsTtlMs" in route) return "DNS failover";
+  return (route.balancers ?? 1) > 1 ? `${route.balancers} load balancers` : "behind a proxy";
 }

@@ -155,6 +155,8 @@ export const clusterSchema = z.strictObject({
       proxyCheckMs: z.int().check(z.gte(100), z.lte(60_000)),
       fall: z.int().check(z.gte(1), z.lte(10)),
       rise: z.int().check(z.gte(1), z.lte(10)),
+      /** Load balancers, all active. A client that is refused by one tries the next. Default: 1. */
+      balancers: z.optional(z.int().check(z.gte(1), z.lte(5))),
     }),
   ]),
   /**

@@ -5,6 +5,7 @@ import {
   describeWriteConflict,
   type WriteConflict,
 } from "../history/writes/conflicts";
+import { runningBalancers } from "../protocol/balancers";
 import { everySiteWrites, isCertified, votersOf } from "../protocol/deciders";
 import { type FaultState, injectedLatencyMs, isSevered, siteCondition } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
@@ -102,13 +103,19 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     figures: sources.figures,
     conflicts: sources.conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: sides.length === 0 ? [] : sideSnapshots(sides, sidesFrom(sources)),
+    ...(isBalancerDown(sources) && { isBalancerDown: true }),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
 }
 
+function isBalancerDown({ coordinator, faults }: PodObservation): boolean {
+  return runningBalancers(coordinator.view.cluster, faults.crashedBalancers) === 0;
+}
+
 /** One sentence on why no site can accept a write, or null if one can. */
 export function whyNobodyWrites(sources: PodObservation): string | null {
+  if (sources.isRouted && isBalancerDown(sources)) return "The load balancer is down";
   const sites = sources.cities.map(({ id }) => id);
   const whole = { name: "", sites, saved: 0, lastMs: sources.lastSavedMs };
   const sides = evaluateSides(sources.cut?.sides ?? [whole], sidesFrom(sources));

@@ -98,6 +98,7 @@ export function createEdge(options: EdgeOptions): Edge {
       isConnected: (site) => socketAt(site) !== null && (home === null || !isPulled(home, site)),
       probe: (site) => (isOpen(home, site) && socketAt(site) !== null ? ask(site) : null),
       delayMs,
+      crashedBalancers: () => faults.crashedBalancers ?? 0,
     };
   }
 

@@ -141,7 +141,15 @@ function servedBy(client: CitySnapshot, pod: PodSnapshot): string {
   return server === undefined ? "" : ` of ${server.city}`;
 }
 
-/** One link from each replica to its side's primary. A side without exactly one primary has none. */
+/** The site that a cascading replica follows in place of the primary, or null. */
+export function cascadeSourceOf(
+  site: PodSiteSnapshot["id"],
+  { cluster, primary }: PodSnapshot["view"],
+): string | null {
+  return cluster.mode === "active-passive" && site !== primary ? (cluster.upstream[site] ?? null) : null;
+}
+
+/** One link from each replica to its upstream, usually its side's primary. A side without exactly one primary has none. */
 function replicationLinks(
   sites: readonly PodSiteSnapshot[],
   leaders: readonly string[],
@@ -158,15 +166,16 @@ function replicationLinks(
     const primary = sites.find(({ id }) => id === primaryBySite.get(site.id));
     if (primary === undefined || primary.id === site.id || !isSiteRunning(site) || site.isUnreachable)
       return [];
+    const upstream = sites.find(({ id }) => id === cascadeSourceOf(site.id, pod.view)) ?? primary;
     const isCut = pod.faults.links.some(
       ({ from, to, condition }) =>
         (condition.cut || condition.pulled) &&
-        ((from === site.id && to === primary.id) || (from === primary.id && to === site.id)),
+        ((from === site.id && to === upstream.id) || (from === upstream.id && to === site.id)),
     );
     return {
       from: site.id,
-      to: primary.id,
-      kind: !isSiteRunning(primary) ? "waiting" : isCut ? "cut" : "replication",
+      to: upstream.id,
+      kind: !isSiteRunning(upstream) ? "waiting" : isCut ? "cut" : "replication",
     };
   });
 }

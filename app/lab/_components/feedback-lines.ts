@@ -96,6 +96,7 @@ const rejectionReasons = (primary: string): Partial<Readonly<Record<ErrorCode, s
   FROZEN: "the class is paused",
   UNREACHABLE: `the ${primary} is unreachable`,
   UNAVAILABLE: "no quorum",
+  NO_BALANCER: "the load balancer is down",
   RIGHTS_EXHAUSTED: "none left in this city",
   CAS_MISMATCH: "someone got there first",
   CERTIFICATION_FAILED: "someone got there first",

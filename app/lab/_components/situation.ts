@@ -31,6 +31,7 @@ export type CitySituation =
       readonly singleServer: string | null;
       readonly next: string | null;
       readonly noMajority: string | null;
+      readonly isBalancerDown?: true;
     };
 
 /** The site that the page calls "you". Null for a client, even if a classmate runs a site in its city. */
@@ -48,6 +49,9 @@ export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolea
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
   const cut = partitionSeenFrom(pod, city);
+  // The primary is healthy, but no write reaches it, so its phone goes dark too.
+  if (pod.isBalancerDown && pod.outage?.firstOkMs === null)
+    return { is: "dark", singleServer: null, next: null, noMajority: null, isBalancerDown: true };
   // The primary role means nothing when every site accepts writes.
   if (isPrimary && mode !== "active-active" && mode !== "quorum")
     return { is: "primary", alone: mode === "single", cut };

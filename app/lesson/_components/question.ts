@@ -216,6 +216,19 @@ export const predictionMetrics: Readonly<Record<MeasureName, PredictionMetric>> 
       truth: { metric: "failoverMs", upTo: [1500, 12_000, 3_600_000] },
     },
   },
+  failbackMs: {
+    ...time,
+    about: "How long a failback takes",
+    isSeen: (measured) => measured > 0,
+    isLoss: false,
+    seen: "the cluster fails back",
+    unseen: "there is no failback",
+    question: {
+      ask: "How long does the failback take?",
+      answers: ["A moment", "Several seconds"],
+      truth: { metric: "failbackMs", upTo: [4000, 3_600_000] },
+    },
+  },
   customersWaitMs: {
     ...time,
     about: "How long clients wait",

@@ -71,7 +71,13 @@ export function lostVotesToSharedTotal({ does, shows, result }: PlayedAct): bool
 function describeLosslessAct(act: PlayedAct): string {
   const { result, asks } = act;
   const { downMs, phases, leaderChanges = 0 } = result;
-  if (downMs < minDowntimeMs || asks === "sidesThatSaved" || asks === "failovers" || asks === "failoverMs")
+  if (
+    downMs < minDowntimeMs ||
+    asks === "sidesThatSaved" ||
+    asks === "failovers" ||
+    asks === "failoverMs" ||
+    asks === "failbackMs"
+  )
     return resultHeadline(act, result, { unit: "write", nameOf: String, isQuorum: true })[0];
   if (result.isStillDown) return `Still down after ${formatDowntime(downMs)}.`;
   const laterMs = reroutingDelayMs(result);

@@ -8,6 +8,7 @@ import { describeNoMajority } from "@/app/_shared/site/majority";
 import { primaryTerm } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
+import { describeBalancers } from "@/lib/faults/balancer";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -50,8 +51,8 @@ export function Outage(props: OutageProps) {
   const { lab, pod, outage } = props;
   const { value, unit } = useDowntime(props);
   const { cities } = mapModelOf(lab.cities, pod);
-  // Captured on mount, because the primary may change before the outage ends.
-  const [oldPrimaryId] = useState(() => lastPrimaryOf(pod));
+  // Captured on mount, because the primary may change before the outage ends. A load balancer outage blames no site.
+  const [oldPrimaryId] = useState(() => (pod.isBalancerDown ? null : lastPrimaryOf(pod)));
   const oldPrimary = cities.find(({ id }) => id === oldPrimaryId);
   const isOver = outage.firstOkMs !== null;
   const newPrimary = cities.find(
@@ -122,7 +123,11 @@ export function Outage(props: OutageProps) {
             foot={
               <ActFooter
                 lab={lab}
-                right={describeSeedWait(pod) ?? (oldPrimary === undefined ? "" : statusText)}
+                right={
+                  describeBalancers(pod) ??
+                  describeSeedWait(pod) ??
+                  (oldPrimary === undefined ? "" : statusText)
+                }
               />
             }
           />

@@ -52,6 +52,7 @@ type ActEvidence = {
   readonly lostByStudents: CityCounts;
   readonly savedByStudents: CityCounts;
   readonly failover: TimedFailover | null;
+  readonly failbackMs: number | null;
   readonly losses: readonly CityLoss[];
   /** The longest period without an acknowledged write. */
   readonly outage: Outage | null;
@@ -105,6 +106,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...(unknownWrites > 0 && { unknownWrites }),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
       ...(evidence.failover !== null && { failover: evidence.failover }),
+      ...(evidence.failbackMs !== null && { failbackMs: evidence.failbackMs }),
       leaderChanges: failovers,
       customersWaitMs: served.customersWaitMs,
       lostBy: rankLossesByCity(evidence),
@@ -130,6 +132,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
         shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
         shareOf(lostWrites, served.saved),
       failoverMs: evidence.failover?.tookMs ?? null,
+      failbackMs: evidence.failbackMs,
       lostBySide: lostBySide(cut, [...gone].map(ackSiteOf)),
       customersWaitMs: served.customersWaitMs,
       sidesThatSaved: cut === null ? onlySide(isServing) : sides.filter(({ canSave }) => canSave).length,

@@ -93,6 +93,8 @@ export const actResultSchema = z.object({
   isStillDown: z.optional(z.literal(true)),
   /** The act's first failover after a crash or isolation of the primary. */
   failover: z.optional(failoverSchema),
+  /** From the first successful `failback` command until that site was primary again. */
+  failbackMs: z.optional(z.number()),
   /** Sites whose trace has not arrived. While there are any, the metrics are provisional. */
   missing: z.optional(z.array(siteIdSchema)),
   /** The number of primary changes, and the clients' wait from the fault to their next acknowledged write. */

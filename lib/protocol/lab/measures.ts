@@ -21,6 +21,8 @@ export const measureNames = [
   "answeredWithin1sShare",
   /** From the crash or isolation of the primary until a replica had been promoted. */
   "failoverMs",
+  /** From a `failback` command until that site was primary again. */
+  "failbackMs",
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 export type Measures = Readonly<Record<MeasureName, number | null>>;

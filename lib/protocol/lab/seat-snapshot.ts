@@ -12,7 +12,7 @@ import {
 
 // Each mask is shared by the schema and by `seatSnapshotOf`.
 const picked = {
-  pod: { id: true, preset: true, view: true, waitingFor: true },
+  pod: { id: true, preset: true, view: true, waitingFor: true, isBalancerDown: true },
   outage: { firstOkMs: true },
   figures: { lostWrites: true },
   act: {

@@ -106,6 +106,8 @@ export const podSnapshotSchema = z.object({
   /** The sides of the current partition, or empty. `cutSinceMs` is when it started. */
   sides: z.array(sideSnapshotSchema),
   cutSinceMs: z.nullable(z.number()),
+  /** Clients are routed through load balancers, and all of those have crashed. */
+  isBalancerDown: z.optional(z.literal(true)),
   /** Server time of this snapshot, in ms since the pod started. */
   nowMs: z.number(),
 });
