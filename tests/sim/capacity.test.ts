@@ -74,7 +74,7 @@ function expectSaturatedAt(result: Run, perSec: number): void {
   expect(isSettled).toBe(true);
 }
 
-describe.each([1.15, 4])("[E190] [E191] at %f times saturation", (factor) => {
+describe.each([1.15, 4])("at %f times saturation", (factor) => {
   test.each([
     ["single", 1],
     ["active-passive", 2],
@@ -178,7 +178,7 @@ test("[E193] a crash loses the queue, and a paused site does no work", () => {
   expect(events.filter(({ kind, atMs }) => kind === "append" && atMs > 10_020)).toEqual([]);
 });
 
-test("[E193] timers that fire only once a second cost no throughput", () => {
+test("[E190] [E193] timers that fire once a second cost no throughput", () => {
   const createEngine: Machines["createEngine"] = (identity) => {
     const engine = productionMachines.createEngine(identity);
     return {
