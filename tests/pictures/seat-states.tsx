@@ -21,6 +21,7 @@ import {
   site,
   siteSeat,
   stubSeat,
+  turnedAway,
   vote,
   waitingSeat,
 } from "./seat-fixtures";
@@ -133,6 +134,17 @@ const write = { do: "write", ask: "What else do we pack?", key: "page", by: "sit
 /** Every state of a student's page. */
 export const seatStates: readonly PageState[] = [
   ...seatLimitStates,
+  seatState(
+    "overloaded-gauge",
+    siteSeat("mumbai", healthy, {
+      act: act(),
+      engine: {
+        role: "primary",
+        load: { utilization: 1, offered: 1.4, accepted: 60, rejected: 24, waitMs: 2000 },
+      },
+      ops: [turnedAway("mumbai")],
+    }),
+  ),
   seatState("lobby", waitingSeat("nairobi", lab([]))),
   seatState(
     "task",

@@ -7,6 +7,7 @@ import { type Box, type Canvas, type CitySpot, type Frame, moveFrame, sampleLink
 import { gapOf, islandPieces, isOnPiece, type RiftPiece } from "./rift";
 import {
   clientsSuffix,
+  gaugePlaceholder,
   type MapCity,
   type MapLink,
   type MapMargins,
@@ -61,6 +62,7 @@ export function withoutCounts(input: MapLayoutInput): MapLayoutInput {
       description: "",
       ...(city.clients !== undefined && { clients: 10 ** (String(city.clients).length - 1) }),
       ...(city.headcount !== undefined && { headcount: 1 }),
+      ...(city.loadPct !== undefined && { loadPct: 0 }),
     })),
     sides: input.sides.map(({ name, cities, reserved, figure }) => ({
       name,
@@ -194,7 +196,8 @@ function arrangeIsland(contents: MapContents, canvas: Canvas): Arrangement | nul
 function labelOf(city: MapCity, unit: number): MapLabel {
   const { id, name, label, isHighlighted } = city;
   const size = unit * (isHighlighted === true ? 1.6 : label === undefined ? 1 : 1.26);
-  return { id, text: label ?? name, size, suffix: clientsSuffix(city) };
+  const suffix = clientsSuffix(city) + (city.loadPct === undefined ? "" : gaugePlaceholder);
+  return { id, text: label ?? name, size, suffix };
 }
 
 /** The area inside the margins, narrowed so that the sides of a partition stay visible when they slide apart. */

@@ -4,6 +4,7 @@ import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { primaryTerm } from "../site/names";
+import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
 
@@ -109,12 +110,17 @@ function siteFacts(site: PodSiteSnapshot, pod: PodSnapshot, isBot: boolean, clie
     const description = `${site.city}, ${describeClients(everyone)}${botSuffix(isBot)}`;
     return { state: "customer" as const, description, isBot, ...headcountOf(everyone) };
   }
-  const description = `${describeSite(site, pod.view)}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
+  const state = siteStateIn(site, pod.view);
+  // A recording knows only its final configuration, so a reading is enough.
+  const hasGauge = (site.load ?? pod.view.cluster.capacity) !== undefined && state !== "dead";
+  const load = hasGauge && site.load ? `, ${describeSiteLoad(site.load)}` : "";
+  const description = `${describeSite(site, pod.view)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
   return {
-    state: siteStateIn(site, pod.view),
+    state,
     description,
     isBot,
     ...(clients !== undefined && { clients }),
+    ...(hasGauge && { loadPct: site.load ? loadPctOf(site.load) : null }),
   };
 }
 

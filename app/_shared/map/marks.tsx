@@ -3,6 +3,7 @@ import { SiteMark } from "../site/site-mark";
 import { stateColours } from "../site/site-state";
 import type { PlacedLabel } from "./labels";
 import type { Layout } from "./layout";
+import { gaugeSlotWidth, gaugeWidth, LoadGauge } from "./load-gauge";
 import { type CitySpot, controlPointOf } from "./place";
 import { clientsSuffix, type MapCity, type MapLink, markRadius } from "./types";
 
@@ -97,7 +98,7 @@ function HeadcountMark({
   );
 }
 
-/** A city's label and client count, with a halo in the background colour. */
+/** A city's label, client count and load, with a halo in the background colour. */
 export function CityName({
   name,
   city,
@@ -111,20 +112,35 @@ export function CityName({
   const isQuiet = city.isBot === true && !isStrong;
   const { spot } = name;
   const { left, right, top, bottom } = name.box;
-  const anchor = spot.x < left ? "start" : spot.x > right ? "end" : "middle";
-  const x = { start: left, end: right, middle: (left + right) / 2 }[anchor];
+  const { loadPct } = city;
+  // The name's width is only an estimate, so it is aligned against the gauge, which is at the marker's end.
+  const slot = loadPct === undefined ? 0 : gaugeSlotWidth * name.size;
+  const anchor = spot.x < left ? "start" : spot.x > right || slot > 0 ? "end" : "middle";
+  const x = { start: left + slot, end: right - slot, middle: (left + right) / 2 }[anchor];
   return (
-    <text
-      x={round(x)}
-      y={round((top + bottom) / 2 + name.size * 0.35)}
-      textAnchor={anchor}
-      fontSize={round(name.size)}
-      strokeWidth={round(name.size * 0.24)}
-      className={`${isQuiet ? "fill-muted italic" : "fill-text"} [paint-order:stroke] [stroke-linejoin:round] ${isStrong ? "font-strong tracking-[-0.02em]" : "font-city"} ${halo}`}
-    >
-      {name.text}
-      {city.clients !== undefined && <tspan className="fill-muted font-normal">{clientsSuffix(city)}</tspan>}
-    </text>
+    <>
+      <text
+        x={round(x)}
+        y={round((top + bottom) / 2 + name.size * 0.35)}
+        textAnchor={anchor}
+        fontSize={round(name.size)}
+        strokeWidth={round(name.size * 0.24)}
+        className={`${isQuiet ? "fill-muted italic" : "fill-text"} [paint-order:stroke] [stroke-linejoin:round] ${isStrong ? "font-strong tracking-[-0.02em]" : "font-city"} ${halo}`}
+      >
+        {name.text}
+        {city.clients !== undefined && (
+          <tspan className="fill-muted font-normal">{clientsSuffix(city)}</tspan>
+        )}
+      </text>
+      {loadPct !== undefined && (
+        <LoadGauge
+          pct={loadPct}
+          left={anchor === "start" ? left : right - gaugeWidth * name.size}
+          middle={(top + bottom) / 2}
+          size={name.size}
+        />
+      )}
+    </>
   );
 }
 

@@ -19,7 +19,12 @@ export type MapCity = {
   readonly clients?: number;
   /** Students in a city without a site. Shown in the marker. */
   readonly headcount?: number;
+  /** The load of a running site with a capacity, shown as a gauge. Null while there is no recent reading. */
+  readonly loadPct?: number | null;
 };
+
+/** A label keeps the width of this text free for its gauge. */
+export const gaugePlaceholder = " 000%";
 
 /** A highlighted label is a sentence, such as "Lima is down", so it takes no count. */
 export const clientsSuffix = ({ clients = 0, isHighlighted }: MapCity) =>

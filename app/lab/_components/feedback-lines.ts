@@ -167,6 +167,14 @@ function describeFailure(
   if (error === "SITE_DOWN") return { icon: "refused", text: "Failed: the data centre is down", detail: why };
   if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)
     return { icon: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, detail: consequence };
+  if (error === "OVERLOADED") {
+    const who = servedBy === null ? "the site" : servedBy === me ? "your site" : nameOf(servedBy);
+    return {
+      icon: "refused",
+      text: `Turned away: ${who} is overloaded`,
+      detail: `Its queue is full. ${consequence}`,
+    };
+  }
   const reason = rejectionReasons(primary)[error];
   return reason === undefined
     ? { icon: "refused", text: "Rejected", detail: why }

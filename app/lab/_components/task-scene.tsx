@@ -10,6 +10,7 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
 import { acceptsWritesOffline, comparisonOf, OfflineFor, OfflineHeadline, SavedHereOnly } from "./offline";
+import { OwnLoad } from "./own-load";
 import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
@@ -113,6 +114,9 @@ export function TaskScene({
       beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
+      {view.part === "site" && view.engine.load && ownMarkOf(view) !== "customer" && (
+        <OwnLoad load={view.engine.load} />
+      )}
       {offline !== null && acceptsWritesOffline(view, task) ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (
