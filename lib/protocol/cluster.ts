@@ -57,14 +57,18 @@ export function isCodeRule({ rule }: AppRule): boolean {
   return rule === "code";
 }
 
+export const minOpsPerSec = 0.1;
+export const maxOpsPerSec = 100_000;
+export const maxQueueMs = 60_000;
+
 /** How much work each site can do (engine SPEC, "Capacity"). */
 const capacitySchema = z.strictObject({
   /** A client's read or write occupies a site for `1 / opsPerSec` s. */
-  opsPerSec: z.number().check(z.gte(0.1), z.lte(100_000)),
+  opsPerSec: z.number().check(z.gte(minOpsPerSec), z.lte(maxOpsPerSec)),
   /** The cost of applying a replicated write, relative to executing it. */
   applyCost: z.number().check(z.gte(0), z.lte(1)),
   /** A client operation that would queue for longer fails with `OVERLOADED`. */
-  queueMs: z.int().check(z.gte(0), z.lte(60_000)),
+  queueMs: z.int().check(z.gte(0), z.lte(maxQueueMs)),
 });
 export type Capacity = z.infer<typeof capacitySchema>;
 export const capacityDefaults = { applyCost: 0.25, queueMs: 2000 } as const;

@@ -31,12 +31,15 @@ export function ClusterEditor({
   cluster: current,
   sites,
   use,
+  traffic,
   children,
 }: {
   readonly cluster: Cluster;
   readonly sites: readonly City[];
   /** Applies a configuration and resolves to whether that succeeded. Null while there is nothing to apply it to. */
   readonly use: ((cluster: Cluster, name: string) => Promise<boolean>) | null;
+  /** The traffic controls, shown with a capacity so that the two can be set together. */
+  readonly traffic: ReactNode;
   /** Rendered below the sentences. */
   readonly children: ReactNode;
 }) {
@@ -93,6 +96,9 @@ export function ClusterEditor({
             </PhraseMenu>
           )}
           <Paragraphs {...page} sentences={main} />
+          {edited.capacity !== undefined && (
+            <div className="mb-4 text-base tracking-normal text-text">{traffic}</div>
+          )}
           {advanced.length > 0 && (
             <details className="mb-4 text-[1.25rem] lg:text-lead">
               <summary className="w-fit text-base font-city text-text">Advanced settings</summary>

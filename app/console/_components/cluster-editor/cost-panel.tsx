@@ -67,6 +67,7 @@ export function CostPanel({
           {after === null
             ? "This configuration could not be simulated on these cities."
             : "Simulated in your browser: the first city is isolated, then crashes."}
+          {after !== null && wanted.capacity !== undefined && " These figures assume unlimited capacity."}
         </p>
       </section>
       <section>

@@ -177,6 +177,7 @@ function SystemPage({
       key={pod?.id ?? "lobby"}
       cluster={cluster}
       sites={sites.map(({ id, city, lat, lon }) => ({ id, city, lat, lon }))}
+      traffic={pod !== null && <TrafficCard pod={pod} run={runHere} />}
       use={
         pod === null
           ? null
