@@ -46,6 +46,7 @@ export function queueApply(site: Site, key: string | null, apply: () => void): v
   const cost = key !== null && queue.keys.has(key) ? 0 : capacity.applyCost;
   if (key !== null) queue.keys.add(key);
   queue.sample.offeredMs += durationMs(cost, capacity);
+  queue.sample.replicationMs = (queue.sample.replicationMs ?? 0) + durationMs(cost, capacity);
   enqueue(queue, { apply, key }, cost);
 }
 
@@ -93,8 +94,10 @@ function setWorkTimer(site: Site, queue: WorkQueue, capacity: Capacity): void {
 
 function recordSample(site: Site, queue: WorkQueue, capacity: Capacity): void {
   const sample = { ...queue.sample, waitMs: durationMs(queue.backlog, capacity) };
-  for (const field of ["forMs", "busyMs", "offeredMs", "waitMs"] as const)
-    sample[field] = Math.round(10 * sample[field]) / 10;
+  for (const field of ["forMs", "busyMs", "offeredMs", "replicationMs", "waitMs"] as const) {
+    const ms = sample[field];
+    if (ms !== undefined) sample[field] = Math.round(10 * ms) / 10;
+  }
   record(site, { kind: "load", ...sample });
   queue.recentSamples = [...queue.recentSamples, sample].slice(-liveLoadSamples);
   queue.sample = emptySample();

@@ -8,6 +8,7 @@ import { type ActMetrics, actMetricsOf } from "./act/act-metrics";
 import { type CityCounts, createWriteCounts, type SeatCounts, seatOfWrite, sumByCity } from "./act/by-city";
 import type { AckedWrite } from "./act/by-side";
 import { createFailoverTimer } from "./act/failover-time";
+import { createLoadMeter, type Period } from "./act/load";
 import { lossesOf } from "./act/losses";
 import { createFailoverPhases } from "./act/phases";
 import { lossesToKeep, type PodReceipts, receiptsOf } from "./act/receipts";
@@ -64,8 +65,8 @@ export type PodWatch = {
   readonly pendingOps: () => readonly EventOf<"invoke">[];
   /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
   readonly counted: (nowMs: number) => TraceTotals;
-  /** The results of the pod's act so far. */
-  readonly act: (nowMs: number) => ActMetrics;
+  /** The results of the pod's act so far. Its load is measured within `played`, by default the whole run. */
+  readonly act: (nowMs: number, played?: Period) => ActMetrics;
   /** Write availability in each of `steps` equal intervals up to now. Every availability strip draws this. */
   readonly served: (steps: number, nowMs: number) => readonly number[];
 };
@@ -105,7 +106,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     savedBySeat: () => run.savedBySeat(),
     pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
-    act: (nowMs) => run.act(nowMs),
+    act: (nowMs, played) => run.act(nowMs, played),
     served: (steps, nowMs) => run.served(steps, nowMs),
   };
 }
@@ -146,7 +147,9 @@ function watchRun(
   const votes = createVotesUnderLww((op) => partitionVotes.get(op) !== undefined);
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
+  const loadMeter = createLoadMeter(sites, roles);
   const parts = [
+    loadMeter,
     siteLoads,
     unreported,
     judge,
@@ -176,6 +179,7 @@ function watchRun(
   function onEnd(operation: CompletedOp): void {
     const { call, end } = operation;
     service.ended(operation);
+    loadMeter.ended(operation);
     if (isRead(end.f)) {
       staleReads.read(operation);
       return;
@@ -297,7 +301,7 @@ function watchRun(
     losses,
     receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
-    act(nowMs) {
+    act(nowMs, played = { fromMs: 0, toMs: nowMs }) {
       const winnerOver = createWinners(judge.write);
       return actMetricsOf(
         {
@@ -322,6 +326,7 @@ function watchRun(
           savedByStudents: sumByCity(students.savedBy()),
           failover: failoverTimer.first(tenures.changes()),
           failbackMs: failoverTimer.failbackMs(tenures.changes()),
+          load: loadMeter.read(played),
         },
         nowMs,
       );

@@ -188,7 +188,7 @@ const actSchema = z.strictObject({
   break: z._default(z.array(breakVerbSchema).check(z.maxLength(100)), []),
   seeMs: z._default(waitMs, 20_000),
   heal: z._default(z.boolean(), true),
-  result: z._default(z.enum(["failover", "merge", "systems"]), "systems"),
+  result: z._default(z.enum(["failover", "merge", "systems", "load"]), "systems"),
   takeaway: z.optional(takeawaySchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });

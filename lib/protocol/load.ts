@@ -14,6 +14,8 @@ export const loadSampleSchema = z.object({
   busyMs: amount,
   /** The cost of all work that arrived: accepted, rejected and replicated. */
   offeredMs: amount,
+  /** The part of `offeredMs` for replicated writes, if any. */
+  replicationMs: z.optional(amount),
   /** Client operations. */
   accepted: count,
   rejected: count,
@@ -28,6 +30,8 @@ export const siteLoadSchema = z.object({
   utilization: amount,
   /** Arriving work as a share of its capacity: 1.4 is 140%. */
   offered: amount,
+  /** The part of `offered` for replicated writes, if any. */
+  replication: z.optional(amount),
   accepted: count,
   rejected: count,
   waitMs: amount,
@@ -36,11 +40,12 @@ export type SiteLoad = z.infer<typeof siteLoadSchema>;
 
 /** Combines one site's samples, oldest first. */
 export function loadOf(samples: readonly LoadSample[]): SiteLoad {
-  const sum = (field: keyof LoadSample) => samples.reduce((total, sample) => total + sample[field], 0);
+  const sum = (field: keyof LoadSample) => samples.reduce((total, sample) => total + (sample[field] ?? 0), 0);
   const share = (ms: number) => Math.round((1000 * ms) / Math.max(1, sum("forMs"))) / 1000;
   return {
     utilization: Math.min(1, share(sum("busyMs"))),
     offered: share(sum("offeredMs")),
+    ...(sum("replicationMs") > 0 && { replication: share(sum("replicationMs")) }),
     accepted: sum("accepted"),
     rejected: sum("rejected"),
     waitMs: Math.round(samples.at(-1)?.waitMs ?? 0),

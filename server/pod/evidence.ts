@@ -1,4 +1,5 @@
 import type { ActMetrics } from "../../lib/history/act/act-metrics";
+import type { Period } from "../../lib/history/act/load";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
 import type { PartitionPeriod } from "../../lib/history/outages/partitions";
 import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
@@ -63,7 +64,7 @@ export type PodEvidence = {
   readonly savedByStudents: PodWatch["savedByStudents"];
   readonly savedBySeat: PodWatch["savedBySeat"];
   /** The act's results so far. */
-  readonly act: () => ActMetrics;
+  readonly act: (played?: Period) => ActMetrics;
   /** Flushes the trace and abandons any replay in progress. */
   readonly close: () => Promise<void>;
 };
@@ -188,7 +189,7 @@ export function createPodEvidence(
     savedBy: watch.savedBy,
     savedByStudents: watch.savedByStudents,
     savedBySeat: watch.savedBySeat,
-    act: () => watch.act(trace.nowMs()),
+    act: (played) => watch.act(trace.nowMs(), played),
     async close() {
       isClosed = true;
       await replaying;

@@ -1,6 +1,7 @@
 import type { SelfReport } from "../../lib/coordinator/routes/environment";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import type { ActMetrics } from "../../lib/history/act/act-metrics";
+import type { Period } from "../../lib/history/act/load";
 import { offlineForMs } from "../../lib/lesson/by-hand";
 import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
@@ -79,7 +80,7 @@ export type Pod = {
   readonly savedByStudents: PodEvidence["savedByStudents"];
   readonly savedBySeat: PodEvidence["savedBySeat"];
   /** The act's results so far. */
-  readonly act: () => ActMetrics;
+  readonly act: (playedOnWallClock?: Period) => ActMetrics;
   readonly close: () => Promise<void>;
 };
 
@@ -251,7 +252,8 @@ export function createPod(options: PodOptions): Pod {
     savedBySeat: evidence.savedBySeat,
     receipts: evidence.receipts,
     lostWrites: () => evidence.read().figures.lostWrites,
-    act: evidence.act,
+    act: (played) =>
+      evidence.act(played && { fromMs: played.fromMs - openedAtMs, toMs: played.toMs - openedAtMs }),
     isOperational: () => isPodOperational(sources()),
     reachability,
     downForMs: availability.downForMs,

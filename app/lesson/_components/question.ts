@@ -307,4 +307,43 @@ export const predictionMetrics: Readonly<Record<MeasureName, PredictionMetric>> 
       truth: { metric: "answeredWithin1sShare", upTo: [0.1, 0.95, 1] },
     },
   },
+  rejectedShare: {
+    ...percent,
+    about: "How much an overloaded site rejects",
+    isSeen: isPositive,
+    isLoss: false,
+    seen: "an overloaded site rejects requests",
+    unseen: "no site’s queue overflows",
+    question: {
+      ask: "How many requests will be rejected because a site is overloaded?",
+      answers: ["None", "Some", "More than half"],
+      truth: { metric: "rejectedShare", upTo: [0, 0.5, 1] },
+    },
+  },
+  peakLoad: {
+    ...percent,
+    about: "The load on the busiest site",
+    isSeen: (load) => load > 1,
+    isLoss: false,
+    seen: "a site is over capacity",
+    unseen: "no site is over capacity",
+    question: {
+      ask: "Can the busiest site keep up?",
+      answers: ["Yes", "No, it is over capacity"],
+      truth: { metric: "peakLoad", upTo: [1, 1000] },
+    },
+  },
+  replicaLagMs: {
+    ...time,
+    about: "How far replicas lag under load",
+    isSeen: isAtLeastOneSecond,
+    isLoss: false,
+    seen: "a replica lags by a second or more",
+    unseen: "replication lag stays under a second",
+    question: {
+      ask: "How far will the replicas fall behind?",
+      answers: ["A second at most", "More than a second"],
+      truth: { metric: "replicaLagMs", upTo: [1000, 3_600_000] },
+    },
+  },
 };

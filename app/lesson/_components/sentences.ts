@@ -153,6 +153,7 @@ const results: Readonly<Record<Act["result"], string>> = {
   failover: "the failover timeline",
   merge: "how the writes were merged",
   systems: "a comparison of systems",
+  load: "the load on each site",
 };
 
 function endSentences(act: Act): readonly Sentence[] {

@@ -1,4 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
+import type { ActLoad } from "../../protocol/lab/act-load";
 import type { ActResult, TimedFailover } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
 import type { CityLoss } from "../../protocol/lab/seat";
@@ -18,6 +19,7 @@ import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElement
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { fastClockOf } from "./fast-clock";
+import { loadMeasuresOf } from "./load";
 import type { FailoverPhases } from "./phases";
 import { type Service, shareOf } from "./service";
 import type { VotesUnderLww } from "./votes";
@@ -53,6 +55,7 @@ type ActEvidence = {
   readonly savedByStudents: CityCounts;
   readonly failover: TimedFailover | null;
   readonly failbackMs: number | null;
+  readonly load: ActLoad | null;
   readonly losses: readonly CityLoss[];
   /** The longest period without an acknowledged write. */
   readonly outage: Outage | null;
@@ -122,6 +125,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       gone: [...partitions.gone()],
       ...(fastClock !== null && { fastClock }),
       ...(concurrent && { concurrent }),
+      ...(evidence.load !== null && { load: evidence.load }),
       merges: mergesOf(cut, { saved: acked, gone, stranded, rule, keptUnderLww: votes.kept }),
     },
     measures: {
@@ -139,6 +143,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       staleShare: shareOf(staleReads, reads),
       refusedShare: shareOf(refused, served.saved + refused),
       answeredWithin1sShare: shareOf(atOnce.saved, atOnce.asked),
+      ...loadMeasuresOf(evidence.load),
     },
     takenOut: removedElementsOf(cut, saved, judge.write),
   };

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { siteIdSchema } from "../ids";
 import { limits } from "../limits";
+import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
 import { measureNames } from "./measures";
 
@@ -135,6 +136,8 @@ export const actResultSchema = z.object({
       learned: z.optional(z.object({ site: siteIdSchema, atMs: z.number(), seenMs: z.number() })),
     }),
   ),
+  /** Only where sites have a capacity. */
+  load: z.optional(actLoadSchema),
   concurrent: z.optional(concurrentWritesSchema),
   /** The vote total under each merge rule, for acts that count votes during a partition. */
   merges: z.nullable(
@@ -184,7 +187,7 @@ export const actSnapshotSchema = z.object({
   /** A label such as "PostgreSQL, asynchronous". */
   system: text,
   /** Which result view the act shows in its last step, `explain`. */
-  shows: z.enum(["failover", "merge", "systems"]),
+  shows: z.enum(["failover", "merge", "systems", "load"]),
   /** What the students were asked to do. */
   does: z.optional(actTaskSchema.shape.do),
   /** The earlier act whose failover time is shown beside this one's. */

@@ -160,11 +160,12 @@ function simulateAct(
     world.schedule.runUntil(atMs() + tickMs);
     look?.(state, snapshot);
   }
+  const played = { fromMs: state.run?.lastMs ?? 0, toMs: atMs() };
   world.schedule.runUntil(atMs() + explainMs);
   room.stop();
   settle(plan.value, world);
   world.clients.giveUp();
-  return ok({ world, plan: plan.value, figures: watch.read().act(atMs()) });
+  return ok({ world, plan: plan.value, figures: watch.read().act(atMs(), played) });
 }
 
 /** The limit on scenario names, which the lesson and act titles together can exceed. */

@@ -98,6 +98,7 @@ export function actRowsOf({ class: classState }: LabState) {
         conflicts,
         merges,
         predictions,
+        ...(result.load && { load: result.load }),
         ...(result.missing && { missing: result.missing }),
       },
     ];
