@@ -7,6 +7,7 @@ import { classSizeStates } from "./class-size-states";
 import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
 import { actCount, drawMoment, type PageOf, play } from "./lesson-pages";
+import { loadStates } from "./load-states";
 import { mapStates } from "./map-states";
 import type { PageState } from "./page-state";
 import { pagesWith, type TeacherTexts } from "./projector-limits";
@@ -22,6 +23,7 @@ const states: readonly PageState[] = [
   ...mapStates,
   ...screenStates,
   ...takeawayStates,
+  ...loadStates,
   ...seatStates,
   ...reportStates,
   ...classSizeStates,

@@ -9,6 +9,7 @@ import { measuredClaims } from "@/lib/lesson/claims";
 import { classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { LoadTable } from "./load-table";
 import { LostWritesByCity } from "./lost-writes";
 import { closingQuestions, isPlayed, ownWriteTallies, unitOf } from "./report-text";
 import { ActsTable, MergeFunctionList, SystemsTable } from "./tables";
@@ -76,6 +77,11 @@ export function ReportSheet({
             <SystemsTable acts={report.acts} />
           </ReportSection>
         </>
+      )}
+      {acts.some(({ result }) => result.load !== undefined) && (
+        <ReportSection title="Load and capacity">
+          <LoadTable acts={report.acts} />
+        </ReportSection>
       )}
       {acts.some(hasTakeaway) && (
         <ReportSection title="Takeaways">
