@@ -1,3 +1,4 @@
+import { capacityDisclaimer } from "@/app/_shared/cluster-settings/capacity-sentences";
 import { type Act, maxCapacityPerStudent, maxTrafficLoad, maxTrafficPerSec } from "@/lib/lesson/schema";
 import { type Control, customiseAct, type Phrase, type Sentence } from "./phrase";
 
@@ -10,7 +11,7 @@ export function loadSentence(act: Act): Sentence {
     capacityPhrase(act),
     ", and background traffic is ",
     trafficPhrase(act),
-    ".",
+    act.cluster.capacity ? `. ${capacityDisclaimer}` : ".",
   ];
 }
 
