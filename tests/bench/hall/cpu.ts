@@ -8,7 +8,7 @@ import { inSlowMotion, pause } from "./slow-motion";
 
 const slowdown = 5;
 
-type Cost = { readonly msPerVote: number; readonly votes: number; readonly notes: string };
+type Cost = { readonly msPerVote: number | null; readonly votes: number; readonly notes: string };
 
 export async function benchSitesCpu(): Promise<void> {
   const programs = await buildCurrent();
@@ -53,7 +53,9 @@ function measureCost(programs: Programs, students: number, act: string): Promise
       `${round(perVote("relayFrames"))} relayed frames and ${round(perVote("traceEvents"))} trace events per vote`,
       describeLoad(from, to),
     ];
-    return { msPerVote: 1000 * perVote("cpuSeconds"), votes, notes: notes.join(", ") };
+    const hasKeptUp = votes >= (0.9 * students * (to.atMs - from.atMs)) / voteEveryMs;
+    if (!hasKeptUp) notes.push("invalid: the machine did not sustain the vote rate");
+    return { msPerVote: hasKeptUp ? 1000 * perVote("cpuSeconds") : null, votes, notes: notes.join(", ") };
   });
 }
 

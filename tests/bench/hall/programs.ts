@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { build, type Plugin } from "esbuild";
 
@@ -25,6 +25,18 @@ const baselineMain = `
 import { serve } from "./serve";
 await serve({ dev: false, version: "baseline", pages: async () => async (_, response) => response.end() });`;
 
+/** Strips the TypeScript loader from the bots' thread, as the baseline's own packaging does. */
+const plainThread: Plugin = {
+  name: "plain-thread",
+  setup({ onLoad }) {
+    onLoad({ filter: /-thread\.js$/ }, ({ path }) => ({
+      contents: readFileSync(path, "utf8")
+        .replace(/^import .* from "tsx\/esm\/api";$/m, "")
+        .replace(/tsImport\((".*?"), import\.meta\.url\)/, "import($1)"),
+    }));
+  },
+};
+
 /** Builds the baseline's server and session code from git history. Null if this clone lacks the commit. */
 export async function buildBaseline(): Promise<Programs | null> {
   const root = join(cache, baselineCommit);
@@ -38,9 +50,10 @@ export async function buildBaseline(): Promise<Programs | null> {
   await build({
     ...forNode,
     absWorkingDir: root,
-    entryPoints: ["server/main.ts", "server/store/sqlite-worker.js"],
+    entryPoints: ["server/main.ts", "server/store/sqlite-worker.js", "server/bots/bots-thread.js"],
     entryNames: "[name]",
     outdir: "dist",
+    plugins: [plainThread],
   });
   return {
     server: join(root, "dist/main.js"),
