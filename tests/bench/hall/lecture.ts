@@ -130,7 +130,9 @@ async function finishAct(lecture: Lecture, id: string, ledger: Ledger) {
       problems: audit(ledger, receipts, result).map((problem) => `${id}, ${problem}`),
       summary: `${id}: ${describeAnswers(ledger)}, ${result.lostWrites} lost`,
       // Both healed acts lose votes, so a result without losses is from before the sites had merged.
-      isFinal: lecture.hasFortySites ?? (result.lostWrites > 0 && (id === "failover" || result.missing === undefined)),
+      isFinal:
+        lecture.hasFortySites ??
+        (result.lostWrites > 0 && (id === "failover" || result.missing === undefined)),
     };
   }
   const checked = await settle(check, ({ problems, isFinal }) => isFinal && problems.length === 0);

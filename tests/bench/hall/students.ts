@@ -41,7 +41,9 @@ function download(url: string): Promise<string | null> {
   return new Promise((resolve) => {
     get(url, { headers: { "accept-encoding": "gzip, deflate" } }, (response) => {
       const { statusCode } = response;
-      response.resume().on("close", () => resolve(response.complete && statusCode === 200 ? null : `${url}: ${statusCode}`));
+      response
+        .resume()
+        .on("close", () => resolve(response.complete && statusCode === 200 ? null : `${url}: ${statusCode}`));
     }).on("error", ({ message }) => resolve(`${url}: ${message}`));
   });
 }
