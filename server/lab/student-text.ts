@@ -134,14 +134,14 @@ const memberNames = ["line", "by", "siblings", "from", "to", "field", "value", "
 
 /** Strings that the tasks themselves put into operations. Masking one would break the task's page. */
 function builtInWords({ sites }: LabState): ReadonlySet<string> {
-  const pages = sites.map((site) => `page-${site}`);
+  const ownKeys = sites.flatMap((site) => [`page-${site}`, `votes-${site}`]);
   const bookings = bookableSeats.map((place) => `seat-${place}`);
   return new Set([
     "votes",
     "page",
     "seat",
     "cart",
-    ...pages,
+    ...ownKeys,
     ...bookings,
     ...sites,
     ...goods,

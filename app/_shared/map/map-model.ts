@@ -64,7 +64,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
         leaders,
         pod,
       ),
-      ...clientLinks(clients),
+      ...clientLinks(clients, pod),
     ],
     sides: pod.sides,
   };
@@ -186,7 +186,12 @@ function replicationLinks(
   });
 }
 
-function clientLinks(clients: readonly CitySnapshot[]): MapLink[] {
+function clientLinks(clients: readonly CitySnapshot[], { view, sites }: PodSnapshot): MapLink[] {
+  // Round-robin clients use every site. With more than two, that many lines would hide the map.
+  if (view.cluster.route === "round-robin" && view.members.length === 2)
+    return clients.flatMap(({ site }) =>
+      sites.filter(isSiteRunning).map(({ id }): MapLink => ({ from: site, to: id, kind: "client" })),
+    );
   return clients.flatMap(({ site, servedBy: server }) =>
     server === null ? [] : { from: site, to: server, kind: "client" },
   );

@@ -196,8 +196,8 @@ function listCities(sites: readonly string[], cityOf: (site: string) => string):
   return `${cities.slice(0, -1).join(", ")} and ${cities.at(-1)}`;
 }
 
-/** Writes to this key are presented as votes. */
-const votesKey = "votes";
+/** Writes to the shared counter, or to a student's own, are presented as votes. */
+const votesKey = /^votes(-|$)/;
 
 /** Beyond this gap, the order of two writes is obvious to the class and to correct clocks. */
 const muchOlderMs = 500;
@@ -211,7 +211,7 @@ function isByClock({ shown, other }: Pair): boolean {
 
 /** A description for the projector, without keys or operation names. */
 export function describeConflictPlainly(conflict: WriteConflict, cityOf: (site: string) => string): string {
-  const thing = conflict.key === votesKey ? "vote" : "write";
+  const thing = votesKey.test(conflict.key) ? "vote" : "write";
   switch (conflict.outcome) {
     case "overwritten": {
       const [shown, other] = [cityOf(conflict.shown.site), cityOf(conflict.other.site)];
