@@ -60,9 +60,10 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
   },
   "lib/formats": { folders: pure, packages: ["yaml", "zod"] },
   "lib/solo": { folders: [...pure, "runtime", "sim", "formats"], packages: ["zod"] },
+  "lib/challenge": { folders: [...pure, "sandbox", "sim", "formats", "solo"], packages: ["zod"] },
   "lib/verify": { folders: [...pure, "sim"], packages: ["node:", "zod", "ioredis", "mysql2", "postgres"] },
   "lib/cli": {
-    folders: [...pure, "sandbox", "sim", "formats", "solo", "verify"],
+    folders: [...pure, "sandbox", "sim", "formats", "solo", "challenge", "verify"],
     packages: ["node:", "zod", "esbuild"],
   },
   "lib/net": {
