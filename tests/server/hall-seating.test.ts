@@ -191,6 +191,14 @@ test("a client cannot act as its city's site, and its leaving does not affect th
   expect(site).not.toHaveProperty("isUnreachable");
 });
 
+test("an act's capacity scales with the number of students, not of cities", async () => {
+  lab = await createLab(server, { lesson: "standbys" });
+  const teacher = await openTeacher();
+  await startAct("busy-primary", await joinMany(50));
+  const pod = await until("the act's pod is shown", () => teacher.picture?.pods[0]);
+  expect(pod.view.cluster.capacity?.opsPerSec).toBe(10);
+});
+
 test("merge functions and typed text are attributed to the seat, not its city", async () => {
   lab = await createLab(server, { lesson: "write-your-own-merge" });
   const first = await joinOne();
