@@ -16,6 +16,7 @@ const tones: Readonly<Record<Work, string>> = {
 
 /** The work arriving at each site, against a line at its capacity. */
 export function LoadBars({ rows }: { readonly rows: readonly LoadRow[] }) {
+  const hasReplication = rows.some(({ segments }) => segments.some(({ work }) => work === "replication"));
   return (
     <ul
       aria-label="Load on each site"
@@ -28,6 +29,7 @@ export function LoadBars({ rows }: { readonly rows: readonly LoadRow[] }) {
             {row.name}
           </b>
           <div className={cx("relative portrait:col-span-2", rows.length > 2 ? "h-28 py-3" : "h-36 py-4.5")}>
+            {i === 0 && hasReplication && <ReplicationKey />}
             <Bar row={row} />
             <span
               aria-hidden="true"
@@ -51,12 +53,22 @@ export function LoadBars({ rows }: { readonly rows: readonly LoadRow[] }) {
   );
 }
 
+/** Replication is often too small a part of a bar to carry its label. */
+function ReplicationKey() {
+  return (
+    <span aria-hidden="true" className="absolute bottom-full mb-3 flex items-center gap-3 portrait:hidden">
+      <i className="size-7 bg-replica" />
+      replication
+    </span>
+  );
+}
+
 /** The load whose width holds one letter. A segment that is too short for its label has only its colour. */
-const loadPerLetter = 0.027;
+const loadPerLetter = 0.022;
 
 function Bar({ row }: { readonly row: LoadRow }) {
   const last = row.segments.at(-1);
-  const fits = ({ label, load }: LoadRow["segments"][number]) => load >= (label.length + 1) * loadPerLetter;
+  const fits = ({ label, load }: LoadRow["segments"][number]) => load >= (label.length + 4) * loadPerLetter;
   const isLabelBeside = last !== undefined && !fits(last) && row.segments.length === 1;
   return (
     <div

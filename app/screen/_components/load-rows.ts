@@ -30,6 +30,7 @@ export function liveLoadsOf({ sites }: PodSnapshot): readonly ActSiteLoad[] {
 
 /** More bars would be too small to read from the back of the room. */
 const maxRows = 4;
+const maxNameInBar = 9;
 const noticeableDelayMs = 300;
 
 /** A row for each site. A large cluster shows its busiest site, then the average of each kind of site. */
@@ -38,7 +39,8 @@ export function loadRowsOf(sites: readonly ActSiteLoad[], nameOf: NameOf): reado
   const busiest = running.find(({ offered }) => offered === peakLoad);
   const others = (kind: LoadRow["state"]) => sites.filter((site) => site !== busiest && site.state === kind);
   const [down, ...moreDown] = others("dead");
-  const inheritedFrom = down && moreDown.length === 0 ? `${nameOf(down.site)}’s` : "rerouted";
+  const downName = down && moreDown.length === 0 ? nameOf(down.site) : null;
+  const inheritedFrom = downName !== null && downName.length <= maxNameInBar ? `${downName}’s` : "rerouted";
   const groups =
     sites.length <= maxRows
       ? sites.map((site) => [site])
@@ -83,9 +85,9 @@ function segmentsOf(group: readonly ActSiteLoad[], inheritedFrom: string): LoadR
   });
   const inherited = segment("inherited", inheritedFrom);
   return [
+    segment("replication", "replication"),
     segment("clients", inherited.load > 0 ? "own clients" : "clients"),
     inherited,
-    segment("replication", "replication"),
     segment("rejected", "rejected"),
   ].filter(({ load }) => load > 0);
 }
