@@ -125,8 +125,11 @@ export type Connection = {
 };
 
 const ackMs = 3_000;
-/** Longer than `ackMs`, to cover the operation's own timeout. */
-const runMs = 6_000;
+/**
+ * The edge times an operation out, but a busy server or network delays its answer. Giving up first would show a timeout
+ * for a write that the results count as saved, so in practice only a disconnection ends the wait.
+ */
+const runMs = 30_000;
 const missedReplySchema = z.object({ act: z.nullable(missedActSchema) });
 const rejoinSchema = z.object({ refused: z.nullable(z.string()) });
 
@@ -235,7 +238,11 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     reportDiskLost: () => call(z.literal(true), (answer) => control.emit("disk-lost", () => answer(true))),
     run: async (request) =>
       control.connected
-        ? call(outcomeSchema, (answer) => control.emit("run", request, answer), runMs)
+        ? call(
+            outcomeSchema,
+            (answer) => control.timeout(runMs).emit("run", request, (_error, outcome) => answer(outcome)),
+            runMs,
+          )
         : unserved("fail", "UNREACHABLE", "This page cannot reach the lab server."),
     answer: (act, index) => call(z.boolean(), (answer) => control.emit("answer", { act, index }, answer)),
     tried: (act, tried) => call(z.boolean(), (answer) => control.emit("tried", { act, tried }, answer)),
