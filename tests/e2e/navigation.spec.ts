@@ -14,6 +14,7 @@ test("every page has the navigation bar, except a running class and embeds", asy
     "lessons",
     "lessons/taster",
     "lesson",
+    "challenges",
     "merge",
     "solo",
     "news",
