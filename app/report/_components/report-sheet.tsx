@@ -12,6 +12,7 @@ import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { LoadTable } from "./load-table";
 import { LostWritesByCity } from "./lost-writes";
 import { closingQuestions, isPlayed, ownWriteTallies, unitOf } from "./report-text";
+import { SuggestedChallenges } from "./suggested-challenges";
 import { ActsTable, MergeFunctionList, SystemsTable } from "./tables";
 import { hasTakeaway, Takeaways } from "./takeaways";
 
@@ -125,6 +126,11 @@ export function ReportSheet({
           ))}
         </ol>
       </ReportSection>
+      {acts.length > 0 && (
+        <ReportSection title="Challenges to try next">
+          <SuggestedChallenges acts={acts} />
+        </ReportSection>
+      )}
       <p className="mt-10 text-muted">
         This page is kept until {formatDate(report.expiresAt)}. Then the lab and everything in it are deleted.
       </p>
