@@ -6,7 +6,15 @@ import { primaryTerm } from "../protocol/primary-term";
 import { downtimeOf, type Figure, periodFigure, untilRepaired } from "./figures";
 import { countMissedWrites, countNewerWrites, describeRequest } from "./requests";
 import { type AttemptRun, endedBefore, isAcknowledged } from "./run";
-import { counted, countedSubject, formatDuration, formatValue, nodeName, paragraph } from "./wording";
+import {
+  counted,
+  countedSubject,
+  formatDuration,
+  formatValue,
+  nodeName,
+  operationNoun,
+  paragraph,
+} from "./wording";
 
 /** A run in terms of its goal: in sentences, and as a row of the cost table. */
 type Outcome = {
@@ -148,7 +156,7 @@ function finalValueOutcome(run: AttemptRun, key: string): Outcome {
   return {
     headline: `The count of ${key} ended at ${text}.`,
     detail: paragraph(
-      `${countedSubject(writes.length - failures.length, "write")} acknowledged for “${key}”.`,
+      `${countedSubject(writes.length - failures.length, operationNoun(writes[0]?.f ?? "put"))} acknowledged for “${key}”.`,
       ...new Set(failures),
     ),
     label: `Final count of ${key}`,

@@ -36,7 +36,7 @@ const fixSchema = z.strictObject({
   cluster: clusterPatchSchema,
   /** `stops` if no sequence of par length or shorter wins under this fix. */
   result: z.enum(["stops", "fails"]),
-  /** Shown beside any winning attack, so it quotes no figure that depends on the attack. */
+  /** Shown beside any winning attack, so it leaves measurements to the cost table. */
   text,
   /** A sequence that wins despite the fix, or null if there is none. */
   counterexample: z.nullable(moveIds),

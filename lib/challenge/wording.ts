@@ -29,7 +29,12 @@ export function nodeName(node: string): string {
 /** "Alice's read in London". */
 export function requestName({ session, f, site }: ReportOp): string {
   const place = site === "route" ? "" : ` in ${nodeName(site)}`;
-  return `${capitalise(session)}'s ${isRead(f) ? "read" : "write"}${place}`;
+  return `${capitalise(session)}'s ${operationNoun(f)}${place}`;
+}
+
+export function operationNoun(f: string): string {
+  if (f === "reserve") return "purchase";
+  return isRead(f) ? "read" : "write";
 }
 
 /** Joins the sentences that apply. */
