@@ -16,6 +16,7 @@ import { benchCutClass, benchSchool, benchServer } from "./server";
 import { benchServers } from "./servers";
 import { benchSim } from "./sim";
 import { benchSolo } from "./solo";
+import { benchVerdict } from "./verdict";
 import { benchWifi } from "./wifi";
 
 type Bench = {
@@ -45,6 +46,7 @@ const benches: Readonly<Record<string, Bench>> = {
   servers: { run: benchServers, program: "redis-server" },
   class: { run: benchClass, needsBuild: true },
   solo: { run: benchSolo },
+  verdict: { run: benchVerdict },
   screen: { run: benchScreen },
   ...Object.fromEntries(
     Object.entries(hallParts).map(([part, run]) => [`hall:${part}`, { run, needsBuild: true }]),
