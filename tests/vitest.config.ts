@@ -3,9 +3,9 @@ import { playwright } from "@vitest/browser-playwright";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { headlessShell } from "./find-chromium";
 
-/** These start Chromium, Redis or nginx, or open hundreds of sockets. */
+/** These start Chromium, Redis or nginx, open hundreds of sockets or run hundreds of simulations. */
 const integration = [
-  "tests/contract/{lab-store,released-merge,released-seats}.test.ts",
+  "tests/contract/{lab-store,progress-format,released-merge,released-seats}.test.ts",
   "tests/server/{deploy,hall-seating,peers}.test.ts",
   "tests/unit/session/{class,seat}.test.ts",
 ];

@@ -11,6 +11,7 @@ import { benchMerge } from "./merge";
 import { benchMesh } from "./mesh";
 import { benchPage } from "./page";
 import { benchReplicate } from "./replicate";
+import { benchReview } from "./review";
 import { benchScreen } from "./screen";
 import { benchCutClass, benchSchool, benchServer } from "./server";
 import { benchServers } from "./servers";
@@ -47,6 +48,7 @@ const benches: Readonly<Record<string, Bench>> = {
   class: { run: benchClass, needsBuild: true },
   solo: { run: benchSolo },
   verdict: { run: benchVerdict },
+  review: { run: benchReview },
   screen: { run: benchScreen },
   ...Object.fromEntries(
     Object.entries(hallParts).map(([part, run]) => [`hall:${part}`, { run, needsBuild: true }]),
