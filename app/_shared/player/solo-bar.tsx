@@ -90,7 +90,7 @@ export function SoloBar({
         )}
       >
         {commandError ?? hintOf(pod, line)}{" "}
-        {state.actions.length === 0 && (
+        {state.actions.length === 0 && pod.view.cluster.capacity === undefined && (
           <a href={pageHref("news") || `${soloUrl()}?scenario`} className="whitespace-nowrap underline">
             Or watch an example.
           </a>

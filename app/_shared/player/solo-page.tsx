@@ -171,8 +171,10 @@ function SandboxView({
     setWhyAtMs(atMs);
   }
   const inspectedSite = pod.sites.find(({ id }) => id === inside);
+  // On a phone, the comparison with an earlier run would otherwise leave no room for the map.
+  const phoneHeight = earlierRuns > 0 && !isEmbedded ? "max-sm:min-h-[60rem]" : "";
   return (
-    <main className="board flex h-page min-h-[34rem] flex-col bg-canvas">
+    <main className={`board flex h-page min-h-[34rem] flex-col bg-canvas ${phoneHeight}`}>
       {!isEmbedded && (
         <SoloBar
           client={client}

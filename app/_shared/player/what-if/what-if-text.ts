@@ -92,9 +92,11 @@ function overloadHeadline(
         a.row.conflicts - b.row.conflicts,
     );
   if (best === undefined) return [first];
+  const { inlineName, detail } = best.variant;
+  const name = detail === "" ? inlineName : `${inlineName} (${detail})`;
   return [
     first,
-    `${best.variant.inlineName} would have turned away ${turnedAwayBy(best) || "none"} and lost ${describeLosses(best, "nothing")}.`,
+    `${name} would have turned away ${turnedAwayBy(best) || "none"} and lost ${describeLosses(best, "nothing")}.`,
   ];
 }
 

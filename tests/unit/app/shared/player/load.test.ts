@@ -52,7 +52,7 @@ test("“What if?” counts the same rejections as the report, and names a syste
   expect(rows[0]?.row).toMatchObject({ downMs: 0, turnedAway: { count, requests: ops.length } });
   expect(headlineOf(rows, true, "mine", String)).toEqual([
     `Your system turned away ${count} requests and lost nothing.`,
-    "Yjs would have turned away none and lost nothing.",
+    "Yjs (CRDT) would have turned away none and lost nothing.",
   ]);
 });
 
