@@ -63,6 +63,7 @@ export function withoutCounts(input: MapLayoutInput): MapLayoutInput {
       ...(city.clients !== undefined && { clients: 10 ** (String(city.clients).length - 1) }),
       ...(city.headcount !== undefined && { headcount: 1 }),
       ...(city.loadPct !== undefined && { loadPct: 0 }),
+      ...(city.notes && { notes: city.notes.map((note) => note.replace(/\d/g, "0")) }),
     })),
     sides: input.sides.map(({ name, cities, reserved, figure }) => ({
       name,
@@ -194,10 +195,10 @@ function arrangeIsland(contents: MapContents, canvas: Canvas): Arrangement | nul
 }
 
 function labelOf(city: MapCity, unit: number): MapLabel {
-  const { id, name, label, isHighlighted } = city;
+  const { id, name, label, isHighlighted, notes } = city;
   const size = unit * (isHighlighted === true ? 1.6 : label === undefined ? 1 : 1.26);
   const suffix = clientsSuffix(city) + (city.loadPct === undefined ? "" : gaugePlaceholder);
-  return { id, text: label ?? name, size, suffix };
+  return { id, text: label ?? name, size, suffix, ...(notes && { notes }) };
 }
 
 /** The area inside the margins, narrowed so that the sides of a partition stay visible when they slide apart. */

@@ -5,6 +5,7 @@ import { AnchoredCard, type Card } from "./anchored-card";
 import { orient } from "./axis";
 import { CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
 import { type Layout, layOut, type MapLayoutInput, withoutCounts } from "./layout";
+import { LinkBadges } from "./link-badges";
 import { CityLights, CityMark, CityName, LinkLine, OutageMark } from "./marks";
 import type { Box } from "./place";
 import type { RiftPiece } from "./rift";
@@ -288,6 +289,7 @@ function Cities({
           );
         })}
       </g>
+      {ids === null && <LinkBadges links={links} layout={layout} em={em} />}
       {own.map((city) => {
         const spot = layout.spots.get(city.id);
         if (spot === undefined) return null;
