@@ -1,6 +1,4 @@
 import { useEffect, useState } from "react";
-import { namesOfClass } from "@/app/_shared/site/names";
-import { CurrentScene } from "@/app/lab/_components/current-scene";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LossReason } from "@/lib/protocol/lab/seat";
@@ -20,27 +18,15 @@ import {
   sides,
   site,
   siteSeat,
-  stubSeat,
   turnedAway,
   vote,
   waitingSeat,
 } from "./seat-fixtures";
+import { seatHallStates } from "./seat-hall-states";
 import { seatLimitStates } from "./seat-limit-states";
+import { phoneAndLaptop, seatState } from "./seat-state";
 
-const phoneAndLaptop = ["phone", "laptop"] as const;
 const duringPartition = (line: OpLine): OpLine => ({ ...line, startedAt: Number.POSITIVE_INFINITY });
-
-function seatState(name: string, view: RunningSeat): PageState {
-  const draw = () => (
-    <CurrentScene
-      seat={stubSeat}
-      view={view}
-      nameOf={namesOfClass(view.snapshot)}
-      onDetails={() => undefined}
-    />
-  );
-  return { name: `seat-${name}`, on: phoneAndLaptop, draw };
-}
 
 /** Renders a seat during a partition, then after it heals. */
 function Healed({ before, after }: { readonly before: RunningSeat; readonly after: RunningSeat }) {
@@ -52,17 +38,6 @@ function Healed({ before, after }: { readonly before: RunningSeat; readonly afte
 function healedState(name: string, id: string, more: Parameters<typeof siteSeat>[2]): PageState {
   const [before, after] = [siteSeat(id, partitioned, more), siteSeat(id, healthy, more)];
   return { name: `seat-${name}`, on: phoneAndLaptop, draw: () => <Healed before={before} after={after} /> };
-}
-
-/** Taps Vote faster than a class of 300 allows. */
-function Frantic() {
-  useEffect(() => {
-    for (let n = 0; n < 5; n += 1) document.querySelector<HTMLElement>("fieldset button")?.click();
-  }, []);
-  const clients = 300 - healthy.cities.length;
-  const cities = healthy.cities.map((city, n) => (n === 0 ? { ...city, clients } : city));
-  const view = siteSeat("nairobi", { ...healthy, cities }, { act: act(), ops: [op(1, aVote, "mumbai")] });
-  return seatState("", view).draw();
 }
 
 const healthy = lab([pod("postgres-async", "mumbai")]);
@@ -134,6 +109,7 @@ const write = { do: "write", ask: "What else do we pack?", key: "page", by: "sit
 /** Every state of a student's page. */
 export const seatStates: readonly PageState[] = [
   ...seatLimitStates,
+  ...seatHallStates,
   seatState(
     "overloaded-gauge",
     siteSeat("mumbai", healthy, {
@@ -155,50 +131,6 @@ export const seatStates: readonly PageState[] = [
     }),
   ),
   seatState("customer", aClientSeat("delhi", healthy, { act: act(), ops: [op(1, aVote, "unknown")] })),
-  seatState(
-    "shared-city-lobby",
-    waitingSeat("mumbai", { ...healthy, cities: healthy.cities.map((city) => ({ ...city, clients: 7 })) }),
-  ),
-  seatState(
-    "shared-city-predict",
-    aClientSeat("mumbai", healthy, {
-      act: act({
-        step: "predict",
-        question: { ask: "Will every vote count?", answers: ["Yes", "No"], soon: null },
-      }),
-    }),
-  ),
-  seatState(
-    "shared-city-vote",
-    aClientSeat("mumbai", healthy, { act: act(), ops: [op(1, aVote, "mumbai")] }),
-  ),
-  seatState(
-    "shared-city-book",
-    aClientSeat("singapore", partitioned, {
-      seatName: "singapore.2",
-      act: act({ task: { do: "book", ask: "Book a seat.", key: "seat", by: "site" } }),
-      ops: [
-        {
-          ...op(1, { f: "cas", key: "seat-12", from: null, to: "singapore.2" }, "refused"),
-          outcome: {
-            status: "fail",
-            error: "CAS_MISMATCH",
-            why: "",
-            value: "singapore.3",
-            servedBy: "singapore",
-            epoch: 3,
-          },
-        },
-      ],
-    }),
-  ),
-  seatState(
-    "shared-city-lost",
-    aClientSeat("mumbai", healthy, {
-      act: act(),
-      lost: [lost(1, { kind: "not-copied", leader: site("mumbai"), by: site("tokyo") })],
-    }),
-  ),
   seatState("hands-on-close-tab", siteSeat("mumbai", healthy, { act: act({ prompt: "close-tab" }) })),
   seatState("hands-on-go-offline", siteSeat("nairobi", healthy, { act: act({ prompt: "go-offline" }) })),
   ...([null, "reconnect"] as const).map((prompt) =>
@@ -301,7 +233,6 @@ export const seatStates: readonly PageState[] = [
     }),
   ),
   seatState("you-lead-alone", siteSeat("mumbai", isolatedPrimary, { act: act({ step: "break" }) })),
-  { name: "seat-slowed", on: ["phone"], draw: () => <Frantic /> },
   seatState("you-lead-book", siteSeat("mumbai", healthy, { act: act({ task: book }) })),
   seatState(
     "you-lead-write",
