@@ -16,7 +16,7 @@ import { Wordmark } from "@/app/_shared/ui/wordmark";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { LabClient } from "@/lib/session/view-model";
-import { systemName } from "./cluster-editor/systems";
+import { systemName } from "@/app/_shared/cluster-editor/systems";
 import { ConsoleFooter } from "./console-footer";
 import { ConsoleStatus } from "./console-status";
 import { Details, type Section } from "./details/details";

@@ -189,7 +189,7 @@ function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number 
 }
 
 /** Looks up a configuration's simulated cost: null if the simulation failed, `undefined` while pending. */
-export type CostOf = (cluster: Cluster) => Cost | null | undefined;
+type CostOf = (cluster: Cluster) => Cost | null | undefined;
 
 type CostStore = {
   readonly subscribe: (listener: () => void) => () => void;
