@@ -1,5 +1,6 @@
 import { isRead } from "../../history/outcomes";
 import type { Report, ReportOp } from "../../protocol/report";
+import { siblingValuesOf } from "../../protocol/siblings";
 import type { Script } from "../../solo/scripts";
 import type { Requirement } from "./schema";
 
@@ -20,6 +21,7 @@ const formatPct = (pct: number) => `${pct}%`;
 
 export const measures: Readonly<Record<Requirement["measure"], Measure>> = {
   lostWrites: { of: ({ metrics }) => metrics.lostWrites, format: String },
+  missingItems: { of: missingItems, format: String },
   staleReads: { of: ({ metrics }) => metrics.staleReads, format: String },
   recoveryMs: {
     of: ({ ops }, timing) => worstClient(writes(ops), (own) => recoveryMs(own, timing)),
@@ -33,6 +35,18 @@ export const measures: Readonly<Record<Requirement["measure"], Measure>> = {
 
 export function targetOf({ measure, atMost }: Requirement): string {
   return `${atMost === 0 ? "" : "at most "}${measures[measure].format(atMost)}`;
+}
+
+/**
+ * Acknowledged additions that no site shows in the end, even in a sibling. `lostWrites` leaves out those that a merge
+ * rule discards on purpose or hides in a losing revision.
+ */
+function missingItems({ ops, final }: Report): number {
+  const isShown = ({ key, arg }: ReportOp) =>
+    Object.values(final)
+      .flatMap(({ keys }) => siblingValuesOf(keys[key]) ?? [keys[key]])
+      .some((items) => Array.isArray(items) && items.includes(arg));
+  return ops.filter((op) => op.f === "add" && op.status === "ok" && !isShown(op)).length;
 }
 
 function worstClient(ops: readonly ReportOp[], measure: (own: readonly ReportOp[]) => number): number {

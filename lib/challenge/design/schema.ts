@@ -30,7 +30,7 @@ const requirementSchema = z.strictObject({
   id: text,
   label: text,
   measure: z.enum([
-    "lostWrites",
+    "lostWrites","missingItems",
     "staleReads",
     "recoveryMs",
     "writeP95Ms",
