@@ -4,6 +4,7 @@ import { basename, dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Metafile } from "esbuild";
 import { challenges } from "../../lib/challenge/bundled/all";
+import { briefs } from "../../lib/challenge/design/briefs/all";
 import { outages } from "../../lib/lesson/outages/all";
 import { browserCheckScript } from "../../lib/protocol/browser-support";
 import { initialSoloState } from "../../lib/solo/initial-state";
@@ -42,6 +43,7 @@ async function writeSite(folder: string, address: string): Promise<void> {
       "merge",
       "news",
       "challenge",
+      "challenge-design",
       "challenge-list",
       "challenge-review",
       "docs-links",
@@ -88,6 +90,7 @@ function writeChallenges(folder: string, pageOf: ReturnType<typeof createBodyRen
   write("index", "Challenges", pageOf("challenge-list"));
   write("review", "Review homework", pageOf("challenge-review"));
   for (const { id, title } of challenges) write(id, title, pageOf("challenge", ` data-id="${id}"`));
+  for (const { id, title } of briefs) write(id, title, pageOf("challenge-design", ` data-id="${id}"`));
 }
 
 /** Writes the outage list, and a shareable page with a preview image for each outage. */

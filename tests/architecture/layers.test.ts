@@ -284,7 +284,9 @@ test("browser code uses zod/mini, not the full zod build", () => {
 
 test("exactly the routes that the base stylesheet leaves out load the full one", () => {
   const css = readFileSync(join(root, "app/base.css"), "utf8");
-  const leftOut = [...css.matchAll(/@source not "\.\/([^/"]+)"/g)].map(([, route]) => `app/${route}/layout.tsx`);
+  const leftOut = [...css.matchAll(/@source not "\.\/([^/"]+)"/g)].map(
+    ([, route]) => `app/${route}/layout.tsx`,
+  );
   const loading = sources.filter((file) => importsOf(file).includes("app/_shared/theme/full-styles-layout"));
   expect(loading.sort()).toEqual(leftOut.sort());
 });

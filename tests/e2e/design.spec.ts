@@ -4,7 +4,10 @@ import { test } from "./fixtures";
 
 const simulated = { timeout: 30_000 };
 
-test("a student opens a failed run, improves the design and keeps it after a reload", async ({ server, page }) => {
+test("a student opens a failed run, improves the design and keeps it after a reload", async ({
+  server,
+  page,
+}) => {
   const heading = (name: string) => page.getByRole("heading", { name });
   const site = (name: string) => page.getByRole("checkbox", { name });
   const run = page.getByRole("button", { name: "Test my design" });

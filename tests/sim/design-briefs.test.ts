@@ -40,7 +40,9 @@ test.each<[string, string, Brief, Design["cluster"]]>([
   ["using the nearest server", "failed-reads", news, { route: "local" }],
 ])("%s fails the requirement %s", (_, requirement, brief, change) => {
   const [solution] = brief.solutions;
-  expect(failuresOf(brief, { ...solution, cluster: { ...solution?.cluster, ...change } })).toContain(requirement);
+  expect(failuresOf(brief, { ...solution, cluster: { ...solution?.cluster, ...change } })).toContain(
+    requirement,
+  );
 });
 
 test("a failed requirement's run reproduces its value", () => {
@@ -58,15 +60,20 @@ describe("no design passes all three briefs", () => {
     assert(virginia && target);
     expect(cart.traffic.map(({ home }) => home)).toContain(virginia.id);
     const others = cities.filter((city) => city !== virginia && cart.cities.includes(city.id));
-    expect(Math.min(...others.map((city) => 2 * geographicMs(virginia, city)))).toBeGreaterThan(target.atMost);
+    expect(Math.min(...others.map((city) => 2 * geographicMs(virginia, city)))).toBeGreaterThan(
+      target.atMost,
+    );
   });
 
-  test.each(cart.solutions)("payments then destroys the only copy of those writes ($cluster.mode)", (design) => {
-    // With only this client, no loss can be due to a conflict.
-    const traffic = payments.traffic.filter(({ home }) => home === "virginia");
-    const requirements = payments.requirements.filter(({ id }) => id === "lost");
-    expect(judgeDesign({ ...payments, traffic, requirements }, design).results).toMatchObject([
-      { isMet: false, trial: { text: "Virginia is cut off, then destroyed" } },
-    ]);
-  });
+  test.each(cart.solutions)(
+    "payments then destroys the only copy of those writes ($cluster.mode)",
+    (design) => {
+      // With only this client, no loss can be due to a conflict.
+      const traffic = payments.traffic.filter(({ home }) => home === "virginia");
+      const requirements = payments.requirements.filter(({ id }) => id === "lost");
+      expect(judgeDesign({ ...payments, traffic, requirements }, design).results).toMatchObject([
+        { isMet: false, trial: { text: "Virginia is cut off, then destroyed" } },
+      ]);
+    },
+  );
 });

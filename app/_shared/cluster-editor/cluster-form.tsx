@@ -26,7 +26,15 @@ export function useClusterMenus(context: ClusterContext) {
   const [open, setOpen] = useState<OpenMenu>(null);
   const [search, setSearch] = useState<SystemFilter>({ query: "", grouping: whoWrites.title });
   const systems = open === "system" ? systemOptionGroups(context, search) : [];
-  return { context, open, setOpen, search, setSearch, systems, candidates: candidateClusters(context, open, systems) };
+  return {
+    context,
+    open,
+    setOpen,
+    search,
+    setSearch,
+    systems,
+    candidates: candidateClusters(context, open, systems),
+  };
 }
 
 type PageState = ReturnType<typeof useClusterMenus> & {
@@ -35,7 +43,12 @@ type PageState = ReturnType<typeof useClusterMenus> & {
 };
 
 /** A cluster's configuration as a system picker and sentences with selectable phrases. */
-export function ClusterForm({ renderHeading, isCapacityFixed = false, children, ...page }: PageState & {
+export function ClusterForm({
+  renderHeading,
+  isCapacityFixed = false,
+  children,
+  ...page
+}: PageState & {
   readonly renderHeading: (systemButton: ReactNode) => ReactNode;
   readonly isCapacityFixed?: boolean;
   /** Rendered between the main and the advanced settings. */
@@ -43,72 +56,79 @@ export function ClusterForm({ renderHeading, isCapacityFixed = false, children, 
 }) {
   const { main, advanced } = clusterSentencesOf(page.context, { isCapacityFixed });
   const preset = presetOf(page.context.cluster);
-  return (<>
-<SystemPicker {...page} renderHeading={renderHeading} />
-<Paragraphs {...page} sentences={main} />
-{children}
-          {advanced.length > 0 && (
-            <details className="mb-4 text-[1.25rem] lg:text-lead">
-              <summary className="w-fit text-base font-city text-text">Advanced settings</summary>
-              <div className="pt-3">
-                <Paragraphs {...page} sentences={advanced} />
-              </div>
-            </details>
-          )}
-          {preset !== null && (
-            <p className="text-base">
-              <a
-                href={presetDocsAt(preset)}
-                target="_blank"
-                rel="noopener"
-                className="underline underline-offset-4"
-              >
-                How the real system behaves, with sources
-              </a>
-            </p>
-          )}
-</>);
+  return (
+    <>
+      <SystemPicker {...page} renderHeading={renderHeading} />
+      <Paragraphs {...page} sentences={main} />
+      {children}
+      {advanced.length > 0 && (
+        <details className="mb-4 text-[1.25rem] lg:text-lead">
+          <summary className="w-fit text-base font-city text-text">Advanced settings</summary>
+          <div className="pt-3">
+            <Paragraphs {...page} sentences={advanced} />
+          </div>
+        </details>
+      )}
+      {preset !== null && (
+        <p className="text-base">
+          <a
+            href={presetDocsAt(preset)}
+            target="_blank"
+            rel="noopener"
+            className="underline underline-offset-4"
+          >
+            How the real system behaves, with sources
+          </a>
+        </p>
+      )}
+    </>
+  );
 }
 
-function SystemPicker({ renderHeading, ...page }: PageState & { readonly renderHeading: (button: ReactNode) => ReactNode }) {
+function SystemPicker({
+  renderHeading,
+  ...page
+}: PageState & { readonly renderHeading: (button: ReactNode) => ReactNode }) {
   const { context, open, setOpen, search, setSearch, systems, renderTag, choose } = page;
   const id = useId();
   const name = shortName(systemName(context.cluster));
   const lastWord = name.lastIndexOf(" ") + 1;
-  return (<>
-{renderHeading(
-            <button
-              type="button"
-              aria-expanded={open === "system"}
-              aria-controls={open === "system" ? id : undefined}
-              className="text-left"
-              onClick={() => setOpen(open === "system" ? null : "system")}
-            >
-              {name.slice(0, lastWord)}
-              <span className="whitespace-nowrap">
-                {name.slice(lastWord)}
-                <ChevronDown aria-hidden="true" className="ml-2 inline size-[0.75em]" strokeWidth={2.6} />
-              </span>
-            </button>
-          )}
-          {open === "system" && (
-            <PhraseMenu
-              id={id}
-              title="Which system?"
-              groups={systems}
-              renderTag={renderTag}
-              onChoose={choose}
-              onClose={() => closeMenu(id, setOpen)}
-              head={
-                <div className="p-2">
-                  <FindSystem filter={search} onChange={setSearch} />
-                </div>
-              }
-            >
-              {systems.length === 0 && <p className="px-4 py-3 text-muted">No matching systems.</p>}
-            </PhraseMenu>
-          )}
-</>);
+  return (
+    <>
+      {renderHeading(
+        <button
+          type="button"
+          aria-expanded={open === "system"}
+          aria-controls={open === "system" ? id : undefined}
+          className="text-left"
+          onClick={() => setOpen(open === "system" ? null : "system")}
+        >
+          {name.slice(0, lastWord)}
+          <span className="whitespace-nowrap">
+            {name.slice(lastWord)}
+            <ChevronDown aria-hidden="true" className="ml-2 inline size-[0.75em]" strokeWidth={2.6} />
+          </span>
+        </button>,
+      )}
+      {open === "system" && (
+        <PhraseMenu
+          id={id}
+          title="Which system?"
+          groups={systems}
+          renderTag={renderTag}
+          onChoose={choose}
+          onClose={() => closeMenu(id, setOpen)}
+          head={
+            <div className="p-2">
+              <FindSystem filter={search} onChange={setSearch} />
+            </div>
+          }
+        >
+          {systems.length === 0 && <p className="px-4 py-3 text-muted">No matching systems.</p>}
+        </PhraseMenu>
+      )}
+    </>
+  );
 }
 
 /** Returns the focus to the menu's button, or it would be lost with the menu. */

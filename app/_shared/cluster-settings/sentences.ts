@@ -22,12 +22,23 @@ type ClusterSentences = {
 };
 
 /** Describes a cluster as editable sentences. Every setting that applies to its mode appears as a phrase. */
-export function clusterSentencesOf(context: ClusterContext, { isCapacityFixed = false } = {}): ClusterSentences {
+export function clusterSentencesOf(
+  context: ClusterContext,
+  { isCapacityFixed = false } = {},
+): ClusterSentences {
   const { main, advanced } = sentencesForMode(context);
   const nonEmpty = (sentences: readonly Sentence[]) => sentences.filter((sentence) => sentence.length > 0);
   return {
-    main: nonEmpty([...main, vendorSettingsSentence(context.cluster), isCapacityFixed ? [] : capacitySentence(context.cluster)]),
-    advanced: nonEmpty([...advanced, routeAdvanced(context.cluster), isCapacityFixed ? [] : capacityAdvanced(context.cluster)]),
+    main: nonEmpty([
+      ...main,
+      vendorSettingsSentence(context.cluster),
+      isCapacityFixed ? [] : capacitySentence(context.cluster),
+    ]),
+    advanced: nonEmpty([
+      ...advanced,
+      routeAdvanced(context.cluster),
+      isCapacityFixed ? [] : capacityAdvanced(context.cluster),
+    ]),
   };
 }
 

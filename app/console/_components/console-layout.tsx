@@ -1,6 +1,7 @@
 "use client";
 import { Pause, Play } from "lucide-react";
 import { useCallback, useMemo, useState } from "react";
+import { systemName } from "@/app/_shared/cluster-editor/systems";
 import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultMap, type MapSelection, partitionGroupsOf } from "@/app/_shared/fault-controls/fault-map";
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
@@ -16,7 +17,6 @@ import { Wordmark } from "@/app/_shared/ui/wordmark";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { LabClient } from "@/lib/session/view-model";
-import { systemName } from "@/app/_shared/cluster-editor/systems";
 import { ConsoleFooter } from "./console-footer";
 import { ConsoleStatus } from "./console-status";
 import { Details, type Section } from "./details/details";

@@ -44,7 +44,7 @@ export function targetOf({ measure, atMost }: Requirement): string {
 function missingItems({ ops, final }: Report): number {
   const isShown = ({ key, arg }: ReportOp) =>
     Object.values(final)
-      .flatMap(({ keys }) => siblingValuesOf(keys[key]) ?? [keys[key]])
+      .flatMap(({ keys }) => siblingValuesOf(keys[key]) ?? [keys[key] ?? null])
       .some((items) => Array.isArray(items) && items.includes(arg));
   return ops.filter((op) => op.f === "add" && op.status === "ok" && !isShown(op)).length;
 }

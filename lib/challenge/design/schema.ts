@@ -30,7 +30,8 @@ const requirementSchema = z.strictObject({
   id: text,
   label: text,
   measure: z.enum([
-    "lostWrites","missingItems",
+    "lostWrites",
+    "missingItems",
     "staleReads",
     "recoveryMs",
     "writeP95Ms",

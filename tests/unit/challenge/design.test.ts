@@ -16,5 +16,8 @@ test.each([
   ["not enough promotable replicas", { sites: ["london"], cluster: { mode: "active-passive", ack: "sync" } }],
   ["merge function", { cluster: { app: { rules: [{ key: "*", rule: "code", code: "1" }] } } }],
 ])("an invalid design is rejected with a reason: %s", (reason, change) => {
-  expect(readDesign(brief, { ...brief.start, ...change })).toEqual({ ok: false, error: expect.stringContaining(reason) });
+  expect(readDesign(brief, { ...brief.start, ...change })).toEqual({
+    ok: false,
+    error: expect.stringContaining(reason),
+  });
 });

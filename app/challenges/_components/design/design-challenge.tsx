@@ -18,7 +18,9 @@ export function DesignChallenge({ id }: { readonly id: string }) {
   const { listHref } = useCourse(id);
   const brief = findBrief(id);
   if (brief === undefined) throw new AssertionError(`Unknown brief: ${id}`);
-  const faults = brief.faults.filter(({ steps }) => steps.length > 0).map((fault) => describeFault(fault, "a site"));
+  const faults = brief.faults
+    .filter(({ steps }) => steps.length > 0)
+    .map((fault) => describeFault(fault, "a site"));
   return (
     <Board>
       <header className="space-y-2 px-5 pt-5 pb-4 text-base leading-snug lg:pr-8 lg:pl-10">
@@ -52,7 +54,9 @@ function Workspace({ brief }: { readonly brief: Brief }) {
   const actions = hasPassed ? (
     <>
       <ShareProgress className={plainButton} />
-      <a href={next?.href ?? listHref} className={mainButton}>{next === null ? "All challenges" : "Next challenge"}</a>
+      <a href={next?.href ?? listHref} className={mainButton}>
+        {next === null ? "All challenges" : "Next challenge"}
+      </a>
     </>
   ) : (
     <button type="button" className={mainButton} aria-disabled={error !== null} onClick={run}>
@@ -63,16 +67,29 @@ function Workspace({ brief }: { readonly brief: Brief }) {
     <>
       <DesignEditor brief={brief} state={state} />
       <Controls actions={actions}>
-        <h2 ref={heading} tabIndex={-1} aria-live="polite" className={subheading}>{statusOf(state)}</h2>
+        <h2 ref={heading} tabIndex={-1} aria-live="polite" className={subheading}>
+          {statusOf(state)}
+        </h2>
         {error !== null && <p>{error}</p>}
         {hasPassed && <p>{brief.takeaway}</p>}
-        {state.hasSaveFailed && <p role="alert">This browser could not save your design. It will be lost when you leave this page.</p>}
+        {state.hasSaveFailed && (
+          <p role="alert">
+            This browser could not save your design. It will be lost when you leave this page.
+          </p>
+        )}
         <ul aria-label="Requirements" aria-busy={isRunning}>
           {brief.requirements.map((requirement, i) => (
-            <RequirementItem key={requirement.id} requirement={requirement} result={verdict?.results[i]} isOutdated={isOutdated} />
+            <RequirementItem
+              key={requirement.id}
+              requirement={requirement}
+              result={verdict?.results[i]}
+              isOutdated={isOutdated}
+            />
           ))}
         </ul>
-        <p className="text-note text-muted">The worst run counts. Latency is the 95th percentile for the slowest client.</p>
+        <p className="text-note text-muted">
+          The worst run counts. Latency is the 95th percentile for the slowest client.
+        </p>
       </Controls>
     </>
   );
@@ -85,5 +102,7 @@ function statusOf({ verdict, error, isRunning, isOutdated, hasRunFailed }: Desig
   if (verdict === null) return "Requirements";
   if (isOutdated) return "Results of your previous design";
   const { passed, results } = verdict;
-  return passed ? "Every requirement is met" : `${results.filter(({ isMet }) => isMet).length} of ${results.length} requirements met`;
+  return passed
+    ? "Every requirement is met"
+    : `${results.filter(({ isMet }) => isMet).length} of ${results.length} requirements met`;
 }

@@ -19,7 +19,12 @@ export function DesignEditor({ brief, state }: Props) {
     <section aria-label="Your design" className={`${stageColumn} px-5 py-5 lg:px-10`}>
       <SitePicker brief={brief} state={state} />
       {error !== null && (
-        <p role="alert" className="mt-3 rounded-2xl border-2 border-text bg-surface px-4 py-2.5 text-base font-strong">{error}</p>
+        <p
+          role="alert"
+          className="mt-3 rounded-2xl border-2 border-text bg-surface px-4 py-2.5 text-base font-strong"
+        >
+          {error}
+        </p>
       )}
       {draft.sites.length > 0 && (
         <div className="mt-6 max-w-4xl text-[1.25rem] leading-normal tracking-[-0.02em] text-muted lg:text-lead">
@@ -61,7 +66,10 @@ function SitePicker({ brief, state: { draft, edit } }: Props) {
       </p>
       <div className="my-3 grid max-w-4xl grid-cols-2 gap-1.5 sm:grid-cols-4">
         {brief.cities.map((site) => (
-          <label key={site} className="flex min-h-11 items-center gap-2 rounded-2xl border border-outline bg-surface px-3 text-base font-strong hover:bg-sunken has-checked:border-text has-checked:inset-ring has-checked:inset-ring-text">
+          <label
+            key={site}
+            className="flex min-h-11 items-center gap-2 rounded-2xl border border-outline bg-surface px-3 text-base font-strong hover:bg-sunken has-checked:border-text has-checked:inset-ring has-checked:inset-ring-text"
+          >
             <input
               type="checkbox"
               className="size-4.5 shrink-0 accent-[var(--text)]"
@@ -75,7 +83,9 @@ function SitePicker({ brief, state: { draft, edit } }: Props) {
       {first !== undefined && !everySiteWrites(cluster.mode) && (
         <Choice
           label={`Initial ${primaryTerm(cluster.mode)}`}
-          options={brief.cities.filter((site) => chosen.includes(site)).map((value) => ({ value, text: cityName(value) }))}
+          options={brief.cities
+            .filter((site) => chosen.includes(site))
+            .map((value) => ({ value, text: cityName(value) }))}
           value={first}
           onChange={(site) => choose([site, ...without(site)])}
         />

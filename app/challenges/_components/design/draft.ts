@@ -15,7 +15,11 @@ export type Draft = ClusterContext;
 export function openDraft(brief: Brief, stored?: unknown): Draft {
   const design = designSchema.safeParse(stored).data ?? brief.start;
   const cluster = resolveCluster(design.cluster);
-  if (cluster.ok) return withSites(cluster.value, [...new Set(design.sites)].filter((site) => brief.cities.includes(site)));
+  if (cluster.ok)
+    return withSites(
+      cluster.value,
+      [...new Set(design.sites)].filter((site) => brief.cities.includes(site)),
+    );
   if (design === brief.start) throw new AssertionError(`${brief.id}: ${cluster.error.expected}`);
   return openDraft(brief);
 }
@@ -35,7 +39,9 @@ export function withSites(cluster: Cluster, ids: readonly SiteId[]): Draft {
 export function designOf({ sites, cluster }: Draft): Design {
   const { mode, fencing } = cluster;
   const app = { rules: cluster.app.rules.filter((rule) => ruleProblem(rule) === null) };
-  const changed = Object.entries({ ...cluster, app }).filter(([axis, value]) => !isSameJson(value, modeDefaults[mode][axis as keyof Cluster]));
+  const changed = Object.entries({ ...cluster, app }).filter(
+    ([axis, value]) => !isSameJson(value, modeDefaults[mode][axis as keyof Cluster]),
+  );
   // Fencing is always stated, because its default depends on the failover method.
   return { sites: sites.map(({ id }) => id), cluster: { ...Object.fromEntries(changed), mode, fencing } };
 }

@@ -9,7 +9,11 @@ import type { Requirement } from "@/lib/challenge/design/schema";
 import type { Trial } from "@/lib/challenge/design/trials";
 
 /** A requirement's target and measured value. A failed one offers its run and a hint. */
-export function RequirementItem({ requirement, result, isOutdated }: {
+export function RequirementItem({
+  requirement,
+  result,
+  isOutdated,
+}: {
   readonly requirement: Requirement;
   readonly result: RequirementResult | undefined;
   readonly isOutdated: boolean;
@@ -19,13 +23,24 @@ export function RequirementItem({ requirement, result, isOutdated }: {
     <li className="border-t border-line py-1.5">
       <div className="flex items-center justify-between gap-3">
         <p>
-          {requirement.label} <span className="block text-note text-muted">Target: {targetOf(requirement)}</span>
+          {requirement.label}{" "}
+          <span className="block text-note text-muted">Target: {targetOf(requirement)}</span>
         </p>
         {result !== undefined && (
-          <p className={cx("flex shrink-0 items-center gap-1.5 text-words font-strong", isOutdated && "text-muted")}>
+          <p
+            className={cx(
+              "flex shrink-0 items-center gap-1.5 text-words font-strong",
+              isOutdated && "text-muted",
+            )}
+          >
             <span className="sr-only">Measured: </span>
             {result.measured}
-            <Mark role="img" aria-label={result.isMet ? "Met" : "Not met"} strokeWidth={3} className={cx("size-6 rounded-full p-1", !result.isMet && "bg-text text-canvas")} />
+            <Mark
+              role="img"
+              aria-label={result.isMet ? "Met" : "Not met"}
+              strokeWidth={3}
+              className={cx("size-6 rounded-full p-1", !result.isMet && "bg-text text-canvas")}
+            />
           </p>
         )}
       </div>

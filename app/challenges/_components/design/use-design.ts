@@ -16,7 +16,9 @@ export function useDesign(brief: Brief) {
   const design = designOf(draft);
   const checked = readDesign(brief, design);
   // Results are not stored, so a student who comes back gets them by running the design again.
-  const [request, setRequest] = useState<DesignRequest | null>(stored !== undefined && checked.ok ? { brief, design } : null);
+  const [request, setRequest] = useState<DesignRequest | null>(
+    stored !== undefined && checked.ok ? { brief, design } : null,
+  );
   const answer = useVerdict(request);
   useEffect(() => {
     if (answer?.verdict?.passed) record({ passed: answer.request.design });

@@ -37,11 +37,20 @@ export function ClusterEditor({
     <div className="grid min-h-0 flex-1 grid-cols-[minmax(0,1fr)] lg:grid-cols-[minmax(0,1fr)_26.25rem]">
       <div className="flex min-h-0 flex-col px-6 lg:overflow-y-auto lg:px-10">
         <div className="flex-1 pt-6 pb-6 text-lead leading-normal tracking-[-0.02em] text-muted lg:pt-8 lg:text-section">
-<ClusterForm {...menus} choose={setDraft} renderTag={(cluster) => <CostTag cost={costOf(cluster)} />} renderHeading={(button) =>           <h1 className="mb-3 pr-20 text-[1.875rem] leading-[1.1] font-strong tracking-display text-text lg:text-[3.125rem]">{button}</h1>}>
-          {edited.capacity !== undefined && (
-            <div className="mb-4 text-base tracking-normal text-text">{traffic}</div>
-          )}
-</ClusterForm>
+          <ClusterForm
+            {...menus}
+            choose={setDraft}
+            renderTag={(cluster) => <CostTag cost={costOf(cluster)} />}
+            renderHeading={(button) => (
+              <h1 className="mb-3 pr-20 text-[1.875rem] leading-[1.1] font-strong tracking-display text-text lg:text-[3.125rem]">
+                {button}
+              </h1>
+            )}
+          >
+            {edited.capacity !== undefined && (
+              <div className="mb-4 text-base tracking-normal text-text">{traffic}</div>
+            )}
+          </ClusterForm>
         </div>
         {children}
       </div>
@@ -66,4 +75,3 @@ export function ClusterEditor({
     </div>
   );
 }
-

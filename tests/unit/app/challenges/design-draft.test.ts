@@ -21,7 +21,10 @@ test("a damaged design opens as the starting design", () => {
 
 test("removing a site removes the settings that name it", () => {
   const sites = ["frankfurt", "tokyo", "london"];
-  const draft = openDraft(brief, { sites, cluster: { mode: "active-passive", upstream: { tokyo: "london" }, store: { members: sites } } });
+  const draft = openDraft(brief, {
+    sites,
+    cluster: { mode: "active-passive", upstream: { tokyo: "london" }, store: { members: sites } },
+  });
   const { upstream, store } = withSites(draft.cluster, brief.start.sites).cluster;
   expect([upstream, store.members]).toEqual([{}, ["frankfurt", "tokyo"]]);
 });
