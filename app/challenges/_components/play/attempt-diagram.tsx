@@ -4,29 +4,24 @@ import { openSoloClient, type SoloClient } from "@/app/_shared/player/solo-clien
 import { Why } from "@/app/_shared/player/why";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { useStore } from "@/app/_shared/ui/use-store";
-import { type Attempt, scenarioOf } from "@/lib/challenge/attempt";
 import { cityName } from "@/lib/scenario/cities";
+import type { RepairedRun } from "./repaired-run";
+
+type ViewProps = { readonly focusMs: number; readonly onClose: () => void };
 
 /** The sandbox's "Why?" page for a finished attempt. */
-export function AttemptDiagram({
-  attempt,
-  onClose,
-}: {
-  readonly attempt: Attempt;
-  readonly onClose: () => void;
-}) {
+export function AttemptDiagram({ scenario, ...view }: RepairedRun & ViewProps) {
   const [client, setClient] = useState<SoloClient | null>(null);
   useEffect(() => {
-    const scenario = scenarioOf(attempt);
     const opened = openSoloClient({ scenario, atMs: scenario.durationMs });
     opened.do({ do: "pause" });
     setClient(opened);
     return opened.close;
-  }, [attempt]);
-  return client === null ? <SimulationLoading /> : <Diagram client={client} onClose={onClose} />;
+  }, [scenario]);
+  return client === null ? <SimulationLoading /> : <Diagram client={client} {...view} />;
 }
 
-function Diagram({ client, onClose }: { readonly client: SoloClient; readonly onClose: () => void }) {
+function Diagram({ client, focusMs, onClose }: ViewProps & { readonly client: SoloClient }) {
   const view = useStore(client.store);
   const workerError = useStore(client.workerError);
   if (workerError !== null)
@@ -36,5 +31,5 @@ function Diagram({ client, onClose }: { readonly client: SoloClient; readonly on
       </MessagePage>
     );
   if (view === null) return <SimulationLoading />;
-  return <Why run={client} state={view.state} atMs={view.state.atMs} nameOf={cityName} onClose={onClose} />;
+  return <Why run={client} state={view.state} atMs={focusMs} nameOf={cityName} onClose={onClose} />;
 }

@@ -3,6 +3,7 @@ import { type FixVerdict, judgeFix } from "@/lib/challenge/fix";
 import { judgeAttempt, judgeHolds, type Verdict } from "@/lib/challenge/verdict";
 import { createSoloRun } from "@/lib/solo/solo";
 import { type Frame, recordFrames } from "./frames";
+import { type RepairedRun, repairedRunOf } from "./repaired-run";
 
 /** An attempt, simulated to its end. The page reveals it turn by turn. */
 export type Simulation = {
@@ -12,8 +13,7 @@ export type Simulation = {
   readonly fixVerdict: FixVerdict | null;
   /** The reply to "It holds". */
   readonly holdsReply: string;
-  /** Whether "Why?" has a lost write, a stale read or a failover to explain. */
-  readonly hasDiagram: boolean;
+  readonly diagram: RepairedRun | null;
 };
 
 self.onmessage = ({ data: { id, attempt } }: MessageEvent<{ id: number; attempt: Attempt }>) => {
@@ -22,14 +22,13 @@ self.onmessage = ({ data: { id, attempt } }: MessageEvent<{ id: number; attempt:
   const frames = recordFrames(challenge, run);
   const fixVerdict = fix === null ? null : judgeFix(attempt);
   const verdict = fixVerdict?.verdict ?? judgeAttempt(attempt);
-  const hasDiagram = Object.values(run.stops()).some((stops) => stops.length > 0);
   const simulation: Simulation = {
     attempt,
     frames,
     verdict,
     fixVerdict,
     holdsReply: judgeHolds(challenge).text,
-    hasDiagram,
+    diagram: fix === null ? repairedRunOf(attempt, run) : null,
   };
   self.postMessage({ id, simulation });
 };

@@ -1,7 +1,6 @@
 import { type ReactNode, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { Modal } from "@/app/_shared/ui/modal";
-import type { Attempt } from "@/lib/challenge/attempt";
 import { type Challenge, maxMoves } from "@/lib/challenge/schema";
 import {
   Board,
@@ -17,10 +16,11 @@ import {
   subheading,
   textButton,
 } from "./board";
+import type { RepairedRun } from "./repaired-run";
 import { MoveCards, Stage } from "./stage";
 import type { Game } from "./use-game";
 
-type Props = { readonly game: Game; readonly onExplain: (attempt: Attempt) => void };
+type Props = { readonly game: Game; readonly onExplain: (run: RepairedRun) => void };
 
 /** The student plays moves against the claim, or answers that it holds. */
 export function BreakIt({ game, onExplain }: Props) {
@@ -122,6 +122,7 @@ function describeBudget({ challenge: { par }, state, progress }: Game): string {
 /** Follows an attack that missed the goal, or a wrong "It holds". */
 function FailedAttempt({ game, onExplain }: Props) {
   const { challenge, state, result } = game;
+  const diagram = result?.diagram;
   const actions = (
     <>
       {state.moves.length > 0 && (
@@ -165,8 +166,8 @@ function FailedAttempt({ game, onExplain }: Props) {
         </p>
       </section>
       <div className="flex flex-wrap gap-x-5">
-        {result?.hasDiagram && (
-          <button type="button" className={textButton} onClick={() => onExplain(result.attempt)}>
+        {diagram && (
+          <button type="button" className={textButton} onClick={() => onExplain(diagram)}>
             Why?
           </button>
         )}

@@ -17,6 +17,7 @@ import {
   textButton,
 } from "./board";
 import { FixResult } from "./fix-result";
+import type { RepairedRun } from "./repaired-run";
 import { isRevealed, NextSteps } from "./solved";
 import { MoveCards, Stage } from "./stage";
 import type { Game } from "./use-game";
@@ -31,9 +32,10 @@ export function FixIt({
 }: {
   readonly game: Game;
   readonly attack: Simulation;
-  readonly onExplain: (attempt: Attempt) => void;
+  readonly onExplain: (run: RepairedRun) => void;
 }) {
   const { challenge, state } = game;
+  const { diagram } = attack;
   const chosen = challenge.fixes.find(({ id }) => id === state.fixes.at(-1));
   // A fix that was chosen before this page opened goes straight to its result.
   const [fixesAtMount] = useState(state.fixes);
@@ -66,28 +68,10 @@ export function FixIt({
       <Controls actions={<NextSteps game={game} isDone={isDone} />}>
         {chosen === undefined && <p className="lg:hidden">{attack.verdict.detail}</p>}
         <h2 className={subheading}>Which change stops {state.isRevealed ? "this" : "your"} attack?</h2>
-        <Choices label="Fixes">
-          {challenge.fixes.map((fix) => (
-            <button
-              key={fix.id}
-              type="button"
-              aria-pressed={fix === chosen}
-              className={choiceButton}
-              onClick={() => game.chooseFix(fix)}
-            >
-              {fix.label}
-              {fix !== chosen && state.fixes.includes(fix.id) && (
-                <span className="font-normal text-muted">
-                  {" "}
-                  · {fix.result === "stops" ? "works" : "not enough"}
-                </span>
-              )}
-            </button>
-          ))}
-        </Choices>
+        <FixChoices game={game} chosen={chosen} />
         <div className="flex flex-wrap gap-x-5">
-          {attack.hasDiagram && (
-            <button type="button" className={textButton} onClick={() => onExplain(attack.attempt)}>
+          {diagram && (
+            <button type="button" className={textButton} onClick={() => onExplain(diagram)}>
               Why did it break?
             </button>
           )}
@@ -98,6 +82,31 @@ export function FixIt({
       </Controls>
       {chosen === undefined && <MoveCards {...game.playback} className="p-5 lg:hidden" />}
     </Board>
+  );
+}
+
+function FixChoices({ game, chosen }: { readonly game: Game; readonly chosen: Fix | undefined }) {
+  const { challenge, state } = game;
+  return (
+    <Choices label="Fixes">
+      {challenge.fixes.map((fix) => (
+        <button
+          key={fix.id}
+          type="button"
+          aria-pressed={fix === chosen}
+          className={choiceButton}
+          onClick={() => game.chooseFix(fix)}
+        >
+          {fix.label}
+          {fix !== chosen && state.fixes.includes(fix.id) && (
+            <span className="font-normal text-muted">
+              {" "}
+              · {fix.result === "stops" ? "works" : "not enough"}
+            </span>
+          )}
+        </button>
+      ))}
+    </Choices>
   );
 }
 

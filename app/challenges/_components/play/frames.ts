@@ -76,7 +76,9 @@ function roleNote(own: EngineSnapshot, { pod, engines }: Moment): string {
 
 /** The site's values of the keys that the moves write. */
 function valueNotes({ keys }: EngineSnapshot, { challenge }: Moment): string[] {
-  const watched = new Set(challenge.moves.flatMap(({ verb }) => (verb.do === "op" && verb.op.f !== "get" ? verb.op.key : [])));
+  const watched = new Set(
+    challenge.moves.flatMap(({ verb }) => (verb.do === "op" && verb.op.f !== "get" ? verb.op.key : [])),
+  );
   return [...watched]
     .filter((key) => key in keys)
     .map((key) => `${key}: ${shortValue(keys[key]?.value, 16)}`);

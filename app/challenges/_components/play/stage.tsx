@@ -44,7 +44,11 @@ export function Stage({ banner, ...playback }: Playback & { readonly banner?: Re
   return (
     <section
       aria-label="Cluster"
-      className={cx(stageColumn, "top-0 z-10 flex flex-col lg:sticky lg:h-page", !isOver && "portrait:sticky")}
+      className={cx(
+        stageColumn,
+        "top-0 z-10 flex flex-col lg:sticky lg:h-page",
+        !isOver && "portrait:sticky",
+      )}
     >
       {banner}
       <div className="relative h-52 text-base short:h-44 lg:h-auto lg:min-h-0 lg:flex-1 lg:text-says">
@@ -66,16 +70,17 @@ export function Stage({ banner, ...playback }: Playback & { readonly banner?: Re
           </>
         )}
       </div>
-      <p role="status" hidden={isOver} className="min-h-24 border-t border-line bg-surface px-5 py-1.5 text-note lg:sr-only">
+      <p
+        role="status"
+        hidden={isOver}
+        className="min-h-24 border-t border-line bg-surface px-5 py-1.5 text-note lg:sr-only"
+      >
         <b className="block font-strong">
           {last ? `Move ${turns.length} of ${maxMoves}: ${last.label}. ` : "No moves yet. "}
         </b>
         {last ? last.change : "Time is paused."}
       </p>
-      <MoveCards
-        {...playback}
-        className="border-t border-line bg-surface px-10 py-6 max-lg:hidden"
-      />
+      <MoveCards {...playback} className="border-t border-line bg-surface px-10 py-6 max-lg:hidden" />
     </section>
   );
 }
