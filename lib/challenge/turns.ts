@@ -1,4 +1,5 @@
 import type { EngineSnapshot } from "../engine/types";
+import { isFault } from "../faults/all";
 import { isRead } from "../history/outcomes";
 import { must } from "../kernel/assert";
 import { canonicalJson } from "../kernel/json";
@@ -6,9 +7,9 @@ import { everySiteWrites } from "../protocol/deciders";
 import { isSevered, siteCondition } from "../protocol/faults";
 import { capitalise, listOf } from "../protocol/format";
 import { primaryTerm } from "../protocol/primary-term";
+import type { Verb } from "../protocol/verb";
 import { countNewerWrites, describeRequest, latencyOf } from "./requests";
 import { type AttemptRun, type Checkpoint, endedBefore, isAcknowledged } from "./run";
-import type { Move } from "./schema";
 import {
   counted,
   countedSubject,
@@ -30,34 +31,28 @@ export function describeTurn(run: AttemptRun, index: number): string {
   const after = must(run.checkpoints[index + 1], "a checkpoint after the turn");
   const turn = { run, before, after };
   const verb = run.attempt.moves[index]?.verb;
-  const events = [...describeRequests(turn), ...describeRoles(turn), ...describeFallback(turn)];
+  const events = paragraph(...describeRequests(turn), ...describeRoles(turn), ...describeFallback(turn));
   if (verb?.do === "op")
-    return paragraph(...events, isRead(verb.op.f) ? null : describeCopies(after, verb.op.key));
-  return paragraph(
-    describeFault(turn, verb ?? { do: "wait" }),
-    ...events,
-    describeWrites(turn),
-    describeLag(turn),
-  );
+    return paragraph(events, isRead(verb.op.f) ? null : describeCopies(after, verb.op.key));
+  const traffic = paragraph(describeWrites(turn), describeLag(turn));
+  if (verb === undefined || verb.do === "wait") return paragraph(events, traffic);
+  // The move's label already names the fault, so its consequences take precedence.
+  const fault = describeNoEffect(turn, verb) ?? (events === "" ? describeFault(verb, after) : null);
+  return paragraph(fault, events, traffic);
 }
 
 const siteAt = ({ sites }: Checkpoint, id: string) => sites.find(({ site }) => site === id);
 const namesOf = (sites: readonly EngineSnapshot[]) => listOf(sites.map(({ site }) => nodeName(site)));
 
-function describeFault({ before, after }: Turn, verb: Move["verb"]): string | null {
-  const city = "site" in verb && verb.site !== undefined ? nodeName(verb.site) : "";
+function describeNoEffect({ before, after }: Turn, verb: Verb): string | null {
   switch (verb.do) {
-    case "wait":
-      return `Another ${formatDuration(after.atMs - before.atMs)} passed.`;
     case "crash":
-      return siteAt(before, verb.site) ? `${city} went down.` : `${city} was already down.`;
-    case "restart":
-      return siteAt(before, verb.site) ? `${city} was already running.` : `${city} restarted from its disk.`;
     case "pause":
-      if (!siteAt(before, verb.site)) return `${city} was already down.`;
-      return verb.forMs === undefined ? `${city} froze.` : `${city} froze for ${formatDuration(verb.forMs)}.`;
+      return siteAt(before, verb.site) ? null : `${nodeName(verb.site)} was already down.`;
+    case "restart":
+      return siteAt(before, verb.site) ? `${nodeName(verb.site)} was already running.` : null;
     default:
-      if (conditionsOf(before) !== conditionsOf(after)) return describeCondition(verb, city, after);
+      if (!isFault(verb) || conditionsOf(before) !== conditionsOf(after)) return null;
       return verb.do === "heal" ? "The network was already healthy." : "That fault was already in place.";
   }
 }
@@ -70,12 +65,16 @@ function conditionsOf({ faults: { links, sites } }: Checkpoint): string {
     .join();
 }
 
-function describeCondition(verb: Move["verb"], city: string, { faults }: Checkpoint): string | null {
+function describeFault(verb: Verb, { faults }: Checkpoint): string | null {
   switch (verb.do) {
+    case "crash":
+      return `${nodeName(verb.site)} went down.`;
+    case "restart":
+      return `${nodeName(verb.site)} restarted from its disk.`;
     case "heal":
       return "The network is healthy again.";
     case "isolate":
-      return `${city} is cut off from the other sites.`;
+      return `${nodeName(verb.site)} is cut off from the other sites.`;
     case "cut":
       return `${capitalise(nodeName(verb.from))} can no longer reach ${nodeName(verb.to)}.`;
     case "link":
@@ -85,10 +84,10 @@ function describeCondition(verb: Move["verb"], city: string, { faults }: Checkpo
         : `Messages on that link now take ${formatDuration(verb.delayMs)}.`;
     case "clock": {
       const { skewMs } = siteCondition(faults, verb.site);
-      return `${city}'s timestamps are now ${formatDuration(Math.abs(skewMs))} in the ${skewMs < 0 ? "past" : "future"}.`;
+      return `${nodeName(verb.site)}'s timestamps are now ${formatDuration(Math.abs(skewMs))} in the ${skewMs < 0 ? "past" : "future"}.`;
     }
     case "disk":
-      return `${city}'s disk now adds ${formatDuration(verb.delayMs)} to each commit.`;
+      return `${nodeName(verb.site)}'s disk now adds ${formatDuration(verb.delayMs)} to each commit.`;
     default:
       return null;
   }
