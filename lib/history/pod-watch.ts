@@ -29,7 +29,7 @@ import { createConflictTracker, type WriteConflict } from "./writes/conflicts";
 import { createJudge, createUnreportedWrites, type Judge, maxTrackedWrites } from "./writes/judge";
 import { isLoss } from "./writes/key-state";
 import { maxArchivedVotes } from "./writes/vote-archive";
-import { createWinners } from "./writes/winners";
+import { createWinners, type WinnerOver } from "./writes/winners";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = {
@@ -52,6 +52,8 @@ export type PodWatch = {
   readonly roles: () => ReadonlyMap<string, Role>;
   /** Lost acknowledged writes, each with its reason. */
   readonly losses: (nowMs: number) => readonly CityLoss[];
+  /** The lost writes that `losses` omits because their client has no city. Each is placed at the site that served it. */
+  readonly unlocatedLosses: (nowMs: number) => readonly CityLoss[];
   readonly receipts: (nowMs: number) => PodReceipts;
   /** A bounded list of stale reads, oldest first. */
   readonly staleReads: () => readonly StaleRead[];
@@ -98,6 +100,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     absences: absences.all,
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
+    unlocatedLosses: (nowMs) => run.unlocatedLosses(nowMs),
     receipts: (nowMs) => run.receipts(nowMs),
     staleReads: () => run.staleReads(),
     primaryChanges: tenures.changes,
@@ -235,19 +238,32 @@ function watchRun(
     olderLosses = lossesToKeep(lastExplained.filter(({ op }) => older.has(op)));
   }
 
-  function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
+  function explain(writes: ReadonlyMap<string, AckedWrite>, nowMs: number, winnerOver: WinnerOver) {
     const lost = judge.lost();
     for (const { op } of lost) if (knownAt.get(op) === undefined) knownAt.set(op, nowMs);
-    const found = lossesOf({
+    return lossesOf({
       ...merging,
       lost,
-      saved: saved.entries,
+      saved: writes,
       diskLostMs,
       winnerOver,
       cut: partitions.latest(),
       primaryAfter: tenures.after,
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });
+  }
+
+  function unlocatedLosses(nowMs: number): readonly CityLoss[] {
+    const placed = [...saved.entries]
+      .filter(([, { by }]) => by === null)
+      .map(
+        ([op, write]) => [op, { ...write, by: sites.find((id) => id === write.servedBy) ?? null }] as const,
+      );
+    return explain(new Map(placed), nowMs, createWinners(judge.write));
+  }
+
+  function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
+    const found = explain(saved.entries, nowMs, winnerOver);
     const known = new Set<string>(found.map(({ op }) => op));
     const isStillLost = (op: string) => isLoss(judge.writeOutcomeOf(op) ?? "erased");
     lastExplained = [...olderLosses.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
@@ -299,6 +315,7 @@ function watchRun(
     staleReads: staleReads.reads,
     primaryChanges: tenures.changes,
     losses,
+    unlocatedLosses,
     receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     act(nowMs, played = { fromMs: 0, toMs: nowMs }) {
