@@ -40,7 +40,10 @@ export function ChallengeList() {
         )}
         <div className="mt-4 flex flex-wrap items-center gap-x-5 gap-y-2">
           {next !== undefined && (
-            <a href={itemHref(next, ids)} className={cx(buttonClass("strong", "large"), "max-sm:w-full")}>
+            <a
+              href={itemHref(next, ids)}
+              className={cx(buttonClass("strong", "large"), "py-2 text-center max-sm:w-full")}
+            >
               {hasStarted ? "Continue" : "Start"}: {next.title}
             </a>
           )}

@@ -79,7 +79,7 @@ function ImportForm({ input }: { readonly input: string | File }) {
           </>
         )}
       </p>
-      <div className="flex flex-wrap justify-end gap-2">
+      <div className="flex flex-wrap justify-end gap-2 max-sm:flex-col">
         <Button type="submit">Cancel</Button>
         {read?.ok && (
           <>

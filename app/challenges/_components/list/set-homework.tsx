@@ -1,5 +1,6 @@
 import { useState } from "react";
 import { listHref } from "@/app/_shared/homework/links";
+import { isLoopback } from "@/app/_shared/join/join-url";
 import { Button } from "@/app/_shared/ui/button";
 import { Modal } from "@/app/_shared/ui/modal";
 import { useHydrated } from "@/app/_shared/ui/use-hydrated";
@@ -20,7 +21,7 @@ export function SetHomework({ setIds }: { readonly setIds: readonly string[] }) 
     );
   }
   const checkbox = (label: string, items: readonly CourseItem[]) => (
-    <label className="flex min-h-10 items-center gap-3">
+    <label className="flex min-h-10 items-center gap-3 py-1">
       <input
         type="checkbox"
         className="size-5 shrink-0 accent-text"
@@ -53,6 +54,11 @@ export function SetHomework({ setIds }: { readonly setIds: readonly string[] }) 
             label={`Homework link (${chosen.length} selected)`}
             link={chosen.length === 0 ? "" : new URL(listHref(chosen), location.href).href}
           />
+          {isLoopback(location.href) && (
+            <p className="mb-3 text-note font-medium">
+              This link works only on this computer. Make it at an address that your students can reach.
+            </p>
+          )}
           <form method="dialog" className="flex items-center justify-between gap-4">
             <p className="text-note text-muted">
               To mark this set later, open the link and choose “Review homework”.

@@ -50,7 +50,7 @@ function StudentRow({ row, items, marks, onOpen }: Props & { readonly row: Row }
           {row.source}
         </th>
         <td colSpan={items.length + 1} className="py-2.5">
-          <p className="max-sm:max-w-52">{row.error}</p>
+          <p className="max-sm:max-w-[calc(100vw-11rem)]">{row.error}</p>
         </td>
       </tr>
     );
