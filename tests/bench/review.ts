@@ -13,7 +13,8 @@ import { launch } from "./launch";
 import { emit, quantile, round } from "./results";
 
 const students = 100;
-const notes = "each has every challenge, every design and one merge function that no other student has";
+const distinctFunctions = 24;
+const notes = `each has every challenge, every design and one of ${distinctFunctions} correct merge functions`;
 
 /** Equal answers are replayed only once, so the students differ in their last move, fix, design and code. */
 function linkOfStudent(n: number): Promise<string> {
@@ -32,7 +33,9 @@ function linkOfStudent(n: number): Promise<string> {
     designs: Object.fromEntries(
       briefs.map(({ id, start, solutions }) => [id, { draft: pick([start, ...solutions]) }]),
     ),
-    exercises: { [exercise.id]: { versions: [`// Student ${n}\n${exercise.answers[0]?.code}`] } },
+    exercises: {
+      [exercise.id]: { versions: [`// Variant ${n % distinctFunctions}\n${exercise.answers[0]?.code}`] },
+    },
   });
 }
 
