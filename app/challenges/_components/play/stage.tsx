@@ -1,4 +1,4 @@
-import type { ReactNode } from "react";
+import { type ReactNode, useEffect, useRef } from "react";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { OutageCard } from "@/app/_shared/player/outage-card";
@@ -41,8 +41,15 @@ export function Stage({ banner, ...playback }: Playback & { readonly banner?: Re
   const turns = turnsOf(playback);
   const last = turns.at(-1);
   const isOver = frame !== undefined && frame === simulation?.frames.at(-1);
+  const section = useRef<HTMLElement>(null);
+  const movesPlayed = playback.isOpen ? turns.length : 0;
+  // A phone in landscape has no room for a sticky map, so each move scrolls to it.
+  useEffect(() => {
+    if (movesPlayed > 0) section.current?.scrollIntoView({ block: "nearest" });
+  }, [movesPlayed]);
   return (
     <section
+      ref={section}
       aria-label="Cluster"
       className={cx(
         stageColumn,
