@@ -2,8 +2,6 @@ import { expect } from "@playwright/test";
 import { axeViolations } from "../a11y/axe-violations";
 import { test } from "./fixtures";
 
-const simulated = { timeout: 30_000 };
-
 test("a student opens a failed run, improves the design and keeps it after a reload", async ({
   server,
   page,
@@ -14,12 +12,12 @@ test("a student opens a failed run, improves the design and keeps it after a rel
   await page.setViewportSize({ width: 375, height: 667 });
   await page.goto(`${server.origin}/challenges/read-heavy`);
   await run.click();
-  await expect(heading("1 of 4 requirements met")).toBeFocused(simulated);
+  await expect(heading("1 of 4 requirements met")).toBeFocused();
   const failed = page.getByRole("listitem").filter({ hasText: "Failed reads" });
   await expect(failed).toContainText(/Target: at most 2%.*Measured: [\d.]+%/);
   expect(await axeViolations(page)).toEqual([]);
   await failed.getByRole("link", { name: "Open run: London crashes" }).click();
-  await expect(page.getByRole("group", { name: "Virginia" })).toBeAttached(simulated);
+  await expect(page.getByRole("group", { name: "Virginia" })).toBeAttached();
   await page.goBack();
 
   await site("Dublin").check();
@@ -32,7 +30,7 @@ test("a student opens a failed run, improves the design and keeps it after a rel
   await page.keyboard.press("Escape");
   await expect(page.getByRole("button", { name: "round robin" })).toBeFocused();
   await run.click();
-  await expect(heading("Every requirement is met")).toBeVisible(simulated);
+  await expect(heading("Every requirement is met")).toBeVisible();
   await page.reload();
-  await expect(heading("Every requirement is met")).toBeVisible(simulated);
+  await expect(heading("Every requirement is met")).toBeVisible();
 });

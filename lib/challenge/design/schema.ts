@@ -16,7 +16,7 @@ export type Design = z.infer<typeof designSchema>;
 /** A fault strikes each site in a separate run, so no choice of primary avoids it. One without steps runs once. */
 const faultSchema = z.strictObject({
   id: text,
-  /** Completes "when …". `{site}` stands for the affected city. */
+  /** Names the run. `{site}` stands for the affected city. */
   text,
   durationMs: scenarioSchema.shape.durationMs,
   /** `destroy` is a crash that loses the disk. The others are the commands of the same name. */

@@ -3,7 +3,7 @@ import { cityName } from "../../scenario/cities";
 import type { Script, TimedAction } from "../../solo/scripts";
 import type { Brief, BriefFault, Design } from "./schema";
 
-/** One run of a design: a fault applied to one site. `text` completes "when …". */
+/** One run of a design: a fault applied to one site. */
 export type Trial = { readonly fault: string; readonly text: string; readonly scenario: Script };
 
 export function describeFault({ text }: BriefFault, place: string): string {
@@ -20,11 +20,18 @@ export function trialsOf(brief: Brief, { sites, cluster }: Design): readonly Tri
         sites,
         cluster: { ...cluster, capacity: brief.capacity },
         network: { delayMs: "geographic" },
-        traffic: brief.traffic,
-        timeline: fault.steps.map((step) => actionOf(step, site)),
+        // The sandbox plays past the end, so stopping the clients and repairing the fault must be explicit.
+        traffic: brief.traffic.map((client) => ({ ...client, toMs: fault.durationMs })),
+        timeline: [...fault.steps.map((step) => actionOf(step, site)), ...repairsOf(fault, site)],
       };
       return { fault: fault.id, text, scenario };
     }),
+  );
+}
+
+function repairsOf({ steps, durationMs: atMs }: BriefFault, site: SiteId): readonly TimedAction[] {
+  return steps.map((step) =>
+    step.do === "crash" || step.do === "destroy" ? { atMs, do: "restart", site } : { atMs, do: "heal" },
   );
 }
 

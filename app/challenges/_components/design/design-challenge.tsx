@@ -20,7 +20,7 @@ export function DesignChallenge({ id }: { readonly id: string }) {
   if (brief === undefined) throw new AssertionError(`Unknown brief: ${id}`);
   const faults = brief.faults
     .filter(({ steps }) => steps.length > 0)
-    .map((fault) => describeFault(fault, "a site"));
+    .map((fault) => describeFault(fault, "it"));
   return (
     <Board>
       <header className="space-y-2 px-5 pt-5 pb-4 text-base leading-snug lg:pr-8 lg:pl-10">
@@ -33,7 +33,7 @@ export function DesignChallenge({ id }: { readonly id: string }) {
         <h1 className={headline}>{brief.title}</h1>
         <p className="font-strong">{brief.summary}</p>
         <p className="text-muted">{brief.story}</p>
-        <p className="text-muted">Tested on every site in turn: {faults.join("; ")}.</p>
+        <p className="text-muted">Faults, tried on each site: {faults.join("; ")}.</p>
       </header>
       {isLoaded && <Workspace key={id} brief={brief} />}
     </Board>
