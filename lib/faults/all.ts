@@ -1,4 +1,3 @@
-import { crashBalancer } from "./balancer";
 import { crash, pause, restart, resume } from "./crash";
 import type { Fault, FaultName } from "./fault";
 import { cut, heal, link, mend, plug, pull } from "./link";
@@ -16,7 +15,6 @@ const faults: { readonly [Name in FaultName]: Fault<Name> } = {
   plug,
   link,
   heal,
-  crashBalancer,
   crash,
   restart,
   pause,

@@ -9,7 +9,6 @@ import type { SiteMessage } from "../protocol/site/message";
 import { byteCodec } from "../runtime/codec";
 import type { Recorder } from "../runtime/recorder";
 import { createSiteHost, type SiteHost, type SitePorts } from "../runtime/site-host";
-import { createTimeSlicer } from "./time-slicer";
 
 /** The dependencies of a live site, supplied by a tab or, for a bot, by the server. */
 type LinkedSiteOptions = Pick<
@@ -83,14 +82,13 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       onChange();
     },
   });
-  const inbound = createTimeSlicer(options.network.timing);
   const mesh = createMesh({
     ...options.network,
     self: { site, incarnation },
     seed: identity.index,
     events: {
       onMessage(from, port, _lane, payload) {
-        if (port === "engine") inbound.run(() => runtime.receive(from, payload), payload.length);
+        if (port === "engine") runtime.receive(from, payload);
         else if (!condition.paused) page?.onMessage(from, payload);
       },
       onChange({ to, status }) {
@@ -104,7 +102,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
     const isUp = status === "up";
     if (isUp) up.add(peer);
     else up.delete(peer);
-    inbound.run(() => runtime.link(peer, isUp));
+    runtime.link(peer, isUp);
     page?.onLink(peer, isUp, status);
   }
 
@@ -143,7 +141,6 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       else runtime.leave();
       recorder.flush();
       mesh.close();
-      inbound.close();
     },
   };
 }

@@ -16,7 +16,6 @@ import { createPodPlayback } from "../snapshot/recorded";
 import type { Script, TimedAction } from "./scripts";
 import type { LossMarker } from "./solo";
 import { servedSteps, stripMs } from "./time";
-import { turnedAwayFieldOf } from "./turned-away";
 import type { WhatIfRow } from "./what-if";
 
 /** Snapshots of a recorded pod at regular intervals. */
@@ -95,7 +94,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       snapshots,
       lossMarkers,
       actions: actionsOf(events),
-      result: { ...result, sites: places.length, ...turnedAwayFieldOf(events) },
+      result: { ...result, sites: places.length },
     },
     spaceTime,
     stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),
@@ -182,7 +181,7 @@ function scenarioFromTrace(header: RecordedPod["header"], events: readonly Trace
     seed: header.seed ?? 1,
     durationMs: Math.max(1, endMs - startMs),
     sites: [...header.sites] as SiteId[],
-    cluster: header.config.capacity ? { capacity: header.config.capacity } : {},
+    cluster: {},
     network: { delayMs: lanDelayMs },
     timeline,
   };

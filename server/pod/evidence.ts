@@ -1,15 +1,12 @@
 import type { ActMetrics } from "../../lib/history/act/act-metrics";
-import type { Period } from "../../lib/history/act/load";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
 import type { PartitionPeriod } from "../../lib/history/outages/partitions";
 import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
-import { createTraceExpander } from "../../lib/history/summaries/expand";
 import type { WriteConflict } from "../../lib/history/writes/conflicts";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { Outage, PodMetrics } from "../../lib/protocol/lab/snapshot";
 import { unserved } from "../../lib/protocol/operation";
 import type { TraceEvent } from "../../lib/protocol/trace";
-import type { TraceLine } from "../../lib/protocol/trace-summary";
 import type { Role } from "../../lib/protocol/view";
 import { cityOf } from "../catalogue";
 import type { Metrics } from "../metrics";
@@ -41,7 +38,6 @@ export type PodEvidence = {
     readonly figures: PodMetrics;
     readonly conflicts: readonly WriteConflict[];
     readonly outage: Outage | null;
-    readonly loads: ReturnType<PodWatch["loads"]>;
   };
   /**
    * Live state that needs no `loadStoredTrace`. `lastSavedMs` is the time of the last acknowledged write, and `cut`
@@ -54,7 +50,7 @@ export type PodEvidence = {
     readonly nowMs: number;
   };
   /** Acknowledged writes that were lost, each with its cause. */
-  readonly receipts: () => ReturnType<PodWatch["receipts"]>;
+  readonly losses: () => ReturnType<PodWatch["losses"]>;
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
   readonly absences: PodWatch["absences"];
   /** Sites that are back from an absence, and are still uploading what they recorded during it. */
@@ -62,9 +58,8 @@ export type PodEvidence = {
   /** Acknowledged writes by originating city. */
   readonly savedBy: PodWatch["savedBy"];
   readonly savedByStudents: PodWatch["savedByStudents"];
-  readonly savedBySeat: PodWatch["savedBySeat"];
   /** The act's results so far. */
-  readonly act: (played?: Period) => ActMetrics;
+  readonly act: () => ActMetrics;
   /** Flushes the trace and abandons any replay in progress. */
   readonly close: () => Promise<void>;
 };
@@ -163,12 +158,7 @@ export function createPodEvidence(
     read() {
       void loadStoredTrace();
       const { figures, conflicts } = verdicts();
-      return {
-        figures: { ...figures, ...watch.tally() },
-        conflicts,
-        outage: watch.outage(trace.nowMs()),
-        loads: watch.loads(trace.nowMs()),
-      };
+      return { figures: { ...figures, ...watch.tally() }, conflicts, outage: watch.outage(trace.nowMs()) };
     },
     now: () => ({
       lastSavedMs: watch.lastSavedMs(),
@@ -176,7 +166,7 @@ export function createPodEvidence(
       roles: watch.roles(),
       nowMs: trace.nowMs(),
     }),
-    receipts: withVerdictCache(() => watch.receipts(trace.nowMs())),
+    losses: withVerdictCache(() => watch.losses(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
     absences: watch.absences,
     uploading: () =>
@@ -188,8 +178,7 @@ export function createPodEvidence(
       }),
     savedBy: watch.savedBy,
     savedByStudents: watch.savedByStudents,
-    savedBySeat: watch.savedBySeat,
-    act: (played) => watch.act(trace.nowMs(), played),
+    act: () => watch.act(trace.nowMs()),
     async close() {
       isClosed = true;
       await replaying;
@@ -206,14 +195,13 @@ async function replayStoredTrace(
   add: (event: TraceEvent) => void,
   isCancelled: () => boolean,
 ): Promise<void> {
-  const expand = createTraceExpander();
   // The metrics need no vector clocks, so pass no sites.
   for await (const lines of traceLines(store, lab, pod, [])) {
     if (isCancelled()) return;
     for (const line of lines.split("\n")) {
       if (line === "" || messages.test(line)) continue;
-      for (const event of expand(JSON.parse(line) as TraceLine))
-        if (event.e <= (summary.lastE[event.site] ?? 0)) add(event);
+      const event = JSON.parse(line) as TraceEvent;
+      if (event.e <= (summary.lastE[event.site] ?? 0)) add(event);
     }
   }
 }

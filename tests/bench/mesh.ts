@@ -1,7 +1,8 @@
 import type { Browser, Page } from "@playwright/test";
 import { type BenchPages, serveBenchPages } from "./bench-pages";
+import { peer } from "./goals";
 import { launch } from "./launch";
-import { emit, peer, quantile, ratio, round } from "./results";
+import { emit, quantile, ratio, round } from "./results";
 
 const sizes = [2, 5, 12] as const;
 /** Time spent on each size, subject to `minTries`. */

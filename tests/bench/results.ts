@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { print } from "../../lib/cli/print";
 
 /** One benchmark result, printed as a JSON line. */
@@ -15,17 +14,15 @@ export type BenchLine = {
   readonly notes?: string;
 };
 
+const emitted: BenchLine[] = [];
+
 export function emit(line: BenchLine): void {
   print(`${JSON.stringify(line)}\n`);
+  emitted.push(line);
 }
 
-/** Name and installed version of a baseline package. */
-export function peer(name: string): string {
-  const { version } = JSON.parse(readFileSync(`node_modules/${name}/package.json`, "utf8")) as {
-    readonly version: string;
-  };
-  return `${name} ${version}`;
-}
+/** Everything measured so far. */
+export const benchResults: readonly BenchLine[] = emitted;
 
 /** The q-quantile (0..1) of the samples by nearest rank; null where there are none. */
 export function quantile(samples: readonly number[], q: number): number | null {

@@ -14,7 +14,8 @@ import {
   openConsole,
   type ServerAddress,
 } from "../server/harness";
-import { emit, peer, quantile, ratio, round } from "./results";
+import { peer } from "./goals";
+import { emit, quantile, ratio, round } from "./results";
 import { type Load, runLoadTest } from "./server/load";
 import type { Ticket } from "./server/tab";
 

@@ -176,7 +176,13 @@ async function measureSeekAndWhatIf(browser: Browser, address: string): Promise<
       ];
     });
   report("what if, first row", first ?? null, "ms", 1, "30 s");
-  report("what if, all rows", all ?? null, "ms", 1, `30 s, ${presets.length} systems`);
+  report(
+    "what if, all rows",
+    all ?? null,
+    "ms",
+    1,
+    `30 s, ${presets.length} systems; the goal is for two idle cores`,
+  );
   await page.getByRole("button", { name: "Back to the run" }).click();
   const took = await page.evaluate(async () => {
     const { faultline } = window as unknown as SoloWindow;
@@ -193,7 +199,13 @@ async function measureSeekAndWhatIf(browser: Browser, address: string): Promise<
     }
     return samples;
   });
-  report("to any moment, 95 %", quantile(took, 0.95), "ms", took.length, "a run of one minute");
+  report(
+    "to any moment, 95 %",
+    quantile(took, 0.95),
+    "ms",
+    took.length,
+    "a run of one minute; target: at most 150 ms",
+  );
   await page.close();
 }
 
@@ -211,6 +223,12 @@ async function measureFrames(browser: Browser, address: string): Promise<void> {
     }
     return samples;
   });
-  report("frame, 95 %", quantile(lengths, 0.95), "ms", lengths.length, "12 sites, 200 messages a second");
+  report(
+    "frame, 95 %",
+    quantile(lengths, 0.95),
+    "ms",
+    lengths.length,
+    "12 sites, 200 messages a second; target: under 20 ms",
+  );
   await page.close();
 }

@@ -1,7 +1,6 @@
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { gotoHydrated } from "./tabs";
 
 const bar = (page: Page) => page.getByRole("navigation", { name: "Main" });
 
@@ -14,7 +13,6 @@ test("every page has the navigation bar, except a running class and embeds", asy
     "lessons",
     "lessons/taster",
     "lesson",
-    "challenges",
     "merge",
     "solo",
     "news",
@@ -33,7 +31,8 @@ test("every page has the navigation bar, except a running class and embeds", asy
 
 test("on a phone the links are in a menu, which Escape or a tap outside closes", async ({ page, server }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await gotoHydrated(page, `${server.origin}/replay`);
+  await page.goto(`${server.origin}/replay`);
+  await expect(page.locator("next-route-announcer")).toBeAttached();
   const [menu, lessons] = [bar(page).locator("summary"), bar(page).getByRole("link", { name: "Lessons" })];
   for (const close of [() => page.keyboard.press("Escape"), () => page.mouse.click(160, 620)]) {
     await menu.click();

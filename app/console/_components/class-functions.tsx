@@ -1,4 +1,3 @@
-import { formatCount } from "@/app/_shared/results/result-text";
 import { type ClassFunction, mergeTestCount } from "@/lib/protocol/lab/lesson";
 import type { RunLessonCommand } from "./rerun-warning";
 
@@ -42,7 +41,7 @@ export function MergeFunctionPicker({
             }
           />
           <span className="font-semibold">
-            {formatCount(each.cities, "student")}
+            {each.cities === 1 ? "1 city" : `${each.cities} cities`}
             {i === 0 && functions.length > 1 && ", the most common"}
           </span>
           <span className="ml-auto text-note text-muted">

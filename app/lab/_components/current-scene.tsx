@@ -7,7 +7,6 @@ import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
 import { sideNameMidSentence } from "@/lib/protocol/format";
-import { cityOfSeat } from "@/lib/protocol/seat-name";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { CrashedScene, LessonOver, Lobby, PausedScene } from "./idle-scenes";
@@ -15,7 +14,7 @@ import { PromptScene } from "./prompt-scene";
 import { Answers, QuestionHeadline } from "./question-scene";
 import { type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
-import { ownSiteOf, sideOf } from "./situation";
+import { sideOf } from "./situation";
 import { FreePlayScene, TaskScene } from "./task-scene";
 import { usePreload } from "./use-preload";
 
@@ -91,14 +90,14 @@ export function CurrentScene({
       const question = view.act?.question;
       if (question === null || question === undefined) return null;
       const primary = view.podSnapshot?.view.primary ?? null;
-      const isPrimary = primary !== null && primary === ownSiteOf(view);
       const primaryText =
-        primary && `${isPrimary ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podSnapshot)}`;
+        primary &&
+        `${primary === view.site ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podSnapshot)}`;
       return (
         <Frame
           grows
-          tone={isPrimary ? "primary" : "plain"}
-          header={<CityHeader city={view.city} mark={isPrimary ? null : ownMarkOf(view)} />}
+          tone={primary === view.site ? "primary" : "plain"}
+          header={<CityHeader city={view.city} mark={primary === view.site ? null : ownMarkOf(view)} />}
           top={<QuestionHeadline question={question} leader={primaryText} />}
           footer={footer}
         >
@@ -127,7 +126,7 @@ export function CurrentScene({
             <TornSeat
               place={booking.place}
               other={other}
-              sides={[sideOf(past.sides, cityOfSeat(booking.other)), sideOf(past.sides, view.site)]}
+              sides={[sideOf(past.sides, booking.other), sideOf(past.sides, view.site)]}
             />
           }
           footer={footer}
@@ -188,15 +187,7 @@ export function CurrentScene({
       return act === null ? (
         <FreePlayScene seat={seat} view={view} past={past} nameOf={nameOf} footer={taskFooter} />
       ) : (
-        <TaskScene
-          key={view.pod}
-          seat={seat}
-          view={view}
-          past={past}
-          nameOf={nameOf}
-          task={act.task}
-          footer={taskFooter}
-        />
+        <TaskScene seat={seat} view={view} past={past} nameOf={nameOf} task={act.task} footer={taskFooter} />
       );
     }
     default:

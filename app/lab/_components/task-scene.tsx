@@ -10,14 +10,12 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
 import { acceptsWritesOffline, comparisonOf, OfflineFor, OfflineHeadline, SavedHereOnly } from "./offline";
-import { OwnLoad } from "./own-load";
 import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
 import { describeLocalTotal, taskParts, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
-import { useTapLimit } from "./tasks/use-tap-limit";
 
 /**
  * The student's task below a headline on the city's situation. The control stays in place when the headline changes.
@@ -49,14 +47,12 @@ export function TaskScene({
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);
-  const { perform, notice } = useTapLimit(seat, view);
-  const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const comparison = comparisonOf(view, task.key, past.wasOffline);
   // Lets students on different sides of a partition compare their totals.
   const totalText =
     situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
-      ? describeLocalTotal(view, shown.value)
+      ? describeLocalTotal(shown.value)
       : null;
   return (
     <Frame
@@ -114,17 +110,20 @@ export function TaskScene({
       beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
-      {view.part === "site" && view.engine.load && ownMarkOf(view) !== "customer" && (
-        <OwnLoad load={view.engine.load} />
-      )}
       {offline !== null && acceptsWritesOffline(view, task) ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (
-        <Feedback lines={notice === null ? lines : [notice, ...lines.slice(-1)]} />
+        <Feedback lines={feedbackLines(view, { nameOf, cut, cutSince })} />
       )}
       <fieldset disabled={isStarting} className="contents">
         {control ?? (
-          <TaskControl view={view} task={task} nameOf={nameOf} value={shown.value} onAction={perform} />
+          <TaskControl
+            view={view}
+            task={task}
+            nameOf={nameOf}
+            value={shown.value}
+            onAction={(action) => void seat.perform(action)}
+          />
         )}
       </fieldset>
     </Frame>

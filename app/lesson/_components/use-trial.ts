@@ -90,7 +90,6 @@ function cacheKeyOf({
   leader,
   task,
   runs,
-  capacityPerStudent,
   traffic,
   break: lines,
   seeMs,
@@ -100,20 +99,7 @@ function cacheKeyOf({
   const { do: action, by } = task;
   return canonicalJson(
     JSON.parse(
-      JSON.stringify({
-        cluster,
-        cities,
-        leader,
-        action,
-        by,
-        runs,
-        capacityPerStudent,
-        traffic,
-        lines,
-        seeMs,
-        heal,
-        expect,
-      }),
+      JSON.stringify({ cluster, cities, leader, action, by, runs, traffic, lines, seeMs, heal, expect }),
     ) as Json,
   );
 }

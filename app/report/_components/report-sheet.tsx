@@ -9,11 +9,8 @@ import { measuredClaims } from "@/lib/lesson/claims";
 import { classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import { LoadTable } from "./load-table";
-import { LostWritesByCity } from "./lost-writes";
 import { closingQuestions, isPlayed, ownWriteTallies, unitOf } from "./report-text";
-import { SuggestedChallenges } from "./suggested-challenges";
-import { ActsTable, MergeFunctionList, SystemsTable } from "./tables";
+import { ActsTable, LostWritesByCity, MergeFunctionList, SystemsTable } from "./tables";
 import { hasTakeaway, Takeaways } from "./takeaways";
 
 /**
@@ -79,11 +76,6 @@ export function ReportSheet({
           </ReportSection>
         </>
       )}
-      {acts.some(({ result }) => result.load !== undefined) && (
-        <ReportSection title="Load and capacity">
-          <LoadTable acts={report.acts} />
-        </ReportSection>
-      )}
       {acts.some(hasTakeaway) && (
         <ReportSection title="Takeaways">
           <Takeaways acts={report.acts} />
@@ -126,11 +118,6 @@ export function ReportSheet({
           ))}
         </ol>
       </ReportSection>
-      {acts.length > 0 && (
-        <ReportSection title="Challenges to try next">
-          <SuggestedChallenges acts={acts} />
-        </ReportSection>
-      )}
       <p className="mt-10 text-muted">
         This page is kept until {formatDate(report.expiresAt)}. Then the lab and everything in it are deleted.
       </p>
@@ -166,7 +153,7 @@ function ReportSection({
   );
 }
 
-/** The results of the reader's city. The report identifies cities and not students, so anyone may select any city. */
+/** The reader's own results. The report identifies cities and not students, so anyone may select any city. */
 function OwnCitySummary({
   report,
   mine,
@@ -183,8 +170,6 @@ function OwnCitySummary({
   const backgroundLost = (city?.deeds.reduce((sum, tally) => sum + tally.lost, 0) ?? 0) - lost;
   const names = new Map(report.acts.map(({ id, title }) => [id, title]));
   const unit = unitOf(report.acts);
-  const others = (city?.students ?? 1) - 1;
-  const writes = others > 0 ? `your city’s ${unit}s` : `your ${unit}s`;
   const losses = tallies.filter((tally) => tally.lost > 0);
   const where = losses.map((tally, i) => (
     <Fragment key={tally.act}>
@@ -197,7 +182,7 @@ function OwnCitySummary({
       {saved > 0 && <FeedbackIcon icon={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
       <p className="min-w-0">
         <label className="font-strong">
-          {others > 0 ? "You shared" : "You were"}{" "}
+          You were{" "}
           <select
             value={mine ?? ""}
             onChange={(event) => onSelectCity(event.target.value as SiteId)}
@@ -206,23 +191,20 @@ function OwnCitySummary({
             <option value="" disabled>
               which city?
             </option>
-            {report.cities
-              .toSorted((a, b) => a.city.localeCompare(b.city))
-              .map(({ site, city: name }) => (
-                <option key={site} value={site}>
-                  {name}
-                </option>
-              ))}
+            {report.cities.map(({ site, city: name }) => (
+              <option key={site} value={site}>
+                {name}
+              </option>
+            ))}
           </select>
-          {others > 0 && ` with ${formatCount(others, "other")}`}
           {city !== undefined && "."}
         </label>
         <span className={cx(city === undefined && "hidden")}>
           {saved === 0 ? (
-            ` None of ${writes} was saved.`
+            ` None of your ${unit}s was saved.`
           ) : (
             <>
-              {saved === 1 ? ` One of ${writes} was saved.` : ` ${saved} of ${writes} were saved.`}
+              {saved === 1 ? ` One of your ${unit}s was saved.` : ` ${saved} of your ${unit}s were saved.`}
               <br />
               {lost === 0 ? (
                 "None were lost."

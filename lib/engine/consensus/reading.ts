@@ -1,5 +1,4 @@
 import { succeed } from "../answer";
-import { takeTurn } from "../capacity";
 import { readKey, versionOf } from "../log/keys";
 import { positionAt } from "../log/log";
 import { atEnd } from "../site";
@@ -24,7 +23,6 @@ export function readHere({ site, log }: Consensus, request: Request): void {
 
 /** Serves a leader read that reflects everything committed when it arrived. */
 export function read(state: Consensus, leader: PrimaryStage, request: Request): void {
-  if (!takeTurn(state.site, request)) return;
   awaitReadIndex(state, leader, request, state.committed, () => readHere(state, request));
 }
 

@@ -4,7 +4,6 @@ import type { Cluster } from "../../protocol/cluster";
 import { cityOf, describeLogPosition, seconds } from "../../protocol/format";
 import type { Position } from "../../protocol/position";
 import { fail, isOpen, succeed } from "../answer";
-import { takeTurn } from "../capacity";
 import { isNamedPrimary, mayAct } from "../heartbeat";
 import { forwardOrRefuse } from "../log/forwarding";
 import { readKey, versionOf } from "../log/keys";
@@ -31,7 +30,7 @@ export function routeRead(writer: PrimaryReplica, request: Request, sinceMono = 
   const verdict = readRouteOf(writer, request, writer.site.now.mono - sinceMono);
   switch (verdict.by) {
     case "here":
-      if (takeTurn(writer.site, request)) read(writer, request);
+      read(writer, request);
       return;
     case "later":
       writer.pendingReads.push({ request, sinceMono });

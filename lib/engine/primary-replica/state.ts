@@ -4,7 +4,6 @@ import type { Position } from "../../protocol/position";
 import type { LogEntry } from "../../protocol/site/log-entry";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import type { Leadership } from "../leadership";
-import type { ApplyQueue } from "../log/apply-queue";
 import type { Forwarded } from "../log/forwarding";
 import { createLog } from "../log/log";
 import type { SendWindow } from "../log/window";
@@ -137,7 +136,6 @@ export type PrimaryReplica = {
   semi: SemiSyncState;
   readonly tail: Tail;
   readonly applying: Applying;
-  readonly applyQueue: ApplyQueue;
   waiting: Waiting[];
   pendingReads: PendingRead[];
   readonly forwarded: Map<number, Forwarded>;
@@ -171,7 +169,6 @@ export function createState(
     semi: { ...freshSemi },
     tail: emptyTail(),
     applying: { ...idle },
-    applyQueue: { readyLsn: 0, queued: 0 },
     waiting: [],
     pendingReads: [],
     forwarded: new Map(),

@@ -9,7 +9,6 @@ import { limits } from "../limits";
 import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
-import type { TraceLine, TraceReply } from "../trace-summary";
 import type { HandStep, MergeAttempt } from "./lesson";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { type LabSnapshot, linkSnapshotSchema } from "./snapshot";
@@ -104,8 +103,6 @@ export const claimReplySchema = z.object({
   title: z.string(),
   site: siteIdSchema,
   city: z.string(),
-  /** The seat's number within its city; 1 if absent. Any of a city's seats may run its site. */
-  number: z.optional(z.int().check(z.gte(1))),
   incarnation: z.int().check(z.gte(1)),
   place: seatAssignmentSchema,
   iceServers: z.array(iceServerSchema),
@@ -212,9 +209,9 @@ export type LabClientEvents = {
   /** Uploads this site's trace events, each with its vector clock row. A closed pod accepts none. */
   trace: (
     pod: PodId,
-    lines: readonly TraceLine[],
+    events: readonly TraceEvent[],
     rows: readonly string[],
-    stored: (reply: TraceReply) => void,
+    stored: (upTo: number) => void,
   ) => void;
   /** The same for an act that ended while this seat was away. */
   "late-trace": LabClientEvents["trace"];

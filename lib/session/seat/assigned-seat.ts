@@ -1,10 +1,9 @@
 import { unreachable } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
-import type { OpId, SessionId } from "../../protocol/ids";
+import type { SessionId } from "../../protocol/ids";
 import type { SeatAssignment } from "../../protocol/lab/seat";
 import type { ClaimReply, SeatCommand } from "../../protocol/lab/wire";
 import type { Outcome } from "../../protocol/operation";
-import { sessionOf } from "../../protocol/seat-name";
 import type { Recorder } from "../../runtime/recorder";
 import type { SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
@@ -30,7 +29,6 @@ export type AssignedSeat = {
 
 export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLost"> & {
   readonly seat: ClaimReply;
-  readonly nextOpId: (session: SessionId) => OpId;
   readonly place: SeatAssignment;
 };
 
@@ -38,8 +36,7 @@ export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLos
 export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
   const { seat, place, feed, connection, onChange } = options;
   const operations = createSeatOperations({
-    session: sessionOf(seat, connection.auth().incarnation),
-    nextOpId: options.nextOpId,
+    session: `${seat.site}.${connection.auth().incarnation}` as SessionId,
     timing: connection.timing,
     runtime: () => site?.process()?.running()?.runtime ?? null,
     isFrozen: feed.isFrozen,

@@ -38,9 +38,7 @@ export function createMissedActs(
 
   async function upload(pod: PodId): Promise<void> {
     const outbox = openTraceOutbox(connection.auth().seatId, pod);
-    let unsent = await outbox.restore(
-      await retryUntilAnswered(() => connection.lateTrace(pod, { lines: [], rows: [] })),
-    );
+    let unsent = await outbox.restore(await retryUntilAnswered(() => connection.lateTrace(pod, [])));
     while (unsent.length > 0) {
       const upTo = await retryUntilAnswered(() => connection.lateTrace(pod, firstBatch(unsent)));
       outbox.stored(upTo);

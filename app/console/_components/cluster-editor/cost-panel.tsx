@@ -67,7 +67,6 @@ export function CostPanel({
           {after === null
             ? "This configuration could not be simulated on these cities."
             : "Simulated in your browser: the first city is isolated, then crashes."}
-          {after !== null && wanted.capacity !== undefined && " These figures assume unlimited capacity."}
         </p>
       </section>
       <section>
@@ -189,7 +188,7 @@ function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number 
 }
 
 /** Looks up a configuration's simulated cost: null if the simulation failed, `undefined` while pending. */
-type CostOf = (cluster: Cluster) => Cost | null | undefined;
+export type CostOf = (cluster: Cluster) => Cost | null | undefined;
 
 type CostStore = {
   readonly subscribe: (listener: () => void) => () => void;

@@ -9,9 +9,7 @@ import {
 } from "@/app/_shared/cluster-settings/phrase";
 import { PhraseMenuFrame } from "@/app/_shared/ui/phrase";
 import type { Cluster } from "@/lib/protocol/cluster";
-
-/** Renders a note beside an option, such as its simulated cost. */
-export type RenderTag = ((cluster: Cluster) => ReactNode) | undefined;
+import { type CostOf, CostTag } from "./cost-panel";
 
 /** A menu option and the cluster that results from it, or the reason why that configuration is invalid. */
 export type ClusterOption = { readonly text: string; readonly isOn: boolean } & (
@@ -53,13 +51,13 @@ function answersTo(phrase: Phrase): readonly (Answer & { readonly isOn?: boolean
   }
 }
 
-/** A phrase's menu. Arrow keys select; Escape closes. */
+/** A phrase's menu, showing each option's simulated cost. Arrow keys select; Escape closes. */
 export function PhraseMenu({
   id,
   title,
   groups,
   isOneOf = true,
-  renderTag,
+  costOf,
   onChoose,
   onClose,
   head,
@@ -70,7 +68,7 @@ export function PhraseMenu({
   readonly title: string;
   readonly groups: readonly { readonly label?: string; readonly options: readonly ClusterOption[] }[];
   readonly isOneOf?: boolean;
-  readonly renderTag: RenderTag;
+  readonly costOf: CostOf;
   readonly onChoose: (cluster: Cluster) => void;
   readonly onClose: () => void;
   /** Rendered above the options. */
@@ -89,7 +87,7 @@ export function PhraseMenu({
               name={id}
               option={option}
               isOneOf={isOneOf}
-              renderTag={renderTag}
+              costOf={costOf}
               onChoose={onChoose}
             />
           ))}
@@ -104,13 +102,13 @@ function OptionRow({
   name,
   option,
   isOneOf,
-  renderTag,
+  costOf,
   onChoose,
 }: {
   readonly name: string;
   readonly option: ClusterOption;
   readonly isOneOf: boolean;
-  readonly renderTag: RenderTag;
+  readonly costOf: CostOf;
   readonly onChoose: (cluster: Cluster) => void;
 }) {
   const { text, isOn, cluster } = option;
@@ -132,7 +130,7 @@ function OptionRow({
         {cluster === null ? (
           <span className="text-note lg:max-w-[60%] lg:text-right">{option.why}</span>
         ) : (
-          renderTag?.(cluster)
+          <CostTag cost={costOf(cluster)} />
         )}
       </span>
     </label>

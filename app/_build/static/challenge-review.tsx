@@ -1,4 +1,0 @@
-import { ReviewPage } from "@/app/challenges/_components/review/review-page";
-import { mountPage } from "./mount-page";
-
-mountPage("challenges", <ReviewPage />);

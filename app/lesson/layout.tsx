@@ -1,3 +1,0 @@
-import { FullStylesLayout } from "@/app/_shared/theme/full-styles-layout";
-
-export default FullStylesLayout;
