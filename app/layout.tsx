@@ -8,7 +8,7 @@ import { themeCookie, themeScript } from "./_shared/theme/theme";
 import { TranslationSupport } from "./_shared/translation/translation-support";
 import { RouteNav } from "./_shared/ui/route-nav";
 import "./fonts.css";
-import "./globals.css";
+import "./base.css";
 
 export const metadata: Metadata = {
   title: { default: "Faultline: every tab is a data centre", template: "%s · Faultline" },

@@ -3,10 +3,10 @@ import { playwright } from "@vitest/browser-playwright";
 import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { headlessShell } from "./find-chromium";
 
-/** These start Chromium, Redis or nginx. */
+/** These start Chromium, Redis or nginx, open hundreds of sockets or run hundreds of simulations. */
 const integration = [
-  "tests/contract/{lab-store,released-merge,released-seats}.test.ts",
-  "tests/server/{deploy,peers}.test.ts",
+  "tests/contract/{lab-store,progress-format,released-merge,released-seats}.test.ts",
+  "tests/server/{deploy,hall-seating,peers}.test.ts",
   "tests/unit/session/{class,seat}.test.ts",
 ];
 /** These run in real time, and wait more than they compute. */

@@ -1,4 +1,6 @@
 import { parseArgs } from "node:util";
+import { type Attempt, readAttempt } from "../challenge/attempt";
+import { maxMoves } from "../challenge/schema";
 import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
 import { presets } from "../scenario/presets/all";
@@ -11,6 +13,7 @@ export type CliArgs =
   | { readonly action: "help" }
   /** Reduce a scenario whose expectation fails to a minimal one. */
   | { readonly action: "shrink"; readonly file: string; readonly seed: number | null }
+  | { readonly action: "challenge"; readonly attempt: Attempt }
   /** Play a lesson, act by act, with a class of bots. */
   | {
       readonly action: "lesson";
@@ -41,6 +44,7 @@ export const usage = `faultline sim FILE… [--seed N | --seeds A..B] [--report 
 faultline sim --scenario NAME [the same options]
 faultline sim FILE… --presets all|NAME,NAME…
 faultline sim --lesson NAME|FILE [--seed N | --seeds A..B] [--students N]
+faultline sim --challenge ID --moves ID,ID… [--fix ID]
 faultline sim --shrink FILE [--seed N]
 faultline sim --list | --schema | --help
 
@@ -55,8 +59,11 @@ Runs scenarios (JSON or YAML) in the deterministic simulator and prints one JSON
   --presets LIST       run the same scenario on each of these systems
   --lesson NAME|FILE   play a lesson with bots and print one report per act
   --students N         set the class size for --lesson
+  --challenge ID       judge an attempt at a challenge; exits with 0 whether or not it wins
+  --moves LIST         play up to ${maxMoves} moves, in order
+  --fix ID             play them under this fix, and measure its costs
   --shrink FILE        reduce a failing scenario to a minimal one
-  --list               list the presets, lessons and bundled scenarios
+  --list               list the presets, lessons, bundled scenarios and challenges
   --schema             print the JSON Schemas
 
 Exit status: 0 success, 1 an expectation or the determinism check failed, 2 invalid input.
@@ -73,6 +80,8 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   if (values.help) return ok({ action: "help" });
   if (values.list) return ok({ action: "list" });
   if (values.schema) return ok({ action: "schema" });
+  if ((values.challenge ?? values.moves ?? values.fix) !== undefined)
+    return challengeArgs(values, positionals);
   const bundled = values.scenario ?? [];
   const range = seedsOf(values.seed, values.seeds);
   if (!range.ok) return range;
@@ -105,6 +114,22 @@ export function readArgs(argv: readonly string[]): Result<CliArgs, string> {
   });
 }
 
+function challengeArgs(
+  { challenge, moves, fix, ...others }: Values,
+  files: readonly string[],
+): Result<CliArgs, string> {
+  if (challenge === undefined)
+    return err("command line: expected --challenge when --moves or --fix is given");
+  if (files.length + Object.keys(others).length > 0) {
+    return err("command line: expected --challenge with no options other than --moves or --fix");
+  }
+  const attempt = readAttempt(challenge, moves ? moves.split(",").map((id) => id.trim()) : [], fix);
+  if (!attempt.ok) return attempt;
+  if (moves !== undefined) return ok({ action: "challenge", attempt: attempt.value });
+  const known = attempt.value.challenge.moves.map(({ id }) => id).join(", ");
+  return err(`--moves: expected up to ${maxMoves} of ${known}`);
+}
+
 function compareArgs(
   requested: string,
   files: readonly string[],
@@ -122,6 +147,9 @@ function compareArgs(
 }
 
 type Values = {
+  readonly challenge?: string;
+  readonly moves?: string;
+  readonly fix?: string;
   readonly lesson?: string;
   readonly students?: string;
   readonly scenario?: readonly string[];
@@ -138,8 +166,8 @@ function lessonArgs(
     return err("command line: expected --lesson with no options other than --seed, --seeds or --students");
   }
   const count = Number(students);
-  if (!Number.isInteger(count) || count < 1 || count > limits.sitesPerPod) {
-    return err(`--students: expected a number from 1 to ${limits.sitesPerPod}`);
+  if (!Number.isInteger(count) || count < 1 || count > limits.studentsPerLesson) {
+    return err(`--students: expected a number from 1 to ${limits.studentsPerLesson}`);
   }
   return ok({ action: "lesson", lesson, students: count, seeds });
 }
@@ -160,6 +188,9 @@ function parse(argv: readonly string[]) {
           lesson: { type: "string" },
           students: { type: "string" },
           presets: { type: "string" },
+          challenge: { type: "string" },
+          moves: { type: "string" },
+          fix: { type: "string" },
           shrink: { type: "string" },
           list: { type: "boolean" },
           schema: { type: "boolean" },

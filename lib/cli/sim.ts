@@ -1,5 +1,9 @@
 import { writeFileSync } from "node:fs";
 import * as z from "zod/mini";
+import type { Attempt } from "../challenge/attempt";
+import { challenges } from "../challenge/bundled/all";
+import { judgeFix } from "../challenge/fix";
+import { judgeAttempt } from "../challenge/verdict";
 import { jsonLinesOf } from "../formats/export/formats";
 import { replayOf } from "../history/writes/replay";
 import { err, ok, type Result } from "../kernel/result";
@@ -47,6 +51,9 @@ function main(argv: readonly string[]): number | Promise<number> {
       return shrinkFile(args.value);
     case "lesson":
       return playLesson(args.value);
+    case "challenge":
+      print(`${JSON.stringify(challengeReport(args.value.attempt))}\n`);
+      return 0;
     case "compare":
       return compare(args.value);
     case "run":
@@ -137,6 +144,21 @@ async function playLesson(args: Extract<CliArgs, { action: "lesson" }>): Promise
   return status;
 }
 
+function challengeReport(attempt: Attempt) {
+  const { challenge, moves, fix } = attempt;
+  const played = { challenge: challenge.id, moves: moves.map(({ id }) => id), par: challenge.par };
+  if (fix === null) return { ...played, ...judgeAttempt(attempt) };
+  const { verdict, costs, counterexample } = judgeFix(attempt);
+  return {
+    ...played,
+    ...verdict,
+    fix: fix.id,
+    fixResult: fix.result,
+    costs,
+    counterexample: counterexample?.moves ?? null,
+  };
+}
+
 function plansOf({ files, bundled }: RunArgs): Result<readonly Plan[], string> {
   const plans: Plan[] = [];
   for (const read of [...files.map(readScenario), ...bundled.map(bundledPlan)]) {
@@ -182,6 +204,7 @@ function listing(): string {
     ...bundledScenarios.map(
       ({ id, scenario }) => `scenario  ${id.padEnd(28)} ${scenarioTitle(scenario.name)}`,
     ),
+    ...challenges.map(({ id, title }) => `challenge ${id.padEnd(28)} ${title}`),
   ];
   return `${rows.join("\n")}\n`;
 }

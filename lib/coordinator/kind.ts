@@ -34,8 +34,9 @@ export function keepsGeneration(before: Cluster, after: Cluster): boolean {
 
 /** The axes in which two clusters differ. */
 export function changedAxes(before: Cluster, after: Cluster): readonly (keyof Cluster)[] {
-  const axes = Object.keys(after) as (keyof Cluster)[];
-  return axes.filter((axis) => canonicalJson(before[axis]) !== canonicalJson(after[axis]));
+  // `capacity` is absent once it has been removed.
+  const axes = Object.keys({ ...after, capacity: null }) as (keyof Cluster)[];
+  return axes.filter((axis) => canonicalJson(before[axis] ?? null) !== canonicalJson(after[axis] ?? null));
 }
 
 /**
@@ -51,6 +52,7 @@ const tuning: readonly (keyof Cluster)[] = [
   "route",
   "app",
   "repair",
+  "capacity",
 ];
 
 /** True for a change that needs no new epoch (rule C60): tuning only, and not from one preset to another. */

@@ -36,6 +36,7 @@ import {
   type TombstoneGc,
 } from "./active-active/tombstone-gc";
 import { fail, finish } from "./answer";
+import { takeTurn } from "./capacity";
 import { siteRules } from "./invariants";
 import type { Mode, ModeSnapshot } from "./mode";
 import { isFirstIncarnation, note, persist, type Site, setTimer, whenDurable } from "./site";
@@ -75,7 +76,7 @@ export function createActiveActive(site: Site): Mode {
     stamps,
     tombstoneGc,
     catchUp: createCatchUpGate(site, replica, stamps),
-    intake: createIntake(site, replica, repair, offset),
+    intake: createIntake(site, replica, repair, offset, () => onReplicated(parts)),
     rights: createRights(site, replica, outbox, (request, op) => write(parts, request, op)),
     sessions: createSessions(site, replica),
   };
@@ -166,7 +167,7 @@ function onRequest(parts: ActiveActiveParts, request: Request): void {
   const { op } = request;
   const refusal = parts.catchUp.refusal();
   if (refusal !== null) fail(parts.site, request, refusal);
-  else
+  else if (takeTurn(parts.site, request))
     parts.sessions.admit(request, () => (op.f === "get" ? read(parts, request) : write(parts, request, op)));
 }
 
@@ -243,15 +244,20 @@ function warnOfSiblings(site: Site, replica: ReplicaState, key: string): void {
 
 /** Ignores messages still in flight from another mode or generation. */
 function onMessage(parts: ActiveActiveParts, from: SiteId, message: SiteMessage): void {
-  const { site, repair, intake, rights, sessions, offset, catchUp } = parts;
+  const { site, repair, intake, rights, offset, catchUp } = parts;
   if (!("generation" in message) || message.generation !== site.generation) return;
   if (message.type === "ops") intake.receive(from, message.ops);
   if (message.type === "clock-ahead") offset.onWarning(from, message.byMs);
   if (message.type === "digest") repair.onDigest(from, message);
   if (message.type === "rights") rights.onRequest(message);
   if (message.type === "copy") mergeCopy(parts, from, message.copy);
+  if (message.type === "ops" || message.type === "copy") onReplicated(parts);
+  else catchUp.check();
+}
+
+/** Resumes whatever was waiting for other sites' writes. */
+function onReplicated({ catchUp, rights, sessions }: ActiveActiveParts): void {
   catchUp.check();
-  if (message.type !== "ops" && message.type !== "copy") return;
   rights.retry();
   sessions.retry();
 }

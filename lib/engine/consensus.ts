@@ -4,6 +4,7 @@ import type { SiteId } from "../protocol/ids";
 import { origin } from "../protocol/position";
 import type { SiteMessage, SiteMessageOf } from "../protocol/site/message";
 import { fail } from "./answer";
+import { takeTurn } from "./capacity";
 import { deliver, execute, isCertifying, tickExecuting } from "./consensus/certifying";
 import {
   closesAlone,
@@ -96,6 +97,7 @@ export function createConsensus(site: Site): Mode {
     replay: (record) => replay(state, record),
     recovered() {
       flushTo(log, endOf(log));
+      state.applyQueue.readyLsn = endOf(log).lsn;
       const { epoch } = state.ballot;
       // Assume recent leader contact: before restarting, this site may have undertaken not to vote for another.
       if (epoch > 0)
@@ -148,7 +150,10 @@ function route(state: Consensus, request: Request): void {
     fail(site, request, outside);
     return;
   }
-  if (certifies && op.f !== "get" && requester.kind === "client") execute(state, request, op);
+  if (certifies && op.f !== "get" && requester.kind === "client") {
+    if (!takeTurn(site, request)) return;
+    execute(state, request, op);
+  }
   if (isOutside && op.f !== "get" && requester.kind === "client") {
     queueForPrimary(state, request);
     return;
@@ -157,8 +162,9 @@ function route(state: Consensus, request: Request): void {
     fail(site, request, noLeaderRefusal(state));
     return;
   }
-  if (op.f === "get" && isMember(site) && mayReadHere(state, request)) readHere(state, request);
-  else if (stage.kind === "primary") {
+  if (op.f === "get" && isMember(site) && mayReadHere(state, request)) {
+    if (takeTurn(site, request)) readHere(state, request);
+  } else if (stage.kind === "primary") {
     if (op.f === "get") read(state, stage, request);
     else propose(state, stage, request, op);
   } else if (requester.kind === "client") {

@@ -4,9 +4,11 @@ import { isDecidedBySites } from "../protocol/deciders";
 import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
+import { loadOf } from "../protocol/load";
 import type { SiteMessage } from "../protocol/site/message";
 import type { View } from "../protocol/view";
 import { giveUp } from "./answer";
+import { advanceWork, finishWork } from "./capacity";
 import { createDecider, type Decider } from "./failover/decider";
 import { beat, checkLeaseOnTick, onBeatReply } from "./heartbeat";
 import { createInvariantCheck } from "./invariants";
@@ -14,7 +16,7 @@ import { compact } from "./journal";
 import { leadershipAfter, resumesAfterRestart } from "./leadership";
 import type { Mode, ModeKind } from "./mode";
 import { modeKindOfRecord, type Parts } from "./parts";
-import { onDeadline, openClient, openForwarded } from "./requests";
+import { onDeadline, openClient, openForwarded, routeRequest } from "./requests";
 import { recordRoleChange, roleStatusOf, type Shell } from "./shell";
 import {
   createSite,
@@ -35,6 +37,7 @@ import type {
   EngineSnapshot,
   JournalRecord,
   KeyState,
+  Request,
   SiteMeta,
   TimerId,
 } from "./types";
@@ -59,6 +62,7 @@ export function createMachine(identity: EngineIdentity, parts: Parts): Engine {
   const shell: Shell = { site, createMode, mode: createMode("log"), rebuild: null };
   const decider = createDecider(shell, parts);
   const checkInvariants = createInvariantCheck(site);
+  const route = (request: Request) => routeRequest(shell, request);
 
   function step(input: EngineInput): readonly EngineOutput[] {
     if (site.left) return [];
@@ -66,8 +70,10 @@ export function createMachine(identity: EngineIdentity, parts: Parts): Engine {
     site.outputs = [];
     const beats = site.beats.number;
     const { view } = site;
+    advanceWork(site);
     handle(shell, input);
     decide(site, decider, input, view);
+    finishWork(site, route);
     runDeferred(site);
     // Report a role change at once, unless this input already sent a heartbeat.
     if (recordRoleChange(shell) && site.beats.number === beats && !site.left) beat(site, shell.mode);
@@ -169,7 +175,8 @@ function onMessage(shell: Shell, from: SiteId, message: SiteMessage): void {
 
 function onTimer(shell: Shell, id: TimerId): void {
   const { site, mode } = shell;
-  if (id === "watch") return;
+  if (id === "work" && site.work !== null) site.work.timerMono = null;
+  if (id === "watch" || id === "work") return;
   if (id === "heartbeat" || id === "resend") {
     checkLeaseOnTick(site);
     applyDeferredView(shell);
@@ -300,6 +307,7 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
       return modeSnapshot.versions ?? null;
     },
     pendingOps: site.requests.size,
+    ...(site.work !== null && { load: loadOf(site.work.recentSamples) }),
     cannotWrite: cannotWrite(shell) ?? modeSnapshot.cannotWrite,
     monitor,
   });

@@ -6,6 +6,7 @@ import { createRing } from "../protocol/ring";
 import type { FullSync, SiteMessage, SiteMessageOf } from "../protocol/site/message";
 import type { QuorumJournal, Version } from "../protocol/site/quorum";
 import { typedValueSchema } from "../protocol/site/replicated-op";
+import { capacityOf, queueApply } from "./capacity";
 import { siteRules } from "./invariants";
 import { notReceived, notSettled, versionsIn } from "./journal";
 import type { Mode, ModeSnapshot, Portable } from "./mode";
@@ -106,7 +107,7 @@ function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void
   reach.onContact(from);
   switch (message.type) {
     case "quorum-write":
-      onWrite(parts, from, message);
+      queueWrite(parts, from, message);
       return;
     case "quorum-written":
       rpc.onWritten(from, message);
@@ -136,6 +137,22 @@ function onMessage(parts: QuorumParts, from: SiteId, message: SiteMessage): void
       // Pings need nothing more, and messages from other modes are ignored.
       return;
   }
+}
+
+/** Each new version takes a turn in the work queue, and the message is handled after the last. */
+function queueWrite(parts: QuorumParts, from: SiteId, message: SiteMessageOf<"quorum-write">): void {
+  const { site, state } = parts;
+  const isNew = (version: Version) => {
+    const held = versionsHere(state, version.key);
+    if (message.request === null) return join(state.rule, held, [version]) !== held;
+    return !held.some(({ opId }) => opId === version.opId);
+  };
+  const fresh = capacityOf(site) === undefined ? none : message.versions.filter(isNew);
+  if (fresh.length === 0) onWrite(parts, from, message);
+  for (const version of fresh)
+    queueApply(site, version.opId, () => {
+      if (version === fresh.at(-1)) onWrite(parts, from, message);
+    });
 }
 
 /** Stores versions, as an owner or as a stand-in for the owner `owed`, and acknowledges them once durable. */

@@ -8,6 +8,7 @@ import type { Operation } from "../protocol/operation";
 import { newSession } from "../protocol/session-token";
 import type { SiteMessageOf } from "../protocol/site/message";
 import { fail, giveUp, invocation, replyToSite } from "./answer";
+import { capacityOf } from "./capacity";
 import { isNamedPrimary, leads } from "./heartbeat";
 import type { Shell } from "./shell";
 import { record, type Site, setTimer } from "./site";
@@ -85,11 +86,21 @@ export function onDeadline({ site }: Shell, opId: string): void {
 
 function admit(shell: Shell, request: Request): void {
   const { site } = shell;
-  const full = site.requests.size >= limits.pendingOps;
+  // A full work queue is reported as OVERLOADED, however many operations it holds.
+  const capacity = capacityOf(site);
+  const queueLength = capacity === undefined ? 0 : (capacity.opsPerSec * capacity.queueMs) / 1000;
+  const full = site.requests.size >= limits.pendingOps + queueLength;
   site.requests.set(request.key, request);
-  const refusal = full ? tooBusy : (refusalOf(request.op) ?? notServing(shell, request.op));
-  if (refusal === null) shell.mode.onRequest(request);
+  const refusal = full ? tooBusy : refusalOf(request.op);
+  if (refusal === null) routeRequest(shell, request);
   else fail(site, request, refusal);
+}
+
+/** Hands an open request to the mode, if the site is serving. */
+export function routeRequest(shell: Shell, request: Request): void {
+  const refusal = notServing(shell, request.op);
+  if (refusal === null) shell.mode.onRequest(request);
+  else fail(shell.site, request, refusal);
 }
 
 const tooBusy: Refusal = {

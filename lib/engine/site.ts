@@ -17,6 +17,7 @@ import type {
   Request,
   TimerId,
 } from "./types";
+import type { WorkQueue } from "./work-queue";
 
 /** A callback that runs once persist number `seq` is durable. */
 type Gate = { readonly seq: number; readonly run: () => void };
@@ -82,6 +83,8 @@ export type Site = {
   hidden: boolean;
   /** How many entries a second this site can apply, as injected; null is without a limit. */
   applyPerSec: number | null;
+  /** Null while the capacity is unlimited. */
+  work: WorkQueue | null;
   /** `lease-tick` only: a demoting view, deferred until the primary notices that its lease has expired. */
   deferredView: View | null;
   /** Why this site, although named primary, must not act yet; null once it is ready. */
@@ -140,6 +143,7 @@ export function createSite(identity: EngineIdentity): Site {
     role: null,
     hidden: false,
     applyPerSec: null,
+    work: null,
     deferredView: null,
     preparing: null,
     left: false,

@@ -82,6 +82,7 @@ function changeGeneration(shell: Shell, view: View): void {
   const { site } = shell;
   const me = site.identity.site;
   closeRequests(shell, "The cluster has been reconfigured.");
+  site.work = null;
   site.generationSince = view.epoch;
   shell.rebuild = null;
   const alone = peersOf(site).length === 0;
@@ -184,6 +185,7 @@ export function installCopy(shell: Shell, from: SiteId, message: SiteMessageOf<"
     return;
   if (message.copy.kind !== modeKindOf(view.cluster)) return;
   const lost = shell.mode.lostTo(message.copy);
+  site.work = null;
   site.gates = [];
   shell.mode = shell.createMode(message.copy.kind);
   site.shadow = {};

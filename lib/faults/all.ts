@@ -1,3 +1,4 @@
+import { crashBalancer } from "./balancer";
 import { crash, pause, restart, resume } from "./crash";
 import type { Fault, FaultName } from "./fault";
 import { cut, heal, link, mend, plug, pull } from "./link";
@@ -15,6 +16,7 @@ const faults: { readonly [Name in FaultName]: Fault<Name> } = {
   plug,
   link,
   heal,
+  crashBalancer,
   crash,
   restart,
   pause,

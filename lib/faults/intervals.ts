@@ -89,13 +89,14 @@ function applyVerb({ faults, down }: State, recorded: RecordedVerb, sites: reado
   return { faults: resumed, down: verb.do === "crash" ? [...others, verb.site] : others };
 }
 
-/** A unique label for each faulty link and site. */
-function brokenIn({ faults: { links, sites }, down }: State): Set<string> {
+/** A unique label for each faulty link, site and load balancer. */
+function brokenIn({ faults: { links, sites, crashedBalancers = 0 }, down }: State): Set<string> {
   const isCut = ({ cut, pulled }: LinkCondition) => cut || pulled;
   return new Set([
     ...links.map(({ from, to, condition }) => `${isCut(condition) ? "cut" : "poor"} ${from} ${to}`),
     ...sites.flatMap(({ site, condition }) => (condition.paused ? [`frozen ${site}`] : [])),
     ...down.map((site) => `down ${site}`),
+    ...Array.from({ length: crashedBalancers }, (_, i) => `balancer ${i}`),
   ]);
 }
 

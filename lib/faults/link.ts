@@ -32,9 +32,14 @@ export const link: Fault<"link"> = {
 
 /** Resets every link to its baseline. Site faults remain. */
 export const heal: Fault<"heal"> = {
-  description: "Restores every link. Clock faults, disk faults, pauses and crashes are not affected.",
+  description:
+    "Restores every link and load balancer. Clock faults, disk faults, pauses and site crashes are not affected.",
   effect: "repairs",
-  inject: (faults, _, network) => ({ ...faults, links: baselineLinks(network), isolated: [] }),
+  inject: ({ crashedBalancers: _crashed, ...faults }, _, network) => ({
+    ...faults,
+    links: baselineLinks(network),
+    isolated: [],
+  }),
   actionLabel: () => "Heal the network",
   timelineLabel: () => "healed",
   describeEffect: (_, pod) => describeMendEffect(pod),

@@ -4,11 +4,13 @@ import type { Term } from "./term";
 import { conflictsTerms } from "./terms/conflicts";
 import { consistencyTerms } from "./terms/consistency";
 import { failoverTerms } from "./terms/failover";
+import { loadTerms } from "./terms/load";
 import { replicationTerms } from "./terms/replication";
 
 export const glossarySections = [
   { title: "Replicating data", terms: replicationTerms },
   { title: "Availability and failover", terms: failoverTerms },
+  { title: "Standbys and load", terms: loadTerms },
   { title: "Consistency and consensus", terms: consistencyTerms },
   { title: "Conflicts and clocks", terms: conflictsTerms },
 ] as const;

@@ -1,14 +1,17 @@
+import type { SiteId } from "../protocol/ids";
 import type { CityLoss } from "../protocol/lab/seat";
 import type { Outage, PodMetrics } from "../protocol/lab/snapshot";
 import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { type ActMetrics, actMetricsOf } from "./act/act-metrics";
-import { type CityCounts, createByCity, isStudentWrite } from "./act/by-city";
+import { type CityCounts, createWriteCounts, type SeatCounts, seatOfWrite, sumByCity } from "./act/by-city";
 import type { AckedWrite } from "./act/by-side";
 import { createFailoverTimer } from "./act/failover-time";
-import { latestLossesPerCity, lossesOf } from "./act/losses";
+import { createLoadMeter, type Period } from "./act/load";
+import { lossesOf } from "./act/losses";
 import { createFailoverPhases } from "./act/phases";
+import { lossesToKeep, type PodReceipts, receiptsOf } from "./act/receipts";
 import { createService } from "./act/service";
 import { createTenures, type PrimaryChange, type Tenures } from "./act/tenures";
 import { createVotesUnderLww } from "./act/votes";
@@ -20,11 +23,13 @@ import { createWaits, homeOf } from "./outages/waits";
 import { type EventOf, isDiskLoss, isRead, siteOf } from "./outcomes";
 import { createStaleReads, type StaleRead } from "./reads/stale-reads";
 import { createRecent } from "./recent";
+import { createSiteLoads, type SiteLoads } from "./site-loads";
 import { createTally, type Tally } from "./tally";
 import { createConflictTracker, type WriteConflict } from "./writes/conflicts";
 import { createJudge, createUnreportedWrites, type Judge, maxTrackedWrites } from "./writes/judge";
 import { isLoss } from "./writes/key-state";
-import { createWinners } from "./writes/winners";
+import { maxArchivedVotes } from "./writes/vote-archive";
+import { createWinners, type WinnerOver } from "./writes/winners";
 
 /** Incremental analysis of a pod's trace, shared by live runs, replays and the simulator. */
 export type PodWatch = {
@@ -41,11 +46,15 @@ export type PodWatch = {
   readonly lastSavedMs: () => number | null;
   /** The current partition, if any. */
   readonly cut: () => PartitionPeriod | null;
+  readonly loads: SiteLoads["current"];
   readonly absences: Absences["all"];
   /** Each site's self-reported role, even if the coordinator cannot reach it. */
   readonly roles: () => ReadonlyMap<string, Role>;
   /** Lost acknowledged writes, each with its reason. */
   readonly losses: (nowMs: number) => readonly CityLoss[];
+  /** The lost writes that `losses` omits because their client has no city. Each is placed at the site that served it. */
+  readonly unlocatedLosses: (nowMs: number) => readonly CityLoss[];
+  readonly receipts: (nowMs: number) => PodReceipts;
   /** A bounded list of stale reads, oldest first. */
   readonly staleReads: () => readonly StaleRead[];
   readonly primaryChanges: () => readonly PrimaryChange[];
@@ -53,12 +62,13 @@ export type PodWatch = {
   readonly savedBy: () => CityCounts;
   /** The same, excluding background traffic. */
   readonly savedByStudents: () => CityCounts;
+  readonly savedBySeat: () => SeatCounts;
   /** Pending operations. */
   readonly pendingOps: () => readonly EventOf<"invoke">[];
   /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
   readonly counted: (nowMs: number) => TraceTotals;
-  /** The results of the pod's act so far. */
-  readonly act: (nowMs: number) => ActMetrics;
+  /** The results of the pod's act so far. Its load is measured within `played`, by default the whole run. */
+  readonly act: (nowMs: number, played?: Period) => ActMetrics;
   /** Write availability in each of `steps` equal intervals up to now. Every availability strip draws this. */
   readonly served: (steps: number, nowMs: number) => readonly number[];
 };
@@ -86,16 +96,20 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     outage: (nowMs) => run.outage(nowMs),
     lastSavedMs: () => run.lastSavedMs(),
     cut: () => run.cut(),
+    loads: (nowMs) => run.loads(nowMs),
     absences: absences.all,
     roles: () => roles,
     losses: (nowMs) => run.losses(nowMs),
+    unlocatedLosses: (nowMs) => run.unlocatedLosses(nowMs),
+    receipts: (nowMs) => run.receipts(nowMs),
     staleReads: () => run.staleReads(),
     primaryChanges: tenures.changes,
     savedBy: () => run.savedBy(),
     savedByStudents: () => run.savedByStudents(),
+    savedBySeat: () => run.savedBySeat(),
     pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
-    act: (nowMs) => run.act(nowMs),
+    act: (nowMs, played) => run.act(nowMs, played),
     served: (steps, nowMs) => run.served(steps, nowMs),
   };
 }
@@ -116,7 +130,7 @@ function watchRun(
   tenures: Tenures,
   absences: Absences["all"],
 ): PodWatch {
-  const judge = createJudge();
+  const judge = createJudge(settleLosses);
   const conflictTracker = createConflictTracker(judge.write);
   const tally = createTally();
   const ops = createClientOps();
@@ -124,15 +138,22 @@ function watchRun(
   const sites = cities.map(({ id }) => id);
   const partitions = createPartitionTracker(cities, absences);
   const failoverTimer = createFailoverTimer();
+  const siteLoads = createSiteLoads();
+  const queuedLatencyMs = () => Math.max(service.typicalLatencyMs(), siteLoads.longestWaitMs());
   // Injected delays count as usual latency, so that a slow answer is no outage.
-  const typicalLatencyMs = () => Math.max(service.typicalLatencyMs(), partitions.slowedMs());
+  const typicalLatencyMs = () => Math.max(queuedLatencyMs(), partitions.slowedMs());
   const outages = createOutages(ops.open, typicalLatencyMs);
-  const waits = createWaits(sites, ops.open, service.typicalLatencyMs);
+  const waits = createWaits(sites, ops.open, queuedLatencyMs);
   const steps = createFailoverPhases();
-  const votes = createVotesUnderLww();
+  /** The act's result compares these, however many writes follow them. */
+  const partitionVotes = createRecent<string, AckedWrite>(maxArchivedVotes);
+  const votes = createVotesUnderLww((op) => partitionVotes.get(op) !== undefined);
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
+  const loadMeter = createLoadMeter(sites, roles);
   const parts = [
+    loadMeter,
+    siteLoads,
     unreported,
     judge,
     conflictTracker,
@@ -146,18 +167,22 @@ function watchRun(
     failoverTimer,
   ];
   const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
-  const allClients = createByCity(lostWithCity, () => true);
-  const students = createByCity(lostWithCity, isStudentWrite);
+  /** Each session's city, for writes that `saved` has evicted before the judge. */
+  const homes = createRecent<string, SiteId>(maxTrackedWrites);
+  const allClients = createWriteCounts(lostWithCity, (_, city) => city);
+  const students = createWriteCounts(lostWithCity, seatOfWrite);
   /** When each site's disk was last lost. */
   const diskLostMs = new Map<string, number>();
   const knownAt = createRecent<string, number>(maxTrackedWrites);
-  /** Recent losses from a checkpoint, which may predate the retained trace. */
-  let restoredLosses: readonly CityLoss[] = [];
+  /** Losses that the judge may not know: restored from a checkpoint, or evicted. */
+  let olderLosses: readonly CityLoss[] = [];
+  let lastExplained: readonly CityLoss[] = [];
   let merging = { rule: "", isByUpdates: false };
 
   function onEnd(operation: CompletedOp): void {
     const { call, end } = operation;
     service.ended(operation);
+    loadMeter.ended(operation);
     if (isRead(end.f)) {
       staleReads.read(operation);
       return;
@@ -171,8 +196,11 @@ function watchRun(
     const isVote = end.f === "increment";
     const by = homeOf(call, sites);
     const { id, servedBy, atMs } = end;
-    saved.set(id, { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs });
+    const acked = { by, servedBy, isVote, atMs, tookMs: atMs - call.atMs };
+    saved.set(id, acked);
+    if (isVote && partitions.includes(atMs)) partitionVotes.set(id, acked);
     if (by === null) return;
+    homes.set(call.session, by);
     allClients.saved(id, by);
     students.saved(id, by);
   }
@@ -186,33 +214,60 @@ function watchRun(
     if (wait) waits.restore(wait);
     allClients.restore(counted);
     students.restore(counted.students ?? counted);
-    restoredLosses = gone;
+    olderLosses = gone;
+    lastExplained = gone;
     for (const { op, lostAtMs } of gone) if (knownAt.get(op) === undefined) knownAt.set(op, lostAtMs);
   }
 
-  function lostWithCity() {
-    return judge.lost().flatMap(({ op }) => {
-      const by = saved.get(op)?.by ?? null;
-      return by === null ? [] : [[op, by] as const];
-    });
+  function withCity(op: string) {
+    const by = saved.get(op)?.by ?? homes.get(op.slice(0, op.lastIndexOf(":")));
+    return by === undefined ? [] : [[op, by] as const];
   }
 
-  function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
+  function lostWithCity() {
+    return judge.lost().flatMap(({ op }) => withCity(op));
+  }
+
+  /** A full lecture hall outgrows the judge's window within one act. */
+  function settleLosses(ops: readonly string[], regained: readonly string[]): void {
+    for (const counts of [allClients, students]) {
+      for (const [op, city] of ops.flatMap(withCity)) counts.settleLoss(op, city, 1);
+      for (const [op, city] of regained.flatMap(withCity)) counts.settleLoss(op, city, -1);
+    }
+    const older = new Set([...ops, ...olderLosses.map(({ op }) => op)]);
+    olderLosses = lossesToKeep(lastExplained.filter(({ op }) => older.has(op)));
+  }
+
+  function explain(writes: ReadonlyMap<string, AckedWrite>, nowMs: number, winnerOver: WinnerOver) {
     const lost = judge.lost();
     for (const { op } of lost) if (knownAt.get(op) === undefined) knownAt.set(op, nowMs);
-    const found = lossesOf({
+    return lossesOf({
       ...merging,
       lost,
-      saved: saved.entries,
+      saved: writes,
       diskLostMs,
       winnerOver,
       cut: partitions.latest(),
       primaryAfter: tenures.after,
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });
+  }
+
+  function unlocatedLosses(nowMs: number): readonly CityLoss[] {
+    const placed = [...saved.entries]
+      .filter(([, { by }]) => by === null)
+      .map(
+        ([op, write]) => [op, { ...write, by: sites.find((id) => id === write.servedBy) ?? null }] as const,
+      );
+    return explain(new Map(placed), nowMs, createWinners(judge.write));
+  }
+
+  function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
+    const found = explain(saved.entries, nowMs, winnerOver);
     const known = new Set<string>(found.map(({ op }) => op));
     const isStillLost = (op: string) => isLoss(judge.writeOutcomeOf(op) ?? "erased");
-    return [...restoredLosses.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
+    lastExplained = [...olderLosses.filter(({ op }) => !known.has(op) && isStillLost(op)), ...found];
+    return lastExplained;
   }
 
   const figures = () => ({ ...tally.read(), ...judge.counts() });
@@ -240,7 +295,7 @@ function watchRun(
       outage: outages.longest(nowMs),
       savedBy: allClients.savedBy(),
       lostBy: allClients.lostBy(),
-      losses: latestLossesPerCity(losses(nowMs)),
+      losses: lossesToKeep(losses(nowMs)),
       wait: waits.longest(nowMs),
       students: { savedBy: students.savedBy(), lostBy: students.lostBy() },
     }),
@@ -251,15 +306,19 @@ function watchRun(
     outage: outages.latest,
     lastSavedMs: outages.lastSavedMs,
     cut: partitions.now,
+    loads: siteLoads.current,
     absences,
     roles: () => roles,
     savedBy: allClients.savedBy,
-    savedByStudents: students.savedBy,
+    savedByStudents: () => sumByCity(students.savedBy()),
+    savedBySeat: students.savedBy,
     staleReads: staleReads.reads,
     primaryChanges: tenures.changes,
     losses,
+    unlocatedLosses,
+    receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
-    act(nowMs) {
+    act(nowMs, played = { fromMs: 0, toMs: nowMs }) {
       const winnerOver = createWinners(judge.write);
       return actMetricsOf(
         {
@@ -275,13 +334,16 @@ function watchRun(
           unreported,
           winnerOver,
           saved: saved.entries,
+          partitionVotes: partitionVotes.entries,
           outage: outages.longest(nowMs),
           wait: waits.longest(nowMs),
           lostBy: allClients.lostBy(),
-          lostByStudents: students.lostBy(),
+          lostByStudents: sumByCity(students.lostBy()),
           losses: losses(nowMs, winnerOver),
-          savedByStudents: students.savedBy(),
+          savedByStudents: sumByCity(students.savedBy()),
           failover: failoverTimer.first(tenures.changes()),
+          failbackMs: failoverTimer.failbackMs(tenures.changes()),
+          load: loadMeter.read(played),
         },
         nowMs,
       );

@@ -22,6 +22,7 @@ import { createWaits, worstDowntimeOf } from "./outages/waits";
 import { isArrival, isRead, isServed } from "./outcomes";
 import { writesAndReadsOf } from "./reads/stale-reads";
 import { withPreResetKeysRenamed } from "./resets";
+import { createSiteLoads, loadFieldOf } from "./site-loads";
 import { keyStatesOf, keysOf, sitesShowing } from "./writes/key-state";
 import { balanceLedger, conflictsOf } from "./writes/ledger";
 import { writeOutcomesOf } from "./writes/write-outcomes";
@@ -79,6 +80,7 @@ export function reportOf(
       }),
     ],
     metrics,
+    ...loadFieldOf(run, ops),
     ledger,
     checks: checksOf(run, originalOps, checks),
   };
@@ -201,11 +203,13 @@ function downtimeOf(
 ): { readonly downMs: number; readonly worstMs: number } {
   const ops = createClientOps();
   const latencies = createLatencies();
-  const typicalLatencyMs = () => latencies.quantile(0.5) ?? 0;
+  const loads = createSiteLoads();
+  const typicalLatencyMs = () => Math.max(latencies.quantile(0.5) ?? 0, loads.longestWaitMs());
   const outages = createOutages(ops.open, typicalLatencyMs);
   const waits = createWaits(sites, ops.open, typicalLatencyMs);
   for (const event of events) {
     if (event.atMs > untilMs) continue;
+    loads.add(event);
     outages.add(event);
     const operation = ops.add(event);
     if (operation === null || isRead(operation.end.f)) continue;

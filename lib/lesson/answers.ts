@@ -50,6 +50,12 @@ const price = ({ lostWrites }: ActResult) => `The ${lostWrites > 0 ? "older" : "
 const twoPrimaries = ({ sides = [], leaderChanges = 0 }: ActResult) =>
   leaderChanges > 0 && sides.filter(({ canSave }) => canSave).length > 1 ? "Two primaries at once." : null;
 const tent = ({ lostWrites }: ActResult) => (lostWrites > 0 ? "The tent is back." : "The tent stays out.");
+const healthyDatabase = ({ gone = [], downMs }: ActResult) =>
+  downMs > 0 && gone.length === 0 ? "No database server failed." : null;
+const secondBalancer = ({ refused, saved }: ActResult) =>
+  saved > 0 && refused === 0 ? "The second balancer carried on." : null;
+const conflicts = ({ lostWrites }: ActResult) =>
+  lostWrites > 0 ? "Clients overwrote their own votes." : "There were no conflicts.";
 
 /** Result sentences that answer an act's specific question, by act id. */
 const answers: Readonly<Record<string, (result: ActResult) => string | null>> = {
@@ -60,6 +66,10 @@ const answers: Readonly<Record<string, (result: ActResult) => string | null>> = 
   "the-tent-is-back": tent,
   "the-tent-stays-out": tent,
   "no-fencing": twoPrimaries,
+  "one-balancer": healthyDatabase,
+  "two-balancers": secondBalancer,
+  "sticky-sessions": conflicts,
+  "clients-move": conflicts,
 };
 
 /** Null if the standard result metrics already answer the act's question. */

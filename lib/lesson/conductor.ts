@@ -4,10 +4,10 @@ import { votersOf } from "../protocol/deciders";
 import type { ActStep } from "../protocol/lab/lesson";
 import { assistStudent } from "./by-hand";
 import { formationOf } from "./formation";
+import { scaleCapacity, trafficCommands } from "./load";
 import type { Act, Lesson } from "./schema";
 import {
   type ActRun,
-  type LessonCommand,
   type LessonEvent,
   type LessonEventOf,
   type LessonState,
@@ -15,7 +15,6 @@ import {
   lobby,
 } from "./state";
 import { clusterOf, exerciseActFor } from "./submissions";
-import { backgroundKeys } from "./task-actions";
 import { applyTick } from "./tick";
 
 type PresentCities = LessonEventOf<"next">["here"];
@@ -92,7 +91,10 @@ function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">):
     case "predict":
       // A merge exercise has no break step, because its test cases contain the faults.
       if (lesson.acts[run.index]?.task.do === "merge") return ok(withoutCommands(to("explain")));
-      return ok({ state: to("break", { lastMs: event.atMs }), commands: trafficOf(lesson, run.index) });
+      return ok({
+        state: to("break", { lastMs: event.atMs }),
+        commands: trafficCommands(lesson.acts[run.index], run.formation.cluster),
+      });
     case "break":
       if ((run.done > 0 || run.manualStep !== null) && event.atMs - run.lastMs < nextDebounceMs)
         return ok(withoutCommands(state));
@@ -154,10 +156,12 @@ function begin(
   const promoted = state.results[act.compareWith ?? ""]?.result?.failover?.to;
   const known = here.map((city) => ({
     ...city,
-    held: city.site === promoted ? -1 : (state.held[city.site] ?? 0),
+    held: city.site === promoted ? -1 : (city.turns ?? state.held[city.site] ?? 0),
     led: city.site === promoted ? -1 : (state.led[city.site] ?? 0),
   }));
-  const formed = formationOf({ ...act, cluster: clusterOf(lesson, state, act) }, known);
+  const classSize = here.reduce((sum, { students = 1 }) => sum + students, 0);
+  const cluster = scaleCapacity(clusterOf(lesson, state, act), act.capacityPerStudent, classSize);
+  const formed = formationOf({ ...act, cluster }, known);
   if (!formed.ok) return formed;
   const formation = formed.value;
   const round = state.rounds + 1;
@@ -196,15 +200,10 @@ function begin(
     },
     commands: [
       { do: "form", act: act.id, round, formation },
-      ...(isWorking(act, step) ? trafficOf(lesson, index) : []),
+      // Background traffic starts when the students do. Starting earlier would distort the act's metrics.
+      ...(isWorking(act, step) ? trafficCommands(act, formation.cluster) : []),
     ],
   });
-}
-
-/** Background traffic starts when the students do. Starting earlier would distort the act's metrics. */
-function trafficOf({ acts }: Lesson, index: number): readonly LessonCommand[] {
-  const ratePerSec = acts[index]?.traffic?.ratePerSec ?? 0;
-  return ratePerSec === 0 ? [] : [{ do: "traffic", ratePerSec, keys: backgroundKeys }];
 }
 
 /** Students work on the task at all times except while making a prediction. */

@@ -34,11 +34,12 @@ export function citiesIn({ sites, customers }: Formation): number {
  * size: one for a single server, two for a pair, five voters plus learners for consensus. Errors are user-facing.
  */
 export function formationOf(
-  { cluster: patch, cities }: Pick<Act, "cluster" | "cities">,
+  { cluster: patch, cities, cascade }: Pick<Act, "cluster" | "cities" | "cascade">,
   here: readonly PresentCity[],
 ): Result<Formation, string> {
-  const atLeast = minSitesFor(patch);
-  if (atLeast === null) return err(invalidClusterText(patch));
+  const minSites = minSitesFor(patch);
+  if (minSites === null) return err(invalidClusterText(patch));
+  const atLeast = cascade ? Math.max(minSites, minCascadeSites) : minSites;
   if (here.length < atLeast) return err(tooFewCitiesText(atLeast, here.length));
   const whole = resolveCluster(resolveSizes(patch, here.length));
   if (!whole.ok) return err(whole.error.expected);
@@ -51,7 +52,11 @@ export function formationOf(
   const learners = whole.value.mode === "consensus" ? here.filter((city) => !chosen.includes(city)) : [];
   const sites = [...chosen, ...learners].map(({ site }) => site);
   const voting = learners.length === 0 ? {} : { raft: { ...patch.raft, voters: chosen.length } };
-  const cluster = resolveCluster({ ...resolveSizes(patch, sites.length), ...voting });
+  const cluster = resolveCluster({
+    ...resolveSizes(patch, sites.length),
+    ...voting,
+    ...(cascade && cascadeOf(sites)),
+  });
   if (!cluster.ok) return err(cluster.error.expected);
   const unfit = membershipProblem(cluster.value, sites);
   if (unfit !== null) return err(unfit.expected);
@@ -60,6 +65,13 @@ export function formationOf(
     return servedBy === null ? [] : [{ site: city.site, servedBy: servedBy.site }];
   });
   return ok({ cluster: cluster.value, sites, customers });
+}
+
+/** A primary, the upstream replica and one replica below it. */
+const minCascadeSites = 3;
+
+function cascadeOf([, upstream, ...downstream]: readonly SiteId[]): Pick<Cluster, "upstream"> {
+  return { upstream: Object.fromEntries(downstream.map((site) => [site, upstream ?? null])) };
 }
 
 /** An even number of voters adds no fault tolerance, so round down to odd unless the act sets the size. */

@@ -91,7 +91,7 @@ function describeStep(line: BreakVerb, cluster: Act["cluster"]): string {
     case "promote":
       return `Promote ${name(line.site)}`;
     case "failback":
-      return `Fail back to ${name(line.site)}`;
+      return `Fail back to ${describePlaceholder(line.site, "the original primary")}`;
     case "rejoin":
       return `Let ${name(line.site)} rejoin`;
     case "resolve":
@@ -115,6 +115,8 @@ function describePlaceholder(place: string | undefined, primary = "the primary")
       return primary;
     case "$replicas":
       return "the replicas";
+    case "$upstream":
+      return "the upstream replica";
     case "$random":
       return "one city";
     case "$few":
@@ -157,6 +159,8 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
       return { subject: "a link", happens: "is restored" };
     case "heal":
       return { subject: "the network", happens: "heals" };
+    case "crashBalancer":
+      return { subject: "a load balancer", happens: "crashes" };
     case "link":
       return { subject: "the network", happens: "slows down" };
     case "clock":

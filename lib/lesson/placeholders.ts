@@ -37,6 +37,7 @@ export function resolvePlaceholders(
     $random: random === undefined ? [] : [random],
     $few: few,
     $many: all.filter((site) => !few.includes(site)),
+    $upstream: others.filter((site) => Object.values(options.cluster.upstream).includes(site)),
   };
 }
 

@@ -37,6 +37,7 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
     const problem =
       duplicateIdProblem(acts, i) ??
       clusterProblem(act) ??
+      loadProblem(act) ??
       truthProblem(act) ??
       byHandProblem(act) ??
       functionProblem(acts, i);
@@ -50,6 +51,13 @@ function lessonFrom(value: unknown): Result<Lesson, Problem> {
 function duplicateIdProblem(acts: readonly Act[], i: number): Problem | null {
   const isFirst = acts.findIndex(({ id }) => id === acts[i]?.id) === i;
   return isFirst ? null : { path: "$.id", expected: "expected an id that no earlier act uses" };
+}
+
+function loadProblem({ cluster, capacityPerStudent, traffic }: Act): Problem | null {
+  if (cluster.capacity) return null;
+  const expected = "expected cluster.capacity to be set as well";
+  if (capacityPerStudent !== undefined) return { path: "$.capacityPerStudent", expected };
+  return traffic?.load === undefined ? null : { path: "$.traffic.load", expected };
 }
 
 function byHandProblem(act: Act): Problem | null {

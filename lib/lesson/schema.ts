@@ -8,7 +8,7 @@ import { type Verb, verbSchema } from "../protocol/verb";
 import { expectSchema } from "../scenario/schema";
 
 /** Placeholders for sites that are unknown until an act runs. See `resolvePlaceholders`. */
-export const placeholderNames = ["$leader", "$replicas", "$random", "$few", "$many"] as const;
+export const placeholderNames = ["$leader", "$replicas", "$random", "$few", "$many", "$upstream"] as const;
 const placeholderSchema = z.enum(placeholderNames);
 export type PlaceholderName = z.infer<typeof placeholderSchema>;
 
@@ -132,6 +132,25 @@ const measureExpectation = z.strictObject({
 });
 export type MeasureExpectation = z.infer<typeof measureExpectation>;
 
+export const maxTrafficPerSec = 200;
+export const maxTrafficLoad = 40;
+export const maxCapacityPerStudent = 10;
+
+const trafficSchema = z
+  .strictObject({
+    ratePerSec: z.optional(z.number().check(z.gte(0), z.lte(maxTrafficPerSec))),
+    /** The total rate as a multiple of one site's capacity. */
+    load: z.optional(z.number().check(z.gte(0), z.lte(maxTrafficLoad))),
+    /** Default: half of the requests are reads. */
+    readShare: z.optional(z.number().check(z.gte(0), z.lte(1))),
+  })
+  .check(
+    z.refine(({ ratePerSec, load }) => (ratePerSec === undefined) !== (load === undefined), {
+      path: ["ratePerSec"],
+      error: "expected either ratePerSec or load",
+    }),
+  );
+
 /**
  * One act of a lesson. `say` is the teacher's script for each step, `predict` is the question for the class, and
  * `break` lists the faults to inject. `result` selects the result view, and `expect` holds assertions that are
@@ -146,10 +165,14 @@ const actSchema = z.strictObject({
   cities: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
   /** The side of a partition that has the primary. */
   leader: z.optional(z.enum(["few", "many"])),
+  /** One replica, `$upstream`, follows the primary and feeds all the others. */
+  cascade: z.optional(z.boolean()),
   task: z.strictObject({
     do: actTaskSchema.shape.do,
     ask: z._default(z.string().check(z.maxLength(300)), ""),
     by: z._default(actTaskSchema.shape.by, "site"),
+    /** In a `vote` task, each student has a counter that nobody else writes. */
+    ownCounter: z.optional(z.boolean()),
     /** The exercise id, for a `merge` task. */
     exercise: actTaskSchema.shape.exercise,
   }),
@@ -157,16 +180,15 @@ const actSchema = z.strictObject({
   runs: z.optional(id),
   /** An earlier act. The site that it promoted starts as primary, and the result shows both failover times. */
   compareWith: z.optional(id),
-  traffic: z._default(
-    z.nullable(z.strictObject({ ratePerSec: z.number().check(z.gte(0), z.lte(200)) })),
-    null,
-  ),
+  /** Raises `cluster.capacity.opsPerSec` to this many operations a second for each student present. */
+  capacityPerStudent: z.optional(z.number().check(z.gte(0), z.lte(maxCapacityPerStudent))),
+  traffic: z._default(z.nullable(trafficSchema), null),
   say: z.strictObject({ predict: text, break: text, see: text, explain: text }),
   predict: z._default(z.nullable(predictSchema), null),
   break: z._default(z.array(breakVerbSchema).check(z.maxLength(100)), []),
   seeMs: z._default(waitMs, 20_000),
   heal: z._default(z.boolean(), true),
-  result: z._default(z.enum(["failover", "merge", "systems"]), "systems"),
+  result: z._default(z.enum(["failover", "merge", "systems", "load"]), "systems"),
   takeaway: z.optional(takeawaySchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });

@@ -19,7 +19,18 @@ const count = z.int().check(z.gte(0));
 
 /** The cities present, including bots. Carried by every event that may start an act. */
 const here = z
-  .array(z.object({ site: siteIdSchema, lat: z.number(), lon: z.number(), isBot: z.boolean() }))
+  .array(
+    z.object({
+      site: siteIdSchema,
+      lat: z.number(),
+      lon: z.number(),
+      isBot: z.boolean(),
+      /** Only for a city with several students: how often the one whose turn is next has run its site. */
+      turns: z.optional(count),
+      /** How many of its seats are present. Default: 1. */
+      students: z.optional(count),
+    }),
+  )
   .check(z.maxLength(100));
 
 /** The status of the act's pod. */
@@ -155,7 +166,12 @@ export type LessonCommand =
   /** Creates a pod for this act, moves the seats to it and closes the previous pod. */
   | { readonly do: "form"; readonly act: string; readonly round: number; readonly formation: Formation }
   /** Starts the pod's background traffic. */
-  | { readonly do: "traffic"; readonly ratePerSec: number; readonly keys: readonly string[] }
+  | {
+      readonly do: "traffic";
+      readonly ratePerSec: number;
+      readonly keys: readonly string[];
+      readonly mix?: { readonly put: number; readonly get: number };
+    }
   | { readonly do: "perform"; readonly verb: Verb }
   /** A student has carried out a step: the trace should say that the fault was intended. */
   | { readonly do: "note"; readonly verb: HandStep["do"]; readonly site: SiteId }

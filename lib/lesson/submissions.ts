@@ -7,8 +7,15 @@ import { presets } from "../scenario/presets/all";
 import type { Act, ActCluster, Lesson } from "./schema";
 import type { LessonState } from "./state";
 
-/** An act's task and its key. Outside active-active, each city writes its own page, and `taskAt` fills in `$city`. */
-export function taskOf({ task, cluster }: Pick<Act, "task" | "cluster">): ActTask {
+/** An act's task and its key. Outside active-active, each seat writes its own page, and `taskAt` fills in `$city`. */
+export function taskOf({
+  task: { ownCounter, ...task },
+  cluster,
+  break: script,
+}: Pick<Act, "task" | "cluster" | "break">): ActTask {
+  // A class that only watches looks at the key that the act itself writes.
+  if (task.do === "none") return { ...task, key: script.find((line) => line.do === "op")?.op.key ?? "" };
+  if (task.do === "vote" && ownCounter) return { ...task, key: "votes-$city" };
   return { ...task, key: keyOf(task.do, modeOf(cluster) === "active-active") };
 }
 
@@ -16,7 +23,7 @@ export function modeOf(cluster: ActCluster): ActCluster["mode"] {
   return cluster.mode ?? presets.find(({ name }) => name === cluster.preset)?.cluster.mode;
 }
 
-function keyOf(task: ActTask["do"], isMerged: boolean): string {
+function keyOf(task: Exclude<ActTask["do"], "none">, isMerged: boolean): string {
   switch (task) {
     case "vote":
       return "votes";
@@ -27,7 +34,6 @@ function keyOf(task: ActTask["do"], isMerged: boolean): string {
     case "cart":
       return "cart";
     case "merge":
-    case "none":
       return "";
     default:
       return unreachable(task);
@@ -56,8 +62,11 @@ export function exerciseActFor(lesson: Lesson, act: Act | undefined): Act | null
  */
 export function functionsIn({ written, chosen }: Submissions, act: string): readonly ClassFunction[] {
   const groups = new Map<number, MergeAttempt[]>();
-  for (const tried of Object.values(written[act] ?? {}))
-    groups.set(tried.made, [...(groups.get(tried.made) ?? []), tried]);
+  for (const tried of Object.values(written[act] ?? {})) {
+    const same = groups.get(tried.made);
+    if (same === undefined) groups.set(tried.made, [tried]);
+    else same.push(tried);
+  }
   const functions = [...groups.values()].map((same) => {
     const [shortest] = same.toSorted((a, b) => a.code.length - b.code.length || (a.code < b.code ? -1 : 1));
     const { code = "", wrong = 0 } = shortest ?? {};

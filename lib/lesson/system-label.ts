@@ -47,12 +47,14 @@ function qualifierOf({
   ack,
   route,
   writeAt,
+  standby,
 }: ActCluster): string | null {
   if (mode === "active-active") return ruleFacts[merge ?? "lww"].shortName;
   if (quorum?.sloppy === true) return "sloppy quorum";
   if (quorum?.r !== undefined) return quorum.r === "majority" ? "majority reads" : `R = ${quorum.r}`;
   if (fencing?.length === 0) return "no fencing";
   if (failover === "manual") return "manual failover";
+  if (standby !== undefined) return `${standby} standby`;
   if (ack === "remote-apply") return "remote apply";
   if (readFrom !== undefined) return readRoutingLabel(readFrom);
   if (writeAt === "reject") return "read-only replicas";
@@ -70,5 +72,6 @@ function readRoutingLabel(readFrom: Cluster["readFrom"]): string {
 
 function routeLabel(route: Cluster["route"]): string {
   if (typeof route === "string") return "virtual IP";
-  return "dnsTtlMs" in route ? "DNS failover" : "behind a proxy";
+  if ("dnsTtlMs" in route) return "DNS failover";
+  return (route.balancers ?? 1) > 1 ? `${route.balancers} load balancers` : "behind a proxy";
 }

@@ -11,22 +11,22 @@ export type TaskAction =
   | { readonly do: "cart"; readonly add: string }
   | { readonly do: "cart"; readonly remove: string };
 
-/** Substitutes the city for `$city` in the task's key. */
-export function taskAt(task: ActTask, city: SiteId): ActTask {
-  return { ...task, key: task.key.replace("$city", city) };
+/** Substitutes the seat's name for `$city` in the task's key, so that classmates in one city share no page. */
+export function taskAt(task: ActTask, seatName: string): ActTask {
+  return { ...task, key: task.key.replace("$city", seatName) };
 }
 
 /** Translates a student's or bot's action into a database operation. */
-export function operationOf(action: TaskAction, key: string, city: SiteId): Operation {
+export function operationOf(action: TaskAction, key: string, seatName: string): Operation {
   switch (action.do) {
     case "vote":
       return { f: "increment", key, by: 1 };
     case "write":
-      // Including the author keeps identical lines from two cities distinct.
-      return { f: "add", key, value: { line: action.line, by: city } };
+      // Including the author keeps identical lines from two students distinct.
+      return { f: "add", key, value: { line: action.line, by: seatName } };
     case "book":
       // Compare-and-set from null books only a free seat, so the database decides who was first.
-      return { f: "cas", key: `${key}-${action.place}`, from: null, to: city };
+      return { f: "cas", key: `${key}-${action.place}`, from: null, to: seatName };
     case "cart":
       return "add" in action
         ? { f: "add", key, value: action.add }
@@ -65,14 +65,14 @@ const readEvery = 4;
 /** A bot's `n`th operation, live or simulated. `find` is its side's exclusive item. Null if the task has no actions. */
 export function botOperation(
   task: ActTask,
-  city: SiteId,
+  seatName: string,
   { n, draw, find }: { readonly n: number; readonly draw: () => number; readonly find: string | null },
 ): Operation | null {
   if (!hasActions(task)) return null;
   const { do: kind } = task;
-  const { key } = taskAt(task, city);
+  const { key } = taskAt(task, seatName);
   const isRead = (n % readEvery === 0) !== (kind === "book");
-  return isRead ? { f: "get", key } : operationOf(botAction(kind, n, draw(), find), key, city);
+  return isRead ? { f: "get", key } : operationOf(botAction(kind, n, draw(), find), key, seatName);
 }
 
 /** `draw` is a random number in [0, 1). */

@@ -5,7 +5,7 @@ import { err, ok, type Result } from "../kernel/result";
 import { type AppRule, type MergeRule, mergeRules } from "../protocol/cluster";
 import { type OpId, opIdOf, type SessionId, type SiteId } from "../protocol/ids";
 import { limits } from "../protocol/limits";
-import type { WriteOperation } from "../protocol/operation";
+import { returnsCount, type WriteOperation } from "../protocol/operation";
 import type { StoredKey } from "../protocol/site/log-entry";
 import type { MergeFullSync, StampedKey, Write } from "../protocol/site/merge-full-sync";
 import { incarnationsPerSite, type ReplicatedOp } from "../protocol/site/replicated-op";
@@ -223,8 +223,7 @@ function accept(state: State, request: WriteRequest, served: MergeRule): Result<
   );
   for (const rule of mergeRules) Object.assign(replicated, plans[rule].carries);
   applyToRules(state, replicated, refusedBy);
-  const isCount = op.f === "increment" || op.f === "reserve";
-  const value = isCount ? (asServed.value?.value ?? null) : null;
+  const value = returnsCount(op) ? (asServed.value?.value ?? null) : null;
   return ok({ op: replicated, bytes: state.log.add(state.stream, replicated).bytes, value });
 }
 

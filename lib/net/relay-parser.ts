@@ -32,13 +32,13 @@ export class RelayDecoder extends Decoder {
 
 export const relayParser = { Encoder: RelayEncoder, Decoder: RelayDecoder };
 
-/** Batches frames sent in the same tick. With forty sites, one write relays 27 frames and 27 replies. */
+/** Batches the frames for one socket. With forty sites, one write relays 27 frames and 27 replies. */
 export type Bundler = {
   readonly add: (frame: RelayedFrame) => void;
   readonly flush: () => void;
 };
 
-/** `soon` schedules the flush for the end of the current tick, so batching adds no delay. */
+/** `soon` schedules the flush of a new batch. A full batch is sent at once. */
 export function createBundler(
   send: (frames: readonly RelayedFrame[]) => void,
   soon: (run: () => void) => unknown,

@@ -57,6 +57,22 @@ export function isCodeRule({ rule }: AppRule): boolean {
   return rule === "code";
 }
 
+export const minOpsPerSec = 0.1;
+export const maxOpsPerSec = 100_000;
+export const maxQueueMs = 60_000;
+
+/** How much work each site can do (engine SPEC, "Capacity"). */
+const capacitySchema = z.strictObject({
+  /** A client's read or write occupies a site for `1 / opsPerSec` s. */
+  opsPerSec: z.number().check(z.gte(minOpsPerSec), z.lte(maxOpsPerSec)),
+  /** The cost of applying a replicated write, relative to executing it. */
+  applyCost: z.number().check(z.gte(0), z.lte(1)),
+  /** A client operation that would queue for longer fails with `OVERLOADED`. */
+  queueMs: z.int().check(z.gte(0), z.lte(maxQueueMs)),
+});
+export type Capacity = z.infer<typeof capacitySchema>;
+export const capacityDefaults = { applyCost: 0.25, queueMs: 2000 } as const;
+
 /** A cluster's configuration axes. Modes and presets are combinations of these settings. */
 export const clusterSchema = z.strictObject({
   mode: z.enum(["single", "active-passive", "active-active", "quorum", "consensus"]),
@@ -143,6 +159,8 @@ export const clusterSchema = z.strictObject({
       proxyCheckMs: z.int().check(z.gte(100), z.lte(60_000)),
       fall: z.int().check(z.gte(1), z.lte(10)),
       rise: z.int().check(z.gte(1), z.lte(10)),
+      /** Load balancers, all active. A client that is refused by one tries the next. Default: 1. */
+      balancers: z.optional(z.int().check(z.gte(1), z.lte(5))),
     }),
   ]),
   /**
@@ -187,6 +205,8 @@ export const clusterSchema = z.strictObject({
     /** Tombstone retention: a duration, until every member has seen it (`stable`), or for ever (`keep`). */
     tombstoneMs: z.union([z.enum(["stable", "keep"]), tombstoneMs]),
   }),
+  /** Default: unlimited. */
+  capacity: z.optional(capacitySchema),
 });
 export type Cluster = z.infer<typeof clusterSchema>;
 export type ClusterMode = Cluster["mode"];
@@ -217,6 +237,8 @@ export const clusterPatchSchema = z.extend(z.partial(clusterSchema), {
   lww: z.optional(z.partial(clusterSchema.shape.lww)),
   quorum: z.optional(z.partial(clusterSchema.shape.quorum)),
   repair: z.optional(z.partial(clusterSchema.shape.repair)),
+  /** Null removes the limit. */
+  capacity: z.optional(z.nullable(z.partial(capacitySchema))),
 });
 export type ClusterPatch = z.infer<typeof clusterPatchSchema>;
 

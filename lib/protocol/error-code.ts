@@ -31,12 +31,15 @@ export const errorCodes = {
   CLOCK_AHEAD: "This site's clock is too far ahead of the others'.",
   TOO_MANY_SIBLINGS: "The key has too many siblings; read and resolve them first.",
   TOO_BUSY: "Too many operations are open at this site.",
+  OVERLOADED: "The site is at capacity and its queue is full.",
+  THROTTLED: "You are writing faster than your share of a large class.",
   BAD_OPERATION: "The operation is malformed.",
   UNSUPPORTED: "This mode does not support that operation.",
   STALE: "This replica lags too far behind for this read, and the primary is unreachable.",
   SESSION_LOST: "Data that this session wrote or read has been lost, so the session is reset.",
   UNREACHABLE: "The site cannot reach the primary.",
   UNAVAILABLE: "Too few of this key's replicas are reachable.",
+  NO_BALANCER: "No load balancer is running, so the request reached no site.",
 } as const;
 export type ErrorCode = keyof typeof errorCodes;
 export const errorCodeNames = Object.keys(errorCodes) as [ErrorCode, ...ErrorCode[]];
@@ -44,7 +47,7 @@ export const errorCodeNames = Object.keys(errorCodes) as [ErrorCode, ...ErrorCod
 /** Errors that mean the service was unavailable, as opposed to a problem with the request or the client. */
 const unavailabilityErrors: ReadonlySet<ErrorCode> = new Set<ErrorCode>([
   ...(["NO_PRIMARY", "NO_LEASE", "FENCED", "NO_REPLICAS", "NOT_REPLICATED", "REBUILDING"] as const),
-  ...(["SITE_DOWN", "TIMEOUT", "CONNECTION_LOST", "UNREACHABLE", "UNAVAILABLE"] as const),
+  ...(["SITE_DOWN", "TIMEOUT", "CONNECTION_LOST", "UNREACHABLE", "UNAVAILABLE", "NO_BALANCER"] as const),
 ]);
 export function isUnavailabilityError(error: ErrorCode): boolean {
   return unavailabilityErrors.has(error);

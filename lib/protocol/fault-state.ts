@@ -47,5 +47,7 @@ export const faultStateSchema = z.object({
     .check(z.maxLength(limits.sitesPerPod)),
   /** Sites that only their local clients can reach. */
   isolated: z._default(z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod)), []),
+  /** How many load balancers have crashed. Absent if none has. */
+  crashedBalancers: z.optional(z.int().check(z.gte(1))),
 });
 export type FaultState = z.infer<typeof faultStateSchema>;

@@ -10,6 +10,8 @@ export const limits = {
   /** Size of a custom lesson, as JSON or YAML. */
   lessonBytes: 256 * 1024,
   sitesPerPod: 40,
+  /** Bots do not count. Students beyond `sitesPerPod` share cities. */
+  studentsPerLesson: 300,
   podsPerLab: 20,
   /** Enough for a full mesh in the largest pod. */
   linksPerTab: 40,

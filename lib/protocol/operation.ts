@@ -88,6 +88,11 @@ export const operationSchema = operations.check(
 export type Operation = z.infer<typeof operationSchema>;
 export type WriteOperation = Exclude<Operation, { f: "get" }>;
 
+/** True for the writes that return the counter's new value. Every other write returns null. */
+export function returnsCount({ f }: Operation): boolean {
+  return f === "increment" || f === "reserve";
+}
+
 /** The operation without `f` and `key`, as traces and reports print it: a lone argument is bare. */
 export function argOf(op: Operation): Json {
   switch (op.f) {

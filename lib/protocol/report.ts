@@ -189,6 +189,8 @@ const baseReportSchema = z.object({
   final: z.record(z.string(), finalStateSchema),
   incidents: z.array(incidentSchema),
   metrics: metricsSchema,
+  /** Each site's busy share of the run and its `OVERLOADED` operations. Only if a capacity was set. */
+  load: z.optional(z.record(z.string(), z.object({ utilization: z.number(), rejected: count }))),
   ledger: ledgerSchema,
   checks: z.array(checkResultSchema),
   expect: z.array(

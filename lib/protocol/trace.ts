@@ -3,6 +3,7 @@ import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
 import { cityLossSchema } from "./lab/seat";
 import { outageSchema, podMetricsSchema } from "./lab/snapshot";
+import { loadSampleSchema } from "./load";
 import { positionSchema } from "./position";
 import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";
@@ -22,7 +23,7 @@ const traceTotalsSchema = z.object({
   /** Lost write counts per city, and the latest losses with their reasons. Absent in older traces. */
   lostBy: z.optional(byCity),
   losses: z.optional(z.array(cityLossSchema)),
-  /** Both counts without background traffic. Absent in older traces. */
+  /** Both counts without background traffic, by seat name. Absent in older traces. */
   students: z.optional(z.object({ savedBy: byCity, lostBy: byCity })),
 });
 export type TraceTotals = z.infer<typeof traceTotalsSchema>;
@@ -34,6 +35,34 @@ const operationFields = {
   key: z.string(),
   arg: json,
 };
+
+/** A write entered this site's log or store (`append`: accepted here; `apply`: arrived from another site). */
+export const arrivalSchema = z.object({
+  ...stamp,
+  kind: z.enum(["append", "apply"]),
+  op: opIdSchema,
+  key: z.string(),
+  position: positionSchema,
+  /** The write's causal context: its author had seen what this version vector covers. */
+  shadow: z.record(z.string(), z.int()),
+  /** In multi-writer modes, the stream in which `position.lsn` is the sequence number. */
+  stream: z.optional(z.string()),
+  /** The causal context that the session had read, possibly at another site. Only for rules that use it. */
+  read: z.optional(z.record(z.string(), z.int())),
+  /** The operation itself, so that a trace alone can be replayed. */
+  f: z.string(),
+  arg: json,
+  wallMs: z.number(),
+  epoch: z.int(),
+  /** The key's visible version at this site just before the write, or null. */
+  over: z.nullable(z.string()),
+  /** The visible version afterwards. It is another write's if this one lost the merge. */
+  shows: z.nullable(z.string()),
+  /** The key's unresolved siblings at this site, if any. */
+  beside: z.optional(z.array(z.string())),
+  /** The siblings that this `append` resolved. */
+  settled: z.optional(z.array(z.string())),
+});
 
 /**
  * A trace event. The kinds are public, because recorded traces contain them. Each is a flat object schema rather than
@@ -69,33 +98,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     msg: z.string(),
     size: z.int().check(z.gte(0)),
   }),
-  /** A write entered this site's log or store (`append`: accepted here; `apply`: arrived from another site). */
-  z.object({
-    ...stamp,
-    kind: z.enum(["append", "apply"]),
-    op: opIdSchema,
-    key: z.string(),
-    position: positionSchema,
-    /** The write's causal context: its author had seen what this version vector covers. */
-    shadow: z.record(z.string(), z.int()),
-    /** In multi-writer modes, the stream in which `position.lsn` is the sequence number. */
-    stream: z.optional(z.string()),
-    /** The causal context that the session had read, possibly at another site. Only for rules that use it. */
-    read: z.optional(z.record(z.string(), z.int())),
-    /** The operation itself, so that a trace alone can be replayed. */
-    f: z.string(),
-    arg: json,
-    wallMs: z.number(),
-    epoch: z.int(),
-    /** The key's visible version at this site just before the write, or null. */
-    over: z.nullable(z.string()),
-    /** The visible version afterwards. It is another write's if this one lost the merge. */
-    shows: z.nullable(z.string()),
-    /** The key's unresolved siblings at this site, if any. */
-    beside: z.optional(z.array(z.string())),
-    /** The siblings that this `append` resolved. */
-    settled: z.optional(z.array(z.string())),
-  }),
+  arrivalSchema,
   z.object({ ...stamp, kind: z.literal("persist"), position: positionSchema, records: z.int() }),
   /** A write left this site's log: it is not in the surviving history. */
   z.object({
@@ -141,6 +144,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     state: z.enum(["alive", "suspect", "dead", "asleep"]),
     evidence: z.string(),
   }),
+  z.object({ ...stamp, kind: z.literal("load"), ...loadSampleSchema.shape }),
   faultEventSchema,
   z.object({
     ...stamp,

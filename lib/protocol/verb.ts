@@ -51,6 +51,7 @@ export const verbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("isolate"), site: siteIdSchema }),
   z.strictObject({ do: z.literal("reconnect"), site: siteIdSchema }),
   z.strictObject({ do: z.literal("heal") }),
+  z.strictObject({ do: z.literal("crashBalancer") }),
   z.strictObject({
     do: z.literal("link"),
     from: nodeIdSchema,

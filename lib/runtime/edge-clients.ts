@@ -2,7 +2,7 @@ import { createRouter, type Router } from "../coordinator/router";
 import type { RoutingEnvironment } from "../coordinator/routes/environment";
 import { type ErrorCode, isTransientError } from "../protocol/error-code";
 import { cityOf } from "../protocol/format";
-import type { SiteId } from "../protocol/ids";
+import type { SessionId, SiteId } from "../protocol/ids";
 import { unserved } from "../protocol/operation";
 import type { TraceBody } from "../protocol/trace";
 import type { View } from "../protocol/view";
@@ -75,6 +75,8 @@ export function createEdgeClients(options: {
 /** The I/O that edge clients need. `around` is what they can observe of the sites. */
 type EdgePorts = Omit<ClientsOptions, "route" | "admit" | "followsRedirects" | "driver" | "recordAttempt"> & {
   readonly around: RoutingEnvironment;
+  /** The site that a session uses directly, or null if it is routed. */
+  readonly directSiteOf?: (session: SessionId) => SiteId | null;
 };
 
 /** A group of edge clients with its own router and links. */
@@ -115,7 +117,10 @@ function createEdgeHost(ports: EdgePorts): EdgeHost {
       else clients.answer(request.opId, connectionRefused(site));
     },
     followsRedirects: true,
-    route: (session) => router.route(session, timing.now()),
+    route(session) {
+      const site = ports.directSiteOf?.(session) ?? null;
+      return site === null ? router.route(session, timing.now()) : { site };
+    },
     admit({ session, op }, outcome) {
       router.ended(session, outcome.status === "ok" ? null : outcome.error);
       return router.admit(outcome, op.f === "get");

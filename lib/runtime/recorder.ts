@@ -1,5 +1,6 @@
 import { receiveHlc, sendHlc, zeroHlc } from "../clock/hlc";
 import { isCompletion } from "../history/outcomes";
+import { isElectionMessage, maxDetailedSites } from "../history/summaries/summarise";
 import { messageBytes } from "../kernel/json";
 import type { Timing } from "../net/timing";
 import type { NodeId, SiteId } from "../protocol/ids";
@@ -52,7 +53,9 @@ export function createRecorder(options: RecorderOptions): Recorder {
   let hlc = zeroHlc;
   let unrecorded = 0;
   const allowLinkEvent = createRateLimiter(timing);
-  const shipping = createShipping(options);
+  // The vector clock grows to the size of the pod with the first messages.
+  const isLargePod = () => row.length > maxDetailedSites;
+  const shipping = createShipping(options, isLargePod);
 
   /** Rounded to 0.01 ms. Further digits are noise and compress badly. */
   function time(): ReturnType<RecorderOptions["time"]> {
@@ -61,6 +64,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
   }
 
   function record(body: TraceBody): void {
+    if (body.kind === "persist" && isLargePod()) return;
     if (shipping.isFull()) {
       unrecorded += 1;
       options.onSkipped("TRACE_FULL");
@@ -103,6 +107,7 @@ export function createRecorder(options: RecorderOptions): Recorder {
     msg: string,
     size: () => number,
   ) {
+    if (kind !== "drop" && isLargePod() && !isElectionMessage(msg)) return;
     // No metric depends on link events, so they must not crowd writes out of the backlog.
     if (!shipping.isBehind() && allowLinkEvent()) record({ kind, from, to, msg, size: size() });
     else options.onSkipped("TRACE_RATE");

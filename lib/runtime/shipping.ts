@@ -1,8 +1,8 @@
-import { jsonBytes } from "../kernel/json";
 import { every, type Timing } from "../net/timing";
 import { elideRepeats } from "../protocol/clock-row";
-import { limits } from "../protocol/limits";
 import type { TraceEvent } from "../protocol/trace";
+import type { TraceLine, TraceReply } from "../protocol/trace-summary";
+import { type Batch, packBatch, type RecordedEvent } from "./trace-batch";
 
 /** Uploads a site's trace in periodic batches, and sooner for events that the class is watching for. */
 export type Shipping = {
@@ -13,8 +13,8 @@ export type Shipping = {
   readonly add: (event: TraceEvent, row: string) => void;
   /** Ships the latest event without waiting for the next tick. */
   readonly shipSoon: () => void;
-  /** Acknowledges that the server has stored all events up to `upTo`. */
-  readonly stored: (upTo: number) => void;
+  /** Handles the server's reply to a batch. */
+  readonly stored: (reply: TraceReply) => void;
   /** Ships unsent events without waiting for an acknowledgement, on page unload. */
   readonly flush: () => void;
   readonly close: () => void;
@@ -23,7 +23,7 @@ export type Shipping = {
 export type ShippingOptions = {
   readonly timing: Timing;
   /** Sends a batch that fits one frame. Retried until `stored` acknowledges it. */
-  readonly ship: (events: readonly TraceEvent[], rows: readonly string[]) => void;
+  readonly ship: (lines: readonly TraceLine[], rows: readonly string[]) => void;
   /**
    * Id of the current connection. Null while disconnected, or if no batch is ever urgent. A batch in flight may be
    * lost with its connection.
@@ -33,9 +33,6 @@ export type ShippingOptions = {
   readonly unsent?: readonly RecordedEvent[];
 };
 
-/** An event and its encoded vector clock. */
-export type RecordedEvent = { readonly event: TraceEvent; readonly row: string };
-
 const maxBatchEvents = 500;
 /** Batches are infrequent because each costs the server and most of the trace is read only after the run. */
 export const shipEveryMs = 1_000;
@@ -43,6 +40,8 @@ export const shipEveryMs = 1_000;
 const urgentDelayMs = 30;
 /** More urgent events per tick than a person can tap. Any beyond this wait for the tick. */
 const maxUrgentPerTick = 20;
+/** How long the author of a write usually needs to report it, so that a summary can refer to it. */
+const authorLeadMs = 200;
 /** Retry timeout for an unacknowledged batch. */
 const resendMs = 2_000;
 const maxBacklog = 20_000;
@@ -51,9 +50,14 @@ const floodEvents = 2_000;
 /** Back-pressure: during a flood, wait this multiple of the last batch's round trip. */
 const floodBackoffFactor = 4;
 
-/** Events must be added with consecutive numbers. */
-export function createShipping({ timing, ship: send, line, unsent = [] }: ShippingOptions): Shipping {
-  let backlog = [...unsent];
+/** Events must be added with consecutive numbers. While `summarises`, `apply` events are sent as summaries. */
+export function createShipping(
+  { timing, ship: send, line, unsent = [] }: ShippingOptions,
+  summarises: () => boolean,
+): Shipping {
+  let backlog: (RecordedEvent & { readonly addedAt?: number })[] = [...unsent];
+  /** The numbers of the `apply` events whose writes the server may not know. */
+  let inFull = new Set<number>();
   let shippedUpTo = 0;
   let shippedAt = 0;
   /**
@@ -61,7 +65,7 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
    * accepts a first batch after a gap, and would then discard the gap's events as duplicates.
    */
   let ackedConnection = line();
-  /** The last batch could not hold the whole backlog. With forty sites, fifty writes fill one. */
+  /** The last batch could not hold the whole backlog. */
   let wasFull = false;
   let isUrgentScheduled = false;
   let sinceTick = 0;
@@ -89,25 +93,44 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     shipFrom(first.e);
   }
 
-  function shipFrom(e: number): void {
-    const first = backlog[0]?.event;
-    const start = Math.max(0, e - (first?.e ?? e));
-    const batch = firstBatch(backlog, start);
-    const last = batch.at(-1)?.event;
-    if (last === undefined) return;
-    // A pipelined batch does not reset the retry timeout of an earlier one.
-    if (e === first?.e) shippedAt = timing.now();
-    shippedUpTo = last.e;
-    wasFull = start + batch.length < backlog.length;
-    send(
-      batch.map(({ event }) => event),
-      elideRepeats(batch.map(({ row }) => row)),
+  /** True for an `apply` whose write is probably still on its way from the author to the server. */
+  function isEarly({ event, addedAt = Number.NEGATIVE_INFINITY }: (typeof backlog)[number]): boolean {
+    return summarises() && event.kind === "apply" && timing.now() - addedAt < authorLeadMs;
+  }
+
+  /** Early events at the end of the backlog wait for the next batch. */
+  function dueCount(): number {
+    return backlog.findLastIndex((each) => !isEarly(each)) + 1;
+  }
+
+  function shipFrom(e: number, end = dueCount()): void {
+    const firstE = backlog[0]?.event.e ?? e;
+    const start = Math.max(0, e - firstE);
+    const { lines, rows, events } = packBatch(
+      backlog.slice(start, Math.min(end, start + maxBatchEvents)),
+      (apply) => summarises() && !inFull.has(apply.e),
     );
+    if (events === 0) return;
+    // A pipelined batch does not reset the retry timeout of an earlier one.
+    if (e === firstE) shippedAt = timing.now();
+    shippedUpTo = firstE + start + events - 1;
+    wasFull = start + events < end;
+    send(lines, elideRepeats(rows));
+  }
+
+  /** No reply can be awaited, so the site's own events must not depend on a summary that the server may return. */
+  function flush(): void {
+    for (const { event } of backlog.slice(0, dueCount()).filter(isEarly)) inFull.add(event.e);
+    shipFrom(shippedUpTo + 1, backlog.length);
   }
 
   function shipSoon(): void {
     urgentCount += 1;
-    if (isUrgentScheduled || urgentCount > maxUrgentPerTick || isFlooded || line() === null) return;
+    if (urgentCount <= maxUrgentPerTick && line() !== null) scheduleUrgent();
+  }
+
+  function scheduleUrgent(): void {
+    if (isUrgentScheduled || isFlooded) return;
     isUrgentScheduled = true;
     timing.after(urgentDelayMs, () => {
       isUrgentScheduled = false;
@@ -115,6 +138,13 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
       if (!isWaiting) ship();
       else if (ackedConnection === line()) shipFrom(shippedUpTo + 1);
     });
+  }
+
+  function resendInFull(numbers: readonly number[]): void {
+    inFull = new Set(numbers.concat([...inFull].filter((e) => e >= (backlog[0]?.event.e ?? 0))));
+    const from = Math.min(...numbers);
+    shippedUpTo = from - 1;
+    shipFrom(from);
   }
 
   /** Event numbers are consecutive, so they map directly to backlog indexes. */
@@ -125,7 +155,11 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     backlog = backlog.slice(upTo - first.e + 1);
     // Drain a long backlog immediately. A short one waits for the tick, or every event would be sent alone.
     if (isFlooded) backOff(floodBackoffFactor * (timing.now() - shippedAt));
-    else if (wasFull || backlog.length >= maxBatchEvents / 2) ship();
+    else {
+      // Progress restarts the retry timeout, or a site that always has a batch in flight would keep resending.
+      shippedAt = timing.now();
+      if (wasFull || backlog.length >= maxBatchEvents / 2) ship();
+    }
   }
 
   function backOff(ms: number): void {
@@ -138,33 +172,18 @@ export function createShipping({ timing, ship: send, line, unsent = [] }: Shippi
     isBehind: () => backlog.length > maxBatchEvents,
     add(event, row) {
       sinceTick += 1;
-      backlog.push({ event, row });
+      backlog.push({ event, row, addedAt: timing.now() });
+      // The other sites' summaries will refer to it.
+      if (event.kind === "append" && summarises()) scheduleUrgent();
     },
     shipSoon,
-    stored,
-    flush: () => shipFrom(shippedUpTo + 1),
+    stored: (reply) => (typeof reply === "number" ? stored(reply) : resendInFull(reply)),
+    flush,
     close: stop,
   };
 }
 
-/** The events from `start` that fit one batch. An oversized event is replaced with a note. */
-export function firstBatch(backlog: readonly RecordedEvent[], start = 0): readonly RecordedEvent[] {
-  const batch: RecordedEvent[] = [];
-  let bytes = 2;
-  for (const recorded of backlog.slice(start, start + maxBatchEvents)) {
-    const { event, row } = recorded;
-    const size = jsonBytes(event) + row.length + '"",,'.length;
-    if (bytes + size > limits.traceBatchBytes) {
-      if (batch.length === 0) return [{ event: oversizeNote(event, size), row }];
-      break;
-    }
-    bytes += size;
-    batch.push(recorded);
-  }
-  return batch;
-}
-
-function oversizeNote({ site, e, vc, atMs, errMs, wallMs, hlc, kind }: TraceEvent, size: number): TraceEvent {
-  const text = `An event of kind ${kind} was too large to ship: ${size} bytes.`;
-  return { site, e, vc, atMs, errMs, wallMs, hlc, kind: "note", text };
+/** The first events that fit one batch, all in full. */
+export function firstBatch(backlog: readonly RecordedEvent[]): Batch {
+  return packBatch(backlog.slice(0, maxBatchEvents), () => false);
 }

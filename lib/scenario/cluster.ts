@@ -1,5 +1,5 @@
 import { err, ok, type Result } from "../kernel/result";
-import type { Cluster, ClusterMode, ClusterPatch } from "../protocol/cluster";
+import { type Cluster, type ClusterMode, type ClusterPatch, capacityDefaults } from "../protocol/cluster";
 import { impossibleCombination, possibleFencing } from "./combinations";
 import { defaultPreset, presets } from "./presets/all";
 import { jsonPath, type Problem } from "./problem";
@@ -65,7 +65,21 @@ export function resolveCluster(patch: ClusterPatch, base?: Cluster): Result<Clus
   if (!start.ok) return start;
   const cluster = override(start.value, patch);
   const problem = impossibleCombination(cluster, patch);
-  return problem === null ? ok(cluster) : err(problem);
+  return problem === null ? withCapacity(cluster, patch, base) : err(problem);
+}
+
+/** Capacity describes the sites, not their software, so it survives a change of mode or preset. */
+function withCapacity(
+  cluster: Cluster,
+  { capacity }: ClusterPatch,
+  base?: Cluster,
+): Result<Cluster, Problem> {
+  const { capacity: _, ...unlimited } = cluster;
+  if (capacity === null || (capacity ?? base?.capacity) === undefined) return ok(unlimited);
+  const { opsPerSec, ...rest } = { ...capacityDefaults, ...base?.capacity, ...omitUndefined(capacity ?? {}) };
+  if (opsPerSec !== undefined) return ok({ ...unlimited, capacity: { opsPerSec, ...rest } });
+  const expected = "expected the number of operations that a site can execute per second";
+  return err({ path: jsonPath(["capacity", "opsPerSec"]), expected });
 }
 
 function startingCluster(
@@ -84,6 +98,7 @@ function startingCluster(
 function override(start: Cluster, patch: ClusterPatch): Cluster {
   const {
     preset: _,
+    capacity: __,
     sync,
     detector,
     monitors,

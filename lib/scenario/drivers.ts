@@ -28,7 +28,12 @@ function defaultDriverOf(cluster: Cluster): Driver {
 /** The client driver's retry and failover policy: the cluster type's defaults, overridden by its preset. */
 export function driverOf(cluster: Cluster): Driver {
   const name = systemOf(cluster);
-  return { ...defaultDriverOf(cluster), ...presets.find((preset) => preset.name === name)?.driver };
+  const driver = { ...defaultDriverOf(cluster), ...presets.find((preset) => preset.name === name)?.driver };
+  if (cluster.capacity === undefined) return driver;
+  // A busy site must not be mistaken for a dead one. A write that waits to be applied elsewhere queues twice.
+  const { queueMs, opsPerSec } = cluster.capacity;
+  const queues = cluster.mode === "quorum" || cluster.ack === "remote-apply" || isCertified(cluster) ? 2 : 1;
+  return { ...driver, attemptMs: driver.attemptMs + queues * Math.ceil(queueMs + 1000 / opsPerSec) };
 }
 
 /**

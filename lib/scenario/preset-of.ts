@@ -33,14 +33,25 @@ function axesOf({ name, former }: Candidate): string {
   return cluster.ok ? canonicalJson({ ...cluster.value, ...former }) : "";
 }
 
+/** A comparison key for a cluster's software settings. No preset has a capacity. */
+export function settingsKeyOf({ capacity: _, ...settings }: Cluster): string {
+  return canonicalJson(settings);
+}
+
 /** The preset whose current or legacy definition matches the cluster exactly; null for custom settings. */
 export function presetOf(cluster: Cluster): string | null {
-  const axes = canonicalJson(cluster);
+  const axes = settingsKeyOf(cluster);
   return findPresetName(currentPresets, axes) ?? findPresetName(before, axes);
 }
 
 /** The shortest patch from `before` to `target`: a preset name if one matches, otherwise the changed axes. */
 export function patchTo(target: Cluster, before: Cluster): ClusterPatch {
+  const { capacity = null, ...settings } = target;
+  const patch = settingsPatchTo(settings, before);
+  return canonicalJson(capacity) === canonicalJson(before.capacity ?? null) ? patch : { ...patch, capacity };
+}
+
+function settingsPatchTo(target: Cluster, before: Cluster): ClusterPatch {
   const preset = findPresetName(currentPresets, canonicalJson(target));
   if (preset !== null) return { preset };
   // A mode change resets axes to that mode's defaults, so send all of them.

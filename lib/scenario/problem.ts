@@ -27,6 +27,12 @@ export function withFoundValue({ path, expected }: Problem, value: unknown): Pro
     : { path, expected: `found ${given}, ${expected}` };
 }
 
+/** Extracts the reason from a message of the form "expected X: reason". */
+export function reasonOf(expected: string): string {
+  const [, ...why] = expected.split(": ");
+  return why.length === 0 ? expected : why.join(": ");
+}
+
 /** Splits a JSON path into property names and array indices. */
 export function stepsOf(path: string): readonly (string | number)[] {
   const steps = path.matchAll(/\.([A-Za-z_]\w*)|\[(\d+|"(?:[^"\\]|\\.)*")\]/g);

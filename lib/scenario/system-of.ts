@@ -1,7 +1,7 @@
 import { canonicalJson } from "../kernel/json";
 import type { Cluster, ClusterPatch } from "../protocol/cluster";
 import { resolveCluster } from "./cluster";
-import { presetOf } from "./preset-of";
+import { presetOf, settingsKeyOf } from "./preset-of";
 import { presets } from "./presets/all";
 import { type Setting, settings } from "./presets/settings";
 
@@ -13,7 +13,7 @@ export function systemOf(cluster: Cluster): string | null {
   const exact = presetOf(cluster);
   if (exact !== null) return exact;
   presetByVariant ??= new Map(presets.flatMap(({ name }) => variantsOf(name)));
-  return presetByVariant.get(canonicalJson(cluster)) ?? null;
+  return presetByVariant.get(settingsKeyOf(cluster)) ?? null;
 }
 
 export function settingsOf(preset: string | null): readonly Setting[] {

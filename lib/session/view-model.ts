@@ -37,6 +37,8 @@ type SeatBase = {
   readonly site: SiteId;
   readonly city: string;
   readonly seatId: string;
+  /** Tells this seat's lines and bookings from those of classmates in the same city. */
+  readonly seatName: string;
   /** True when the claim wanted an older seat and got a new one (duplicated tab, expired seat). */
   readonly freshSeat: boolean;
   readonly server: "connected" | "connecting" | "away";
@@ -81,7 +83,7 @@ export type SiteSeat = SeatBase & {
   readonly clock: { readonly offsetMs: number; readonly errMs: number; readonly skewMs: number };
 };
 
-/** A client-only seat. Its operations go to the nearest site, or wherever the task routes them. */
+/** A client-only seat. Its operations go to its city's site or the nearest, or wherever the task routes them. */
 export type ClientSeat = SeatBase & {
   readonly part: "customer";
   readonly pod: PodId;

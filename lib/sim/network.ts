@@ -24,6 +24,7 @@ export type Network = {
   readonly send: (packet: Packet, lane: Lane) => void;
   /** Applies a fault state. A cut link loses its messages in flight. */
   readonly apply: (faults: FaultState) => void;
+  readonly faults: () => FaultState;
   readonly condition: (from: Endpoint, to: Endpoint) => LinkCondition;
   /**
    * Call just before a node crashes. Messages it has already put on the wire still arrive. Those queued for bandwidth
@@ -144,6 +145,7 @@ export function createNetwork(options: {
       for (const [from, outgoing] of directions)
         for (const [to, link] of outgoing) set(link, conditions(faults, from, to));
     },
+    faults: () => activeFaults,
     condition: (from, to) => direction(from, to).condition,
     beforeCrash(node) {
       for (const link of directions.get(node)?.values() ?? []) markOrphans(link);

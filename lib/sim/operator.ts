@@ -21,7 +21,7 @@ export type Operator = {
   readonly faults: () => FaultState;
   /** Restores the baseline among these sites, the coordinator and the edge. Isolates the other sites. */
   readonly healOnly: (sites: readonly SiteId[]) => void;
-  /** True if every link is at its baseline. */
+  /** True if every link is at its baseline and no load balancer has crashed. */
   readonly isNetworkWhole: () => boolean;
 };
 
@@ -63,6 +63,7 @@ export function createOperator(pod: SimPod, baseline: Baseline): Operator {
     faults: injector.faults,
     isNetworkWhole() {
       const faults = injector.faults();
+      if (faults.crashedBalancers !== undefined) return false;
       const { links } = injector.after({ do: "heal" });
       const isAtBaseline = ({ from, to, condition }: FaultState["links"][number]) =>
         isSameCondition(condition, linkCondition(faults, from, to));

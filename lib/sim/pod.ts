@@ -289,6 +289,7 @@ function createEdgeObserver(options: {
         return last === undefined || !reaches(site, home) ? null : reportOf(last);
       },
       delayMs: (from, to) => distanceMs(cities, from, to),
+      crashedBalancers: () => network().faults().crashedBalancers ?? 0,
     }),
     recordHeartbeat(site, message) {
       if (message.type === "heartbeat") lastHeartbeats.set(site, message);

@@ -3,6 +3,7 @@ import { repairsOf } from "../faults/reducer";
 import { canonicalJson } from "../kernel/json";
 import { everySiteWrites, votersOf } from "../protocol/deciders";
 import { siteCondition } from "../protocol/faults";
+import { comparePositions } from "../protocol/position";
 import { placementOf } from "../protocol/ring";
 import type { Verb } from "../protocol/verb";
 import type { View } from "../protocol/view";
@@ -47,7 +48,7 @@ function repairs({ healOnly }: Plan, world: World, healed: readonly SimSite[]): 
   return repairsOf({ faults: { sites }, isWhole, down }).filter((verb) => verb.do !== "clock");
 }
 
-/** True if all healed sites have the same view and data, and no operation is pending. */
+/** True if all healed sites have the same view, replication has caught up, and no operation is pending. */
 function isQuiescent({ clients, coordinator }: World, healed: readonly SimSite[]): boolean {
   if (clients.open() > 0) return false;
   const view = coordinator.view();
@@ -56,21 +57,42 @@ function isQuiescent({ clients, coordinator }: World, healed: readonly SimSite[]
   const isHolder = ({ site }: SimSite) => view.cluster.mode !== "single" || view.members.includes(site);
   const holders = healed.filter(isHolder);
   const snapshots = holders.map((host) => host.snapshot());
-  const [first] = snapshots;
-  return (
+  const isIdle =
     !isConsensusPending(view, snapshots) &&
     snapshots.every(
       (snapshot) =>
         snapshot.view?.number === view.number &&
         snapshot.pendingOps === 0 &&
         snapshot.role !== "rebuilding" &&
-        snapshot.role !== "candidate" &&
-        snapshot.position.epoch === first?.position.epoch &&
-        (everySiteWrites(view.cluster.mode) || snapshot.position.lsn === first.position.lsn),
+        snapshot.role !== "candidate",
+    );
+  if (!isIdle) return false;
+  const { mode, standby } = view.cluster;
+  const primary = snapshots.find(({ role }) => role === "primary");
+  // A cold standby applies nothing and trails by up to a segment, so it never has the primary's data.
+  if (mode === "active-passive" && standby === "cold" && primary !== undefined)
+    return snapshots.every((snapshot) => follows(snapshot, primary));
+  const [first] = snapshots;
+  return (
+    snapshots.every(
+      ({ position }) =>
+        position.epoch === first?.position.epoch &&
+        (everySiteWrites(mode) || position.lsn === first.position.lsn),
     ) &&
-    (view.cluster.mode === "quorum"
+    (mode === "quorum"
       ? ownersAgree(view, snapshots)
       : new Set(holders.map((host) => host.dataDigest())).size <= 1)
+  );
+}
+
+/** True if the site accepts this primary and its log is a prefix of the primary's, with nothing left to rewind. */
+function follows(site: EngineSnapshot, primary: EngineSnapshot): boolean {
+  const { position } = site;
+  return (
+    site.primary === primary.site &&
+    site.diverged === null &&
+    comparePositions(position, primary.position) <= 0 &&
+    primary.reigns.every(({ epoch, beginLsn }) => epoch <= position.epoch || beginLsn > position.lsn)
   );
 }
 

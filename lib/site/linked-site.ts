@@ -9,6 +9,7 @@ import type { SiteMessage } from "../protocol/site/message";
 import { byteCodec } from "../runtime/codec";
 import type { Recorder } from "../runtime/recorder";
 import { createSiteHost, type SiteHost, type SitePorts } from "../runtime/site-host";
+import { createTimeSlicer } from "./time-slicer";
 
 /** The dependencies of a live site, supplied by a tab or, for a bot, by the server. */
 type LinkedSiteOptions = Pick<
@@ -82,13 +83,14 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       onChange();
     },
   });
+  const inbound = createTimeSlicer(options.network.timing);
   const mesh = createMesh({
     ...options.network,
     self: { site, incarnation },
     seed: identity.index,
     events: {
       onMessage(from, port, _lane, payload) {
-        if (port === "engine") runtime.receive(from, payload);
+        if (port === "engine") inbound.run(() => runtime.receive(from, payload), payload.length);
         else if (!condition.paused) page?.onMessage(from, payload);
       },
       onChange({ to, status }) {
@@ -102,7 +104,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
     const isUp = status === "up";
     if (isUp) up.add(peer);
     else up.delete(peer);
-    runtime.link(peer, isUp);
+    inbound.run(() => runtime.link(peer, isUp));
     page?.onLink(peer, isUp, status);
   }
 
@@ -141,6 +143,7 @@ export function createLinkedSite(options: LinkedSiteOptions): LinkedSite {
       else runtime.leave();
       recorder.flush();
       mesh.close();
+      inbound.close();
     },
   };
 }

@@ -5,6 +5,7 @@ import {
   describeWriteConflict,
   type WriteConflict,
 } from "../history/writes/conflicts";
+import { runningBalancers } from "../protocol/balancers";
 import { everySiteWrites, isCertified, votersOf } from "../protocol/deciders";
 import { type FaultState, injectedLatencyMs, isSevered, siteCondition } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
@@ -18,6 +19,7 @@ import type {
   PodSnapshot,
 } from "../protocol/lab/snapshot";
 import type { SeatReport } from "../protocol/lab/wire";
+import type { SiteLoad } from "../protocol/load";
 import { origin } from "../protocol/position";
 import type { Role, Status, View } from "../protocol/view";
 import type { City } from "../scenario/cities";
@@ -61,6 +63,7 @@ type SnapshotSources = PodObservation & {
   readonly figures: PodMetrics;
   readonly conflicts: readonly WriteConflict[];
   readonly outage: Outage | null;
+  readonly loads: ReadonlyMap<string, SiteLoad>;
 };
 
 /** Builds the snapshot of a pod that the UI renders. Pure, so it works under real and virtual time. */
@@ -87,7 +90,8 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       const isCutOff = partitioned.has(site) || isSevered(faults, site, "coordinator");
       const isWorking = running.has(site) && !siteCondition(faults, site).paused && !offline.includes(site);
       const status = statusOf({ isHeld: held.has(site), belief, report, isCutOff, isWorking });
-      const snapshot = siteSnapshot(city, belief, report, status);
+      const load = running.has(site) ? sources.loads.get(site) : undefined;
+      const snapshot = { ...siteSnapshot(city, belief, report, status), ...(load && { load }) };
       return unreachable.includes(site) ? { ...snapshot, isUnreachable: true } : snapshot;
     }),
     links: linksOf(reports),
@@ -99,13 +103,19 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     figures: sources.figures,
     conflicts: sources.conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: sides.length === 0 ? [] : sideSnapshots(sides, sidesFrom(sources)),
+    ...(isBalancerDown(sources) && { isBalancerDown: true }),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
 }
 
+function isBalancerDown({ coordinator, faults }: PodObservation): boolean {
+  return runningBalancers(coordinator.view.cluster, faults.crashedBalancers) === 0;
+}
+
 /** One sentence on why no site can accept a write, or null if one can. */
 export function whyNobodyWrites(sources: PodObservation): string | null {
+  if (sources.isRouted && isBalancerDown(sources)) return "The load balancer is down";
   const sites = sources.cities.map(({ id }) => id);
   const whole = { name: "", sites, saved: 0, lastMs: sources.lastSavedMs };
   const sides = evaluateSides(sources.cut?.sides ?? [whole], sidesFrom(sources));

@@ -111,6 +111,7 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
         figures: watch.figures(),
         conflicts: watch.conflicts(conflictsShown),
         outage: watch.outage(nowMs),
+        loads: watch.loads(nowMs),
       });
       const shown = snapshot.sites.map((site) =>
         down.has(site.id) ? { ...site, status: "dead" as const } : site,

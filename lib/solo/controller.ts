@@ -1,6 +1,5 @@
 import { unreachable } from "../kernel/assert";
 import { presetLabel } from "../lesson/system-label";
-import type { ActResult } from "../protocol/lab/lesson";
 import type { PodSnapshot } from "../protocol/lab/snapshot";
 import type { Verb } from "../protocol/verb";
 import type { Script, TimedAction } from "./scripts";
@@ -33,7 +32,7 @@ export type ArchivedRun = {
   readonly result: SoloResult;
   readonly served: readonly number[];
 };
-export type SoloResult = Omit<ActResult, "truth">;
+export type SoloResult = ReturnType<SoloRun["result"]>;
 
 /** Everything that the solo page renders. `isWhole` is true if no network fault is active at the playhead. */
 export type SoloState = {

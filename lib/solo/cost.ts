@@ -25,8 +25,9 @@ const crashAtMs = 4_000;
 /**
  * Simulates a cluster on the first few cities, with geographic delays. Local clients write until the partition;
  * routed clients, each with its own counter, continue through it. Null if the configuration cannot run.
+ * Capacity is ignored, because this fixed workload is unrelated to the class's traffic.
  */
-export function costOf(cluster: Cluster, cities: readonly City[]): Cost | null {
+export function costOf({ capacity: _, ...cluster }: Cluster, cities: readonly City[]): Cost | null {
   const few = cities.slice(0, defaultCityCount);
   const fits = (some: readonly City[]) =>
     membershipProblem(

@@ -16,6 +16,7 @@ import { createPodPlayback } from "../snapshot/recorded";
 import type { Script, TimedAction } from "./scripts";
 import type { LossMarker } from "./solo";
 import { servedSteps, stripMs } from "./time";
+import { turnedAwayFieldOf } from "./turned-away";
 import type { WhatIfRow } from "./what-if";
 
 /** Snapshots of a recorded pod at regular intervals. */
@@ -94,7 +95,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       snapshots,
       lossMarkers,
       actions: actionsOf(events),
-      result: { ...result, sites: places.length },
+      result: { ...result, sites: places.length, ...turnedAwayFieldOf(events) },
     },
     spaceTime,
     stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),
@@ -181,7 +182,7 @@ function scenarioFromTrace(header: RecordedPod["header"], events: readonly Trace
     seed: header.seed ?? 1,
     durationMs: Math.max(1, endMs - startMs),
     sites: [...header.sites] as SiteId[],
-    cluster: {},
+    cluster: header.config.capacity ? { capacity: header.config.capacity } : {},
     network: { delayMs: lanDelayMs },
     timeline,
   };

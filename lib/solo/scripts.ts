@@ -31,7 +31,7 @@ export function readScript(value: unknown): Result<Script, Problem> {
   return plan.ok ? ok(whole as Script) : plan;
 }
 
-/** The same scenario under another preset, adding sites if the preset needs more. */
+/** The same scenario under another preset, adding sites if the preset needs more. Capacity is kept. */
 export function underPreset(scenario: Script, preset: string): Script {
   const named = scenario.sites.map((site) => (typeof site === "string" ? site : site.id));
   const wanted = presets.find(({ name }) => name === preset)?.sites ?? named.length;
@@ -39,17 +39,24 @@ export function underPreset(scenario: Script, preset: string): Script {
   const { traffic = [], timeline = [] } = scenario;
   const cluster = resolveCluster({ preset });
   const forwardsWrites = !cluster.ok || cluster.value.writeAt === "forward";
+  const capacity = scenario.cluster?.capacity;
   return {
     ...scenario,
     sites: [...scenario.sites, ...more.slice(0, Math.max(0, wanted - named.length))],
-    cluster: { preset },
+    cluster: { preset, ...(capacity && { capacity }) },
     traffic: forwardsWrites ? traffic : traffic.map((each) => (isWriter(each) ? asRouted(each) : each)),
     timeline: timeline.flatMap((action) => {
-      if (action.do === "configure") return [];
+      if (action.do === "configure") return capacityChangeOf(action);
       return forwardsWrites || action.do !== "op" || action.op.f === "get" ? [action] : [asRouted(action)];
     }),
     expect: [],
   };
+}
+
+/** The part of a reconfiguration that applies to any system, if there is one. */
+export function capacityChangeOf(action: Extract<TimedAction, { do: "configure" }>): readonly TimedAction[] {
+  const { capacity } = action.cluster;
+  return capacity === undefined ? [] : [{ ...action, cluster: { capacity } }];
 }
 
 const isWriter = ({ mix = {} }: NonNullable<Script["traffic"]>[number]) =>

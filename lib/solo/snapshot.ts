@@ -28,6 +28,7 @@ export function simulatedPodSnapshot(
     figures: watch.figures(),
     conflicts,
     outage: watch.outage(now.nowMs),
+    loads: watch.loads(now.nowMs),
   });
   // A simulation knows which sites are down, so a crash is shown before the coordinator has detected it.
   const sites = believed.sites.map((site) =>

@@ -15,6 +15,7 @@ import { createWorld, startTimeline, type World } from "../sim/world";
 import type { Script, TimedAction } from "./scripts";
 import { simulatedPodSnapshot } from "./snapshot";
 import { servedSteps } from "./time";
+import { createTurnedAwayCounter, type TurnedAway } from "./turned-away";
 
 /** The snapshot interval, and so the resolution of seeking. */
 export const snapshotEveryMs = 250;
@@ -50,7 +51,7 @@ export type SoloRun = {
   readonly stops: () => Stops;
   readonly recording: () => Recording;
   readonly site: (id: string) => ReturnType<World["hosts"][number]["snapshot"]> | null;
-  readonly result: () => Omit<ActResult, "truth">;
+  readonly result: () => Omit<ActResult, "truth"> & { readonly turnedAway?: TurnedAway };
   /** The run as a scenario, including future actions. `npm run sim` reproduces it event for event. */
   readonly scenario: () => Script;
   /** The report that `npm run sim` would print for the run so far, after healing all faults. */
@@ -110,6 +111,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   const { plan } = editor;
   const world = createWorld(plan);
   const watch = createPodWatch(plan.sites);
+  const turnedAway = createTurnedAwayCounter();
   const moments: Moment[] = [];
   const lossMarkers: LossMarker[] = [];
   const diagram = createSpaceTime(plan.sites);
@@ -120,8 +122,11 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   startTraffic(plan, world.schedule, world.clients);
 
   function catchUp(): void {
-    const events = world.trace.events();
-    for (; read < events.length; read += 1) watch.add(must(events[read], "an event of the trace"));
+    for (const event of world.trace.events().slice(read)) {
+      watch.add(event);
+      turnedAway.add(event);
+      read += 1;
+    }
   }
 
   function captureMoment(): void {
@@ -177,7 +182,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
       const host = world.hosts.find(({ site }) => site === id);
       return host === undefined || !host.isUp() ? null : host.snapshot();
     },
-    result: () => watch.act(world.schedule.nowMs()).result,
+    result: () => ({ ...watch.act(world.schedule.nowMs()).result, ...turnedAway.field() }),
     scenario: () => editor.whole(world.schedule.nowMs()),
     report: () => soloReport(editor.soFar(world.schedule.nowMs())),
   };

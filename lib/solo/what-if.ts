@@ -9,6 +9,7 @@ import { createWorld, startTimeline } from "../sim/world";
 import { machinesFor } from "./one-rule";
 import type { Script } from "./scripts";
 import { servedSteps } from "./time";
+import { type TurnedAway, turnedAwayFieldOf } from "./turned-away";
 
 /** The results of the same scenario under another configuration. */
 export type WhatIfRow = {
@@ -27,6 +28,8 @@ export type WhatIfRow = {
   /** Write availability at equal intervals across the run. */
   readonly served: readonly number[];
   readonly sites: number;
+  /** Only where sites have a capacity. */
+  readonly turnedAway?: TurnedAway;
 };
 
 /** The longest time that a system has to settle after the repair, in ms of virtual time. */
@@ -73,5 +76,6 @@ export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow
     unknownOps,
     writeP50Ms,
     sites: plan.sites.length,
+    ...turnedAwayFieldOf(world.trace.events()),
   };
 }

@@ -1,6 +1,5 @@
 import { unreachable } from "../../lib/kernel/assert";
 import type { LabCode, SeatId } from "../../lib/protocol/ids";
-import type { ActTask } from "../../lib/protocol/lab/lesson";
 import { openMergeCalls } from "../../lib/sandbox/for-rules";
 import { type Bot, createBot } from "./bot";
 import { createBotTime } from "./bot-clock";
@@ -23,15 +22,8 @@ function createBotPool(
   onError: (error: unknown) => void,
 ): { readonly handle: (command: BotCommand) => void } {
   const time = createBotTime(clock);
-  const bots = new Map<SeatId, { readonly lab: LabCode; readonly bot: Bot }>();
-  const hubs = new Map<LabCode, BotHub>();
-  const tasks = new Map<LabCode, ActTask | null>();
-
-  function hubOf(lab: LabCode): BotHub {
-    const hub = hubs.get(lab) ?? new Map();
-    hubs.set(lab, hub);
-    return hub;
-  }
+  const bots = new Map<SeatId, { readonly lab: LabCode; readonly hub: BotHub; readonly bot: Bot }>();
+  const botsIn = (code: LabCode) => [...bots.values()].filter(({ lab }) => lab === code);
 
   return {
     handle(command) {
@@ -40,9 +32,10 @@ function createBotPool(
           const { claim } = command;
           const lab = claim.code;
           bots.get(claim.seatId)?.bot.leave();
-          const bot = createBot({ claim, origin, time, hub: hubOf(lab), onError });
-          bot.setTask(tasks.get(lab) ?? null);
-          bots.set(claim.seatId, { lab, bot });
+          // Only its bots refer to a lab's hub, so it is freed with the last of them.
+          const hub = botsIn(lab)[0]?.hub ?? new Map();
+          const bot = createBot({ claim, origin, time, hub, onError });
+          bots.set(claim.seatId, { lab, hub, bot });
           return;
         }
         case "leave":
@@ -50,8 +43,7 @@ function createBotPool(
           bots.delete(command.seat);
           return;
         case "task":
-          tasks.set(command.lab, command.task);
-          for (const { lab, bot } of bots.values()) if (lab === command.lab) bot.setTask(command.task);
+          for (const { bot } of botsIn(command.lab)) bot.setTask(command.task);
           return;
         default:
           unreachable(command);

@@ -2,11 +2,12 @@ import { Manager } from "socket.io-client";
 import { connectedComponents } from "../../lib/faults/sides";
 import { botOperation, exclusiveItemOf } from "../../lib/lesson/task-actions";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
-import { isOutsider, opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
+import { isOutsider, opIdOf, type SiteId } from "../../lib/protocol/ids";
 import type { ActTask } from "../../lib/protocol/lab/lesson";
 import { type AssignmentUpdate, type SeatAssignment, seedOf } from "../../lib/protocol/lab/seat";
 import { type ClaimReply, planes, type SeatCommand, socketPath } from "../../lib/protocol/lab/wire";
 import type { Operation, Outcome } from "../../lib/protocol/operation";
+import { sessionOf } from "../../lib/protocol/seat-name";
 import type { BotTime } from "./bot-clock";
 import { type BotHost, type BotHub, createBotHost } from "./bot-host";
 
@@ -111,7 +112,7 @@ export function createBot(options: BotOptions): Bot {
   /** Sends an operation as a student would: through the edge router, or directly to the bot's own site. */
   async function run(op: Operation, isRouted: boolean): Promise<unknown> {
     count += 1;
-    const session = `${site}.${incarnation}` as SessionId;
+    const session = sessionOf(claim, incarnation);
     const request = { opId: opIdOf(session, count), session, op };
     if (!isRouted) return host?.run(request);
     return control.connected

@@ -59,5 +59,5 @@ export type BotThreadData = { readonly origin: string; readonly clock: ClockRead
 export type BotCommand =
   | { readonly do: "join"; readonly claim: ClaimedSeat }
   | { readonly do: "leave"; readonly seat: SeatId }
-  /** The lab's current task; null to idle. */
+  /** The task of the lab's present bots, so it must follow each `join`; null to idle. */
   | { readonly do: "task"; readonly lab: LabCode; readonly task: ActTask | null };

@@ -125,7 +125,7 @@ function assetUrlPlugin(write: (path: string, imports: string[]) => string): Plu
 
 /** The application's style sheet, without fonts. */
 export async function styles(): Promise<string> {
-  const from = join(root, "app", "globals.css");
+  const from = join(root, "app/_shared/theme/globals.css");
   const { css } = await postcss([tailwind({ base: root, optimize: true })]).process(readFileSync(from), {
     from,
   });

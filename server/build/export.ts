@@ -3,6 +3,8 @@ import { tmpdir } from "node:os";
 import { basename, dirname, join, posix, resolve } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Metafile } from "esbuild";
+import { challenges } from "../../lib/challenge/bundled/all";
+import { briefs } from "../../lib/challenge/design/briefs/all";
 import { outages } from "../../lib/lesson/outages/all";
 import { browserCheckScript } from "../../lib/protocol/browser-support";
 import { initialSoloState } from "../../lib/solo/initial-state";
@@ -15,8 +17,8 @@ import { writePreviewImages } from "./preview-images";
 
 const usage = `npm run export -- [FOLDER] [ADDRESS]
 
-Writes the pages that need no server (/solo, /news, /merge, /replay for files, the docs) as static files to FOLDER, by default
-\`exported\`. Any web server can host them, under any path. Give the ADDRESS at which they will be
+Writes the pages that need no server (/solo, /challenges, /news, /merge, /replay for files, the docs) as static files to FOLDER,
+by default \`exported\`. Any web server can host them, under any path. Give the ADDRESS at which they will be
 published so that shared links to outages show a preview image.
 `;
 
@@ -35,7 +37,17 @@ async function writeSite(folder: string, address: string): Promise<void> {
   const files = join(folder, "files");
   mkdirSync(files, { recursive: true });
   const code = await bundlePages(files, {
-    names: ["solo", "replay", "merge", "news", "docs-links"],
+    names: [
+      "solo",
+      "replay",
+      "merge",
+      "news",
+      "challenge",
+      "challenge-design",
+      "challenge-list",
+      "challenge-review",
+      "docs-links",
+    ],
     define: definesFor("../"),
   });
   const pageOf = createBodyRenderer(code);
@@ -47,6 +59,7 @@ async function writeSite(folder: string, address: string): Promise<void> {
   });
   writePage(folder, "replay", { title: "Replay a run", body: pageOf("replay") });
   writePage(folder, "merge", { title: "Write your own merge", body: pageOf("merge") });
+  writeChallenges(folder, pageOf);
   await writeNews(folder, address === "" ? "" : `${address.replace(/\/$/, "")}/news/`, pageOf);
   const { home, docs } = await staticPages();
   for (const { path, title, body } of docs) {
@@ -70,6 +83,15 @@ const createBodyRenderer =
     const check = `<script>${browserCheckScript("../files/old-browser.html")}</script>`;
     return `${check}${links.join("")}<div id="page"${facts}></div><script type="module" src="../files/${name}.js"></script>`;
   };
+
+function writeChallenges(folder: string, pageOf: ReturnType<typeof createBodyRenderer>): void {
+  const write = (file: string, title: string, body: string) =>
+    writePage(folder, "challenges", { title, body }, `${file}.html`);
+  write("index", "Challenges", pageOf("challenge-list"));
+  write("review", "Review homework", pageOf("challenge-review"));
+  for (const { id, title } of challenges) write(id, title, pageOf("challenge", ` data-id="${id}"`));
+  for (const { id, title } of briefs) write(id, title, pageOf("challenge-design", ` data-id="${id}"`));
+}
 
 /** Writes the outage list, and a shareable page with a preview image for each outage. */
 async function writeNews(

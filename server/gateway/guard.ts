@@ -6,7 +6,7 @@ import { type ApiError, socketAuthSchema } from "../../lib/protocol/lab/wire";
 import { apiError } from "../api-error";
 import type { Lab } from "../lab/lab";
 import type { Labs } from "../lab/labs";
-import type { SeatState } from "../lab/state";
+import { type SeatState, seatById } from "../lab/seats";
 import type { Metrics } from "../metrics";
 import type { Plane } from "../pod/connections";
 import { createTokenBucket } from "../rate-limits";
@@ -46,8 +46,8 @@ export function authenticate(labs: Labs, raw: unknown): Result<SocketIdentity, R
       ? ok({ as: auth.as, lab })
       : refuse(apiError("FORBIDDEN"), true);
   }
-  const seat = lab.state().seats.find(({ seatId }) => seatId === auth.seatId);
-  if (seat === undefined) return refuse(apiError("SEAT_EXPIRED"), false);
+  const seat = seatById(lab.state(), auth.seatId);
+  if (seat === null) return refuse(apiError("SEAT_EXPIRED"), false);
   const byBot = seat.isBot && labs.isBot(auth.secret);
   if (!byBot && !matchesHash(auth.secret, seat.secretHash)) return refuse(apiError("SEAT_EXPIRED"), true);
   // All incarnations since the last claim belong to one tab, which may not know the newest yet.
@@ -87,8 +87,8 @@ export type Guard = {
   /** Registers a disconnect handler. */
   readonly onClose: (handle: (reason: string) => void) => void;
   readonly drop: Drop;
-  /** Charges one more item of a batch to the rate limit. Returns false, and counts a drop, if over the limit. */
-  readonly admits: () => boolean;
+  /** Charges the equivalent of `messages` to the rate limit. Returns false, and counts a drop, if over the limit. */
+  readonly admits: (messages: number) => boolean;
 };
 
 /** How many bursts' worth of drops are tolerated before a connection counts as flooding. */
@@ -121,8 +121,8 @@ export function guardSocket(
     if (!dropBudget.take()) options.onFlood();
   };
 
-  function admits(): boolean {
-    const isWithinLimit = bucket.take();
+  function admits(messages: number): boolean {
+    const isWithinLimit = bucket.take(messages);
     if (!isWithinLimit) drop("RATE");
     return isWithinLimit;
   }
@@ -133,7 +133,7 @@ export function guardSocket(
     if (!socket.connected) return;
     const handler = handlers.get(event);
     if (handler === undefined) drop("UNKNOWN_EVENT");
-    else if (admits()) handler(args);
+    else if (admits(1)) handler(args);
   });
 
   /** Sends both exceptions and rejections to `onError`. */

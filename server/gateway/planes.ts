@@ -209,17 +209,23 @@ const framesMessage = z.compile(
   ]),
 );
 
+/**
+ * Every write goes to every peer, so the limit on batched frames grows with the number of peers, up to this factor. A
+ * primary in a full lecture hall sends 240 writes a second to as many as 39 replicas.
+ */
+const maxFanOutFactor = 10;
+
 /** The outgoing frame batcher of each relay socket. */
 const outgoing = new WeakMap<PlaneSocket<"relay">, Bundler>();
 
 /** Forwards opaque frames within a pod. The sender is always the socket's authenticated identity. */
 function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPlane, metrics: Metrics): void {
   const { site, incarnation } = seat;
-  // Batch per event-loop turn, so that batches grow with the load.
-  outgoing.set(
-    socket,
-    createBundler((frames) => socket.emit("frames", frames), setImmediate),
-  );
+  const bundler = createBundler((frames) => {
+    metrics.count("faultline_relay_frames_total", {}, frames.length);
+    socket.emit("frames", frames);
+  }, pod.relay.schedule);
+  outgoing.set(socket, bundler);
   pod.attendance.attach("relay", seat, socket);
   guard.onClose((reason) => pod.attendance.detach("relay", site, socket.id, reason));
 
@@ -229,16 +235,15 @@ function serveRelay(socket: PlaneSocket<"relay">, { pod, seat, guard }: SeatOnPl
       const relay = peer?.incarnation === toIncarnation ? peer.sockets.relay : undefined;
       return relay === undefined ? undefined : outgoing.get(relay);
     };
-    const deliver = () => {
-      metrics.count("faultline_relay_frames_total");
-      open()?.add({ site, incarnation, bytes });
-    };
+    const deliver = () => open()?.add({ site, incarnation, bytes });
     const isThere = to !== site && open() !== undefined;
     const dropped = isThere ? pod.relay.forward(site, to, bytes.byteLength, deliver) : "WRONG_PEER";
     if (dropped !== null) guard.drop(dropped);
   }
 
   guard.on("frames", framesMessage, ([frames]) => {
-    for (const [n, frame] of frames.entries()) if (n === 0 || guard.admits()) forwardFrame(frame);
+    const peers = Math.max(1, pod.connections.all().length - 1);
+    const cost = 1 / Math.min(peers, maxFanOutFactor);
+    for (const [n, frame] of frames.entries()) if (n === 0 || guard.admits(cost)) forwardFrame(frame);
   });
 }

@@ -5,9 +5,11 @@ import { opIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
 import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
+import { authorOf, seatNameOf } from "../../lib/protocol/seat-name";
 import { apiError } from "../api-error";
 import { runCommand } from "../lab/commands";
 import type { Lab } from "../lab/lab";
+import { seatById } from "../lab/seats";
 import { placeOf, podOf, type SeatState } from "../lab/state";
 import type { Pod } from "../pod/pod";
 import { publicStoreMessage } from "../start-error";
@@ -17,6 +19,7 @@ import { serveTrace } from "./seat-trace";
 
 const noArguments = z.tuple([]);
 const reportMessage = z.compile(z.tuple([seatReportSchema]));
+const assistMessage = z.tuple([z.string().max(16)]);
 const signalMessage = z.tuple([signalToSchema]);
 
 /** Serves the page of one seat. Its site may be in another pod, or in none, from one message to the next. */
@@ -61,7 +64,11 @@ function serveSeat(
     }
     peer.sockets.control?.emit("signal", { from: site, fromIncarnation: from.incarnation, signal });
   });
-  serveTrace(lab, site, guard, currentPod);
+  guard.on("assist", assistMessage, ([verb]) => {
+    if (currentPod() === null) guard.drop("NOT_ALLOWED");
+    else lab.conductor?.assist(site, verb);
+  });
+  serveTrace(lab, seat, guard, currentPod);
   onSite("disk-lost", async (pod, ack) => {
     await pod.coordinator.forget(site);
     ack();
@@ -80,17 +87,15 @@ const requestMessage = z.tuple([
   z.object({ opId: opIdSchema, session: sessionIdSchema, op: operationSchema }),
 ]);
 const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int().min(0).max(10) })]);
-const assistMessage = z.tuple([z.string().max(16)]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);
 
 /** Handles events open to any seat, with or without a site: lesson answers and client requests. */
-function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
+function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard): void {
   guard.on("answer", choiceMessage, ([{ act, index }], ack) => {
     const isAccepted = lab.conductor?.answer(seatId, act, index) ?? false;
     if (isAccepted) lab.seating.sendFeedback(seatId);
     ack(isAccepted);
   });
-  guard.on("assist", assistMessage, ([verb]) => lab.conductor?.assist(site, verb));
   guard.on("tried", triedMessage, ([{ act, tried }], ack) => {
     const isAccepted = lab.conductor?.tried(seatId, act, tried) ?? false;
     if (isAccepted) lab.seating.sendFeedback(seatId);
@@ -98,14 +103,16 @@ function serveClass(lab: Lab, { seatId, site }: SeatState, guard: Guard): void {
   });
   guard.on("run", requestMessage, async ([request], answer) => {
     const { session, opId, op } = request;
-    const isOwn = session.startsWith(`${site}.`) && opId.startsWith(`${session}:`);
+    const isOwn = authorOf(session) === seatNameOf({ site, number }) && opId.startsWith(`${session}:`);
     if (!isOwn) return guard.drop("NOT_ALLOWED");
-    const seat = lab.state().seats.find((known) => known.seatId === seatId);
-    const place = seat === undefined ? null : placeOf(lab.state(), seat);
+    const seat = seatById(lab.state(), seatId);
+    const place = seat === null ? null : placeOf(lab.state(), seat);
     const pod = place === null || place.part === "waiting" ? null : lab.pod(place.pod);
     if (lab.state().frozen) answer(unserved("fail", "FROZEN"));
     else if (pod === null)
       answer(unserved("fail", "SITE_DOWN", "No act has started, so there is no database yet."));
+    // Refused before the edge traces it, so it counts as neither a failed write nor downtime.
+    else if (op.f !== "get" && !pod.admitsWrite(seatId)) answer(unserved("fail", "THROTTLED"));
     else answer(await pod.edge.run({ opId, session, op }, site));
   });
 }

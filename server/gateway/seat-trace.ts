@@ -1,14 +1,15 @@
 import { z } from "zod";
 import { rowTextSchema } from "../../lib/protocol/clock-row";
-import { podIdSchema, type SiteId } from "../../lib/protocol/ids";
-import { traceEventSchema } from "../../lib/protocol/trace";
+import { podIdSchema } from "../../lib/protocol/ids";
+import { type TraceLine, type TraceReply, traceLineSchema } from "../../lib/protocol/trace-summary";
 import type { Lab } from "../lab/lab";
+import type { SeatState } from "../lab/seats";
 import type { Pod } from "../pod/pod";
 import type { PodTrace } from "../pod/pod-trace";
 import { createTokenBucket } from "../rate-limits";
 import type { Guard } from "./guard";
 
-const traceBatchSchema = z.array(traceEventSchema).max(500);
+const traceBatchSchema = z.array(traceLineSchema).max(500);
 const traceMessage = z.compile(
   z.union([
     z.tuple([podIdSchema, traceBatchSchema, z.array(rowTextSchema).optional()]),
@@ -20,12 +21,18 @@ const traceMessage = z.compile(
 const clockErrorMs = 10_000;
 
 /** In events. The burst matches what a tab buffers while the server is down. Rejected events are resent. */
-const traceRateLimit = { perSec: 1_000, burst: 20_000 };
+const traceRateLimit = { perSec: 5_000, burst: 20_000 };
 
 const podMessage = z.tuple([podIdSchema]);
 
+/** The time of each event that a line stands for. */
+function timesOf(line: TraceLine): number | readonly number[] {
+  return line.kind === "applied" ? line.writes.map(([, , atMs]) => atMs) : line.atMs;
+}
+
 /** Receives a seat's trace. `currentPod` returns the pod in which its tab runs a site. */
-export function serveTrace(lab: Lab, site: SiteId, guard: Guard, currentPod: () => Pod | null): void {
+export function serveTrace(lab: Lab, seat: SeatState, guard: Guard, currentPod: () => Pod | null): void {
+  const { site } = seat;
   const now = () => performance.now();
   const eventBudget = createTokenBucket({ ...traceRateLimit, now });
   // Each correction re-evaluates a whole act.
@@ -34,15 +41,16 @@ export function serveTrace(lab: Lab, site: SiteId, guard: Guard, currentPod: () 
   function store(
     trace: PodTrace,
     [, events, rows]: z.infer<typeof traceMessage>,
-    stored: (upTo: number) => void,
+    stored: (reply: TraceReply) => void,
   ): void | Promise<void> {
-    if (!eventBudget.take(events.length)) return guard.drop("RATE");
+    const times = events.flatMap(timesOf);
+    if (!eventBudget.take(times.length)) return guard.drop("RATE");
     const latest = trace.nowMs() + clockErrorMs;
     if (events.some((event) => event.site !== site)) return guard.drop("TRACE_SITE");
-    if (events.some(({ atMs }) => atMs < -clockErrorMs || atMs > latest)) return guard.drop("TRACE_TIME");
-    return trace.accept(site, events, rows).then((upTo) => {
-      if (upTo === null) guard.drop("TRACE_NUMBER");
-      else stored(upTo);
+    if (times.some((atMs) => atMs < -clockErrorMs || atMs > latest)) return guard.drop("TRACE_TIME");
+    return trace.accept(site, events, rows).then((reply) => {
+      if (reply === null) guard.drop("TRACE_NUMBER");
+      else stored(reply);
     });
   }
 
@@ -54,11 +62,11 @@ export function serveTrace(lab: Lab, site: SiteId, guard: Guard, currentPod: () 
     return store(pod.trace, batch, stored);
   });
   guard.on("late-trace", traceMessage, async (batch, stored) => {
-    const trace = await lab.pastActs.traceOf(batch[0], site);
+    const trace = await lab.pastActs.traceOf(batch[0], seat);
     return trace === null ? guard.drop("NOT_ALLOWED") : store(trace, batch, stored);
   });
   guard.on("missed-act", podMessage, async ([pod], answer) => {
-    if (corrections.take()) answer({ act: await lab.pastActs.settle(pod, site) });
+    if (corrections.take()) answer({ act: await lab.pastActs.settle(pod, seat) });
     else guard.drop("RATE");
   });
 }

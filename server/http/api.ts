@@ -33,6 +33,10 @@ import { bodyBytesMax, readJson, sendError, sendJson, sendRawJson } from "./resp
 import type { Exchange, Route } from "./router";
 import { bearerTokenOf, checkServerKey } from "./server-key";
 
+/** A whole hall may share the address, so this may be the student's first attempt. The class's own code still works. */
+const tooManyWrongCodes =
+  "Too many wrong codes from this network. Check the code on the projector, or wait a minute.";
+
 type ApiOptions = {
   readonly config: Config;
   readonly labs: Labs;
@@ -98,7 +102,8 @@ export function labRoutes(options: ApiOptions): readonly Route[] {
     const key = bearerTokenOf(exchange);
     if (lab !== null && key !== null && matchesHash(key, lab.state().keyHash)) return ok(lab);
     if (code !== null && labs.whyClosed(code) !== null) return err(await labs.missing(code, hasSeat));
-    if (!(await rateLimits.mayLookUp(address, code))) return err(apiError("TOO_MANY_REQUESTS"));
+    if (!(await rateLimits.mayLookUp(address, code)))
+      return err(apiError("TOO_MANY_REQUESTS", tooManyWrongCodes));
     if (lab === null) await rateLimits.recordFailure(address);
     else rateLimits.recordSuccess(address, lab.code);
     if (lab !== null) return ok(lab);

@@ -1,20 +1,17 @@
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
 import { createServer, get, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
-import { join, sep } from "node:path";
 import { pageHeaders } from "../../lib/protocol/page-headers";
 import { originOf } from "../addresses";
 import { apiError } from "../api-error";
 import type { Config } from "../config";
-import { nextBuild, pageDataPath, root } from "../place";
+import { pageDataPath, root } from "../place";
 import type { PageHandler } from "./dispatcher";
 import { sendError } from "./respond";
 import { createFairQueue } from "./router";
+import { createStaticAssets, staticPrefix } from "./static-assets";
 import { withoutTrailingPunctuation } from "./trailing-punctuation";
 import { visitorOf } from "./visitor";
-
-const staticPrefix = "/_next/static/";
 
 /** Starts Next.js and returns the handler for every request that is neither the API's nor Socket.IO's. */
 export async function startPages(
@@ -48,13 +45,14 @@ export async function startPages(
   if (dev) return render;
 
   await warmUp(render);
-  const assets = staticAssets();
+  const assets = createStaticAssets();
   const enqueue = createFairQueue();
   return async (request, response, nonce) => {
     const { method, url = "/" } = request;
     // There are no Server Actions, so Next never needs to parse a request body.
     if (method !== "GET" && method !== "HEAD") return sendError(response, apiError("NOT_FOUND"));
     const [path = "/"] = url.split("?", 1);
+    if (await assets.sendCompressed(path, request, response)) return;
     if (assets.has(path)) return render(request, response, nonce);
     if (path.startsWith(staticPrefix) && path.endsWith(".js")) return sendReload(response);
     // One render starts per turn of the event loop, so heartbeats are handled while a whole class joins.
@@ -76,11 +74,6 @@ async function warmUp(render: PageHandler): Promise<void> {
     await once(response.resume(), "end");
   }
   server.close();
-}
-
-function staticAssets(): ReadonlySet<string> {
-  const names = readdirSync(join(nextBuild, "static"), { recursive: true, encoding: "utf8" });
-  return new Set(names.map((name) => `${staticPrefix}${name.replaceAll(sep, "/")}`));
 }
 
 /**

@@ -113,7 +113,7 @@ export function createBroadcast(options: {
   function subscribe(socket: ControlSocket, subscriber: Subscriber): void {
     const isSeat = typeof subscriber === "object";
     const room = isSeat ? seatsIn(subscriber.seatIn) : subscriber === "console" ? consoles : screens;
-    room.enter(socket, options.snapshot());
+    room.enter(socket, options.snapshot);
     const isSubscribed = (pod: PodId) => !isSeat || subscriber.seatIn === null || subscriber.seatIn === pod;
     for (const { id, timeline } of options.pods().filter((pod) => isSubscribed(pod.id))) {
       const events = timeline.recent(isSeat ? "seats" : "operators");
@@ -146,7 +146,7 @@ export function createBroadcast(options: {
 type SubscriberGroup = {
   readonly room: string;
   readonly hasSubscribers: () => boolean;
-  readonly enter: (socket: ControlSocket, snapshot: LabSnapshot) => void;
+  readonly enter: (socket: ControlSocket, snapshot: () => LabSnapshot) => void;
   readonly show: (snapshot: LabSnapshot) => void;
 };
 
@@ -167,8 +167,18 @@ function createSubscriberGroup(
     hasSubscribers: () => control.adapter.rooms.has(room),
     enter(socket, snapshot) {
       const isFirst = isFirstReleaseClient(socket);
+      const size = control.adapter.rooms.get(room)?.size ?? 0;
+      // An empty room is not updated, so its last snapshot may be of any age.
+      if (size === 0) shown = null;
+      // In a hall, a snapshot for each arrival would make joining quadratic. The next delta brings the page up to date.
+      if (size >= limits.sitesPerPod && shown !== null && !isFirst) {
+        void socket.join(room);
+        socket.emit("picture", [shown]);
+        return;
+      }
       void socket.join([room, isFirst ? first : newcomers]);
-      socket.emit("picture", isFirst ? restrict(snapshot) : [project(restrict(snapshot))]);
+      const current = restrict(snapshot());
+      socket.emit("picture", isFirst ? current : [project(current)]);
     },
     show(snapshot) {
       const next = project(restrict(snapshot));

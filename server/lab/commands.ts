@@ -13,6 +13,7 @@ import { pushFaults } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { Lab } from "./lab";
 import { classVerbs, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
+import { seatsInCity } from "./seats";
 import { podOf, seatAt } from "./state";
 
 type Command =
@@ -96,11 +97,12 @@ async function runForPods(lab: Lab, pods: readonly Pod[], verb: PodVerb): Promis
   return ok({ unreached: done.flatMap(({ unreached }) => unreached), ...(outcome && { outcome }) });
 }
 
-type ClassVerb = Extract<CommandVerb, { do: (typeof classVerbs)[number] }>;
+type SeatKick = { readonly do: "kick"; readonly site: SiteId; readonly seat: number };
+type ClassVerb = Extract<CommandVerb, { do: (typeof classVerbs)[number] }> | SeatKick;
 
 /** Whether the verb targets the lab rather than a pod. */
 function isClassVerb(verb: CommandVerb): verb is ClassVerb {
-  return classVerbs.some((name) => name === verb.do);
+  return verb.do === "kick" ? verb.seat !== undefined : classVerbs.some((name) => name === verb.do);
 }
 
 async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
@@ -127,6 +129,8 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       await lab.log.commit({ type: "text-moderated", id, isRemoved: verb.do === "removeText" });
       return broadcastAndConfirm(lab);
     }
+    case "kick":
+      return kickSeat(lab, verb);
     case "addBots": {
       const refused = await lab.labBots.add(verb.count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
@@ -147,6 +151,14 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     default:
       return unreachable(verb);
   }
+}
+
+async function kickSeat(lab: Lab, { site, seat: number }: SeatKick): Promise<VerbAnswer> {
+  if (lab.conductor === null) return refuse("seat: only a lab with a lesson has numbered seats.");
+  const seat = seatsInCity(lab.state(), site).find((each) => each.number === number);
+  if (seat === undefined) return refuse(`seat: ${site} has no seat ${number}.`);
+  await lab.seating.kick(seat);
+  return ok({ unreached: [] });
 }
 
 /** Socket.IO preserves order, so a tab that confirms the faults has also received the preceding snapshot. */

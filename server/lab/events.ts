@@ -34,6 +34,8 @@ const actPodSchema = z.object({
   id: z.string(),
   cluster: clusterSchema,
   customers: z.array(z.object({ site: siteIdSchema, servedBy: siteIdSchema })),
+  /** By site, the number of the seat that runs it. Absent in older labs. */
+  runners: z.record(z.string(), z.int().min(1)).optional(),
 });
 
 /** Inferred from the schema, its arrays would be mutable; the coordinator's are not. */
@@ -82,6 +84,8 @@ export const labEventSchema = z.discriminatedUnion("type", [
     /** Null in a class with a lesson, where every act has a pod of its own. */
     pod: z.nullable(pod),
     site: siteIdSchema,
+    /** The seat's number within its city. Absent in older labs. */
+    number: z.int().min(1).optional(),
     seatId,
     secretHash: hash,
     isBot: z.boolean().default(false),

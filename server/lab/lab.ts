@@ -1,4 +1,3 @@
-import type { Formation } from "../../lib/lesson/formation";
 import type { Progress } from "../../lib/lesson/state";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
@@ -10,10 +9,11 @@ import { closeSeat } from "../pod/connections";
 import { createPod, type Pod, type PodOptions } from "../pod/pod";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Broadcast, createBroadcast, pruneHealthyLinks } from "./broadcast";
-import { type Conductor, createConductor, progressOf } from "./class/conductor";
+import { type ActPlan, type Conductor, createConductor, progressOf } from "./class/conductor";
+import { createFeedbackTracker } from "./class/feedback";
 import { createLabBots, type LabBots } from "./class/lab-bots";
 import { createPastActs, type PastActs } from "./class/past-acts";
-import { classSnapshot, createFeedbackTracker } from "./class/snapshot";
+import { classSnapshot } from "./class/snapshot";
 import { redactSnapshot } from "./redact";
 import { createSeating, type Seating } from "./seating";
 import type { LabLog, LabState } from "./state";
@@ -83,27 +83,29 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     feedbackFor: (seat) => feedback.of(seat),
   });
 
-  const labBots = createLabBots({ ...options, seating });
+  const labBots = createLabBots({ ...options, seating, pods: allPods });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
-  const feedback = createFeedbackTracker({ state, clock, pods: allPods, notify: seating.sendFeedback });
+  const feedback = createFeedbackTracker({
+    state,
+    clock,
+    pods: allPods,
+    isHere: seating.isHere,
+    notify: seating.sendFeedback,
+  });
 
   function startPod(id: PodId, summary: TraceSummary): void {
     pods.set(id, createPod({ ...options, id, summary, onChange, onMetricsChange }));
   }
 
-  function openPod(
-    id: PodId,
-    played: { readonly act: string; readonly formation: Formation } | null = null,
-  ): Promise<void> {
-    const formed = played?.formation ?? null;
-    const sites = [...(formed?.sites ?? state().sites)];
-    const act = played &&
-      formed && {
-        id: played.act,
-        cluster: formed.cluster,
-        customers: [...formed.customers],
-      };
+  function openPod(id: PodId, plan: ActPlan | null = null): Promise<void> {
+    const sites = [...(plan?.formation.sites ?? state().sites)];
+    const act = plan && {
+      id: plan.act,
+      cluster: plan.formation.cluster,
+      customers: [...plan.formation.customers],
+      runners: plan.runners,
+    };
     const durable = log.commit({ type: "pod-opened", pod: id, sites, atMs: clock.wall(), act });
     startPod(id, emptyTraceSummary);
     return durable;

@@ -1,14 +1,15 @@
 import { err, ok, type Result } from "../../lib/kernel/result";
-import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
+import type { PodId, SeatId } from "../../lib/protocol/ids";
 import type { PrivateSeatState } from "../../lib/protocol/lab/seat";
 import type { ApiError, ClaimReply, ClaimRequest } from "../../lib/protocol/lab/wire";
-import { limits } from "../../lib/protocol/limits";
 import { apiError } from "../api-error";
 import { cityOf } from "../catalogue";
 import type { ControlSocket } from "../gateway/rooms";
 import type { Pod } from "../pod/pod";
 import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
-import { type LabLog, type LabState, placeOf, type SeatState, seatAt } from "./state";
+import { type FreeSeat, findFreeSeat, isClassFull } from "./free-seat";
+import { runsSite, type SeatState, seatById } from "./seats";
+import { actPod, type LabLog, type LabState, placeOf } from "./state";
 
 /** A claim reply, before the caller adds the ICE servers. */
 export type ClaimedSeat = Omit<ClaimReply, "iceServers">;
@@ -21,12 +22,14 @@ export type Seating = {
   readonly reclaimForBot: (seatId: SeatId, secret: string) => Promise<ClaimedSeat | null>;
   /** Allocates the next incarnation for a restart in the same tab. All planes but control must reconnect. */
   readonly incarnate: (seatId: SeatId) => Promise<number | null>;
-  /** Evicts the seat's holder, frees the city and discards its data. */
+  /** Evicts the seat's holder and frees the seat. If it runs a site, that site's data is discarded. */
   readonly kick: (seat: SeatState) => Promise<void>;
   /** Registers an authenticated page, and sends it its placement and the active faults. */
   readonly enter: (seatId: SeatId, socket: ControlSocket) => void;
   readonly leave: (seatId: SeatId, socketId: string, reason: string) => void;
   readonly isHere: (seatId: SeatId) => boolean;
+  /** Attempts to join since the class became full; 0 while it has room. */
+  readonly refusedJoins: () => number;
   /** The pod in which the seat runs its site; null where it runs none. */
   readonly podOf: (seatId: SeatId) => Pod | null;
   /** Resends a seat's placement and incarnation. */
@@ -62,6 +65,8 @@ const patientProbeMs = 8_000;
 /** A claimed seat is freed if no page connects in this time, or sooner if the lab is full. */
 const unusedMs = 30_000;
 const unusedWhenFullMs = 5_000;
+/** In a full class, a newcomer takes the seat of a client who has been away for this long. */
+const abandonedAfterMs = 5 * 60_000;
 
 type Page = { readonly socket: ControlSocket; readonly claimedAs: number };
 
@@ -75,7 +80,10 @@ export function createSeating(options: SeatingOptions): Seating {
   /** When each seat was claimed, until its tab connects. */
   const connecting = new Map<SeatId, number>();
   const leftAtMs = new Map<SeatId, number>();
-  const seatOf = (id: SeatId) => state().seats.find((seat) => seat.seatId === id) ?? null;
+  const openedAtMs = options.wallMs();
+  let refusedJoins = 0;
+  const seatOf = (id: SeatId) => seatById(state(), id);
+  const isHere = (id: SeatId) => pages.has(id);
 
   /** Whether the seat's current tab answers a liveness probe. */
   async function isHeld(seat: SeatState, withinMs: number): Promise<boolean> {
@@ -120,9 +128,34 @@ export function createSeating(options: SeatingOptions): Seating {
     const resumed = await resumeHeld(request);
     if (resumed !== null) return ok(resumed);
     freeUnused(unusedMs);
-    if (findFreeSite(state(), request).ok === false) freeUnused(unusedWhenFullMs);
-    const spot = findFreeSite(state(), request);
-    return spot.ok ? take(spot.value, isBot) : spot;
+    const find = () => findFreeSeat(state(), { ...request, isBot }, { isHere, hasWritten });
+    if (!find().ok) freeUnused(unusedWhenFullMs);
+    if (!isBot && !state().locked) freeAbandonedIfFull();
+    const spot = find();
+    if (spot.ok) return take(spot.value, isBot);
+    if (!isBot && spot.error.code === "LAB_FULL") {
+      refusedJoins += 1;
+      onChange();
+    }
+    return spot;
+  }
+
+  function hasWritten(seatName: string): boolean {
+    const pod = actPod(state());
+    return pod !== null && (options.pod(pod.id)?.savedBySeat()[seatName] ?? 0) > 0;
+  }
+
+  /** A student who rejoins from another browser leaves a seat behind, and those would otherwise fill the class. */
+  function freeAbandonedIfFull(): void {
+    const lab = state();
+    if (lab.class === null || !isClassFull(lab)) return;
+    const lastSeenMs = ({ seatId }: SeatState) =>
+      connecting.get(seatId) ?? leftAtMs.get(seatId) ?? openedAtMs;
+    const [seat] = lab.seats
+      .filter((each) => !each.isBot && !isHere(each.seatId) && placeOf(lab, each).part !== "site")
+      .sort((a, b) => lastSeenMs(a) - lastSeenMs(b));
+    if (seat !== undefined && options.wallMs() - lastSeenMs(seat) >= abandonedAfterMs)
+      void kick(seat).catch(options.onError);
   }
 
   /** Frees seats that were claimed but never connected. Claims are cheap and could otherwise fill the lab. */
@@ -135,16 +168,18 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   async function take(
-    { pod, site, isNewPod }: FreeSite,
+    { pod, site, isNewPod, number = 1, replaces }: FreeSeat,
     isBot: boolean,
   ): Promise<Result<ClaimedSeat, ApiError>> {
     if (isNewPod && pod !== null) void options.openPod(pod).catch(options.onError);
+    if (replaces !== undefined) void kick(replaces).catch(options.onError);
+    refusedJoins = 0;
     const seatId = newSeatId();
     const secret = newSecret();
     const secretHash = hashSecret(secret);
     const atMs = options.wallMs();
     if (!isBot) unused.set(seatId, atMs);
-    const claimed = log.commit({ type: "seat-claimed", pod, site, seatId, secretHash, isBot, atMs });
+    const claimed = log.commit({ type: "seat-claimed", pod, site, number, seatId, secretHash, isBot, atMs });
     const [seat] = await Promise.all([nextIncarnation(seatId, true), claimed]);
     return seat === null ? err(apiError("SEAT_EXPIRED")) : ok(replyTo(seat, secret, false));
   }
@@ -165,10 +200,11 @@ export function createSeating(options: SeatingOptions): Seating {
   }
 
   function replyTo(seat: SeatState, secret: string, resumed: boolean): ClaimedSeat {
-    const { seatId, site, incarnation } = seat;
+    const { seatId, site, number, incarnation } = seat;
+    const { city } = cityOf(site);
     const { title } = state();
     const place = placeOf(state(), seat);
-    return { seatId, secret, resumed, code, title, site, city: cityOf(site).city, incarnation, place };
+    return { seatId, secret, resumed, code, title, site, city, number, incarnation, place };
   }
 
   function podOf(seatId: SeatId): Pod | null {
@@ -192,6 +228,18 @@ export function createSeating(options: SeatingOptions): Seating {
     if (seat !== null && page !== undefined) place(seat, page.socket, isCaughtUp);
   }
 
+  async function kick(seat: SeatState): Promise<void> {
+    const pod = podOf(seat.seatId);
+    const page = pages.get(seat.seatId);
+    unused.delete(seat.seatId);
+    const durable = log.commit({ type: "seat-freed", seatId: seat.seatId });
+    pod?.attendance.expel(seat.site);
+    end(page, "kicked");
+    await pod?.coordinator.forget(seat.site);
+    onChange();
+    await durable;
+  }
+
   return {
     claim,
     sendPlacement,
@@ -204,17 +252,7 @@ export function createSeating(options: SeatingOptions): Seating {
       if (seat !== null) podOf(seatId)?.attendance.reincarnate(seat.site, seat.incarnation);
       return seat?.incarnation ?? null;
     },
-    async kick(seat) {
-      const pod = podOf(seat.seatId);
-      const page = pages.get(seat.seatId);
-      unused.delete(seat.seatId);
-      const durable = log.commit({ type: "seat-freed", seatId: seat.seatId });
-      pod?.attendance.expel(seat.site);
-      end(page, "kicked");
-      await pod?.coordinator.forget(seat.site);
-      onChange();
-      await durable;
-    },
+    kick,
     enter(seatId, socket) {
       const seat = seatOf(seatId);
       if (seat === null) return;
@@ -237,11 +275,15 @@ export function createSeating(options: SeatingOptions): Seating {
       leftAtMs.set(seatId, options.wallMs());
       onChange();
     },
-    isHere: (seatId) => pages.has(seatId),
+    isHere,
+    refusedJoins: () => (isClassFull(state()) ? refusedJoins : 0),
     podOf,
     moveAll() {
-      const missing = state().pods.findLast(({ isClosed }) => isClosed)?.missing ?? [];
-      for (const { seatId, site } of state().seats) sendPlacement(seatId, !missing.includes(site));
+      const ended = state().pods.findLast(({ isClosed }) => isClosed);
+      for (const seat of state().seats) {
+        const wasMissing = ended?.missing.includes(seat.site) && runsSite(ended, seat);
+        sendPlacement(seat.seatId, !wasMissing);
+      }
     },
     sendFeedback(seatId) {
       const seat = seatOf(seatId);
@@ -258,47 +300,8 @@ function end(page: Page | undefined, why: "kicked" | "superseded" | "lab-ended")
   page?.socket.disconnect();
 }
 
-/** Where a newcomer goes: a free site, in a pod that may have to be opened first, or a free city of a class. */
-type FreeSite = { readonly pod: PodId | null; readonly site: SiteId; readonly isNewPod: boolean };
-type SeatPreference = Pick<ClaimRequest, "pod" | "site">;
-
 /** The seat that the claim's credentials match, if any. */
 function authenticatedSeat(lab: LabState, { seatId, secret }: ClaimRequest): SeatState | null {
-  const seat = lab.seats.find((known) => known.seatId === seatId) ?? null;
+  const seat = seatId === undefined ? null : seatById(lab, seatId);
   return seat !== null && secret !== undefined && matchesHash(secret, seat.secretHash) ? seat : null;
-}
-
-/** Picks a site for a new seat, honouring its preference where possible. */
-function findFreeSite(lab: LabState, preference: SeatPreference): Result<FreeSite, ApiError> {
-  if (lab.locked) return err(apiError("LAB_LOCKED"));
-  return lab.class === null ? findFreePodSite(lab, preference) : findFreeCity(lab, preference);
-}
-
-/** With a lesson, a seat gets a city but no fixed pod. */
-function findFreeCity(lab: LabState, preference: SeatPreference): Result<FreeSite, ApiError> {
-  const free = lab.sites.filter((site) => lab.seats.every((seat) => seat.site !== site));
-  const site = free.find((each) => each === preference.site) ?? free[0];
-  return site === undefined ? err(apiError("LAB_FULL")) : ok({ pod: null, site, isNewPod: false });
-}
-
-/** The next free site in the order of pods and sites; when all are taken, a further pod opens. */
-function findFreePodSite(lab: LabState, preference: SeatPreference): Result<FreeSite, ApiError> {
-  const pods = [...lab.pods].sort(
-    (a, b) => Number(b.id === preference.pod) - Number(a.id === preference.pod),
-  );
-  const free = pods.flatMap(({ id, sites }) =>
-    sites
-      .filter((site) => seatAt(lab, id, site) === null)
-      .map((site) => ({ pod: id, site, isNewPod: false })),
-  );
-  const sameId = (site: SiteId) => site === preference.site;
-  const preferred = free.find(
-    (place) => sameId(place.site) && (preference.pod === undefined || place.pod === preference.pod),
-  );
-  const next = preferred ?? free[0];
-  if (next !== undefined) return ok(next);
-  if (lab.pods.length >= limits.podsPerLab) return err(apiError("LAB_FULL"));
-  const site = lab.sites.find(sameId) ?? lab.sites[0];
-  if (site === undefined) return err(apiError("LAB_FULL"));
-  return ok({ pod: `pod-${lab.pods.length + 1}` as PodId, site, isNewPod: true });
 }

@@ -13,33 +13,15 @@ import type { SeatAssignment } from "../../lib/protocol/lab/seat";
 import { cityOf } from "../catalogue";
 import type { LabStore } from "../store/lab-store";
 import type { LabEvent, LabEventOf, Traffic } from "./events";
+import { type Runners, runsSite, type SeatState, seatById, seatsInCity } from "./seats";
 
-/** The durable record of a claimed seat. */
-export type SeatState = {
-  readonly seatId: SeatId;
-  /** Null in a class with a lesson: its seats are in the pod of the act under way. */
-  readonly pod: PodId | null;
-  readonly site: SiteId;
-  readonly secretHash: string;
-  readonly isBot: boolean;
-  readonly joinedAtMs: number;
-  /** Number of the site's latest start; 0 before the first. */
-  readonly incarnation: number;
-  /** A log of format 2 or earlier left the site with a stand-in bot. Opening the lab returns it to the student. */
-  readonly hasStandIn: boolean;
-  /**
-   * How many disks the site had before its present one. Each handover between the student and a stand-in brings an
-   * empty one.
-   */
-  readonly disks: number;
-  /** The incarnation with which the seat was last claimed. Lower ones belong to an earlier tab. */
-  readonly claimedAs: number;
-};
+export type { SeatState };
 
 /** The durable record of a pod. `memory` is its coordinator's persisted state. */
 export type LabPod = {
   readonly id: PodId;
   readonly sites: readonly SiteId[];
+  readonly runners: Runners;
   /** Wall clock of the server when the pod opened; its clock counts from here. */
   readonly openedAtMs: number;
   readonly cluster: Cluster;
@@ -84,7 +66,7 @@ export type LabState = {
   readonly removedText: readonly string[];
   readonly pods: readonly LabPod[];
   readonly seats: readonly SeatState[];
-  /** The highest incarnation issued per pod and site. A new seat there continues from it. */
+  /** The last incarnation of each freed seat, by pod, city and number. A new seat there continues from it. */
   readonly incarnations: Readonly<Record<string, number>>;
   /** Null in a lab without a lesson. */
   readonly class: ClassState | null;
@@ -129,20 +111,29 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
         return { ...pod, isClosed: true, savedBy, savedByStudents, missing };
       });
     case "seat-claimed": {
-      const { type: _, atMs: joinedAtMs, ...seat } = event;
-      const incarnation = lab.incarnations[incarnationKey(event)] ?? 0;
+      const { type: _, atMs: joinedAtMs, number = 1, ...seat } = event;
+      const incarnation = lab.incarnations[incarnationKey({ ...seat, number })] ?? 0;
       return {
         ...lab,
         seats: [
           ...lab.seats,
-          { ...seat, joinedAtMs, incarnation, hasStandIn: false, disks: 0, claimedAs: incarnation + 1 },
+          {
+            ...seat,
+            number,
+            turns: 0,
+            joinedAtMs,
+            incarnation,
+            hasStandIn: false,
+            disks: 0,
+            claimedAs: incarnation + 1,
+          },
         ],
       };
     }
     case "incarnated":
       return applyIncarnation(lab, event);
     case "seat-freed":
-      return { ...lab, seats: lab.seats.filter((seat) => seat.seatId !== event.seatId) };
+      return withoutSeat(lab, event.seatId);
     case "fault":
       return withPod(lab, event.pod, (pod) => ({
         ...pod,
@@ -184,9 +175,17 @@ export function podOf(lab: LabState, id: PodId): LabPod {
   );
 }
 
-/** The seat that holds a site of a pod, if any. */
+/** The seat that runs a site of a pod, if any. */
 export function seatAt(lab: LabState, pod: PodId, site: SiteId): SeatState | null {
-  return seatsOf(lab, pod).find((seat) => seat.site === site) ?? null;
+  const present = actPod(lab)?.id;
+  const isRunner = (seat: SeatState) => (seat.pod ?? present) === pod && runsSite(podOf(lab, pod), seat);
+  return seatsInCity(lab, site).find(isRunner) ?? null;
+}
+
+/** The seats that run a pod's sites. */
+export function runnersOf(lab: LabState, id: PodId): readonly SeatState[] {
+  const pod = podOf(lab, id);
+  return seatsOf(lab, id).filter((seat) => runsSite(pod, seat));
 }
 
 /** A pod's seats, both sites and clients. */
@@ -201,10 +200,11 @@ export function actPod(lab: LabState): LabPod | null {
   return lab.class === null || last === undefined || last.isClosed ? null : last;
 }
 
-/** The site that serves a client city in the current act. Latecomers get the nearest one. */
+/** The site that serves a city's clients in the current act: its own, or else the nearest. */
 export function servedBy(lab: LabState, city: SiteId): SiteId | null {
   const pod = actPod(lab);
   if (pod === null) return null;
+  if (pod.sites.includes(city)) return city;
   const known = pod.customers.find(({ site }) => site === city)?.servedBy;
   return known ?? nearest(pod.sites.map(cityOf), cityOf(city))?.id ?? null;
 }
@@ -214,11 +214,10 @@ export function placeOf(lab: LabState, seat: SeatState): SeatAssignment {
   const pod = seat.pod === null ? actPod(lab) : podOf(lab, seat.pod);
   if (pod === null) return { part: "waiting" };
   const { id, openedAtMs, firstLives } = pod;
+  if (!runsSite(pod, seat)) return { part: "customer", pod: id, openedAtMs };
   const index = pod.sites.indexOf(seat.site);
   const firstLife = firstLives[seat.site] ?? 1;
-  return index === -1
-    ? { part: "customer", pod: id, openedAtMs }
-    : { part: "site", pod: id, index, openedAtMs, disk: `${id}.${seat.disks}`, firstLife };
+  return { part: "site", pod: id, index, openedAtMs, disk: `${id}.${seat.disks}`, firstLife };
 }
 
 /** Only the last pause of a site counts, and only until it is resumed. */
@@ -234,17 +233,20 @@ function resumesAfter(
 /** Each site of the new pod gets a new incarnation, so that late messages of the previous act are refused. */
 function seatsMovedInto({ seats }: LabState, { act, sites }: LabEventOf<"pod-opened">): LabState["seats"] {
   if (act === null) return seats;
+  const pod = { sites, runners: act.runners ?? {} };
   return seats.map((seat) =>
-    sites.includes(seat.site) ? { ...seat, incarnation: seat.incarnation + 1 } : seat,
+    runsSite(pod, seat) ? { ...seat, incarnation: seat.incarnation + 1, turns: seat.turns + 1 } : seat,
   );
 }
 
 function initialPodState(lab: LabState, event: LabEventOf<"pod-opened">): LabPod {
-  const moved = event.act === null ? [] : seatsMovedInto(lab, event);
+  const members = { sites: event.sites, runners: event.act?.runners ?? {} };
+  const moved =
+    event.act === null ? [] : seatsMovedInto(lab, event).filter((seat) => runsSite(members, seat));
   return {
+    ...members,
     firstLives: Object.fromEntries(moved.map(({ site, incarnation }) => [site, incarnation])),
     id: event.pod,
-    sites: event.sites,
     openedAtMs: event.atMs,
     cluster: event.act?.cluster ?? lab.cluster,
     customers: event.act?.customers ?? [],
@@ -268,24 +270,27 @@ function applyLessonEvent(classState: ClassState | null, event: LessonEvent): Cl
 }
 
 /** Key into `incarnations`. */
-function incarnationKey({ pod, site }: Pick<SeatState, "pod" | "site">): string {
-  return `${pod ?? "class"}/${site}`;
+function incarnationKey({ pod, site, number }: Pick<SeatState, "pod" | "site" | "number">): string {
+  return `${pod ?? "class"}/${site}/${number}`;
+}
+
+function withoutSeat(lab: LabState, id: SeatId): LabState {
+  const seat = seatById(lab, id);
+  if (seat === null) return lab;
+  return {
+    ...lab,
+    incarnations: { ...lab.incarnations, [incarnationKey(seat)]: seat.incarnation },
+    seats: lab.seats.filter((known) => known !== seat),
+  };
 }
 
 function applyIncarnation(lab: LabState, event: LabEventOf<"incarnated">): LabState {
   const { seatId, incarnation, isClaim, byStandIn: hasStandIn = false } = event;
-  const seat = must(
-    lab.seats.find((known) => known.seatId === seatId),
-    "no such seat",
-  );
+  const seat = must(seatById(lab, seatId), "no such seat");
   const claimedAs = isClaim ? incarnation : seat.claimedAs;
   const disks = seat.disks + Number(seat.hasStandIn !== hasStandIn);
   const next = { ...seat, incarnation, claimedAs, hasStandIn, disks };
-  return {
-    ...lab,
-    incarnations: { ...lab.incarnations, [incarnationKey(seat)]: incarnation },
-    seats: lab.seats.map((known) => (known === seat ? next : known)),
-  };
+  return { ...lab, seats: lab.seats.map((known) => (known === seat ? next : known)) };
 }
 
 function withPod(lab: LabState, id: PodId, change: (pod: LabPod) => LabPod): LabState {

@@ -1,9 +1,9 @@
-import { isStudentWrite } from "../../lib/history/act/by-city";
 import { bookableSeats, exclusiveItems, goods } from "../../lib/lesson/task-actions";
-import type { PodId } from "../../lib/protocol/ids";
+import type { PodId, SiteId } from "../../lib/protocol/ids";
 import { textId } from "../../lib/protocol/lab/redaction";
 import type { StudentText } from "../../lib/protocol/lab/student-text";
 import { limits } from "../../lib/protocol/limits";
+import { authorOf, cityOfSeat, seatNameOf } from "../../lib/protocol/seat-name";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { cityOf } from "../catalogue";
 import type { LabStore } from "../store/lab-store";
@@ -20,6 +20,8 @@ type Typed = { readonly text: string; readonly author: string };
 
 const maxIndexed = 5_000;
 const maxListed = 200;
+/** Tasks also write seat names, such as `lima.3`. */
+const seatNumberSuffix = /(?<=[a-z])\.\d{1,3}$/;
 
 /** Reads the stored traces incrementally and only on demand, so it needs no storage of its own. */
 export function createStudentTextIndex(store: LabStore, state: () => LabState): StudentTextIndex {
@@ -30,7 +32,7 @@ export function createStudentTextIndex(store: LabStore, state: () => LabState): 
   function add(typed: readonly Typed[]): void {
     const builtIn = builtInWords(state());
     for (const { text, author } of typed) {
-      if (text.trim() === "" || builtIn.has(text)) continue;
+      if (text.trim() === "" || builtIn.has(text.replace(seatNumberSuffix, ""))) continue;
       const id = textId(text);
       const entry = entries.get(id) ?? { text: text.slice(0, limits.codeChars), authors: new Set<string>() };
       entry.authors.add(author);
@@ -84,26 +86,36 @@ export function createStudentTextIndex(store: LabStore, state: () => LabState): 
 }
 
 function typedInTrace(lines: string, { sites, seats }: LabState): readonly Typed[] {
-  const students = sites.filter((site) => !seats.some((seat) => seat.site === site && seat.isBot));
+  const bots = new Set(seats.filter(({ isBot }) => isBot).map(seatNameOf));
   return lines.split("\n").flatMap((line) => {
     if (!line.includes('"kind":"invoke"')) return [];
     const [json = ""] = line.split("\t");
     const event = JSON.parse(json) as TraceEvent;
     if (event.kind !== "invoke") return [];
-    const site = students.find((each) => isStudentWrite(event.id, each));
+    const seatName = authorOf(event.id);
+    if (seatName === null || bots.has(seatName)) return [];
+    const site = sites.find((each) => each === cityOfSeat(seatName));
     if (site === undefined) return [];
-    return stringsIn([event.key, event.arg]).map((text) => ({ text, author: cityOf(site).city }));
+    return stringsIn([event.key, event.arg]).map((text) => ({ text, author: authorLabel(site, seatName) }));
   });
+}
+
+/** "Lima" for a city's first seat, then "Lima 2". */
+function authorLabel(site: SiteId, seatName: string): string {
+  return cityOf(site).city + seatName.slice(site.length).replace(".", " ");
 }
 
 /** The report prints the functions, and the projector shows whatever the chosen one returns. */
 function typedInFunctions({ class: classState, seats }: LabState): readonly Typed[] {
   if (classState === null) return [];
+  const authors = new Map<string, string>(
+    seats.map((seat) => [seat.seatId, authorLabel(seat.site, seatNameOf(seat))]),
+  );
   const functions = Object.values(classState.lessonState.written).flatMap((bySeat) =>
-    Object.entries(bySeat).map(([id, { code }]) => {
-      const seat = seats.find(({ seatId }) => seatId === id);
-      return { text: code, author: seat === undefined ? "A student who left" : cityOf(seat.site).city };
-    }),
+    Object.entries(bySeat).map(([id, { code }]) => ({
+      text: code,
+      author: authors.get(id) ?? "A student who left",
+    })),
   );
   const invented = Object.values(classState.lessonState.results).flatMap(({ result: { merged } }) => {
     const written = stringsIn(merged?.crdt);
@@ -122,14 +134,14 @@ const memberNames = ["line", "by", "siblings", "from", "to", "field", "value", "
 
 /** Strings that the tasks themselves put into operations. Masking one would break the task's page. */
 function builtInWords({ sites }: LabState): ReadonlySet<string> {
-  const pages = sites.map((site) => `page-${site}`);
+  const ownKeys = sites.flatMap((site) => [`page-${site}`, `votes-${site}`]);
   const bookings = bookableSeats.map((place) => `seat-${place}`);
   return new Set([
     "votes",
     "page",
     "seat",
     "cart",
-    ...pages,
+    ...ownKeys,
     ...bookings,
     ...sites,
     ...goods,

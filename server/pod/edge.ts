@@ -9,8 +9,9 @@ import {
   noFaults,
 } from "../../lib/protocol/faults";
 import { cityOf } from "../../lib/protocol/format";
-import type { OpId, SiteId } from "../../lib/protocol/ids";
+import type { OpId, SessionId, SiteId } from "../../lib/protocol/ids";
 import { type Outcome, outcomeSchema, unserved } from "../../lib/protocol/operation";
+import { authorOf } from "../../lib/protocol/seat-name";
 import { createSessionTokens, type SessionTokens } from "../../lib/protocol/session-token";
 import type { View } from "../../lib/protocol/view";
 import type { ClientOperation, ClientRequest } from "../../lib/runtime/clients";
@@ -49,6 +50,8 @@ type EdgeOptions = {
   readonly ask: (site: SiteId) => SelfReport | null;
   /** The same for clients who can reach the site, even where the coordinator cannot. */
   readonly checkHealthNearby: (site: SiteId) => SelfReport | null;
+  /** Whether the act has students write at their own city's site. */
+  readonly isTaskLocal: () => boolean;
 };
 
 /** After this, an operation's outcome is `unknown`. */
@@ -72,6 +75,7 @@ export function createEdge(options: EdgeOptions): Edge {
       tokens,
       record: (body) => trace.record("edge", body),
       around: surroundingsOf(home),
+      directSiteOf: (session) => (home !== null && usesOwnSite(home, session) ? home : null),
       carry(site, request) {
         noteRouted(site, request);
         links.carry(home, site, request);
@@ -81,6 +85,12 @@ export function createEdge(options: EdgeOptions): Edge {
     canReachCity: (home) => !isSevered(faults, "coordinator", sites.includes(home) ? home : "edge"),
   });
 
+  /** A student gets the same answers as the classmate who runs the city's site, and is routed only while it is down. */
+  function usesOwnSite(home: SiteId, session: SessionId): boolean {
+    if (!options.isTaskLocal() || authorOf(session) === null) return false;
+    return socketAt(home) !== null && options.checkHealthNearby(home) !== null;
+  }
+
   function surroundingsOf(home: SiteId | null): RoutingEnvironment {
     const ask = (site: SiteId) => (home === null ? options.ask(site) : options.checkHealthNearby(site));
     return {
@@ -88,6 +98,7 @@ export function createEdge(options: EdgeOptions): Edge {
       isConnected: (site) => socketAt(site) !== null && (home === null || !isPulled(home, site)),
       probe: (site) => (isOpen(home, site) && socketAt(site) !== null ? ask(site) : null),
       delayMs,
+      crashedBalancers: () => faults.crashedBalancers ?? 0,
     };
   }
 

@@ -1,12 +1,15 @@
 import type { ActMetrics } from "../../lib/history/act/act-metrics";
+import type { Period } from "../../lib/history/act/load";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
 import type { PartitionPeriod } from "../../lib/history/outages/partitions";
 import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
+import { createTraceExpander } from "../../lib/history/summaries/expand";
 import type { WriteConflict } from "../../lib/history/writes/conflicts";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { Outage, PodMetrics } from "../../lib/protocol/lab/snapshot";
 import { unserved } from "../../lib/protocol/operation";
 import type { TraceEvent } from "../../lib/protocol/trace";
+import type { TraceLine } from "../../lib/protocol/trace-summary";
 import type { Role } from "../../lib/protocol/view";
 import { cityOf } from "../catalogue";
 import type { Metrics } from "../metrics";
@@ -38,6 +41,7 @@ export type PodEvidence = {
     readonly figures: PodMetrics;
     readonly conflicts: readonly WriteConflict[];
     readonly outage: Outage | null;
+    readonly loads: ReturnType<PodWatch["loads"]>;
   };
   /**
    * Live state that needs no `loadStoredTrace`. `lastSavedMs` is the time of the last acknowledged write, and `cut`
@@ -50,7 +54,7 @@ export type PodEvidence = {
     readonly nowMs: number;
   };
   /** Acknowledged writes that were lost, each with its cause. */
-  readonly losses: () => ReturnType<PodWatch["losses"]>;
+  readonly receipts: () => ReturnType<PodWatch["receipts"]>;
   readonly hasCaughtUp: PodWatch["hasCaughtUp"];
   readonly absences: PodWatch["absences"];
   /** Sites that are back from an absence, and are still uploading what they recorded during it. */
@@ -58,8 +62,9 @@ export type PodEvidence = {
   /** Acknowledged writes by originating city. */
   readonly savedBy: PodWatch["savedBy"];
   readonly savedByStudents: PodWatch["savedByStudents"];
+  readonly savedBySeat: PodWatch["savedBySeat"];
   /** The act's results so far. */
-  readonly act: () => ActMetrics;
+  readonly act: (played?: Period) => ActMetrics;
   /** Flushes the trace and abandons any replay in progress. */
   readonly close: () => Promise<void>;
 };
@@ -158,7 +163,12 @@ export function createPodEvidence(
     read() {
       void loadStoredTrace();
       const { figures, conflicts } = verdicts();
-      return { figures: { ...figures, ...watch.tally() }, conflicts, outage: watch.outage(trace.nowMs()) };
+      return {
+        figures: { ...figures, ...watch.tally() },
+        conflicts,
+        outage: watch.outage(trace.nowMs()),
+        loads: watch.loads(trace.nowMs()),
+      };
     },
     now: () => ({
       lastSavedMs: watch.lastSavedMs(),
@@ -166,7 +176,7 @@ export function createPodEvidence(
       roles: watch.roles(),
       nowMs: trace.nowMs(),
     }),
-    losses: withVerdictCache(() => watch.losses(trace.nowMs())),
+    receipts: withVerdictCache(() => watch.receipts(trace.nowMs())),
     hasCaughtUp: watch.hasCaughtUp,
     absences: watch.absences,
     uploading: () =>
@@ -178,7 +188,8 @@ export function createPodEvidence(
       }),
     savedBy: watch.savedBy,
     savedByStudents: watch.savedByStudents,
-    act: () => watch.act(trace.nowMs()),
+    savedBySeat: watch.savedBySeat,
+    act: (played) => watch.act(trace.nowMs(), played),
     async close() {
       isClosed = true;
       await replaying;
@@ -195,13 +206,14 @@ async function replayStoredTrace(
   add: (event: TraceEvent) => void,
   isCancelled: () => boolean,
 ): Promise<void> {
+  const expand = createTraceExpander();
   // The metrics need no vector clocks, so pass no sites.
   for await (const lines of traceLines(store, lab, pod, [])) {
     if (isCancelled()) return;
     for (const line of lines.split("\n")) {
       if (line === "" || messages.test(line)) continue;
-      const event = JSON.parse(line) as TraceEvent;
-      if (event.e <= (summary.lastE[event.site] ?? 0)) add(event);
+      for (const event of expand(JSON.parse(line) as TraceLine))
+        if (event.e <= (summary.lastE[event.site] ?? 0)) add(event);
     }
   }
 }

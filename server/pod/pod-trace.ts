@@ -1,9 +1,12 @@
+import { createReportedWrites, type ReportedWrites } from "../../lib/history/summaries/expand";
 import { type RowText, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, Outsider, PodId, SiteId } from "../../lib/protocol/ids";
 import { limits } from "../../lib/protocol/limits";
 import type { TraceBody, TraceEvent, TraceTotals } from "../../lib/protocol/trace";
+import type { TraceLine, TraceReply } from "../../lib/protocol/trace-summary";
 import type { ServerClock } from "../clock";
 import { chunkOf, countEvents, type LabStore, type TraceChunk, type TraceSummary } from "../store/lab-store";
+import { takeIn } from "./trace-intake";
 import { createTraceValidator, type TraceValidatorOptions } from "./trace-validation";
 
 /** A pod's trace: events reported by its seats and observed by the server. */
@@ -14,13 +17,14 @@ export type PodTrace = {
    * Stores a seat's batch, skipping duplicates. Resolves to the site's highest stored event number (`e`), up to which
    * the seat may discard. An empty batch queries the highest number received. Resolves to null if the numbers jump
    * further than a seat can buffer: storing them would make the next holder's real events look like duplicates.
-   * `rows` holds the vector clocks of events that carry none.
+   * `rows` holds the vector clocks of events that carry none. A summary is stored only up to the first write that
+   * nobody has reported, so the stored trace can always be expanded.
    */
   readonly accept: (
     site: SiteId,
-    events: readonly TraceEvent[],
+    lines: readonly TraceLine[],
     rows?: readonly string[],
-  ) => Promise<number | null>;
+  ) => Promise<TraceReply | null>;
   /** Ms since the pod began. */
   readonly nowMs: () => number;
   /** Writes pending events. */
@@ -66,6 +70,8 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   const storedE = new Map(lastE);
   /** Sites that have sent a batch since this server started. */
   const reportingSites = new Set<SiteId>();
+  /** Null until the first summary arrives, so that small pods do not pay for it. */
+  let reported: ReportedWrites | null = null;
   let storedCount = options.summary.events;
   let waiting: TraceChunk[] = [];
   let eventsWaiting = 0;
@@ -76,9 +82,13 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   // Stagger the flushes. All pods open together at start-up, and simultaneous writes would delay heartbeats.
   let flushing = setTimeout(flushAgain, flushEveryMs * Math.random());
 
-  function add(events: readonly TraceEvent[], rows?: readonly RowText[]): void {
+  function add(
+    events: readonly TraceEvent[],
+    lines: readonly TraceLine[] = events,
+    rows?: readonly RowText[],
+  ): void {
     if (events.length === 0) return;
-    const chunk = chunkOf(events, rows);
+    const chunk = chunkOf(lines, rows);
     lastE.set(chunk.site, chunk.lastE);
     waiting.push(chunk);
     eventsWaiting += chunk.events;
@@ -99,8 +109,20 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
    * skipped as known if this batch were stored first. Only the first batch of a site since the server started may
    * follow a gap: a power cut has lost those events in the store, and the seat no longer has them.
    */
-  function isContiguous(site: SiteId, events: readonly TraceEvent[], last: number): boolean {
-    return !reportingSites.has(site) || (events[0]?.e ?? 0) <= last + 1;
+  function isContiguous(site: SiteId, lines: readonly TraceLine[], last: number): boolean {
+    return !reportingSites.has(site) || (lines[0]?.e ?? 0) <= last + 1;
+  }
+
+  /** Returns the numbers of the events that the site has to resend in full. */
+  function addBatch(site: SiteId, lines: readonly TraceLine[], rows: readonly string[]): readonly number[] {
+    if (lines.some(({ kind }) => kind === "applied")) reported ??= createReportedWrites();
+    const { events, unknown, linesOf } = takeIn(lines, lastE.get(site) ?? 0, reported);
+    if (events.length > 0 || unknown.length === 0) reportingSites.add(site);
+    const accepted = validator.validate(site, events);
+    const stored = linesOf(accepted);
+    for (const line of stored) if (line.kind !== "applied") reported?.add(line);
+    add(accepted, stored, rowsOf(stored, lines, withoutDittos(rows)));
+    return unknown;
   }
 
   function flushAgain(): void {
@@ -150,21 +172,15 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   return {
     record,
     // Not async: that would retain the events until they are stored, through a dozen garbage collections.
-    accept(site, events, rows = []) {
+    accept(site, lines, rows = []) {
       const last = lastE.get(site) ?? 0;
-      if (events.some(({ e }) => e > last + maxSequenceJump)) return Promise.resolve(null);
-      if (eventsWaiting < maxBufferedEvents && isContiguous(site, events, last)) {
-        reportingSites.add(site);
-        const firstE = events[0]?.e ?? 0;
-        const accepted = validator.validate(site, strictlyIncreasing(events, last));
-        const whole = withoutDittos(rows);
-        add(
-          accepted,
-          accepted.map(({ e }) => whole[e - firstE]),
-        );
+      if (lines.some(({ e }) => e > last + maxSequenceJump)) return Promise.resolve(null);
+      if (eventsWaiting < maxBufferedEvents && isContiguous(site, lines, last)) {
+        const unknown = addBatch(site, lines, rows);
+        if (unknown.length > 0) return Promise.resolve(unknown);
       }
       // An empty batch asks for the last number received, stored or not: the seat's next event gets the one after it.
-      if (events.length === 0) return Promise.resolve(last);
+      if (lines.length === 0) return Promise.resolve(last);
       return nextFlush.promise.then(() => storedE.get(site) ?? 0);
     },
     nowMs,
@@ -186,13 +202,16 @@ function latest(chunks: readonly TraceChunk[]): TraceChunk[] {
   return chunks.slice(first + 1);
 }
 
-/** Keeps events with strictly increasing numbers after `last`, since a tab's batch is untrusted. */
-function strictlyIncreasing(events: readonly TraceEvent[], last: number): readonly TraceEvent[] {
-  let highest = last;
-  return events.filter(({ e }) => {
-    if (e <= highest) return false;
-    highest = e;
-    return true;
+/** The vector clock of each stored line: that of the sent line from which it came. */
+function rowsOf(
+  stored: readonly TraceLine[],
+  sent: readonly TraceLine[],
+  rows: readonly RowText[],
+): RowText[] {
+  let at = 0;
+  return stored.map(({ e }) => {
+    while ((sent[at + 1]?.e ?? Number.POSITIVE_INFINITY) <= e) at += 1;
+    return rows[at];
   });
 }
 

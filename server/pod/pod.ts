@@ -1,6 +1,7 @@
 import type { SelfReport } from "../../lib/coordinator/routes/environment";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
 import type { ActMetrics } from "../../lib/history/act/act-metrics";
+import type { Period } from "../../lib/history/act/load";
 import { offlineForMs } from "../../lib/lesson/by-hand";
 import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
@@ -19,6 +20,7 @@ import {
   type LabPod,
   type LabState,
   podOf,
+  runnersOf,
   type SeatState,
   seatsOf,
   servedBy,
@@ -38,6 +40,7 @@ import { createStonith } from "./stonith";
 import type { Timeline } from "./timeline";
 import { createTraffic, type TrafficSource } from "./traffic";
 import { watchWriteAvailability } from "./write-availability";
+import { createWriteThrottle, type WriteThrottle } from "./write-throttle";
 
 /** One running cluster: its coordinator, server-side links and trace. */
 export type Pod = {
@@ -48,6 +51,7 @@ export type Pod = {
   readonly coordinator: CoordinatorHost;
   readonly edge: Edge;
   readonly relay: FrameRelay;
+  readonly admitsWrite: WriteThrottle;
   readonly trace: PodTrace;
   readonly timeline: Timeline;
   readonly traffic: TrafficSource;
@@ -69,13 +73,14 @@ export type Pod = {
   /** Whether every running site has reported all writes up to this wall-clock time. */
   readonly hasCaughtUp: (wallMs: number) => boolean;
   /** Acknowledged writes that were lost, each with its cause. */
-  readonly losses: PodEvidence["losses"];
+  readonly receipts: PodEvidence["receipts"];
   readonly lostWrites: () => number;
   /** Acknowledged writes by originating city. */
   readonly savedBy: PodEvidence["savedBy"];
   readonly savedByStudents: PodEvidence["savedByStudents"];
+  readonly savedBySeat: PodEvidence["savedBySeat"];
   /** The act's results so far. */
-  readonly act: () => ActMetrics;
+  readonly act: (playedOnWallClock?: Period) => ActMetrics;
   readonly close: () => Promise<void>;
 };
 
@@ -122,6 +127,7 @@ export function createPod(options: PodOptions): Pod {
     socketAt: (site) => connections.at(site)?.sockets.edge ?? null,
     ask: (site) => selfReportOf(coordinator.snapshot(), site),
     checkHealthNearby: (site) => selfReportNear(site),
+    isTaskLocal: () => act?.task.by === "site",
   });
   const relay = createRelay({ faults: state().faults, timing: clock });
   const coordinator = startCoordinator(options, { connections, trace, edge });
@@ -169,7 +175,7 @@ export function createPod(options: PodOptions): Pod {
     connections,
     trace,
     onChange,
-    seats: () => seatsOf(log.state(), id).filter(({ site }) => sites.includes(site)),
+    seats: () => runnersOf(log.state(), id),
     heartbeatMs: () => (state().memory?.view ?? state()).cluster.detector.heartbeatMs,
     isPaused: (site) => siteCondition(state().faults, site).paused,
     recorded: () => (evidence.isComplete() ? evidence.absences() : null),
@@ -201,7 +207,7 @@ export function createPod(options: PodOptions): Pod {
     isRouted: act?.task.by === "route",
     isHandsOn: act !== undefined && offlineForMs(act) !== null,
     // Sites assigned to a seat, whether or not its tab is open.
-    held: new Set(seatsOf(log.state(), id).map(({ site }) => site)),
+    held: new Set(runnersOf(log.state(), id).map(({ site }) => site)),
     running: new Set(
       sites.filter((site) => connections.at(site)?.sockets.coordination && !reachability.isOverdue(site)),
     ),
@@ -232,6 +238,7 @@ export function createPod(options: PodOptions): Pod {
     coordinator,
     edge,
     relay,
+    admitsWrite: createWriteThrottle(clock.now),
     trace,
     timeline,
     traffic,
@@ -242,9 +249,11 @@ export function createPod(options: PodOptions): Pod {
     isComplete: evidence.isComplete,
     savedBy: evidence.savedBy,
     savedByStudents: evidence.savedByStudents,
-    losses: evidence.losses,
+    savedBySeat: evidence.savedBySeat,
+    receipts: evidence.receipts,
     lostWrites: () => evidence.read().figures.lostWrites,
-    act: evidence.act,
+    act: (played) =>
+      evidence.act(played && { fromMs: played.fromMs - openedAtMs, toMs: played.toMs - openedAtMs }),
     isOperational: () => isPodOperational(sources()),
     reachability,
     downForMs: availability.downForMs,
@@ -265,15 +274,16 @@ export function createPod(options: PodOptions): Pod {
 }
 
 function botsOf(lab: LabState, id: PodId): ReadonlySet<SiteId> {
-  return new Set(seatsOf(lab, id).flatMap(({ site, isBot }) => (isBot ? [site] : [])));
+  return new Set(runnersOf(lab, id).flatMap(({ site, isBot }) => (isBot ? [site] : [])));
 }
 
 /** Maps each client-only city, including latecomers, to the site that serves it. */
 function clientCitiesOf(lab: LabState, id: PodId): ReadonlyMap<SiteId, SiteId> {
   const { sites } = podOf(lab, id);
-  const outside = seatsOf(lab, id).filter(({ site }) => !sites.includes(site));
+  const cities = new Set(seatsOf(lab, id).map(({ site }) => site));
+  const outside = [...cities].filter((site) => !sites.includes(site));
   return new Map(
-    outside.flatMap(({ site }) => {
+    outside.flatMap((site) => {
       const server = servedBy(lab, site);
       return server === null ? [] : [[site, server] as const];
     }),
@@ -290,7 +300,7 @@ function startCoordinator(
   const record = (body: TraceBody) => trace.record("coordinator", body);
   const isBack = ({ site }: SeatState) => connections.at(site)?.sockets.coordination !== undefined;
   const coordinator: CoordinatorHost = createCoordinatorHost({
-    isAwaitingReconnects: () => memory !== null && isSettling() && !seatsOf(log.state(), id).every(isBack),
+    isAwaitingReconnects: () => memory !== null && isSettling() && !runnersOf(log.state(), id).every(isBack),
     sites,
     cluster,
     memory,

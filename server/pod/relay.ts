@@ -2,9 +2,10 @@ import type { Timing } from "../../lib/net/timing";
 import { type FaultState, isSevered } from "../../lib/protocol/faults";
 import type { SiteId } from "../../lib/protocol/ids";
 import { createTokenBucket, type TokenBucket } from "../rate-limits";
+import { createRelayPacer, type RelayPacer } from "./relay-pacer";
 
 /** Carries opaque frames between seats that have no direct path. */
-export type FrameRelay = {
+export type FrameRelay = Pick<RelayPacer, "schedule"> & {
   /** Delivers a frame as soon as the pair's bandwidth limit allows. Returns the reason if it is dropped, else null. */
   readonly forward: (from: SiteId, to: SiteId, bytes: number, deliver: () => void) => RelayDrop | null;
   readonly setFaults: (faults: FaultState) => void;
@@ -30,6 +31,7 @@ type Lane = {
 export function createRelay(options: { readonly faults: FaultState; readonly timing: Timing }): FrameRelay {
   const { timing } = options;
   let faults = options.faults;
+  const pacer = createRelayPacer(timing, setImmediate);
   const lanes = new Map<SiteId, Map<SiteId, Lane>>();
 
   function laneOf(from: SiteId, to: SiteId): Lane {
@@ -59,6 +61,7 @@ export function createRelay(options: { readonly faults: FaultState; readonly tim
   }
 
   return {
+    schedule: pacer.schedule,
     forward(from, to, bytes, deliver) {
       if (isSevered(faults, from, to)) return "RELAY_CUT";
       const lane = laneOf(from, to);
@@ -73,6 +76,8 @@ export function createRelay(options: { readonly faults: FaultState; readonly tim
       return null;
     },
     setFaults(next) {
+      // Frames admitted under the old faults must not cross a new cut later.
+      pacer.flush();
       faults = next;
     },
     close() {

@@ -76,6 +76,7 @@ export function createTraceValidator(options: TraceValidatorOptions): TraceValid
         return event.from === site || event.to === site ? null : "it reported a message between other sites";
       case "apply":
       case "persist":
+      case "load":
       case "detect":
       case "note":
         return null;

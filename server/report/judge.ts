@@ -3,6 +3,7 @@ import type { RunEvidence } from "../../lib/history/evidence";
 import { withAbsencesResolved } from "../../lib/history/outages/absences";
 import { isCompletion } from "../../lib/history/outcomes";
 import { reportOf } from "../../lib/history/report";
+import { createTraceExpander } from "../../lib/history/summaries/expand";
 import { replayOf } from "../../lib/history/writes/replay";
 import { createDigest } from "../../lib/kernel/digest";
 import { canonicalJson } from "../../lib/kernel/json";
@@ -19,9 +20,10 @@ export type RunMetadata = Omit<RunEvidence, "events" | "digest" | "isProvisional
 /** Reads a trace in chunks and builds its report. Runs in the report worker. */
 export function createReportBuilder() {
   const events: TraceEvent[] = [];
+  const expand = createTraceExpander();
   return {
     read(lines: string): void {
-      for (const line of lines.split("\n")) if (line !== "") events.push(JSON.parse(line));
+      for (const line of lines.split("\n")) if (line !== "") events.push(...expand(JSON.parse(line)));
     },
     /** Loads the sandbox if the class uses custom merge functions. Call it before `report`. */
     prepare: ({ config }: RunMetadata) => loadSandboxIfNeeded(config.app.rules),

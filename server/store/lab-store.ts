@@ -2,7 +2,7 @@ import { promisify } from "node:util";
 import { deflateRaw, inflateRaw } from "node:zlib";
 import { elideRepeats, type RowText, vectorJsonOf, withoutDittos } from "../../lib/protocol/clock-row";
 import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
-import type { TraceEvent } from "../../lib/protocol/trace";
+import { lastNumberOf, type TraceLine } from "../../lib/protocol/trace-summary";
 import type { LabEvent } from "../lab/events";
 
 /**
@@ -87,22 +87,23 @@ export type TraceChunk = {
   readonly site: string;
   /** The highest event number in the chunk. */
   readonly lastE: number;
+  /** A summary counts as one. */
   readonly events: number;
   /** Newline-terminated JSON events. If `vc` is empty, a tab and the compact vector clock follow. */
   readonly lines: string;
 };
 
 /** Serialises a non-empty, ascending run of one site's events. `rows` are their vector clocks. */
-export function chunkOf(events: readonly TraceEvent[], rows: readonly RowText[] = []): TraceChunk {
-  const { site, e: lastE } = events.at(-1) as TraceEvent;
+export function chunkOf(events: readonly TraceLine[], rows: readonly RowText[] = []): TraceChunk {
+  const last = events.at(-1) as TraceLine;
   const kept = elideRepeats(rows);
-  const lineOf = (event: TraceEvent, n: number) => {
+  const lineOf = (event: TraceLine, n: number) => {
     const row = kept[n];
     return row === undefined ? JSON.stringify(event) : `${JSON.stringify(event)}\t${row}`;
   };
   // `join` builds a flat string. Concatenation would leave a rope in memory.
   const lines = [...events.map(lineOf), ""].join("\n");
-  return { site, lastE, events: events.length, lines };
+  return { site: last.site, lastE: lastNumberOf(last), events: events.length, lines };
 }
 
 export function countEvents(chunks: readonly TraceChunk[]): number {

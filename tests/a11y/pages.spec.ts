@@ -128,6 +128,8 @@ test("a student writes, fails and restarts the site with the keyboard alone", as
   await page.goto(`${server.origin}/`);
   await page.getByLabel("Code from the screen").focus();
   await page.keyboard.type(alone.code.toLowerCase());
+  // Enter submits nothing until hydration has enabled the button.
+  await expect(page.getByRole("button", { name: "Join" })).toBeEnabled();
   await page.keyboard.press("Enter");
   await siteOf(page);
   const press = async (name: string) => {

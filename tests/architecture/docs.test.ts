@@ -22,7 +22,11 @@ const hint = "run `npm run docs` to regenerate it";
 
 /** The theme's colours, for SVG files that are viewed outside the app. */
 const colours = new Map(
-  [...readFileSync("app/globals.css", "utf8").matchAll(/^ {2}--([\w-]+): (light-dark\(.*?\));$/gm)]
+  [
+    ...readFileSync("app/_shared/theme/globals.css", "utf8").matchAll(
+      /^ {2}--([\w-]+): (light-dark\(.*?\));$/gm,
+    ),
+  ]
     .reverse()
     .map(([, name = "", value = ""]) => [name, value]),
 );

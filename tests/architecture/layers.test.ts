@@ -60,9 +60,10 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
   },
   "lib/formats": { folders: pure, packages: ["yaml", "zod"] },
   "lib/solo": { folders: [...pure, "runtime", "sim", "formats"], packages: ["zod"] },
+  "lib/challenge": { folders: [...pure, "sandbox", "sim", "formats", "solo"], packages: ["zod"] },
   "lib/verify": { folders: [...pure, "sim"], packages: ["node:", "zod", "ioredis", "mysql2", "postgres"] },
   "lib/cli": {
-    folders: [...pure, "sandbox", "sim", "formats", "solo", "verify"],
+    folders: [...pure, "sandbox", "sim", "formats", "solo", "challenge", "verify"],
     packages: ["node:", "zod", "esbuild"],
   },
   "lib/net": {
@@ -279,4 +280,13 @@ test("browser code uses zod/mini, not the full zod build", () => {
     (file) => /^(lib|app)\//.test(file) && /from "zod"/.test(text.get(file) ?? ""),
   );
   expect(large).toEqual([]);
+});
+
+test("exactly the routes that the base stylesheet leaves out load the full one", () => {
+  const css = readFileSync(join(root, "app/base.css"), "utf8");
+  const leftOut = [...css.matchAll(/@source not "\.\/([^/"]+)"/g)].map(
+    ([, route]) => `app/${route}/layout.tsx`,
+  );
+  const loading = sources.filter((file) => importsOf(file).includes("app/_shared/theme/full-styles-layout"));
+  expect(loading.sort()).toEqual(leftOut.sort());
 });

@@ -3,20 +3,21 @@ import { hasProgram } from "../programs";
 import { benchClass } from "./class";
 import { benchEngine } from "./engine";
 import { benchFailover } from "./failover";
-import { checkGoal } from "./goals";
 import { benchGrowth } from "./growth";
+import { hallParts } from "./hall";
 import { benchLong } from "./long";
 import { benchMemory } from "./memory";
 import { benchMerge } from "./merge";
 import { benchMesh } from "./mesh";
 import { benchPage } from "./page";
 import { benchReplicate } from "./replicate";
-import { benchResults } from "./results";
+import { benchReview } from "./review";
 import { benchScreen } from "./screen";
 import { benchCutClass, benchSchool, benchServer } from "./server";
 import { benchServers } from "./servers";
 import { benchSim } from "./sim";
 import { benchSolo } from "./solo";
+import { benchVerdict } from "./verdict";
 import { benchWifi } from "./wifi";
 
 type Bench = {
@@ -46,19 +47,29 @@ const benches: Readonly<Record<string, Bench>> = {
   servers: { run: benchServers, program: "redis-server" },
   class: { run: benchClass, needsBuild: true },
   solo: { run: benchSolo },
+  verdict: { run: benchVerdict },
+  review: { run: benchReview },
   screen: { run: benchScreen },
+  ...Object.fromEntries(
+    Object.entries(hallParts).map(([part, run]) => [`hall:${part}`, { run, needsBuild: true }]),
+  ),
 };
+
+/** `hall` selects all of its parts, and `hall:cpu` only one. */
+const selects = (given: string, name: string) => name === given || name.startsWith(`${given}:`);
 
 async function main(): Promise<number> {
   const names = process.argv.slice(2);
-  const unknown = names.find((name) => !(name in benches));
+  const unknown = names.find((given) => !Object.keys(benches).some((name) => selects(given, name)));
   if (unknown !== undefined) {
     process.stderr.write(
       `unknown benchmark ${unknown}: expected one of ${Object.keys(benches).join(", ")}\n`,
     );
     return 2;
   }
-  const wanted = Object.entries(benches).filter(([name]) => names.length === 0 || names.includes(name));
+  const wanted = Object.entries(benches).filter(
+    ([name]) => names.length === 0 || names.some((given) => selects(given, name)),
+  );
   const runnable = wanted.filter(([name, { program }]) => {
     if (program === undefined || hasProgram(program)) return true;
     process.stderr.write(`${name} was skipped: it needs ${program}, which is not installed.\n`);
@@ -70,8 +81,6 @@ async function main(): Promise<number> {
     if (status !== 0) return 2;
   }
   for (const [, { run }] of runnable) await run();
-  // The human-readable summary also goes to stderr.
-  for (const verdict of benchResults.flatMap(checkGoal)) process.stderr.write(`${verdict}\n`);
   return runnable.length === wanted.length ? 0 : 2;
 }
 

@@ -4,10 +4,9 @@ import { actorOf } from "../../lib/merge/write";
 import { type MergeRule, mergeRules } from "../../lib/protocol/cluster";
 import type { OpId, SiteId } from "../../lib/protocol/ids";
 import type { Operation, WriteOperation } from "../../lib/protocol/operation";
-import { peer } from "./goals";
 import { createLoopPod } from "./loop-pod";
 import { benchFunctions } from "./merge-functions";
-import { emit, quantile, ratio, round } from "./results";
+import { emit, peer, quantile, ratio, round } from "./results";
 
 const sites = ["mumbai", "pune", "frankfurt"] as readonly string[] as readonly SiteId[];
 const warmUp = 2000;

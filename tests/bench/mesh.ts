@@ -1,8 +1,7 @@
 import type { Browser, Page } from "@playwright/test";
 import { type BenchPages, serveBenchPages } from "./bench-pages";
-import { peer } from "./goals";
 import { launch } from "./launch";
-import { emit, quantile, ratio, round } from "./results";
+import { emit, peer, quantile, ratio, round } from "./results";
 
 const sizes = [2, 5, 12] as const;
 /** Time spent on each size, subject to `minTries`. */

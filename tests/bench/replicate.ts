@@ -3,9 +3,8 @@ import { must } from "../../lib/kernel/assert";
 import { createLab, type LabServer, startLabServer } from "../e2e/lab-server";
 import { openClass, primaryOf, type Tab, waitForMesh } from "../e2e/tabs";
 import { type BenchPages, serveBenchPages } from "./bench-pages";
-import { peer } from "./goals";
 import { launch } from "./launch";
-import { emit, quantile, round } from "./results";
+import { emit, peer, quantile, round } from "./results";
 
 /** Machine speed drifts by 20% within a minute, so each ratio is the median of this many paired runs. */
 const rounds = 3;

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { print } from "../../lib/cli/print";
 
 /** One benchmark result, printed as a JSON line. */
@@ -14,15 +15,17 @@ export type BenchLine = {
   readonly notes?: string;
 };
 
-const emitted: BenchLine[] = [];
-
 export function emit(line: BenchLine): void {
   print(`${JSON.stringify(line)}\n`);
-  emitted.push(line);
 }
 
-/** Everything measured so far. */
-export const benchResults: readonly BenchLine[] = emitted;
+/** Name and installed version of a baseline package. */
+export function peer(name: string): string {
+  const { version } = JSON.parse(readFileSync(`node_modules/${name}/package.json`, "utf8")) as {
+    readonly version: string;
+  };
+  return `${name} ${version}`;
+}
 
 /** The q-quantile (0..1) of the samples by nearest rank; null where there are none. */
 export function quantile(samples: readonly number[], q: number): number | null {

@@ -14,8 +14,7 @@ import {
   openConsole,
   type ServerAddress,
 } from "../server/harness";
-import { peer } from "./goals";
-import { emit, quantile, ratio, round } from "./results";
+import { emit, peer, quantile, ratio, round } from "./results";
 import { type Load, runLoadTest } from "./server/load";
 import type { Ticket } from "./server/tab";
 

@@ -176,13 +176,7 @@ async function measureSeekAndWhatIf(browser: Browser, address: string): Promise<
       ];
     });
   report("what if, first row", first ?? null, "ms", 1, "30 s");
-  report(
-    "what if, all rows",
-    all ?? null,
-    "ms",
-    1,
-    `30 s, ${presets.length} systems; the goal is for two idle cores`,
-  );
+  report("what if, all rows", all ?? null, "ms", 1, `30 s, ${presets.length} systems`);
   await page.getByRole("button", { name: "Back to the run" }).click();
   const took = await page.evaluate(async () => {
     const { faultline } = window as unknown as SoloWindow;
@@ -199,13 +193,7 @@ async function measureSeekAndWhatIf(browser: Browser, address: string): Promise<
     }
     return samples;
   });
-  report(
-    "to any moment, 95 %",
-    quantile(took, 0.95),
-    "ms",
-    took.length,
-    "a run of one minute; target: at most 150 ms",
-  );
+  report("to any moment, 95 %", quantile(took, 0.95), "ms", took.length, "a run of one minute");
   await page.close();
 }
 
@@ -223,12 +211,6 @@ async function measureFrames(browser: Browser, address: string): Promise<void> {
     }
     return samples;
   });
-  report(
-    "frame, 95 %",
-    quantile(lengths, 0.95),
-    "ms",
-    lengths.length,
-    "12 sites, 200 messages a second; target: under 20 ms",
-  );
+  report("frame, 95 %", quantile(lengths, 0.95), "ms", lengths.length, "12 sites, 200 messages a second");
   await page.close();
 }

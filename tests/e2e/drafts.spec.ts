@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import { lessonYaml } from "../lesson-yaml";
 import { test } from "./fixtures";
+import { gotoHydrated } from "./tabs";
 
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 const lessonName = (page: Page) => page.getByLabel("Name of the lesson");
@@ -57,8 +58,7 @@ test("a file keeps its comments, and text with a syntax error survives Save and 
   server,
 }) => {
   const text = lessonYaml.replace("$leader", "leader");
-  // The file input works only after hydration.
-  await page.goto(`${server.origin}/lessons`, { waitUntil: "networkidle" });
+  await gotoHydrated(page, `${server.origin}/lessons`);
   await page
     .getByLabel("Open a file")
     .setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer: Buffer.from(text) });
@@ -86,7 +86,7 @@ test("a file with a syntax error opens as text, and cannot be started until it i
   server,
 }) => {
   const broken = lessonYaml.replace("A crash", "Part 1: a crash");
-  await page.goto(`${server.origin}/lessons`, { waitUntil: "networkidle" });
+  await gotoHydrated(page, `${server.origin}/lessons`);
   await page
     .getByLabel("Open a file")
     .setInputFiles({ name: "a.yaml", mimeType: "text/yaml", buffer: Buffer.from(broken) });

@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { type CreatedLab, createLab, type LabServer, startLabServer } from "./lab-server";
-import { openClass, waitForMesh } from "./tabs";
+import { openClass, until, waitForMesh } from "./tabs";
 
 /** The text of the code block with this label. */
 async function codeBlock(page: Page, label: string): Promise<string> {
@@ -86,7 +86,10 @@ async function runAll(page: Page, server: LabServer, { http, seat, console }: Ex
   const [created = ""] = await runShell(server, [create]);
   const lab = JSON.parse(created) as CreatedLab;
   const tabs = await openClass(page.context(), server, lab, 3);
-  await waitForMesh(tabs);
+  // The examples show a direct link with a measured round trip.
+  await waitForMesh(tabs, "direct");
+  for (const tab of tabs)
+    await until(tab, "has measured its links", ({ links }) => links.every(({ rttMs }) => rttMs !== null));
   await page.goto(lab.consoleUrl);
   await page.waitForFunction(() => "faultline" in window);
   for (const text of seat) await runInDevTools(tabs[1]?.page ?? page, text);

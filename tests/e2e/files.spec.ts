@@ -35,7 +35,7 @@ function collectBadRequests(page: Page): readonly string[] {
 test("every exported page has the navigation bar and no dead link", async ({ page }) => {
   const links = new Set<string>();
   const docs = [...topicNames, "presets/etcd-raft"].map(topicUrl);
-  for (const path of ["", "/solo", "/merge", "/replay", "/news", ...docs]) {
+  for (const path of ["", "/solo", "/merge", "/replay", "/news", "/challenges", ...docs]) {
     await page.goto(new URL(`.${path}/index.html`, root).href);
     await expect(page.getByRole("navigation", { name: "Main" }), path).toBeVisible();
     const found = await page.evaluate(() =>
@@ -129,5 +129,16 @@ test("the sample class replays without a lab server, explains its losses and com
   await expect(page).toHaveURL(`${root}docs/hands-on/index.html`);
   await page.getByRole("link", { name: "Systems compared" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toBeVisible();
+  expect(badRequests).toEqual([]);
+});
+
+test("an exported challenge is judged under any base path", async ({ page }) => {
+  const badRequests = collectBadRequests(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(`${root}challenges/single-point-of-failure.html`);
+  await page.getByRole("button", { name: "Crash Virginia" }).click();
+  await page.getByRole("button", { name: "Run to the end" }).click();
+  await page.getByRole("link", { name: "Next challenge" }).click();
+  await expect(page.getByRole("heading", { level: 1 })).toContainText("We have a replica");
   expect(badRequests).toEqual([]);
 });

@@ -3,7 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import { openFile } from "../../lib/solo/replay";
 import { type Phone, test } from "./classroom";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
-import { openDetails, putUntilOk, state, waitForMesh } from "./tabs";
+import { advanceTo, openDetails, putUntilOk, state, waitForMesh } from "./tabs";
 
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const stateOf = (phone: Phone) => state({ page: phone.page() });
@@ -41,12 +41,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
   await command(server, lab, { do: "lock" });
 
   async function beginAct(): Promise<void> {
-    await expect(async () => {
-      // A Next just after an automatic step is ignored.
-      const { lesson } = await readLab<{ lesson: { act: { step: string } | null } }>(server, lab);
-      if (lesson.act?.step !== "predict") await command(server, lab, { do: "next" });
-      expect(lesson.act?.step).toBe("predict");
-    }).toPass();
+    await advanceTo(server, lab, "predict");
     for (const phone of phones) await phone.page().getByRole("button", { name: /^B:/ }).click();
     await expect(projector.getByText("4of 4 have answered")).toBeVisible();
     await command(server, lab, { do: "next" });
@@ -89,7 +84,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
         phones.find((phone) => phone !== real && phone !== helped),
         "an online phone",
       );
-      expect((await stateOf(real)).links.map(({ via }) => via)).toContain("direct");
+      await expect.poll(async () => (await stateOf(real)).links.map(({ via }) => via)).toContain("direct");
       real.goOffline();
       await expect(projector.getByText("1 of 2")).toBeVisible();
       await helped.page().getByRole("button", { name: "Disconnect me instead" }).click();
@@ -115,7 +110,8 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       await expect(headline(projector)).toContainText("The CRDT kept 16.");
       await expect(real.page().getByText("last-write-wins keeps 5 and a CRDT keeps 16")).toBeVisible();
       if (rule === "crdt")
-        for (const phone of phones) expect((await stateOf(phone)).keys.votes).toBe(12 + 16);
+        for (const phone of phones)
+          await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(12 + 16);
       else await expect(headline(real.page())).toContainText("were saved, then lost.");
     });
 
@@ -137,6 +133,8 @@ test("a student who returns after the act learns what was lost, and the provisio
   for (const phone of [stays, closes, waits]) await vote(phone, 1);
   for (const phone of [stays, closes, waits])
     await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(3);
+  // However slow the machine, the act must not reach its own faults before Next restarts its clock.
+  await command(server, lab, { do: "stop" });
   // A phone dates its outage from the server's last packet. Every seat confirms this command, so that is after its vote.
   await command(server, lab, { do: "unlock" });
   for (const phone of [closes, waits]) phone.goOffline();

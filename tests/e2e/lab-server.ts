@@ -28,14 +28,17 @@ export type CreatedLab = {
   consoleUrl: string;
 };
 
-/** Starts the server of the present production build and waits until it says it is ready. */
-export async function startLabServer(env: Readonly<Record<string, string>> = {}): Promise<LabServer> {
+/** Starts a server, by default that of the present production build, and waits until it says it is ready. */
+export async function startLabServer(
+  env: Readonly<Record<string, string>> = {},
+  main = "dist/main.js",
+): Promise<LabServer> {
   const port = await freePort();
   const data = mkdtempSync(join(tmpdir(), "faultline-data-"));
   const origin = `http://${env.HOST ?? "localhost"}:${port}`;
   let child: ChildProcess | null = null;
 
-  async function start(program = "dist/main.js"): Promise<void> {
+  async function start(program = main): Promise<void> {
     const started = spawn(process.execPath, [program], {
       env: { ...process.env, PORT: String(port), DATA_DIR: data, NODE_ENV: "production", ...env },
       stdio: ["ignore", "ignore", "inherit"],

@@ -1,13 +1,15 @@
 import { type Browser, devices, expect, type Locator, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { createLab } from "./lab-server";
-import { pressNext, showTakeaway } from "./tabs";
+import { pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** Opens a seat in its own browser context. */
 async function openStudentPage(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
   const context = await browser.newContext(isPhone ? devices["iPhone 13"] : {});
   const page = await context.newPage();
   await page.goto(address);
+  // Cities are handed out in the order of joining.
+  await siteOf(page);
   return page;
 }
 
@@ -46,7 +48,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     await expect(now.getByRole("heading")).toHaveText(`${i + 1} ${title}`);
     await step("Predict");
     for (const seat of seats) await press(seat.getByRole("button", { pressed: false }).first());
-    await expect(projector.getByText("of 6 have answered")).toBeVisible();
+    await expect(projector.getByText("6of 6 have answered")).toBeVisible();
     await pressNext(teacher);
     for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
     if (i < 2) {
@@ -79,6 +81,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
 
 /** Activates a button by keyboard, which works on both phones and laptops. */
 async function press(button: Locator): Promise<void> {
-  await button.focus();
+  // Unlike a click, a key press does not wait for the button to be enabled.
+  await expect(button).toBeEnabled();
   await button.press("Enter");
 }

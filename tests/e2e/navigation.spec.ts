@@ -1,6 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { createLab } from "./lab-server";
+import { gotoHydrated } from "./tabs";
 
 const bar = (page: Page) => page.getByRole("navigation", { name: "Main" });
 
@@ -13,6 +14,7 @@ test("every page has the navigation bar, except a running class and embeds", asy
     "lessons",
     "lessons/taster",
     "lesson",
+    "challenges",
     "merge",
     "solo",
     "news",
@@ -31,8 +33,7 @@ test("every page has the navigation bar, except a running class and embeds", asy
 
 test("on a phone the links are in a menu, which Escape or a tap outside closes", async ({ page, server }) => {
   await page.setViewportSize({ width: 320, height: 640 });
-  await page.goto(`${server.origin}/replay`);
-  await expect(page.locator("next-route-announcer")).toBeAttached();
+  await gotoHydrated(page, `${server.origin}/replay`);
   const [menu, lessons] = [bar(page).locator("summary"), bar(page).getByRole("link", { name: "Lessons" })];
   for (const close of [() => page.keyboard.press("Escape"), () => page.mouse.click(160, 620)]) {
     await menu.click();

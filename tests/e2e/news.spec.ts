@@ -1,6 +1,7 @@
 import { expect, type Page } from "@playwright/test";
 import { outages } from "../../lib/lesson/outages/all";
 import { test } from "./fixtures";
+import { gotoHydrated } from "./tabs";
 
 /** Seeks the simulation to `ms`. */
 async function goTo(page: Page, ms: number): Promise<void> {
@@ -74,7 +75,7 @@ test("an outage page has an Open Graph title and a public preview image", async 
 });
 
 test("searching for a fix finds the scenario that it fixes", async ({ server, page }) => {
-  await page.goto(`${server.origin}/news`);
+  await gotoHydrated(page, `${server.origin}/news`);
   await page.getByRole("searchbox", { name: "Find a scenario" }).fill("synchronous replica");
   await page.getByRole("link", { name: "The write that vanished in a failover", exact: true }).click();
   await expect(page.getByRole("list", { name: "The story so far" })).toBeVisible();

@@ -1,6 +1,6 @@
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
-import { command, createLab } from "./lab-server";
+import { command, createLab, readLab } from "./lab-server";
 import { openClass, openSeat, primaryOf, putUntilOk, waitForMesh } from "./tabs";
 
 test("without a lesson, the projector shows the join code until a fault, then the losses", async ({
@@ -40,11 +40,17 @@ test("without a lesson, the projector shows the join code until a fault, then th
   await expect(qrCode).toHaveCount(0);
   await expect(projector.locator("footer")).toContainText(new RegExp(`Join \\S+:\\d+ with ${lab.code}`));
   await putUntilOk(primary, "x", 1);
+  // The server can count the write as lost only if the tab reports it before closing.
+  await expect
+    .poll(() => readLab(server, lab, "/report?pod=pod-1"))
+    .toMatchObject({ ledger: { ackedWrites: 1 } });
   await primary.page.close({ runBeforeUnload: false });
   await expect(projector.getByRole("region", { name: "pod-1" })).toContainText(
     "1 saved write is gone (provisional).",
   );
 
+  // A failover that the console sees after the click would replace the message.
+  await expect(console.getByRole("button", { name: /, primary, epoch 2/ })).toBeVisible();
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();
   await expect(status).toContainText("Mumbai is still unreachable: its tab is closed or offline.");

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { type Browser, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
-import { pressNext, showTakeaway } from "./tabs";
+import { gotoHydrated, pressNext, showTakeaway, siteOf } from "./tabs";
 
 const simulationWait = { timeout: 120_000 };
 const title = "Who leads our café?";
@@ -11,6 +11,7 @@ async function openStudentPages(browser: Browser, address: string, count: number
   for (let n = 0; n < count; n += 1) {
     const seat = await (await browser.newContext()).newPage();
     await seat.goto(address);
+    await siteOf(seat);
     seats.push(seat);
   }
   return seats;
@@ -74,7 +75,7 @@ test("a teacher edits a lesson, simulates it, runs it with a class and shares it
   await expect((await report).getByText("“No, some are gone”")).toBeVisible();
 
   const colleague = await (await browser.newContext()).newPage();
-  await colleague.goto(`${server.origin}/lessons`);
+  await gotoHydrated(colleague, `${server.origin}/lessons`);
   await colleague.getByLabel("Open a file").setInputFiles(file);
   await expect(colleague.getByLabel("Name of the lesson")).toHaveValue(title);
   await expect(colleague.getByText("Opened from a link or file: 1 act")).toBeVisible();

@@ -34,7 +34,7 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await expect(headline).toHaveText("4 cities are here");
   await command(server, lab, { do: "act", id: "write-your-own-merge" });
   await expect(headline).toHaveText("Why are the eggs back?");
-  await expect(projector.getByText("0 of 4 cities have solved it")).toBeVisible();
+  await expect(projector.getByText("0 of 4 students have solved it")).toBeVisible();
 
   await expect(phone.getByRole("figure", { name: "One merge" })).toContainText("eggs");
   const choice = phone.getByRole("radio", { name: /^Everything that neither side removed/ });
@@ -49,11 +49,11 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await expect(writer.getByText("All 200 tests pass.")).toBeVisible(testRunWait);
   await beginner.getByRole("button", { name: "Run tests" }).click();
   await expect(beginner.getByText(/of 200 tests fail/)).toBeVisible(testRunWait);
-  await expect(projector.getByText("2 of 4 cities have solved it")).toBeVisible();
+  await expect(projector.getByText("2 of 4 students have solved it")).toBeVisible();
 
   // The typed and the chosen function behave identically on all test cases, so they are grouped.
   const now = teacher.getByRole("region", { name: "Now" });
-  await expect(now.getByRole("radio", { name: /^2 cities, the most common/ })).toBeChecked();
+  await expect(now.getByRole("radio", { name: /^2 students, the most common/ })).toBeChecked();
   await phone.reload();
   await expect(choice).toBeChecked();
   await pressNext(teacher);
@@ -92,7 +92,7 @@ test("students write merge functions on laptops and a phone, and one runs in eve
   await watcher.getByRole("link", { name: "Open the report" }).click();
   const heading = watcher.getByRole("heading", { name: "Your merge functions" });
   const mergeSection = watcher.locator("section").filter({ has: heading });
-  await expect(mergeSection).toContainText("3 cities tried, and 2 passed all 200 tests");
+  await expect(mergeSection).toContainText("3 students tried, and 2 passed all 200 tests");
   await expect(mergeSection).toContainText("It ran in every city.");
 });
 

@@ -4,6 +4,7 @@ import { expect } from "@playwright/test";
 import { topicNames, topicUrl } from "../../app/docs/_components/topics";
 import { test } from "./fixtures";
 import { createLab, reportToken } from "./lab-server";
+import { gotoHydrated } from "./tabs";
 
 test("every page hydrates without errors, policy violations or external requests", async ({
   context,
@@ -41,9 +42,7 @@ test("every page hydrates without errors, policy violations or external requests
     page.on("request", (request) => {
       if (new URL(request.url()).origin !== server.origin) problems.push(`${path}: ${request.url()}`);
     });
-    await page.goto(`${server.origin}${path}`);
-    // Next adds this element once the page has hydrated.
-    await expect(page.locator("next-route-announcer"), path).toBeAttached();
+    await gotoHydrated(page, `${server.origin}${path}`);
     await expect(page.locator("main[aria-busy=true]"), path).toHaveCount(0);
     await page.close();
   }

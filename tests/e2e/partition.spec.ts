@@ -32,12 +32,15 @@ test("a partition of 3|2 with writes on both sides: LWW loses increments, the CR
   expect((await command(server, lab, { do: "heal" })).unreached).toEqual([]);
   for (const tab of tabs)
     await until(tab, "the CRDT kept every increment", ({ merges }) => merges.crdt?.votes === 6);
-  const merged = (await Promise.all(tabs.map(state))).map(({ merges }) => merges);
-  for (const merges of merged) {
-    expect(merges).toEqual(merged[0]);
-    expect(merges.lww?.votes).toBe(3);
-    expect(["204", "305"]).toContain(merges.lww?.room);
-  }
+  // The writes to `room` can arrive after the increments.
+  await expect(async () => {
+    const merged = (await Promise.all(tabs.map(state))).map(({ merges }) => merges);
+    for (const merges of merged) {
+      expect(merges).toEqual(merged[0]);
+      expect(merges.lww?.votes).toBe(3);
+      expect(["204", "305"]).toContain(merges.lww?.room);
+    }
+  }).toPass({ timeout: 60_000 });
 });
 
 test("the shared page diverges during a partition and Yjs merges both halves after the heal", async ({

@@ -3,6 +3,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
+import { gotoHydrated } from "./tabs";
 
 test("a class's replay link opens the recording, its consistency checks and What if?", async ({
   server,
@@ -44,7 +45,7 @@ test("an external history is checked and its counterexample is shown", async ({ 
     "{:process 1, :type :invoke, :f :read, :value nil}",
     "{:process 1, :type :ok, :f :read, :value 0}",
   ];
-  await page.goto(`${server.origin}/replay`);
+  await gotoHydrated(page, `${server.origin}/replay`);
   const file = { name: "history.edn", mimeType: "text/plain", buffer: Buffer.from(calls.join("\n")) };
   await page.getByLabel("Choose a file").setInputFiles(file);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("This history violates a guarantee");
@@ -55,7 +56,7 @@ test("CRLF, UTF-16, gzipped and truncated files open, and unreadable ones show a
   server,
   page,
 }) => {
-  await page.goto(`${server.origin}/replay`);
+  await gotoHydrated(page, `${server.origin}/replay`);
   const open = async (name: string, content: string | Buffer) => {
     const another = page.getByRole("button", { name: "Open another file" });
     if (await another.isVisible()) await another.click();
@@ -89,7 +90,7 @@ test("CRLF, UTF-16, gzipped and truncated files open, and unreadable ones show a
   await expect(page.getByRole("button", { name: "What if?" })).toBeVisible();
 
   const lesson = "name: Packed\nacts:\n  - title: One\n    cluster: { preset: postgres-async }\n";
-  await page.goto(`${server.origin}/lessons`);
+  await gotoHydrated(page, `${server.origin}/lessons`);
   await page
     .getByLabel("Open a file")
     .setInputFiles({ name: "lesson.yaml.gz", mimeType: "application/gzip", buffer: gzipSync(lesson) });

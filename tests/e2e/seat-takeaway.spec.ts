@@ -1,7 +1,7 @@
 import { expect } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { openDetails, openSeat, until } from "./tabs";
+import { advanceTo, openDetails, openSeat, until } from "./tabs";
 
 const takeaway = { term: "Durability", text: "Without a replica, a lost disk means lost data." };
 const act = {
@@ -32,7 +32,7 @@ test("a phone shows the takeaway, defines its terms and keeps the student's rece
   await command(server, lab, { do: "crash", site, disk: "lost" });
   await command(server, lab, { do: "restart", site });
   await expect(headline).toContainText("saved, then lost");
-  await command(server, lab, { do: "next" });
+  await advanceTo(server, lab, "explain");
   await until(tab, "has the result", (seat) => seat.act?.step === "explain");
   await page.getByRole("button", { name: "Continue" }).click();
   await openDetails(tab);

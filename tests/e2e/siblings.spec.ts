@@ -13,6 +13,12 @@ function conflictsOf(page: Page) {
   return page.getByRole("region", { name: "Conflicts to resolve" });
 }
 
+/** Waits until the sites serve a new configuration. One that is cut off while it copies the data would take no writes. */
+async function waitForSwitch(tabs: readonly Tab[], epoch: number): Promise<void> {
+  for (const tab of tabs)
+    await until(tab, `serves epoch ${epoch}`, (seat) => seat.epoch >= epoch && seat.role === "primary");
+}
+
 test("siblings from a partition are resolved by choosing one, entering a merged value or adding a rule", async ({
   context,
   server,
@@ -26,6 +32,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
   await openSection(console, "Cluster");
   await changeSetting(console, "last-write-wins", "keeping siblings for the client");
   await applySettings(console);
+  await waitForSwitch([first, second], 2);
   for (const { page } of [first, second])
     await expect(conflictsOf(page)).toContainText("No key has conflicting values");
 
@@ -76,6 +83,7 @@ test("siblings from a partition are resolved by choosing one, entering a merged 
   await rule.getByLabel("1. Key or prefix*").fill("cart*");
   await rule.getByLabel("Merge strategy").selectOption("union");
   await applySettings(console);
+  await waitForSwitch([first, second], 3);
   await expect(first.page.getByText('merge rule "Application rules"')).toBeVisible();
   await command(server, lab, { do: "cut", from: first.site, to: second.site });
   expect((await run(first, "put", "cart:9", ["tea"])).status).toBe("ok");

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { chromium, expect } from "@playwright/test";
 import { chromiumFlags, findChromium } from "../find-chromium";
 import { test } from "./fixtures";
+import { gotoHydrated } from "./tabs";
 
 /** Chromium preferences that block site data, as a school policy might. Accessing storage throws. */
 const noSiteData = { profile: { default_content_setting_values: { cookies: 2 } } };
@@ -38,7 +39,7 @@ test("with site data blocked, console, projector, seat and lesson editor work, a
   await expect(student.getByRole("heading", { level: 1 })).toHaveText(/^You are /);
   await expect(projector.getByRole("heading", { name: "1 city is here" })).toBeVisible();
 
-  await teacher.goto(`${server.origin}/lessons`);
+  await gotoHydrated(teacher, `${server.origin}/lessons`);
   const file = join(profile, "ours.yaml");
   writeFileSync(file, "name: Who leads our café?\nacts: [{ title: Tea or coffee }]");
   await teacher.getByLabel("Open a file").setInputFiles(file);

@@ -48,6 +48,8 @@ test("a user breaks and heals a cluster, shares the run by link and compares sys
   await expect(city("Frankfurt")).toHaveText(/replica/);
 
   await page.getByRole("button", { name: "Pause playback" }).click();
+  // The address already holds an earlier moment of the run, which must not pass for the link.
+  await page.evaluate(() => history.replaceState(null, "", location.pathname));
   await page.getByRole("button", { name: "Copy link" }).click();
   await expect(page).toHaveURL(/#1./);
   const time = (on: typeof page) => on.getByLabel("Elapsed time").textContent();
@@ -193,8 +195,17 @@ test("a scenario from the list narrates events as they happen and pauses at its 
     .getByRole("link", { name: "Failover with asynchronous replication loses an acknowledged write" })
     .click();
   const story = page.getByRole("list", { name: "The story so far" });
+  await expect(story).toContainText(/\w/);
+  // A second Worker writes the narration, by which time playback may have passed the failover.
+  await page.evaluate(() => {
+    const run = Reflect.get(window, "faultline") as unknown as SoloScript;
+    run.pause();
+    run.goTo(3000);
+  });
   await expect(story).toContainText("Alice writes x = A in Mumbai: acknowledged.");
   await expect(story).not.toContainText("lost");
+  await page.getByRole("button", { name: "Play", exact: true }).click();
+  await expect(page.getByRole("button", { name: "Pause playback" })).toBeVisible();
   await page.evaluate(() => (Reflect.get(window, "faultline") as unknown as SoloScript).goTo(25_000));
   await expect(story).toContainText("1 acknowledged write lost. Only Mumbai had Mumbai’s write.");
   await expect(page.getByRole("button", { name: "Play", exact: true })).toBeVisible();

@@ -1,5 +1,9 @@
 import { type Browser, type BrowserContext, expect, type Page } from "@playwright/test";
-import type { CreatedLab, LabServer } from "./lab-server";
+import type { ActStep } from "../../lib/protocol/lab/lesson";
+import { type CreatedLab, command, type LabServer, readLab } from "./lab-server";
+
+/** Explicit, because the benchmarks use these helpers without Playwright's configuration. */
+const timeout = 60_000;
 
 /** The part of a seat's `window.faultline` API that the tests use. */
 type SeatScript = {
@@ -30,6 +34,13 @@ type SeatState = {
 
 /** One real tab that runs a site. */
 export type Tab = { readonly page: Page; readonly site: string };
+
+/** Navigates and waits for hydration, which can follow the load event. Until then, a page's controls have no handlers. */
+export async function gotoHydrated(page: Page, url: string): Promise<void> {
+  await page.goto(url);
+  // Next adds this element once the page has hydrated.
+  await expect(page.locator("next-route-announcer"), url).toBeAttached();
+}
 
 /** Opens a seat and waits until its site runs. */
 export async function openSeat(context: BrowserContext, url: string): Promise<Tab> {
@@ -110,7 +121,7 @@ export async function until(tab: Tab, what: string, probe: (seat: SeatState) => 
         // Return the state instead of false, so that a failure prints it.
         return probe(last) || last;
       },
-      { message: `${tab.site}: ${what}`, timeout: 30_000, intervals: [100] },
+      { message: `${tab.site}: ${what}`, timeout, intervals: [100] },
     )
     .toBe(true);
   if (last === null) throw new Error("no state");
@@ -148,11 +159,20 @@ export async function putUntilOk(tab: Tab, key: string, value: unknown): Promise
         last = await run(tab, "put", key, value);
         return last.status;
       },
-      { timeout: 30_000, intervals: [50] },
+      { timeout, intervals: [50] },
     )
     .toBe("ok");
   if (last === null) throw new Error("no result");
   return last;
+}
+
+/** Sends Next until the act is at `step`. One Next may not do: the server ignores it just after an automatic step. */
+export async function advanceTo(server: LabServer, lab: CreatedLab, step: ActStep): Promise<void> {
+  await expect(async () => {
+    const { lesson } = await readLab<{ lesson: { act: { step: ActStep } | null } }>(server, lab);
+    if (lesson.act?.step !== step) await command(server, lab, { do: "next" });
+    expect(lesson.act?.step).toBe(step);
+  }).toPass({ intervals: [1000], timeout });
 }
 
 export const nextButton = (teacher: Page) => teacher.getByRole("button", { name: /^Next/ });

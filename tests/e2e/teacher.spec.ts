@@ -1,7 +1,7 @@
 import { expect, type Locator } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
-import { openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
+import { gotoHydrated, openClass, pressNext, showTakeaway, until, waitForMesh } from "./tabs";
 
 /** Presses Tab until the control has focus. */
 async function tabTo(control: Locator): Promise<void> {
@@ -18,7 +18,7 @@ test("a teacher rehearses an act with bots and the space bar, while a student us
   const lab = await createLab(server, { lesson: "taster" });
   await page.goto(lab.consoleUrl);
   const student = await (await browser.newContext()).newPage();
-  await student.goto(server.origin);
+  await gotoHydrated(student, server.origin);
   await tabTo(student.getByLabel("Code from the screen"));
   await student.keyboard.type(`${lab.code}\n`);
   await expect(student.getByRole("heading", { level: 1 })).toHaveText(/^You are /);

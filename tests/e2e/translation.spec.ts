@@ -2,7 +2,7 @@ import { type BrowserContext, expect, type Page } from "@playwright/test";
 import { test } from "./fixtures";
 import { command, createLab } from "./lab-server";
 import { shortLesson } from "./short-lesson";
-import { siteOf } from "./tabs";
+import { gotoHydrated, siteOf } from "./tabs";
 import { startTranslator } from "./translator";
 
 // The fake translator upper-cases text, so text in capitals is both current and translated.
@@ -10,8 +10,7 @@ import { startTranslator } from "./translator";
 async function openTranslated(context: BrowserContext, url: string): Promise<Page> {
   const page = await context.newPage();
   page.on("pageerror", (error) => expect.soft(error, url).toBeUndefined());
-  await page.goto(url);
-  await expect(page.locator("next-route-announcer")).toBeAttached();
+  await gotoHydrated(page, url);
   // Like Chrome's translator, it shares the page's DOM but not its prototypes.
   const session = await context.newCDPSession(page);
   const { frameTree } = await session.send("Page.getFrameTree");

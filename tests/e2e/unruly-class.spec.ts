@@ -4,7 +4,7 @@ import { randomStream } from "../../lib/kernel/random";
 import type { Report } from "../../lib/protocol/report";
 import { type Phone, test } from "./classroom";
 import { type CreatedLab, command, createLab, type LabServer, lessonReport, readLab } from "./lab-server";
-import { run, siteOf, until } from "./tabs";
+import { advanceTo, run, siteOf, until } from "./tabs";
 
 /** The seed fixes the order of the students' actions, but not how they interleave with the lesson's timers. */
 const seed = Number(process.env.FAULTLINE_UNRULY_SEED ?? 1);
@@ -130,11 +130,7 @@ for (const [lesson, acts] of Object.entries(lessons))
       }
       await expect.poll(takeTurn, { intervals: [900], timeout: 300_000 }).toBe(turnsPerAct);
       for (const student of students) await comeBack(student, lab.code);
-      await expect(async () => {
-        const { lesson: now } = await readLab<{ lesson: { act: { step: string } } }>(server, lab);
-        if (now.act.step !== "explain") await command(server, lab, { do: "next" });
-        expect(now.act.step).toBe("explain");
-      }).toPass({ intervals: [1000] });
+      await advanceTo(server, lab, "explain");
 
       await expect(() => audit(server, lab, act, students)).toPass({ timeout: 60_000, intervals: [2000] });
       const report = await readLab<{ acts: { predictions: { counts: number[] } }[] }>(server, lab, "/report");

@@ -3,9 +3,11 @@ import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 // Imported eagerly, so that no screenshot lacks the land outlines.
 import "@/app/_shared/map/land";
+import { classSizeStates } from "./class-size-states";
 import { consoleStates } from "./console-states";
 import { homeStates } from "./home-states";
 import { actCount, drawMoment, type PageOf, play } from "./lesson-pages";
+import { loadStates } from "./load-states";
 import { mapStates } from "./map-states";
 import type { PageState } from "./page-state";
 import { pagesWith, type TeacherTexts } from "./projector-limits";
@@ -21,8 +23,10 @@ const states: readonly PageState[] = [
   ...mapStates,
   ...screenStates,
   ...takeawayStates,
+  ...loadStates,
   ...seatStates,
   ...reportStates,
+  ...classSizeStates,
 ];
 
 const container = document.getElementById("root");

@@ -28,6 +28,15 @@ export const acts = bundledLessons
 export function momentsOf({ id, index }: (typeof acts)[number]): readonly Moment[] {
   const lesson = lessonNamed(id);
   if (lesson === null) throw new Error(`no lesson ${id}`);
+  return simulateMoments(lesson, index).map((lab, n) => ({ name: `${id} ${index + 1}.${n + 1}`, lab }));
+}
+
+/** The same for any lesson, with one student in each of the cities `from`. */
+export function simulateMoments(
+  lesson: Lesson,
+  index: number,
+  from = longestNamedCities,
+): readonly LabSnapshot[] {
   const moments = new Map<string, LabSnapshot>();
   let tickCount = 0;
   let last: readonly [LessonState, PodSnapshot] | null = null;
@@ -37,19 +46,19 @@ export function momentsOf({ id, index }: (typeof acts)[number]): readonly Moment
     if (tickCount % 5 !== 1 && state.run?.step !== "explain") return;
     const pod = takeSnapshot();
     last = [state, pod];
-    moments.set(layoutKeyOf(state, pod), labOf(lesson, state, pod));
+    moments.set(layoutKeyOf(state, pod), labOf(lesson, state, pod, from));
   };
   const played = playAct(lesson, index, {
     seed: 7,
-    students: 12,
+    students: from.length,
     isBrief: true,
-    from: longestNamedCities,
+    from,
     look,
   });
-  if (!played.ok) throw new Error(`${id} ${index + 1}: ${played.error}`);
+  if (!played.ok) throw new Error(`${lesson.name} ${index + 1}: ${played.error}`);
   if (last === null) throw new Error("nothing was shown");
-  moments.set("the result", labOf(lesson, withResult(last[0], played.value.report), last[1]));
-  return [...moments.values()].map((lab, n) => ({ name: `${id} ${index + 1}.${n + 1}`, lab }));
+  moments.set("the result", labOf(lesson, withResult(last[0], played.value.report), last[1], from));
+  return [...moments.values()];
 }
 
 function withResult(state: LessonState, { act, result }: ActReport): LessonState {
@@ -69,12 +78,12 @@ function layoutKeyOf({ run }: LessonState, { view, sites, sides, outage, faults 
   ]);
 }
 
-function labOf(lesson: Lesson, state: LessonState, pod: PodSnapshot): LabSnapshot {
+function labOf(lesson: Lesson, state: LessonState, pod: PodSnapshot, from: readonly City[]): LabSnapshot {
   const { run } = state;
   const act = lesson.acts[run?.index ?? -1];
   // Spread the predictions across all answers.
   const answers = Object.fromEntries(
-    longestNamedCities.map(({ id }, i) => [id, i % Math.max(1, act?.predict?.answers.length ?? 1)]),
+    from.map(({ id }, i) => [id, i % Math.max(1, act?.predict?.answers.length ?? 1)]),
   );
   const withAnswers = { ...state, answers: act === undefined ? {} : { [act.id]: answers } };
   return {
@@ -85,11 +94,11 @@ function labOf(lesson: Lesson, state: LessonState, pod: PodSnapshot): LabSnapsho
     frozen: false,
     expiresAt: "2030-01-01T00:00:00Z",
     pods: [pod],
-    cities: longestNamedCities.map((city) => citySnapshot(city, state)),
+    cities: from.map((city) => citySnapshot(city, state)),
     lesson: lessonSnapshot(lesson, withAnswers, { podBeganMs: 0, progress: null }),
     teacher: {
       ...teacherSnapshot(lesson, withAnswers),
-      quiet: longestNamedCities.slice(0, 2).map(({ id }) => id),
+      quiet: from.slice(0, 2).map(({ id }) => id),
     },
   };
 }

@@ -3,6 +3,7 @@ import type { CutLine } from "@/app/_shared/map/cut-line";
 import type { MapCity, MapLink, MapSide } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import { cities } from "@/lib/scenario/cities";
+import { mapClassStates } from "./map-class-states";
 import type { PageState } from "./page-state";
 
 const margins = { top: 5.4, right: 2.5, bottom: 2.6, left: 2.5 };
@@ -66,6 +67,7 @@ function ConsoleMap() {
 
 /** The map's hardest layouts: forty labels, three sides, and a side that cannot write. */
 export const mapStates: readonly PageState[] = [
+  ...mapClassStates,
   {
     name: "map-rift",
     on: ["wall", "laptop", "phone"],

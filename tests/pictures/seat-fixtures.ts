@@ -151,6 +151,13 @@ export function op(n: number, what: Operation, outcome: "waiting" | "refused" | 
 
 export const aVote: Operation = { f: "increment", key: "pizza", by: 1 };
 
+export function turnedAway(by: string): OpLine {
+  return {
+    ...op(1, aVote, by),
+    outcome: { status: "fail", error: "OVERLOADED", why: "", value: null, servedBy: site(by), epoch: 3 },
+  };
+}
+
 export function lost(n: number, why: LossReason, what: Operation = aVote): LostWrite {
   const id = `tokyo.1:${n}` as OpId;
   return { op: id, what, savedBy: site("mumbai"), savedAtMs: 7_000, lostAtMs: 20_000, why };
@@ -230,6 +237,7 @@ function factsOf(id: SiteId, snapshot: LabSnapshot) {
     site: id,
     city: placeOf(id).city,
     seatId: "s",
+    seatName: id,
     freshSeat: false,
     server: "connected" as const,
     serverAwaySince: null,

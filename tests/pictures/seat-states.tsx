@@ -1,6 +1,4 @@
 import { useEffect, useState } from "react";
-import { namesOfClass } from "@/app/_shared/site/names";
-import { CurrentScene } from "@/app/lab/_components/current-scene";
 import { takeawayFor } from "@/lib/glossary/glossary";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LossReason } from "@/lib/protocol/lab/seat";
@@ -20,26 +18,15 @@ import {
   sides,
   site,
   siteSeat,
-  stubSeat,
+  turnedAway,
   vote,
   waitingSeat,
 } from "./seat-fixtures";
+import { seatHallStates } from "./seat-hall-states";
 import { seatLimitStates } from "./seat-limit-states";
+import { phoneAndLaptop, seatState } from "./seat-state";
 
-const phoneAndLaptop = ["phone", "laptop"] as const;
 const duringPartition = (line: OpLine): OpLine => ({ ...line, startedAt: Number.POSITIVE_INFINITY });
-
-function seatState(name: string, view: RunningSeat): PageState {
-  const draw = () => (
-    <CurrentScene
-      seat={stubSeat}
-      view={view}
-      nameOf={namesOfClass(view.snapshot)}
-      onDetails={() => undefined}
-    />
-  );
-  return { name: `seat-${name}`, on: phoneAndLaptop, draw };
-}
 
 /** Renders a seat during a partition, then after it heals. */
 function Healed({ before, after }: { readonly before: RunningSeat; readonly after: RunningSeat }) {
@@ -122,6 +109,18 @@ const write = { do: "write", ask: "What else do we pack?", key: "page", by: "sit
 /** Every state of a student's page. */
 export const seatStates: readonly PageState[] = [
   ...seatLimitStates,
+  ...seatHallStates,
+  seatState(
+    "overloaded-gauge",
+    siteSeat("mumbai", healthy, {
+      act: act(),
+      engine: {
+        role: "primary",
+        load: { utilization: 1, offered: 1.4, accepted: 60, rejected: 24, waitMs: 2000 },
+      },
+      ops: [turnedAway("mumbai")],
+    }),
+  ),
   seatState("lobby", waitingSeat("nairobi", lab([]))),
   seatState(
     "task",
@@ -131,7 +130,7 @@ export const seatStates: readonly PageState[] = [
       engine: { keys: {} },
     }),
   ),
-  seatState("customer", aClientSeat("nairobi", healthy, { act: act(), ops: [op(1, aVote, "unknown")] })),
+  seatState("customer", aClientSeat("delhi", healthy, { act: act(), ops: [op(1, aVote, "unknown")] })),
   seatState("hands-on-close-tab", siteSeat("mumbai", healthy, { act: act({ prompt: "close-tab" }) })),
   seatState("hands-on-go-offline", siteSeat("nairobi", healthy, { act: act({ prompt: "go-offline" }) })),
   ...([null, "reconnect"] as const).map((prompt) =>

@@ -41,7 +41,7 @@ test("a reloaded tab continues from the last event received, even if not yet sto
   const { trace } = await start();
   const mumbai = "mumbai" as SiteId;
   void trace.accept(mumbai, [note("mumbai", 1), note("mumbai", 2)]);
-  const first = ((await trace.accept(mumbai, [])) ?? 0) + 1;
+  const first = Number(await trace.accept(mumbai, [])) + 1;
   const stored = trace.accept(mumbai, [note("mumbai", first)]);
   await trace.flush();
   expect(await stored).toBe(3);
@@ -52,7 +52,7 @@ test("a lost trace batch is retransmitted, so every vote is eventually counted",
   const { trace, savedBy } = await start();
   const mumbai = "mumbai" as SiteId;
   const timing = createFakeTiming();
-  const numbered = ((await trace.accept(mumbai, [])) ?? 0) + 1;
+  const numbered = Number(await trace.accept(mumbai, [])) + 1;
   const shipped: number[][] = [];
   const recorder = createRecorder({
     site: mumbai,
@@ -181,9 +181,12 @@ test("metrics, per-city counts and losses survive a restart after the trace is t
     else first.trace.record("edge", { kind: "ok", ...ended, version: ended.id });
     if (n % 20 === 0) await first.trace.flush();
   }
-  const knownOf = ({ read, savedBy, savedByStudents, losses, act }: typeof first) => {
+  const knownOf = ({ read, savedBy, savedByStudents, receipts, act }: typeof first) => {
     const { lostBy } = act().result;
-    return { ...read().figures, by: savedBy(), own: savedByStudents(), losses: losses(), lostBy };
+    const losses = [...receipts().byCity].flatMap(([city, own]) =>
+      own.losses.map((loss) => ({ city, ...loss })),
+    );
+    return { ...read().figures, by: savedBy(), own: savedByStudents(), losses, lostBy };
   };
   const before = knownOf(first);
   expect(before).toMatchObject({

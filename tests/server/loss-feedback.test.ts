@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
+import { receiptsOf } from "../../lib/history/act/receipts";
 import type { SeatId, SiteId } from "../../lib/protocol/ids";
 import type { CityLoss, LossReason } from "../../lib/protocol/lab/seat";
 import type { ServerClock } from "../../server/clock";
-import { createFeedbackTracker } from "../../server/lab/class/snapshot";
+import { createFeedbackTracker } from "../../server/lab/class/feedback";
 import type { LabState } from "../../server/lab/state";
 import type { Pod } from "../../server/pod/pod";
 
@@ -12,7 +13,7 @@ test("a seat is notified of a lost write at once, and again when the winning wri
   let why: LossReason = { kind: "rule", by: null, rule: "lww" };
   const loss = () =>
     ({ city, op: "lima.1:1", what: { f: "increment", key: "x", by: 1 }, savedBy: city, why }) as CityLoss;
-  const pod = { id: "p", connections: { all: () => [{}] }, losses: () => [loss()] } as unknown as Pod;
+  const pod = { id: "p", receipts: () => receiptsOf([loss()], { lima: 1 }, { lima: 1 }) } as unknown as Pod;
   const seat = { seatId: "s" as SeatId, site: city, pod: "p" };
   const state = { seats: [seat], pods: [], class: null } as unknown as LabState;
   let poll = () => {};
@@ -27,6 +28,7 @@ test("a seat is notified of a lost write at once, and again when the winning wri
     state: () => state,
     pods: () => [pod],
     clock,
+    isHere: () => true,
     notify: (id) => notified.push(id),
   });
   poll();

@@ -296,6 +296,19 @@ describe("peer (VRRP)", () => {
     for (const keys of contents) expect(keys).toEqual(contents[0]);
   });
 
+  test("[E148] of two primaries with the minimum priority, the later member steps down", () => {
+    const sites = [..."abcdefghijklm"].map((letter) => `site-${letter}`);
+    const crashes = sites.slice(0, 11).map((site) => ({ atMs: 3000, do: "crash", site }));
+    const outcome = run(sites, vrrp, crashes, {
+      sites: sites.map((id) => ({ id, city: id, lat: 0, lon: 0 })),
+      traffic: [],
+    });
+    const roles = duringRun(outcome.events.filter((event): event is RoleEvent => event.kind === "role"));
+    const lastRoleOf = (name: string) => roles.findLast(({ site }) => site === name)?.role;
+    expect(duringRun(promotions(outcome)).map(({ site }) => site)).toContain("site-m");
+    expect([lastRoleOf("site-l"), lastRoleOf("site-m")]).toEqual(["primary", "replica"]);
+  });
+
   test("[E148] a paused primary resumes in a higher epoch without announcing itself", () => {
     const outcome = run(["mumbai", "pune"], vrrp, [{ atMs: 3000, do: "pause", site: "mumbai", forMs: 8000 }]);
     expect(promotions(outcome).map(({ site, epoch }) => [site, epoch])).toEqual([

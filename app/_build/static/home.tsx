@@ -3,6 +3,7 @@ import { pageHref } from "@/app/_shared/ui/page-links";
 
 const pages = [
   ["solo", "Break a cluster in the sandbox"],
+  ["challenges", "Take the challenges"],
   ["news", "Replay a real outage"],
   ["merge", "Write your own merge function"],
   ["replay", "Replay a recorded run"],

@@ -4,6 +4,7 @@ import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { membershipProblem } from "@/lib/scenario/combinations";
+import { reasonOf } from "@/lib/scenario/problem";
 
 /** The configuration being edited and the sites that would run it. */
 export type ClusterContext = { readonly cluster: Cluster; readonly sites: readonly City[] };
@@ -98,12 +99,6 @@ export function tryClusterPatch(
       )
     : wanted.error;
   return wanted.ok && problem === null ? wanted : err(reasonOf(problem?.expected ?? ""));
-}
-
-/** Extracts the reason from a message of the form "expected X: reason". */
-function reasonOf(expected: string): string {
-  const [, ...why] = expected.split(": ");
-  return why.length === 0 ? expected : why.join(": ");
 }
 
 /** Formats as "1 s", "0.5 s" or "2 min". */

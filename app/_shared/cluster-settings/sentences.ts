@@ -2,6 +2,7 @@ import { unreachable } from "@/lib/kernel/assert";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { vendorErrorsOf } from "@/lib/scenario/presets/vendor-errors";
 import { settingsOf, systemOf } from "@/lib/scenario/system-of";
+import { capacityAdvanced, capacitySentence } from "./capacity-sentences";
 import { activeActive, activeActiveAdvanced, quorum, quorumAdvanced } from "./leaderless-sentences";
 import { type ClusterContext, choicePhrase, count, type Sentence } from "./phrase";
 import {
@@ -21,12 +22,23 @@ type ClusterSentences = {
 };
 
 /** Describes a cluster as editable sentences. Every setting that applies to its mode appears as a phrase. */
-export function clusterSentencesOf(context: ClusterContext): ClusterSentences {
+export function clusterSentencesOf(
+  context: ClusterContext,
+  { isCapacityFixed = false } = {},
+): ClusterSentences {
   const { main, advanced } = sentencesForMode(context);
   const nonEmpty = (sentences: readonly Sentence[]) => sentences.filter((sentence) => sentence.length > 0);
   return {
-    main: nonEmpty([...main, vendorSettingsSentence(context.cluster)]),
-    advanced: nonEmpty([...advanced, routeAdvanced(context.cluster)]),
+    main: nonEmpty([
+      ...main,
+      vendorSettingsSentence(context.cluster),
+      isCapacityFixed ? [] : capacitySentence(context.cluster),
+    ]),
+    advanced: nonEmpty([
+      ...advanced,
+      routeAdvanced(context.cluster),
+      isCapacityFixed ? [] : capacityAdvanced(context.cluster),
+    ]),
   };
 }
 

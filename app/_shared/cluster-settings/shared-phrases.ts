@@ -55,6 +55,11 @@ export function routeAdvanced({ route }: Cluster): Sentence {
       route: { ...route, rise },
     })),
     route.rise === 1 ? " success." : " successes.",
+    " It runs on ",
+    count("How many load balancers are there?", route.balancers ?? 1, [1, 5], "balancers", (balancers) => ({
+      route: { ...route, balancers },
+    })),
+    (route.balancers ?? 1) === 1 ? " load balancer." : " load balancers.",
   ];
 }
 

@@ -31,7 +31,7 @@ const errorTexts: Partial<Record<ApiErrorCode, ErrorText>> = {
   },
   LAB_FULL: {
     title: () => "This lab is full",
-    advice: "Every data centre is taken. Ask the teacher to free a seat, then try again.",
+    advice: "Every seat is taken. You can still follow the class on the projector.",
     canRetry: true,
   },
   LAB_LOCKED: {

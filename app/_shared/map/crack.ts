@@ -265,11 +265,11 @@ export function isBetween(
   under: Crack | undefined,
   margin: number,
 ): boolean {
-  const heights = (crack: Crack) => [
-    heightAt(crack, box.left - margin),
-    heightAt(crack, box.right + margin),
-    ...crack.filter(({ x }) => x > box.left - margin && x < box.right + margin).map(({ y }) => y),
-  ];
-  const isBelow = over === undefined || Math.max(...heights(over)) + margin < box.top;
-  return isBelow && (under === undefined || Math.min(...heights(under)) - margin > box.bottom);
+  const [left, right] = [box.left - margin, box.right + margin];
+  const staysClear = (crack: Crack | undefined, isClear: (y: number) => boolean) =>
+    crack === undefined ||
+    (isClear(heightAt(crack, left)) &&
+      isClear(heightAt(crack, right)) &&
+      crack.every(({ x, y }) => x <= left || x >= right || isClear(y)));
+  return staysClear(over, (y) => y + margin < box.top) && staysClear(under, (y) => y - margin > box.bottom);
 }

@@ -1,30 +1,43 @@
-import type { Box, CitySpot, Frame, Point } from "./place";
+import { type Box, type CitySpot, type Frame, type Point, squareAround } from "./place";
 
-/** A city label to be placed; `size` is its font size. */
-export type MapLabel = { readonly id: string; readonly text: string; readonly size: number };
-/** A label with its bounding box. */
-export type PlacedLabel = MapLabel & { readonly box: Frame; readonly needsLeaderLine: boolean };
+/** A city label to be placed. `size` is its font size; space is kept for `suffix`, which is filled in when drawing. */
+export type MapLabel = {
+  readonly id: string;
+  readonly text: string;
+  readonly size: number;
+  readonly suffix?: string;
+  readonly notes?: readonly string[];
+};
+/** A label with its bounding box and the final position of its marker. */
+export type PlacedLabel = MapLabel & { readonly box: Frame; readonly spot: CitySpot };
 type LabelConstraints = {
-  /** Hard constraint, such as staying on the right side of a crack and clear of other text. */
+  /** Hard constraint on labels and markers, such as staying on the right side of a crack and clear of other text. */
   readonly allows?: (id: string, box: Frame) => boolean;
   /** Soft constraint: lines that labels should not cover. */
   readonly lines?: readonly (readonly Point[])[];
 };
 
 const lineHeight = 1.16;
-/**
- * Candidate distances from the marker, in multiples of the font size. All tiers after the first need a leader line.
- */
-const distanceTiers = [
-  [0.28, 0.7],
-  [1.4, 2.2, 3.2],
-  [4.4, 6],
-  [8, 11],
-  [15, 20],
-];
-/** Penalty for a leader line, in the same units as distance. */
-const leaderLineCost = 3;
+/** The font size and line height of a label's notes, in multiples of the label's font size. */
+export const noteScale = { size: 0.76, line: 0.95 } as const;
+/** Gaps between a marker and its label, and the distances that a marker may move, in multiples of the font size. */
+const gaps = [0.28, 0.7];
+const shifts = [0, 0.5, 1, 1.6, 2.3, 3.1, 4, 5.5, 7, 9, 12];
+const bearings = 12;
+/** Quadratic, because several small moves distort the map less than one large move. */
+const shiftCost = (shift: number) => (shift === 0 ? 0 : 5 + 4 * shift ** 2);
+/** Cost of covering another city's true position, which forces that city to move. */
+const evictionCost = 8;
+const unplacedCost = 200;
 const maxRounds = 12;
+export const minLegiblePx = 10;
+/** Tried in order. Labels become smaller than is legible only if they would not fit otherwise. */
+const attempts = [
+  { scale: 1, maxShift: 2.3, minPx: minLegiblePx },
+  { scale: 0.9, maxShift: 3.1, minPx: minLegiblePx },
+  { scale: 0.8, maxShift: 5.5, minPx: minLegiblePx },
+  ...[0.8, 0.65, 0.5, 0.3].map((scale) => ({ scale, maxShift: 12, minPx: 0 })),
+];
 /** In order of preference: beside the marker, below and above it, then diagonal. */
 const directions: readonly Point[] = [
   { x: 1, y: 0 },
@@ -57,9 +70,12 @@ export function textWidth(text: string): number {
   return width;
 }
 
+/** Width of a label and its suffix at font size 1. */
+export const labelWidth = ({ text, suffix = "" }: MapLabel) => textWidth(text + suffix);
+
 /**
- * Places each label near its marker without overlapping any label or marker. Larger labels go first, then those in
- * the densest areas. If they do not all fit, it shrinks them and retries.
+ * Places each label next to its marker without overlapping any label or marker. Where there is no room, the marker
+ * moves a little with its label, which is easier to read than a leader line. Markers without a label stay in place.
  */
 export function placeLabels(
   names: readonly MapLabel[],
@@ -67,115 +83,150 @@ export function placeLabels(
   frame: Frame,
   constraints: LabelConstraints = {},
 ): PlacedLabel[] {
-  for (let scale = 1; scale > 0.2; scale *= 0.9) {
-    const smaller = names.map((name) => ({ ...name, size: name.size * scale }));
-    const placed = tryToPlace(smaller, spots, frame, constraints);
+  const fixed = spots.filter(({ id }) => !names.some((name) => name.id === id));
+  for (const { scale, maxShift, minPx } of attempts) {
+    const smaller = names.map((name) => ({
+      ...name,
+      size: Math.max(name.size * scale, Math.min(name.size, minPx)),
+    }));
+    const placed = tryToPlace(smaller, { ...constraints, spots, fixed, frame }, maxShift);
     if (placed !== null) return placed;
   }
   return [];
 }
 
-type Candidate = { readonly name: PlacedLabel; readonly cost: number };
-/** Returns a label's valid positions within one distance tier, cheapest first. */
-type CandidateSource = (tier: number) => readonly Candidate[];
+type Surroundings = LabelConstraints & {
+  readonly spots: readonly CitySpot[];
+  readonly fixed: readonly CitySpot[];
+  readonly frame: Frame;
+};
+/** `clearance` is the area that other markers must avoid, so that the label is not mistaken for theirs. */
+type Candidate = { readonly name: PlacedLabel; readonly clearance: Frame; readonly cost: number };
+/** Returns a label's valid positions with its marker moved by `shift`, cheapest first. */
+type CandidateSource = (shift: number) => readonly Candidate[];
 
 /**
- * Squeaky wheel optimisation: labels are placed greedily, and any that ends up far from its marker goes earlier in
- * the next round. Returns the best round, or null if they do not fit.
+ * Squeaky wheel optimisation: labels are placed greedily, largest and most crowded first, and any that fares badly
+ * goes earlier in the next round. Returns the best round, or null if they do not fit.
  */
 function tryToPlace(
   names: readonly MapLabel[],
-  spots: readonly CitySpot[],
-  frame: Frame,
-  constraints: LabelConstraints,
+  around: Surroundings,
+  maxShift: number,
 ): PlacedLabel[] | null {
   const queue = names.flatMap((name) => {
-    const spot = spots.find(({ id }) => id === name.id);
-    if (spot === undefined) return [];
-    return {
-      ...name,
-      blame: 0,
-      density: densityAround(spot, spots),
-      candidatesAt: createCandidateSource(name, spot, spots, frame, constraints),
-    };
+    const home = around.spots.find(({ id }) => id === name.id);
+    if (home === undefined) return [];
+    const density = densityAround(home, around.spots);
+    return { ...name, home, blame: 0, density, candidatesAt: createCandidateSource(name, home, around) };
   });
   let best: { readonly names: PlacedLabel[]; readonly cost: number } | null = null;
   for (let round = 0; round < maxRounds; round += 1) {
     queue.sort(
       (a, b) => b.size - a.size || b.blame - a.blame || b.density - a.density || (a.id < b.id ? -1 : 1),
     );
-    const places = placeGreedily(queue.map(({ candidatesAt }) => candidatesAt));
-    if (places === null) break;
-    const cost = [...places.values()].reduce((sum, place) => sum + place.cost, 0);
-    if (best === null || cost < best.cost)
-      best = { names: [...places.values()].map(({ name }) => name), cost };
-    if (!best.names.some(({ needsLeaderLine }) => needsLeaderLine)) break;
+    const taken: Candidate[] = [];
+    let isSettled = true;
     for (const each of queue) {
-      const place = places.get(each.candidatesAt);
-      if (place?.name.needsLeaderLine) each.blame += place.cost;
+      const place = cheapestFree(each.candidatesAt, taken, maxShift);
+      if (place !== undefined) taken.push(place);
+      if (place?.name.spot === each.home) continue;
+      each.blame += place?.cost ?? unplacedCost;
+      isSettled = false;
     }
+    // Reordering cannot make room for this many.
+    if (queue.length - taken.length > 5) break;
+    const cost = taken.reduce((sum, place) => sum + place.cost, 0);
+    if (taken.length === queue.length && (best === null || cost < best.cost))
+      best = { names: taken.map(({ name }) => name), cost };
+    if (isSettled) break;
   }
   return best?.names ?? null;
 }
 
-/** Places as many labels as possible in each distance tier before trying the next. Null if any is left over. */
-function placeGreedily(sources: readonly CandidateSource[]): ReadonlyMap<CandidateSource, Candidate> | null {
-  const places = new Map<CandidateSource, Candidate>();
-  const taken: Frame[] = [];
-  const isFree = ({ name }: Candidate) => !taken.some((box) => overlap(name.box, box, name.size * 0.12));
-  for (const tier of distanceTiers.keys()) {
-    for (const candidatesAt of sources) {
-      const place = places.has(candidatesAt) ? undefined : candidatesAt(tier).find(isFree);
-      if (place === undefined) continue;
-      places.set(candidatesAt, place);
-      taken.push(place.name.box);
-    }
+function cheapestFree(
+  candidatesAt: CandidateSource,
+  taken: readonly Candidate[],
+  maxShift: number,
+): Candidate | undefined {
+  let best: Candidate | undefined;
+  // Whatever blocked one candidate is likely to block the next, so it is tested first.
+  const blockers: Candidate[] = [];
+  const isFree = (each: Candidate) => {
+    if (blockers.some((other) => collide(each, other))) return false;
+    const blocker = taken.find((other) => collide(each, other));
+    if (blocker !== undefined) blockers.unshift(blocker);
+    return blocker === undefined;
+  };
+  for (const shift of shifts) {
+    if (shift > maxShift || (best !== undefined && best.cost <= shiftCost(shift))) break;
+    const place = candidatesAt(shift).find(isFree);
+    if (place !== undefined && (best === undefined || place.cost < best.cost)) best = place;
   }
-  return places.size === sources.length ? places : null;
+  return best;
 }
 
-/** A position's cost does not depend on other labels, so each tier is computed on demand and cached. */
+const collide = (a: Candidate, b: Candidate) =>
+  overlap(a.clearance, b.name.box) ||
+  touchesMark(a.clearance, b.name.spot) ||
+  touchesMark(b.clearance, a.name.spot) ||
+  marksTouch(a.name.spot, b.name.spot);
+
+/** A position's cost does not depend on other labels, so each shift is computed on demand and cached. */
 function createCandidateSource(
   name: MapLabel,
-  spot: CitySpot,
-  spots: readonly CitySpot[],
-  frame: Frame,
-  { allows = () => true, lines = [] }: LabelConstraints,
+  home: CitySpot,
+  { spots, fixed, frame, allows = () => true, lines = [] }: Surroundings,
 ): CandidateSource {
-  const { id, text, size } = name;
-  const extent = { width: textWidth(text) * size, height: size * lineHeight };
-  const others = spots.filter((other) => other !== spot);
-  const cache: (readonly Candidate[])[] = [];
+  const { id, text, size, notes = [] } = name;
+  const extent = {
+    width: size * Math.max(labelWidth(name), ...notes.map((note) => textWidth(note) * noteScale.size)),
+    height: size * (lineHeight + notes.length * noteScale.line),
+  };
+  const cache = new Map<number, readonly Candidate[]>();
+  const isAllowed = (box: Frame) => isInside(box, frame) && allows(id, box);
 
-  function placesAt(ring: number, needsLeaderLine: boolean): Candidate[] {
-    const [wide, high] = [spot.r + ring * size + extent.width, spot.r + ring * size + extent.height];
-    const within = { left: spot.x - wide, right: spot.x + wide, top: spot.y - high, bottom: spot.y + high };
-    const passing = lines
-      .map((line) => line.filter((point) => isIn(point, within)))
-      .filter(({ length }) => length > 0);
-    return directions.flatMap((direction, i) => {
-      const box = boxAt(extent, spot, direction, ring * size);
-      if (!isInside(box, frame) || spots.some((any) => touchesMark(box, any)) || !allows(id, box)) return [];
-      const around = expand(box, size * 0.9);
-      const coveredLines = passing.filter((line) => line.some((point) => isIn(point, box))).length;
-      const nearbyMarkers = others.filter((other) => touchesMark(around, other)).length;
-      const end = nearestIn(box, spot);
-      const line = needsLeaderLine
-        ? leaderLineCost * (1 + others.filter((other) => crossesMark(spot, end, other)).length)
-        : 0;
-      return {
-        name: { id, text, size, box, needsLeaderLine },
-        cost: ring + i * 0.05 + coveredLines * 0.8 + nearbyMarkers + line,
-      };
-    });
+  function placesAt(spot: CitySpot, shift: number): Candidate[] {
+    if (!isAllowed(squareAround(spot, spot.r * 0.9)) || fixed.some((any) => marksTouch(spot, any))) return [];
+    const reach = squareAround(spot, spot.r + 2 * size + extent.width);
+    const others = spots.filter((other) => other !== home && touchesMark(reach, other));
+    const passing = lines.map((line) => line.filter((point) => isIn(point, reach)));
+    // A marker that moves has many positions to try, so it tries only the clearest places for its label.
+    const [ownGaps, ownDirections] =
+      shift === 0 ? [gaps, directions] : [gaps.slice(0, 1), directions.slice(0, 4)];
+    return ownGaps.flatMap((gap) =>
+      ownDirections.flatMap((direction, i) => {
+        const box = boxAt(extent, spot, direction, gap * size);
+        if (fixed.some((any) => touchesMark(box, any)) || !isAllowed(box)) return [];
+        const [clearance, vicinity] = [expand(box, size * 0.3), expand(box, size * 0.9)];
+        let cost = shiftCost(shift) + gap + i * 0.05;
+        for (const line of passing) if (line.some((point) => isIn(point, box))) cost += 0.8;
+        for (const other of others) {
+          if (touchesMark(clearance, other) || marksTouch(spot, other)) cost += evictionCost;
+          else if (touchesMark(vicinity, other)) cost += 1;
+        }
+        return { name: { id, text, size, box, spot }, clearance, cost };
+      }),
+    );
   }
 
-  return (tier) => {
-    cache[tier] ??= (distanceTiers[tier] ?? [])
-      .flatMap((ring) => placesAt(ring, tier > 0))
-      .sort((a, b) => a.cost - b.cost);
-    return cache[tier];
+  return (shift) => {
+    const places =
+      cache.get(shift) ??
+      ringAround(home, shift * size)
+        .flatMap((spot) => placesAt(spot, shift))
+        .sort((a, b) => a.cost - b.cost);
+    cache.set(shift, places);
+    return places;
   };
+}
+
+function ringAround(home: CitySpot, distance: number): readonly CitySpot[] {
+  if (distance === 0) return [home];
+  return Array.from({ length: bearings }, (_, n) => {
+    const angle = (2 * Math.PI * n) / bearings;
+    return { ...home, x: home.x + distance * Math.cos(angle), y: home.y + distance * Math.sin(angle) };
+  });
 }
 
 /** Bounding box of a label placed `gap` away from its marker in the given direction. */
@@ -203,7 +254,7 @@ const expand = ({ left, right, top, bottom }: Frame, by: number): Frame => ({
   top: top - by * 0.4,
   bottom: bottom + by * 0.4,
 });
-const isInside = (box: Frame, frame: Frame) =>
+export const isInside = (box: Frame, frame: Frame) =>
   box.left >= frame.left && box.right <= frame.right && box.top >= frame.top && box.bottom <= frame.bottom;
 
 export const overlap = (a: Frame, b: Frame, margin = 0) =>
@@ -212,16 +263,10 @@ export const overlap = (a: Frame, b: Frame, margin = 0) =>
   a.top < b.bottom + margin &&
   b.top < a.bottom + margin;
 
-/** The point in a box that is closest to the given point. */
-export function nearestIn({ left, right, top, bottom }: Frame, { x, y }: Point): Point {
-  return { x: Math.min(Math.max(x, left), right), y: Math.min(Math.max(y, top), bottom) };
+function touchesMark({ left, right, top, bottom }: Frame, { x, y, r }: CitySpot): boolean {
+  if (y + r <= top || y - r >= bottom) return false;
+  return Math.max(left - x, 0, x - right) ** 2 + Math.max(top - y, 0, y - bottom) ** 2 < r ** 2;
 }
 
-const isOnMark = (point: Point, { x, y, r }: CitySpot) => (point.x - x) ** 2 + (point.y - y) ** 2 < r ** 2;
-const touchesMark = (box: Frame, spot: CitySpot) => isOnMark(nearestIn(box, spot), spot);
-
-function crossesMark(from: Point, to: Point, spot: CitySpot): boolean {
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
-  const along = ((spot.x - from.x) * dx + (spot.y - from.y) * dy) / (dx ** 2 + dy ** 2);
-  return along > 0 && along < 1 && isOnMark({ x: from.x + along * dx, y: from.y + along * dy }, spot);
-}
+const marksTouch = (a: CitySpot, b: CitySpot) =>
+  (a.x - b.x) ** 2 + (a.y - b.y) ** 2 < ((a.r + b.r) * 1.05) ** 2;

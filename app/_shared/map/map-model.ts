@@ -4,6 +4,7 @@ import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { primaryTerm } from "../site/names";
+import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
 
@@ -18,13 +19,13 @@ type MapModel = {
  * connected. Without a lesson `cities` is empty, so it shows just the pod's sites.
  */
 export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | null): MapModel {
-  if (pod === null)
-    return { cities: cities.filter(({ isHere }) => isHere).map(toLobbyCity), links: [], sides: [] };
+  if (pod === null) return { cities: cities.filter(isInhabited).map(toLobbyCity), links: [], sides: [] };
   const clients = cities
-    .filter(({ part, isHere }) => part === "customer" && isHere)
+    .filter((city) => city.part === "customer" && isInhabited(city))
     .map((city) => rerouteClient(city, pod));
   const sites = pod.sites.filter(({ status }) => status !== "empty");
   const bots = new Set(cities.flatMap(({ site, isBot }) => (isBot ? site : [])));
+  const clientsIn = new Map(cities.map((city) => [city.site, city.clients]));
   const leaders = currentPrimariesOf(pod);
   // If every site accepts writes, none is labelled as primary, even while some are still starting.
   const hasSinglePrimary = !everySiteWrites(pod.view.cluster.mode);
@@ -43,9 +44,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
     cities: [
       ...sites.map((site) => ({
         ...placeOf(site),
-        state: isMember(site, pod) ? siteStateIn(site, pod.view) : ("customer" as const),
-        description: `${isMember(site, pod) ? describeSite(site, pod.view) : `${site.city}, client`}${botSuffix(bots.has(site.id))}`,
-        isBot: bots.has(site.id),
+        ...siteFacts(site, pod, bots.has(site.id), clientsIn.get(site.id)),
         ...(hasPrimaryLabel(site) && isSiteRunning(site) && !site.isUnreachable
           ? { label: `${site.city} (${primaryTerm(pod)})` }
           : {}),
@@ -54,8 +53,9 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
       ...clients.map((city) => ({
         ...placeOf({ ...city, id: city.site }),
         state: "customer" as const,
-        description: `${city.city}, client${servedBy(city, pod)}${botSuffix(city.isBot)}`,
+        description: `${city.city}, ${describeClients(city.clients)}${servedBy(city, pod)}${botSuffix(city.isBot)}`,
         isBot: city.isBot,
+        ...headcountOf(city.clients),
       })),
     ],
     links: [
@@ -64,7 +64,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
         leaders,
         pod,
       ),
-      ...clientLinks(clients),
+      ...clientLinks(clients, pod),
     ],
     sides: pod.sides,
   };
@@ -99,11 +99,39 @@ function rerouteClient(client: CitySnapshot, { sites, view }: PodSnapshot): City
 }
 
 function toLobbyCity(city: CitySnapshot): MapCity {
-  const { city: name, site, isBot } = city;
-  const description = `${name}, here${botSuffix(isBot)}`;
-  return { ...placeOf({ ...city, id: site }), state: "learner", description, isBot };
+  const { city: name, site, isBot, clients } = city;
+  const description = `${name}, ${clients ? `${clients} ` : ""}here${botSuffix(isBot)}`;
+  return { ...placeOf({ ...city, id: site }), state: "learner", description, isBot, ...headcountOf(clients) };
 }
 
+function siteFacts(site: PodSiteSnapshot, pod: PodSnapshot, isBot: boolean, clients: number | undefined) {
+  if (!isMember(site, pod)) {
+    const everyone = clients === undefined ? undefined : clients + 1;
+    const description = `${site.city}, ${describeClients(everyone)}${botSuffix(isBot)}`;
+    return { state: "customer" as const, description, isBot, ...headcountOf(everyone) };
+  }
+  const state = siteStateIn(site, pod.view);
+  // A recording knows only its final configuration, so a reading is enough.
+  const hasGauge = (site.load ?? pod.view.cluster.capacity) !== undefined && state !== "dead";
+  const load = hasGauge && site.load ? `, ${describeSiteLoad(site.load)}` : "";
+  const description = `${describeSite(site, pod.view)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
+  return {
+    state,
+    description,
+    isBot,
+    ...(clients !== undefined && { clients }),
+    ...(hasGauge && { loadPct: site.load ? loadPctOf(site.load) : null }),
+  };
+}
+
+/** A city with a single seat has no count. */
+function describeClients(count: number | undefined): string {
+  if (count === undefined) return "client";
+  return count === 1 ? "1 client" : `${count} clients`;
+}
+
+const isInhabited = ({ isHere, clients = 0 }: CitySnapshot) => isHere || clients > 0;
+const headcountOf = (headcount = 0) => (headcount === 0 ? {} : { headcount });
 const botSuffix = (isBot: boolean) => (isBot ? ", a bot" : "");
 
 type Placed = { readonly id: string; readonly city: string; readonly lat: number; readonly lon: number };
@@ -119,7 +147,15 @@ function servedBy(client: CitySnapshot, pod: PodSnapshot): string {
   return server === undefined ? "" : ` of ${server.city}`;
 }
 
-/** One link from each replica to its side's primary. A side without exactly one primary has none. */
+/** The site that a cascading replica follows in place of the primary, or null. */
+export function cascadeSourceOf(
+  site: PodSiteSnapshot["id"],
+  { cluster, primary }: PodSnapshot["view"],
+): string | null {
+  return cluster.mode === "active-passive" && site !== primary ? (cluster.upstream[site] ?? null) : null;
+}
+
+/** One link from each replica to its upstream, usually its side's primary. A side without exactly one primary has none. */
 function replicationLinks(
   sites: readonly PodSiteSnapshot[],
   leaders: readonly string[],
@@ -136,20 +172,26 @@ function replicationLinks(
     const primary = sites.find(({ id }) => id === primaryBySite.get(site.id));
     if (primary === undefined || primary.id === site.id || !isSiteRunning(site) || site.isUnreachable)
       return [];
+    const upstream = sites.find(({ id }) => id === cascadeSourceOf(site.id, pod.view)) ?? primary;
     const isCut = pod.faults.links.some(
       ({ from, to, condition }) =>
         (condition.cut || condition.pulled) &&
-        ((from === site.id && to === primary.id) || (from === primary.id && to === site.id)),
+        ((from === site.id && to === upstream.id) || (from === upstream.id && to === site.id)),
     );
     return {
       from: site.id,
-      to: primary.id,
-      kind: !isSiteRunning(primary) ? "waiting" : isCut ? "cut" : "replication",
+      to: upstream.id,
+      kind: !isSiteRunning(upstream) ? "waiting" : isCut ? "cut" : "replication",
     };
   });
 }
 
-function clientLinks(clients: readonly CitySnapshot[]): MapLink[] {
+function clientLinks(clients: readonly CitySnapshot[], { view, sites }: PodSnapshot): MapLink[] {
+  // Round-robin clients use every site. With more than two, that many lines would hide the map.
+  if (view.cluster.route === "round-robin" && view.members.length === 2)
+    return clients.flatMap(({ site }) =>
+      sites.filter(isSiteRunning).map(({ id }): MapLink => ({ from: site, to: id, kind: "client" })),
+    );
   return clients.flatMap(({ site, servedBy: server }) =>
     server === null ? [] : { from: site, to: server, kind: "client" },
   );

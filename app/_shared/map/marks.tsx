@@ -1,27 +1,35 @@
+import type { MouseEvent } from "react";
 import { SiteMark } from "../site/site-mark";
-import { nearestIn, type PlacedLabel } from "./labels";
+import { stateColours } from "../site/site-state";
+import { noteScale, type PlacedLabel } from "./labels";
 import type { Layout } from "./layout";
+import { gaugeSlotWidth, gaugeWidth, LoadGauge } from "./load-gauge";
 import { type CitySpot, controlPointOf } from "./place";
-import { type MapCity, type MapLink, markRadius } from "./types";
+import { clientsSuffix, type MapCity, type MapLink, markRadius } from "./types";
 
 /** A city's marker. With `onChoose` it is also a button. */
 export function CityMark({
   city,
   spot,
+  neighbours,
   isChosen,
   onChoose,
 }: {
   readonly city: MapCity;
   readonly spot: CitySpot;
+  readonly neighbours: readonly CitySpot[];
   readonly isChosen: boolean;
   readonly onChoose: ((id: string) => void) | undefined;
 }) {
   const at = `translate(${round(spot.x)} ${round(spot.y)})`;
-  const mark = (
-    <g transform={`scale(${round(spot.r / markRadius[city.state])})`}>
-      <SiteMark state={city.state} />
-    </g>
-  );
+  const mark =
+    city.headcount !== undefined ? (
+      <HeadcountMark city={city} r={spot.r} />
+    ) : (
+      <g transform={`scale(${round(spot.r / markRadius[city.state])})`}>
+        <SiteMark state={city.state} />
+      </g>
+    );
   if (onChoose === undefined) return <g transform={at}>{mark}</g>;
   // Touch targets are at least 44 px wide.
   const hitRadius = Math.max(22, spot.r + 4);
@@ -34,7 +42,7 @@ export function CityMark({
       aria-label={city.description}
       aria-pressed={isChosen}
       className="group cursor-pointer outline-none"
-      onClick={() => onChoose(city.id)}
+      onClick={(event) => onChoose(tappedSpot(event, spot, neighbours).id)}
       onKeyDown={(event) => {
         if (event.key !== "Enter" && event.key !== " ") return;
         event.preventDefault();
@@ -52,47 +60,100 @@ export function CityMark({
   );
 }
 
-/** Leader line from a marker to a label that did not fit beside it. */
-export function LeaderLine({ name, spot }: { readonly name: PlacedLabel; readonly spot: CitySpot }) {
-  if (!name.needsLeaderLine) return null;
-  const end = nearestIn(name.box, spot);
+/** Touch targets overlap on a crowded map, so a tap goes to the nearest marker and not to the topmost target. */
+function tappedSpot(
+  event: MouseEvent<SVGGElement>,
+  target: CitySpot,
+  neighbours: readonly CitySpot[],
+): CitySpot {
+  // A click from assistive technology has no position.
+  if (event.detail === 0) return target;
+  const { left, right, top, bottom } = event.currentTarget.getBoundingClientRect();
+  const x = target.x + event.clientX - (left + right) / 2;
+  const y = target.y + event.clientY - (top + bottom) / 2;
+  const distance = (spot: CitySpot) => Math.hypot(spot.x - x, spot.y - y) - spot.r;
+  return neighbours.reduce((best, each) => (distance(each) < distance(best) ? each : best), target);
+}
+
+function HeadcountMark({
+  city: { state, headcount = 0 },
+  r,
+}: {
+  readonly city: MapCity;
+  readonly r: number;
+}) {
+  const { fill, stroke, ink } = stateColours[state];
   return (
-    <path
-      d={`M${round(spot.x)} ${round(spot.y)}L${round(end.x)} ${round(end.y)}`}
-      className="stroke-outline"
-      strokeWidth={Math.max(1, name.size * 0.05)}
-    />
+    <>
+      <circle r={round(r * 0.92)} strokeWidth={round(r * 0.16)} className={`${fill} ${stroke}`} />
+      <text
+        textAnchor="middle"
+        dominantBaseline="central"
+        fontSize={round(r * (headcount < 10 ? 1.4 : 1.05))}
+        className={`${ink} font-strong`}
+      >
+        {headcount}
+      </text>
+    </>
   );
 }
 
-/** A city's label, with a halo in the background colour. */
+/** A city's label, client count, notes and load, with a halo in the background colour. */
 export function CityName({
   name,
-  spot,
-  isStrong,
-  isQuiet,
+  city,
   halo,
 }: {
   readonly name: PlacedLabel;
-  readonly spot: CitySpot;
-  readonly isStrong: boolean;
-  readonly isQuiet: boolean;
+  readonly city: MapCity;
   readonly halo: string;
 }) {
+  const isStrong = city.isHighlighted === true || city.label !== undefined;
+  const isQuiet = city.isBot === true && !isStrong;
+  const { spot } = name;
   const { left, right, top, bottom } = name.box;
-  const anchor = spot.x < left ? "start" : spot.x > right ? "end" : "middle";
-  const x = { start: left, end: right, middle: (left + right) / 2 }[anchor];
+  const { loadPct, notes = [] } = city;
+  const noteHeight = name.size * noteScale.line;
+  const middle = (top + bottom - notes.length * noteHeight) / 2;
+  // The name's width is only an estimate, so it is aligned against the gauge, which is at the marker's end.
+  const slot = loadPct === undefined ? 0 : gaugeSlotWidth * name.size;
+  const anchor = spot.x < left ? "start" : spot.x > right || slot > 0 ? "end" : "middle";
+  const x = { start: left + slot, end: right - slot, middle: (left + right) / 2 }[anchor];
   return (
-    <text
-      x={round(x)}
-      y={round((top + bottom) / 2 + name.size * 0.35)}
-      textAnchor={anchor}
-      fontSize={round(name.size)}
-      strokeWidth={round(name.size * 0.24)}
-      className={`${isQuiet ? "fill-muted italic" : "fill-text"} [paint-order:stroke] [stroke-linejoin:round] ${isStrong ? "font-strong tracking-[-0.02em]" : "font-city"} ${halo}`}
-    >
-      {name.text}
-    </text>
+    <>
+      <text
+        x={round(x)}
+        y={round(middle + name.size * 0.35)}
+        textAnchor={anchor}
+        fontSize={round(name.size)}
+        strokeWidth={round(name.size * 0.24)}
+        className={`${isQuiet ? "fill-muted italic" : "fill-text"} [paint-order:stroke] [stroke-linejoin:round] ${isStrong ? "font-strong tracking-[-0.02em]" : "font-city"} ${halo}`}
+      >
+        {name.text}
+        {city.clients !== undefined && (
+          <tspan className="fill-muted font-normal">{clientsSuffix(city)}</tspan>
+        )}
+        {notes.map((note) => (
+          <tspan
+            key={note}
+            x={round(x)}
+            dy={round(noteHeight)}
+            fontSize={round(name.size * noteScale.size)}
+            className="fill-muted font-normal"
+          >
+            {note}
+          </tspan>
+        ))}
+      </text>
+      {loadPct !== undefined && (
+        <LoadGauge
+          pct={loadPct}
+          left={anchor === "start" ? left : right - gaugeWidth * name.size}
+          middle={middle}
+          size={name.size}
+        />
+      )}
+    </>
   );
 }
 
@@ -229,7 +290,7 @@ export function CityLights({
             key={city}
             cx={round(x)}
             cy={round(y)}
-            r={em * (isHighlighted ? 6.5 : 4.2)}
+            r={em * layout.scale * (isHighlighted ? 6.5 : 4.2)}
             className="light-up"
           />
         ))}

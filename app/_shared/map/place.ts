@@ -15,6 +15,32 @@ export type CitySpot = Point & { readonly id: string; readonly r: number };
 /** A marker with the index of its side of the partition. */
 export type SideSpot = CitySpot & { readonly side: number };
 
+export const squareAround = ({ x, y }: Point, r: number): Frame => ({
+  left: x - r,
+  right: x + r,
+  top: y - r,
+  bottom: y + r,
+});
+
+export const moveFrame = ({ left, right, top, bottom }: Frame, { x, y }: Point): Frame => ({
+  left: left + x,
+  right: right + x,
+  top: top + y,
+  bottom: bottom + y,
+});
+
+/** The area to lay out. */
+export type Canvas = {
+  readonly box: Box;
+  /** The area inside the margins. */
+  readonly free: Frame;
+  /** The page's font size, and that of a city label, which is smaller on a crowded map. */
+  readonly em: number;
+  readonly unit: number;
+  /** Width of the rift. */
+  readonly gap: number;
+};
+
 /** Limits the zoom, so that the map remains recognisable as a world map. */
 const maxScalePerWidth = 1 / 1.9;
 
@@ -67,7 +93,7 @@ export function middleLongitude(longitudes: readonly number[]): number {
 }
 
 /** A marker to be placed. Without a partition all markers have the same `side`. */
-type Mark = MappedCity & {
+export type Mark = MappedCity & {
   readonly r: number;
   readonly side: number;
 };

@@ -1,7 +1,9 @@
+import { type Axis, orient } from "./axis";
+import { titleHeight, titleScale, unitLines } from "./captions";
 import type { Crack } from "./crack";
 import { textWidth } from "./labels";
 import type { Box, Frame } from "./place";
-import { type RiftPiece, titleHeight, titleScale, unitLines } from "./rift";
+import type { RiftPiece } from "./rift";
 import type { MapSide } from "./types";
 
 /** CSS classes for one side. `cliff` is the piece's exposed lower edge; `halo` is the outline behind labels. */
@@ -52,7 +54,7 @@ export function sidePaletteOf(n: number, canWrite: boolean): SidePalette {
 }
 
 /** SVG path of a piece. It extends past the viewport wherever no crack bounds it. */
-export function outlineOf({ over, under, island }: RiftPiece, box: Box): string {
+export function outlineOf({ axis, over, under, island }: RiftPiece, box: Box): string {
   if (island !== undefined) return closedPathOf(island.shore);
   const far = box.width + box.height;
   const edge = (y: number): Crack => [
@@ -61,11 +63,14 @@ export function outlineOf({ over, under, island }: RiftPiece, box: Box): string 
   ];
   const top = over ?? edge(-far);
   const bottom = [...(under ?? edge(box.height + far))].reverse();
-  return closedPathOf([...top, ...bottom]);
+  return `${pathOf([...top, ...bottom], axis)}Z`;
 }
 
-export const pathOf = (line: Crack) =>
-  `M${line.map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`).join("L")}`;
+export const pathOf = (line: Crack, axis: Axis = "rows") =>
+  `M${line
+    .map((point) => orient(point, axis))
+    .map(({ x, y }) => `${Math.round(x)} ${Math.round(y)}`)
+    .join("L")}`;
 export const closedPathOf = (line: Crack) => `${pathOf(line)}Z`;
 
 /** A side's name and figure, scaled to fit `frame`. */

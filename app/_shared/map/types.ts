@@ -11,11 +11,26 @@ export type MapCity = {
   readonly description: string;
   /** Shown instead of the name, such as "London (primary)". */
   readonly label?: string;
+  /** Lines of smaller text below the name. Only a map of a few cities has room for them. */
+  readonly notes?: readonly string[];
   /** Enlarges the marker and label of the city involved in the latest event. */
   readonly isHighlighted?: boolean;
   /** Bots are labelled in italics. */
   readonly isBot?: boolean;
+  /** Clients in a city that also has a site. Shown after the name, such as "Lima +7". */
+  readonly clients?: number;
+  /** Students in a city without a site. Shown in the marker. */
+  readonly headcount?: number;
+  /** The load of a running site with a capacity, shown as a gauge. Null while there is no recent reading. */
+  readonly loadPct?: number | null;
 };
+
+/** A label keeps the width of this text free for its gauge. */
+export const gaugePlaceholder = " 000%";
+
+/** A highlighted label is a sentence, such as "Lima is down", so it takes no count. */
+export const clientsSuffix = ({ clients = 0, isHighlighted }: MapCity) =>
+  clients === 0 || isHighlighted === true ? "" : ` +${clients}`;
 
 export type MapLink = {
   readonly from: string;
@@ -27,6 +42,8 @@ export type MapLink = {
    * `cut`: a replication link that has been cut.
    */
   readonly kind: "replication" | "waiting" | "client" | "cut";
+  /** A few characters drawn on the link, such as its delay. */
+  readonly badge?: string;
 };
 
 /** One side of a network partition. */

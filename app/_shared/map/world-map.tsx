@@ -2,9 +2,11 @@
 import { lazy, type ReactNode, Suspense, useId, useMemo, useRef } from "react";
 import { type Size, useSize } from "../ui/use-size";
 import { AnchoredCard, type Card } from "./anchored-card";
+import { orient } from "./axis";
 import { CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
-import { type Layout, layOut, type MapLayoutInput } from "./layout";
-import { CityLights, CityMark, CityName, LeaderLine, LinkLine, OutageMark } from "./marks";
+import { type Layout, layOut, type MapLayoutInput, withoutCounts } from "./layout";
+import { LinkBadges } from "./link-badges";
+import { CityLights, CityMark, CityName, LinkLine, OutageMark } from "./marks";
 import type { Box } from "./place";
 import type { RiftPiece } from "./rift";
 import {
@@ -78,31 +80,17 @@ export function WorldMap(props: MapProps) {
 }
 
 function Drawing(props: MapProps & Size) {
-  const {
-    cities,
-    links,
-    sides = [],
-    margins = defaultMargins,
-    mark = 0.52,
-    width,
-    height,
-    em,
-    head,
-    foot,
-  } = props;
+  const { cities, sides = [], margins = defaultMargins, width, height, em, head, foot } = props;
   const id = useId();
-  // Layout is expensive, so memoise it by value and not per snapshot or vote.
-  const outageMark = props.outageMark?.city ?? null;
-  const layoutKey = JSON.stringify({ cities, links, sides: sides.map(withoutCount), margins, outageMark });
-  const layout = useMemo(() => {
-    const input = JSON.parse(layoutKey) as MapLayoutInput;
-    return layOut(input, { width, height, em, mark });
-  }, [layoutKey, width, height, em, mark]);
+  const layout = useLayout(props);
+  const hasColumns = layout.parts[0]?.axis === "columns";
   // The overlays never lie on an island.
   const mainlandPieces = layout.parts.filter(({ island }) => island === undefined);
   const [first, last] = [mainlandPieces[0], mainlandPieces.at(-1)];
   const overlayClass = (part: RiftPiece | undefined) =>
-    part !== undefined && sides[part.side]?.canWrite === false ? "lights-out text-text" : "text-text";
+    !hasColumns && part !== undefined && sides[part.side]?.canWrite === false
+      ? "lights-out text-text"
+      : "text-text";
   const { cut = null, onCut = () => undefined } = props;
   const line = useCutLine({ layout, width, height, cut, onCut });
   const canDrawPartition = props.onCut !== undefined;
@@ -120,6 +108,10 @@ function Drawing(props: MapProps & Size) {
         <defs>
           <Suspense>
             <Land id={`${id}land`} projection={layout.projection} />
+            {layout.parts.map(
+              ({ side, projection }) =>
+                projection && <Land key={side} id={`${id}land${side}`} projection={projection} />,
+            )}
           </Suspense>
         </defs>
         {layout.parts.length === 0 && (
@@ -135,15 +127,16 @@ function Drawing(props: MapProps & Size) {
         {layout.parts.map((part, i) => (
           <SidePiece key={part.side} {...props} layout={layout} part={part} n={i} id={id} />
         ))}
-        {layout.parts.map(({ side, under }) => (
+        {layout.parts.map(({ side, axis, under }) => (
           <path
             key={side}
-            d={under === undefined ? "" : pathOf(under)}
+            d={under === undefined ? "" : pathOf(under, axis)}
             pathLength="1"
             strokeWidth={em * 0.2}
             className="rift-crack fill-none stroke-rift"
           />
         ))}
+        {hasColumns && <TextBands margins={margins} width={width} height={height} em={em} />}
         {cut !== null && <CutLineDrawing cut={cut} width={width} height={height} em={em} />}
       </svg>
       {canDrawPartition && <CutHandle cut={cut} onKeyDown={line.onKeyDown} />}
@@ -154,12 +147,31 @@ function Drawing(props: MapProps & Size) {
   );
 }
 
-/** Reduces a side to what affects layout. Digits are equally wide, so they are all replaced by zeros. */
-function withoutCount({ name, cities, canWrite, reserved, figure }: MapSide): MapSide {
-  const places = { name, cities, canWrite, ...(reserved && { reserved }) };
-  return figure === undefined
-    ? places
-    : { ...places, figure: { ...figure, value: figure.value.replace(/\d/g, "0") } };
+/** Layout is expensive, so it is memoised by value and not per snapshot or vote. */
+function useLayout(props: MapProps & Size): Layout {
+  const { cities, links, sides = [], margins = defaultMargins, mark = 0.52, width, height, em } = props;
+  const outageMark = props.outageMark?.city ?? null;
+  const key = JSON.stringify(withoutCounts({ cities, links, sides, margins, outageMark }));
+  return useMemo(
+    () => layOut(JSON.parse(key) as MapLayoutInput, { width, height, em, mark }),
+    [key, width, height, em, mark],
+  );
+}
+
+/** Plain backgrounds for the text above and below the map, which a vertical rift would otherwise run through. */
+function TextBands({
+  margins,
+  width,
+  height,
+  em,
+}: Box & { readonly margins: MapMargins; readonly em: number }) {
+  const [top, bottom] = [(margins.top - 0.7) * em, (margins.bottom - 0.15) * em];
+  return (
+    <g className="fill-canvas">
+      {margins.top > defaultMargins.top && <rect width={width} height={top} />}
+      {margins.bottom > defaultMargins.bottom && <rect y={height - bottom} width={width} height={bottom} />}
+    </g>
+  );
 }
 
 /** The unpartitioned land, tinted on either side of a partition line while one is being drawn. */
@@ -182,7 +194,7 @@ function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cu
 
 type DrawingProps = MapProps & Box & { readonly em: number; readonly layout: Layout };
 
-/** One side of a partitioned map, offset from its neighbours, with a cliff along its lower edge. */
+/** One side of a partitioned map, offset from its neighbours, with a cliff along its lower or right edge. */
 function SidePiece(
   props: DrawingProps & { readonly part: RiftPiece; readonly n: number; readonly id: string },
 ) {
@@ -193,6 +205,7 @@ function SidePiece(
   const palette = sidePaletteOf(part.side, side.canWrite);
   const outline = outlineOf(part, { width, height });
   const { x, y } = part.offset;
+  const cliff = orient({ x: 0, y: layout.gap * 0.34 }, part.axis);
   return (
     <>
       {part.island !== undefined && (
@@ -203,14 +216,17 @@ function SidePiece(
           <path d={outline} />
         </clipPath>
         {(part.under ?? part.island) !== undefined && (
-          <path d={outline} transform={`translate(0 ${layout.gap * 0.34})`} className={palette.cliff} />
+          <path d={outline} transform={`translate(${cliff.x} ${cliff.y})`} className={palette.cliff} />
         )}
         <path d={outline} className={`rift-sea ${palette.sea}`} />
         <g clipPath={`url(#${id}part${n})`}>
-          <use href={`#${id}land`} className={`rift-land ${palette.land}`} />
+          <use
+            href={`#${id}land${part.projection === undefined ? "" : part.side}`}
+            className={`rift-land ${palette.land}`}
+          />
         </g>
         <path
-          d={part.closedStretches.map(pathOf).join("")}
+          d={part.closedStretches.map((stretch) => pathOf(stretch, part.axis)).join("")}
           strokeWidth={layout.gap * 0.3}
           strokeLinecap="square"
           className="rift-moat fill-none stroke-rift"
@@ -249,14 +265,11 @@ function Cities({
 }) {
   const isOnThisSide = (id: string) => ids === null || ids.includes(id);
   const own = cities.filter(({ id }) => isOnThisSide(id) && id !== outageMark?.city);
+  const ownSpots = own.flatMap(({ id }) => layout.spots.get(id) ?? []);
   const nameOf = (city: string) => cities.find(({ id }) => id === city)?.name ?? city;
-  const named = layout.names.flatMap((name) => {
-    const [spot, city] = [layout.spots.get(name.id), own.find(({ id }) => id === name.id)];
-    return spot === undefined || city === undefined ? [] : { name, spot, city };
-  });
   return (
     <>
-      <g clipPath={within}>
+      <g clipPath={within} strokeOpacity={layout.scale ** 2}>
         {links.map(({ from, to, kind }) => {
           const [a, b] = [layout.spots.get(from), layout.spots.get(to)];
           // Links between sides are not drawn.
@@ -267,7 +280,7 @@ function Cities({
               kind={kind}
               from={a}
               to={b}
-              em={em}
+              em={em * layout.scale ** 2}
               equator={layout.equator}
               colour={palette.line}
               onChoose={onChooseLink}
@@ -276,28 +289,25 @@ function Cities({
           );
         })}
       </g>
-      {named.map(({ name, spot }) => (
-        <LeaderLine key={name.id} name={name} spot={spot} />
-      ))}
+      {ids === null && <LinkBadges links={links} layout={layout} em={em} />}
       {own.map((city) => {
         const spot = layout.spots.get(city.id);
         if (spot === undefined) return null;
         const isChosen = city.id === chosen;
-        return <CityMark key={city.id} city={city} spot={spot} isChosen={isChosen} onChoose={onChoose} />;
-      })}
-      {named.map(({ name, spot, city }) => {
-        const isStrong = city.isHighlighted === true || city.label !== undefined;
-        const isQuiet = city.isBot === true && !isStrong;
         return (
-          <CityName
-            key={name.id}
-            name={name}
+          <CityMark
+            key={city.id}
+            city={city}
             spot={spot}
-            isStrong={isStrong}
-            isQuiet={isQuiet}
-            halo={palette.halo}
+            neighbours={ownSpots}
+            isChosen={isChosen}
+            onChoose={onChoose}
           />
         );
+      })}
+      {layout.names.map((name) => {
+        const city = own.find(({ id }) => id === name.id);
+        return city && <CityName key={name.id} name={name} city={city} halo={palette.halo} />;
       })}
     </>
   );

@@ -5,6 +5,7 @@
  */
 
 export { decodeRunLink, parseSharedMoment } from "./decode-run-link";
+export { LoadDialog } from "./load-dialog";
 export { ScenarioListPage } from "./scenario-list-page";
 export { ScenarioNarration } from "./scenario-narration";
 export { SystemChoice } from "./system-choice";

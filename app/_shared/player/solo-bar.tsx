@@ -90,7 +90,7 @@ export function SoloBar({
         )}
       >
         {commandError ?? hintOf(pod, line)}{" "}
-        {state.actions.length === 0 && (
+        {state.actions.length === 0 && pod.view.cluster.capacity === undefined && (
           <a href={pageHref("news") || `${soloUrl()}?scenario`} className="whitespace-nowrap underline">
             Or watch an example.
           </a>
@@ -158,8 +158,16 @@ function hintOf(pod: PodSnapshot, line: CutLine | null): string {
     describeSeedWait(pod) ??
     pod.hints[0] ??
     pod.waitingFor ??
+    describeOverload(pod) ??
     "Click a city to break it, or drag a line to partition the network."
   );
+}
+
+/** Has no figures, because a screen reader announces every change to the hint. */
+function describeOverload({ sites }: PodSnapshot): string | null {
+  const [first, ...others] = sites.filter(({ load }) => load !== undefined && load.rejected > 0);
+  if (first === undefined) return null;
+  return `${others.length === 0 ? `${first.city} is` : "Several sites are"} overloaded and turning requests away.`;
 }
 
 /** The template element that holds the encoded run. */

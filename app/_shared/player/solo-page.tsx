@@ -13,6 +13,7 @@ import type { CutLine } from "../map/cut-line";
 import { mapModelOf } from "../map/map-model";
 import { ScreenReaderCities } from "../map/marks";
 import { VersionsKept } from "../results/versions-kept";
+import { describeSiteLoad } from "../site/site-load";
 import { describeSiteStatus } from "../site/site-state";
 import { seconds, shortValue } from "../ui/format";
 import { lazyComponent } from "../ui/lazy-component";
@@ -20,6 +21,7 @@ import { MessagePage } from "../ui/message-page";
 import { Narrator } from "../ui/narrator";
 import { useStore } from "../ui/use-store";
 import { AvailabilityStrip } from "./availability-strip";
+import { LoadButton } from "./load-button";
 import { OutageCard } from "./outage-card";
 import { describeVersionMismatch, type SharedMoment } from "./run-link";
 import { titleOf } from "./scenario-title";
@@ -92,13 +94,14 @@ function SandboxView({
   const [whyAtMs, setWhyAtMs] = useState<number | null>(null);
   const difference = useVersionMismatch(moment.seen ?? null, view);
   const actions = view?.state.actions.length ?? 0;
-  const shouldSaveToUrl = actions > 0 && onBack === null;
+  const earlierRuns = view?.state.archivedRuns.length ?? 0;
+  const shouldSaveToUrl = actions + earlierRuns > 0 && onBack === null;
   const saveTick = Math.floor((view?.state.atMs ?? 0) / urlSaveIntervalMs);
   // Store the run in the URL, so that it survives a reload and can be bookmarked.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: saves after every action, and periodically.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: saves after every action or restart, and periodically.
   useEffect(() => {
     if (shouldSaveToUrl) void client.link().then((link) => history.replaceState(null, "", `#${link}`));
-  }, [client, actions, saveTick, shouldSaveToUrl]);
+  }, [client, actions, earlierRuns, saveTick, shouldSaveToUrl]);
   const perform = useCallback(
     (...commands: readonly Command[]): Promise<boolean> => {
       client.perform(commands);
@@ -168,8 +171,10 @@ function SandboxView({
     setWhyAtMs(atMs);
   }
   const inspectedSite = pod.sites.find(({ id }) => id === inside);
+  // On a phone, the comparison with an earlier run would otherwise leave no room for the map.
+  const phoneHeight = earlierRuns > 0 && !isEmbedded ? "max-sm:min-h-[60rem]" : "";
   return (
-    <main className="board flex h-page min-h-[34rem] flex-col bg-canvas">
+    <main className={`board flex h-page min-h-[34rem] flex-col bg-canvas ${phoneHeight}`}>
       {!isEmbedded && (
         <SoloBar
           client={client}
@@ -198,6 +203,7 @@ function SandboxView({
       )}
       <div className="relative min-h-0 flex-1 text-says max-sm:text-words">
         {map}
+        {!isEmbedded && <LoadButton client={client} capacity={pod.view.cluster.capacity} />}
         <OutageCard outage={pod.outage} atMs={state.atMs} />
         {inspectedSite !== undefined && (
           <SiteInspector client={client} site={inspectedSite} inside={site} onClose={() => inspect(null)} />
@@ -269,6 +275,7 @@ function SiteInspector({
         {inside !== null &&
           `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${inside.lagOps} ${inside.lagOps === 1 ? "write" : "writes"} behind`}`}
       </p>
+      {site.load !== undefined && <p>{describeSiteLoad(site.load)}</p>}
       {site.cannotWrite !== null && <p>{site.cannotWrite}</p>}
       {keys.length === 0 ? (
         <p className="text-muted">{inside === null ? "This site is down." : "No data yet."}</p>
@@ -367,6 +374,7 @@ function PreviousRuns({ client, state }: { readonly client: SoloClient; readonly
 
 const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
 
-function describeResult({ lostWrites, downMs }: SoloResult): string {
-  return `${lostWrites} ${lostWrites === 1 ? "write" : "writes"} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}`;
+function describeResult({ lostWrites, downMs, turnedAway }: SoloResult): string {
+  const load = turnedAway ? `, ${turnedAway.count} of ${turnedAway.requests} requests turned away` : "";
+  return `${lostWrites} ${lostWrites === 1 ? "write" : "writes"} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}${load}`;
 }

@@ -1,3 +1,4 @@
+import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import { questions } from "./grouping";
 
 /** `query` is the search text; `grouping` is the selected grouping or sort order. */
@@ -17,6 +18,7 @@ export function FindSystem({
   readonly first?: readonly string[];
   readonly onChange: (filter: SystemFilter) => void;
 }) {
+  const isHydrated = useHydrated();
   return (
     <span className="flex min-w-0 flex-wrap gap-2">
       <input
@@ -25,12 +27,14 @@ export function FindSystem({
         placeholder="Find a system"
         autoComplete="off"
         value={query}
+        readOnly={!isHydrated}
         className={`${box} w-48 flex-1 placeholder:text-muted`}
         onChange={({ target }) => onChange({ query: target.value, grouping })}
       />
       <select
         aria-label="Sort or group systems"
         value={grouping}
+        disabled={!isHydrated}
         className={`${box} max-w-full font-city`}
         onChange={({ target }) => onChange({ query, grouping: target.value })}
       >

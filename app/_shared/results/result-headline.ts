@@ -43,6 +43,15 @@ export function resultHeadline(
           : `Failover took ${formatShortDuration(result.failover.tookMs)}.`,
         lossText,
       ];
+    case "failbackMs":
+      return [
+        result.failbackMs === undefined
+          ? "There was no failback."
+          : `Failback took ${formatShortDuration(result.failbackMs)}.`,
+        result.failover === undefined
+          ? lossText
+          : `Failover took ${formatShortDuration(result.failover.tookMs)}.`,
+      ];
     case "failovers":
       return [leaderChanges === 0 ? "There was no failover." : downtimeText, lossText];
     case "sidesThatSaved":

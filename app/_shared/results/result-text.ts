@@ -167,6 +167,8 @@ export function systemsHeadline(acts: readonly ActSnapshot[]): string {
   const results = acts.flatMap(({ result }) => result ?? []);
   const free = results.filter(hadNoCost).length;
   if (results.length === 0) return "No results yet.";
+  // Spare capacity has a price too, so an act that rejected nothing was not free.
+  if (results.some(({ load }) => load !== undefined)) return "Sites have limits.";
   if (free === 0) return results.length === 1 ? "This is what it cost." : "Nothing is free.";
   if (free === results.length) return "Nothing went wrong.";
   return free === 1 ? "One of them cost nothing." : `${spellCount(free)} of them cost nothing.`;

@@ -1,6 +1,9 @@
+import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { lostUnder } from "@/lib/history/act/merged";
 import { type ClassResult, classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
+import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { featuredLoadOf, formatShare } from "./load-text";
 import { formatCount, formatShortDuration, minDowntimeMs, unitOfTask } from "./result-text";
 
 export type Figure = {
@@ -22,7 +25,7 @@ export type TakeawayFigures = {
   readonly caveat: string | null;
 };
 
-type Act = Pick<ActSnapshot, "asks" | "does" | "result">;
+type Act = Pick<ActSnapshot, "asks" | "does" | "result"> & Partial<Pick<ActSnapshot, "shows">>;
 
 /** The class's own figures for an act's takeaway, shared by the projector, phones and the report. */
 export function takeawayFigures(act: Act): TakeawayFigures | null {
@@ -31,6 +34,8 @@ export function takeawayFigures(act: Act): TakeawayFigures | null {
   const kind = kindOf(act, act.result);
   const loss = lossFigure(result, unitOfTask(act.does));
   const caveat = caveatOf(result);
+  const load = featuredLoadOf(act);
+  if (load !== null) return { kind: "other", figures: loadFigures(act, load), conclusion: null, caveat };
   if (kind === "other") return { kind, figures: otherFigures(act, result, loss), conclusion: null, caveat };
   if (kind === "partition")
     return {
@@ -170,6 +175,19 @@ function otherFigures({ asks }: Act, result: ActResult, loss: Figure): TakeawayF
       loss,
     ];
   return [result.conflicts > 0 ? conflictFigure(result) : latencyFigure(result), loss];
+}
+
+function loadFigures({ asks }: Act, { sites, forMs }: ActLoad): TakeawayFigures["figures"] {
+  const { peakLoad, rejected, requests, lagMs } = loadTotalsOf(sites);
+  return [
+    asks === "replicaLagMs" && lagMs !== null
+      ? { value: `${formatShortDuration(lagMs)} behind`, caption: "longest replication lag" }
+      : { value: `${formatShare(peakLoad)} of capacity`, caption: "load on the busiest site" },
+    {
+      value: `${rejected === 0 ? "None" : formatShare(rejected / requests)} rejected`,
+      caption: `${rejected} of ${formatCount(requests, "request")} in ${Math.round(forMs / 1000)} s`,
+    },
+  ];
 }
 
 function mergeFigures(merged: NonNullable<ActResult["merged"]>): TakeawayFigures["figures"] {

@@ -11,10 +11,17 @@ const externalNodeNames: Readonly<Record<string, string>> = {
   edge: "external clients",
 };
 
+/** A city's name, or "Lima 3" for the seat `lima.3`. */
+function nameIn(cities: ReadonlyMap<string, string>, node: string): string | undefined {
+  const [, site = node, number] = /^([^.]+)\.(\d+)$/.exec(node) ?? [];
+  const city = cities.get(site);
+  return city === undefined || number === undefined ? city : `${city} ${number}`;
+}
+
 /** Display names for a pod's nodes. Unknown ids are returned unchanged. */
 export function namesOf(pod: SeatPod | null): NameOf {
   const cities = new Map(pod?.sites.map((site) => [site.id as string, site.city]) ?? []);
-  return (node) => cities.get(node) ?? externalNodeNames[node] ?? node;
+  return (node) => nameIn(cities, node) ?? externalNodeNames[node] ?? node;
 }
 
 /** Display names for a whole lab, including client-only cities. */
@@ -22,7 +29,7 @@ export function namesOfClass(lab: SeatSnapshot | null): NameOf {
   const cities = new Map(lab?.cities.map(({ site, city }) => [site as string, city]) ?? []);
   const inPods = lab?.pods.map(namesOf) ?? [];
   return (node) => {
-    const known = cities.get(node);
+    const known = nameIn(cities, node);
     if (known !== undefined) return known;
     return inPods.map((nameOf) => nameOf(node)).find((name) => name !== node) ?? node;
   };

@@ -82,6 +82,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
     case "append":
     case "apply":
     case "persist":
+    case "load":
       return null;
     default:
       return unreachable(event);
@@ -135,6 +136,7 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
     plug: () => `Cable plugged in: ${pair()}`,
     isolate: () => `${name("site")} is isolated`,
     reconnect: () => `${name("site")} reconnected`,
+    crashBalancer: () => "A load balancer crashed",
     heal: () => "The network is healed",
     link: () => `${pair()}: ${describeLinkCondition(fields)}`,
     clock: () => `${name("site")}’s clock ${describeClock(fields)}`,

@@ -23,7 +23,7 @@ export function isEmbed(section: string, query: Pick<URLSearchParams, "keys">): 
  * The URL of a page that needs no server. The static export may be served under any path, so its links are relative.
  * A single-file run has no other pages, so every link points to itself.
  */
-export function pageHref(name: "" | "solo" | "replay" | "merge" | "docs" | "news"): string {
+export function pageHref(name: "" | "solo" | "replay" | "merge" | "docs" | "news" | "challenges"): string {
   if (root === null) return `/${name}`;
   return root === "" ? "" : `${root}${name}${name === "" ? "" : "/"}index.html`;
 }
@@ -35,3 +35,7 @@ export const presetDocsAt = (preset: string): string =>
 /** The URL of a real outage's page. */
 export const outageHref = (id: string): string =>
   root === null ? `/news/${id}` : root === "" ? "" : `${root}news/${id}.html`;
+
+/** The URL of a page below `/challenges`: a challenge, a design brief or `review`. */
+export const challengeHref = (id: string): string =>
+  root === null ? `/challenges/${id}` : root === "" ? "" : `${root}challenges/${id}.html`;

@@ -7,7 +7,7 @@ import { Wordmark } from "./wordmark";
 
 const sections = [
   { id: "lessons", label: "Lessons", href: "/lessons", needsServer: true },
-  { id: "merge", label: "Exercises", href: pageHref("merge"), needsServer: false },
+  { id: "challenges", label: "Challenges", href: pageHref("challenges"), needsServer: false },
   { id: "solo", label: "Sandbox", href: pageHref("solo"), needsServer: false },
   { id: "news", label: "Real outages", href: pageHref("news"), needsServer: false },
   { id: "replay", label: "Replay", href: pageHref("replay"), needsServer: false },
@@ -49,9 +49,11 @@ export function SiteNav({ section }: Props) {
 }
 
 function Links({ section, className }: Props & { readonly className: string }) {
+  // The merge exercises are a chapter of the challenges.
+  const current = section === "merge" ? "challenges" : section;
   return sections.map(({ id, label, href }) => (
     <li key={id}>
-      <a href={href} aria-current={id === section ? "true" : undefined} className={className}>
+      <a href={href} aria-current={id === current ? "true" : undefined} className={className}>
         {label}
       </a>
     </li>

@@ -1,3 +1,4 @@
+import { formatCount } from "@/app/_shared/results/result-text";
 import { type ClassFunction, mergeTestCount } from "@/lib/protocol/lab/lesson";
 import type { RunLessonCommand } from "./rerun-warning";
 
@@ -41,7 +42,7 @@ export function MergeFunctionPicker({
             }
           />
           <span className="font-semibold">
-            {each.cities === 1 ? "1 city" : `${each.cities} cities`}
+            {formatCount(each.cities, "student")}
             {i === 0 && functions.length > 1 && ", the most common"}
           </span>
           <span className="ml-auto text-note text-muted">

@@ -1,3 +1,5 @@
+import { studentsHere } from "@/app/_shared/lab/attendance";
+import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -19,16 +21,11 @@ export function ConsoleFooter({
   readonly children: React.ReactNode;
 }) {
   const presentCount =
-    lab.cities.length > 0
-      ? lab.cities.filter((city) => city.isHere && !city.isBot).length
-      : (pod?.sites.filter(isSiteRunning).length ?? 0);
+    lab.cities.length > 0 ? studentsHere(lab) : (pod?.sites.filter(isSiteRunning).length ?? 0);
   const bots = lab.cities.filter((city) => city.isHere && city.isBot).length;
   const act = lab.lesson?.act ?? null;
   const done = act === null ? null : progressLabel(act);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
-  const nameOf = new Map(lab.cities.map(({ site, city }) => [site, city]));
-  const names = pendingSites.slice(0, maxListedNames).map((site) => nameOf.get(site) ?? site);
-  const more = pendingSites.length - names.length;
   const lost = pod?.figures.lostWrites ?? 0;
   return (
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
@@ -40,7 +37,7 @@ export function ConsoleFooter({
       {pendingSites.length > 0 && (
         <Count
           value={pendingSites.length}
-          label={`not yet: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`}
+          label={`not yet: ${listPending(pendingSites, namesOfClass(lab))}`}
         />
       )}
       {pod !== null && (
@@ -58,6 +55,16 @@ export function ConsoleFooter({
       </div>
     </footer>
   );
+}
+
+/** "Lima (3), Tokyo, Lagos and 4 more", given each pending student's city. The cities with the most come first. */
+function listPending(sites: readonly string[], nameOf: NameOf): string {
+  const counts = new Map<string, number>();
+  for (const site of sites) counts.set(site, (counts.get(site) ?? 0) + 1);
+  const listed = [...counts].sort(([, a], [, b]) => b - a).slice(0, maxListedNames);
+  const more = listed.reduce((rest, [, count]) => rest - count, sites.length);
+  const names = listed.map(([site, count]) => (count > 1 ? `${nameOf(site)} (${count})` : nameOf(site)));
+  return `${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
 }
 
 function Count({

@@ -1,8 +1,10 @@
 "use client";
 import { Pause, Play } from "lucide-react";
 import { useCallback, useMemo, useState } from "react";
+import { systemName } from "@/app/_shared/cluster-editor/systems";
 import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultMap, type MapSelection, partitionGroupsOf } from "@/app/_shared/fault-controls/fault-map";
+import { hasSharedCities } from "@/app/_shared/lab/attendance";
 import type { CutLine } from "@/app/_shared/map/cut-line";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
@@ -15,11 +17,11 @@ import { Wordmark } from "@/app/_shared/ui/wordmark";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { LabClient } from "@/lib/session/view-model";
-import { systemName } from "./cluster-editor/systems";
 import { ConsoleFooter } from "./console-footer";
 import { ConsoleStatus } from "./console-status";
 import { Details, type Section } from "./details/details";
 import { JoinPanel, useJoinAddress } from "./join-panel";
+import { LabFullNotice } from "./lab-full-notice";
 import { LessonPlan } from "./lesson-plan";
 import { AutoAdvanceCountdown, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
 import { StudentTextButton } from "./student-text";
@@ -150,6 +152,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
                 <SystemTitle pod={pod} onChange={() => setDetails("system")} />
               )}
               {statusLine}
+              <LabFullNotice lab={lab} />
               {!isKeyKept && (
                 <p className="mt-1.5 text-note text-muted">
                   This browser blocks site data. Save this page's full link to open the console again.
@@ -177,7 +180,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
         {isJoining && (
           <div className="relative mx-5 w-fit max-w-[22rem] rounded-3xl border border-line bg-surface p-5 shadow-[0_10px_30px_rgb(20_24_31/0.1)] max-lg:order-2 lg:ml-6">
             <JoinPanel code={lab.code} address={address} />
-            {lesson !== null && (
+            {lesson !== null && !hasSharedCities(lab) && (
               <Button
                 className="mt-4"
                 onClick={() =>

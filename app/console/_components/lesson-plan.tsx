@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { featuredLoadOf, loadSummaryOf } from "@/app/_shared/results/load-text";
 import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
@@ -343,6 +344,12 @@ function PredictionCounts({
 /** A short summary such as "3 lost", "21.0 s down" or "nothing lost". */
 function summariseResult(act: ActSnapshot): string | null {
   if (act.result === null) return null;
+  const load = featuredLoadOf(act);
+  if (load !== null) {
+    const { peak, rejected, lag, hasRejections } = loadSummaryOf(load);
+    if (act.asks === "replicaLagMs" && lag !== null) return `${lag} lag`;
+    return hasRejections ? `${rejected} rejected` : `${peak} load`;
+  }
   const result = classResultOf(act.result, act.does);
   if (result.missing !== undefined) return `${result.lostWrites} lost so far`;
   if (result.lostWrites > 0) return `${result.lostWrites} lost`;

@@ -2,9 +2,9 @@
 import { type ReactNode, useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { Button } from "@/app/_shared/ui/button";
+import { Modal } from "@/app/_shared/ui/modal";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
-import { Modal } from "./modal";
 import { type Rerun, rerunBy } from "./rerun";
 
 /** Like `RunCommands`, but asks first if the command would replace a result. */

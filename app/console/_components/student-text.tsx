@@ -3,9 +3,9 @@ import { useEffect, useState } from "react";
 import { readStudentText } from "@/app/_shared/lab/api";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
+import { Modal } from "@/app/_shared/ui/modal";
 import type { StudentText, StudentTextEntry } from "@/lib/protocol/lab/student-text";
 import type { LabClient } from "@/lib/session/view-model";
-import { Modal } from "./modal";
 import { ignoreRepeatedClick } from "./next";
 
 type Props = {

@@ -12,7 +12,9 @@ export const topicsByReader = {
   },
   Students: {
     joining: "Joining a class",
+    challenges: "Challenges and homework",
     sandbox: "Studying alone",
+    capacity: "Capacity and load",
     merging: "Merge rules",
     "merge-functions": "Merge functions",
     presets: "Systems compared",

@@ -20,7 +20,7 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   reset: "Clears all data and faults. Students stay connected.",
   lock: "Stops new students from joining.",
   unlock: "Lets new students join again.",
-  kick: "Removes the student from this city and frees the seat.",
+  kick: "Removes the student who runs this site and frees the seat. In a lesson, `seat` selects any of the city's students by number.",
   removeText: "Masks text that a student typed. `GET /api/labs/CODE/student-text` lists the ids.",
   restoreText: "Shows removed text again.",
   repair: "Clears every link, clock and disk fault, resumes paused sites and restarts crashed ones.",

@@ -18,7 +18,10 @@ export function CityHeader({
   return (
     <>
       {mark !== null && <SiteIcon state={mark} className="size-8.5 shrink-0" />}
-      <b className="min-w-0 text-lead font-[650] tracking-[-0.02em]">{city}</b>
+      <span className="flex min-w-0 flex-wrap items-baseline gap-x-1.5">
+        {mark === "customer" && <span className="font-normal text-muted">Client in </span>}
+        <b className="min-w-0 text-lead font-[650] tracking-[-0.02em]">{city}</b>
+      </span>
       {note !== undefined && <span className="ml-auto shrink-0 font-normal text-muted">{note}</span>}
     </>
   );

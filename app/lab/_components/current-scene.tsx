@@ -7,6 +7,7 @@ import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
 import { sideNameMidSentence } from "@/lib/protocol/format";
+import { cityOfSeat } from "@/lib/protocol/seat-name";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { CrashedScene, LessonOver, Lobby, PausedScene } from "./idle-scenes";
@@ -14,7 +15,7 @@ import { PromptScene } from "./prompt-scene";
 import { Answers, QuestionHeadline } from "./question-scene";
 import { type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
-import { sideOf } from "./situation";
+import { ownSiteOf, sideOf } from "./situation";
 import { FreePlayScene, TaskScene } from "./task-scene";
 import { usePreload } from "./use-preload";
 
@@ -90,14 +91,14 @@ export function CurrentScene({
       const question = view.act?.question;
       if (question === null || question === undefined) return null;
       const primary = view.podSnapshot?.view.primary ?? null;
+      const isPrimary = primary !== null && primary === ownSiteOf(view);
       const primaryText =
-        primary &&
-        `${primary === view.site ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podSnapshot)}`;
+        primary && `${isPrimary ? "You are" : `${nameOf(primary)} is`} the ${primaryTerm(view.podSnapshot)}`;
       return (
         <Frame
           grows
-          tone={primary === view.site ? "primary" : "plain"}
-          header={<CityHeader city={view.city} mark={primary === view.site ? null : ownMarkOf(view)} />}
+          tone={isPrimary ? "primary" : "plain"}
+          header={<CityHeader city={view.city} mark={isPrimary ? null : ownMarkOf(view)} />}
           top={<QuestionHeadline question={question} leader={primaryText} />}
           footer={footer}
         >
@@ -126,7 +127,7 @@ export function CurrentScene({
             <TornSeat
               place={booking.place}
               other={other}
-              sides={[sideOf(past.sides, booking.other), sideOf(past.sides, view.site)]}
+              sides={[sideOf(past.sides, cityOfSeat(booking.other)), sideOf(past.sides, view.site)]}
             />
           }
           footer={footer}
@@ -187,7 +188,15 @@ export function CurrentScene({
       return act === null ? (
         <FreePlayScene seat={seat} view={view} past={past} nameOf={nameOf} footer={taskFooter} />
       ) : (
-        <TaskScene seat={seat} view={view} past={past} nameOf={nameOf} task={act.task} footer={taskFooter} />
+        <TaskScene
+          key={view.pod}
+          seat={seat}
+          view={view}
+          past={past}
+          nameOf={nameOf}
+          task={act.task}
+          footer={taskFooter}
+        />
       );
     }
     default:

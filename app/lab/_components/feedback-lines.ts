@@ -7,7 +7,7 @@ import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
-import { type SeatPartition, sideOf, singleServerOf } from "./situation";
+import { ownSiteOf, type SeatPartition, sideOf, singleServerOf } from "./situation";
 import { lineOf } from "./tasks/lines";
 import { isTooEarly } from "./tasks/too-early";
 
@@ -41,7 +41,7 @@ export function feedbackLines(
     const detail = isDuringPartition ? describeUnreachedSides(line, cut) : describeVoteCount(line, view);
     const singleServer = singleServerOf(view.podSnapshot);
     const feedback = describeOutcome(line, {
-      me: view.site,
+      me: ownSiteOf(view),
       nameOf,
       singleServer,
       detail,
@@ -96,6 +96,7 @@ const rejectionReasons = (primary: string): Partial<Readonly<Record<ErrorCode, s
   FROZEN: "the class is paused",
   UNREACHABLE: `the ${primary} is unreachable`,
   UNAVAILABLE: "no quorum",
+  NO_BALANCER: "the load balancer is down",
   RIGHTS_EXHAUSTED: "none left in this city",
   CAS_MISMATCH: "someone got there first",
   CERTIFICATION_FAILED: "someone got there first",
@@ -106,7 +107,7 @@ const rejectionReasons = (primary: string): Partial<Readonly<Record<ErrorCode, s
 });
 
 type OutcomeContext = {
-  readonly me: string;
+  readonly me: string | null;
   /** What this cluster calls its primary: "leader" under consensus. */
   readonly primary: string;
   readonly nameOf: NameOf;
@@ -166,6 +167,14 @@ function describeFailure(
   if (error === "SITE_DOWN") return { icon: "refused", text: "Failed: the data centre is down", detail: why };
   if (error === "NOT_PRIMARY" && servedBy !== null && servedBy !== me)
     return { icon: "refused", text: `Rejected: ${nameOf(servedBy)} is a replica`, detail: consequence };
+  if (error === "OVERLOADED") {
+    const who = servedBy === null ? "the site" : servedBy === me ? "your site" : nameOf(servedBy);
+    return {
+      icon: "refused",
+      text: `Turned away: ${who} is overloaded`,
+      detail: `Its queue is full. ${consequence}`,
+    };
+  }
   const reason = rejectionReasons(primary)[error];
   return reason === undefined
     ? { icon: "refused", text: "Rejected", detail: why }

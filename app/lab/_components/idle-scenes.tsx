@@ -78,10 +78,15 @@ export function PausedScene({
   );
 }
 
+function sharesCity({ snapshot, site }: RunningSeat): boolean {
+  return snapshot?.cities.find((city) => city.site === site)?.clients !== undefined;
+}
+
 /** Tells the student their city while they wait for the first act. */
 export function Lobby({ view }: { readonly view: RunningSeat }) {
   const present = view.snapshot?.cities.filter(({ isHere }) => isHere) ?? [];
   const presentCount = Math.max(1, present.length);
+  const isShared = sharesCity(view);
   const bots = present.filter(({ isBot }) => isBot).length;
   return (
     <Frame
@@ -95,9 +100,15 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
           >
             <circle r="12" className="pulse-once fill-replica" />
           </svg>
-          <Headline size="huge" className="mt-[min(2.25rem,4dvh)]">{`You are ${view.city}.`}</Headline>
+          <Headline
+            size="huge"
+            className="mt-[min(2.25rem,4dvh)]"
+          >{`You are ${isShared ? "in " : ""}${view.city}.`}</Headline>
           <Subtext className="text-[1.3125rem]">
-            This tab is now a city on the projector’s map. Keep this page open.
+            {isShared
+              ? "You share this city with classmates, and take turns to run its data centre."
+              : "This tab is now a city on the projector’s map."}{" "}
+            Keep this page open.
           </Subtext>
         </>
       }
@@ -120,7 +131,10 @@ export function LessonOver({ view }: { readonly view: RunningSeat }) {
       top={
         <>
           <Headline>Lesson complete.</Headline>
-          <Subtext>See what you broke, what it cost, and what happened to your writes.</Subtext>
+          <Subtext>
+            See what you broke, what it cost, and what happened to {sharesCity(view) ? "your city’s" : "your"}{" "}
+            writes.
+          </Subtext>
         </>
       }
     >

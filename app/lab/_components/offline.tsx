@@ -5,6 +5,7 @@ import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
+import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import type { ActResult, ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat } from "@/lib/session/view-model";
 
@@ -44,7 +45,7 @@ export function OfflineHeadline({
       </>
     );
   const canSave = acceptsWritesOffline(view, task);
-  const isPartOfLesson = view.snapshot?.lesson?.act?.offlineForMs !== undefined;
+  const isPartOfLesson = view.part === "site" && view.snapshot?.lesson?.act?.offlineForMs !== undefined;
   return (
     <>
       <Headline size="lines">{`You’re offline.${canSave ? `\nKeep ${task.do === "vote" ? "voting" : "writing"}.` : ""}`}</Headline>
@@ -88,6 +89,10 @@ export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean
   const { shows, result } = view.snapshot?.lesson?.acts.find(({ id }) => id === view.act?.id) ?? {};
   if (shows === "merge" && result?.merges != null)
     return `${describeVoteMerge(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
+  if (shows === "load" && result?.load !== undefined) {
+    const { rejected, requests } = loadTotalsOf(result.load.sites);
+    return `Sites rejected ${rejected} of ${formatCount(requests, "request")}.`;
+  }
   if (!wasOffline || view.part !== "site") return null;
   const [lww, crdt] = [view.engine.merges.lww?.[key], view.engine.merges.crdt?.[key]];
   return typeof lww === "number" && typeof crdt === "number"

@@ -108,7 +108,7 @@ function Joining({
 const endMessages = {
   kicked: {
     title: "The teacher has removed you from the lab",
-    text: "Your city is now free for someone else. Ask the teacher whether you should join again.",
+    text: "Your seat is now free for someone else. Ask the teacher whether you should join again.",
   },
   superseded: {
     title: "Your city is open in another tab",

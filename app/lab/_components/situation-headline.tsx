@@ -116,10 +116,11 @@ function describeBlockedSide({ mine, others, hasSite }: SeatPartition): string {
 
 /** Explains why nobody can write. */
 function describeOutage(
-  { singleServer, next, noMajority }: Extract<CitySituation, { is: "dark" }>,
+  { singleServer, next, noMajority, isBalancerDown }: Extract<CitySituation, { is: "dark" }>,
   primary: string,
   nameOf: NameOf,
 ): string {
+  if (isBalancerDown) return "The load balancer is down, so no request reaches the database.";
   if (singleServer !== null) return `${nameOf(singleServer)} held all the data, and there is no standby.`;
   if (noMajority !== null) return noMajority;
   return next === null

@@ -3,6 +3,7 @@ import { describeNoMajority } from "@/app/_shared/site/majority";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import type { RunningSeat } from "@/lib/session/view-model";
 
 /** A network partition from one city's point of view. */
 export type SeatPartition = {
@@ -30,7 +31,13 @@ export type CitySituation =
       readonly singleServer: string | null;
       readonly next: string | null;
       readonly noMajority: string | null;
+      readonly isBalancerDown?: true;
     };
+
+/** The site that the page calls "you". Null for a client, even if a classmate runs a site in its city. */
+export function ownSiteOf({ part, site }: Pick<RunningSeat, "part" | "site">): SiteId | null {
+  return part === "site" ? site : null;
+}
 
 /** The server's site id in single-server mode, otherwise null. */
 export function singleServerOf(pod: SeatPod | null): string | null {
@@ -42,6 +49,9 @@ export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolea
   if (pod === null) return { is: "plain" };
   const { mode } = pod.view.cluster;
   const cut = partitionSeenFrom(pod, city);
+  // The primary is healthy, but no write reaches it, so its phone goes dark too.
+  if (pod.isBalancerDown && pod.outage?.firstOkMs === null)
+    return { is: "dark", singleServer: null, next: null, noMajority: null, isBalancerDown: true };
   // The primary role means nothing when every site accepts writes.
   if (isPrimary && mode !== "active-active" && mode !== "quorum")
     return { is: "primary", alone: mode === "single", cut };

@@ -10,12 +10,14 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
 import { acceptsWritesOffline, comparisonOf, OfflineFor, OfflineHeadline, SavedHereOnly } from "./offline";
+import { OwnLoad } from "./own-load";
 import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
 import { describeLocalTotal, taskParts, useTaskValue } from "./tasks/task-parts";
 import { isTooEarly } from "./tasks/too-early";
+import { useTapLimit } from "./tasks/use-tap-limit";
 
 /**
  * The student's task below a headline on the city's situation. The control stays in place when the headline changes.
@@ -47,12 +49,14 @@ export function TaskScene({
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);
+  const { perform, notice } = useTapLimit(seat, view);
+  const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const comparison = comparisonOf(view, task.key, past.wasOffline);
   // Lets students on different sides of a partition compare their totals.
   const totalText =
     situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
-      ? describeLocalTotal(shown.value)
+      ? describeLocalTotal(view, shown.value)
       : null;
   return (
     <Frame
@@ -110,20 +114,17 @@ export function TaskScene({
       beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
+      {view.part === "site" && view.engine.load && ownMarkOf(view) !== "customer" && (
+        <OwnLoad load={view.engine.load} />
+      )}
       {offline !== null && acceptsWritesOffline(view, task) ? (
         <SavedHereOnly saved={offline.saved} task={task} />
       ) : (
-        <Feedback lines={feedbackLines(view, { nameOf, cut, cutSince })} />
+        <Feedback lines={notice === null ? lines : [notice, ...lines.slice(-1)]} />
       )}
       <fieldset disabled={isStarting} className="contents">
         {control ?? (
-          <TaskControl
-            view={view}
-            task={task}
-            nameOf={nameOf}
-            value={shown.value}
-            onAction={(action) => void seat.perform(action)}
-          />
+          <TaskControl view={view} task={task} nameOf={nameOf} value={shown.value} onAction={perform} />
         )}
       </fieldset>
     </Frame>

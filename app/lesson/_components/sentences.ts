@@ -5,6 +5,7 @@ import { actSystemLabel } from "@/lib/lesson/system-label";
 import { capitalise } from "@/lib/protocol/format";
 import { limits } from "@/lib/protocol/limits";
 import { faultSentence } from "./fault-sentence";
+import { loadSentence } from "./load-sentence";
 import { customiseAct, maxTextChars, maxTitleChars, type Option, type Phrase, type Sentence } from "./phrase";
 import { questionSentence, type Runs } from "./question";
 import { takeawaySentence } from "./takeaway";
@@ -16,6 +17,7 @@ export function sentencesOf(act: Act, runs: Runs): readonly Sentence[] {
     taskSentence(act),
     questionSentence(act, runs),
     faultSentence(act),
+    loadSentence(act),
     ["You say: ", sayPhrase(act)],
     ...endSentences(act),
   ];
@@ -25,6 +27,7 @@ const numbers = ["", "one", "two", "three", "four", "five", "six", "seven", "eig
 const commonCityCounts = [2, 3, 4, 5, 6, 8, 12];
 
 function systemSentence(act: Act): Sentence {
+  const { capacity } = act.cluster;
   const system: Phrase = {
     title: "Which system?",
     text: actSystemLabel(act.cluster),
@@ -38,7 +41,7 @@ function systemSentence(act: Act): Sentence {
         return {
           text,
           isOn: text === actSystemLabel(act.cluster),
-          act: customiseAct(act, { cluster: { preset: name }, cities }),
+          act: customiseAct(act, { cluster: { preset: name, ...(capacity && { capacity }) }, cities }),
         };
       }),
     })),
@@ -150,6 +153,7 @@ const results: Readonly<Record<Act["result"], string>> = {
   failover: "the failover timeline",
   merge: "how the writes were merged",
   systems: "a comparison of systems",
+  load: "the load on each site",
 };
 
 function endSentences(act: Act): readonly Sentence[] {

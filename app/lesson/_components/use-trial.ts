@@ -90,6 +90,7 @@ function cacheKeyOf({
   leader,
   task,
   runs,
+  capacityPerStudent,
   traffic,
   break: lines,
   seeMs,
@@ -99,7 +100,20 @@ function cacheKeyOf({
   const { do: action, by } = task;
   return canonicalJson(
     JSON.parse(
-      JSON.stringify({ cluster, cities, leader, action, by, runs, traffic, lines, seeMs, heal, expect }),
+      JSON.stringify({
+        cluster,
+        cities,
+        leader,
+        action,
+        by,
+        runs,
+        capacityPerStudent,
+        traffic,
+        lines,
+        seeMs,
+        heal,
+        expect,
+      }),
     ) as Json,
   );
 }

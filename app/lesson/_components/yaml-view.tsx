@@ -81,6 +81,8 @@ const fieldLabels: Readonly<Record<string, string>> = {
   break: "faults",
   seeMs: "observation time",
   expect: "expectations",
+  capacityPerStudent: "capacity per student",
+  readShare: "share of reads",
   traffic: "background traffic",
 };
 

@@ -1,10 +1,12 @@
 "use client";
 import { useId, useState } from "react";
 import { buttonClass } from "@/app/_shared/ui/button";
+import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 
 /** The "New lesson" and "Open a file" buttons. */
 export function OpenLesson() {
   const [problem, setProblem] = useState<string | null>(null);
+  const isHydrated = useHydrated();
   const id = useId();
   async function open(file: File | undefined): Promise<void> {
     if (file === undefined) return;
@@ -28,6 +30,7 @@ export function OpenLesson() {
           <input
             id={id}
             type="file"
+            disabled={!isHydrated}
             accept=".yaml,.yml,.json,.txt,.gz"
             className="sr-only"
             onChange={({ target }) => {

@@ -1,14 +1,14 @@
-import { type DraftRef, listDrafts, newDraftRef } from "@/app/_shared/drafts/store";
+import { mergeDrafts, type Solution } from "@/app/_shared/drafts/merge-work";
+import { type DraftRef, newDraftRef } from "@/app/_shared/drafts/store";
 import type { Exercise } from "@/lib/exercise/exercises";
-import { type Solution, solutionSchema } from "./link";
 
 export type MergeDraft = DraftRef & Solution & { readonly hasSaveFailed?: boolean };
 
-export const lastEditedExercise = () => listDrafts("merge", solutionSchema)[0]?.exercise;
+export const lastEditedExercise = () => mergeDrafts()[0]?.exercise;
 
 /** Newest first. There are several after editing in two tabs, or after editing code from a link. */
 export function versionsOf({ id }: Exercise): readonly MergeDraft[] {
-  return listDrafts("merge", solutionSchema).filter(({ exercise }) => exercise === id);
+  return mergeDrafts().filter(({ exercise }) => exercise === id);
 }
 
 /** The newest draft or the starter code. Code from a link gets its own draft, so it never replaces the student's. */

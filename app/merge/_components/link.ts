@@ -1,15 +1,9 @@
-import * as z from "zod/mini";
+import { type Solution, solutionSchema } from "@/app/_shared/drafts/merge-work";
 import { fromFragment, isDataFragment, toFragment } from "@/app/_shared/ui/fragment";
 import { pageHref } from "@/app/_shared/ui/page-links";
 import { exercises } from "@/lib/exercise/exercises";
 import { err, ok, type Result } from "@/lib/kernel/result";
 import { limits } from "@/lib/protocol/limits";
-
-export const solutionSchema = z.object({
-  exercise: z.string(),
-  code: z.string().check(z.maxLength(limits.codeChars)),
-});
-export type Solution = z.infer<typeof solutionSchema>;
 
 /** The first character of the fragment. */
 const formatVersion = "1";

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { saveSolved } from "@/app/_shared/drafts/merge-work";
 import { draftIds, draftKey, writeItem } from "@/app/_shared/drafts/storage";
 
 export type Progress = ReturnType<typeof useProgress>;
@@ -15,8 +16,8 @@ export function useProgress() {
   return {
     isSolved: (id: string) => stored.includes(id) || unsaved.includes(id),
     hasSaveFailed: unsaved.some((id) => !stored.includes(id)),
-    markSolved(id: string): void {
-      if (writeItem(draftKey("solved", id), { savedAt: Date.now() })) setStored(draftIds("solved"));
+    markSolved(id: string, code: string): void {
+      if (saveSolved(id, code)) setStored(draftIds("solved"));
       else setUnsaved([...unsaved, id]);
     },
     reset(): void {

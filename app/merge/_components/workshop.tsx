@@ -97,7 +97,7 @@ function Workshop({ opened }: { readonly opened: MergeDraft }) {
       exercise={exercise}
       code={draft.code}
       onCode={write}
-      onTried={({ wrong }) => wrong === 0 && progress.markSolved(exercise.id)}
+      onTried={({ wrong, code }) => wrong === 0 && progress.markSolved(exercise.id, code)}
       storage={
         <>
           <SavedVersions exercise={exercise} draft={draft} onOpen={open} />

@@ -7,6 +7,7 @@ import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { trimLink } from "@/app/_shared/ui/trim-link";
+import { useHydrated } from "@/app/_shared/ui/use-hydrated";
 import type { Result } from "@/lib/kernel/result";
 import type { ApiError } from "@/lib/protocol/lab/wire";
 
@@ -15,6 +16,7 @@ type Chosen = { readonly title: string; readonly recordings: readonly RecordingS
 /** The replay page. Opens a dropped or selected file locally, without uploading it. */
 export function ReplayEntry() {
   const [chosen, setChosen] = useState<Chosen | null>(null);
+  const isHydrated = useHydrated();
   function open(file: File | undefined): void {
     if (file === undefined) return;
     const read = () => Promise.resolve({ ok: true, value: file } as const);
@@ -38,6 +40,7 @@ export function ReplayEntry() {
               Choose a file
               <input
                 type="file"
+                disabled={!isHydrated}
                 className="sr-only"
                 onChange={({ target }) => {
                   open(target.files?.[0]);
@@ -45,7 +48,7 @@ export function ReplayEntry() {
                 }}
               />
             </label>
-            <Button size="large" onClick={() => setChosen(sampleClass)}>
+            <Button size="large" disabled={!isHydrated} onClick={() => setChosen(sampleClass)}>
               Watch a sample class
             </Button>
           </>

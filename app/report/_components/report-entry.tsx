@@ -114,6 +114,8 @@ function toStandaloneHtml(sheet: HTMLElement, title: string): string {
   for (const control of copy.querySelectorAll("[data-live]")) control.remove();
   // Glossary terms need scripts, so they become plain text.
   for (const term of copy.querySelectorAll("button")) term.replaceWith(...term.childNodes);
+  // Relative links would point into the folder of the saved file.
+  for (const link of copy.querySelectorAll("a")) link.setAttribute("href", link.href);
   const styles = [...document.styleSheets].flatMap((sheet) => rulesOf(sheet)).join("\n");
   const page = document.implementation.createHTMLDocument(title);
   page.documentElement.lang = "en";

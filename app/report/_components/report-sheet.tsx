@@ -9,8 +9,11 @@ import { measuredClaims } from "@/lib/lesson/claims";
 import { classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { LoadTable } from "./load-table";
+import { LostWritesByCity } from "./lost-writes";
 import { closingQuestions, isPlayed, ownWriteTallies, unitOf } from "./report-text";
-import { ActsTable, LostWritesByCity, MergeFunctionList, SystemsTable } from "./tables";
+import { SuggestedChallenges } from "./suggested-challenges";
+import { ActsTable, MergeFunctionList, SystemsTable } from "./tables";
 import { hasTakeaway, Takeaways } from "./takeaways";
 
 /**
@@ -76,6 +79,11 @@ export function ReportSheet({
           </ReportSection>
         </>
       )}
+      {acts.some(({ result }) => result.load !== undefined) && (
+        <ReportSection title="Load and capacity">
+          <LoadTable acts={report.acts} />
+        </ReportSection>
+      )}
       {acts.some(hasTakeaway) && (
         <ReportSection title="Takeaways">
           <Takeaways acts={report.acts} />
@@ -118,6 +126,11 @@ export function ReportSheet({
           ))}
         </ol>
       </ReportSection>
+      {acts.length > 0 && (
+        <ReportSection title="Challenges to try next">
+          <SuggestedChallenges acts={acts} />
+        </ReportSection>
+      )}
       <p className="mt-10 text-muted">
         This page is kept until {formatDate(report.expiresAt)}. Then the lab and everything in it are deleted.
       </p>
@@ -153,7 +166,7 @@ function ReportSection({
   );
 }
 
-/** The reader's own results. The report identifies cities and not students, so anyone may select any city. */
+/** The results of the reader's city. The report identifies cities and not students, so anyone may select any city. */
 function OwnCitySummary({
   report,
   mine,
@@ -170,6 +183,8 @@ function OwnCitySummary({
   const backgroundLost = (city?.deeds.reduce((sum, tally) => sum + tally.lost, 0) ?? 0) - lost;
   const names = new Map(report.acts.map(({ id, title }) => [id, title]));
   const unit = unitOf(report.acts);
+  const others = (city?.students ?? 1) - 1;
+  const writes = others > 0 ? `your city’s ${unit}s` : `your ${unit}s`;
   const losses = tallies.filter((tally) => tally.lost > 0);
   const where = losses.map((tally, i) => (
     <Fragment key={tally.act}>
@@ -182,7 +197,7 @@ function OwnCitySummary({
       {saved > 0 && <FeedbackIcon icon={lost > 0 ? "lost" : "saved"} className="size-12 shrink-0" />}
       <p className="min-w-0">
         <label className="font-strong">
-          You were{" "}
+          {others > 0 ? "You shared" : "You were"}{" "}
           <select
             value={mine ?? ""}
             onChange={(event) => onSelectCity(event.target.value as SiteId)}
@@ -191,20 +206,23 @@ function OwnCitySummary({
             <option value="" disabled>
               which city?
             </option>
-            {report.cities.map(({ site, city: name }) => (
-              <option key={site} value={site}>
-                {name}
-              </option>
-            ))}
+            {report.cities
+              .toSorted((a, b) => a.city.localeCompare(b.city))
+              .map(({ site, city: name }) => (
+                <option key={site} value={site}>
+                  {name}
+                </option>
+              ))}
           </select>
+          {others > 0 && ` with ${formatCount(others, "other")}`}
           {city !== undefined && "."}
         </label>
         <span className={cx(city === undefined && "hidden")}>
           {saved === 0 ? (
-            ` None of your ${unit}s was saved.`
+            ` None of ${writes} was saved.`
           ) : (
             <>
-              {saved === 1 ? ` One of your ${unit}s was saved.` : ` ${saved} of your ${unit}s were saved.`}
+              {saved === 1 ? ` One of ${writes} was saved.` : ` ${saved} of ${writes} were saved.`}
               <br />
               {lost === 0 ? (
                 "None were lost."

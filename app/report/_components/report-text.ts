@@ -1,7 +1,9 @@
+import { featuredLoadOf, loadHeadline } from "@/app/_shared/results/load-text";
 import { resultHeadline } from "@/app/_shared/results/result-headline";
 import { formatCount, minDowntimeMs, reroutingDelayMs } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { joinWithAnd } from "@/app/_shared/site/names";
+import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { csvTable } from "@/lib/kernel/csv";
 import { classResultOf } from "@/lib/lesson/class-result";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
@@ -28,8 +30,10 @@ function formatDowntime(ms: number): string {
   return ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 1000)} s`;
 }
 
-/** Summarises an act in one sentence: the data loss if there was any, otherwise the downtime. */
+/** Summarises an act by its load if that was its subject, otherwise by its data loss or else its downtime. */
 export function describeActOutcome(act: PlayedAct, nameOf: NameOf): string {
+  const load = featuredLoadOf(act);
+  if (load !== null) return loadHeadline(load, act.asks, nameOf).join(" ");
   const { shows } = act;
   const result = classResultOf(act.result, act.does);
   const { unknownWrites = 0, gone = [] } = result;
@@ -71,7 +75,13 @@ export function lostVotesToSharedTotal({ does, shows, result }: PlayedAct): bool
 function describeLosslessAct(act: PlayedAct): string {
   const { result, asks } = act;
   const { downMs, phases, leaderChanges = 0 } = result;
-  if (downMs < minDowntimeMs || asks === "sidesThatSaved" || asks === "failovers" || asks === "failoverMs")
+  if (
+    downMs < minDowntimeMs ||
+    asks === "sidesThatSaved" ||
+    asks === "failovers" ||
+    asks === "failoverMs" ||
+    asks === "failbackMs"
+  )
     return resultHeadline(act, result, { unit: "write", nameOf: String, isQuorum: true })[0];
   if (result.isStillDown) return `Still down after ${formatDowntime(downMs)}.`;
   const laterMs = reroutingDelayMs(result);
@@ -112,9 +122,25 @@ const columns = [
   "why lost",
   "worst-off city s",
 ];
+const cityColumns = ["city", "who", "act", "writes saved", "writes lost", "students"];
+
+const loadColumns = [
+  "busiest site %",
+  "requests",
+  "requests rejected",
+  "longest lag ms",
+  "load measured for s",
+];
+
+function loadCellsOf({ load }: PlayedAct["result"]): readonly (number | null)[] {
+  if (load === undefined) return loadColumns.map(() => null);
+  const { peakLoad, requests, rejected, lagMs } = loadTotalsOf(load.sites);
+  return [Math.round(100 * peakLoad), requests, rejected, lagMs, load.forMs / 1000];
+}
 
 /** The report as CSV: one row per act, then one per city and act. */
 export function csvOf({ acts, cities }: ClassReport): string {
+  const hasLoad = acts.some(({ result }) => result?.load !== undefined);
   const rows = acts.filter(isPlayed).map(({ title, system, question, expected, result }) => {
     const answers = question?.answers ?? [];
     const { truth } = result;
@@ -134,12 +160,20 @@ export function csvOf({ acts, cities }: ClassReport): string {
       result.writeP50Ms,
       result.cause,
       (result.worstMs ?? result.downMs) / 1000,
+      ...(hasLoad ? loadCellsOf(result) : []),
     ];
   });
   const names = new Map(acts.map(({ id, title }) => [id, title]));
-  const cityRows = cities.flatMap(({ city, isBot, deeds }) =>
-    deeds.map(({ act, saved, lost }) => [city, isBot ? "bot" : "student", names.get(act), saved, lost]),
+  const cityRows = cities.flatMap(({ city, isBot, students = isBot ? 0 : 1, deeds }) =>
+    deeds.map(({ act, saved, lost }) => [
+      city,
+      isBot ? "bot" : "student",
+      names.get(act),
+      saved,
+      lost,
+      students,
+    ]),
   );
-  const lines = [columns, ...rows, [], ["city", "who", "act", "writes saved", "writes lost"], ...cityRows];
+  const lines = [hasLoad ? [...columns, ...loadColumns] : columns, ...rows, [], cityColumns, ...cityRows];
   return csvTable(lines);
 }

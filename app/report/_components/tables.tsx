@@ -1,14 +1,15 @@
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import {
   describeUnreachable,
+  formatCount,
   minDowntimeMs,
   totalWaitMs,
   waitColumnLabel,
 } from "@/app/_shared/results/result-text";
+import { Tally } from "@/app/_shared/results/tally";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
 import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
-import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { mergeTestCount } from "@/lib/protocol/lab/lesson";
 import {
@@ -91,7 +92,7 @@ function TopPrediction({ act: { question, expected, whyNot = [] } }: { readonly 
   );
 }
 
-/** One box per student, narrowed into a bar for a large class. A phone shows only the text. */
+/** How many students were right. A phone shows only the text. */
 function CorrectCount({ right, all }: { readonly right: number; readonly all: number }) {
   return (
     <span className="text-base text-muted sheet:flex sheet:items-center sheet:justify-end sheet:gap-2 sheet:text-xl sheet:text-text">
@@ -99,24 +100,22 @@ function CorrectCount({ right, all }: { readonly right: number; readonly all: nu
       <span className="sheet:sr-only">
         of {all} {right === 1 ? "was" : "were"} right
       </span>
-      <span aria-hidden="true" className={cx("hidden sheet:flex", all <= 16 ? "gap-[0.1875rem]" : "gap-px")}>
-        {Array.from({ length: all }, (_, i) => (
-          <span
-            // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-            key={i}
-            className={cx(
-              "h-4.5 rounded-[0.1875rem] border-[1.5px] print:print-exact",
-              all <= 16 ? "w-[0.6875rem]" : "w-1",
-              i < right ? "border-text bg-text" : "border-outline",
-            )}
-          />
-        ))}
+      <span className="hidden shrink-0 sheet:block" style={{ width: `${Math.min(all * 0.875, 11)}rem` }}>
+        <Tally
+          count={right}
+          total={all}
+          className="h-4.5 gap-[0.1875rem]"
+          boxClassName="rounded-[0.1875rem] border-[1.5px]"
+        />
       </span>
     </span>
   );
 }
 
 const columns = ["longest wait (s)", "writes lost", "stale reads", "conflicts"] as const;
+
+/** On a phone the system's name has its own line, which leaves room for five-digit figures. */
+const phoneRow = "max-sm:grid max-sm:grid-cols-5 max-sm:items-end max-sm:pb-1.5";
 
 const secondsOf = (ms: number) => (ms < minDowntimeMs ? 0 : (ms / 1000).toFixed(1));
 
@@ -125,12 +124,12 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
   return (
     <table className="w-full text-left tracking-[-0.01em]">
       <thead>
-        <tr className="align-bottom text-caption text-muted sheet:text-words">
-          <th scope="col" className="font-normal">
+        <tr className={cx(phoneRow, "align-bottom text-caption text-muted sheet:text-words")}>
+          <th scope="col" className="col-span-full font-normal">
             <span className="sr-only">System</span>
           </th>
           {[waitColumnLabel(acts), ...columns].map((name) => (
-            <th key={name} scope="col" className="w-[14%] py-1 pl-2 text-right font-normal sheet:w-36">
+            <th key={name} scope="col" className="py-1 pl-2 text-right font-normal sheet:w-36">
               {name}
             </th>
           ))}
@@ -147,8 +146,11 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
           const worst = Math.max(waited, worstMs);
           const values = [secondsOf(waited), secondsOf(worst), lostWrites, staleReads, conflicts];
           return (
-            <tr key={id} className="border-t border-line">
-              <th scope="row" className="py-1.5 text-base font-semibold tracking-[-0.02em] sheet:text-xl">
+            <tr key={id} className={cx(phoneRow, "border-t border-line")}>
+              <th
+                scope="row"
+                className="col-span-full py-1.5 text-base font-semibold tracking-[-0.02em] sheet:text-xl"
+              >
                 <span className="hidden w-9.5 font-normal text-muted sheet:inline-block">{nth + 1}</span>
                 {system}
                 {isShared && (
@@ -162,7 +164,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                   // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
                   key={i}
                   className={cx(
-                    "pl-2 text-right text-lg tracking-[-0.03em] sheet:text-action",
+                    "text-right text-lg whitespace-nowrap tracking-[-0.03em] sm:pl-2 sheet:text-action",
                     Number(value) === 0 ? "text-muted" : "font-strong",
                   )}
                 >
@@ -180,57 +182,6 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
   );
 }
 
-/** Larger counts are also shown as a number. */
-const maxBoxes = 12;
-
-/** Lost writes for each act: the total, the cause and a breakdown by city. The reader's own are highlighted. */
-export function LostWritesByCity({
-  acts,
-  cities,
-  mine,
-}: {
-  readonly acts: readonly PlayedAct[];
-  readonly cities: ClassReport["cities"];
-  readonly mine: SiteId | null;
-}) {
-  const names = new Map(cities.map(({ site, city }) => [site, city]));
-  return (
-    <div className="grid grid-cols-1 gap-x-10 gap-y-6 sheet:grid-cols-2">
-      {acts
-        .map((act) => ({ ...act, result: classResultOf(act.result, act.does) }))
-        .filter(({ result }) => result.lostWrites > 0)
-        .map(({ id, title, result }) => (
-          <section key={id} aria-label={title} className="break-inside-avoid">
-            <p className="text-[4.125rem] leading-none font-strong tracking-[-0.05em] text-diverged">
-              {result.lostWrites}
-            </p>
-            <p className="text-xl tracking-[-0.01em]">{(result.cause ?? title).replace(/[^.]$/, "$&.")}</p>
-            <ul className="mt-3 flex flex-wrap gap-x-5 gap-y-2 text-words">
-              {result.lostBy.map(({ site, count }) => (
-                <li key={site} className={cx(site === mine && "font-strong")}>
-                  <span aria-hidden="true" className="mb-1 flex h-6.5 items-center gap-1">
-                    {Array.from({ length: Math.min(count, maxBoxes) }, (_, i) => (
-                      <span
-                        // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-                        key={i}
-                        className={cx(
-                          "h-full w-[0.6875rem] rounded-[0.1875rem] border-2 border-diverged print:print-exact",
-                          site === mine ? "bg-diverged" : "border-dashed",
-                        )}
-                      />
-                    ))}
-                  </span>
-                  {names.get(site) ?? site}
-                  <span className={cx(count <= maxBoxes && "sr-only")}> {count}</span>
-                </li>
-              ))}
-            </ul>
-          </section>
-        ))}
-    </div>
-  );
-}
-
 /** Per exercise. Functions further down the list are usually one student's each. */
 const maxListedFunctions = 4;
 
@@ -240,7 +191,7 @@ export function MergeFunctionList({ written }: { readonly written: NonNullable<C
     <section key={act} className="border-t border-line py-4 first:border-t-0">
       <h3 className="text-xl font-strong tracking-[-0.02em]">{ask}</h3>
       <p className="text-words text-muted">
-        {tried} {tried === 1 ? "city" : "cities"} tried, and {solved} passed all {mergeTestCount} tests.
+        {formatCount(tried, "student")} tried, and {solved} passed all {mergeTestCount} tests.
       </p>
       <ul className="mt-3 grid grid-cols-1 gap-4 sheet:grid-cols-2">
         {functions.slice(0, maxListedFunctions).map(({ code, cities, wrong, isChosen }) => (
@@ -252,7 +203,7 @@ export function MergeFunctionList({ written }: { readonly written: NonNullable<C
               {code}
             </pre>
             <p className="mt-1.5 text-words">
-              <b className="font-strong">{cities === 1 ? "1 city" : `${cities} cities`}.</b>{" "}
+              <b className="font-strong">{formatCount(cities, "student")}.</b>{" "}
               {wrong === 0 ? "Passes every test." : `Fails ${wrong} of ${mergeTestCount} tests.`}
               {isChosen && " It ran in every city."}
             </p>

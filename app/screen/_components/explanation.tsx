@@ -186,9 +186,29 @@ type VoterSplit = {
   readonly needed: number;
 };
 
+const maxDrawnVoters = 7;
+
+/** One dot per voter, or a proportional bar if the largest group's dots would not fit. */
+function Voters({
+  count,
+  largest,
+  hasQuorum,
+}: {
+  readonly count: number;
+  readonly largest: number;
+  readonly hasQuorum: boolean;
+}) {
+  const className = cx("size-14 shrink-0 rounded-full", hasQuorum ? "bg-replica" : "border-5 border-outline");
+  if (largest > maxDrawnVoters && count > 0)
+    return <i aria-hidden="true" className={className} style={{ width: `${(count / largest) * 70}%` }} />;
+  // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
+  return Array.from({ length: count }, (_, i) => <i key={i} aria-hidden="true" className={className} />);
+}
+
 /** Shows which groups of voters still had a quorum. */
 function MajorityDiagram({ parts, needed }: VoterSplit) {
   const all = parts.reduce((sum, { count }) => sum + count, 0);
+  const largest = Math.max(...parts.map(({ count }) => count));
   return (
     <section className="min-w-0 flex-1">
       <h2 className="mb-4 text-muted">
@@ -199,17 +219,7 @@ function MajorityDiagram({ parts, needed }: VoterSplit) {
           <li key={name} className={cx("contents", hasQuorum ? "font-strong" : "text-muted")}>
             <span>{name}</span>
             <span className="flex items-center gap-4">
-              {Array.from({ length: count }, (_, i) => (
-                <i
-                  // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-                  key={i}
-                  aria-hidden="true"
-                  className={cx(
-                    "size-14 shrink-0 rounded-full",
-                    hasQuorum ? "bg-replica" : "border-5 border-outline",
-                  )}
-                />
-              ))}
+              <Voters count={count} largest={largest} hasQuorum={hasQuorum} />
               <em className="ml-3 not-italic">{count}</em>
             </span>
           </li>

@@ -137,6 +137,7 @@ function DowntimeBar({ spans }: { readonly spans: readonly Span[] }) {
 /** Lost writes by city, under a heading that gives the cause. */
 function LostWrites({ nameOf, result }: { readonly nameOf: NameOf; readonly result: ActResult }) {
   const rest = result.lostBy.length - maxListedCities;
+  const restLost = result.lostBy.slice(maxListedCities).reduce((sum, { count }) => sum + count, 0);
   return (
     <section className="min-w-0 flex-1">
       <h2 className="mb-4 text-muted">{result.cause}</h2>
@@ -148,7 +149,11 @@ function LostWrites({ nameOf, result }: { readonly nameOf: NameOf; readonly resu
           </li>
         ))}
       </ul>
-      {rest > 1 && <p className="mt-1 pl-20.5">and {rest} other cities</p>}
+      {rest > 1 && (
+        <p className="mt-1 pl-20.5">
+          and {rest} other cities lost {restLost}
+        </p>
+      )}
     </section>
   );
 }

@@ -1,25 +1,43 @@
 import { formatShortDuration } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
+import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { ActSnapshot, TimedFailover } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { staggerDelay } from "./projector-frame";
 
-/** The failovers of this act and of the one that it is compared with, oldest first. */
-export function failoversToShow({ lesson }: LabSnapshot, act: ActSnapshot): readonly TimedFailover[] {
+/** `title` is its act's, and replaces the usual label about how the failure was detected. */
+type ShownFailover = TimedFailover & { readonly act: string; readonly title: string | null };
+
+/** The act, after the chain of earlier acts that it is compared with. */
+function chainOf(acts: readonly ActSnapshot[], act: ActSnapshot): readonly ActSnapshot[] {
+  const others = acts.filter(({ id }) => id !== act.id);
+  const earlier = others.find(({ id }) => id === act.compareWith);
+  return earlier === undefined ? [act] : [...chainOf(others, earlier), act];
+}
+
+/** The failovers of this act and of those that it is compared with, oldest first. */
+export function failoversToShow({ lesson, pods }: LabSnapshot, act: ActSnapshot): readonly ShownFailover[] {
   if (act.asks !== "failoverMs" && act.compareWith === undefined) return [];
-  const earlier = lesson?.acts.find(({ id }) => id === act.compareWith && id !== act.id);
-  return [earlier, act].flatMap((each) => each?.result?.failover ?? []);
+  const failovers = chainOf(lesson?.acts ?? [], act).flatMap(({ id, title, result }) =>
+    result?.failover === undefined ? [] : { ...result.failover, act: id, title },
+  );
+  // Detection explains neither a cold standby's time, nor a difference between failures that were detected alike.
+  const isAboutDetection =
+    failovers.length === 1
+      ? pods[0]?.view.cluster.standby !== "cold"
+      : new Set(failovers.map(({ timedOut }) => timedOut)).size === failovers.length;
+  return isAboutDetection ? failovers.map((failover) => ({ ...failover, title: null })) : failovers;
 }
 
 /** A bar of this length fills the row, unless a failover took longer. */
 const scaleMs = 3_000;
 
-/** Failover times on one scale, each with how the failure was detected. */
+/** Failover times on one scale. */
 export function FailoverTimes({
   failovers,
   nameOf,
 }: {
-  readonly failovers: readonly TimedFailover[];
+  readonly failovers: readonly ShownFailover[];
   readonly nameOf: NameOf;
 }) {
   const longestMs = Math.max(scaleMs, ...failovers.map(({ tookMs }) => tookMs));
@@ -27,13 +45,16 @@ export function FailoverTimes({
     <ol
       aria-label="Failover times"
       style={staggerDelay(2)}
-      className="in-turn grid grid-cols-[max-content_1fr] items-center gap-x-10 gap-y-3 portrait:grid-cols-1"
+      className="in-turn grid grid-cols-[fit-content(60%)_1fr] items-center gap-x-10 gap-y-3 portrait:grid-cols-1"
     >
       {failovers.map((failover) => (
-        <li key={`${failover.from} ${failover.tookMs}`} className="contents">
+        <li key={failover.act} className="contents">
           <span>
-            {nameOf(failover.from)}{" "}
-            {failover.timedOut ? "went silent: failure timeout" : "shut down: no timeout needed"}
+            {failover.title === null ? (
+              `${nameOf(failover.from)} ${failover.timedOut ? "went silent: failure timeout" : "shut down: no timeout needed"}`
+            ) : (
+              <AuthoredText>{failover.title}</AuthoredText>
+            )}
           </span>
           <span className="flex items-center gap-5">
             <i

@@ -1,5 +1,6 @@
-import { currentPrimariesOf, mapModelOf } from "@/app/_shared/map/map-model";
+import { cascadeSourceOf, currentPrimariesOf, mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
+import type { MapCity } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
 import {
   describeUnreachable,
@@ -12,6 +13,7 @@ import { namesOf, primaryTerm } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
 import { useTicking } from "@/app/_shared/ui/use-store";
+import { describeBalancers } from "@/lib/faults/balancer";
 import { votersOf } from "@/lib/protocol/deciders";
 import { linkCondition } from "@/lib/protocol/faults";
 import { seconds } from "@/lib/protocol/format";
@@ -62,7 +64,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
           foot={
             <ActFooter
               lab={lab}
-              more={durationText}
+              more={durationText + clientsKey(cities)}
               right={(!isPartitioned && pod.conflicts[0]?.plain) || footerNote}
             />
           }
@@ -72,6 +74,12 @@ export function LiveMap({ lab, pod }: LiveProps) {
       </main>
     </ProjectorFrame>
   );
+}
+
+/** Explains the counts beside city names, using one of them as the example. */
+function clientsKey(cities: readonly MapCity[]): string {
+  const count = Math.max(0, ...cities.map(({ clients = 0 }) => clients));
+  return count === 0 ? "" : ` (+${count} means ${count} ${count === 1 ? "client" : "clients"})`;
 }
 
 /** A running count of lost writes for labs without a lesson, which have no result screen. Otherwise null. */
@@ -93,6 +101,8 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
     const skewSeconds = Math.round(skewed.condition.skewMs / 1000);
     return `${namesOf(pod)(skewed.site)}’s clock is ${Math.abs(skewSeconds)} s ${skewSeconds > 0 ? "fast" : "slow"}.`;
   }
+  const indirectFault = describeBalancers(pod) ?? describeLostUpstream(pod);
+  if (indirectFault !== null) return indirectFault;
   const unreachable = pod.sites.filter(({ isUnreachable }) => isUnreachable).map(({ city }) => city);
   if (primary === null && unreachable.length > 0) return `${describeUnreachable(unreachable)}.`;
   if (primary !== null) {
@@ -114,6 +124,16 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   if (downSites.length > 0) return describeDownSites(downSites, writers.length);
   const hasClients = cities.some((city) => city.part === "customer" && city.isHere);
   return hasClients ? `${spellCount(writers.length)} cities take writes.` : "Every city takes writes.";
+}
+
+/** Reports cascading replicas whose upstream is down. Null if there are none. */
+function describeLostUpstream({ sites, view }: PodSnapshot): string | null {
+  const downReplicas = sites.filter((site) => site.id !== view.primary && !isSiteRunning(site));
+  const { length } = sites.filter(
+    (site) => isSiteRunning(site) && downReplicas.some(({ id }) => id === cascadeSourceOf(site.id, view)),
+  );
+  if (length === 0) return null;
+  return `${spellCount(length)} ${length === 1 ? "replica has" : "replicas have"} no upstream.`;
 }
 
 /** Without a single primary a crash causes no outage or failover, so the headline has to report it. */

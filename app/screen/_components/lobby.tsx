@@ -1,8 +1,10 @@
 import { useEffect, useRef, useState } from "react";
+import { hasSharedCities, studentsHere } from "@/app/_shared/lab/attendance";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
+import { formatCount } from "@/app/_shared/results/result-text";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { HowToJoin } from "./joining";
@@ -16,17 +18,21 @@ const highlightMs = 2600;
 export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
   const { cities } = mapModelOf(lab.cities, null);
   const newestId = useNewest(lab);
+  const isShared = hasSharedCities(lab);
   const shown = cities.map(
-    (city): MapCity => (city.id === newestId ? { ...city, isHighlighted: true } : city),
+    (city): MapCity => (city.id === newestId && !isShared ? { ...city, isHighlighted: true } : city),
   );
   const hasBots = cities.some(({ isBot }) => isBot);
+  const hint = hasBots
+    ? "Your phone becomes a city. Names in italics are bots."
+    : "Your phone becomes a city";
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 gap-10 pt-21 pl-24 portrait:flex-col portrait:pl-10">
         <HowToJoin className="text-[1rem]" />
         <section aria-label="Who is here" className="relative min-h-0 min-w-0 flex-1 text-wall-city">
           <h1 className="relative z-10 -mt-4 px-10 font-strong text-wall-headline text-balance portrait:px-0">
-            {headline(cities.length)}
+            {isShared ? formatCount(studentsHere(lab), "student") : headline(cities.length)}
           </h1>
           <div className="absolute inset-0 -bottom-8 [mask-composite:intersect] [mask-image:linear-gradient(to_right,transparent,black_8%),linear-gradient(to_top,transparent_2%,black_12%)] portrait:static portrait:h-200">
             <WorldMap cities={shown} links={[]} margins={mapMargins} mark={0.75} isLit />
@@ -36,9 +42,7 @@ export function Lobby({ lab }: { readonly lab: LabSnapshot }) {
       </main>
       <ProjectorFooter
         left={<AuthoredText>{lab.title === "" ? "Faultline" : lab.title}</AuthoredText>}
-        right={
-          hasBots ? "Your phone becomes a city. Names in italics are bots." : "Your phone becomes a city"
-        }
+        right={isShared ? "You share a city and take turns to run its site" : hint}
       />
     </ProjectorFrame>
   );

@@ -1,4 +1,5 @@
-import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
+import { hasSharedCities } from "@/app/_shared/lab/attendance";
+import { namesOfClass } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { siteStateOf } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
@@ -43,10 +44,14 @@ const wording: Readonly<
 /** The two headline lines: who is being asked, and what they should do. */
 export function requestLines(
   { do: verb, sites: [only, ...others] }: HandStep,
-  nameOf: NameOf,
+  lab: LabSnapshot,
 ): readonly [string, string] {
   const { who, ask } = wording[verb];
-  return [only === undefined || others.length > 0 ? who : `Are you ${nameOf(only)}?`, ask];
+  const city = only === undefined || others.length > 0 ? null : namesOfClass(lab)(only);
+  if (!hasSharedCities(lab)) return [city === null ? who : `Are you ${city}?`, ask];
+  // Only the student who runs the site should act, not the clients in the same city.
+  if (city !== null) return [`Do you run the ${city} site?`, ask];
+  return [verb === "heal" ? who : "Do you run a listed site?", ask];
 }
 
 /** Asks students to cause or repair a fault for real, such as by closing their tab. Shows progress and the timeout. */
@@ -59,7 +64,7 @@ export function ManualStep({
   readonly step: HandStep;
   readonly pod: PodSnapshot;
 }) {
-  const lines = requestLines(step, namesOfClass(lab));
+  const lines = requestLines(step, lab);
   const { done, timeout } = wording[step.do];
   const nowMs = useTicking(pod.nowMs, true);
   const goesOnMs = lab.lesson?.act?.goesOnMs ?? null;

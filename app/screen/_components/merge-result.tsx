@@ -38,7 +38,10 @@ export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly 
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col justify-between gap-8">
           <p className="sr-only">{act.title}</p>
-          <h1 className="-ml-1.5 font-strong text-[9.25rem] leading-[1.02] tracking-[-0.045em]">
+          <h1
+            style={{ fontSize: fitFontSize([`Last-write-wins keeps ${lww}.`], 9.25) }}
+            className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
+          >
             <StaggeredLines lines={lines} />
           </h1>
           <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
@@ -189,7 +192,7 @@ function LostVotesByCity({
   const listCities = (count: number) => {
     const rest = result.lostBy.length - count;
     const shown = result.lostBy.slice(0, count).map(({ site, count: lost }) => `${nameOf(site)} ${lost}`);
-    return `${shown.join(", ")}${rest > 0 ? ` and ${rest} more` : ""}`;
+    return `${shown.join(", ")}${rest > 0 ? ` and ${formatCount(rest, "other city", "other cities")}` : ""}`;
   };
   const title = hasLossOutsidePartition ? "Lost in the whole act:" : "Lost:";
   const fitting = result.lostBy
@@ -214,6 +217,7 @@ const rules = [
 type RuleLabels = (typeof rules)[number];
 
 const maxListedItems = 14;
+const maxResurrected = 6;
 
 /** Compares the class's merge function with last-write-wins and a CRDT on the same writes. */
 export function CustomMergeResult({
@@ -269,7 +273,10 @@ function ruleHeadline(merged: Merged, { of, name, keeps, loses }: RuleLabels): s
 /** Lists items that survived the merge although one side removed them. */
 function describeResurrected({ takenOut = [], ...merged }: Merged, of: RuleLabels["of"]): string | null {
   const resurrected = itemsInValue(merged[of]).filter((item) => takenOut.includes(item));
-  return resurrected.length === 0 ? null : `Removed, but still there: ${joinWithAnd(resurrected)}.`;
+  if (resurrected.length === 0) return null;
+  const items =
+    resurrected.length > maxResurrected ? `${resurrected.length} items` : joinWithAnd(resurrected);
+  return `Removed, but still there: ${items}.`;
 }
 
 /** Items have the same position under every rule, so that missing ones stand out. */

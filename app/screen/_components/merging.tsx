@@ -1,4 +1,6 @@
 import { ForkAndJoin } from "@/app/_shared/exercise/fork-and-join";
+import { studentsHere } from "@/app/_shared/lab/attendance";
+import { Tally } from "@/app/_shared/results/tally";
 import { exercises } from "@/lib/exercise/exercises";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -26,7 +28,7 @@ export function MergeExerciseScreen({
   const example = examples[exercise.id]?.played;
   const merge = example?.merges.at(-1);
   const isExplaining = act.step === "explain";
-  const studentCount = lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
+  const studentCount = studentsHere(lab);
   const solved = Math.min(studentCount, act.solved ?? 0);
   return (
     <ProjectorFrame isLong>
@@ -59,20 +61,14 @@ export function MergeExerciseScreen({
           <div className="mt-auto flex items-center justify-between gap-16 portrait:flex-col portrait:items-start">
             <p className="shrink-0 text-wall-says">
               <strong className="text-wall-answer font-strong">{solved}</strong> of {studentCount}{" "}
-              {studentCount === 1 ? "city has solved it" : "cities have solved it"}
+              {studentCount === 1 ? "student has solved it" : "students have solved it"}
             </p>
-            <span
-              aria-hidden="true"
-              className="flex w-full max-w-232 justify-end gap-[max(0.1rem,min(0.6rem,20%))]"
-            >
-              {Array.from({ length: studentCount }, (_, i) => (
-                <span
-                  // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-                  key={i}
-                  className={`h-11 min-w-0 max-w-14 flex-1 rounded-xl border-4 ${i < solved ? "border-text bg-text" : "border-outline"}`}
-                />
-              ))}
-            </span>
+            <Tally
+              count={solved}
+              total={studentCount}
+              className="h-11 w-full max-w-232 gap-2.5"
+              boxClassName="max-w-14 rounded-xl border-4"
+            />
           </div>
         )}
       </main>

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from "react";
+import { clientsIn } from "@/app/_shared/lab/attendance";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity, MapLink } from "@/app/_shared/map/types";
@@ -7,6 +8,7 @@ import { describeNoMajority } from "@/app/_shared/site/majority";
 import { primaryTerm } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
+import { describeBalancers } from "@/lib/faults/balancer";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -49,8 +51,8 @@ export function Outage(props: OutageProps) {
   const { lab, pod, outage } = props;
   const { value, unit } = useDowntime(props);
   const { cities } = mapModelOf(lab.cities, pod);
-  // Captured on mount, because the primary may change before the outage ends.
-  const [oldPrimaryId] = useState(() => lastPrimaryOf(pod));
+  // Captured on mount, because the primary may change before the outage ends. A load balancer outage blames no site.
+  const [oldPrimaryId] = useState(() => (pod.isBalancerDown ? null : lastPrimaryOf(pod)));
   const oldPrimary = cities.find(({ id }) => id === oldPrimaryId);
   const isOver = outage.firstOkMs !== null;
   const newPrimary = cities.find(
@@ -121,7 +123,11 @@ export function Outage(props: OutageProps) {
             foot={
               <ActFooter
                 lab={lab}
-                right={describeSeedWait(pod) ?? (oldPrimary === undefined ? "" : statusText)}
+                right={
+                  describeBalancers(pod) ??
+                  describeSeedWait(pod) ??
+                  (oldPrimary === undefined ? "" : statusText)
+                }
               />
             }
           />
@@ -148,7 +154,7 @@ export function SingleServerOutage(props: OutageProps) {
   const { value, unit } = useDowntime(props);
   const { cities, links } = mapModelOf(lab.cities, pod);
   const server = pod.sites.find(({ status }) => status !== "empty");
-  const clientCount = cities.filter(({ state }) => state === "customer").length;
+  const clientCount = lab.cities.reduce((sum, city) => sum + clientsIn(city), 0);
   return (
     <ProjectorFrame>
       <main className="min-h-0 flex-1 text-wall-city">

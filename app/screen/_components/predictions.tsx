@@ -36,8 +36,7 @@ export function Mistake({ act, answers }: Props) {
 /** How many students chose each answer, with the right one in bold. `isWide`: nothing is shown beside it. */
 export function Predictions({ act, answers, isWide }: Props & { readonly isWide: boolean }) {
   const { expected, result } = act;
-  if (result?.isTooShort === true)
-    return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
+  if (result?.isTooShort === true) return <StoppedEarly />;
   if (expected === null || answers.length === 0) return null;
   if (expected.every((count) => count === 0)) return <RightAnswer answer={answers[result?.truth ?? -1]} />;
   const rows = answers.map((answer, i) => ({
@@ -53,6 +52,27 @@ export function Predictions({ act, answers, isWide }: Props & { readonly isWide:
       {isLong ? <LetteredList rows={rows} /> : <BarChart rows={rows} isWide={isWide} />}
     </section>
   );
+}
+
+/** The right answer and how many chose it, in one line, for a result that needs the rest of the screen. */
+export function PredictionSummary({ act: { expected, result }, answers }: Props) {
+  if (result?.isTooShort === true) return <StoppedEarly />;
+  const truth = result?.truth ?? -1;
+  const answer = answers[truth];
+  if (expected === null || answer === undefined) return null;
+  const all = expected.reduce((sum, count) => sum + count, 0);
+  return (
+    <p className="text-[3.5rem] leading-[1.1] tracking-[-0.02em]">
+      {all === 0 ? "The answer:" : `${expected[truth]} of ${all} predicted correctly:`}{" "}
+      <b className="font-strong">
+        <AuthoredText>{answer}</AuthoredText>
+      </b>
+    </p>
+  );
+}
+
+function StoppedEarly() {
+  return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
 }
 
 type Row = {
@@ -108,8 +128,8 @@ function BarChart({ rows, isWide }: { readonly rows: readonly Row[]; readonly is
             {row.count > 0 && (
               <i
                 aria-hidden="true"
-                // The longest bar leaves room for "40 were right".
-                style={{ width: `calc(min(62%, 100% - 7em) * ${row.count / largest})` }}
+                // The longest bar leaves room for "300 were right".
+                style={{ width: `calc(min(62%, 100% - 7.6em) * ${row.count / largest})` }}
                 className={cx(
                   "border-4",
                   classes.bar,

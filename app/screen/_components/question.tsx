@@ -1,4 +1,6 @@
+import { studentsHere } from "@/app/_shared/lab/attendance";
 import { currentPrimariesOf } from "@/app/_shared/map/map-model";
+import { Tally } from "@/app/_shared/results/tally";
 import { primaryTerm } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { hasTallScript, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
@@ -21,7 +23,7 @@ export function Question({
   const { question, answered } = act;
   const langProps = useLessonTextAttributes();
   // A student who answered and is reloading the page still counts.
-  const here = Math.max(answered, lab.cities.filter(({ isHere, isBot }) => isHere && !isBot).length);
+  const here = Math.max(answered, studentsHere(lab));
   // Four answers need a compact layout.
   const isCompact = (question?.answers.length ?? 0) > 3;
   const primaries = pod === null ? [] : currentPrimariesOf(pod);
@@ -62,12 +64,17 @@ export function Question({
             </ol>
             {/* Hidden in a rehearsal with only bots. */}
             {here > 0 && (
-              <p className="w-130 shrink-0 text-right text-wall-says">
+              <p className="min-w-130 shrink-0 text-right text-wall-says">
                 <strong className="block text-[17.5rem] leading-[0.86] font-strong tracking-[-0.06em]">
                   {answered}
                 </strong>
                 <span className="mt-5.5 block">of {here} have answered</span>
-                <AnswerProgress here={here} answered={answered} />
+                <Tally
+                  count={answered}
+                  total={here}
+                  className="mt-6.5 h-7.5 gap-2"
+                  boxClassName="rounded-lg border-4"
+                />
               </p>
             )}
           </div>
@@ -84,18 +91,4 @@ function questionSizeClass(ask: string): string {
   if (ask.length <= 75) return "text-wall-headline";
   if (ask.length > 150) return "text-[5rem] leading-[1.1] tracking-[-0.03em]";
   return `${ask.length <= 92 ? "text-[6.75rem]" : "text-[6rem]"} leading-[1.02] tracking-[-0.04em]`;
-}
-
-function AnswerProgress({ here, answered }: { readonly here: number; readonly answered: number }) {
-  return (
-    <span aria-hidden="true" className="mt-6.5 flex gap-[max(0.1rem,min(0.5rem,20%))]">
-      {Array.from({ length: here }, (_, i) => (
-        <span
-          // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-          key={i}
-          className={`h-7.5 min-w-0 flex-1 rounded-lg border-4 ${i < answered ? "border-text bg-text" : "border-outline"}`}
-        />
-      ))}
-    </span>
-  );
 }

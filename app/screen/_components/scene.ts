@@ -1,3 +1,5 @@
+import { featuredLoadOf } from "@/app/_shared/results/load-text";
+import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
@@ -20,6 +22,8 @@ export type Scene =
   | { readonly show: "partition"; readonly pod: PodSnapshot }
   | { readonly show: "connected"; readonly pod: PodSnapshot }
   | { readonly show: "failover" | "merge"; readonly act: ActSnapshot; readonly pod: PodSnapshot | null }
+  | { readonly show: "live-load"; readonly pod: PodSnapshot }
+  | { readonly show: "load"; readonly act: ActSnapshot; readonly load: ActLoad }
   | { readonly show: "takeaway"; readonly act: ActSnapshot; readonly takeaway: Takeaway }
   | { readonly show: "systems"; readonly acts: readonly ActSnapshot[] }
   /** Several pods side by side. */
@@ -52,7 +56,7 @@ export function sceneOf(lab: LabSnapshot): Scene {
   if (step === "explain" && act?.result != null) return resultScene(act, lesson, pod);
   if (pod === null) return { show: "lobby" };
   if (second !== undefined) return { show: "pods", pods: occupiedPods };
-  const live = liveScene(pod, lab);
+  const live = liveActScene(act, pod, lab);
   const { byHand } = lesson.act;
   // A primary that goes offline stops the writes before the lab has noticed that the step is done.
   const isOutage = "outage" in live && byHand?.do === "isolate";
@@ -72,6 +76,13 @@ function isUntouched({ faults, figures, sides }: PodSnapshot): boolean {
   return faultCount + figures.failovers === 0;
 }
 
+/** An act about load shows bars instead of the map. An outage or a partition still takes precedence. */
+function liveActScene(act: ActSnapshot | undefined, pod: PodSnapshot, lab: LabSnapshot): Scene {
+  const scene = liveScene(pod, lab);
+  const hasLoad = act?.shows === "load" && pod.sites.some(({ load }) => load !== undefined);
+  return hasLoad && scene.show === "connected" ? { show: "live-load", pod } : scene;
+}
+
 function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
   const { outage, nowMs } = pod;
   const isShown =
@@ -89,6 +100,8 @@ function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
 function resultScene(act: ActSnapshot, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {
   if (act.result?.merged !== undefined) return { show: "own-merge", act, merged: act.result.merged };
   if (act.shows === "systems") return { show: "systems", acts: playedActsOf(lesson) };
+  const load = featuredLoadOf(act);
+  if (load !== null) return { show: "load", act, load };
   // The merge comparison needs votes from several sides. Otherwise show downtime and loss.
   return { show: act.shows === "merge" && act.result?.merges != null ? "merge" : "failover", act, pod };
 }

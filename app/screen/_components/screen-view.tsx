@@ -8,6 +8,7 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { FailoverResult } from "./failover-result";
 import { JoinContext } from "./joining";
 import { connectedHeadline, LiveMap } from "./live-map";
+import { LiveLoad, LoadResult } from "./load";
 import { Lobby } from "./lobby";
 import { ManualStep, requestLines } from "./manual-step";
 import { CustomMergeResult, MergeResult } from "./merge-result";
@@ -82,6 +83,10 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
       return <LiveMap lab={lab} pod={scene.pod} />;
     case "failover":
       return <FailoverResult lab={lab} act={scene.act} pod={scene.pod} />;
+    case "live-load":
+      return <LiveLoad lab={lab} pod={scene.pod} />;
+    case "load":
+      return <LoadResult lab={lab} act={scene.act} load={scene.load} />;
     case "merge":
       return <MergeResult lab={lab} act={scene.act} />;
     case "systems":
@@ -99,7 +104,7 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
 function announcementOf(scene: Scene, lab: LabSnapshot): string {
   switch (scene.show) {
     case "by-hand":
-      return requestLines(scene.step, namesOfClass(lab)).join(" ");
+      return requestLines(scene.step, lab).join(" ");
     case "outage":
     case "single-server-outage":
       return scene.outage.firstOkMs === null ? "Nobody can write." : "Writes have resumed.";
@@ -107,6 +112,11 @@ function announcementOf(scene: Scene, lab: LabSnapshot): string {
       return partitionHeadline(scene.pod.sides);
     case "connected":
       return connectedHeadline(scene.pod, lab.cities);
+    case "live-load":
+      // The figures change too often to read out.
+      return scene.pod.sites.some(({ load }) => (load?.rejected ?? 0) > 0)
+        ? "An overloaded site is rejecting requests."
+        : "No request is being rejected.";
     case "systems":
       return systemsHeadline(scene.acts);
     case "takeaway":

@@ -1,26 +1,14 @@
 import { QrCode } from "@/app/_shared/join/qr-code";
-import {
-  hasSlowWrites,
-  minDowntimeMs,
-  rowNameOf,
-  systemsHeadline,
-  totalWaitMs,
-  waitColumnLabel,
-} from "@/app/_shared/results/result-text";
+import { rowNameOf, systemsHeadline } from "@/app/_shared/results/result-text";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
-
-/** Write latency replaces the conflicts column if some act had slow writes and none merged votes. */
-function comparesLatency(acts: readonly ActSnapshot[]): boolean {
-  const results = acts.flatMap(({ result }) => result ?? []);
-  return results.some(hasSlowWrites) && results.every(({ merges }) => merges === null);
-}
+import { type Column, columnsOf } from "./systems-columns";
 
 /** More rows would be too small to read from the back of the room. */
-const maxRows = 8;
+const maxRows = 9;
 
 /** Comparison table with one row per finished act. The latest is highlighted. */
 export function Systems({
@@ -36,13 +24,7 @@ export function Systems({
   const allActs = lab.lesson?.acts ?? [];
   const token = lab.lesson?.isOver === true ? lab.lesson.reportToken : undefined;
   const nameOf = rowNameOf(acts);
-  const showsLatency = comparesLatency(acts);
-  const columns = [
-    waitColumnLabel(acts),
-    "writes lost",
-    "stale reads",
-    showsLatency ? "write latency" : "conflicts",
-  ];
+  const columns = columnsOf(acts);
   const newest = lab.lesson?.act == null ? acts.at(-1) : allActs[lab.lesson.act.index];
   const first = Math.max(0, acts.findIndex(({ id }) => id === newest?.id) + 1 - maxRows);
   const shown = acts.slice(first, first + maxRows);
@@ -63,7 +45,7 @@ export function Systems({
                   <span className="sr-only">System</span>
                   {shown.length < acts.length && `The report lists all ${acts.length} acts.`}
                 </th>
-                {columns.map((name) => (
+                {columns.map(({ name }) => (
                   <th
                     key={name}
                     scope="col"
@@ -84,7 +66,7 @@ export function Systems({
                   key={act.id}
                   act={act}
                   name={nameOf(act)}
-                  showsLatency={showsLatency}
+                  columns={columns}
                   nth={allActs.indexOf(act) + 1}
                   isNew={act.id === newest?.id}
                   style={row}
@@ -114,14 +96,14 @@ function ReportCode({ url }: { readonly url: string }) {
 function Row({
   act,
   name,
-  showsLatency,
+  columns,
   nth,
   isNew,
   style,
 }: {
   readonly act: ActSnapshot;
   readonly name: string;
-  readonly showsLatency: boolean;
+  readonly columns: readonly Column[];
   readonly nth: number;
   readonly isNew: boolean;
   readonly style: { readonly height: string };
@@ -132,22 +114,7 @@ function Row({
     !isNew
       ? "border-t-3 border-line"
       : `border-y-7 border-text ${place === "first" ? "rounded-l-3xl border-l-7 pl-[1.0625rem]" : place === "last" ? "rounded-r-3xl border-r-7 pr-[1.0625rem]" : ""}`;
-  const down = result.downMs < minDowntimeMs ? 0 : totalWaitMs(result) / 1000;
-  // "?" marks a lower bound: some writes are unaccounted for.
-  const lost = `${result.lostWrites}${result.unknownWrites === undefined ? "" : "?"}`;
-  const latencyMs = result.writeP50Ms ?? 0;
-  const cells = [
-    { value: down, text: down === 0 ? "0" : down.toFixed(1), isLoss: false },
-    { value: result.lostWrites, text: lost, isLoss: result.lostWrites > 0 },
-    { value: result.staleReads, text: String(result.staleReads), isLoss: false },
-    showsLatency
-      ? {
-          value: hasSlowWrites(result) ? latencyMs : 0,
-          text: `${(latencyMs / 1000).toFixed(latencyMs < 95 ? 2 : 1)} s`,
-          isLoss: false,
-        }
-      : { value: result.conflicts, text: String(result.conflicts), isLoss: false },
-  ];
+  const cells = columns.map(({ cellOf }) => cellOf(result));
   return (
     <tr style={style}>
       <th
@@ -159,11 +126,11 @@ function Row({
           <span className="wrap-anywhere portrait:min-w-60 portrait:text-[2.25rem]">{name}</span>
         </span>
       </th>
-      {cells.map(({ value, text, isLoss }, i) => (
+      {cells.map(({ isCost, text, isLoss }, i) => (
         <td
           // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
           key={i}
-          className={`px-6 text-right text-[4.75rem] leading-none tracking-[-0.035em] whitespace-nowrap portrait:px-2 ${value === 0 ? "font-normal" : "font-strong"} ${frame(i === cells.length - 1 ? "last" : "middle")}`}
+          className={`px-6 text-right text-[4.75rem] leading-none tracking-[-0.035em] whitespace-nowrap portrait:px-2 ${isCost ? "font-strong" : "font-normal"} ${frame(i === cells.length - 1 ? "last" : "middle")}`}
         >
           {isLoss && <SiteIcon state="diverged" className="mr-3.5 inline size-13.5 align-[0.08em]" />}
           {text}

@@ -1,3 +1,4 @@
+import { studentsHere } from "@/app/_shared/lab/attendance";
 import { formatCount } from "@/app/_shared/results/result-text";
 import { type Figure, takeawayFigures } from "@/app/_shared/results/takeaway-figures";
 import { cx } from "@/app/_shared/ui/cx";
@@ -77,10 +78,10 @@ function Measurements({ act }: { readonly act: ActSnapshot }) {
   );
 }
 
-function SolvedCount({ lab: { cities, lesson } }: { readonly lab: LabSnapshot }) {
-  const students = cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
+function SolvedCount({ lab }: { readonly lab: LabSnapshot }) {
+  const students = studentsHere(lab);
   if (students === 0) return null;
-  const value = `${Math.min(students, lesson?.act?.solved ?? 0)} of ${formatCount(students, "student")}`;
+  const value = `${Math.min(students, lab.lesson?.act?.solved ?? 0)} of ${formatCount(students, "student")}`;
   return <BigFigure figure={{ value, caption: "wrote a merge function that passes every test" }} hasRule />;
 }
 

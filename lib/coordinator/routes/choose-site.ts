@@ -1,5 +1,7 @@
 import { unreachable } from "../../kernel/assert";
+import { runningBalancers } from "../../protocol/balancers";
 import { everySiteWrites } from "../../protocol/deciders";
+import { errorCodes } from "../../protocol/error-code";
 import { cityOf } from "../../protocol/format";
 import type { SessionId, SiteId } from "../../protocol/ids";
 import type { View } from "../../protocol/view";
@@ -12,6 +14,8 @@ type RouteRequest = { readonly session: SessionId; readonly nowMs: number };
 /** Picks the site for a request. A `sticky` session stays with its site until that becomes unreachable. */
 export function choose(routing: Routing, view: View, request: RouteRequest): Choice {
   const { route, session: guarantees } = view.cluster;
+  if (runningBalancers(view.cluster, routing.environment.crashedBalancers?.()) === 0)
+    return noRoute("NO_BALANCER", errorCodes.NO_BALANCER);
   if (route === "sticky" || !guarantees.includes("sticky")) return byRoute(routing, view, request);
   return stick(routing, view, request.session, () => byRoute(routing, view, request));
 }

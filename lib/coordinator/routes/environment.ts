@@ -25,14 +25,18 @@ export type RoutingEnvironment = {
   readonly probe: (site: SiteId) => SelfReport | null;
   /** One way, in ms; 0 from a site to itself. */
   readonly delayMs: (from: SiteId, to: SiteId) => number;
+  /** How many load balancers refuse connections. Default: none. */
+  readonly crashedBalancers?: () => number;
 };
+
+type RoutingError = "NO_PRIMARY" | "SITE_DOWN" | "FENCED" | "NO_BALANCER";
 
 /** The site for a request, or an error with a user-facing explanation. */
 export type Choice =
   | { readonly site: SiteId }
-  | { readonly site: null; readonly error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED"; readonly why: string };
+  | { readonly site: null; readonly error: RoutingError; readonly why: string };
 
-export function noRoute(error: "NO_PRIMARY" | "SITE_DOWN" | "FENCED", why: string): Choice {
+export function noRoute(error: RoutingError, why: string): Choice {
   return { site: null, error, why };
 }
 

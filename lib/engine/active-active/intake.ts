@@ -3,10 +3,11 @@ import { actorOf, streamOf } from "../../merge/write";
 import { cityOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
+import { capacityOf, isQueued, queueApply } from "../capacity";
 import { note, persist, type Site } from "../site";
 import type { ClockOffsetGuard } from "./offset";
 import type { Repair } from "./repair";
-import { type ReplicaState, withWriteTrace } from "./state";
+import { type ReplicaState, withWriteTrace, writeKey } from "./state";
 
 /** Receives replicated writes into the store. */
 export type Intake = {
@@ -26,6 +27,7 @@ export function createIntake(
   replica: ReplicaState,
   repair: Repair,
   offset: ClockOffsetGuard,
+  onDequeued: () => void,
 ): Intake {
   const inbox = createInbox((op) => replica.store.isDue(op) && offset.isNear(op.hlc));
   const refused = new Map<string, number>();
@@ -77,6 +79,17 @@ export function createIntake(
     return taken;
   }
 
+  /** Anti-entropy resends writes that are still waiting here, and each must cost only once. */
+  function applyInTurn(op: ReplicatedOp): void {
+    const stream = streamOf(op.origin, op.actor);
+    const key = writeKey(stream, op.seq);
+    if ((replica.store.seen()[stream] ?? 0) >= op.seq || isQueued(site, key) || inbox.has(key)) return;
+    queueApply(site, key, () => {
+      journal(applyInOrder(op));
+      onDequeued();
+    });
+  }
+
   function journal(taken: readonly ReplicatedOp[]): void {
     if (taken.length === 0) return;
     persist(
@@ -98,6 +111,7 @@ export function createIntake(
       if (ops.some(({ origin }) => origin !== from)) repair.onAnswer();
       for (const op of ops) {
         if (isForged(op)) countRefusal(op, "ACTOR_FORGED");
+        else if (capacityOf(site) !== undefined) applyInTurn(op);
         else taken.push(...applyInOrder(op));
       }
       journal(taken);
@@ -113,6 +127,7 @@ type Inbox = {
   readonly hold: (stream: string, op: ReplicatedOp) => void;
   /** Removes and returns a write whose dependencies are met, or null. */
   readonly next: () => ReplicatedOp | null;
+  readonly has: (key: string) => boolean;
   readonly isEmpty: () => boolean;
 };
 
@@ -124,7 +139,7 @@ function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {
   const held = new Map<string, ReplicatedOp>();
   return {
     hold(stream, op) {
-      if (held.size < maxBufferedOps) held.set(`${stream} ${op.seq}`, op);
+      if (held.size < maxBufferedOps) held.set(writeKey(stream, op.seq), op);
     },
     next() {
       for (const [name, op] of held) {
@@ -134,6 +149,7 @@ function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {
       }
       return null;
     },
+    has: (key) => held.has(key),
     isEmpty: () => held.size === 0,
   };
 }

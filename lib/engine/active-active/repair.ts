@@ -3,11 +3,12 @@ import type { MergeStore } from "../../merge/store";
 import type { SiteId } from "../../protocol/ids";
 import type { SiteMessage, SiteMessageOf } from "../../protocol/site/message";
 import type { Vector } from "../../protocol/vector";
+import { isQueued } from "../capacity";
 import { createPartners, roundsForAll } from "../partners";
 import { type Site, send, whenDurable } from "../site";
 import type { ClockOffsetGuard } from "./offset";
 import { batchesOf, type Outbox, opsOf } from "./outbox";
-import type { ReplicaState } from "./state";
+import { type ReplicaState, writeKey } from "./state";
 import { dataDigestOf, type TombstoneGc } from "./tombstone-gc";
 
 /** Anti-entropy: sites exchange version vectors and send each other the missing writes. */
@@ -138,9 +139,19 @@ export function createRepair(
       tombstoneGc.onDigest(message);
       if (message.asks !== false) answer(from, missing);
       const ours = replica.store.seen();
-      if (isNew === true || !covers(ours, seen)) requestMissing(from);
+      if (isNew === true) requestMissing(from);
+      else if (!covers(ours, seen)) {
+        if (!isOnlyLagging(site, ours, seen)) requestMissing(from);
+      }
       // Same writes but different data: one site purged a tombstone that the other never saw.
       else if (data !== undefined && covers(seen, ours) && data !== dataDigestOf(replica)) sendSnapshot(from);
     },
   };
+}
+
+/** True if the latest writes that a peer has seen are applied or queued here, so that asking would only repeat them. */
+function isOnlyLagging(site: Site, ours: Vector, theirs: Vector): boolean {
+  return Object.entries(theirs).every(
+    ([stream, seq]) => seq <= (ours[stream] ?? 0) || isQueued(site, writeKey(stream, seq)),
+  );
 }

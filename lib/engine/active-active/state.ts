@@ -100,3 +100,8 @@ function unresolvedWritesOf(store: MergeStore, rule: MergeRule, key: string): st
   const { value, beside = [], conflicts = siblingValuesOf(value) } = store.read(rule, key);
   return conflicts === null ? [] : [...beside];
 }
+
+/** Names a write in the inbox and the work queue. */
+export function writeKey(stream: string, seq: number): string {
+  return `${stream} ${seq}`;
+}

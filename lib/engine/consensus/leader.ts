@@ -5,6 +5,8 @@ import { argOf, type Outcome, type WriteOperation } from "../../protocol/operati
 import type { ConsensusEntry } from "../../protocol/site/consensus";
 import type { TraceBody } from "../../protocol/trace";
 import { fail, finish, isOpen, leaveUnknown } from "../answer";
+import { queueApply, takeTurn } from "../capacity";
+import { queueEntries } from "../log/apply-queue";
 import { evaluate, type Keys, resultOf, versionOf } from "../log/keys";
 import { appendEntry, applyThrough, endOf, flushTo, positionAt } from "../log/log";
 import { atEnd, peersOf, persist, record, whenDurable } from "../site";
@@ -59,6 +61,9 @@ export function propose(state: Consensus, leader: PrimaryStage, request: Request
     leaveUnknown(site, request, compactedRefusal);
     return;
   }
+  // Under certification the client's site has executed the write. Ordering it must not wait for the apply.
+  if (isCertifying(state) && request.requester.kind === "site") queueApply(site, null, () => {});
+  else if (!takeTurn(site, request)) return;
   const conflict = conflictOf(state, request, op);
   const next = conflict === null ? evaluate(log.tip, op) : err(conflict);
   if (!next.ok) {
@@ -100,7 +105,7 @@ export function commit(state: Consensus, leader: PrimaryStage): void {
 /** Applies committed entries and completes the requests waiting on them. */
 export function applyCommitted(state: Consensus): void {
   const { site, log } = state;
-  const lsn = Math.min(state.committed, endOf(log).lsn);
+  const lsn = readyLsn(state);
   if (lsn <= log.appliedLsn && state.waiting.length === 0) return;
   applyThrough(log, lsn, (entry) => {
     const { write } = entry;
@@ -111,6 +116,18 @@ export function applyCommitted(state: Consensus): void {
   if (due.length === 0) return;
   state.waiting = state.waiting.filter(({ lsn }) => lsn > log.appliedLsn);
   for (const { request, outcome } of due) confirm(state, request, outcome());
+}
+
+/** How far the log is committed and, on a follower, capacity lets it be applied. */
+function readyLsn(state: Consensus): number {
+  const { site, log } = state;
+  const lsn = Math.min(state.committed, endOf(log).lsn);
+  if (state.stage.kind === "primary") return lsn;
+  const isFree = (at: number) => {
+    const write = log.entries[at - log.base.lsn - 1]?.write ?? null;
+    return write === null || site.requests.get(write.opId)?.wasQueued === true;
+  };
+  return queueEntries(state, lsn, () => applyCommitted(state), isFree);
 }
 
 /** Drops closed requests, and times out forwarded ones after 2T. */

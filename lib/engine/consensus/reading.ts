@@ -1,4 +1,5 @@
 import { succeed } from "../answer";
+import { takeTurn } from "../capacity";
 import { readKey, versionOf } from "../log/keys";
 import { positionAt } from "../log/log";
 import { atEnd } from "../site";
@@ -23,6 +24,7 @@ export function readHere({ site, log }: Consensus, request: Request): void {
 
 /** Serves a leader read that reflects everything committed when it arrived. */
 export function read(state: Consensus, leader: PrimaryStage, request: Request): void {
+  if (!takeTurn(state.site, request)) return;
   awaitReadIndex(state, leader, request, state.committed, () => readHere(state, request));
 }
 

@@ -4,6 +4,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { Outcome } from "../../protocol/operation";
 import type { Position } from "../../protocol/position";
 import type { ConsensusEntry, ConsensusFullSync } from "../../protocol/site/consensus";
+import type { ApplyQueue } from "../log/apply-queue";
 import type { Forwarded, Forwarder } from "../log/forwarding";
 import { type Keys, storedKeys } from "../log/keys";
 import { appliedPositionOf, createLog, endOf, type Log, positionAt, restartAt } from "../log/log";
@@ -111,6 +112,7 @@ type Waiting = {
 /** Everything a site of a consensus cluster holds. */
 export type Consensus = Forwarder & {
   readonly log: ConsensusLog;
+  readonly applyQueue: ApplyQueue;
   /** Entries proposed by this incarnation, which are already in its trace. */
   readonly proposed: WeakSet<ConsensusEntry>;
   ballot: Ballot;
@@ -161,6 +163,7 @@ export function createState(site: Site, calls: (state: () => Consensus) => Calls
   const state: Consensus = {
     site,
     log: createLog(({ write }) => write),
+    applyQueue: { readyLsn: 0, queued: 0 },
     proposed: new WeakSet(),
     ballot: { epoch: 0, votedFor: null },
     ballotDurable: true,

@@ -8,7 +8,7 @@ import type { DeciderPart, SiteOpinion } from "../types";
 import { adoptLeadership, bootstrapPrimary, isReady, keepActing } from "./adopt-leadership";
 import type { PauseGuard } from "./pause-guard";
 
-/** VRRP priority, descending in member order. */
+/** VRRP priority, descending in member order down to 1, which the twelfth and later members share. */
 export function priorityOf(members: readonly SiteId[], site: SiteId): number {
   const index = members.indexOf(site);
   return index === 0 ? 150 : Math.max(1, 110 - 10 * index);
@@ -76,7 +76,8 @@ function onAdvert(peer: Peer, from: SiteId, epoch: number, priority: number): vo
     return;
   }
   const members = site.view?.members ?? [];
-  const isHigher = priorityOf(members, from) > ownPriority(site);
+  // Member order gives the priorities and breaks their ties, as the IP address does in VRRP.
+  const isHigher = members.indexOf(from) < members.indexOf(site.identity.site);
   if (leads(site) && !isHigher) {
     if (epoch > site.leadership.epoch) reassert(peer, from);
     else sendAdvert(site, from, ownPriority(site));

@@ -3,7 +3,7 @@ import { canonicalJson, type Json } from "../../kernel/json";
 import { err, type Result } from "../../kernel/result";
 import { applyWrite, type Refusal } from "../../merge/typed-value";
 import { limits } from "../../protocol/limits";
-import type { WriteOperation } from "../../protocol/operation";
+import { returnsCount, type WriteOperation } from "../../protocol/operation";
 import type { LogEntry, StoredKey } from "../../protocol/site/log-entry";
 import { type TypedValue, typedValueSchema } from "../../protocol/site/replicated-op";
 import type { KeyState } from "../types";
@@ -60,9 +60,9 @@ export function readKey(keys: Keys, key: string): Json {
   return keys.live.get(key)?.typed.value ?? null;
 }
 
-/** A write's result: the new value for an increment, otherwise null. */
+/** A write's result: the new value of a counter, otherwise null. */
 export function resultOf(op: WriteOperation, typed: TypedValue | null): Json {
-  return op.f === "increment" ? (typed?.value ?? null) : null;
+  return returnsCount(op) ? (typed?.value ?? null) : null;
 }
 
 function addTombstone(keys: Keys, key: string, version: string): void {

@@ -1,6 +1,7 @@
 import { cityOf, seconds } from "../../protocol/format";
 import { limits } from "../../protocol/limits";
 import { isNamedPrimary } from "../heartbeat";
+import { queueEntries } from "../log/apply-queue";
 import { applyThrough, endOf } from "../log/log";
 import { atEnd, record, setTimer } from "../site";
 import { entryEvent } from "./primary";
@@ -14,14 +15,14 @@ const minTimerMs = 5;
 /** Applies durable entries, subject to any rate limit. Receiving and flushing continue independently. */
 export function applyFlushed(writer: PrimaryReplica): void {
   if (isDormant(writer)) return;
-  const { site, log, applying } = writer;
+  const { site, applying } = writer;
   const { mono } = site.now;
   const perSec = applyRateOf(writer);
   if (applying.restoredMono !== null && mono < applying.restoredMono) {
     setTimer(site, "apply", applying.restoredMono - mono);
   } else if (perSec === null) {
     applying.doneMono = null;
-    showUpTo(writer, Math.min(log.flushed.lsn, inheritedLsn(writer)));
+    showUpTo(writer, Math.min(readyLsn(writer), inheritedLsn(writer)));
   } else applyAtPace(writer, 1000 / perSec);
   settlePreparing(writer);
 }
@@ -50,11 +51,18 @@ function inheritedLsn({ site, tenureEpoch }: PrimaryReplica): number {
   return own === undefined ? Number.POSITIVE_INFINITY : own.beginLsn - 1;
 }
 
+/** How far capacity lets the log be applied. A new primary need not wait: its clients queue behind its backlog. */
+function readyLsn(writer: PrimaryReplica): number {
+  const { lsn } = writer.log.flushed;
+  return isNamedPrimary(writer.site) ? lsn : queueEntries(writer, lsn, () => applyFlushed(writer));
+}
+
 function applyAtPace(writer: PrimaryReplica, gapMs: number): void {
   const { site, log, applying } = writer;
   const { mono } = site.now;
+  const lastLsn = readyLsn(writer);
   let lsn = log.appliedLsn;
-  while (lsn < log.flushed.lsn) {
+  while (lsn < lastLsn) {
     // A raised rate also applies to the entry in progress.
     applying.doneMono = Math.min(applying.doneMono ?? Number.POSITIVE_INFINITY, mono + gapMs);
     if (applying.doneMono > mono) break;
@@ -62,7 +70,7 @@ function applyAtPace(writer: PrimaryReplica, gapMs: number): void {
     applying.doneMono += gapMs;
   }
   showUpTo(writer, lsn);
-  if (lsn < log.flushed.lsn && applying.doneMono !== null) {
+  if (lsn < lastLsn && applying.doneMono !== null) {
     setTimer(site, "apply", Math.max(minTimerMs, applying.doneMono - mono));
   } else applying.doneMono = null;
 }

@@ -5,6 +5,7 @@ import { argOf, type Outcome, type WriteOperation } from "../../protocol/operati
 import type { LogEntry } from "../../protocol/site/log-entry";
 import type { TraceBody } from "../../protocol/trace";
 import { fail, finish, giveUp, isOpen, leaveUnknown } from "../answer";
+import { takeTurn } from "../capacity";
 import { hasLease, leads, mayAct } from "../heartbeat";
 import { persistMeta } from "../journal";
 import { evaluate, type Keys, resultOf, versionOf } from "../log/keys";
@@ -71,6 +72,7 @@ export function write(writer: PrimaryReplica, request: Request, op: WriteOperati
     fail(site, request, refusal);
     return;
   }
+  if (!takeTurn(site, request)) return;
   const next = evaluate(log.tip, op);
   if (!next.ok) {
     const { error, why, value = null } = next.error;

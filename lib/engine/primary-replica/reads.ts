@@ -4,6 +4,7 @@ import type { Cluster } from "../../protocol/cluster";
 import { cityOf, describeLogPosition, seconds } from "../../protocol/format";
 import type { Position } from "../../protocol/position";
 import { fail, isOpen, succeed } from "../answer";
+import { takeTurn } from "../capacity";
 import { isNamedPrimary, mayAct } from "../heartbeat";
 import { forwardOrRefuse } from "../log/forwarding";
 import { readKey, versionOf } from "../log/keys";
@@ -30,7 +31,7 @@ export function routeRead(writer: PrimaryReplica, request: Request, sinceMono = 
   const verdict = readRouteOf(writer, request, writer.site.now.mono - sinceMono);
   switch (verdict.by) {
     case "here":
-      read(writer, request);
+      if (takeTurn(writer.site, request)) read(writer, request);
       return;
     case "later":
       writer.pendingReads.push({ request, sinceMono });

@@ -4,6 +4,7 @@ import type { Position } from "../../protocol/position";
 import type { LogEntry } from "../../protocol/site/log-entry";
 import type { SiteMessageOf } from "../../protocol/site/message";
 import type { Leadership } from "../leadership";
+import type { ApplyQueue } from "../log/apply-queue";
 import type { Forwarded } from "../log/forwarding";
 import { createLog } from "../log/log";
 import type { SendWindow } from "../log/window";
@@ -136,6 +137,7 @@ export type PrimaryReplica = {
   semi: SemiSyncState;
   readonly tail: Tail;
   readonly applying: Applying;
+  readonly applyQueue: ApplyQueue;
   waiting: Waiting[];
   pendingReads: PendingRead[];
   readonly forwarded: Map<number, Forwarded>;
@@ -169,6 +171,7 @@ export function createState(
     semi: { ...freshSemi },
     tail: emptyTail(),
     applying: { ...idle },
+    applyQueue: { readyLsn: 0, queued: 0 },
     waiting: [],
     pendingReads: [],
     forwarded: new Map(),

@@ -5,11 +5,12 @@ import { applyWrite, setOf, typeOfWrite } from "../../merge/typed-value";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
-import type { WriteOperation } from "../../protocol/operation";
+import { returnsCount, type WriteOperation } from "../../protocol/operation";
 import type { Version } from "../../protocol/site/quorum";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
 import { fail, finish } from "../answer";
+import { takeTurn } from "../capacity";
 import { siteRules } from "../invariants";
 import { whenDurable } from "../site";
 import type { Request } from "../types";
@@ -30,6 +31,7 @@ const stampStepMs = 1 / 1024;
 
 /** Coordinates a client request across the key's replicas, which need not include this site. */
 export function coordinate(by: RequestCoordinator, request: Request): void {
+  if (!takeTurn(by.state.site, request)) return;
   const { op } = request;
   const preferred = preferenceListOf(by, op.key);
   if (op.f !== "get") coordinateWrite(by, request, op, preferred);
@@ -157,7 +159,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     fail(site, request, tooManySiblingsError(version.key));
     return;
   }
-  const value = made.op.f === "increment" ? (made.value?.value ?? null) : null;
+  const value = returnsCount(made.op) ? (made.value?.value ?? null) : null;
   const needed = requiredQuorum(by, preferred, "w");
   const least = minAcks(by, preferred);
   const ackedBy = new Set<SiteId>();

@@ -5,6 +5,7 @@ import type { SiteId } from "../../protocol/ids";
 import { regionOf } from "../../protocol/ring";
 import type { View } from "../../protocol/view";
 import { fail, giveUp, isOpen } from "../answer";
+import { capacityOf } from "../capacity";
 import type { Site } from "../site";
 import type { Request } from "../types";
 import type { Hints } from "./hints";
@@ -69,7 +70,8 @@ export function createWaits(site: Site): Waits {
       waiting.set(request, { sinceMono: site.now.mono, why });
     },
     tick() {
-      const maxWaitMs = site.view?.cluster.detector.timeoutMs ?? 0;
+      // A busy replica answers only after its queue.
+      const maxWaitMs = (site.view?.cluster.detector.timeoutMs ?? 0) + (capacityOf(site)?.queueMs ?? 0);
       for (const [request, { sinceMono, why }] of [...waiting]) {
         if (!isOpen(site, request)) waiting.delete(request);
         else if (site.now.mono - sinceMono >= maxWaitMs) {

@@ -309,6 +309,8 @@ function describeEvent(event: TraceEvent): string {
     case "apply":
     case "discard":
       return `${event.kind} ${event.op} (${event.key})`;
+    case "load":
+      return `load: ${event.accepted} accepted, ${event.rejected} rejected`;
     case "persist":
       return `persist ${event.records} records`;
     case "role":

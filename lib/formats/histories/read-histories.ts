@@ -2,10 +2,12 @@ import * as z from "zod/mini";
 import { inCausalOrder } from "../../history/causal-order";
 import { type CheckInput, judgementsOf } from "../../history/checks/checks";
 import { operationsOf } from "../../history/operations";
+import { createTraceExpander } from "../../history/summaries/expand";
 import { err, ok, type Result } from "../../kernel/result";
 import { clusterSchema } from "../../protocol/cluster";
 import { type CheckName, checkNames, type ReportOp, reportSchema } from "../../protocol/report";
-import { type TraceEvent, traceEventSchema, traceHeaderSchema } from "../../protocol/trace";
+import { type TraceEvent, traceHeaderSchema } from "../../protocol/trace";
+import { traceLineSchema } from "../../protocol/trace-summary";
 import type { Recording } from "../export/formats";
 import { type Document, readDocument, truncatedLineOf } from "../parse/document";
 import type { LocatedValue } from "../parse/edn";
@@ -127,10 +129,11 @@ export function readRecording([first, ...rest]: readonly unknown[]): Result<Reco
   const header = recordedHeaderSchema.safeParse(first);
   if (!header.success) return err(formatZodError(header.error, "$[0]"));
   const events: TraceEvent[] = [];
+  const expand = createTraceExpander();
   for (const [i, line] of rest.entries()) {
-    const event = traceEventSchema.safeParse(line);
+    const event = traceLineSchema.safeParse(line);
     if (!event.success) return err(formatZodError(event.error, `$[${i + 1}]`));
-    events.push(event.data);
+    events.push(...expand(event.data));
   }
   return ok({ header: header.data, events });
 }

@@ -112,4 +112,11 @@ export const conflictsTerms = [
     synonyms: ["CAS", "conditional write"],
     example: { outage: "amazon-2025" },
   },
+  {
+    id: "sticky-session",
+    name: "Sticky session",
+    definition: "All of a client’s requests go to the same server, so each write builds on the previous one.",
+    synonyms: ["sticky routing", "session affinity"],
+    example: { lesson: "routing", act: "sticky-sessions" },
+  },
 ] as const satisfies readonly Term[];

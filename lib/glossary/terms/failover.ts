@@ -24,6 +24,13 @@ export const failoverTerms = [
     example: { lesson: "active-passive-or-active-active", act: "one-server" },
   },
   {
+    id: "redundancy",
+    name: "Redundancy",
+    definition: "Running more than one of a component, so that the service survives the loss of any one.",
+    synonyms: [],
+    example: { lesson: "routing", act: "two-balancers" },
+  },
+  {
     id: "failover",
     name: "Failover",
     definition: "When the primary fails, a replica is promoted and clients are sent to it.",
@@ -42,7 +49,7 @@ export const failoverTerms = [
     name: "Failback",
     definition: "Returning the primary role to the original server after it has recovered.",
     synonyms: [],
-    example: { scenario: "a13-flapping" },
+    example: { lesson: "detectors", act: "planned-failback" },
   },
   {
     id: "rpo",

@@ -1,4 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
+import type { ActLoad } from "../../protocol/lab/act-load";
 import type { ActResult, TimedFailover } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
 import type { CityLoss } from "../../protocol/lab/seat";
@@ -11,12 +12,14 @@ import { type Wait, worstDowntimeOf } from "../outages/waits";
 import type { StaleReads } from "../reads/stale-reads";
 import type { Tally } from "../tally";
 import type { Judge, UnreportedWrites } from "../writes/judge";
+import { isLoss } from "../writes/key-state";
 import type { WinnerOver } from "../writes/winners";
 import type { CityCounts } from "./by-city";
 import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { fastClockOf } from "./fast-clock";
+import { loadMeasuresOf } from "./load";
 import type { FailoverPhases } from "./phases";
 import { type Service, shareOf } from "./service";
 import type { VotesUnderLww } from "./votes";
@@ -44,11 +47,15 @@ type ActEvidence = {
   readonly unreported: UnreportedWrites;
   /** Acknowledged writes, by operation id. */
   readonly saved: ReadonlyMap<string, AckedWrite>;
+  /** The votes acknowledged during a partition, including those too old for `saved`. */
+  readonly partitionVotes: ReadonlyMap<string, AckedWrite>;
   /** Lost acknowledged writes per city. */
   readonly lostBy: CityCounts;
   readonly lostByStudents: CityCounts;
   readonly savedByStudents: CityCounts;
   readonly failover: TimedFailover | null;
+  readonly failbackMs: number | null;
+  readonly load: ActLoad | null;
   readonly losses: readonly CityLoss[];
   /** The longest period without an acknowledged write. */
   readonly outage: Outage | null;
@@ -67,6 +74,9 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const { failovers } = evidence.tally.read();
   const lost = judge.lost();
   const gone = new Set(lost.map(({ op }) => op));
+  const { partitionVotes } = evidence;
+  for (const op of partitionVotes.keys()) if (!gone.has(op) && isLoss(judge.writeOutcomeOf(op))) gone.add(op);
+  const acked = [...partitionVotes].filter(([op]) => !saved.has(op)).concat([...saved]);
   const stranded = new Set(lost.flatMap(({ op, isStranded }) => (isStranded ? [op] : [])));
   const { reads, isServing, refused, atOnce, ...served } = evidence.service.read(nowMs);
   const staleReads = evidence.staleReads.count(nowMs);
@@ -87,7 +97,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     rule === "siblings" &&
     lostWrites === 0 &&
     concurrentWritesOf([...saved.keys()].flatMap((op) => judge.write(op) ?? []));
-  const ackSiteOf = (op: string) => saved.get(op)?.servedBy ?? "";
+  const ackSiteOf = (op: string) => (saved.get(op) ?? partitionVotes.get(op))?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
   return {
     result: {
@@ -99,6 +109,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...(unknownWrites > 0 && { unknownWrites }),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
       ...(evidence.failover !== null && { failover: evidence.failover }),
+      ...(evidence.failbackMs !== null && { failbackMs: evidence.failbackMs }),
       leaderChanges: failovers,
       customersWaitMs: served.customersWaitMs,
       lostBy: rankLossesByCity(evidence),
@@ -114,7 +125,8 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       gone: [...partitions.gone()],
       ...(fastClock !== null && { fastClock }),
       ...(concurrent && { concurrent }),
-      merges: mergesOf(cut, { saved, gone, stranded, rule, keptUnderLww: votes.kept }),
+      ...(evidence.load !== null && { load: evidence.load }),
+      merges: mergesOf(cut, { saved: acked, gone, stranded, rule, keptUnderLww: votes.kept }),
     },
     measures: {
       downMs,
@@ -124,12 +136,14 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
         shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
         shareOf(lostWrites, served.saved),
       failoverMs: evidence.failover?.tookMs ?? null,
-      lostBySide: lostBySide(cut, lost, ackSiteOf),
+      failbackMs: evidence.failbackMs,
+      lostBySide: lostBySide(cut, [...gone].map(ackSiteOf)),
       customersWaitMs: served.customersWaitMs,
       sidesThatSaved: cut === null ? onlySide(isServing) : sides.filter(({ canSave }) => canSave).length,
       staleShare: shareOf(staleReads, reads),
       refusedShare: shareOf(refused, served.saved + refused),
       answeredWithin1sShare: shareOf(atOnce.saved, atOnce.asked),
+      ...loadMeasuresOf(evidence.load),
     },
     takenOut: removedElementsOf(cut, saved, judge.write),
   };

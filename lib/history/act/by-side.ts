@@ -3,7 +3,6 @@ import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Vector } from "../../protocol/vector";
 import { type PartitionPeriod, sideOf } from "../outages/partitions";
-import type { JudgedLoss } from "../writes/judge";
 import type { Write } from "../writes/write";
 import { finalWindowStartOf } from "./service";
 
@@ -46,7 +45,7 @@ export function removedElementsOf(
 
 /** The outcome of votes cast during a partition. `gone` holds the lost writes. */
 type Votes = {
-  readonly saved: ReadonlyMap<string, AckedWrite>;
+  readonly saved: readonly (readonly [op: string, write: AckedWrite])[];
   readonly gone: ReadonlySet<string>;
   /** Lost writes that never left an unreachable site. No merge rule could have kept these. */
   readonly stranded: ReadonlySet<string>;
@@ -67,7 +66,7 @@ export function mergesOf(
   const { sinceMs, healedMs, sides } = partition;
   const isIn = ({ isVote, atMs }: AckedWrite) =>
     isVote && atMs >= sinceMs && (healedMs === null || atMs <= healedMs);
-  const cast = [...saved].filter(([, write]) => isIn(write));
+  const cast = saved.filter(([, write]) => isIn(write));
   const bySide = sides.map(({ name, sites }) => {
     const own = cast.filter(([, { servedBy }]) => sites.some((site) => site === servedBy));
     return { name, own: own.map(([op]) => op) };
@@ -89,13 +88,12 @@ export function mergesOf(
 /** Which side of a partition lost the most writes: 0 for none, 1 for the side that wrote last, 2 for another. */
 export function lostBySide(
   partition: PartitionPeriod | null,
-  lost: readonly JudgedLoss[],
-  ackSiteOf: (op: string) => string,
+  ackSitesOfLost: readonly string[],
 ): number | null {
   if (partition === null) return null;
   const counts = partition.sides.map((side) => ({
     side,
-    lost: lost.filter(({ op }) => sideOf(partition, ackSiteOf(op)) === side).length,
+    lost: ackSitesOfLost.filter((site) => sideOf(partition, site) === side).length,
   }));
   const loser = counts.reduce((a, b) => (b.lost > a.lost ? b : a));
   if (loser.lost === 0) return 0;

@@ -9,12 +9,14 @@ import type { PrimaryChange } from "./tenures";
 type FailoverTimer = {
   readonly add: (event: TraceEvent) => void;
   readonly first: (changes: readonly PrimaryChange[]) => TimedFailover | null;
+  /** The time from a `failback` command to the promotion of its site. Null without one. */
+  readonly failbackMs: (changes: readonly PrimaryChange[]) => number | null;
 };
 
 type Signal = {
   readonly site: string | null;
   readonly atMs: number;
-  readonly kind: "fault" | "timeout" | "vacancy";
+  readonly kind: "fault" | "timeout" | "vacancy" | "failback";
 };
 
 const maxSignals = 500;
@@ -30,12 +32,23 @@ export function createFailoverTimer(): FailoverTimer {
       const { atMs } = event;
       if (event.kind === "fault" && (event.verb === "crash" || event.verb === "isolate"))
         signals.push({ kind: "fault", site: siteOf(event.fields), atMs: faultStartMs(event) });
+      else if (event.kind === "fault" && event.verb === "failback")
+        signals.push({ kind: "failback", site: siteOf(event.fields), atMs });
       else if (event.kind === "detect" && (event.state === "dead" || event.state === "asleep"))
         signals.push({ kind: "timeout", site: event.target, atMs });
       else if (event.kind === "view") {
         if (event.primary !== primary) signals.push({ kind: "vacancy", site: primary, atMs });
         primary = event.primary;
       }
+    },
+    failbackMs(changes) {
+      for (const { site, atMs } of changes) {
+        const command = signals.findLast(
+          (signal) => signal.kind === "failback" && signal.site === site && signal.atMs <= atMs,
+        );
+        if (command !== undefined) return atMs - command.atMs;
+      }
+      return null;
     },
     first(changes) {
       for (const { before: from, site: to, atMs } of changes) {

@@ -1,10 +1,9 @@
 import { opIdSchema, type SiteId, siteIdSchema } from "../../protocol/ids";
-import { type CityLoss, type LossReason, type LostWrite, maxReportedLosses } from "../../protocol/lab/seat";
+import type { CityLoss, LossReason } from "../../protocol/lab/seat";
 import { recordedOperation } from "../operations";
 import { areAcrossPartition, type PartitionPeriod, sideOf } from "../outages/partitions";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
-import { isStudentWrite } from "./by-city";
 import type { AckedWrite } from "./by-side";
 
 type LossSources = {
@@ -25,24 +24,20 @@ type LossSources = {
   readonly knownAtMs: (op: string) => number;
 };
 
-/** The losses shown to a city's student: their own writes, plus the city's background traffic if they only watch. */
-export function lossesFor(
-  city: SiteId,
-  losses: readonly CityLoss[],
-  onlyWatches: boolean,
-): readonly LostWrite[] {
-  return losses
-    .filter((loss) => loss.city === city && (onlyWatches || isStudentWrite(loss.op, city)))
-    .map(({ city: _, ...loss }) => loss);
-}
-
 /** Lists the lost acknowledged writes, each with its reason. */
 export function lossesOf(sources: LossSources): readonly CityLoss[] {
+  // Thousands of lost votes are the same operation, and validating each would stall the server.
+  let last: { readonly write: JudgedLoss; readonly what: ReturnType<typeof recordedOperation> } | undefined;
+  function operationOf(write: JudgedLoss) {
+    if (last?.write.f !== write.f || last.write.key !== write.key || last.write.arg !== write.arg)
+      last = { write, what: recordedOperation(write) };
+    return last.what;
+  }
   return sources.lost.flatMap((write) => {
     const saved = sources.saved.get(write.op);
     const op = opIdSchema.safeParse(write.op);
     const savedBy = siteIdSchema.safeParse(saved?.servedBy);
-    const what = recordedOperation(write);
+    const what = operationOf(write);
     if (saved === undefined || saved.by === null || what === null || !op.success || !savedBy.success)
       return [];
     return [
@@ -94,17 +89,4 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
 /** The other sites that a write had reached, whether they still have it or not. */
 export function copiesOf({ holders, formerHolders }: JudgedLoss, savedBy: string): readonly string[] {
   return [...new Set([...holders, ...formerHolders])].filter((site) => site !== savedBy);
-}
-
-/** Each city's most recent losses, up to the number shown to a student. */
-export function latestLossesPerCity(losses: readonly CityLoss[]): CityLoss[] {
-  const counts = new Map<SiteId, number>();
-  return [...losses]
-    .reverse()
-    .filter(({ city }) => {
-      const count = (counts.get(city) ?? 0) + 1;
-      counts.set(city, count);
-      return count <= maxReportedLosses;
-    })
-    .reverse();
 }

@@ -5,6 +5,7 @@ import { type Arrival, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { maxTrackedWrites } from "../writes/judge";
 import { latestSeen } from "../writes/latest-seen";
+import { maxArchivedVotes } from "../writes/vote-archive";
 
 /** A vote modelled as a write of a new total to a last-write-wins register. */
 type Vote = {
@@ -14,7 +15,7 @@ type Vote = {
   readonly author: string;
   readonly key: string;
   /** What its author had seen. */
-  readonly shadow: Vector;
+  shadow: Vector;
   /** The total that its author incremented. Undefined until the author's trace arrives. */
   over?: Vote | null;
 };
@@ -27,10 +28,15 @@ export type VotesUnderLww = {
 };
 
 /** Replays every `increment` as a read-modify-write of the latest total at its site. One total per key survives. */
-export function createVotesUnderLww(): VotesUnderLww {
-  // Only recent votes matter. An evicted vote drops its predecessor so that the chain can be collected.
+export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => false): VotesUnderLww {
+  /** A vote that replicates after a long partition must not be taken for a new one whose author is silent. */
+  const evicted = createRecent<string, Vote>(maxArchivedVotes);
+  // An evicted vote skips a predecessor that is not needed, so that the rest of the chain can be collected.
   const votes = createRecent<string, Vote>(maxTrackedWrites, (vote) => {
-    vote.over = null;
+    const { over = null } = vote;
+    vote.over = over === null || isNeeded(over.op) ? over : (over.over ?? null);
+    vote.shadow = {};
+    evicted.set(vote.op, vote);
   });
   const latest = new Map<string, Vote>();
   const shownAt = new Map<string, Map<string, Vote>>();
@@ -38,8 +44,9 @@ export function createVotesUnderLww(): VotesUnderLww {
   function onVote({ kind, op, site, key, wallMs, stream, shadow }: Arrival): void {
     const shown = shownAt.get(site) ?? new Map<string, Vote>();
     shownAt.set(site, shown);
-    const vote: Vote = votes.get(op) ?? { op, key, shadow, wallMs, author: stream ?? site };
-    votes.set(op, vote);
+    const known = votes.get(op) ?? evicted.get(op);
+    const vote: Vote = known ?? { op, key, shadow, wallMs, author: stream ?? site };
+    if (known === undefined) votes.set(op, vote);
     if (kind === "append") vote.over ??= shown.get(key) ?? null;
     for (const register of [shown, latest]) {
       const before = register.get(key);

@@ -3,9 +3,10 @@ import type { Incident, ReportOp } from "../../protocol/report";
 import type { TraceEvent } from "../../protocol/trace";
 import { type EventOf, isRead, isServed, siteOf } from "../outcomes";
 import type { JudgedFailover } from "./failovers";
+import { stallThresholdMs } from "./outages";
 
 type Fault = EventOf<"fault">;
-/** The point at which a session's writes began to fail: its last success and first failure. */
+/** The point at which a session's writes began to fail or stall: its last success and the next write to end. */
 type Interruption = {
   readonly session: string;
   readonly before: ReportOp;
@@ -23,14 +24,15 @@ type Evidence = {
 };
 
 /**
- * Lists the faults that interrupted writes, or caused a failover while clients were writing. RTO runs from the fault
- * to the first write served after it.
+ * Lists the faults that made writes fail or stall, or caused a failover while clients were writing. RTO runs from the
+ * fault to the first write served after it.
  */
 export function incidentsOf(evidence: Evidence): readonly Incident[] {
   const faults = evidence.events.filter(
     (event): event is Fault => event.kind === "fault" && isDisruptive(event.verb),
   );
-  const interruptions = interruptionsOf(evidence.ops).map((each) => ({
+  const { failures, stalls } = interruptionsOf(evidence.ops);
+  const interruptions = failures.map((each) => ({
     ...each,
     cause: causeOf(each, faults),
   }));
@@ -44,9 +46,17 @@ export function incidentsOf(evidence: Evidence): readonly Incident[] {
       own.length > 0 || (failover !== null && hadServedWrites(evidence.ops, fault.atMs)),
   );
   const lostOps = evidence.ops.filter((op) => evidence.lost.includes(op.id));
-  return opened.map((each) => {
-    const own = lostOps.filter((op) => ownerOf(op, opened) === each);
-    return incident(each, own, evidence);
+  return found.flatMap((each) => {
+    if (opened.includes(each)) {
+      const own = lostOps.filter((op) => ownerOf(op, opened) === each);
+      const recovered = evidence.ops.filter((op) => isRecovery(op, each));
+      return [incident(each, recovered, own, evidence)];
+    }
+    // A stall loses nothing by itself, and ends when the stalled write is acknowledged.
+    const stalled = stalls
+      .filter((stall) => faultDuring(stall, faults) === each.fault)
+      .map(({ first }) => first);
+    return stalled.length === 0 ? [] : [incident(each, stalled, [], evidence)];
   });
 }
 
@@ -56,25 +66,39 @@ function ownerOf(op: ReportOp, opened: readonly IncidentCandidate[]): IncidentCa
   return byEpoch ?? opened.findLast(({ fault }) => fault.atMs <= (op.retMs ?? op.callMs)) ?? opened[0];
 }
 
-function interruptionsOf(ops: readonly ReportOp[]): readonly Interruption[] {
+function interruptionsOf(ops: readonly ReportOp[]): Record<"failures" | "stalls", readonly Interruption[]> {
   const lastServed = new Map<string, ReportOp>();
-  const interruptions: Interruption[] = [];
-  const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null);
+  const failures: Interruption[] = [];
+  const stalls: Interruption[] = [];
+  // An overloaded site is still serving, so its rejections interrupt nothing.
+  const ended = ops.filter((op) => !isRead(op.f) && op.retMs !== null && op.error !== "OVERLOADED");
   for (const op of [...ended].sort((a, b) => (a.retMs ?? 0) - (b.retMs ?? 0))) {
     const before = lastServed.get(op.session);
-    if (isServed(op.status, op.error)) lastServed.set(op.session, op);
-    else if (before !== undefined) {
-      interruptions.push({ session: op.session, before, first: op });
+    if (isServed(op.status, op.error)) {
+      if (before !== undefined && hasStalled(op, before))
+        stalls.push({ session: op.session, before, first: op });
+      lastServed.set(op.session, op);
+    } else if (before !== undefined) {
+      failures.push({ session: op.session, before, first: op });
       lastServed.delete(op.session);
     }
   }
-  return interruptions;
+  return { failures, stalls };
+}
+
+/** True if the write was pending far longer than the one before, while none of its session's writes was served. */
+function hasStalled(op: ReportOp, before: ReportOp): boolean {
+  const waitedMs = ackedMs(op) - Math.max(op.callMs, ackedMs(before));
+  return waitedMs > stallThresholdMs(ackedMs(before) - before.callMs);
 }
 
 /** The first fault since the last write that was served; failing that, the last one before the failure. */
-function causeOf({ before, first }: Interruption, faults: readonly Fault[]): Fault | undefined {
-  const between = faults.find(({ atMs }) => atMs > before.callMs && atMs <= (first.retMs ?? first.callMs));
-  return between ?? lastBefore(faults, first.callMs);
+function causeOf(failure: Interruption, faults: readonly Fault[]): Fault | undefined {
+  return faultDuring(failure, faults) ?? lastBefore(faults, failure.first.callMs);
+}
+
+function faultDuring({ before, first }: Interruption, faults: readonly Fault[]): Fault | undefined {
+  return faults.find(({ atMs }) => atMs > before.callMs && atMs <= (first.retMs ?? first.callMs));
 }
 
 function lastBefore(faults: readonly Fault[], atMs: number): Fault | undefined {
@@ -92,13 +116,13 @@ type IncidentCandidate = {
 };
 
 function incident(
-  { fault, interruptions, failover }: IncidentCandidate,
+  { fault, failover }: IncidentCandidate,
+  recovered: readonly ReportOp[],
   lostOps: readonly ReportOp[],
-  { events, ops, isProvisional }: Evidence,
+  { events, isProvisional }: Evidence,
 ): Incident {
   const { atMs } = fault;
-  const recovered = ops.filter((op) => isRecovery(op, interruptions, failover, atMs)).map(ackedMs);
-  const firstSuccessMs = recovered.length === 0 ? null : Math.min(...recovered);
+  const firstSuccessMs = recovered.length === 0 ? null : Math.min(...recovered.map(ackedMs));
   const before = lostOps.filter((op) => ackedMs(op) <= atMs);
   return {
     fault: fault.verb,
@@ -120,16 +144,11 @@ function ackedMs(op: ReportOp): number {
 }
 
 /** True for a successful write in the new epoch or, without a failover, by an interrupted session. */
-function isRecovery(
-  op: ReportOp,
-  interruptions: readonly Interruption[],
-  failover: JudgedFailover | null,
-  atMs: number,
-): boolean {
+function isRecovery(op: ReportOp, { fault, interruptions, failover }: IncidentCandidate): boolean {
   if (isRead(op.f) || op.status !== "ok") return false;
   if (failover !== null) return op.epoch >= failover.epoch && ackedMs(op) >= failover.atMs;
   const own = interruptions.find((each) => each.session === op.session);
-  return own !== undefined && op.callMs > own.first.callMs && ackedMs(op) > atMs;
+  return own !== undefined && op.callMs > own.first.callMs && ackedMs(op) > fault.atMs;
 }
 
 function phases(events: readonly TraceEvent[], fault: Fault, failover: JudgedFailover | null) {

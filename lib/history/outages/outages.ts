@@ -27,6 +27,11 @@ export const noticeableMs = 500;
 /** A write pending this long beyond the usual latency counts as failed, since a paused site sends no errors. */
 const hangingMs = 1000;
 
+/** How long a write may be pending before it counts as stalled. */
+export function stallThresholdMs(typicalLatencyMs: number): number {
+  return hangingMs + 2 * typicalLatencyMs;
+}
+
 /**
  * `open` lists pending operations. The coordinator's report of whether any
  * site can write takes precedence, because one side of a partition may fail while the other works. Without it,
@@ -48,7 +53,7 @@ export function createOutages(
   const past: Interval[] = [];
 
   function hasHangingWrite(atMs: number): boolean {
-    const calledBefore = atMs - hangingMs - 2 * typicalLatencyMs();
+    const calledBefore = atMs - stallThresholdMs(typicalLatencyMs());
     for (const { f, atMs: calledMs } of open()) if (!isRead(f) && calledMs <= calledBefore) return true;
     return false;
   }
@@ -83,7 +88,7 @@ export function createOutages(
     savedMs = Math.max(savedMs ?? atMs, atMs);
     if (sinceMs !== null && atMs <= sinceMs) return;
     const tookMs = atMs - call.atMs;
-    const hasHung = tookMs > hangingMs && canWrite !== true && tookMs > hangingMs + 2 * typicalLatencyMs();
+    const hasHung = tookMs > hangingMs && canWrite !== true && tookMs > stallThresholdMs(typicalLatencyMs());
     const hung =
       hasHung && sinceMs !== null && atMs - sinceMs >= noticeableMs
         ? { lastOkMs: sinceMs, firstOkMs: null, failed }

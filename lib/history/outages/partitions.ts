@@ -28,6 +28,8 @@ export type PartitionTracker = {
   readonly add: (event: TraceEvent) => void;
   /** Records an acknowledged write. */
   readonly saved: (servedBy: string, atMs: number) => void;
+  /** True for a time during the last injected partition. */
+  readonly includes: (atMs: number) => boolean;
   /** The current partition, if any. */
   readonly now: () => PartitionPeriod | null;
   /** The current or last partition. A site that acknowledged writes while unreachable is a side of its own. */
@@ -119,7 +121,11 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
     };
   }
 
+  const includes = (atMs: number) =>
+    sinceMs !== null && atMs >= sinceMs && (healedMs === null || atMs < healedMs);
+
   return {
+    includes,
     add(event) {
       const intended = intendedFault(event);
       if (intended?.verb === "crash") for (const id of ids) if (id === siteOf(intended.fields)) gone.add(id);
@@ -129,7 +135,7 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
       const times = ackTimes.get(servedBy) ?? [];
       if (times.push(atMs) > maxAcksPerSite) times.shift();
       // Use the timestamp, not arrival order: a live site's trace lags the faults by up to a second.
-      if (sinceMs === null || atMs < sinceMs || (healedMs !== null && atMs >= healedMs)) return;
+      if (!includes(atMs)) return;
       const { count, lastMs } = acksBySite.get(servedBy) ?? { count: 0, lastMs: atMs };
       acksBySite.set(servedBy, { count: count + 1, lastMs: Math.max(lastMs, atMs) });
     },

@@ -65,6 +65,6 @@ export type Stops = {
 };
 
 export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): Stops {
-  const losses = groupLosses(watch.losses(nowMs), life);
+  const losses = groupLosses([...watch.losses(nowMs), ...watch.unlocatedLosses(nowMs)], life);
   return { losses, staleReads: watch.staleReads(), primaryChanges: watch.primaryChanges() };
 }

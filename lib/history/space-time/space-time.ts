@@ -2,6 +2,9 @@ import { mergeVectors } from "../../clock/vector";
 import type { TraceEvent } from "../../protocol/trace";
 import type { Vector } from "../../protocol/vector";
 import type { City } from "../../scenario/cities";
+import { isArrival } from "../outcomes";
+import { isElectionMessage, maxDetailedSites } from "../summaries/summarise";
+import { createDeliveries } from "./deliveries";
 import {
   createBackground,
   createLifecycles,
@@ -65,19 +68,27 @@ export function createSpaceTime(cities: readonly City[]): SpaceTime {
   const lifecycles = createLifecycles();
   const background = createBackground(cities);
   const activeNodes = new Set<string>();
-  const parts = [strokes, lifecycles, background];
+  const deliveries = createDeliveries();
+  const isLarge = cities.length > maxDetailedSites;
+  const parts = [strokes, lifecycles, background, ...(isLarge ? [deliveries] : [])];
   const isIn = (query: SpaceTimeQuery) => (time: { readonly fromMs: number; readonly toMs: number }) =>
     time.fromMs < query.toMs && time.toMs > query.fromMs;
+
+  function strokesIn({ fromMs, toMs }: SpaceTimeQuery): readonly Stroke[] {
+    const traced = strokes.between(fromMs, toMs);
+    const hasReplication = traced.some(({ msg }) => !isElectionMessage(msg));
+    return hasReplication ? traced : [...traced, ...deliveries.between(fromMs, toMs)];
+  }
 
   return {
     add(event) {
       for (const part of parts) part.add(event);
-      if (event.kind === "invoke") activeNodes.add(event.site);
+      if (event.kind === "invoke" || (isLarge && isArrival(event))) activeNodes.add(event.site);
       else if ("msg" in event) activeNodes.add(event.from).add(event.to);
     },
     life: lifecycles.of,
     slice(query) {
-      const inWindow = strokes.between(query.fromMs, query.toMs);
+      const inWindow = strokesIn(query);
       const chosen = query.chosen ? nearestTo(query.chosen, inWindow) : null;
       const about = (chosen === null ? query.ops : []).flatMap((op) => {
         const life = lifecycles.of(op);
@@ -176,7 +187,7 @@ function ownOf({ op, saved, gone }: OpLifecycle, strokes: readonly Stroke[]): re
   );
   const last = strokes.reduce<Stroke | null>((latest, stroke) => {
     const e = stroke.to === gone?.node ? (stroke.arrival?.e ?? 0) : 0;
-    return gone !== null && e > (latest?.arrival?.e ?? 0) && e < gone.e ? stroke : latest;
+    return gone !== null && e > (latest?.arrival?.e ?? 0) && e <= gone.e ? stroke : latest;
   }, null);
   return [...carried, ...copies, ...(last === null ? [] : [last])];
 }

@@ -18,7 +18,7 @@ export type Stroke = {
 };
 
 /** Pairs send and receive events. */
-type Strokes = {
+export type Strokes = {
   readonly add: (event: TraceEvent) => void;
   /** The messages in flight at any time in the range, in send order. */
   readonly between: (fromMs: number, toMs: number) => readonly Stroke[];
@@ -120,7 +120,7 @@ export function createStrokes(): Strokes {
 }
 
 /** The index of the first message sent at or after `atMs`. */
-function firstFrom(strokes: readonly Stroke[], atMs: number): number {
+export function firstFrom(strokes: readonly Pick<Stroke, "sentMs">[], atMs: number): number {
   let [low, high] = [0, strokes.length];
   while (low < high) {
     const middle = (low + high) >> 1;

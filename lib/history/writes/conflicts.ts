@@ -1,4 +1,3 @@
-import { covers } from "../../clock/vector";
 import { unreachable } from "../../kernel/assert";
 import { canonicalJson } from "../../kernel/json";
 import { isAdditive } from "../../merge/rules/revision-rule";
@@ -7,7 +6,7 @@ import type { TraceEvent } from "../../protocol/trace";
 import { type Arrival, type EventOf, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
 import { createEras } from "./eras";
-import type { Write } from "./write";
+import { isInPastOf, type Write } from "./write";
 import { fieldOf, isFieldRegisterWrite, keepsUnread, mergesConcurrent, preservesEffect } from "./write-kind";
 
 /** `atMs` is observer time; `wallMs` is the originating site's clock. */
@@ -100,11 +99,12 @@ export function createConflictTracker(writeOf: (op: string) => Write | undefined
     const shown = writeOf(shows ?? "");
     const other = writeOf(shows === op ? (over ?? "") : op);
     if (shown === undefined || other === undefined || !isConcurrent(shown, other)) return;
-    const [winner, loser] = [conflictingWriteOf(shown), conflictingWriteOf(other)];
-    if (winner === null || loser === null) return;
     const outcome = outcomeOf(rule, shown, other);
     if (outcome === null) return;
     const name = outcome === "merged" ? [shown.op, other.op].sort().join(" ") : other.op;
+    if (seen.get(`${outcome} ${name}`) !== undefined) return;
+    const [winner, loser] = [conflictingWriteOf(shown), conflictingWriteOf(other)];
+    if (winner === null || loser === null) return;
     recordOnce(`${outcome} ${name}`, { atMs, key, outcome, shown: winner, other: loser });
   }
 
@@ -133,7 +133,7 @@ function conflictingWriteOf(write: Write): ConflictingWrite | null {
 }
 
 function isConcurrent(a: Write, b: Write): boolean {
-  return a.op !== b.op && !covers(a.shadow, b.shadow) && !covers(b.shadow, a.shadow);
+  return a.op !== b.op && !isInPastOf(a, b) && !isInPastOf(b, a);
 }
 
 /** Null if the writes did not conflict, or the trace cannot show which took effect. */
@@ -143,11 +143,11 @@ function outcomeOf(rule: string, shown: Write, other: Write): "overwritten" | "m
     return fieldOf(shown.arg) === fieldOf(other.arg) ? "overwritten" : null;
   if (mergesConcurrent(rule, shown) && mergesConcurrent(rule, other))
     return preservesEffect(shown, other) || shown.f === "put" ? "merged" : null;
+  if (rule !== "revision-tree") return keepsUnread(rule) ? null : "overwritten";
   // Identical edits collapse into one revision, so one of two equal additions is lost.
   const isSame =
     isAdditive(shown.f) && shown.f === other.f && canonicalJson(shown.arg) === canonicalJson(other.arg);
-  if (rule === "revision-tree") return isSame ? "overwritten" : "hidden";
-  return keepsUnread(rule) ? null : "overwritten";
+  return isSame ? "overwritten" : "hidden";
 }
 
 /** A one-sentence technical description. Omits values, which are shown only on the seats. */
@@ -196,8 +196,8 @@ function listCities(sites: readonly string[], cityOf: (site: string) => string):
   return `${cities.slice(0, -1).join(", ")} and ${cities.at(-1)}`;
 }
 
-/** Writes to this key are presented as votes. */
-const votesKey = "votes";
+/** Writes to the shared counter, or to a student's own, are presented as votes. */
+const votesKey = /^votes(-|$)/;
 
 /** Beyond this gap, the order of two writes is obvious to the class and to correct clocks. */
 const muchOlderMs = 500;
@@ -211,7 +211,7 @@ function isByClock({ shown, other }: Pair): boolean {
 
 /** A description for the projector, without keys or operation names. */
 export function describeConflictPlainly(conflict: WriteConflict, cityOf: (site: string) => string): string {
-  const thing = conflict.key === votesKey ? "vote" : "write";
+  const thing = votesKey.test(conflict.key) ? "vote" : "write";
   switch (conflict.outcome) {
     case "overwritten": {
       const [shown, other] = [cityOf(conflict.shown.site), cityOf(conflict.other.site)];

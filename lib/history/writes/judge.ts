@@ -1,9 +1,10 @@
 import type { PodMetrics } from "../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../protocol/trace";
 import { type CompletedOp, createClientCompletions } from "../operations";
-import { isRead } from "../outcomes";
+import { isArrival, isRead } from "../outcomes";
 import { createRecent } from "../recent";
-import { inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
+import { childrenIn, inferKeyState, isLoss, type LedgerOutcome } from "./key-state";
+import { createVoteArchive, type EvictedWrite, isLwwVote, keepsParent } from "./vote-archive";
 import type { Write } from "./write";
 import { createWriteLog } from "./write-log";
 import { isSilentConflict, outcomesForKey } from "./write-outcomes";
@@ -36,36 +37,98 @@ export type Judge = {
  */
 export type JudgedLoss = Write & { readonly outcome: "erased" | "silentlyLost" };
 
-/** Older writes are evicted and keep their last outcome. */
+/** Older writes are evicted and keep their last outcome, unless the vote archive takes them. */
 export const maxTrackedWrites = 20_000;
 
+/** Current totals are not evicted, since the archived votes in them depend on their outcome. */
+const maxPinnedWrites = 1_000;
+
 type KeyVerdicts = {
+  /** The last-write-wins votes that nothing has replaced or beaten. */
+  readonly totals: readonly string[];
   readonly outcomes: ReadonlyMap<string, LedgerOutcome>;
   readonly lost: readonly JudgedLoss[];
   readonly conflicts: number;
 };
 
-/** Re-evaluates only the keys that have changed. */
-export function createJudge(): Judge {
+/**
+ * Re-evaluates only the keys that have changed. `onSettled` gets the evicted writes that now count as lost, and those
+ * that no longer do.
+ */
+export function createJudge(
+  onSettled: (lost: readonly string[], regained: readonly string[]) => void = () => {},
+): Judge {
+  const archive = createVoteArchive();
   const log = createWriteLog();
   const completionIn = createClientCompletions();
   const ends = createRecent<string, "ok" | "fail" | "unknown">(2 * maxTrackedWrites);
   const keys = new Map<string, KeyVerdicts>();
   /** Counts for writes that are not in `log`: evicted, or restored from a checkpoint. */
   const settled = { lostWrites: 0, silentConflicts: 0 };
+  let allLost: readonly JudgedLoss[] | null = null;
   let dirtyKeys = new Set<string>();
 
   function judge(key: string): void {
     const keyWrites = log.on(key);
-    const outcomes = outcomesForKey(keyWrites, inferKeyState(keyWrites));
+    const children = childrenIn(keyWrites);
+    const state = inferKeyState(keyWrites, children);
+    const outcomes = outcomesForKey(keyWrites, state, children);
     const lost: JudgedLoss[] = [];
     let conflicts = 0;
     for (const write of keyWrites) {
       const outcome = outcomes.get(write.op);
-      if (isSilentConflict(outcome, write, ends.get(write.op))) conflicts += 1;
-      if (isLoss(outcome) && ends.get(write.op) === "ok") lost.push({ outcome, ...write });
+      if (!isLoss(outcome)) continue;
+      const end = ends.get(write.op);
+      if (isSilentConflict(outcome, write, end)) conflicts += 1;
+      // Tagged in place, since copying thousands of lost votes on every pass is slow.
+      if (end === "ok") lost.push(Object.assign(write, { outcome }));
     }
-    keys.set(key, { outcomes, lost, conflicts });
+    const totals = state.beside
+      .flatMap((op) => log.get(op) ?? [])
+      .filter(isLwwVote)
+      .map(({ op }) => op);
+    keys.set(key, { totals, outcomes, lost, conflicts });
+    allLost = null;
+    recount(archive.review(key, keyWrites, outcomes));
+  }
+
+  /** Counts evicted writes whose verdict has just changed. */
+  function recount(changed: readonly EvictedWrite[]): void {
+    if (changed.length === 0) return;
+    const lost: string[] = [];
+    const regained: string[] = [];
+    for (const { op, isAcked, isConflict, isLost } of changed) {
+      if (isConflict) settled.silentConflicts += isLost ? 1 : -1;
+      if (isAcked) (isLost ? lost : regained).push(op);
+    }
+    settled.lostWrites += lost.length - regained.length;
+    onSettled(lost, regained);
+  }
+
+  function evict(): void {
+    const outcomeOf = ({ op, key }: Write) => keys.get(key)?.outcomes.get(op);
+    const pinned = new Set([...keys.values()].flatMap(({ totals }) => totals).slice(0, maxPinnedWrites));
+    for (const op of pinned) ends.set(op, ends.get(op) ?? "unknown");
+    const writes = [...keys.keys()].flatMap(log.on);
+    const builtOn = new Set(
+      writes.filter((write) => keepsParent(write, outcomeOf(write))).map(({ over }) => over),
+    );
+    const final: (string | null)[] = [];
+    const evicted = log.forget(maxTrackedWrites * 0.9, pinned).map((write) => {
+      const { op, key, over } = write;
+      const [outcome, end] = [outcomeOf(write), ends.get(op)];
+      const isLost = isLoss(outcome);
+      const isConflict = isSilentConflict(isLost ? outcome : "silentlyLost", write, end);
+      const rest = { op, key, isAcked: end === "ok", isConflict, isLost };
+      if (isLwwVote(write) && outcome !== "erased") {
+        archive.add(rest, over);
+        // No write names it as its parent, for example because its successor's author never reported.
+        if (!isLost && !builtOn.has(op)) final.push(op);
+      } else if (keepsParent(write, outcome)) final.push(over);
+      return rest;
+    });
+    for (const op of final) archive.settle(op);
+    recount(evicted.filter(({ isLost }) => isLost));
   }
 
   function catchUp(): void {
@@ -73,12 +136,7 @@ export function createJudge(): Judge {
     dirtyKeys = new Set();
     for (const key of changed) judge(key);
     if (log.size() <= maxTrackedWrites) return;
-    for (const write of log.forget(maxTrackedWrites * 0.9)) {
-      const { op, key } = write;
-      const outcome = keys.get(key)?.outcomes.get(op);
-      if (isSilentConflict(outcome, write, ends.get(op))) settled.silentConflicts += 1;
-      if (isLoss(outcome) && ends.get(op) === "ok") settled.lostWrites += 1;
-    }
+    evict();
     catchUp();
   }
 
@@ -94,6 +152,8 @@ export function createJudge(): Judge {
 
   return {
     add(event) {
+      // After a long partition the other side applies votes that are already counted in the archive.
+      if (isArrival(event) && archive.get(event.op) !== undefined) return;
       log.add(event);
       const end = completionIn(event);
       if (end === null || isRead(end.f)) return;
@@ -109,7 +169,8 @@ export function createJudge(): Judge {
     },
     lost() {
       catchUp();
-      return [...keys.values()].flatMap(({ lost }) => lost).sort((a, b) => a.atMs - b.atMs);
+      allLost ??= [...keys.values()].flatMap(({ lost }) => lost).sort((a, b) => a.atMs - b.atMs);
+      return allLost;
     },
     hasCaughtUp(sites, untilMs) {
       const isAwaited = ({ era, atMs, holders }: Write) =>
@@ -118,7 +179,11 @@ export function createJudge(): Judge {
         .filter(isAwaited)
         .every(({ holders }) => sites.every((site) => holders.has(site)));
     },
-    writeOutcomeOf: (op) => keys.get(log.get(op)?.key ?? "")?.outcomes.get(op),
+    writeOutcomeOf(op) {
+      const archived = archive.get(op);
+      if (archived !== undefined) return archived.isLost ? "silentlyLost" : "surviving";
+      return keys.get(log.get(op)?.key ?? "")?.outcomes.get(op);
+    },
   };
 }
 

@@ -24,8 +24,7 @@ export function isLoss(outcome: LedgerOutcome | undefined): outcome is "silently
 }
 
 /** Infers a key's state from the trace alone: the writes that were neither replaced nor beaten in a conflict. */
-export function inferKeyState(keyWrites: readonly Write[]): FinalKey {
-  const children = childrenIn(keyWrites);
+export function inferKeyState(keyWrites: readonly Write[], children = childrenIn(keyWrites)): FinalKey {
   const isGone = ({ discarded, absent, holders }: Write) => discarded || absent || holders.size === 0;
   const gone = new Set(keyWrites.filter(isGone).map(({ op }) => op));
   const heads = keyWrites.filter((write) => {

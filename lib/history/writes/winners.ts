@@ -21,8 +21,9 @@ export function createWinners(write: (op: string) => Write | undefined): WinnerO
     let next = replacementOf(lost);
     for (; next !== undefined && buildsOn(lost, next) && !passed.has(next); next = winners.get(next))
       passed.add(next);
+    if (next !== undefined && !saw(next, lost)) return next;
     // The local replacement may merely follow the write that beat it elsewhere.
-    const beaters = [next, ...[...lost.lostTo].map(write)];
+    const beaters = [...lost.lostTo].map(write);
     return beaters.find((other) => other !== undefined && !saw(other, lost)) ?? next;
   }
 

@@ -33,8 +33,8 @@ type WriteLog = {
   readonly on: (key: string) => readonly Write[];
   /** The keys changed since the last call. */
   readonly takeChanged: () => readonly string[];
-  /** Evicts and returns the oldest writes beyond `keep`. */
-  readonly forget: (keep: number) => readonly Write[];
+  /** Evicts and returns the oldest writes beyond `keep`, except those in `pinned`. */
+  readonly forget: (keep: number, pinned: ReadonlySet<string>) => readonly Write[];
 };
 
 /** In a live run, a completion may arrive before any site has reported the write. */
@@ -171,7 +171,7 @@ export function createWriteLog(): WriteLog {
     const hasPrevious = over !== null && over !== op;
     const previous = hasPrevious ? latest(over) : undefined;
     // The version that is shown is not beaten here: it may only have waited for the write that it builds on.
-    if (hasPrevious) latest(shows)?.beatenAt.delete(site);
+    if (hasPrevious) (shows === over ? previous : latest(shows))?.beatenAt.delete(site);
     // Two deletions have the same effect: neither is lost.
     const isBeating = hasPrevious && !(previous?.f === "delete" && write.f === "delete");
     for (const one of [write, previous]) {
@@ -318,10 +318,11 @@ export function createWriteLog(): WriteLog {
       changed = new Set();
       return taken;
     },
-    forget(keep) {
+    forget(keep, pinned) {
       const gone: Write[] = [];
       for (const [op, each] of attempts) {
         if (attempts.size <= keep) break;
+        if (pinned.has(op)) continue;
         attempts.delete(op);
         gone.push(...each);
       }

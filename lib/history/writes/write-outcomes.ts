@@ -61,8 +61,8 @@ export function writeOutcomesOf(
 export function outcomesForKey(
   keyWrites: readonly Write[],
   final: FinalKey,
+  children = childrenIn(keyWrites),
 ): ReadonlyMap<string, LedgerOutcome> {
-  const children = childrenIn(keyWrites);
   const byId = new Map(keyWrites.map((write) => [write.op, write]));
   const key: KeyIndex = { writes: keyWrites, byId, overwriters: overwritersIn(keyWrites) };
   const sameAs = sameRevisions(keyWrites);

@@ -102,7 +102,18 @@ export function writeIn(event: Arrival, n: number, era: Era | null): Write {
 /** Happened-before: the site or session of `later` had seen `earlier`. */
 export function saw(later: Write, earlier: Write): boolean {
   if (later === earlier) return false;
-  return hasRead(later, earlier) || covers(later.shadow, earlier.shadow);
+  return hasRead(later, earlier) || isInPastOf(later, earlier);
+}
+
+/**
+ * Compares the writes' version vectors. In active-active mode a vector includes the past of every write that it covers,
+ * so one entry decides. That needs a replicated write: after a crash, the number of any other may be used again.
+ */
+export function isInPastOf(later: Write, { dot, era, holders, shadow }: Write): boolean {
+  if (dot === null) return covers(later.shadow, shadow);
+  if ((later.shadow[dot.stream] ?? 0) < (shadow[dot.stream] ?? 0)) return false;
+  const isDecided = era === later.era && era?.mode === "active-active" && holders.size > 1;
+  return isDecided || covers(later.shadow, shadow);
 }
 
 /** True when the session of `later` had read `earlier`, or what had replaced it. */

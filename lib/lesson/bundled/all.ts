@@ -17,6 +17,7 @@ import { ownWrites } from "./own-writes";
 import { quorums } from "./quorums";
 import { routing } from "./routing";
 import { splitBrain } from "./split-brain";
+import { standbys } from "./standbys";
 
 const featuredOutages = [gitlab2017, stripe2019, github2018, cloudflare2017] as const;
 
@@ -57,6 +58,7 @@ export const bundledLessons: readonly BundledLesson[] = [
   carts,
   ownMerge,
   fiveNines,
+  standbys,
 ];
 
 /** Returns the bundled lesson with this id, or null. */

@@ -119,19 +119,57 @@ const realCrash: ActInput = {
   expect: [{ metric: "downMs", atLeast: 6500, atMost: 12_000 }],
 };
 
+const plannedFailback: ActInput = {
+  ...realCrash,
+  id: "planned-failback",
+  title: "A planned failback",
+  minutes: 5,
+  say: {
+    predict:
+      "The primary will crash again. This time we restart it, let it catch up, and then give it its role back.",
+    break:
+      "First the failover, then the restart, then the failback. Keep writing, and compare the two pauses.",
+    see: "We are failing back now. Did you notice?",
+    explain:
+      "A planned failback has no failure to detect. The primary pauses writes, the replica catches up, and they swap roles.",
+  },
+  predict: {
+    ask: "Failover takes about eight seconds. How long does a planned failback to the repaired server take?",
+    answers: ["Much less", "About the same", "Much longer"],
+    whyNot: [
+      "",
+      "Both servers are healthy, so no timeout has to expire.",
+      "The repaired server had already caught up as a replica.",
+    ],
+    truth: { metric: "failbackMs", upTo: [5000, 12_000, 3_600_000] },
+  },
+  break: [
+    { ...afterFirstWrites, do: "crash", site: "$leader" },
+    { afterMs: 14_000, do: "restart", site: "$leader" },
+    { afterMs: 10_000, do: "failback", site: "$leader" },
+  ],
+  seeMs: 8000,
+  takeaway: takeawayFor("failback"),
+  expect: [
+    { metric: "failbackMs", atMost: 3000 },
+    { metric: "failoverMs", atLeast: 6500 },
+  ],
+};
+
 export const detectors: BundledLesson = {
   id: "detectors",
   group: "One primary",
   card: { title: "Failure detection", line: "Heartbeats, timeouts, false failovers" },
   lesson: {
     name: "Failure detection",
-    minutes: 18,
-    topics: ["Failure detector", "Heartbeat", "Flapping", "Failover", "Failback", "RTO"],
+    minutes: 23,
+    topics: ["Failure detector", "Heartbeat", "Flapping", "Failover", "Failback", "Switchover", "RTO"],
     objectives: [
       "Explain why a timeout cannot tell a crashed server from an unreachable one.",
       "Choose a failure timeout by weighing false failovers against downtime.",
+      "Explain why a planned failback is faster than a failover.",
     ],
-    acts: [shortTimeout, longTimeout, realCrash],
+    acts: [shortTimeout, longTimeout, realCrash, plannedFailback],
   },
   facts: [
     {

@@ -27,7 +27,7 @@ const closeTab: ActInput = {
   title: "Close the primary’s tab",
   say: {
     predict:
-      "The blue phone is the primary: every vote goes through it. The others are replicas. Its owner will close the tab.",
+      "The blue phone is the primary: every vote goes through it. Other sites are replicas. Its owner will close the tab.",
     break: "The primary is gone. Keep voting, and watch whose phone turns blue.",
     see: "A replica was promoted. An old primary that returns becomes a replica.",
     explain: "That was a failover. A closing tab releases its lease, so a replica could be promoted at once.",
@@ -99,10 +99,10 @@ const offlineLww: ActInput = {
   task: { ...vote, by: "site" },
   say: {
     predict:
-      "Now we run active-active: every phone accepts votes. When two totals conflict, the last write wins.",
+      "Now we run active-active: every site accepts votes. When two totals conflict, the last write wins.",
     break:
       "This is a network partition, and each offline phone is a side of its own. Everybody, keep voting.",
-    see: "The phones are merging their totals. Look at yours.",
+    see: "The sites are merging their totals. Look at yours.",
     explain:
       "Every side counted its own total. Last-write-wins keeps the newest total and silently drops the others.",
   },

@@ -117,19 +117,55 @@ const sessionTokens: ActInput = {
   ],
 };
 
+const lostUpstream: ActInput = {
+  ...staleReads,
+  id: "lost-upstream",
+  title: "A replica loses its upstream",
+  minutes: 5,
+  cascade: true,
+  say: {
+    predict:
+      "To spare the primary, only one replica follows it. That replica is the upstream of all the others.",
+    break: "The upstream replica has crashed. The primary is healthy, so there is no failover.",
+    see: "Write a line and look for it. Does it appear if you wait?",
+    explain:
+      "The replicas below it kept serving reads but received no writes. Monitor replication lag, not only heartbeats.",
+  },
+  predict: {
+    ask: "One replica feeds all the others, and it crashes. What do reads from the others return?",
+    answers: ["Up-to-date data", "Increasingly stale data"],
+    whyNot: ["Nothing tells them to follow the primary instead.", ""],
+    truth: { metric: "staleShare", upTo: [0.03, 1] },
+  },
+  break: [{ ...afterFirstWrites, do: "crash", site: "$upstream" }],
+  takeaway: takeawayFor("cascading-replication"),
+  expect: [
+    { metric: "staleShare", atLeast: 0.05 },
+    { metric: "failovers", equals: 0 },
+  ],
+};
+
 export const ownWrites: BundledLesson = {
   id: "own-writes",
   group: "One primary",
   card: { title: "Replication lag", line: "Stale reads, read-your-writes, session tokens" },
   lesson: {
     name: "Replication lag",
-    minutes: 22,
-    topics: ["Replication lag", "Stale read", "Read-your-writes", "Synchronous replication", "Session token"],
+    minutes: 27,
+    topics: [
+      "Replication lag",
+      "Stale read",
+      "Read-your-writes",
+      "Synchronous replication",
+      "Session token",
+      "Cascading replication",
+    ],
     objectives: [
       "Explain why a client may not see its own write on a replica.",
       "Compare three ways to guarantee read-your-writes, and the cost of each.",
+      "Describe what a cascading replica serves after its upstream fails.",
     ],
-    acts: [staleReads, primaryReads, remoteApply, sessionTokens],
+    acts: [staleReads, primaryReads, remoteApply, sessionTokens, lostUpstream],
   },
   facts: [
     {

@@ -1,5 +1,5 @@
 import { takeawayFor } from "../../glossary/glossary";
-import { type ActInput, afterFirstWrites, type BundledLesson } from "./bundled-lesson";
+import { type ActInput, afterFirstWrites, type BundledLesson, type Question } from "./bundled-lesson";
 
 const crashPrimary = { ...afterFirstWrites, do: "crash", site: "$leader" } as const;
 
@@ -69,12 +69,14 @@ const virtualIp: ActInput = {
   ],
 };
 
+const proxy = { proxyCheckMs: 1000, fall: 3, rise: 2 } as const;
+
 const byProxy: ActInput = {
   ...dnsFailover,
   id: "by-proxy",
   title: "A proxy with health checks",
   minutes: 4,
-  cluster: { preset: "postgres-async", route: { proxyCheckMs: 1000, fall: 3, rise: 2 } },
+  cluster: { preset: "postgres-async", route: proxy },
   say: {
     predict:
       "Now clients connect through a proxy. It checks each server every second, and trusts a new primary after two checks.",
@@ -129,18 +131,168 @@ const openConnection: ActInput = {
   expect: [{ metric: "customersWaitMs", atLeast: 13_000 }],
 };
 
+const canYouVote: Omit<Question, "ask"> = {
+  answers: ["Yes, without a break", "After a short failover", "Not until it is repaired"],
+  truth: { metric: "downMs", upTo: [1500, 9000, 3_600_000] },
+};
+
+const oneBalancer: ActInput = {
+  ...byProxy,
+  id: "one-balancer",
+  title: "One load balancer",
+  say: {
+    predict:
+      "Back to the proxy, which is our load balancer. The database has replicas, but there is only one load balancer.",
+    break: "The load balancer has crashed. Keep voting.",
+    see: "Every database server is healthy. Can anybody reach one?",
+    explain:
+      "Replicas did not help, because every request passes through the load balancer. It was a single point of failure.",
+  },
+  predict: {
+    ...canYouVote,
+    ask: "Every database server is healthy, but the only load balancer crashes. Can you still vote?",
+    whyNot: [
+      "Your phone knows only the load balancer’s address.",
+      "Failover replaces a primary, not a load balancer.",
+      "",
+    ],
+  },
+  break: [{ ...afterFirstWrites, do: "crashBalancer" }],
+  seeMs: 15_000,
+  takeaway: takeawayFor("single-point-of-failure"),
+  expect: [
+    { metric: "downMs", atLeast: 14_000 },
+    { metric: "failovers", equals: 0 },
+  ],
+};
+
+const twoBalancers: ActInput = {
+  ...oneBalancer,
+  id: "two-balancers",
+  title: "Two load balancers",
+  minutes: 3,
+  cluster: { preset: "postgres-async", route: { ...proxy, balancers: 2 } },
+  say: {
+    predict: "Now two load balancers are active, and your phone knows both addresses.",
+    break: "One load balancer has crashed. Keep voting.",
+    see: "Has anybody had a vote rejected?",
+    explain:
+      "Clients that were refused tried the other address at once. A balancer that hung instead would cost them a timeout.",
+  },
+  predict: {
+    ...canYouVote,
+    ask: "Your phone knows two load balancers, and one of them crashes. Can you still vote?",
+    whyNot: [
+      "",
+      "The second was already active, so nothing needed promoting.",
+      "Either load balancer can forward any request.",
+    ],
+  },
+  seeMs: 10_000,
+  takeaway: takeawayFor("redundancy"),
+  expect: [
+    { metric: "downMs", equals: 0 },
+    { metric: "refusedShare", equals: 0 },
+  ],
+};
+
+/** Longer than the pause between one student's votes, even when a large class is throttled. */
+const slowReplication = {
+  ...afterFirstWrites,
+  do: "link",
+  from: "$leader",
+  to: "$replicas",
+  delayMs: 5000,
+} as const;
+
+const areVotesLost: Omit<Question, "ask"> = {
+  answers: ["No", "Yes"],
+  truth: { metric: "lostShare", upTo: [0, 1] },
+};
+
+const stickySessions: ActInput = {
+  id: "sticky-sessions",
+  title: "Sticky sessions",
+  minutes: 4,
+  cluster: { mode: "active-active", merge: "lww", route: "local" },
+  cities: 2,
+  task: { do: "vote", ask: "Vote, and see which city saves it.", by: "route", ownCounter: true },
+  say: {
+    predict:
+      "Two cities accept writes, under last-write-wins. Each of you has your own counter, and always uses the same city.",
+    break: "Replication between the two cities now takes five seconds.",
+    see: "Keep voting. Is it always the same city that saves your vote?",
+    explain:
+      "Each counter was written in only one city, so nothing conflicted. A counter that you all shared would still lose votes.",
+  },
+  predict: {
+    ...areVotesLost,
+    ask: "You have your own counter and stay with one city. Replication is slow. Are any votes lost?",
+    whyNot: ["", "Your city always had your previous vote."],
+  },
+  break: [slowReplication],
+  seeMs: 15_000,
+  result: "failover",
+  takeaway: takeawayFor("sticky-session"),
+  expect: [{ metric: "lostShare", equals: 0 }],
+};
+
+const clientsMove: ActInput = {
+  ...stickySessions,
+  id: "clients-move",
+  title: "Clients move",
+  say: {
+    predict:
+      "The same again, but partway through we turn sticky sessions off, and clients move between the two cities.",
+    break: "Replication is slow again. In a moment, clients start to move.",
+    see: "Keep voting. Which city saves your vote now?",
+    explain:
+      "The other city had not seen your latest votes, and overwrote them. Any move risks this, including one after a crash.",
+  },
+  predict: {
+    ...areVotesLost,
+    ask: "Only you write to your counter, but now you move between the cities. Are any votes lost?",
+    whyNot: ["The other city added to an old value of your counter.", ""],
+  },
+  break: [slowReplication, { afterMs: 6000, do: "configure", cluster: { route: "round-robin" } }],
+  takeaway: takeawayFor("lost-update"),
+  expect: [{ metric: "lostShare", atLeast: 0.02 }],
+};
+
 export const routing: BundledLesson = {
   id: "routing",
   group: "One primary",
-  card: { title: "Client routing", line: "DNS TTLs, virtual IPs, proxies, stale connections" },
+  card: { title: "Client routing", line: "DNS, virtual IPs, load balancers, sticky sessions" },
   lesson: {
     name: "Client routing",
-    minutes: 20,
-    topics: ["Failover", "DNS failover", "Virtual IP", "Load balancer", "Stale connection", "RTO"],
+    minutes: 35,
+    topics: [
+      "Failover",
+      "DNS failover",
+      "Virtual IP",
+      "Load balancer",
+      "Stale connection",
+      "RTO",
+      "Single point of failure",
+      "Redundancy",
+      "Sticky session",
+      "Lost update",
+    ],
     objectives: [
       "Explain why clients can stay down after the database has failed over.",
       "Compare DNS, a virtual IP and a proxy as ways to find the primary.",
+      "Explain why a load balancer needs redundancy too.",
+      "Explain why sticky sessions avoid conflicts only until a client moves.",
     ],
-    acts: [dnsFailover, virtualIp, byProxy, openConnection],
+    acts: [
+      dnsFailover,
+      virtualIp,
+      byProxy,
+      openConnection,
+      oneBalancer,
+      twoBalancers,
+      stickySessions,
+      clientsMove,
+    ],
   },
 };

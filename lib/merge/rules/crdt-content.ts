@@ -243,9 +243,11 @@ function resetSlots(slots: Slots, actor: number): void {
 /** The counter's value; null when it was never incremented, or not since it was reset. */
 function sumSlots(slots: Slots): number | null {
   let sum: number | null = null;
-  for (const name of [...slots.keys()].filter(isSlot)) {
+  const names = [...slots.keys()];
+  const hasResets = !names.every(isSlot);
+  for (const name of names.filter(isSlot)) {
     const total = totalOf(slots, name);
-    const cleared = clearedOf(slots, name);
+    const cleared = hasResets ? clearedOf(slots, name) : -1;
     if (total <= cleared) continue;
     const left = total - Math.max(0, cleared);
     sum = (sum ?? 0) + (name.startsWith("-") ? -left : left);

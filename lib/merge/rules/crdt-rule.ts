@@ -44,9 +44,10 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
   function recordWrite(key: string, known: KnownWrite): void {
     touch(key);
     const others = frontier.add(key, known);
-    if (receipts === null) return;
+    if (receipts === null || others.length === 0) return;
+    const shows = crdt.typed(key)?.type ?? null;
     for (const other of others) {
-      const issued = crdtReceipts(crdt, key, known, other);
+      const issued = crdtReceipts(crdt, key, shows, known, other);
       for (const receipt of issued) receipts.add(receipt);
       observer.onConflict(key, known, other, issued);
     }
@@ -152,9 +153,14 @@ function cellOf(op: WriteOperation | null, shows: DataType | null): Cell {
   return op.f === "patch" ? { type: "record", field: op.field } : null;
 }
 
-/** Receipts for two concurrent writes to a key, both already applied. */
-function crdtReceipts(crdt: Crdt, key: string, a: KnownWrite, b: KnownWrite): readonly Receipt[] {
-  const shows = crdt.typed(key)?.type ?? null;
+/** Receipts for two concurrent writes to a key, both already applied. `shows` is its visible type. */
+function crdtReceipts(
+  crdt: Crdt,
+  key: string,
+  shows: DataType | null,
+  a: KnownWrite,
+  b: KnownWrite,
+): readonly Receipt[] {
   const hidden = [a, b].find(({ op }) => isHidden(op, shows));
   if (hidden !== undefined)
     return typeConflictReceipts(key, hidden.write, (hidden === a ? b : a).write, shows);

@@ -166,6 +166,8 @@ function recordConflict(
   const shown = writesOf(winner.chain);
   for (const lost of [...writesOf(loser.chain)].reverse()) {
     if (hasSeen(write.shadow, lost)) continue;
+    // When a partition heals, each of the losing side's writes brings the same chain again.
+    if (lost !== loser.write && receipts.outcomeOf(merge, lost.opId) === "overwritten") continue;
     const why =
       lost === loser.write
         ? describeLoss(write, lost, ahead)

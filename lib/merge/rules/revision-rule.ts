@@ -95,8 +95,12 @@ function recordRevision(
     const why = `It was resolved by ${write.opId}, which was based on ${all} branches.`;
     receipts.add({ ...note, op: settled.opId, outcome: "overwritten", by: write.opId, why });
   }
+  // Weaker branches already have a receipt, and a key that a whole hall writes has a hundred of them.
+  const isConcurrent = (other: Leaf) => !hasSeen(write.shadow, other.write);
+  const strongest = beside.find(isConcurrent);
   for (const other of beside) {
-    if (hasSeen(write.shadow, other.write)) continue;
+    const isSameEdit = other.edits === leaf.edits && other.hash === leaf.hash && isConcurrent(other);
+    if (other !== strongest && !isSameEdit) continue;
     const isAhead = compareLeaves(leaf, other) < 0;
     const [winner, loser] = isAhead ? [leaf, other] : [other, leaf];
     const by = winner.write.opId;

@@ -29,7 +29,7 @@ export const classReportSchema = z.object({
       question: z.nullable(z.object({ ask: text, answers: z.array(text) })),
     }),
   ),
-  /** Merge exercises, with the number of cities that attempted (`tried`) and solved each. `ask` is the prompt. */
+  /** Merge exercises, with the number of students who attempted (`tried`) and solved each. `ask` is the prompt. */
   written: z.optional(
     z.array(
       z.object({
@@ -49,6 +49,8 @@ export const classReportSchema = z.object({
       lat: z.number(),
       lon: z.number(),
       isBot: z.boolean(),
+      /** How many students shared the city. Absent if it had only one seat. */
+      students: z.optional(count),
       /** The city's writes in each act played. */
       deeds: z.array(actWritesSchema),
     }),

@@ -32,7 +32,8 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("reset") }),
   z.strictObject({ do: z.literal("lock") }),
   z.strictObject({ do: z.literal("unlock") }),
-  z.strictObject({ do: z.literal("kick"), site: siteIdSchema }),
+  /** Removes whoever runs the site or, in a lesson, the student with that `seat` number in the city. */
+  z.strictObject({ do: z.literal("kick"), site: siteIdSchema, seat: z.optional(z.int().check(z.gte(1))) }),
   /** Masks something that a student typed, or shows it again. The ids come from `GET …/student-text`. */
   z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(32)) }),
   z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(32)) }),

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { siteIdSchema } from "../ids";
 import { limits } from "../limits";
+import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
 import { measureNames } from "./measures";
 
@@ -36,7 +37,7 @@ export const mergeAttemptSchema = z.object({
 });
 export type MergeAttempt = z.infer<typeof mergeAttemptSchema>;
 
-/** A merge function and how many cities submitted it. `isChosen` marks the one that the class runs. */
+/** A merge function and how many students (`cities`) submitted it. `isChosen` marks the one that the class runs. */
 export const classFunctionSchema = z.object({
   code: mergeAttemptSchema.shape.code,
   wrong: mergeAttemptSchema.shape.wrong,
@@ -93,6 +94,8 @@ export const actResultSchema = z.object({
   isStillDown: z.optional(z.literal(true)),
   /** The act's first failover after a crash or isolation of the primary. */
   failover: z.optional(failoverSchema),
+  /** From the first successful `failback` command until that site was primary again. */
+  failbackMs: z.optional(z.number()),
   /** Sites whose trace has not arrived. While there are any, the metrics are provisional. */
   missing: z.optional(z.array(siteIdSchema)),
   /** The number of primary changes, and the clients' wait from the fault to their next acknowledged write. */
@@ -133,6 +136,8 @@ export const actResultSchema = z.object({
       learned: z.optional(z.object({ site: siteIdSchema, atMs: z.number(), seenMs: z.number() })),
     }),
   ),
+  /** Only where sites have a capacity. */
+  load: z.optional(actLoadSchema),
   concurrent: z.optional(concurrentWritesSchema),
   /** The vote total under each merge rule, for acts that count votes during a partition. */
   merges: z.nullable(
@@ -182,7 +187,7 @@ export const actSnapshotSchema = z.object({
   /** A label such as "PostgreSQL, asynchronous". */
   system: text,
   /** Which result view the act shows in its last step, `explain`. */
-  shows: z.enum(["failover", "merge", "systems"]),
+  shows: z.enum(["failover", "merge", "systems", "load"]),
   /** What the students were asked to do. */
   does: z.optional(actTaskSchema.shape.do),
   /** The earlier act whose failover time is shown beside this one's. */
@@ -221,7 +226,7 @@ export const lessonSnapshotSchema = z.object({
       question: z.nullable(questionSchema),
       /** The number of predictions so far. The choices stay hidden. */
       answered: count,
-      /** The number of present cities whose function passes. Only in merge exercises. */
+      /** The number of present students whose function passes. Only in merge exercises. */
       solved: z.optional(count),
       /** The cluster is still starting up, so faults are held back. */
       isForming: z.boolean(),
@@ -253,8 +258,10 @@ export const teacherSnapshotSchema = z.object({
   isTakeawayNext: z.optional(z.literal(true)),
   /** How many chose each answer so far. */
   counts: z.array(count),
-  /** Present students who have not yet done what the act asks. Lists them all before anything is asked. */
+  /** The city of each present student who has not yet done what the act asks. All, before anything is asked. */
   quiet: z.array(siteIdSchema),
+  /** Attempts to join that were refused because the class is full. Absent once there is room again. */
+  refusedJoins: z.optional(count),
   /** The submitted merge functions, most common first, in acts that use them. */
   functions: z.optional(z.array(classFunctionSchema)),
   /** The intended number of cities. Set before the break step if the act started with fewer. */
@@ -266,7 +273,7 @@ export const teacherSnapshotSchema = z.object({
 });
 export type TeacherSnapshot = z.infer<typeof teacherSnapshotSchema>;
 
-/** A city on the class map, whether or not it holds data in this act. */
+/** A city on the class map, whether or not it holds data. If it does, `isHere` and `isBot` describe its site. */
 export const citySnapshotSchema = z.object({
   site: siteIdSchema,
   city: z.string(),
@@ -278,6 +285,8 @@ export const citySnapshotSchema = z.object({
   servedBy: z.nullable(siteIdSchema),
   isHere: z.boolean(),
   isBot: z.boolean(),
+  /** Connected students here who run no site. Only for a city with several seats. */
+  clients: z.optional(count),
   /** Join time since the lab started. The newest city is highlighted. */
   joinedMs: z.number(),
 });

@@ -21,6 +21,14 @@ export const measureNames = [
   "answeredWithin1sShare",
   /** From the crash or isolation of the primary until a replica had been promoted. */
   "failoverMs",
+  /** From a `failback` command until that site was primary again. */
+  "failbackMs",
+  /** The share of reads and writes that an overloaded site rejected. */
+  "rejectedShare",
+  /** The work arriving at the busiest site, as a multiple of its capacity. */
+  "peakLoad",
+  /** The longest time from one site accepting a write until another applied it. Needs a capacity. */
+  "replicaLagMs",
 ] as const;
 export type MeasureName = (typeof measureNames)[number];
 export type Measures = Readonly<Record<MeasureName, number | null>>;

@@ -12,7 +12,7 @@ import {
 
 // Each mask is shared by the schema and by `seatSnapshotOf`.
 const picked = {
-  pod: { id: true, preset: true, view: true, waitingFor: true },
+  pod: { id: true, preset: true, view: true, waitingFor: true, isBalancerDown: true },
   outage: { firstOkMs: true },
   figures: { lostWrites: true },
   act: {
@@ -27,8 +27,8 @@ const picked = {
   },
 } as const;
 const omitted = {
-  lab: { teacher: true },
-  site: { position: true, lagOps: true },
+  lab: { teacher: true, students: true },
+  site: { position: true, lagOps: true, load: true },
   side: { saved: true },
 } as const;
 

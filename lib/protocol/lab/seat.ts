@@ -119,6 +119,8 @@ export type PrivateSeatState = z.infer<typeof privateSeatStateSchema>;
 export const missedActSchema = z.object({
   pod: podIdSchema,
   title: z.string(),
+  /** The student ran no site in that act. */
+  wasClient: z.optional(z.literal(true)),
   does: actTaskSchema.shape.do,
   saved: z.int(),
   lost: z.int(),

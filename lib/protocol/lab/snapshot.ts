@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
 import { faultStateSchema } from "../fault-state";
 import { labCodeSchema, podIdSchema, siteIdSchema } from "../ids";
+import { siteLoadSchema } from "../load";
 import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
 import {
@@ -40,6 +41,8 @@ export const podSiteSnapshotSchema = z.object({
   incarnation: z.int(),
   hidden: z.boolean(),
   lagOps: z.nullable(z.int()),
+  /** Over the last few seconds. Absent without a capacity, and while the site is down. */
+  load: z.optional(siteLoadSchema),
   /** Why a write at this site would not be acknowledged now; null when it would. */
   cannotWrite: z.nullable(z.string()),
   /** The lab server cannot reach its tab, and cannot tell whether it has crashed or is partitioned. */
@@ -103,6 +106,8 @@ export const podSnapshotSchema = z.object({
   /** The sides of the current partition, or empty. `cutSinceMs` is when it started. */
   sides: z.array(sideSnapshotSchema),
   cutSinceMs: z.nullable(z.number()),
+  /** Clients are routed through load balancers, and all of those have crashed. */
+  isBalancerDown: z.optional(z.literal(true)),
   /** Server time of this snapshot, in ms since the pod started. */
   nowMs: z.number(),
 });
@@ -120,6 +125,8 @@ export const labSnapshotSchema = z.object({
   removedText: z.optional(z.array(z.string())),
   /** All cities of the class, across pods. */
   cities: z.array(citySnapshotSchema),
+  /** How many students are connected, and how many have a seat. Bots do not count. */
+  students: z.optional(z.object({ here: z.int(), joined: z.int() })),
   /** Null in a lab without a lesson. */
   lesson: z.nullable(lessonSnapshotSchema),
   /** Null on every page but the teacher's. */

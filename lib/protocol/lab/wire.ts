@@ -9,6 +9,7 @@ import { limits } from "../limits";
 import { type Operation, type Outcome, operationSchema } from "../operation";
 import { type SessionToken, sessionTokenSchema } from "../session-token";
 import type { TraceEvent } from "../trace";
+import type { TraceLine, TraceReply } from "../trace-summary";
 import type { HandStep, MergeAttempt } from "./lesson";
 import { type AssignmentUpdate, type MissedAct, type PrivateSeatState, seatAssignmentSchema } from "./seat";
 import { type LabSnapshot, linkSnapshotSchema } from "./snapshot";
@@ -103,6 +104,8 @@ export const claimReplySchema = z.object({
   title: z.string(),
   site: siteIdSchema,
   city: z.string(),
+  /** The seat's number within its city; 1 if absent. Any of a city's seats may run its site. */
+  number: z.optional(z.int().check(z.gte(1))),
   incarnation: z.int().check(z.gte(1)),
   place: seatAssignmentSchema,
   iceServers: z.array(iceServerSchema),
@@ -209,9 +212,9 @@ export type LabClientEvents = {
   /** Uploads this site's trace events, each with its vector clock row. A closed pod accepts none. */
   trace: (
     pod: PodId,
-    events: readonly TraceEvent[],
+    lines: readonly TraceLine[],
     rows: readonly string[],
-    stored: (upTo: number) => void,
+    stored: (reply: TraceReply) => void,
   ) => void;
   /** The same for an act that ended while this seat was away. */
   "late-trace": LabClientEvents["trace"];

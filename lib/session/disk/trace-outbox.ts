@@ -1,6 +1,6 @@
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from "idb";
 import type { PodId } from "../../protocol/ids";
-import type { RecordedEvent } from "../../runtime/shipping";
+import type { RecordedEvent } from "../../runtime/trace-batch";
 import { withOpenTimeout } from "./journal-idb";
 
 /**

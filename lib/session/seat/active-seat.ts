@@ -3,6 +3,7 @@ import { every } from "../../net/timing";
 import type { SeatAssignment } from "../../protocol/lab/seat";
 import type { ApiError, ClaimReply } from "../../protocol/lab/wire";
 import { unserved } from "../../protocol/operation";
+import { seatNameOf } from "../../protocol/seat-name";
 import { createReporter, reportEveryMs } from "../../site/report";
 import type { ConnectionEvents, OverReason } from "../server/connection";
 import { createSeatConnection, type SeatConnection } from "../server/seat-connection";
@@ -12,6 +13,7 @@ import { type AssignedSeat, type AssignedSeatOptions, createAssignedSeat } from 
 import { createSeatFeed, type SeatFeed } from "./feed";
 import { announceSeat } from "./live-tabs";
 import { createMissedActs, type MissedActs, type UnsettledStore } from "./missed-acts";
+import { createOpIds } from "./operations";
 import type { PageHost } from "./page-host";
 import { seatViewOf, stateOf, whyNoWrite } from "./view";
 
@@ -44,6 +46,7 @@ export function createActiveSeat(
 ): ActiveSeat {
   const { onChange, onOver, onRefused } = events;
   const feed = createSeatFeed(onChange);
+  const nextOpId = createOpIds();
   let left = false;
   let latestAnswer = 0;
 
@@ -96,6 +99,7 @@ export function createActiveSeat(
     const onResponsive = () => presenter.report();
     return createAssignedSeat({
       seat: claim,
+      nextOpId,
       place,
       connection,
       feed,
@@ -113,7 +117,7 @@ export function createActiveSeat(
       const task = presenter.view()?.act?.task;
       if (task === undefined)
         return { ...unserved("fail", "BAD_OPERATION", "There is no task right now."), tookMs: 0 };
-      return assigned.operations.run(operationOf(action, task.key, claim.site));
+      return assigned.operations.run(operationOf(action, task.key, seatNameOf(claim)));
     },
     async answer(index) {
       const openQuestion = () => {

@@ -1,9 +1,10 @@
 import { unreachable } from "../../kernel/assert";
 import { err, ok, type Result } from "../../kernel/result";
-import type { SessionId } from "../../protocol/ids";
+import type { OpId, SessionId } from "../../protocol/ids";
 import type { SeatAssignment } from "../../protocol/lab/seat";
 import type { ClaimReply, SeatCommand } from "../../protocol/lab/wire";
 import type { Outcome } from "../../protocol/operation";
+import { sessionOf } from "../../protocol/seat-name";
 import type { Recorder } from "../../runtime/recorder";
 import type { SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
@@ -29,6 +30,7 @@ export type AssignedSeat = {
 
 export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLost"> & {
   readonly seat: ClaimReply;
+  readonly nextOpId: (session: SessionId) => OpId;
   readonly place: SeatAssignment;
 };
 
@@ -36,7 +38,8 @@ export type AssignedSeatOptions = Omit<SeatSiteOptions, "claim" | "reportDiskLos
 export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
   const { seat, place, feed, connection, onChange } = options;
   const operations = createSeatOperations({
-    session: `${seat.site}.${connection.auth().incarnation}` as SessionId,
+    session: sessionOf(seat, connection.auth().incarnation),
+    nextOpId: options.nextOpId,
     timing: connection.timing,
     runtime: () => site?.process()?.running()?.runtime ?? null,
     isFrozen: feed.isFrozen,

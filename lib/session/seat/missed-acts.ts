@@ -38,7 +38,9 @@ export function createMissedActs(
 
   async function upload(pod: PodId): Promise<void> {
     const outbox = openTraceOutbox(connection.auth().seatId, pod);
-    let unsent = await outbox.restore(await retryUntilAnswered(() => connection.lateTrace(pod, [])));
+    let unsent = await outbox.restore(
+      await retryUntilAnswered(() => connection.lateTrace(pod, { lines: [], rows: [] })),
+    );
     while (unsent.length > 0) {
       const upTo = await retryUntilAnswered(() => connection.lateTrace(pod, firstBatch(unsent)));
       outbox.stored(upTo);

@@ -1,5 +1,5 @@
 import type { Timing } from "../../net/timing";
-import { opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../protocol/ids";
+import { type OpId, opIdOf, opIdSchema, type SessionId, sessionIdSchema } from "../../protocol/ids";
 import type { SeatClientRequest } from "../../protocol/lab/wire";
 import { type Operation, type Outcome, unserved } from "../../protocol/operation";
 import { createSessionTokens, sessionTokenSchema } from "../../protocol/session-token";
@@ -23,9 +23,20 @@ export type SeatOperations = {
 /** How long a client waits before an outcome is unknown. */
 const deadlineMs = 5_000;
 
-/** `session` names the student's own stream of operations; it must not have been used before. */
+/** Numbers a seat's operations. It outlives an act, because a client keeps its session from one act to the next. */
+export function createOpIds(): (session: SessionId) => OpId {
+  const counts = new Map<SessionId, number>();
+  return (session) => {
+    const count = (counts.get(session) ?? 0) + 1;
+    counts.set(session, count);
+    return opIdOf(session, count);
+  };
+}
+
+/** `session` names the student's own stream of operations. */
 export function createSeatOperations(options: {
   readonly session: SessionId;
+  readonly nextOpId: (session: SessionId) => OpId;
   /** The running site, or null while it is down. */
   readonly runtime: () => Pick<SiteHost<never>, "ask"> | null;
   readonly timing: Timing;
@@ -47,7 +58,7 @@ export function createSeatOperations(options: {
     const startedAt = performance.now();
     const admitted = admitOperation(requested);
     count += 1;
-    const opId = opIdOf(session, count);
+    const opId = options.nextOpId(session);
     log.start(opId, admitted.ok ? admitted.value : requested, startedAt);
     onChange();
     const outcome = await outcomeOf();

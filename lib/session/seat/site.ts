@@ -3,9 +3,9 @@ import { prewarmConnection } from "../../net/rtc-path";
 import type { Timing } from "../../net/timing";
 import { type FaultState, noFaults } from "../../protocol/faults";
 import { createRecorder, type Recorder } from "../../runtime/recorder";
-import type { RecordedEvent } from "../../runtime/shipping";
 import { reasonOf, type SiteStop } from "../../runtime/site-host";
 import { inspectionOf } from "../../runtime/site-inspection";
+import type { RecordedEvent } from "../../runtime/trace-batch";
 import { createSiteProcess, type PreparedSite, type SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
 import { createJournalOpener, type JournalOpener } from "../disk/journal-idb";
@@ -185,9 +185,9 @@ function startRecorder(
       return { atMs: wallMs - claim.openedAtMs, errMs, wallMs: clock.now().wall };
     },
     ship: (batch, rows) =>
-      connection.trace(claim.pod, batch, rows, (upTo) => {
-        recorder.stored(upTo);
-        outbox.stored(upTo);
+      connection.trace(claim.pod, batch, rows, (reply) => {
+        recorder.stored(reply);
+        if (typeof reply === "number") outbox.stored(reply);
       }),
     // The connection id, by which the trace uploader detects a reconnection.
     line: connection.line,

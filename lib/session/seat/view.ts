@@ -2,10 +2,10 @@ import type { EngineSnapshot } from "../../engine/types";
 import { haveSameKeys, isContainer } from "../../kernel/changes";
 import { taskAt } from "../../lesson/task-actions";
 import { errorCodes } from "../../protocol/error-code";
-import type { SiteId } from "../../protocol/ids";
 import type { MissedAct } from "../../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../../protocol/lab/seat-snapshot";
 import type { ClaimReply } from "../../protocol/lab/wire";
+import { seatNameOf } from "../../protocol/seat-name";
 import type { ClientSeat, RunningSeat, SeatAct, SeatView, SharedPageView, SiteSeat } from "../view-model";
 import type { AssignedSeat } from "./assigned-seat";
 import type { SeatFeed } from "./feed";
@@ -34,7 +34,8 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
     return { ...common, part: "waiting", pod: null, cannotWrite: "The first act has not started yet." };
   }
   if (assigned.site === null || assigned.place.part === "customer") {
-    const servedBy = cityIn(snapshot, claim)?.servedBy ?? null;
+    const city = cityIn(snapshot, claim);
+    const servedBy = city?.part === "site" ? city.site : (city?.servedBy ?? null);
     const cannotWrite = common.lab.frozen ? errorCodes.FROZEN : serverProblem;
     return { ...common, part: "customer", pod: assigned.place.pod, servedBy, cannotWrite };
   }
@@ -57,7 +58,8 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   };
 }
 
-function commonFieldsOf({ claim, freshSeat, feed, assigned, missedAct }: SeatViewParts): CommonFields {
+function commonFieldsOf(parts: SeatViewParts): CommonFields {
+  const { claim, freshSeat, feed, assigned, missedAct } = parts;
   const { code, title, site, city, seatId } = claim;
   const snapshot = feed.snapshot();
   const { frozen = false, locked = false } = snapshot ?? {};
@@ -69,10 +71,11 @@ function commonFieldsOf({ claim, freshSeat, feed, assigned, missedAct }: SeatVie
     site,
     city,
     seatId,
+    seatName: seatNameOf(claim),
     freshSeat,
     snapshot,
     podSnapshot,
-    act: actOf(site, podSnapshot, feed),
+    act: actOf(parts, podSnapshot),
     offline: offlineOf(feed, assigned),
     missedAct,
     lostCount: feed.privateState().lost.length + (feed.privateState().moreLost ?? 0),
@@ -108,22 +111,22 @@ export function whyNoWrite(
   return engine;
 }
 
-/** The current act as it applies to this city, or null. */
-function actOf(city: SiteId, pod: SeatPod | null, feed: SeatFeed): SeatAct | null {
+/** The current act as it applies to this seat, or null. */
+function actOf({ claim, feed, assigned }: SeatViewParts, pod: SeatPod | null): SeatAct | null {
   const { answer, tried } = feed.privateState();
   const act = feed.snapshot()?.lesson?.act ?? null;
   if (act === null) return null;
   const { id, step, question, isForming } = act;
-  const side = pod?.sides.find(({ cities }) => cities.includes(city)) ?? null;
+  const side = pod?.sides.find(({ cities }) => cities.includes(claim.site)) ?? null;
   return {
     id,
     step,
-    task: taskAt(act.task, city),
+    task: taskAt(act.task, seatNameOf(claim)),
     isForming,
     question,
     answer,
     tried: tried ?? null,
-    prompt: promptOf(city, feed),
+    prompt: assigned.place.part === "site" ? promptOf(claim.site, feed) : null,
     side: side === null ? null : { name: side.name, cities: side.cities },
   };
 }

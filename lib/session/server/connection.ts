@@ -41,7 +41,7 @@ import { limits } from "../../protocol/limits";
 import { type Outcome, outcomeSchema, unserved } from "../../protocol/operation";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultEventSchema } from "../../protocol/trace-stamp";
-import type { RecordedEvent } from "../../runtime/shipping";
+import type { Batch } from "../../runtime/trace-batch";
 import { isRetryableApiError } from "../disk/claim";
 import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 
@@ -103,7 +103,7 @@ export type Connection = {
   /** The number of this site's last trace event that the server has stored. */
   readonly fetchLastStoredEvent: (pod: PodId) => Promise<number | null>;
   /** Uploads events of a finished act; resolves to the last number that the server has. */
-  readonly lateTrace: (pod: PodId, batch: readonly RecordedEvent[]) => Promise<number | null>;
+  readonly lateTrace: (pod: PodId, batch: Pick<Batch, "lines" | "rows">) => Promise<number | null>;
   readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
   /** Asks the lab to carry out the student's hands-on step. */
   readonly assist: LabClientEvents["assist"];
@@ -125,8 +125,11 @@ export type Connection = {
 };
 
 const ackMs = 3_000;
-/** Longer than `ackMs`, to cover the operation's own timeout. */
-const runMs = 6_000;
+/**
+ * The edge times an operation out, but a busy server or network delays its answer. Giving up first would show a timeout
+ * for a write that the results count as saved, so in practice only a disconnection ends the wait.
+ */
+const runMs = 30_000;
 const missedReplySchema = z.object({ act: z.nullable(missedActSchema) });
 const rejoinSchema = z.object({ refused: z.nullable(z.string()) });
 
@@ -227,15 +230,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     fetchLastStoredEvent: (pod) =>
       call(z.int().check(z.gte(0)), (answer) => control.emit("trace", pod, [], [], answer)),
     lateTrace: (pod, batch) =>
-      call(z.int(), (answer) =>
-        control.emit(
-          "late-trace",
-          pod,
-          batch.map(({ event }) => event),
-          batch.map(({ row }) => row),
-          answer,
-        ),
-      ),
+      call(z.int(), (answer) => control.emit("late-trace", pod, batch.lines, batch.rows, answer)),
     missedAct: (pod) => call(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
     assist: (verb) => void (control.connected && control.emit("assist", verb)),
     incarnate: () => call(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
@@ -243,7 +238,11 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
     reportDiskLost: () => call(z.literal(true), (answer) => control.emit("disk-lost", () => answer(true))),
     run: async (request) =>
       control.connected
-        ? call(outcomeSchema, (answer) => control.emit("run", request, answer), runMs)
+        ? call(
+            outcomeSchema,
+            (answer) => control.timeout(runMs).emit("run", request, (_error, outcome) => answer(outcome)),
+            runMs,
+          )
         : unserved("fail", "UNREACHABLE", "This page cannot reach the lab server."),
     answer: (act, index) => call(z.boolean(), (answer) => control.emit("answer", { act, index }, answer)),
     tried: (act, tried) => call(z.boolean(), (answer) => control.emit("tried", { act, tried }, answer)),

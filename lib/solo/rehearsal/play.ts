@@ -1,11 +1,9 @@
 import { repairsOf } from "../../faults/reducer";
-import { connectedComponents } from "../../faults/sides";
 import type { Recording } from "../../formats/export/formats";
 import type { ActMetrics } from "../../history/act/act-metrics";
 import { mergedOf } from "../../history/act/merged";
 import { createPodWatch, type PodWatch } from "../../history/pod-watch";
 import { must } from "../../kernel/assert";
-import { randomStream } from "../../kernel/random";
 import { err, ok, type Result } from "../../kernel/result";
 import { correctAnswerOf } from "../../lesson/answers";
 import { offlineForMs } from "../../lesson/by-hand";
@@ -20,9 +18,6 @@ import {
   type Progress,
 } from "../../lesson/state";
 import { taskOf } from "../../lesson/submissions";
-import { backgroundOperation, botOperation, exclusiveItemOf, hasActions } from "../../lesson/task-actions";
-import type { SessionId, SiteId } from "../../protocol/ids";
-import type { ActTask } from "../../protocol/lab/lesson";
 import { type MeasureName, type Measures, measureNames } from "../../protocol/lab/measures";
 import type { PodSnapshot } from "../../protocol/lab/snapshot";
 import type { Report } from "../../protocol/report";
@@ -34,6 +29,7 @@ import { reportOfRun } from "../../sim/run";
 import { settle } from "../../sim/settle";
 import { createWorld, type World } from "../../sim/world";
 import { simulatedPodSnapshot } from "../snapshot";
+import { createSimClass, type SimClass, seatClass } from "./simulated-class";
 
 /** The pod's report for a simulated act, plus the result that the class would see. */
 export type ActReport = Report & {
@@ -56,6 +52,8 @@ type PlayedAct = Recording & { readonly report: ActReport };
 type ClassOptions = {
   readonly seed: number;
   readonly students: number;
+  /** Each student's average pace. Default: 1, like a live bot. */
+  readonly tapsPerSec?: number;
   readonly isBrief?: boolean;
   /** The students' cities. Defaults to the first built-in ones. */
   readonly from?: readonly City[];
@@ -125,17 +123,17 @@ const checksIn = ({ expect }: Act) => expect.flatMap((each) => ("check" in each 
 function simulateAct(
   lesson: Lesson,
   index: number,
-  { seed, students, isBrief = false, from = cities, look }: ClassOptions,
+  { seed, students, tapsPerSec = 1, isBrief = false, from = cities, look }: ClassOptions,
 ): Result<{ readonly world: World; readonly plan: Plan; readonly figures: ActMetrics }, string> {
   const act = must(lesson.acts[index], "an act of this lesson");
-  const here = from.slice(0, students).map(({ id, lat, lon }) => ({ site: id, lat, lon, isBot: true }));
+  const here = seatClass(from, students);
   const first = conduct(lesson, lobby, { type: "act", atMs: 0, here, id: act.id, step: "predict" });
   if (!first.ok) return first;
   const formation = must(first.value.state.run, "an act has begun").formation;
   const plan = planFor(`${lesson.name} ${index + 1}: ${act.title}`, formation, seed);
   if (!plan.ok) return plan;
   const world = createWorld(plan.value, { detail: isBrief ? "outline" : "whole" });
-  const room = createSimClass(world, formation, seed);
+  const room = createSimClass(world, formation, { seed, here, students, tapsPerSec });
   const watch = createWatch(world, plan.value);
   let state: LessonState = first.value.state;
 
@@ -162,11 +160,12 @@ function simulateAct(
     world.schedule.runUntil(atMs() + tickMs);
     look?.(state, snapshot);
   }
+  const played = { fromMs: state.run?.lastMs ?? 0, toMs: atMs() };
   world.schedule.runUntil(atMs() + explainMs);
   room.stop();
   settle(plan.value, world);
   world.clients.giveUp();
-  return ok({ world, plan: plan.value, figures: watch.read().act(atMs()) });
+  return ok({ world, plan: plan.value, figures: watch.read().act(atMs(), played) });
 }
 
 /** The limit on scenario names, which the lesson and act titles together can exceed. */
@@ -189,7 +188,7 @@ function planFor(name: string, { cluster, sites }: Formation, seed: number): Res
 
 function runCommand(world: World, room: SimClass, command: LessonCommand): void {
   if (command.do === "perform") world.perform(command.verb);
-  else if (command.do === "traffic") room.startTraffic(command.ratePerSec, command.keys);
+  else if (command.do === "traffic") room.startTraffic(command);
   else if (command.do === "heal") {
     const down = world.hosts.filter((host) => !host.isUp()).map(({ site }) => site);
     for (const verb of repairsOf({ faults: world.faults(), isWhole: false, down })) world.perform(verb);
@@ -217,70 +216,6 @@ function createWatch(world: World, plan: Plan): { progress: () => Progress; read
         nextMetricsAtMs += metricsIntervalMs;
       }
       return { leader: primary, isReady: phase === "serving", savedBy: read().savedBy() };
-    },
-  };
-}
-
-/** The simulated students and background traffic of an act. */
-type SimClass = {
-  /** Starts every bot on the task, at about one operation a second. */
-  readonly begin: (task: ActTask) => void;
-  readonly startTraffic: (ratePerSec: number, keys: readonly string[]) => void;
-  readonly stop: () => void;
-};
-
-/** Creates an idle class whose timing is determined by the seed. */
-function createSimClass(world: World, { sites, customers }: Formation, seed: number): SimClass {
-  const { schedule, clients } = world;
-  let isOver = false;
-
-  /** Runs `act` after each `pauseMs()` until the class stops. */
-  function repeat(pauseMs: () => number, act: () => void): void {
-    schedule.after(pauseMs(), () => {
-      if (isOver) return;
-      act();
-      repeat(pauseMs, act);
-    });
-  }
-
-  function student(site: SiteId, isSite: boolean, task: ActTask): void {
-    const random = randomStream(seed, `student ${site}`);
-    // A client-only city has no replica, so its operations are always routed.
-    const at = isSite && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
-    if (!hasActions(task)) return;
-    const find = () =>
-      task.do === "cart" ? exclusiveItemOf(connectedComponents(world.faults(), sites), site) : null;
-    const next = (n: number) =>
-      must(botOperation(task, site, { n, draw: random.unit, find: find() }), "a task");
-    repeat(
-      () => 700 + random.below(600),
-      () => clients.invoke(`${site}.1` as SessionId, at, next),
-    );
-  }
-
-  return {
-    begin(task) {
-      for (const site of sites) student(site, true, task);
-      for (const { site } of customers) student(site, false, task);
-    },
-    startTraffic(ratePerSec, keys) {
-      const random = randomStream(seed, "orders");
-      const traffic = { mix: { put: 50, get: 50 }, keys };
-      let turn = 0;
-      repeat(
-        () => 1000 / ratePerSec,
-        () => {
-          const client = (turn % sites.length) + 1;
-          turn += 1;
-          const options = { client, clients: sites.length, draw: random.unit };
-          const session = `edge-${client}`;
-          const make = (n: number) => backgroundOperation(traffic, { ...options, value: `${session}-${n}` });
-          clients.invoke(session as SessionId, { site: "route", home: sites[client - 1] }, make);
-        },
-      );
-    },
-    stop() {
-      isOver = true;
     },
   };
 }

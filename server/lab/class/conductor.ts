@@ -9,8 +9,10 @@ import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
 import { runForPod } from "../pod-verbs";
 import type { Seating } from "../seating";
-import { type ClassState, type LabLog, type LabState, podOf, type SeatState } from "../state";
+import type { Runners } from "../seats";
+import { type ClassState, type LabLog, type LabState, podOf } from "../state";
 import { createResults } from "./results";
+import { chooseRunners, displacedBots, presenceIn, presentCities } from "./rotation";
 
 /** A teacher's lesson command. */
 type TeacherCommand =
@@ -32,15 +34,15 @@ export type Conductor = {
   readonly close: () => void;
 };
 
+/** The cluster of one act, and the seats that run its sites. */
+export type ActPlan = { readonly act: string; readonly formation: Formation; readonly runners: Runners };
+
 type ConductorOptions = {
   readonly log: LabLog;
   readonly clock: ServerClock;
   readonly seating: Seating;
   readonly pods: () => readonly Pod[];
-  readonly openPod: (
-    id: PodId,
-    played: { readonly act: string; readonly formation: Formation },
-  ) => Promise<void>;
+  readonly openPod: (id: PodId, plan: ActPlan) => Promise<void>;
   readonly closePod: (id: PodId) => Promise<void>;
   readonly onChange: () => void;
   /** Broadcasts immediately, so that the teacher sees the effect of Next. */
@@ -107,8 +109,7 @@ export function createConductor(options: ConductorOptions): Conductor {
         return;
       case "traffic": {
         if (pod === undefined) return;
-        const { ratePerSec, keys } = command;
-        const { mix } = podOf(log.state(), pod.id).traffic;
+        const { ratePerSec, keys, mix = podOf(log.state(), pod.id).traffic.mix } = command;
         await runForPod(options, pod, { do: "traffic", ratePerSec, mix, keys: [...keys] });
         return;
       }
@@ -130,10 +131,14 @@ export function createConductor(options: ConductorOptions): Conductor {
     }
   }
 
-  async function replacePod(played: { readonly act: string; readonly formation: Formation }): Promise<void> {
+  async function replacePod({ act, formation }: Omit<ActPlan, "runners">): Promise<void> {
     const [before] = options.pods();
+    // Only the outgoing pod knows which phones are offline.
+    const isPresent = presenceIn(log.state(), seating, before);
     if (before !== undefined) await options.closePod(before.id);
-    await options.openPod(`pod-${log.state().pods.length + 1}` as PodId, played);
+    await Promise.all(displacedBots(log.state(), isPresent).map(seating.kick));
+    const runners = chooseRunners(log.state(), formation.sites, isPresent);
+    await options.openPod(`pod-${log.state().pods.length + 1}` as PodId, { act, formation, runners });
     seating.moveAll();
     options.onChange();
   }
@@ -151,21 +156,8 @@ export function createConductor(options: ConductorOptions): Conductor {
     results.refresh();
   }
 
-  /**
-   * The connected, reachable seats. An open socket is not enough: it lingers for seconds after a phone goes offline.
-   */
-  function present(): readonly SeatState[] {
-    const unreachable = options.pods()[0]?.reachability.unreachable() ?? [];
-    return log
-      .state()
-      .seats.filter(({ seatId, site }) => seating.isHere(seatId) && !unreachable.includes(site));
-  }
-
   function here(): LessonEventOf<"next">["here"] {
-    return present().map(({ site, isBot }) => {
-      const { lat, lon } = cityOf(site);
-      return { site, lat, lon, isBot };
-    });
+    return presentCities(log.state(), presenceIn(log.state(), seating, options.pods()[0]));
   }
 
   function eventOf(command: TeacherCommand): LessonEvent {

@@ -3,10 +3,12 @@ import type { SeatId } from "../../../lib/protocol/ids";
 import type { ActTask } from "../../../lib/protocol/lab/lesson";
 import type { Bots } from "../../bots/bots";
 import type { ServerClock } from "../../clock";
+import type { Pod } from "../../pod/pod";
 import type { ClaimedSeat, Seating } from "../seating";
+import { seatById } from "../seats";
 import type { LabLog, LabState, SeatState } from "../state";
 
-/** The bots of one lab. They have cities of their own, and never run an absent student's site. */
+/** The bots of one lab. They take only empty cities, and never run an absent student's site. */
 export type LabBots = {
   /** Resolves to null if all joined, or to the reason why not. */
   readonly add: (count: number) => Promise<string | null>;
@@ -24,23 +26,35 @@ export function createLabBots(options: {
   readonly log: LabLog;
   readonly seating: Seating;
   readonly bots: Bots;
+  readonly pods: () => readonly Pod[];
   readonly clock: ServerClock;
   readonly onError: (error: unknown) => void;
 }): LabBots {
   const { log, seating, bots, clock } = options;
   const { code } = log.state();
   const awaySince = new Map<SeatId, number>();
+  const started = new Set<SeatId>();
   let lastSentTask = "null";
   let known: LabState | null = null;
+  /** The latest round whose pod has been operational. */
+  let operationalRound = 0;
   let cancel = clock.after(0, restartMissing);
 
   function restartMissing(): void {
     cancel = clock.after(checkEveryMs, restartMissing);
+    // A bot that lost its seat before it had connected was never told.
+    for (const seatId of started) if (seatById(log.state(), seatId) === null) stop(seatId);
     for (const seat of log.state().seats) {
       const { seatId } = seat;
       if (!seat.isBot || seating.isHere(seatId)) awaySince.delete(seatId);
       else if (isAwayTooLong(seat)) void restartBot(seat).catch(options.onError);
     }
+  }
+
+  function stop(seatId: SeatId): void {
+    started.delete(seatId);
+    awaySince.delete(seatId);
+    bots.send({ do: "leave", seat: seatId });
   }
 
   function isAwayTooLong({ seatId }: SeatState): boolean {
@@ -50,10 +64,27 @@ export function createLabBots(options: {
     return isTooLong;
   }
 
+  /** A write that a starting pod refused would count as downtime, so bots wait until it has been operational once. */
+  function isPodStarting(): boolean {
+    const { class: classState, pods } = log.state();
+    const run = classState?.lessonState.run ?? null;
+    if (run === null || run.pod === "ready" || run.round === operationalRound) return false;
+    const pod = options.pods().find(({ id }) => id === pods[run.round - 1]?.id);
+    if (pod?.isOperational()) operationalRound = run.round;
+    return run.round !== operationalRound;
+  }
+
+  function sendTask(task: ActTask | null): void {
+    lastSentTask = JSON.stringify(task);
+    bots.send({ do: "task", lab: code, task });
+  }
+
   /** Also sends the task, since this join may have started the thread. */
   function join(claim: ClaimedSeat): void {
+    started.add(claim.seatId);
+    known = null;
     bots.send({ do: "join", claim });
-    bots.send({ do: "task", lab: code, task: taskOf(log.state()) });
+    sendTask(isPodStarting() ? null : taskOf(log.state()));
   }
 
   /** A new bot has an empty disk, so the coordinator must forget what the site held. */
@@ -76,18 +107,17 @@ export function createLabBots(options: {
       return null;
     },
     changed() {
-      // Hot path: called for every report and trace batch.
-      if (known === log.state()) return;
-      known = log.state();
-      const task = taskOf(known);
-      const text = JSON.stringify(task);
-      if (text === lastSentTask) return;
-      lastSentTask = text;
-      bots.send({ do: "task", lab: code, task });
+      // Hot path: called for every join, prediction, report and trace batch.
+      if (started.size === 0) return;
+      const lab = log.state();
+      if (known?.frozen === lab.frozen && known.class?.lessonState.run === lab.class?.lessonState.run) return;
+      known = isPodStarting() ? null : lab;
+      const task = known && taskOf(known);
+      if (JSON.stringify(task) !== lastSentTask) sendTask(task);
     },
     close() {
       cancel();
-      for (const { seatId, isBot } of log.state().seats) if (isBot) bots.send({ do: "leave", seat: seatId });
+      for (const seatId of started) stop(seatId);
     },
   };
 }

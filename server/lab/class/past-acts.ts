@@ -1,26 +1,28 @@
 import type { ActMetrics } from "../../../lib/history/act/act-metrics";
-import { lossesFor } from "../../../lib/history/act/losses";
+import { noReceipts } from "../../../lib/history/act/receipts";
 import { correctAnswerOf } from "../../../lib/lesson/answers";
 import type { Act } from "../../../lib/lesson/schema";
 import type { PodId, SiteId } from "../../../lib/protocol/ids";
 import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import type { MissedAct } from "../../../lib/protocol/lab/seat";
+import { seatNameOf } from "../../../lib/protocol/seat-name";
 import { cityOf } from "../../catalogue";
 import { createPodEvidence, type PodEvidence } from "../../pod/evidence";
 import { assignedTenure, type PodOptions } from "../../pod/pod";
 import type { PodTrace } from "../../pod/pod-trace";
 import type { LabEvent } from "../events";
+import { runsSite, type SeatState } from "../seats";
 import type { LabPod } from "../state";
 
 /** Reopens the trace of a finished act for a student who was disconnected when it ended. */
 export type PastActs = {
-  /** Null unless the act is over and this site was part of it. */
-  readonly traceOf: (pod: PodId | null, site: SiteId) => Promise<PodTrace | null>;
+  /** Null unless the act is over and this seat ran a site in it. */
+  readonly traceOf: (pod: PodId | null, seat: SeatState) => Promise<PodTrace | null>;
   /**
    * Recomputes the act's result after the site's late trace upload. Returns the outcome of the student's writes, or
    * null if none was acknowledged.
    */
-  readonly settle: (pod: PodId, site: SiteId) => Promise<MissedAct | null>;
+  readonly settle: (pod: PodId, seat: SeatState) => Promise<MissedAct | null>;
   readonly close: () => Promise<void>;
 };
 
@@ -106,26 +108,27 @@ export function createPastActs(options: PastActsOptions): PastActs {
   }
 
   return {
-    async traceOf(id, site) {
+    async traceOf(id, seat) {
       const pod = finished(id);
-      return pod?.sites.includes(site) ? (await evidenceOf(pod)).trace : null;
+      return pod !== undefined && runsSite(pod, seat) ? (await evidenceOf(pod)).trace : null;
     },
-    async settle(id, site) {
+    async settle(id, seat) {
       const pod = finished(id);
       const act = log.state().class?.lesson.acts.find((each) => each.id === pod?.act);
       if (pod === undefined || act === undefined) return null;
       const evidence = await evidenceOf(pod);
-      if (pod.sites.includes(site)) await correct(pod, act, site, evidence);
-      const saved = evidence.savedByStudents()[site] ?? 0;
+      if (runsSite(pod, seat)) await correct(pod, act, seat.site, evidence);
+      const saved = evidence.savedBySeat()[seatNameOf(seat)] ?? 0;
       if (saved === 0) return null;
-      const losses = lossesFor(site, evidence.losses(), false);
+      const { count, losses } = evidence.receipts().bySeat.get(seatNameOf(seat)) ?? noReceipts;
       const merges = act.result === "merge" ? evidence.act().result.merges : null;
       return {
         pod: id,
         title: act.title,
+        ...(!runsSite(pod, seat) && { wasClient: true }),
         does: act.task.do,
         saved,
-        lost: losses.length,
+        lost: count,
         latestLoss: losses.at(-1) ?? null,
         merges,
       };

@@ -4,6 +4,7 @@ import { submissionsIn } from "../../../lib/lesson/submissions";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
+import { seatsByCity } from "../seats";
 import type { ClassState, LabState } from "../state";
 
 /**
@@ -42,7 +43,8 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
       return { ...act, expected: predictionsIn(classState, act.id), does: task?.do ?? "none", question };
     }),
     written: submissionsIn(classState.lesson, classState.lessonState),
-    cities: lab.seats.map(({ site, isBot }) => {
+    cities: [...seatsByCity(lab)].map(([site, seats]) => {
+      const students = seats.filter(({ isBot }) => !isBot).length;
       const { city, lat, lon } = cityOf(site);
       const deeds = played.map(({ id, result }) => {
         const { count: lost = 0, own = lost } = result?.lostBy.find((each) => each.site === site) ?? {};
@@ -54,7 +56,7 @@ export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport 
           own: { saved: savedByStudents[site] ?? 0, lost: own },
         };
       });
-      return { site, city, lat, lon, isBot, deeds };
+      return { site, city, lat, lon, isBot: students === 0, ...(seats.length > 1 && { students }), deeds };
     }),
   };
 }
@@ -96,6 +98,7 @@ export function actRowsOf({ class: classState }: LabState) {
         conflicts,
         merges,
         predictions,
+        ...(result.load && { load: result.load }),
         ...(result.missing && { missing: result.missing }),
       },
     ];

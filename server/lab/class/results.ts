@@ -1,3 +1,4 @@
+import type { Period } from "../../../lib/history/act/load";
 import { mergedOf } from "../../../lib/history/act/merged";
 import { canonicalJson } from "../../../lib/kernel/json";
 import { verdictOf } from "../../../lib/lesson/answers";
@@ -30,6 +31,8 @@ type ResultsOptions = {
 };
 
 const measureEveryMs = 1_000;
+/** Measuring takes time in proportion to the writes, so a large act waits 1 ms per write, up to this long. */
+const maxMeasureEveryMs = 4_000;
 /** How long a result may still change after the repair or a site's return, while sites exchange what they missed. */
 const settledMs = 10_000;
 /** How long the first result waits for sites that are still merging. */
@@ -46,6 +49,15 @@ export function createResults(options: ResultsOptions): Results {
     readonly reported: ReturnType<typeof mergedOf>;
     readonly isFinal: boolean;
   } | null = null;
+
+  let ended: (Period & { readonly round: number }) | null = null;
+
+  /** When the class was at work. It is remembered, because pausing the lesson shifts the run's times. */
+  function playedPeriodOf({ step, round, lastMs, sinceMs }: ActRun): Period {
+    if (step !== "explain") return { fromMs: lastMs, toMs: clock.wall() };
+    if (ended?.round !== round) ended = { round, fromMs: lastMs, toMs: sinceMs };
+    return ended;
+  }
 
   /** The act under way and its result so far; null if there is none, or if its result is final. */
   function unsettled() {
@@ -71,7 +83,7 @@ export function createResults(options: ResultsOptions): Results {
     if (current === null) return;
     const { act, run, pod, known } = current;
     const result = {
-      ...actResultOf(act, run, pod, podOf(log.state(), pod.id).cluster),
+      ...actResultOf(act, run, pod, podOf(log.state(), pod.id).cluster, playedPeriodOf(run)),
       ...(merged?.round === run.round && merged.reported !== null && { merged: merged.reported.value }),
     };
     if (JSON.stringify(known) !== JSON.stringify(result))
@@ -83,6 +95,7 @@ export function createResults(options: ResultsOptions): Results {
     const current = unsettled();
     if (current === null) return;
     const { act, run, pod } = current;
+    if (clock.now() - measuredAt < Math.min(current.known?.saved ?? 0, maxMeasureEveryMs)) return;
 
     const isMerging = act.heal && clock.wall() - run.sinceMs < mergedByMs && !pod.hasCaughtUp(run.sinceMs);
     if (isMerging && current.known === null) return;
@@ -116,8 +129,8 @@ export function createResults(options: ResultsOptions): Results {
  * The act's result so far, including the correct prediction. `initialCluster` is what the act began with; the teacher
  * may have switched systems since.
  */
-function actResultOf(act: Act, run: ActRun, pod: Pod, initialCluster: Cluster): ActResult {
-  const { result, measures } = pod.act();
+function actResultOf(act: Act, run: ActRun, pod: Pod, initialCluster: Cluster, played: Period): ActResult {
+  const { result, measures } = pod.act(played);
   const { cluster } = pod.coordinator.snapshot().view;
   const missing = [...pod.missing()];
   const isCustomSystem = canonicalJson(cluster) !== canonicalJson(initialCluster);

@@ -1,31 +1,38 @@
-import type { CityCounts } from "../../../lib/history/act/by-city";
-import { lossesFor } from "../../../lib/history/act/losses";
-import type { Act } from "../../../lib/lesson/schema";
+import type { SeatCounts } from "../../../lib/history/act/by-city";
 import { minSitesFor } from "../../../lib/lesson/sizes";
 import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
-import { type LessonState, lobby, type Progress } from "../../../lib/lesson/state";
-import type { SeatId, SiteId } from "../../../lib/protocol/ids";
+import type { LessonState, Progress } from "../../../lib/lesson/state";
+import type { SiteId } from "../../../lib/protocol/ids";
 import type { CitySnapshot, TeacherSnapshot } from "../../../lib/protocol/lab/lesson";
-import { type LostWrite, maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
+import { seatNameOf } from "../../../lib/protocol/seat-name";
 import { cityOf } from "../../catalogue";
-import type { ServerClock } from "../../clock";
 import type { Pod } from "../../pod/pod";
 import type { Seating } from "../seating";
-import { actPod, type LabState, placeOf, type SeatState, seatsOf, servedBy } from "../state";
+import { seatsByCity } from "../seats";
+import { actPod, type LabState, placeOf, type SeatState, servedBy } from "../state";
 import { reportTokenOf } from "./report";
+import { presenceIn, presentCities } from "./rotation";
 
 /** The class-level part of the lab snapshot. `teacher` is for consoles only. */
 export function classSnapshot(
   lab: LabState,
-  seating: Pick<Seating, "isHere">,
+  seating: Pick<Seating, "isHere" | "refusedJoins">,
   progress: Progress | null,
   pod: Pod | undefined,
-): Pick<LabSnapshot, "cities" | "lesson" | "teacher"> {
+): Pick<LabSnapshot, "cities" | "students" | "lesson" | "teacher"> {
   const { class: classState } = lab;
   const podBeganMs = actPod(lab)?.openedAtMs ?? 0;
+  const students = lab.seats.filter(({ isBot }) => !isBot);
+  const refusedJoins = seating.refusedJoins();
+  // Without a lesson, each pod has its own city of the same name.
+  const cities = classState === null ? lab.seats.map((seat) => [seat]) : [...seatsByCity(lab).values()];
   return {
-    cities: lab.seats.map((seat) => citySnapshot(lab, seat, seating.isHere(seat.seatId))),
+    cities: cities.flatMap((seats) => citySnapshot(lab, seats, seating) ?? []),
+    students: {
+      here: students.filter(({ seatId }) => seating.isHere(seatId)).length,
+      joined: students.length,
+    },
     lesson: classState && {
       ...lessonSnapshot(classState.lesson, classState.lessonState, {
         podBeganMs,
@@ -36,7 +43,8 @@ export function classSnapshot(
     },
     teacher: classState && {
       ...teacherSnapshot(classState.lesson, classState.lessonState),
-      quiet: inactiveStudents(lab, seating, pod?.savedByStudents() ?? {}),
+      quiet: inactiveStudents(lab, seating, pod?.savedBySeat() ?? {}),
+      ...(refusedJoins > 0 && { refusedJoins }),
       ...(pod && stallOf(lab, seating, pod)),
     },
   };
@@ -47,17 +55,18 @@ const stalledAfterMs = 5_000;
 
 /** An act is stalled if writes are unavailable while sites are unreachable for reasons outside the lesson. */
 function stallOf(
-  { class: classState, seats }: LabState,
-  { isHere }: Pick<Seating, "isHere">,
+  lab: LabState,
+  seating: Pick<Seating, "isHere">,
   pod: Pod,
 ): Pick<TeacherSnapshot, "stalled"> {
+  const { class: classState } = lab;
   const run = classState?.lessonState.run;
   const act = classState?.lesson.acts[run?.index ?? -1];
   if (run == null || act === undefined || pod.downForMs() < stalledAfterMs) return {};
   const unreachable = pod.reachability.unreachable();
   const missing = unreachable.filter((site) => !run.scriptedAbsences.includes(site));
   if (missing.length === 0) return {};
-  const present = seats.filter(({ seatId, site }) => isHere(seatId) && !unreachable.includes(site));
+  const present = presentCities(lab, presenceIn(lab, seating, pod));
   return { stalled: { missing, botsNeeded: Math.max(0, (minSitesFor(act.cluster) ?? 0) - present.length) } };
 }
 
@@ -65,25 +74,39 @@ function stallOf(
 function inactiveStudents(
   { class: classState, seats }: LabState,
   { isHere }: Pick<Seating, "isHere">,
-  savedByStudents: CityCounts,
+  savedBySeat: SeatCounts,
 ): SiteId[] {
   const run = classState?.lessonState.run ?? null;
   const act = classState?.lesson.acts[run?.index ?? -1];
   const isPredicting = run?.step === "predict" && act?.predict !== null;
   const answers = (act && classState?.lessonState.answers[act.id]) ?? {};
   const tried = act?.task.do === "merge" ? (classState?.lessonState.written[act.id] ?? {}) : null;
-  const isDone = ({ seatId, site }: SeatState) => {
+  const isDone = ({ seatId, site, number }: SeatState) => {
     if (tried !== null) return tried[seatId] !== undefined;
-    return isPredicting ? answers[seatId] !== undefined : (savedByStudents[site] ?? 0) > 0;
+    return isPredicting
+      ? answers[seatId] !== undefined
+      : (savedBySeat[seatNameOf({ site, number })] ?? 0) > 0;
   };
   return seats.filter((seat) => !seat.isBot && isHere(seat.seatId) && !isDone(seat)).map(({ site }) => site);
 }
 
 /** A disconnected site keeps its role until the act ends. A disconnected client shows as waiting. */
-function citySnapshot(lab: LabState, seat: SeatState, isHere: boolean): CitySnapshot {
+function citySnapshot(
+  lab: LabState,
+  seats: readonly SeatState[],
+  seating: Pick<Seating, "isHere">,
+): CitySnapshot | null {
+  const [first] = seats;
+  if (first === undefined) return null;
+  const runner = seats.find((each) => placeOf(lab, each).part === "site");
+  const clients = seats.filter((each) => each !== runner && !each.isBot && seating.isHere(each.seatId));
+  const seat = runner ?? clients[0] ?? first;
   const { site, isBot } = seat;
   const { city, lat, lon } = cityOf(site);
-  const { part } = placeOf(lab, seat);
+  // A site whose runner was removed is still a site, although only clients are left in its city.
+  const isVacant = runner === undefined && actPod(lab)?.sites.includes(site) === true;
+  const part = isVacant ? "site" : placeOf(lab, seat).part;
+  const isHere = !isVacant && seating.isHere(seat.seatId);
   return {
     site,
     city,
@@ -93,77 +116,12 @@ function citySnapshot(lab: LabState, seat: SeatState, isHere: boolean): CitySnap
     isBot,
     part: isHere || part === "site" ? part : "waiting",
     servedBy: isHere && part === "customer" ? servedBy(lab, site) : null,
-    joinedMs: Math.max(0, seat.joinedAtMs - lab.createdAtMs),
+    ...(seats.length > 1 && { clients: clients.length }),
+    joinedMs: Math.max(0, first.joinedAtMs - lab.createdAtMs),
   };
 }
 
 /** A report exists once an act has been played or a merge function submitted. */
 function hasReport({ results, written }: LessonState): boolean {
   return Object.keys(results).length + Object.keys(written).length > 0;
-}
-
-/** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
-type FeedbackTracker = {
-  readonly of: (seat: SeatState) => PrivateSeatState;
-  readonly close: () => void;
-};
-
-const pollEveryMs = 1_000;
-
-/** Polls for lost writes and calls `notify` for each seat whose feedback has changed. */
-export function createFeedbackTracker(options: {
-  readonly state: () => LabState;
-  readonly pods: () => readonly Pod[];
-  readonly clock: ServerClock;
-  readonly notify: (seat: SeatId) => void;
-}): FeedbackTracker {
-  const { state, clock } = options;
-  let lost: ReadonlyMap<SeatId, readonly LostWrite[]> = new Map();
-  let cancel = clock.after(pollEveryMs, poll);
-
-  function poll(): void {
-    cancel = clock.after(pollEveryMs, poll);
-    const before = lost;
-    lost = new Map(options.pods().flatMap((pod) => lossesIn(pod)));
-    for (const { seatId } of state().seats) {
-      if (lossesKey(before.get(seatId)) !== lossesKey(lost.get(seatId))) options.notify(seatId);
-    }
-  }
-
-  function lossesIn(pod: Pod): (readonly [SeatId, readonly LostWrite[]])[] {
-    if (pod.connections.all().length === 0) return [];
-    const losses = pod.losses();
-    if (losses.length === 0) return [];
-    const onlyWatches = currentAct()?.task.do === "none";
-    return seatsOf(state(), pod.id).map(({ seatId, site }) => {
-      const seatLosses = lossesFor(site, losses, onlyWatches);
-      return [seatId, seatLosses.toReversed()];
-    });
-  }
-
-  function currentAct(): Act | undefined {
-    const classState = state().class;
-    return classState?.lesson.acts[classState.lessonState.run?.index ?? -1];
-  }
-
-  return {
-    of({ seatId }) {
-      const { answers, written } = state().class?.lessonState ?? lobby;
-      const act = currentAct()?.id ?? "";
-      const tried = written[act]?.[seatId];
-      const losses = lost.get(seatId) ?? [];
-      return {
-        answer: answers[act]?.[seatId] ?? null,
-        ...(tried && { tried }),
-        lost: losses.slice(0, maxReportedLosses),
-        ...(losses.length > maxReportedLosses && { moreLost: losses.length - maxReportedLosses }),
-      };
-    },
-    close: () => cancel(),
-  };
-}
-
-/** A key for change detection. It includes the winning write, which may be known only after the loss is. */
-function lossesKey(losses: readonly LostWrite[] = []): string {
-  return losses.map(({ op, why }) => `${op} ${why.kind} ${"by" in why ? why.by : ""}`).join(",");
 }

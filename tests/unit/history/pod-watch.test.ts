@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { lossesFor } from "../../../lib/history/act/losses";
 import { createPodWatch } from "../../../lib/history/pod-watch";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { cities } from "../../../lib/scenario/cities";
@@ -216,7 +215,10 @@ test("students see their own lost writes, and their city's background traffic if
     watch.add(event);
   expect(watch.figures().lostWrites).toBe(5);
   const reported = (city: SiteId, onlyWatches: boolean) =>
-    lossesFor(city, watch.losses(4), onlyWatches).map(({ op }) => op);
+    watch
+      .receipts(4)
+      [onlyWatches ? "byCity" : "bySeat"].get(city)
+      ?.losses.map(({ op }) => op);
   expect([reported(mumbai, false), reported(pune, false)]).toEqual([["mumbai.1:1"], ["pune.1:1"]]);
   expect(reported(pune, true)).toEqual(["pune.1:1", "edge-2:1"]);
   expect(watch.savedBy()).toEqual({ mumbai: 2, pune: 2 });

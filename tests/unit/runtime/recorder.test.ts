@@ -2,7 +2,8 @@ import { expect, test } from "vitest";
 import { clockRowSchema, rowTextSchema } from "../../../lib/protocol/clock-row";
 import type { OpId } from "../../../lib/protocol/ids";
 import { limits } from "../../../lib/protocol/limits";
-import { type TraceEvent, traceEventSchema } from "../../../lib/protocol/trace";
+import { traceEventSchema } from "../../../lib/protocol/trace";
+import type { TraceLine } from "../../../lib/protocol/trace-summary";
 import { createRecorder } from "../../../lib/runtime/recorder";
 import { shipEveryMs } from "../../../lib/runtime/shipping";
 import { createFakeTiming } from "./fake-timing";
@@ -10,7 +11,7 @@ import { mumbai, pune } from "./fakes";
 
 function createRig(firstE = 1) {
   const timing = createFakeTiming();
-  const shipped: TraceEvent[][] = [];
+  const shipped: TraceLine[][] = [];
   const rows: string[] = [];
   const skipped: string[] = [];
   const connection: { line: string | null } = { line: "first" };
@@ -220,6 +221,7 @@ test("no valid peer clock can make this site's trace invalid", () => {
   const { recorder, timing, rows } = createRig();
   for (const row of taken)
     recorder.received(pune, { type: "stale", epoch: 1 }, { vc: {}, row, hlc: { l: 0, c: 0 } });
+  recorder.record(note("after the message"));
   timing.advance(shipEveryMs);
   expect(rows.map((row) => rowTextSchema.safeParse(row).success)).toEqual([true]);
 });

@@ -11,7 +11,7 @@ import type { BaselineOwner, VariantResult } from "./what-if-text";
 import type { Variant } from "./what-if-variants";
 
 /** A phone shows the first three columns without scrolling. */
-const columns: readonly { readonly head: string; readonly term?: TermId }[] = [
+const usualColumns: readonly { readonly head: string; readonly term?: TermId }[] = [
   { head: "Writes\nlost" },
   { head: "Lost with\nno fault" },
   { head: "Longest\nwait" },
@@ -35,6 +35,10 @@ export function WhatIfTable({
   readonly owner: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
+  const hasCapacity = groups.some(({ rows }) => rows.some(({ row }) => row.turnedAway !== undefined));
+  const columns: typeof usualColumns = hasCapacity
+    ? [{ head: "Turned\naway" }, ...usualColumns]
+    : usualColumns;
   return (
     <>
       <div className="relative -mx-4 overflow-x-auto px-4">
@@ -70,7 +74,13 @@ export function WhatIfTable({
                 </tr>
               )}
               {rows.map((result) => (
-                <Row key={result.variant.id} result={result} owner={owner} onOpen={onOpen} />
+                <Row
+                  key={result.variant.id}
+                  result={result}
+                  hasCapacity={hasCapacity}
+                  owner={owner}
+                  onOpen={onOpen}
+                />
               ))}
             </tbody>
           ))}
@@ -124,10 +134,12 @@ function FaultBrackets({
 
 function Row({
   result: { row, variant, lostWithoutFaults },
+  hasCapacity,
   owner,
   onOpen,
 }: {
   readonly result: VariantResult;
+  readonly hasCapacity: boolean;
   readonly owner: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
@@ -153,6 +165,7 @@ function Row({
       <td className="w-[27rem] px-2.5 max-sm:hidden">
         <AvailabilityStrip served={row.served} className="h-5.5 w-full" />
       </td>
+      {hasCapacity && <MetricCell isNone={!row.turnedAway?.count}>{row.turnedAway?.count ?? 0}</MetricCell>}
       <MetricCell isNone={row.lostWrites === 0}>
         {row.lostWrites > 0 && (
           <svg viewBox="-12 -12 24 24" aria-hidden="true" className="mr-1 inline size-4 align-[-0.1em]">

@@ -42,8 +42,12 @@ const verbFor: Readonly<Record<string, string>> = {
   increment: "increment",
 };
 
-/** Describes the longest wait, which is what a system pays for not losing writes. */
-function describeWait({ worstMs, worstCity }: WhatIfRow, nameOf: (site: string) => string): string {
+/** Describes what a system pays for not losing writes: rejected requests, or else the longest wait. */
+function describeWait(
+  { worstMs, worstCity, turnedAway }: WhatIfRow,
+  nameOf: (site: string) => string,
+): string {
+  if (turnedAway?.count) return `turned away ${count(turnedAway.count, "request")}`;
   if (worstMs === 0) return "kept nobody waiting";
   return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
 }
@@ -58,6 +62,7 @@ export function headlineOf(
   const own = rows.find(({ variant }) => variant.isBaseline);
   if (own === undefined) return [isDone ? "The same run on every system." : "Simulating your run…"];
   const subject = owner === "class" ? "Your class" : "Your system";
+  if (turnedAwayBy(own) > 0) return overloadHeadline(subject, own, rows);
   const first = `${subject} lost ${describeLosses(own, "nothing")} and ${describeWait(own.row, nameOf)}.`;
   const other = pickContrast(rows, own.row);
   if (other === undefined) return [first];
@@ -65,6 +70,33 @@ export function headlineOf(
   return [
     first,
     `${variant.inlineName} would have lost ${describeLosses(other, "none")} and ${describeWait(row, nameOf)}.`,
+  ];
+}
+
+const turnedAwayBy = ({ row }: VariantResult) => row.turnedAway?.count ?? 0;
+
+/** Contrasts an overloaded baseline with the row that turned away the fewest requests. */
+function overloadHeadline(
+  subject: string,
+  own: VariantResult,
+  rows: readonly VariantResult[],
+): readonly string[] {
+  const first = `${subject} turned away ${count(turnedAwayBy(own), "request")} and lost ${describeLosses(own, "nothing")}.`;
+  // A system that is down for longer turns fewer requests away without serving them.
+  const [best] = rows
+    .filter((each) => turnedAwayBy(each) < turnedAwayBy(own) && each.row.downMs <= own.row.downMs)
+    .toSorted(
+      (a, b) =>
+        turnedAwayBy(a) - turnedAwayBy(b) ||
+        a.row.lostWrites - b.row.lostWrites ||
+        a.row.conflicts - b.row.conflicts,
+    );
+  if (best === undefined) return [first];
+  const { inlineName, detail } = best.variant;
+  const name = detail === "" ? inlineName : `${inlineName} (${detail})`;
+  return [
+    first,
+    `${name} would have turned away ${turnedAwayBy(best) || "none"} and lost ${describeLosses(best, "nothing")}.`,
   ];
 }
 

@@ -4,7 +4,7 @@ import { capitalise } from "@/lib/protocol/format";
 import { planOf } from "@/lib/scenario/plan";
 import { presetOf } from "@/lib/scenario/preset-of";
 import { presets } from "@/lib/scenario/presets/all";
-import { type Script, underPreset } from "@/lib/solo/scripts";
+import { capacityChangeOf, type Script, underPreset } from "@/lib/solo/scripts";
 import { type ClusterContext, isChosen, type Phrase, tryClusterPatch } from "../../cluster-settings/phrase";
 import { clusterSentencesOf } from "../../cluster-settings/sentences";
 import { systemsLike } from "../../presets/grouping";
@@ -43,7 +43,7 @@ export function comparisonAxesOf(scenario: Script, baseline: string | null): rea
     const variants = answers.flatMap(({ text, patch, isBaseline }): readonly Variant[] => {
       const cluster = tryClusterPatch(context, patch);
       if (!cluster.ok) return [];
-      const script = withCluster(scenario, cluster.value);
+      const script = withCluster(scenario, cluster.value, isBaseline || patch.capacity === undefined);
       const name = verbatim.includes(title) ? text : capitalise(text);
       return [
         { id: text, name, detail: "", inlineName: `“${text}”`, script, isBaseline, isFirst: isBaseline },
@@ -111,8 +111,17 @@ function optionsOf(cluster: Cluster, phrase: Phrase): readonly SettingOption[] {
   return values.map((each) => ({ text: format(each), patch: patch(each), isBaseline: each === value }));
 }
 
-function withCluster(scenario: Script, cluster: Cluster): Script {
+function withCluster(scenario: Script, cluster: Cluster, keepsCapacityChanges: boolean): Script {
   const preset = presetOf(cluster);
-  const timeline = (scenario.timeline ?? []).filter((action) => action.do !== "configure");
-  return { ...scenario, cluster: preset === null ? cluster : { preset }, timeline, expect: [] };
+  const timeline = (scenario.timeline ?? []).flatMap((action) => {
+    if (action.do !== "configure") return [action];
+    return keepsCapacityChanges ? capacityChangeOf(action) : [];
+  });
+  const { capacity } = cluster;
+  return {
+    ...scenario,
+    cluster: preset === null ? cluster : { preset, ...(capacity && { capacity }) },
+    timeline,
+    expect: [],
+  };
 }

@@ -1,6 +1,7 @@
 import { useMemo } from "react";
 import type { Script } from "@/lib/solo/scripts";
 import { workloadOf } from "@/lib/solo/workload";
+import { capacityDisclaimer } from "../../cluster-settings/capacity-sentences";
 import { Term } from "../../glossary/term";
 import { seconds } from "../../ui/format";
 import { describeWorkload } from "./what-if-text";
@@ -20,6 +21,7 @@ export function WorkloadNote({
       {isMeasured
         ? "Your class’s run was measured. All other figures are simulated from its operations and faults."
         : `Every row simulates the same ${seconds(scenario.durationMs)}.`}{" "}
+      {scenario.cluster?.capacity && `A site whose queue is full turns requests away, which the availability chart may not show. ${capacityDisclaimer} `}
       {workload.sharedKeys.size > 0 && (
         <>
           Concurrent writes can cause <Term id="lost-update">lost updates</Term> even with no fault:{" "}

@@ -67,6 +67,7 @@ export function CostPanel({
           {after === null
             ? "This configuration could not be simulated on these cities."
             : "Simulated in your browser: the first city is isolated, then crashes."}
+          {after !== null && wanted.capacity !== undefined && " These figures assume unlimited capacity."}
         </p>
       </section>
       <section>
@@ -188,7 +189,7 @@ function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number 
 }
 
 /** Looks up a configuration's simulated cost: null if the simulation failed, `undefined` while pending. */
-export type CostOf = (cluster: Cluster) => Cost | null | undefined;
+type CostOf = (cluster: Cluster) => Cost | null | undefined;
 
 type CostStore = {
   readonly subscribe: (listener: () => void) => () => void;

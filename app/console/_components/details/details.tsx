@@ -94,7 +94,11 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
     case "cities":
       return (
         <DetailsPage title="Cities" menu={menu}>
-          {pod === null ? noCluster : <SiteList pod={pod} run={runHere} chosen={chosen} />}
+          {pod === null ? (
+            noCluster
+          ) : (
+            <SiteList pod={pod} cities={lab.cities} run={runHere} chosen={chosen} />
+          )}
         </DetailsPage>
       );
     case "network":
@@ -173,6 +177,7 @@ function SystemPage({
       key={pod?.id ?? "lobby"}
       cluster={cluster}
       sites={sites.map(({ id, city, lat, lon }) => ({ id, city, lat, lon }))}
+      traffic={pod !== null && <TrafficCard pod={pod} run={runHere} />}
       use={
         pod === null
           ? null

@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultToggle, siteFaultActions } from "@/app/_shared/fault-controls/fault-menus";
+import { formatCount } from "@/app/_shared/results/result-text";
 import { transportLabels } from "@/app/_shared/site/display-text";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { describeSiteStatus, siteStateOf } from "@/app/_shared/site/site-state";
@@ -9,15 +10,18 @@ import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { TextField } from "@/app/_shared/ui/field";
 import { isSevered } from "@/lib/protocol/faults";
 import type { Command } from "@/lib/protocol/lab/command";
+import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** Every site with its status and fault controls. Also serves as the accessible alternative to the map. */
 export function SiteList({
   pod,
+  cities,
   run,
   chosen,
 }: {
   readonly pod: PodSnapshot;
+  readonly cities: readonly CitySnapshot[];
   readonly run: RunCommands;
   readonly chosen: string | null;
 }) {
@@ -30,7 +34,11 @@ export function SiteList({
           site={site}
           className={`min-w-0 rounded-2xl border bg-surface p-4 ${site.id === chosen ? "border-text" : "border-line"}`}
         >
-          <SiteFacts pod={pod} site={site} />
+          <SiteFacts
+            pod={pod}
+            site={site}
+            clients={cities.find((city) => city.site === site.id)?.clients ?? 0}
+          />
           <SiteActions pod={pod} site={site} run={run} />
         </SiteGroup>
       ))}
@@ -38,11 +46,20 @@ export function SiteList({
   );
 }
 
-function SiteFacts({ pod, site }: { readonly pod: PodSnapshot; readonly site: PodSiteSnapshot }) {
+function SiteFacts({
+  pod,
+  site,
+  clients,
+}: {
+  readonly pod: PodSnapshot;
+  readonly site: PodSiteSnapshot;
+  readonly clients: number;
+}) {
   if (site.status === "empty") return null;
   const facts = [
     `log position ${site.position.epoch}:${site.position.lsn}`,
     site.via !== null && transportLabels[site.via],
+    clients > 0 && `${formatCount(clients, "client")} in this city`,
     site.hidden && "tab in the background",
     ...siteNotes(pod, site),
   ].filter((fact) => typeof fact === "string");
@@ -126,7 +143,7 @@ function AdvancedActions({ pod, site, run }: ActionProps) {
         text="Remove student"
         label={`Remove student from ${site.city}`}
         question={`Remove the student from ${site.city}?`}
-        explain="The student is notified, the city’s data is deleted, and someone else can take the city."
+        explain="The student who runs this site is notified, its data is deleted, and someone else can take the seat."
         confirm="Remove"
         onConfirm={() => void run(`The student was removed from ${site.city}`, { do: "kick", site: site.id })}
       />

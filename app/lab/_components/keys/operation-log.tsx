@@ -3,7 +3,7 @@ import type { ReactNode } from "react";
 import type { NameOf } from "@/app/_shared/site/names";
 import { operationText, shortValue } from "@/app/_shared/ui/format";
 import { FoldedSection } from "@/app/_shared/ui/section";
-import type { Outcome } from "@/lib/protocol/operation";
+import { type Outcome, returnsCount } from "@/lib/protocol/operation";
 import type { OpLine } from "@/lib/session/view-model";
 
 /** This seat's operations and their outcomes, newest first. */
@@ -50,7 +50,7 @@ function outcomeDetails(line: OpLine, nameOf: NameOf): ReactNode {
   const { outcome } = line;
   if (outcome === null) return "waiting for a response";
   if (outcome.status !== "ok") return `${outcome.why}${took}`;
-  const showsValue = line.op.f === "get" || line.op.f === "increment";
+  const showsValue = line.op.f === "get" || returnsCount(line.op);
   return (
     <>
       {showsValue && <span translate="no">{shortValue(outcome.value)} · </span>}

@@ -19,7 +19,7 @@ export function explainLostWrite(
     me,
     leader: currentPrimary,
     nameOf,
-  }: { readonly me: SiteId; readonly leader: SiteId | null; readonly nameOf: NameOf },
+  }: { readonly me: SiteId | null; readonly leader: SiteId | null; readonly nameOf: NameOf },
 ): LossExplanation {
   const who = (site: SiteId) => (site === me ? "You" : nameOf(site));
   switch (why.kind) {

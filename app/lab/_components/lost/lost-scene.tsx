@@ -11,6 +11,7 @@ import { CityHeader, ownMarkOf } from "../city-header";
 import { nameOfWrite } from "../feedback-lines";
 import { LazyTerms } from "../lazy-terms";
 import { comparisonOf, describeVoteMerge } from "../offline";
+import { ownSiteOf } from "../situation";
 import { explainLostWrite } from "./loss-explanation";
 
 /** Tells a student how many of their acknowledged writes were lost, and why. */
@@ -35,7 +36,7 @@ export function LostScene({
   const [newest] = losses;
   if (newest === undefined) return null;
   const { title, diagram, text } = explainLostWrite(newest, {
-    me: view.site,
+    me: ownSiteOf(view),
     leader: view.podSnapshot?.view.primary ?? null,
     nameOf,
   });
@@ -94,7 +95,8 @@ export function MissedActScene({
   readonly settled: boolean;
   readonly onContinue: () => void;
 }) {
-  const why = act.latestLoss && explainLostWrite(act.latestLoss, { me: view.site, leader: null, nameOf });
+  const me = act.wasClient ? null : view.site;
+  const why = act.latestLoss && explainLostWrite(act.latestLoss, { me, leader: null, nameOf });
   const saved = formatCount(act.saved, `saved ${unitOfTask(act.does)}`);
   return (
     <Frame

@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/kernel/json";
+import { authorOf } from "@/lib/protocol/seat-name";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
 import type { RunningSeat } from "@/lib/session/view-model";
 
@@ -10,7 +11,8 @@ export function bookedBy(view: RunningSeat, key: string): string | null {
   const localOwner = view.part === "site" ? ownersIn(view.engine.keys[key]?.value ?? null)[0] : undefined;
   if (localOwner !== undefined) return localOwner;
   const last = view.ops.find(({ op, outcome }) => op.key === key && outcome !== null);
-  if (last?.outcome?.status === "ok") return view.lost.some(({ op }) => op === last.id) ? null : view.site;
+  if (last?.outcome?.status === "ok")
+    return view.lost.some(({ op }) => op === last.id) ? null : view.seatName;
   return ownersIn(last?.outcome?.value ?? null)[0] ?? null;
 }
 
@@ -19,10 +21,10 @@ function ownersIn(value: Json): readonly string[] {
   return (siblingValuesOf(value) ?? [value]).filter((owner) => typeof owner === "string");
 }
 
-/** A place booked by both this city and `other`. */
+/** A place booked by both this student and `other`. */
 export type DoubleBooking = { readonly place: string; readonly other: string };
 
-/** The latest place for which both this city's booking and another's were acknowledged. */
+/** The latest place for which both this student's booking and another's were acknowledged. */
 export function findDoubleBooking(view: RunningSeat, taskKey: string): DoubleBooking | null {
   for (const { op, id, outcome } of view.ops) {
     if (op.f !== "cas" || outcome?.status !== "ok" || !op.key.startsWith(`${taskKey}-`)) continue;
@@ -36,9 +38,11 @@ function otherOwner(view: RunningSeat, key: string, ownOpId: string): string | n
   const loss = view.lost.find(({ op }) => op === ownOpId);
   if (loss !== undefined && "by" in loss.why) return loss.why.by;
   if (view.part !== "site") return null;
-  const siblingOwner = ownersIn(view.engine.keys[key]?.value ?? null).find((owner) => owner !== view.site);
+  const siblingOwner = ownersIn(view.engine.keys[key]?.value ?? null).find(
+    (owner) => owner !== view.seatName,
+  );
   if (siblingOwner !== undefined) return siblingOwner;
-  // If last-write-wins kept this city's booking, the other one has a receipt that names it as the winner.
+  // If last-write-wins kept this student's booking, the other one has a receipt that names it as the winner.
   const overwritten = view.engine.receipts.find((receipt) => receipt.key === key && receipt.by === ownOpId);
-  return overwritten?.op.split(".")[0] ?? null;
+  return overwritten === undefined ? null : authorOf(overwritten.op);
 }

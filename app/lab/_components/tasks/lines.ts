@@ -28,13 +28,13 @@ export function linesOf(value: Json): readonly Line[] {
   return elementsOf(value).map((element) => ({ ...lineOf(element), isLost: false }));
 }
 
-/** In acts where each city writes its own page: the other cities' lines that have replicated to this site. */
+/** In acts where each student writes their own page: the others' lines that have replicated to this site. */
 export function linesOfOthers(view: RunningSeat, key: string): readonly Line[] {
-  const isOwn = key.endsWith(`-${view.site}`);
+  const isOwn = key.endsWith(`-${view.seatName}`);
   const readFrom = view.podSnapshot?.view.cluster.readFrom;
   // Token reads count as local here: a session token waits only for the reader's own writes.
   if (!isOwn || view.part !== "site" || (readFrom !== "local" && readFrom !== "token")) return [];
-  const keyPrefix = key.slice(0, -view.site.length);
+  const keyPrefix = key.slice(0, -view.seatName.length);
   return Object.entries(view.engine.keys)
     .filter(([other]) => other !== key && other.startsWith(keyPrefix))
     .flatMap(([, { value }]) => linesOf(value));
@@ -62,7 +62,7 @@ export function createArrivalOrder(): (lines: readonly Line[]) => readonly Line[
  */
 export function withOwnLinesLast(
   lines: readonly Line[],
-  { ops, site }: Pick<RunningSeat, "ops" | "site">,
+  { ops, seatName }: Pick<RunningSeat, "ops" | "seatName">,
   key: string,
   isFresh: boolean,
 ): readonly Line[] {
@@ -70,9 +70,9 @@ export function withOwnLinesLast(
     op.f === "add" && op.key === key && outcome?.status === "ok" ? [lineOf(op.value).text] : [],
   );
   const ownLines = [...new Set(acknowledged)].reverse().flatMap((text): Line[] => {
-    const found = lines.find((line) => line.by === site && line.text === text);
+    const found = lines.find((line) => line.by === seatName && line.text === text);
     if (found !== undefined) return [found];
-    return isFresh ? [{ text, by: site, isLost: false, isMissing: true }] : [];
+    return isFresh ? [{ text, by: seatName, isLost: false, isMissing: true }] : [];
   });
   return [...lines.filter((line) => !ownLines.includes(line)), ...ownLines];
 }

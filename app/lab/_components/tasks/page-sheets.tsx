@@ -2,6 +2,7 @@ import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import { cityOfSeat } from "@/lib/protocol/seat-name";
 import { sideOf, toneOfSide } from "../situation";
 import type { Line } from "./lines";
 
@@ -10,7 +11,7 @@ type Writers = { readonly nameOf: NameOf; readonly sides: readonly SeatSide[] };
 const tints = { ice: "bg-(--ice-land)", sand: "bg-(--sand-land)" } as Readonly<Record<string, string>>;
 
 function tintOf(by: string, sides: readonly SeatSide[]): string {
-  const side = sides.find(({ cities }) => cities.some((city) => city === by));
+  const side = sides.find(({ cities }) => cities.some((city) => city === cityOfSeat(by)));
   return (side && tints[toneOfSide(sides, side)]) ?? "bg-sunken";
 }
 
@@ -45,7 +46,9 @@ function describeKept(count: number): string {
 
 /** The side whose version won. Known only if there are two sides and all lost lines came from one of them. */
 function winningSide(lines: readonly Line[], sides: Writers["sides"]): string | null {
-  const losers = new Set(lines.filter(({ isLost }) => isLost).map(({ by }) => sideOf(sides, by ?? "")));
+  const losers = new Set(
+    lines.filter(({ isLost }) => isLost).map(({ by }) => sideOf(sides, cityOfSeat(by ?? ""))),
+  );
   const [loser, ...others] = losers;
   if (loser == null || others.length > 0 || sides.length !== 2) return null;
   return sides.find(({ name }) => name !== loser)?.name ?? null;

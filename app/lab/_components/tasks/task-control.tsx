@@ -25,7 +25,8 @@ export function TaskControl({
   /** The value of the task's key as this city sees it. */
   readonly value: Json;
   readonly nameOf: NameOf;
-  readonly onAction: (action: TaskAction) => void;
+  /** Returns whether the action was sent. */
+  readonly onAction: (action: TaskAction) => boolean;
 }) {
   switch (task.do) {
     case "merge":
@@ -117,7 +118,7 @@ export function KeyValueForm({ onRun }: { readonly onRun: (op: Operation) => voi
   );
 }
 
-/** Submits one line of text, then clears the field. */
+/** Submits one line of text, and clears the field if it was sent. */
 function LineForm({
   label,
   button,
@@ -127,14 +128,12 @@ function LineForm({
   readonly label: string;
   readonly button: string;
   readonly placeholder: string;
-  readonly onWrite: (text: string) => void;
+  readonly onWrite: (text: string) => boolean;
 }) {
   const [text, setText] = useState("");
   function submit(): void {
     const line = text.trim();
-    if (line === "") return;
-    onWrite(line);
-    setText("");
+    if (line !== "" && onWrite(line)) setText("");
   }
   return (
     <JoinedForm button={button} onSubmit={submit}>
@@ -169,7 +168,7 @@ function BookTask({
     <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-3 gap-3 wide:flex-none wide:h-75">
       {bookableSeats.map((place) => {
         const owner = bookedBy(view, `${taskKey}-${place}`);
-        const isMine = owner === view.site;
+        const isMine = owner === view.seatName;
         return (
           <li key={place} className="min-h-24">
             <button

@@ -7,6 +7,7 @@ import { bookableSeats } from "@/lib/lesson/task-actions";
 import { votersOf } from "@/lib/protocol/deciders";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import { isSiteRunning } from "@/lib/protocol/view";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { useRedactor } from "../use-redacted";
 import { bookedBy } from "./bookings";
@@ -18,7 +19,7 @@ type TaskParts = { readonly hint: string | null; readonly middle?: ReactNode; re
 
 function describeBookings(view: RunningSeat, key: string): string {
   const owners = bookableSeats.map((place) => bookedBy(view, `${key}-${place}`));
-  const mine = owners.filter((owner) => owner === view.site).length;
+  const mine = owners.filter((owner) => owner === view.seatName).length;
   if (owners.includes(null)) return mine === 0 ? "Tap a free seat. Be quick." : "Some seats are still free.";
   return mine === 0
     ? "All seats are taken. You were too late."
@@ -26,7 +27,10 @@ function describeBookings(view: RunningSeat, key: string): string {
 }
 
 /** Tells a client-only seat which cities store the data. */
-function describeClientRole({ podSnapshot }: RunningSeat, nameOf: NameOf): string {
+function describeClientRole({ podSnapshot, site, city }: RunningSeat, nameOf: NameOf): string {
+  const local = podSnapshot?.sites.find(({ id }) => id === site);
+  if (local !== undefined)
+    return `You are a client in ${city}. ${isSiteRunning(local) ? "Someone else runs its data centre in this act." : "Its data centre is down."}`;
   const [first, ...others] = podSnapshot?.view.members ?? [];
   if (first === undefined) return "Vote as often as you like.";
   const keepers =
@@ -45,8 +49,13 @@ function describeVoterRole({ podSnapshot, site }: RunningSeat): string {
     : `You are a learner: you replicate from the ${voterCount} voting members. `;
 }
 
-/** The local replica's vote total, if it has one. */
-export function describeLocalTotal(value: Json): string | null {
+/** The local replica's vote total, if it has one. A client knows only the total that its last vote returned. */
+export function describeLocalTotal({ part, ops }: RunningSeat, value: Json): string | null {
+  if (part === "customer") {
+    const total = ops.find(({ op, outcome }) => op.f === "increment" && outcome?.status === "ok")?.outcome
+      ?.value;
+    return typeof total === "number" ? `Total after your last vote: ${total}.` : null;
+  }
   return typeof value === "number" ? `Your city’s total: ${value}.` : null;
 }
 
@@ -61,11 +70,11 @@ export function taskParts(
   switch (task.do) {
     case "merge":
     case "none":
-      return { hint: null, middle: <LocalKeys view={view} nameOf={nameOf} /> };
+      return { hint: null, middle: <LocalKeys held={watchedKeys(view, task, value)} nameOf={nameOf} /> };
     case "vote":
       if (view.part === "customer") return { hint: describeClientRole(view, nameOf) };
       return {
-        hint: `${describeVoterRole(view)}${describeLocalTotal(value) ?? "Vote as often as you like."}`,
+        hint: `${describeVoterRole(view)}${describeLocalTotal(view, value) ?? "Vote as often as you like."}`,
       };
     case "book":
       return { hint: describeBookings(view, task.key) };
@@ -92,12 +101,19 @@ export function taskParts(
   }
 }
 
+type KeyValues = readonly (readonly [key: string, { readonly value: Json }])[];
+
+/** A client stores nothing, so it shows the one key that it polls. */
+function watchedKeys(view: RunningSeat, { key }: ActTask, value: Json): KeyValues {
+  if (view.part === "site") return Object.entries(view.engine.keys).slice(0, 3);
+  return value === null ? [] : [[key, { value }]];
+}
+
 /**
  * Up to three local keys, for acts without a task, so that each side of a partition sees its own values. Entries that
  * do not fit are hidden entirely.
  */
-function LocalKeys({ view, nameOf }: { readonly view: RunningSeat; readonly nameOf: NameOf }) {
-  const held = view.part === "site" ? Object.entries(view.engine.keys).slice(0, 3) : [];
+function LocalKeys({ held, nameOf }: { readonly held: KeyValues; readonly nameOf: NameOf }) {
   return (
     <div className="flex min-h-0 flex-1 flex-col flex-wrap content-start justify-center gap-5 overflow-hidden py-4">
       {held.map(([key, { value }]) => (
@@ -119,6 +135,8 @@ function LocalKeys({ view, nameOf }: { readonly view: RunningSeat; readonly name
 
 /** If reads are not served locally, the value is polled, as a web application would do. */
 const pollIntervalMs = 5_000;
+/** Scripted writes follow one another within seconds, and a class that only watches sends nothing else. */
+const watchIntervalMs = 2_000;
 
 type TaskValue = {
   readonly value: Json;
@@ -129,7 +147,8 @@ type TaskValue = {
 
 /** The task key's value as this city sees it: from the local replica or the last remote read. Null until known. */
 export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key }: ActTask): TaskValue {
-  const polls = (taskKind === "write" || taskKind === "cart") && readsRemotely(view);
+  const watches = taskKind === "none" && key !== "" && view.part === "customer";
+  const polls = watches || ((taskKind === "write" || taskKind === "cart") && readsRemotely(view));
   const [read, setRead] = useState<{ readonly value: Json; readonly after: unknown } | null>(null);
   const lastWriteOutcome = view.ops.find(({ op, outcome }) => op.f !== "get" && outcome !== null)?.outcome;
   const redactor = useRedactor(view.snapshot);
@@ -146,9 +165,9 @@ export function useTaskValue(seat: Seat, view: RunningSeat, { do: taskKind, key 
         setRead({ value: outcome.value, after: lastWriteOutcome });
     }
     void poll();
-    const timer = setInterval(() => void poll(), pollIntervalMs);
+    const timer = setInterval(() => void poll(), watches ? watchIntervalMs : pollIntervalMs);
     return () => clearInterval(timer);
-  }, [seat, key, polls, lastWriteOutcome]);
+  }, [seat, key, polls, watches, lastWriteOutcome]);
   const localValue = view.part === "site" ? (view.engine.keys[key]?.value ?? null) : null;
   return polls && read !== null
     ? { value: redactor?.value(read.value) ?? read.value, isFresh: read.after === lastWriteOutcome, inOrder }

@@ -11,7 +11,7 @@ export type Row = {
 
 /** 1000 × ln(i + 1), tabulated because the built-in logarithm may differ between machines. */
 const ln1000 = [0, 693, 1099, 1386, 1609, 1792, 1946, 2079, 2197, 2303, 2398, 2485, 2565];
-/** 1000 × max(1, log10(n)) for pods of ten and more. */
+/** 1000 × max(1, log10(n)) up to twelve members. Larger pods keep that timeout, where memberlist's still grows. */
 const log10Of = (n: number) => (n <= 10 ? 1000 : n === 11 ? 1041 : 1079);
 
 /**

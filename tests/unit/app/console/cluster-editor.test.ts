@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { systemName } from "@/app/_shared/cluster-editor/systems";
 import {
   isChosen,
   type Phrase,
@@ -8,7 +9,6 @@ import {
 } from "@/app/_shared/cluster-settings/phrase";
 import { clusterSentencesOf } from "@/app/_shared/cluster-settings/sentences";
 import { guaranteeLinesOf } from "@/app/console/_components/cluster-editor/cost-panel";
-import { systemName } from "@/app/console/_components/cluster-editor/systems";
 import { type Cluster, type ClusterPatch, clusterSchema } from "@/lib/protocol/cluster";
 import { cities } from "@/lib/scenario/cities";
 import { modeDefaults, resolveCluster } from "@/lib/scenario/cluster";

@@ -7,8 +7,12 @@ test.each([
   ["seat-down", "Your city is down."],
   ["seat-predict-as-leader", "You are the primary."],
   ["seat-customer", "You are a client."],
+  ["seat-shared-city-lobby", "You are in Mumbai."],
+  ["seat-shared-city-predict", "Mumbai is the primary."],
+  ["seat-shared-city-vote", "Saved by Mumbai"],
+  ["seat-shared-city-book", "Seat 12, Singapore 3"],
   ["seat-learner", "you replicate from the five voting members. Your city’s total"],
-])("a seat refers to its own city in the second person: %s", (name, words) => {
+])("a seat refers to a site in the second person only if it runs it: %s", (name, words) => {
   const state = seatStates.find((each) => each.name === name);
   expect(renderToStaticMarkup(createElement(Fragment, null, state?.draw()))).toContain(words);
 });

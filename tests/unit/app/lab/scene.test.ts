@@ -22,6 +22,7 @@ import {
   sides,
   site,
   siteSeat,
+  turnedAway,
   viewOf,
   vote,
   waitingSeat,
@@ -240,4 +241,13 @@ test("a client's error explains a stale DNS record or a write sent to a replica"
   expect(messageFor({ error: "NOT_PRIMARY", servedBy: "tokyo" })?.text).toBe(
     "Rejected: your city is a replica",
   );
+});
+
+test("a student who is turned away learns which site is overloaded", () => {
+  const linesIn = (city: string) =>
+    feedbackLines(siteSeat(city, healthy, { ops: [turnedAway("mumbai")] }), contextOf(healthy));
+  expect(linesIn("tokyo")).toMatchObject([
+    { text: "Turned away: Mumbai is overloaded", detail: "Its queue is full. This vote was not counted." },
+  ]);
+  expect(linesIn("mumbai")).toMatchObject([{ text: "Turned away: your site is overloaded" }]);
 });

@@ -12,15 +12,9 @@ import { readSource } from "@/lib/formats/lesson/lesson-file";
 import { must } from "@/lib/kernel/assert";
 import { newAct } from "@/lib/lesson/lesson-repair";
 import { lessonYaml } from "../../../../lesson-yaml";
+import { memoryStorage } from "./memory-storage";
 
-beforeEach(() => {
-  const items: Record<string, string> = Object.create({
-    getItem: (key: string) => items[key] ?? null,
-    setItem: (key: string, text: string) => Reflect.set(items, key, text),
-    removeItem: (key: string) => Reflect.deleteProperty(items, key),
-  });
-  vi.stubGlobal("localStorage", items);
-});
+beforeEach(() => void vi.stubGlobal("localStorage", memoryStorage()));
 afterEach(() => void vi.unstubAllGlobals());
 
 const named = (name: string) => ({ lesson: { name, minutes: 8, acts: [newAct] } });

@@ -34,7 +34,7 @@ export function shortName(name: string): string {
   return name.replace(/(, | \().*$/, "");
 }
 
-function genericNameOf(cluster: Cluster): string | null {
+function genericNameOf({ capacity: _, ...cluster }: Cluster): string | null {
   return isSameCluster(cluster, modeDefaults[cluster.mode]) ? genericNames[cluster.mode] : null;
 }
 

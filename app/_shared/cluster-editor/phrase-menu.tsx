@@ -9,7 +9,9 @@ import {
 } from "@/app/_shared/cluster-settings/phrase";
 import { PhraseMenuFrame } from "@/app/_shared/ui/phrase";
 import type { Cluster } from "@/lib/protocol/cluster";
-import { type CostOf, CostTag } from "./cost-panel";
+
+/** Renders a note beside an option, such as its simulated cost. */
+export type RenderTag = ((cluster: Cluster) => ReactNode) | undefined;
 
 /** A menu option and the cluster that results from it, or the reason why that configuration is invalid. */
 export type ClusterOption = { readonly text: string; readonly isOn: boolean } & (
@@ -51,13 +53,13 @@ function answersTo(phrase: Phrase): readonly (Answer & { readonly isOn?: boolean
   }
 }
 
-/** A phrase's menu, showing each option's simulated cost. Arrow keys select; Escape closes. */
+/** A phrase's menu. Arrow keys select; Escape closes. */
 export function PhraseMenu({
   id,
   title,
   groups,
   isOneOf = true,
-  costOf,
+  renderTag,
   onChoose,
   onClose,
   head,
@@ -68,7 +70,7 @@ export function PhraseMenu({
   readonly title: string;
   readonly groups: readonly { readonly label?: string; readonly options: readonly ClusterOption[] }[];
   readonly isOneOf?: boolean;
-  readonly costOf: CostOf;
+  readonly renderTag: RenderTag;
   readonly onChoose: (cluster: Cluster) => void;
   readonly onClose: () => void;
   /** Rendered above the options. */
@@ -87,7 +89,7 @@ export function PhraseMenu({
               name={id}
               option={option}
               isOneOf={isOneOf}
-              costOf={costOf}
+              renderTag={renderTag}
               onChoose={onChoose}
             />
           ))}
@@ -102,13 +104,13 @@ function OptionRow({
   name,
   option,
   isOneOf,
-  costOf,
+  renderTag,
   onChoose,
 }: {
   readonly name: string;
   readonly option: ClusterOption;
   readonly isOneOf: boolean;
-  readonly costOf: CostOf;
+  readonly renderTag: RenderTag;
   readonly onChoose: (cluster: Cluster) => void;
 }) {
   const { text, isOn, cluster } = option;
@@ -130,7 +132,7 @@ function OptionRow({
         {cluster === null ? (
           <span className="text-note lg:max-w-[60%] lg:text-right">{option.why}</span>
         ) : (
-          <CostTag cost={costOf(cluster)} />
+          renderTag?.(cluster)
         )}
       </span>
     </label>

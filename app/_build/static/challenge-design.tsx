@@ -1,0 +1,5 @@
+import { DesignChallenge } from "@/app/challenges/_components/design/design-challenge";
+import { mountPage } from "./mount-page";
+
+const { id = "" } = document.getElementById("page")?.dataset ?? {};
+mountPage("challenges", <DesignChallenge id={id} />);

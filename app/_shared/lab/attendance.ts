@@ -1,0 +1,17 @@
+import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+
+/** Connected students, without bots. A snapshot that lacks the count has one seat per city. */
+export function studentsHere({ students, cities }: LabSnapshot): number {
+  return students?.here ?? cities.filter(({ isHere, isBot }) => isHere && !isBot).length;
+}
+
+/** Whether the class has outgrown the map, so that a city no longer identifies a student. */
+export function hasSharedCities({ cities }: LabSnapshot): boolean {
+  return cities.some(({ clients }) => clients !== undefined);
+}
+
+/** The connected seats in a city that run no site. */
+export function clientsIn({ clients, part, isHere }: CitySnapshot): number {
+  return clients ?? (part === "customer" && isHere ? 1 : 0);
+}

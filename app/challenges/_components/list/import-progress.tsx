@@ -1,0 +1,107 @@
+import { useEffect, useState } from "react";
+import { Button } from "@/app/_shared/ui/button";
+import { TextField } from "@/app/_shared/ui/field";
+import { Modal } from "@/app/_shared/ui/modal";
+import { challengeHref } from "@/app/_shared/ui/page-links";
+import { useHydrated } from "@/app/_shared/ui/use-hydrated";
+import { course } from "@/lib/challenge/homework/course";
+import type { Submission } from "@/lib/challenge/homework/submission";
+import { err } from "@/lib/kernel/result";
+import { FileButton } from "../progress/file-button";
+import { importProgress } from "../progress/store";
+import { submissionsInFile } from "../progress/submission-file";
+import { type Received, submissionFragment, submissionsInText } from "../progress/submission-link";
+
+/** Opening a progress link asks first: the reader may be a teacher, who does not want the student's progress. */
+export function ImportProgress() {
+  const isHydrated = useHydrated();
+  // Null while the dialog is closed.
+  const [input, setInput] = useState<string | File | null>(null);
+  useEffect(() => {
+    function readAddress(): void {
+      if (location.hash.startsWith("#progress")) setInput(location.href);
+    }
+    readAddress();
+    addEventListener("hashchange", readAddress);
+    return () => removeEventListener("hashchange", readAddress);
+  }, []);
+  function close(): void {
+    setInput(null);
+    history.replaceState(null, "", location.pathname + location.search);
+  }
+  return (
+    <>
+      <Button disabled={!isHydrated} onClick={() => setInput("")}>
+        Import progress
+      </Button>
+      {input !== null && (
+        <Modal title="Import progress" onClose={close}>
+          <div className="mt-3 flex items-end gap-2">
+            <TextField
+              label="Progress link"
+              mono
+              className="flex-1"
+              value={typeof input === "string" ? input : ""}
+              onChange={(event) => setInput(event.target.value)}
+            />
+            <FileButton label="Open a file" onFiles={([file]) => setInput(file ?? "")} />
+          </div>
+          <ImportForm input={input} />
+        </Modal>
+      )}
+    </>
+  );
+}
+
+function ImportForm({ input }: { readonly input: string | File }) {
+  const [read, setRead] = useState<Received["submission"] | null>(null);
+  useEffect(() => {
+    setRead(null);
+    if (input === "") return;
+    let isCurrent = true;
+    const reading = typeof input === "string" ? submissionsInText(input, 1) : submissionsInFile(input, 1);
+    void reading.then(
+      ([first]) => isCurrent && setRead(first?.submission ?? err("This is not a progress link.")),
+    );
+    return () => {
+      isCurrent = false;
+    };
+  }, [input]);
+  return (
+    <form method="dialog">
+      <p role="status" className="my-4 wrap-anywhere">
+        {read?.ok === false && read.error}
+        {read?.ok && (
+          <>
+            This is the progress of{" "}
+            <bdi className="font-strong">{read.value.name || "an unnamed student"}</bdi>. Adding it keeps
+            everything that you have done in this browser.
+          </>
+        )}
+      </p>
+      <div className="flex flex-wrap justify-end gap-2 max-sm:flex-col">
+        <Button type="submit">Cancel</Button>
+        {read?.ok && (
+          <>
+            <Button onClick={() => void openReview(read.value)}>Review as a teacher</Button>
+            <Button
+              type="submit"
+              tone="strong"
+              onClick={(event) => {
+                if (importProgress(read.value, course)) return;
+                event.preventDefault();
+                setRead(err("The progress could not be saved: this browser’s storage is full or blocked."));
+              }}
+            >
+              Add to my progress
+            </Button>
+          </>
+        )}
+      </div>
+    </form>
+  );
+}
+
+async function openReview(submission: Submission): Promise<void> {
+  location.assign(`${challengeHref("review")}#${await submissionFragment(submission)}`);
+}

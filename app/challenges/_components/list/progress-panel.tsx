@@ -1,0 +1,47 @@
+import { withSet } from "@/app/_shared/homework/links";
+import { buttonClass } from "@/app/_shared/ui/button";
+import { ConfirmButton } from "@/app/_shared/ui/confirm";
+import { challengeHref } from "@/app/_shared/ui/page-links";
+import { ProgressBar } from "../progress/progress-bar";
+import { ShareProgress } from "../progress/share-progress";
+import { deleteProgress } from "../progress/store";
+import { ImportProgress } from "./import-progress";
+import { SetHomework } from "./set-homework";
+
+type Props = { readonly solved: number; readonly total: number; readonly setIds: readonly string[] };
+
+export function ProgressPanel({ solved, total, setIds }: Props) {
+  return (
+    <div id="your-progress" className="top-0 px-6 pt-6 pb-12 text-base lg:sticky lg:px-10">
+      <h2 className="font-strong text-[2.375rem] leading-none tracking-display">{`${solved} of ${total} solved`}</h2>
+      <ProgressBar label="Solved" value={solved} max={total} />
+      <p className="mt-4 text-muted">
+        Your progress is stored in this browser, and you need no account. Share it to hand in homework or to
+        continue on another device.
+      </p>
+      <div className="mt-4 flex flex-wrap gap-2">
+        <ShareProgress className={buttonClass("strong", "normal")} />
+        <ImportProgress />
+        <ConfirmButton
+          text="Start again"
+          tone="quiet"
+          question="Delete your progress?"
+          explain="This deletes your name, moves, designs and merge code from this browser. Links and files that you have shared still work."
+          confirm="Delete"
+          onConfirm={deleteProgress}
+        />
+      </div>
+      <h2 className="mt-8 border-t border-line pt-7 font-strong text-title">For teachers</h2>
+      <p className="mt-2 text-muted">
+        Choose some challenges and send your class the link. Paste the links that they send back to get a
+        table of results. This verifies the solutions, not who wrote them.
+      </p>
+      <div className="mt-4 flex flex-wrap gap-2">
+        <SetHomework setIds={setIds} />
+        <a href={withSet(challengeHref("review"), setIds)} className={buttonClass("plain", "normal")}>
+          Review homework
+        </a>
+      </div>
+    </div>
+  );
+}

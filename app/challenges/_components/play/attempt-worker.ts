@@ -1,0 +1,34 @@
+import { type Attempt, moveAtMs, scenarioOf } from "@/lib/challenge/attempt";
+import { type FixVerdict, judgeFix } from "@/lib/challenge/fix";
+import { judgeAttempt, judgeHolds, type Verdict } from "@/lib/challenge/verdict";
+import { createSoloRun } from "@/lib/solo/solo";
+import { type Frame, recordFrames } from "./frames";
+import { type RepairedRun, repairedRunOf } from "./repaired-run";
+
+/** An attempt, simulated to its end. The page reveals it turn by turn. */
+export type Simulation = {
+  readonly attempt: Attempt;
+  readonly frames: readonly Frame[];
+  readonly verdict: Verdict;
+  readonly fixVerdict: FixVerdict | null;
+  /** The reply to "It holds". */
+  readonly holdsReply: string;
+  readonly diagram: RepairedRun | null;
+};
+
+self.onmessage = ({ data: { id, attempt } }: MessageEvent<{ id: number; attempt: Attempt }>) => {
+  const { challenge, fix } = attempt;
+  const run = createSoloRun(scenarioOf(attempt), moveAtMs(challenge, 0));
+  const frames = recordFrames(challenge, run);
+  const fixVerdict = fix === null ? null : judgeFix(attempt);
+  const verdict = fixVerdict?.verdict ?? judgeAttempt(attempt);
+  const simulation: Simulation = {
+    attempt,
+    frames,
+    verdict,
+    fixVerdict,
+    holdsReply: judgeHolds(challenge).text,
+    diagram: fix === null ? repairedRunOf(attempt, run) : null,
+  };
+  self.postMessage({ id, simulation });
+};

@@ -1,0 +1,72 @@
+import { useEffect, useEffectEvent, useMemo, useState } from "react";
+import { type Attempt, moveAtMs, movesOf, scenarioOf } from "@/lib/challenge/attempt";
+import type { Challenge, Fix, Move } from "@/lib/challenge/schema";
+import { useChallengeProgress } from "../progress/use-progress";
+import { freshState, loadPlayState, type PlayState, savePlayState } from "./play-state";
+import { usePlayhead } from "./use-playhead";
+import { useSimulation, useSimulator } from "./use-simulation";
+
+export type Game = ReturnType<typeof useGame>;
+
+/** One student's play of a challenge: the attack, its playback, and the actions that change it and record progress. */
+export function useGame(challenge: Challenge) {
+  const { progress, record, hasSaveFailed } = useChallengeProgress(challenge.id);
+  const [loaded] = useState(() => loadPlayState(challenge.id, progress));
+  const [state, setState] = useState(loaded);
+  useEffect(() => savePlayState(challenge.id, state), [challenge, state]);
+  const update = (patch: Partial<PlayState>) => setState({ ...state, ...patch });
+
+  const { moves, answer } = state;
+  const attempt = useMemo<Attempt>(
+    () => ({ challenge, moves: movesOf(challenge, moves), fix: null }),
+    [challenge, moves],
+  );
+  const { simulate, hasFailed } = useSimulator();
+  const { latest, current } = useSimulation(simulate, attempt);
+  const untilMs = answer === "run" ? scenarioOf(attempt).durationMs : moveAtMs(challenge, moves.length);
+  const [atMs, seek] = usePlayhead(current, untilMs, untilMs);
+  const result = answer === "run" && atMs === untilMs ? current : null;
+
+  const recordResult = useEffectEvent((won: boolean) =>
+    record({ attempted: true, ...(won && { moves: [...moves], revealed: state.isRevealed }) }),
+  );
+  useEffect(() => {
+    if (result !== null) recordResult(result.verdict.won);
+  }, [result]);
+
+  const holds = challenge.answer === "holds";
+  return {
+    challenge,
+    state,
+    progress,
+    hasSaveFailed,
+    hasFailed,
+    hasPlayed: state !== loaded,
+    simulate,
+    playback: { simulation: latest, atMs, isOpen: answer === null },
+    /** The attack, once it has played to the end. */
+    result,
+    play: (move: Move) => update({ moves: [...moves, move.id] }),
+    undo: () => update({ moves: moves.slice(0, -1), answer: null, isRevealed: false }),
+    run: () => update({ answer: "run" }),
+    resume: () => update({ answer: null }),
+    restart: () => update({ ...freshState, isHintShown: state.isHintShown }),
+    showHint() {
+      record({ hinted: true });
+      update({ isHintShown: true });
+    },
+    answerHolds() {
+      record({ attempted: true, ...(holds && { holds }) });
+      update({ answer: "holds" });
+    },
+    reveal() {
+      record({ revealed: true, ...(holds && { holds }) });
+      update({ moves: challenge.solution ?? [], answer: holds ? "holds" : "run", isRevealed: true });
+      seek(moveAtMs(challenge, 0));
+    },
+    chooseFix({ id, result }: Fix) {
+      if (result === "stops") record({ fix: id });
+      update({ fixes: [...state.fixes.filter((tried) => tried !== id), id] });
+    },
+  };
+}

@@ -1,0 +1,28 @@
+import { useRef } from "react";
+import { Button } from "@/app/_shared/ui/button";
+
+type Props = {
+  readonly label: string;
+  readonly multiple?: boolean;
+  readonly onFiles: (files: readonly File[]) => void;
+};
+
+export function FileButton({ label, multiple = false, onFiles }: Props) {
+  const input = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <Button onClick={() => input.current?.click()}>{label}</Button>
+      <input
+        ref={input}
+        type="file"
+        hidden
+        multiple={multiple}
+        onChange={({ target }) => {
+          onFiles([...(target.files ?? [])]);
+          // Otherwise choosing the same file again would fire no event.
+          target.value = "";
+        }}
+      />
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+import { download } from "@/app/_shared/ui/download";
+import { readFileText } from "@/app/_shared/ui/file-text";
+import { maxSubmissionBytes, readSubmission, type Submission } from "@/lib/challenge/homework/submission";
+import { err } from "@/lib/kernel/result";
+import { type Received, submissionsInText } from "./submission-link";
+
+/** A file may also list a whole class's links. */
+const maxFileBytes = 8 * 1024 * 1024;
+const tooLarge = "This file is too large to be a progress file.";
+
+export function downloadSubmission(submission: Submission): void {
+  const words = submission.name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
+  download(`${["faultline-progress", ...words].join("-")}.json`, `${JSON.stringify(submission, null, 2)}\n`);
+}
+
+/** Reads a progress file, or up to `limit` links in a text file. An unreadable file yields one error. */
+export async function submissionsInFile(file: File, limit: number): Promise<readonly Received[]> {
+  const text = await readFileText(file, maxFileBytes, tooLarge).catch(() => err("This file cannot be read."));
+  if (!text.ok) return [{ source: file.name, submission: text }];
+  const submission = parse(text.value);
+  const links = submission.ok ? [] : await submissionsInText(text.value, limit);
+  if (links.length === 0) return [{ source: file.name, submission }];
+  return links.map((link) => ({ ...link, source: `${file.name} · ${link.source}` }));
+}
+
+function parse(text: string): Received["submission"] {
+  if (text.length > maxSubmissionBytes) return err(tooLarge);
+  try {
+    return readSubmission(JSON.parse(text));
+  } catch {
+    return err("This file is damaged, or is not a Faultline progress file.");
+  }
+}

@@ -1,0 +1,65 @@
+import { useMemo, useState } from "react";
+import { Button } from "@/app/_shared/ui/button";
+import { download } from "@/app/_shared/ui/download";
+import type { CourseItem } from "@/lib/challenge/homework/course";
+import { ProgressBar } from "../progress/progress-bar";
+import type { Received } from "../progress/submission-link";
+import { ReviewTable } from "./review-table";
+import { countOutcome, isMarked, type Marks, type Row, reviewCsv, rowsOf } from "./rows";
+import { SubmissionDetails } from "./submission-details";
+import { useMarks } from "./use-marks";
+
+type Props = {
+  readonly received: readonly Received[];
+  readonly items: readonly CourseItem[];
+  /** Without a set, items that nobody started get no column. */
+  readonly isHomeworkSet: boolean;
+};
+
+export function ReviewResults({ received, items, isHomeworkSet }: Props) {
+  const rows = useMemo(() => rowsOf(received, items), [received, items]);
+  const columns = useMemo(
+    () => items.filter(({ id }) => isHomeworkSet || rows.some(({ answers }) => answers.has(id))),
+    [rows, items, isHomeworkSet],
+  );
+  const marks = useMarks(rows);
+  const [opened, setOpened] = useState<Row | null>(null);
+  const marked = rows.filter((row) => isMarked(row, marks)).length;
+  const isDone = marked === rows.length;
+  return (
+    <div className="mt-8">
+      <div className="flex flex-wrap items-end justify-between gap-x-6 gap-y-2">
+        <div>
+          <h2 className="font-strong text-title">{`${marked} of ${rows.length} reviewed`}</h2>
+          <p role="status" className="text-muted">
+            {isDone ? summaryOf(rows, marks) : "Replaying the submissions…"}
+          </p>
+        </div>
+        <Button
+          disabled={!isDone}
+          onClick={() => download("faultline-homework.csv", reviewCsv(rows, columns, marks), "text/csv")}
+        >
+          Download CSV
+        </Button>
+      </div>
+      <ProgressBar label="Reviewed" value={marked} max={rows.length} />
+      <ReviewTable rows={rows} items={columns} marks={marks} onOpen={setOpened} />
+      {opened !== null && (
+        <SubmissionDetails row={opened} items={columns} marks={marks} onClose={() => setOpened(null)} />
+      )}
+    </div>
+  );
+}
+
+function summaryOf(rows: readonly Row[], marks: Marks): string {
+  const unreadable = rows.filter(({ error }) => error !== null).length;
+  const hasUnchecked = rows.some((row) => countOutcome(row, "unchecked", marks) > 0);
+  return [
+    "Finished.",
+    unreadable > 0 && `${unreadable} could not be read.`,
+    hasUnchecked && "Some answers could not be checked: choose Review to try them again.",
+    unreadable < rows.length && "Select a name to see the work.",
+  ]
+    .filter(Boolean)
+    .join(" ");
+}

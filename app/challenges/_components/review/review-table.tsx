@@ -1,0 +1,89 @@
+import { memo } from "react";
+import { cx } from "@/app/_shared/ui/cx";
+import { type Mark, outcomeLabels } from "@/lib/challenge/homework/answer";
+import type { CourseItem } from "@/lib/challenge/homework/course";
+import { countOutcome, isMarked, type Marks, markOf, nameOf, type Row } from "./rows";
+
+type Props = {
+  readonly items: readonly CourseItem[];
+  readonly marks: Marks;
+  readonly onOpen: (row: Row) => void;
+};
+
+const nameCell = "sticky left-0 w-32 bg-canvas py-1.5 pr-3 wrap-anywhere sm:w-60";
+
+export function ReviewTable({ rows, items, marks, onOpen }: Props & { readonly rows: readonly Row[] }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
+    <section aria-label="Results" tabIndex={0} className="relative mt-3 max-h-[85dvh] overflow-auto">
+      <table className="w-full table-fixed text-left text-label">
+        <thead className="sticky top-0 z-10 bg-canvas align-bottom text-muted [&_th]:font-medium">
+          <tr>
+            <th scope="col" className={nameCell}>
+              Student
+            </th>
+            <th scope="col" className="w-20 py-1.5">
+              Solved
+            </th>
+            {items.map(({ id, title }) => (
+              <th key={id} scope="col" className="w-30 py-1.5 pr-3">
+                {title}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <StudentRow key={row.number} row={row} items={items} marks={marks} onOpen={onOpen} />
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
+
+function StudentRow({ row, items, marks, onOpen }: Props & { readonly row: Row }) {
+  if (row.error !== null)
+    return (
+      <tr className="border-t border-line">
+        <th scope="row" className={cx(nameCell, "font-normal")}>
+          {row.source}
+        </th>
+        <td colSpan={items.length + 1} className="py-2.5">
+          <p className="max-sm:max-w-[calc(100vw-11rem)]">{row.error}</p>
+        </td>
+      </tr>
+    );
+  return (
+    <tr className="border-t border-line">
+      <th scope="row" className={cx(nameCell, "font-normal")}>
+        <button
+          type="button"
+          className="min-h-8 min-w-8 text-left font-strong underline decoration-outline underline-offset-4 -outline-offset-2"
+          onClick={() => onOpen(row)}
+        >
+          <bdi translate="no">{nameOf(row)}</bdi>
+        </button>
+        {row.note !== "" && <p className="text-caption text-muted">{row.note}</p>}
+      </th>
+      <td className="font-strong">
+        {isMarked(row, marks) && `${countOutcome(row, "solved", marks)} of ${items.length}`}
+      </td>
+      {items.map(({ id }) => (
+        <MarkCell key={id} isStarted={row.answers.has(id)} mark={markOf(row, id, marks)} />
+      ))}
+    </tr>
+  );
+}
+
+type CellProps = { readonly isStarted: boolean; readonly mark: Mark | undefined };
+
+/** A class has thousands of cells, and few change between renders. */
+const MarkCell = memo(function MarkCell({ isStarted, mark }: CellProps) {
+  if (mark === undefined) return <td className="text-muted">{isStarted ? "Waiting…" : "Not started"}</td>;
+  return (
+    <td title={mark.detail} className={cx(mark.outcome === "solved" && "font-strong")}>
+      {outcomeLabels[mark.outcome]}
+    </td>
+  );
+});

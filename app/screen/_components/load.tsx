@@ -1,0 +1,83 @@
+import type { ReactNode } from "react";
+import { describeRejections, liveLoadHeadline, loadHeadline } from "@/app/_shared/results/load-text";
+import { formatCount } from "@/app/_shared/results/result-text";
+import { namesOfClass } from "@/app/_shared/site/names";
+import type { ActLoad } from "@/lib/protocol/lab/act-load";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { LoadBars } from "./load-bars";
+import { liveLoadsOf, loadRowsOf } from "./load-rows";
+import { Mistake, PredictionSummary } from "./predictions";
+import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
+import { ShrinkToFit } from "./shrink-to-fit";
+
+/** Each site's load over the last few seconds, while the act runs. */
+export function LiveLoad({ lab, pod }: { readonly lab: LabSnapshot; readonly pod: PodSnapshot }) {
+  const nameOf = namesOfClass(lab);
+  const sites = liveLoadsOf(pod);
+  const { capacity } = pod.view.cluster;
+  return (
+    <LoadFrame
+      headline={liveLoadHeadline(sites, nameOf)}
+      footer={<ActFooter lab={lab} right={lab.lesson?.act?.waitingFor} />}
+    >
+      <LoadBars rows={loadRowsOf(sites, nameOf)} />
+      <p className="text-[3.5rem] tracking-[-0.02em]">
+        {capacity && `In this lab, a site can serve ${formatCount(capacity.opsPerSec, "request")} a second.`}
+      </p>
+    </LoadFrame>
+  );
+}
+
+/** The load that an act measured, and how well the class predicted it. */
+export function LoadResult({
+  lab,
+  act,
+  load,
+}: {
+  readonly lab: LabSnapshot;
+  readonly act: ActSnapshot;
+  readonly load: ActLoad;
+}) {
+  const nameOf = namesOfClass(lab);
+  const answers = lab.lesson?.act?.question?.answers ?? [];
+  return (
+    <LoadFrame
+      headline={loadHeadline(load, act.asks, nameOf)}
+      footer={<ActFooter lab={lab} right={describeRejections(load)} />}
+    >
+      <LoadBars rows={loadRowsOf(load.sites, nameOf)} />
+      <div className="in-turn space-y-3" style={staggerDelay(2)}>
+        <PredictionSummary act={act} answers={answers} />
+        <Mistake act={act} answers={answers} />
+      </div>
+    </LoadFrame>
+  );
+}
+
+function LoadFrame({
+  headline,
+  footer,
+  children,
+}: {
+  readonly headline: readonly string[];
+  readonly footer: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <ProjectorFrame isLong>
+      <main className="flex min-h-0 flex-1 flex-col px-24 pt-14 pb-12 portrait:px-10">
+        <ShrinkToFit className="flex flex-col justify-between gap-6">
+          <h1
+            style={{ fontSize: fitFontSize(headline, 8) }}
+            className="font-strong leading-[1.02] tracking-[-0.045em]"
+          >
+            <StaggeredLines lines={headline} />
+          </h1>
+          {children}
+        </ShrinkToFit>
+      </main>
+      {footer}
+    </ProjectorFrame>
+  );
+}

@@ -1,0 +1,56 @@
+import { type CourseItem, itemsWithIds } from "./course";
+
+/** The acts that prepare a student for each item. Act ids survive when a teacher copies, translates or mixes lessons. */
+export const preparingActs: Readonly<Record<string, readonly string[]>> = {
+  "single-point-of-failure": [
+    "one-server",
+    "somebody-comes",
+    "by-name",
+    "one-balancer",
+    "cold-standby",
+    "nervous",
+    "gitlab-2017",
+  ],
+  "async-data-loss": [
+    "leader-dies",
+    "close-the-tab",
+    "by-itself",
+    "lost-upstream",
+    "hot-standby",
+    "github-2018",
+  ],
+  "sync-blocks-writes": ["copy-first", "copy-everywhere", "fencing-and-sync"],
+  "semi-sync-fallback": ["copy-first", "fencing-and-sync"],
+  "read-your-writes": ["missing", "sticky-sessions", "replicas-lag"],
+  "split-brain": ["no-fencing", "primary-offline", "nervous", "open-connection", "github-2018"],
+  "lost-update": ["room-splits", "offline-lww", "one-seat-two-owners", "version-vectors", "the-shop-merges"],
+  "clock-skew": ["one-fast-clock", "cloudflare-2017"],
+  oversell: ["same-with-a-crdt", "offline-crdt", "the-last-tickets", "one-seat"],
+  "quorum-overlap": ["one-is-enough", "they-meet"],
+  "stale-leader": ["leader-with-the-few", "leader-freezes", "read-the-leader"],
+  "raft-durability": ["two-halves", "five-lose-two", "stripe-2019"],
+  payments: ["a-burnt-disk-with-copies", "five-lose-two", "fencing-with-a-lease", "patient"],
+  "shopping-cart": ["one-cart-two-halves", "stand-ins"],
+  "read-heavy": ["read-replicas", "headroom"],
+  likes: ["write-your-own-merge"],
+  cart: ["the-tent-is-back"],
+};
+
+/** For a lesson written from scratch. */
+const introductions: Readonly<Record<string, readonly string[]>> = {
+  merge: ["lost-update", "clock-skew"],
+  load: ["read-your-writes", "read-heavy"],
+};
+const firstSteps = ["single-point-of-failure", "async-data-loss"];
+
+/** Homework for a class that has played these acts. `shows` is the kind of an act's result. */
+export function suggestedItems(
+  acts: readonly { readonly id: string; readonly shows: string }[],
+): readonly CourseItem[] {
+  const prepared = Object.keys(preparingActs).filter((item) =>
+    acts.some(({ id }) => preparingActs[item]?.includes(id)),
+  );
+  return itemsWithIds(
+    prepared.length > 0 ? prepared : acts.flatMap(({ shows }) => introductions[shows] ?? firstSteps),
+  );
+}

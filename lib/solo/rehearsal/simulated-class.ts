@@ -1,0 +1,108 @@
+import { connectedComponents } from "../../faults/sides";
+import { must } from "../../kernel/assert";
+import { randomStream } from "../../kernel/random";
+import type { Formation } from "../../lesson/formation";
+import type { LessonCommand, LessonEventOf } from "../../lesson/state";
+import { backgroundOperation, botOperation, exclusiveItemOf, hasActions } from "../../lesson/task-actions";
+import { createWriteShare } from "../../lesson/write-share";
+import type { SessionId, SiteId } from "../../protocol/ids";
+import type { ActTask } from "../../protocol/lab/lesson";
+import { limits } from "../../protocol/limits";
+import { seatNameOf, sessionOf } from "../../protocol/seat-name";
+import type { City } from "../../scenario/cities";
+import type { World } from "../../sim/world";
+
+type Seating = LessonEventOf<"act">["here"];
+
+/** Gives each student a city. A class that outnumbers the cities shares them evenly. */
+export function seatClass(cities: readonly City[], students: number): Seating {
+  return cities.slice(0, Math.min(students, limits.sitesPerPod)).map(({ id, lat, lon }, i, used) => ({
+    site: id,
+    lat,
+    lon,
+    isBot: true,
+    students: Math.ceil((students - i) / used.length),
+  }));
+}
+
+/** The simulated students and background traffic of an act. */
+export type SimClass = {
+  /** Starts every student on the task. */
+  readonly begin: (task: ActTask) => void;
+  readonly startTraffic: (traffic: Extract<LessonCommand, { do: "traffic" }>) => void;
+  readonly stop: () => void;
+};
+
+type SimClassOptions = {
+  readonly seed: number;
+  readonly here: Seating;
+  readonly students: number;
+  readonly tapsPerSec: number;
+};
+
+/** Creates an idle class whose timing is determined by the seed. */
+export function createSimClass(
+  world: World,
+  { sites, customers }: Formation,
+  { seed, here, students, tapsPerSec }: SimClassOptions,
+): SimClass {
+  const { schedule, clients } = world;
+  let isOver = false;
+
+  /** Runs `act` after each `pauseMs()` until the class stops. */
+  function repeat(pauseMs: () => number, act: () => void): void {
+    schedule.after(pauseMs(), () => {
+      if (isOver) return;
+      act();
+      repeat(pauseMs, act);
+    });
+  }
+
+  function student(site: SiteId, number: number, task: ActTask): void {
+    const name = seatNameOf({ site, number });
+    const random = randomStream(seed, `student ${name}`);
+    const takeTurn = createWriteShare(2);
+    // A client-only city has no replica, so its operations are always routed.
+    const at =
+      sites.includes(site) && task.by === "site" ? { site } : ({ site: "route", home: site } as const);
+    const find = () =>
+      task.do === "cart" ? exclusiveItemOf(connectedComponents(world.faults(), sites), site) : null;
+    const next = (n: number) =>
+      must(botOperation(task, name, { n, draw: random.unit, find: find() }), "a task");
+    repeat(
+      () => (700 + random.below(600)) / tapsPerSec,
+      () => {
+        if (takeTurn(schedule.nowMs(), students)) clients.invoke(sessionOf({ site, number }, 1), at, next);
+      },
+    );
+  }
+
+  return {
+    begin(task) {
+      if (!hasActions(task)) return;
+      for (const site of [...sites, ...customers.map((customer) => customer.site)]) {
+        const seats = here.find((city) => city.site === site)?.students ?? 1;
+        for (let number = 1; number <= seats; number += 1) student(site, number, task);
+      }
+    },
+    startTraffic({ ratePerSec, keys, mix = { put: 50, get: 50 } }) {
+      const random = randomStream(seed, "orders");
+      const traffic = { mix, keys };
+      let turn = 0;
+      repeat(
+        () => 1000 / ratePerSec,
+        () => {
+          const client = (turn % sites.length) + 1;
+          turn += 1;
+          const options = { client, clients: sites.length, draw: random.unit };
+          const session = `edge-${client}`;
+          const make = (n: number) => backgroundOperation(traffic, { ...options, value: `${session}-${n}` });
+          clients.invoke(session as SessionId, { site: "route", home: sites[client - 1] }, make);
+        },
+      );
+    },
+    stop() {
+      isOver = true;
+    },
+  };
+}

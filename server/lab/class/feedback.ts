@@ -1,0 +1,87 @@
+import { noReceipts, type Receipts } from "../../../lib/history/act/receipts";
+import type { Act } from "../../../lib/lesson/schema";
+import { lobby } from "../../../lib/lesson/state";
+import type { PodId, SeatId } from "../../../lib/protocol/ids";
+import { maxReportedLosses, type PrivateSeatState } from "../../../lib/protocol/lab/seat";
+import { seatNameOf } from "../../../lib/protocol/seat-name";
+import type { ServerClock } from "../../clock";
+import type { Pod } from "../../pod/pod";
+import { actPod, type LabState, type SeatState, seatAt, seatsOf } from "../state";
+
+/** Private feedback for each seat: its answer, and its acknowledged writes that were lost. */
+type FeedbackTracker = {
+  readonly of: (seat: SeatState) => PrivateSeatState;
+  readonly close: () => void;
+};
+
+/** A seat's lost writes as they are sent to it. */
+type Losses = Pick<PrivateSeatState, "lost" | "moreLost">;
+
+const noLosses: Losses = { lost: [] };
+const pollEveryMs = 1_000;
+
+/** Polls for lost writes and calls `notify` for each seat whose feedback has changed. */
+export function createFeedbackTracker(options: {
+  readonly state: () => LabState;
+  readonly pods: () => readonly Pod[];
+  readonly clock: ServerClock;
+  readonly isHere: (seat: SeatId) => boolean;
+  readonly notify: (seat: SeatId) => void;
+}): FeedbackTracker {
+  const { state, clock } = options;
+  /** By pod, so that a seat does not carry one act's losses into the next. */
+  let lost: ReadonlyMap<PodId | undefined, ReadonlyMap<SeatId, Losses>> = new Map();
+  let cancel = clock.after(pollEveryMs, poll);
+
+  function poll(): void {
+    cancel = clock.after(pollEveryMs, poll);
+    const before = lost;
+    lost = new Map(options.pods().map((pod) => [pod.id, lossesIn(pod)]));
+    for (const [pod, seats] of lost)
+      for (const [seatId, losses] of seats)
+        if (lossesKey(before.get(pod)?.get(seatId)) !== lossesKey(losses)) options.notify(seatId);
+  }
+
+  function lossesIn(pod: Pod): ReadonlyMap<SeatId, Losses> {
+    const seats = seatsOf(state(), pod.id);
+    if (!seats.some(({ seatId }) => options.isHere(seatId))) return lost.get(pod.id) ?? new Map();
+    const { bySeat, byCity } = pod.receipts();
+    const onlyWatches = currentAct()?.task.do === "none";
+    return new Map(
+      seats.map((seat) => {
+        // The lesson writes on the city's behalf, and its losses go to whoever runs the city's site.
+        const standsForCity = onlyWatches && (seatAt(state(), pod.id, seat.site) ?? seat) === seat;
+        return [seat.seatId, latestOf(standsForCity ? byCity.get(seat.site) : bySeat.get(seatNameOf(seat)))];
+      }),
+    );
+  }
+
+  function currentAct(): Act | undefined {
+    const classState = state().class;
+    return classState?.lesson.acts[classState.lessonState.run?.index ?? -1];
+  }
+
+  return {
+    of({ seatId, pod }) {
+      const { answers, written } = state().class?.lessonState ?? lobby;
+      const act = currentAct()?.id ?? "";
+      const tried = written[act]?.[seatId];
+      return {
+        answer: answers[act]?.[seatId] ?? null,
+        ...(tried && { tried }),
+        ...(lost.get(pod ?? actPod(state())?.id)?.get(seatId) ?? noLosses),
+      };
+    },
+    close: () => cancel(),
+  };
+}
+
+function latestOf({ count, losses }: Receipts = noReceipts): Losses {
+  const lost = losses.slice(-maxReportedLosses).reverse();
+  return { lost, ...(count > lost.length && { moreLost: count - lost.length }) };
+}
+
+/** A key for change detection. It includes the winning write, which may be known only after the loss is. */
+function lossesKey({ lost, moreLost }: Losses = noLosses): string {
+  return [moreLost, ...lost.map(({ op, why }) => `${op} ${why.kind} ${"by" in why ? why.by : ""}`)].join(",");
+}

@@ -1,0 +1,119 @@
+import { err, ok, type Result } from "../../lib/kernel/result";
+import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
+import type { ApiError, ClaimRequest } from "../../lib/protocol/lab/wire";
+import { limits } from "../../lib/protocol/limits";
+import { seatNameOf } from "../../lib/protocol/seat-name";
+import { apiError } from "../api-error";
+import { type SeatState, seatsInCity } from "./seats";
+import { actPod, type LabState, seatAt } from "./state";
+
+/** Where a newcomer goes: a free site, in a pod that may have to be opened first, or a city of a class. */
+export type FreeSeat = {
+  readonly pod: PodId | null;
+  readonly site: SiteId;
+  readonly isNewPod: boolean;
+  /** The seat's number within its city; 1 if absent. */
+  readonly number?: number;
+  /** A bot that has to leave first. */
+  readonly replaces?: SeatState | undefined;
+};
+type SeatPreference = Pick<ClaimRequest, "pod" | "site">;
+
+/** What the lab's log does not record. */
+type LiveState = {
+  readonly isHere: (seat: SeatId) => boolean;
+  /** Whether a seat of this name has acknowledged writes in the current act. */
+  readonly hasWritten: (seatName: string) => boolean;
+};
+
+const classFullMessage = `This class is full: a lesson has room for ${limits.studentsPerLesson} students. Share a neighbour's phone, or try again in a few minutes.`;
+
+/** Picks a place for a new seat, honouring its preference where possible. */
+export function findFreeSeat(
+  lab: LabState,
+  newcomer: SeatPreference & { readonly isBot: boolean },
+  live: LiveState,
+): Result<FreeSeat, ApiError> {
+  if (lab.locked) return err(apiError("LAB_LOCKED"));
+  if (lab.class === null) return findFreePodSite(lab, newcomer);
+  return newcomer.isBot ? findCityForBot(lab, live) : findCityForStudent(lab, newcomer, live);
+}
+
+export function isClassFull({ seats }: LabState): boolean {
+  return seats.filter(({ isBot }) => !isBot).length >= limits.studentsPerLesson;
+}
+
+function findCityForBot(lab: LabState, live: LiveState): Result<FreeSeat, ApiError> {
+  const site = lab.sites.find((each) => seatsInCity(lab, each).length === 0);
+  if (site === undefined)
+    return err(apiError("LAB_FULL", "Every city is taken, so there is no room for a bot."));
+  return ok({ pod: null, site, isNewPod: false, number: freeNumberIn(lab, site, live) });
+}
+
+/** Spreads students evenly: empty cities first, then those of bots, then those with the fewest students. */
+function findCityForStudent(
+  lab: LabState,
+  preference: SeatPreference,
+  live: LiveState,
+): Result<FreeSeat, ApiError> {
+  const cities = lab.sites.map((site) => {
+    const seats = seatsInCity(lab, site);
+    return {
+      site,
+      seats,
+      students: seats.filter(({ isBot }) => !isBot).length,
+      present: seats.filter(({ seatId }) => live.isHere(seatId)).length,
+    };
+  });
+  const [city] = cities.sort(
+    (a, b) =>
+      a.students - b.students ||
+      a.seats.length - b.seats.length ||
+      Number(b.site === preference.site) - Number(a.site === preference.site) ||
+      a.present - b.present,
+  );
+  if (city === undefined || isClassFull(lab)) return err(apiError("LAB_FULL", classFullMessage));
+  const { site, seats } = city;
+  // A bot stays until its act ends, since it would take the site's data with it.
+  const replaces = lab.class?.lessonState.run === null ? seats.find(({ isBot }) => isBot) : undefined;
+  return ok({
+    pod: null,
+    site,
+    isNewPod: false,
+    number: replaces?.number ?? freeNumberIn(lab, site, live),
+    replaces,
+  });
+}
+
+/** The lowest free number, except that a newcomer takes over a site whose runner the teacher has removed. */
+function freeNumberIn(lab: LabState, city: SiteId, { hasWritten }: LiveState): number {
+  const taken = seatsInCity(lab, city).map(({ number }) => number);
+  const runner = actPod(lab)?.runners[city];
+  if (runner !== undefined && !taken.includes(runner)) return runner;
+  let number = 1;
+  // Reusing the number of a client who has left would give the newcomer their receipts.
+  while (taken.includes(number) || hasWritten(seatNameOf({ site: city, number }))) number += 1;
+  return number;
+}
+
+/** The next free site in the order of pods and sites; when all are taken, a further pod opens. */
+function findFreePodSite(lab: LabState, preference: SeatPreference): Result<FreeSeat, ApiError> {
+  const pods = [...lab.pods].sort(
+    (a, b) => Number(b.id === preference.pod) - Number(a.id === preference.pod),
+  );
+  const free = pods.flatMap(({ id, sites }) =>
+    sites
+      .filter((site) => seatAt(lab, id, site) === null)
+      .map((site) => ({ pod: id, site, isNewPod: false })),
+  );
+  const sameId = (site: SiteId) => site === preference.site;
+  const preferred = free.find(
+    (place) => sameId(place.site) && (preference.pod === undefined || place.pod === preference.pod),
+  );
+  const next = preferred ?? free[0];
+  if (next !== undefined) return ok(next);
+  if (lab.pods.length >= limits.podsPerLab) return err(apiError("LAB_FULL"));
+  const site = lab.sites.find(sameId) ?? lab.sites[0];
+  if (site === undefined) return err(apiError("LAB_FULL"));
+  return ok({ pod: `pod-${lab.pods.length + 1}` as PodId, site, isNewPod: true });
+}

@@ -1,0 +1,72 @@
+import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
+
+/** The durable record of a claimed seat. */
+export type SeatState = {
+  readonly seatId: SeatId;
+  /** Null in a class with a lesson: its seats are in the pod of the act under way. */
+  readonly pod: PodId | null;
+  readonly site: SiteId;
+  /** The seat's number within its city, from 1. Only a lab with a lesson has several seats in a city. */
+  readonly number: number;
+  /** The number of acts in which the seat was chosen to run its city's site. */
+  readonly turns: number;
+  readonly secretHash: string;
+  readonly isBot: boolean;
+  readonly joinedAtMs: number;
+  /** Number of the site's latest start; 0 before the first. */
+  readonly incarnation: number;
+  /** A log of format 2 or earlier left the site with a stand-in bot. Opening the lab returns it to the student. */
+  readonly hasStandIn: boolean;
+  /**
+   * How many disks the site had before its present one. Each handover between the student and a stand-in brings an
+   * empty one.
+   */
+  readonly disks: number;
+  /** The incarnation with which the seat was last claimed. Lower ones belong to an earlier tab. */
+  readonly claimedAs: number;
+};
+
+/** By site, the number of the seat that runs it; 1 where none is named. */
+export type Runners = Readonly<Record<string, number>>;
+
+/** Whether the seat runs its city's site in this pod, or did so before the pod closed. */
+export function runsSite(
+  { sites, runners }: { readonly sites: readonly SiteId[]; readonly runners: Runners },
+  { site, number }: Pick<SeatState, "site" | "number">,
+): boolean {
+  return (runners[site] ?? 1) === number && sites.includes(site);
+}
+
+type WithSeats = { readonly seats: readonly SeatState[] };
+
+export function seatById(lab: WithSeats, id: SeatId): SeatState | null {
+  return indexOf(lab).byId.get(id) ?? null;
+}
+
+/** The occupied cities and their seats, both in order of joining. */
+export function seatsByCity(lab: WithSeats): ReadonlyMap<SiteId, readonly SeatState[]> {
+  return indexOf(lab).byCity;
+}
+
+export function seatsInCity(lab: WithSeats, city: SiteId): readonly SeatState[] {
+  return seatsByCity(lab).get(city) ?? [];
+}
+
+type SeatIndex = { readonly byId: Map<SeatId, SeatState>; readonly byCity: Map<SiteId, SeatState[]> };
+
+/** Every message looks up its seat. The list is immutable and rarely replaced, so its index is memoised. */
+const indexes = new WeakMap<readonly SeatState[], SeatIndex>();
+
+function indexOf({ seats }: WithSeats): SeatIndex {
+  const known = indexes.get(seats);
+  if (known !== undefined) return known;
+  const index: SeatIndex = { byId: new Map(), byCity: new Map() };
+  for (const seat of seats) {
+    index.byId.set(seat.seatId, seat);
+    const inCity = index.byCity.get(seat.site);
+    if (inCity === undefined) index.byCity.set(seat.site, [seat]);
+    else inCity.push(seat);
+  }
+  indexes.set(seats, index);
+  return index;
+}

@@ -1,0 +1,16 @@
+import { benchBaselineCpu, benchSitesCpu } from "./hall/cpu";
+import { benchFortySites, benchFrantic } from "./hall/frantic";
+import { benchJoins } from "./hall/joins";
+import { benchLatency } from "./hall/latency";
+import { benchHallMemory } from "./hall/memory";
+
+/** A lecture hall of 300 students on one server. The method is described in `app/docs/performance.md`. */
+export const hallParts = {
+  cpu: benchSitesCpu,
+  baseline: benchBaselineCpu,
+  latency: benchLatency,
+  joins: benchJoins,
+  frantic: benchFrantic,
+  forty: benchFortySites,
+  memory: benchHallMemory,
+};

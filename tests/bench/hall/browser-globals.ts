@@ -1,0 +1,68 @@
+/** An in-memory data channel. Frames arrive in a later task, as they do in a browser. */
+class Channel {
+  readyState = "connecting";
+  readonly bufferedAmount = 0;
+  remote: Channel | undefined;
+  onopen: (() => void) | null = null;
+  onclose: (() => void) | null = null;
+  onmessage: ((event: { data: ArrayBuffer }) => void) | null = null;
+
+  send(frame: Uint8Array): void {
+    const data = new Uint8Array(frame).buffer;
+    setImmediate(() => this.remote?.onmessage?.({ data }));
+  }
+}
+
+const connections = new Map<string, PeerConnection>();
+
+/** Connects two seats of this process. Offers and answers still pass through the server; their SDP is just an id. */
+class PeerConnection {
+  readonly localDescription = { sdp: crypto.randomUUID() };
+  readonly channels: Channel[] = [];
+  onicecandidate: ((event: { candidate: null }) => void) | null = null;
+
+  createDataChannel(): Channel {
+    const channel = new Channel();
+    this.channels.push(channel);
+    return channel;
+  }
+
+  async setLocalDescription(): Promise<void> {
+    connections.set(this.localDescription.sdp, this);
+    this.onicecandidate?.({ candidate: null });
+  }
+
+  async setRemoteDescription({ type, sdp }: { type: string; sdp: string }): Promise<void> {
+    const other = connections.get(sdp);
+    if (type !== "answer" || other === undefined) return;
+    for (const [i, channel] of this.channels.entries()) channel.remote = other.channels[i];
+    for (const [i, channel] of other.channels.entries()) channel.remote = this.channels[i];
+    const all = [...this.channels, ...other.channels];
+    for (const channel of all) channel.readyState = "open";
+    for (const channel of all) channel.onopen?.();
+  }
+
+  getConfiguration = () => ({});
+  setConfiguration(): void {}
+
+  close(): void {
+    connections.delete(this.localDescription.sdp);
+    for (const channel of this.channels) {
+      channel.readyState = "closed";
+      setImmediate(() => channel.remote?.onclose?.());
+    }
+  }
+}
+
+/** Gives Node what a seat needs of a browser. There is no IndexedDB, so seats keep their journals in memory. */
+export function installBrowserGlobals(origin: string): void {
+  const { fetch } = globalThis;
+  const events = { addEventListener() {}, removeEventListener() {} };
+  Object.assign(globalThis, {
+    window: { ...events, location: new URL(origin), history: { replaceState() {} } },
+    document: { ...events, hidden: false, documentElement: { dataset: {} } },
+    RTCPeerConnection: PeerConnection,
+    fetch: (path: string, init?: RequestInit) => fetch(new URL(path, origin), init),
+  });
+  Object.defineProperty(globalThis, "navigator", { value: { onLine: true } });
+}

@@ -1,0 +1,30 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { submissionsInFile } from "@/app/challenges/_components/progress/submission-file";
+import { answerTo } from "@/lib/challenge/homework/answer";
+import { course } from "@/lib/challenge/homework/course";
+import { markAnswer } from "@/lib/challenge/homework/mark";
+import type { Submission } from "@/lib/challenge/homework/submission";
+
+// Students keep these links and files. Add a fixture for a new version; never edit an old one.
+const fixture = (name: string) => readFileSync(new URL(`progress/${name}`, import.meta.url), "utf8");
+const saved = JSON.parse(fixture("version-1.json")) as Submission;
+
+test.each(["version-1.json", "version-1-link.txt"])("%s opens whole", async (name) => {
+  const found = await submissionsInFile(new File([fixture(name)], name), 2);
+  expect(found.map(({ submission }) => submission)).toEqual([{ ok: true, value: saved }]);
+});
+
+test("version 1 homework keeps its marks", async () => {
+  const outcomes: Record<string, string> = {};
+  for (const answer of course.flatMap((item) => answerTo(item, saved) ?? []))
+    outcomes[answer.id] = (await markAnswer(answer)).outcome;
+  expect(outcomes).toEqual({
+    "single-point-of-failure": "revealed",
+    "async-data-loss": "solved",
+    "raft-durability": "solved",
+    payments: "solved",
+    trip: "solved",
+    seat: "solved",
+  });
+});

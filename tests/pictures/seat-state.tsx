@@ -1,0 +1,19 @@
+import { namesOfClass } from "@/app/_shared/site/names";
+import { CurrentScene } from "@/app/lab/_components/current-scene";
+import type { RunningSeat } from "@/lib/session/view-model";
+import type { PageState } from "./page-state";
+import { stubSeat } from "./seat-fixtures";
+
+export const phoneAndLaptop = ["phone", "laptop"] as const;
+
+export function seatState(name: string, view: RunningSeat): PageState {
+  const draw = () => (
+    <CurrentScene
+      seat={stubSeat}
+      view={view}
+      nameOf={namesOfClass(view.snapshot)}
+      onDetails={() => undefined}
+    />
+  );
+  return { name: `seat-${name}`, on: phoneAndLaptop, draw };
+}

@@ -1,0 +1,22 @@
+import { expect, onTestFinished, test } from "vitest";
+import type { LabCode } from "../../lib/protocol/ids";
+import { classReportSchema } from "../../lib/protocol/lab/class-report";
+import { reportTokenOf } from "../../server/lab/class/report";
+import { hashSecret } from "../../server/secrets";
+import { claimSeat, createLab, startServer } from "./harness";
+
+test("the class report lists a shared city once, with its number of students", async () => {
+  const server = await startServer();
+  onTestFinished(() => server.close());
+  const { code, key } = await createLab(server, { lesson: "active-passive-or-active-active" });
+  await Promise.all(Array.from({ length: 42 }, () => claimSeat(server, code)));
+  const response = await fetch(`${server.origin}/api/labs/${code}/lesson-report`, {
+    headers: {
+      Authorization: `Bearer ${reportTokenOf({ code: code as LabCode, keyHash: hashSecret(key) })}`,
+    },
+  });
+  const report = classReportSchema.parse(await response.json());
+  expect(report.students).toBe(42);
+  expect(report.cities).toHaveLength(40);
+  expect(report.cities.flatMap(({ students }) => students ?? [])).toEqual([2, 2]);
+});

@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { must } from "../../lib/kernel/assert";
+import type { PodId } from "../../lib/protocol/ids";
+import { seatNameOf } from "../../lib/protocol/seat-name";
+import type { ControlSocket } from "../../server/gateway/rooms";
+import { createSeating } from "../../server/lab/seating";
+import { seatById } from "../../server/lab/seats";
+import { createLabLog, foldLab } from "../../server/lab/state";
+import type { Pod } from "../../server/pod/pod";
+import { createLab, startServer } from "./harness";
+import { createMemoryStore } from "./memory-store";
+
+async function logOfNewLesson() {
+  const store = createMemoryStore();
+  const server = await startServer({ store });
+  await createLab(server, { lesson: "taster" });
+  await server.close();
+  const [code] = await store.labs();
+  return createLabLog(store, foldLab(await store.read(must(code, "a lab"))));
+}
+
+test("a full class gives away a long-absent client's seat, but not their name or a site", async () => {
+  const log = await logOfNewLesson();
+  let nowMs = 0;
+  const saved: Record<string, number> = {};
+  const seating = createSeating({
+    log,
+    pod: () => ({ savedBySeat: () => saved }) as unknown as Pod,
+    openPod: async () => {},
+    wallMs: () => nowMs,
+    onChange: () => {},
+    feedbackFor: () => ({ answer: null, lost: [] }),
+    onError: (error) => expect.unreachable(String(error)),
+  });
+  const socket = { id: "page", emit: () => true } as unknown as ControlSocket;
+  await Promise.all(Array.from({ length: 300 }, () => seating.claim({})));
+  const { seats, cluster } = log.state();
+  for (const { seatId } of seats) seating.enter(seatId, socket);
+  const [runner, client] = [must(seats[0], "a runner"), must(seats[40], "a client")];
+  for (const { seatId } of [runner, client]) seating.leave(seatId, socket.id, "transport close");
+  const act = { id: "leader-dies", cluster, customers: [] };
+  await log.commit({ type: "pod-opened", pod: "pod-1" as PodId, sites: [runner.site], atMs: 0, act });
+  saved[seatNameOf(client)] = 1;
+
+  const full = { error: { code: "LAB_FULL" } };
+  nowMs = 299_000;
+  expect(await seating.claim({})).toMatchObject(full);
+  nowMs = 300_000;
+  expect(await seating.claim({})).toMatchObject({ value: { site: client.site, number: 9 } });
+  expect(seatById(log.state(), client.seatId)).toBeNull();
+  expect(await seating.claim({})).toMatchObject(full);
+});

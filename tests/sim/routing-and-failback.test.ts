@@ -1,0 +1,97 @@
+import { expect, test } from "vitest";
+import { mapModelOf } from "../../app/_shared/map/map-model";
+import { must } from "../../lib/kernel/assert";
+import { lessonNamed } from "../../lib/lesson/bundled/all";
+import type { Act } from "../../lib/lesson/schema";
+import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
+import { cities } from "../../lib/scenario/cities";
+import { playAct } from "../../lib/solo/rehearsal/play";
+
+/** Plays a bundled act, with optional changes. `pod` is the cluster just after the last fault step. */
+function play(lessonId: string, actId: string, change: Partial<Act> = {}, students = 4) {
+  const lesson = must(lessonNamed(lessonId), "the lesson");
+  const act = must(
+    lesson.acts.find(({ id }) => id === actId),
+    "the act",
+  );
+  let pod: PodSnapshot | undefined;
+  const played = playAct({ ...lesson, acts: [{ ...act, ...change }] }, 0, {
+    seed: 1,
+    students,
+    isBrief: true,
+    look({ run }, snapshot) {
+      if (run?.step === "see") pod ??= snapshot();
+    },
+  });
+  if (!played.ok) throw new Error(played.error);
+  return { ...played.value.report, pod: must(pod, "a snapshot") };
+}
+
+test.each([
+  ["detectors", "planned-failback"],
+  ["own-writes", "lost-upstream"],
+  ["routing", "one-balancer"],
+  ["routing", "two-balancers"],
+  ["routing", "sticky-sessions"],
+  ["routing", "clients-move"],
+])("%s, %s meets its expectations with 3 and 40 cities", (lessonId, actId) => {
+  for (const students of [3, 40])
+    expect(play(lessonId, actId, {}, students).expect.filter(({ ok }) => !ok)).toEqual([]);
+});
+
+test("C112: losing both load balancers stops writes until the heal", () => {
+  const crash = { afterMs: 3000, do: "crashBalancer" } as const;
+  const { result, pod } = play("routing", "two-balancers", { break: [crash, crash], seeMs: 8000 });
+  expect(pod.isBalancerDown).toBe(true);
+  expect(result.downMs).toBeGreaterThan(7500);
+  expect(result.downMs).toBeLessThan(9500);
+  expect(result.isStillDown).toBeUndefined();
+});
+
+test("a route without a load balancer ignores the fault", () => {
+  const { result, pod } = play("routing", "one-balancer", {
+    cluster: { preset: "postgres-async", route: "primary" },
+  });
+  expect(pod.isBalancerDown).toBeUndefined();
+  expect(result).toMatchObject({ downMs: 0, refused: 0 });
+});
+
+test("sticky routing does not protect a shared counter", () => {
+  const { result } = play("routing", "sticky-sessions", { task: { do: "vote", ask: "", by: "route" } });
+  expect(result.lostWrites).toBeGreaterThan(0);
+});
+
+test("the map links a client to both sites only once it moves", () => {
+  const clientLinksIn = (actId: string) => {
+    const { pod } = play("routing", actId);
+    const [client] = cities.slice(-1).map(({ id, city, lat, lon }) => ({ site: id, city, lat, lon }));
+    const role = {
+      part: "customer",
+      servedBy: pod.view.members[0] ?? null,
+      isHere: true,
+      isBot: false,
+      joinedMs: 0,
+    } as const;
+    return mapModelOf([{ ...must(client, "a city"), ...role }], pod).links.filter(
+      ({ kind }) => kind === "client",
+    );
+  };
+  expect(clientLinksIn("sticky-sessions")).toHaveLength(1);
+  expect(clientLinksIn("clients-move")).toHaveLength(2);
+});
+
+test("a failover alone has no failback time", () => {
+  expect(play("detectors", "patient").measures).toMatchObject({ failovers: 1, failbackMs: null });
+});
+
+test("a cascade crashes the replica that the map links the others to", () => {
+  const { result, pod } = play("own-writes", "lost-upstream");
+  const [, upstream, ...downstream] = pod.view.members;
+  const followers = mapModelOf([], pod).links.filter(({ to }) => to === upstream);
+  expect(result.gone).toEqual([upstream]);
+  expect(followers.map(({ from }) => from)).toEqual(downstream);
+});
+
+test("a cascade needs three cities", () => {
+  expect(() => play("own-writes", "lost-upstream", {}, 2)).toThrow("This act needs 3 cities");
+});

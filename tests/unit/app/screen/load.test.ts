@@ -1,0 +1,87 @@
+import { expect, test } from "vitest";
+import { formatShare, liveLoadHeadline, loadHeadline } from "../../../../app/_shared/results/load-text";
+import { takeawayFigures } from "../../../../app/_shared/results/takeaway-figures";
+import { csvOf } from "../../../../app/report/_components/report-text";
+import { failoversToShow } from "../../../../app/screen/_components/failover-times";
+import { liveLoadsOf, loadRowsOf } from "../../../../app/screen/_components/load-rows";
+import { sceneOf } from "../../../../app/screen/_components/scene";
+import { loadMeasuresOf } from "../../../../lib/history/act/load";
+import { must } from "../../../../lib/kernel/assert";
+import { actResultSchema } from "../../../../lib/protocol/lab/lesson";
+import { aLab, aLesson, aResult } from "../../../pictures/lab-builders";
+import { loadAct, loadLab, loadLabAfter, loadReport } from "../../../pictures/load-labs";
+
+const loadIn = (id: string) => must(loadAct(id).result?.load, "a measured load");
+const rowsIn = (id: string) => loadRowsOf(loadIn(id).sites, () => "Lima");
+const nameOf = () => "Lima";
+
+test("the survivor of two sites at 70% is at 140% and rejects 2 requests in 7", () => {
+  expect(loadHeadline(loadIn("survivor"), "rejectedShare", nameOf)).toEqual([
+    "Lima was at 140%.",
+    "2 in 7 requests failed.",
+  ]);
+  const rows = rowsIn("survivor");
+  expect(rows.find(({ state }) => state === "dead")?.note).toBe("down, was at 70%");
+  expect(rows.flatMap(({ segments }) => segments.map(({ label }) => label))).toEqual([
+    "own clients",
+    "Lima’s",
+    "rejected",
+  ]);
+  expect(takeawayFigures(loadAct("survivor"))?.figures.map(({ value }) => value)).toEqual([
+    "140% of capacity",
+    "29% rejected",
+  ]);
+});
+
+test("a survivor with headroom rejects nothing", () => {
+  expect(loadMeasuresOf(loadIn("headroom"))).toEqual({ peakLoad: 0.8, rejectedShare: 0, replicaLagMs: null });
+});
+
+test("a standby only applies the log of its overloaded primary", () => {
+  expect(rowsIn("primary")).toMatchObject([
+    { state: "primary", offered: expect.closeTo(3, 1) },
+    { note: "no clients", segments: [{ work: "replication", load: expect.closeTo(0.25, 1) }] },
+  ]);
+});
+
+test("a busy replica lags by the length of its queue, and an idle one hardly at all", () => {
+  expect(loadMeasuresOf(loadIn("lag")).replicaLagMs).toBeGreaterThan(1900);
+  expect(loadMeasuresOf(loadIn("lag")).replicaLagMs).toBeLessThan(2500);
+  expect(loadMeasuresOf(loadIn("primary")).replicaLagMs).toBeLessThan(100);
+});
+
+test("the projector shows the load live, then as the result", () => {
+  const live = sceneOf(loadLab("survivor", "see"));
+  expect(live.show === "live-load" && liveLoadHeadline(liveLoadsOf(live.pod), nameOf)).toEqual([
+    "Lima is at 140%.",
+    "29% of requests fail.",
+  ]);
+  expect(sceneOf(loadLab("survivor")).show).toBe("load");
+});
+
+test("forty sites are shown as the busiest and the average of the rest", () => {
+  expect(rowsIn("forty").map(({ name }) => name)).toEqual(["Lima", "39 replicas"]);
+});
+
+test("a result without load opens on the default screen", () => {
+  const result = actResultSchema.parse(aResult());
+  const lesson = aLesson(0, { step: "explain" }, [{ shows: "load", result }]);
+  expect(sceneOf(aLab({ lesson })).show).toBe("failover");
+});
+
+test("failover times follow the chain of compared acts", () => {
+  const failovers = failoversToShow(loadLabAfter("hot"), loadAct("hot"));
+  expect(failovers.map(({ title }) => title)).toEqual(["Cold standby", "Warm standby", "Hot standby"]);
+});
+
+test("the CSV has load columns only if an act measured load", () => {
+  const [header, warm, headroom] = csvOf(loadReport(["warm", "headroom"])).split("\r\n");
+  expect(header).toContain("worst-off city s,busiest site %,requests,requests rejected");
+  expect(warm?.split(",").slice(-5)).toEqual(["", "", "", "", ""]);
+  expect(headroom).toMatch(/,80,\d+,0,,[\d.]+$/);
+  expect(csvOf(loadReport(["warm"]))).not.toContain("busiest");
+});
+
+test("a few rejections are not rounded down to 0%", () => {
+  expect([0, 0.002, 1.4].map(formatShare)).toEqual(["0%", "<1%", "140%"]);
+});
