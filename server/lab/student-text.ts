@@ -1,12 +1,13 @@
 import { bookableSeats, exclusiveItems, goods } from "../../lib/lesson/task-actions";
-import type { PodId, SiteId } from "../../lib/protocol/ids";
+import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import { textId } from "../../lib/protocol/lab/redaction";
-import type { StudentText } from "../../lib/protocol/lab/student-text";
+import type { StudentText, StudentTextEntry } from "../../lib/protocol/lab/student-text";
 import { limits } from "../../lib/protocol/limits";
 import { authorOf, cityOfSeat, seatNameOf } from "../../lib/protocol/seat-name";
 import type { TraceEvent } from "../../lib/protocol/trace";
 import { cityOf } from "../catalogue";
 import type { LabStore } from "../store/lab-store";
+import { seatById } from "./seats";
 import type { LabState } from "./state";
 
 /** What students have typed in a lab: lines, keys, values and merge functions. */
@@ -16,7 +17,10 @@ export type StudentTextIndex = {
   readonly has: (id: string) => Promise<boolean>;
 };
 
-type Typed = { readonly text: string; readonly author: string };
+/** `seatId` is absent if the author has left, or is not a student. */
+type Typed = { readonly text: string; readonly author: string; readonly seatId?: SeatId | undefined };
+/** Each author's label, and their seat. */
+type Authors = Map<string, Typed["seatId"]>;
 
 const maxIndexed = 5_000;
 const maxListed = 200;
@@ -25,17 +29,17 @@ const seatNumberSuffix = /(?<=[a-z])\.\d{1,3}$/;
 
 /** Reads the stored traces incrementally and only on demand, so it needs no storage of its own. */
 export function createStudentTextIndex(store: LabStore, state: () => LabState): StudentTextIndex {
-  const entries = new Map<string, { readonly text: string; readonly authors: Set<string> }>();
+  const entries = new Map<string, { readonly text: string; readonly authors: Authors }>();
   const cursors = new Map<PodId, number>();
   let updating: Promise<void> | null = null;
 
   function add(typed: readonly Typed[]): void {
     const builtIn = builtInWords(state());
-    for (const { text, author } of typed) {
+    for (const { text, author, seatId } of typed) {
       if (text.trim() === "" || builtIn.has(text.replace(seatNumberSuffix, ""))) continue;
       const id = textId(text);
-      const entry = entries.get(id) ?? { text: text.slice(0, limits.codeChars), authors: new Set<string>() };
-      entry.authors.add(author);
+      const entry = entries.get(id) ?? { text: text.slice(0, limits.codeChars), authors: new Map() };
+      entry.authors.set(author, seatId);
       entries.set(id, entry);
     }
     for (const id of entries.keys()) {
@@ -45,10 +49,10 @@ export function createStudentTextIndex(store: LabStore, state: () => LabState): 
   }
 
   async function readNew(): Promise<void> {
-    for (const { id } of state().pods) {
+    for (const { id, openedAtMs } of state().pods) {
       const nextPage = () => store.readTrace(state().code, id, cursors.get(id) ?? 0);
       for (let page = await nextPage(); page !== null; page = await nextPage()) {
-        add(typedInTrace(page.lines, state()));
+        add(typedInTrace(page.lines, openedAtMs, state()));
         cursors.set(id, page.row);
       }
     }
@@ -70,7 +74,8 @@ export function createStudentTextIndex(store: LabStore, state: () => LabState): 
         .map(([id, { text, authors }]) => ({
           id,
           text,
-          authors: [...authors],
+          authors: [...authors.keys()],
+          ...soleAuthorOf(authors, state()),
           isRemoved: removedText.includes(id),
         }))
         .filter(({ text, authors }) =>
@@ -85,8 +90,16 @@ export function createStudentTextIndex(store: LabStore, state: () => LabState): 
   };
 }
 
-function typedInTrace(lines: string, { sites, seats }: LabState): readonly Typed[] {
+function soleAuthorOf(authors: Authors, lab: LabState): Pick<StudentTextEntry, "soleAuthor"> {
+  const [seatId] = authors.values();
+  if (lab.class === null || authors.size > 1 || seatId === undefined) return {};
+  const seat = seatById(lab, seatId);
+  return seat === null ? {} : { soleAuthor: { site: seat.site, seat: seat.number } };
+}
+
+function typedInTrace(lines: string, openedAtMs: number, { sites, seats }: LabState): readonly Typed[] {
   const bots = new Set(seats.filter(({ isBot }) => isBot).map(seatNameOf));
+  const holders = new Map(seats.map((seat) => [seatNameOf(seat), seat]));
   return lines.split("\n").flatMap((line) => {
     if (!line.includes('"kind":"invoke"')) return [];
     const [json = ""] = line.split("\t");
@@ -96,7 +109,11 @@ function typedInTrace(lines: string, { sites, seats }: LabState): readonly Typed
     if (seatName === null || bots.has(seatName)) return [];
     const site = sites.find((each) => each === cityOfSeat(seatName));
     if (site === undefined) return [];
-    return stringsIn([event.key, event.arg]).map((text) => ({ text, author: authorLabel(site, seatName) }));
+    const author = authorLabel(site, seatName);
+    // Seat names are reused, and a newcomer is not to blame for the previous holder's text.
+    const holder = holders.get(seatName);
+    const seatId = holder && holder.joinedAtMs <= openedAtMs + event.atMs ? holder.seatId : undefined;
+    return stringsIn([event.key, event.arg]).map((text) => ({ text, author, seatId }));
   });
 }
 
@@ -115,6 +132,7 @@ function typedInFunctions({ class: classState, seats }: LabState): readonly Type
     Object.entries(bySeat).map(([id, { code }]) => ({
       text: code,
       author: authors.get(id) ?? "A student who left",
+      seatId: id as SeatId,
     })),
   );
   const invented = Object.values(classState.lessonState.results).flatMap(({ result: { merged } }) => {

@@ -1,4 +1,4 @@
-import { expect } from "@playwright/test";
+import { type BrowserContext, expect } from "@playwright/test";
 import { limits } from "../../lib/protocol/limits";
 import { authOf } from "../server/fake-seat";
 import { claimSeat, connect } from "../server/harness";
@@ -14,7 +14,6 @@ const act = {
   say: { predict: "Guess.", break: "Vote.", see: "Watch.", explain: "Discuss." },
   seeMs: 600_000,
 };
-const acts = ["first", "second"].map((id) => ({ ...act, id }));
 
 /** Students join every city but one and leave again, which keeps their seats. */
 async function fillOtherCities(server: LabServer, code: string): Promise<void> {
@@ -32,14 +31,20 @@ async function voteThrough(owner: Tab, client: Tab): Promise<void> {
   await expect(client.page.getByRole("status")).toContainText("Saved by Mumbai");
 }
 
-test("two students share a city, and swap roles between acts", async ({ context, server }) => {
+/** Opens a lesson with two students in Mumbai, and nobody else connected. */
+async function shareMumbai(context: BrowserContext, server: LabServer, acts: readonly object[]) {
   const lab = await createLab(server, { lesson: { name: "Disks", minutes: 10, acts } });
   const url = `${server.origin}/lab/${lab.code}?site=mumbai`;
   const first = await openSeat(context, url);
   await fillOtherCities(server, lab.code);
   const second = await openSeat(context, url);
   await expect(headline(second)).toHaveText("You are in Mumbai.");
+  return { lab, first, second };
+}
 
+test("two students share a city, and swap roles between acts", async ({ context, server }) => {
+  const acts = ["first", "second"].map((id) => ({ ...act, id }));
+  const { lab, first, second } = await shareMumbai(context, server, acts);
   await command(server, lab, { do: "act", id: "first", step: "see" });
   await voteThrough(first, second);
   await command(server, lab, { do: "crash", site: "mumbai", disk: "lost" });
@@ -54,4 +59,51 @@ test("two students share a city, and swap roles between acts", async ({ context,
 
   await command(server, lab, { do: "act", id: "second", step: "see" });
   await voteThrough(second, first);
+});
+
+test("a client predicts, books, shops and writes, and the teacher can remove them", async ({
+  page: teacher,
+  context,
+  server,
+}) => {
+  const predict = {
+    ask: "Is any lost?",
+    answers: ["No", "Yes"],
+    truth: { metric: "lostShare", upTo: [0, 1] },
+  };
+  const acts = ["book", "cart", "write"].map((id) => ({ ...act, id, predict, task: { do: id, ask: "Go." } }));
+  const { lab, first, second } = await shareMumbai(context, server, acts);
+  const button = ({ page }: Tab, name: string | RegExp) => page.getByRole("button", { name });
+  async function begin(id: string, client: Tab): Promise<void> {
+    await command(server, lab, { do: "act", id });
+    await button(client, /^B:/).click();
+    await expect(button(client, /^B:/)).toHaveAttribute("aria-pressed", "true");
+    await command(server, lab, { do: "next" });
+    await until(client, "is watching the act", (seat) => seat.act?.step === "see");
+    await expect(client.page.getByText("You are a client in Mumbai.")).toBeVisible();
+  }
+
+  await begin("book", second);
+  await button(second, "Book seat").first().click();
+  await expect(button(second, /yours$/)).toBeVisible();
+  await expect(button(first, /Mumbai 2$/)).toBeVisible();
+
+  await begin("cart", first);
+  await button(first, /add$/).first().click();
+  for (const tab of [first, second]) await expect(button(tab, "in the cart")).toBeVisible();
+
+  await begin("write", second);
+  await second.page.getByLabel("Your line").fill("Rude word");
+  await second.page.getByLabel("Your line").press("Enter");
+  await expect(first.page.getByRole("main")).toContainText("Rude word");
+
+  await teacher.goto(lab.consoleUrl);
+  for (const name of ["Student text", "Remove", "Remove student"])
+    await teacher.getByRole("button", { name, exact: true }).click();
+  const confirmation = teacher.getByRole("dialog", { name: "Remove Mumbai 2 from the class?" });
+  await confirmation.getByRole("button", { name: "Remove student" }).click();
+  await expect(headline(second)).toHaveText("The teacher has removed you from the lab");
+  await expect(headline(first)).toHaveText("You are the server.");
+  await teacher.mouse.move(0, 0);
+  await expect(teacher.getByRole("dialog").getByRole("button")).toHaveText(["Restore", "Close"]);
 });

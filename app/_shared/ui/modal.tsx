@@ -25,7 +25,8 @@ export function Modal({
       ref={open}
       aria-labelledby={titleId}
       className="m-auto w-[min(34rem,calc(100vw-2rem))] rounded-2xl border border-line bg-surface p-5 text-base text-text"
-      onClose={(event) => onClose(event.currentTarget.returnValue)}
+      // React bubbles this event, so a confirmation inside the dialog would close it too.
+      onClose={({ target, currentTarget }) => target === currentTarget && onClose(currentTarget.returnValue)}
     >
       <h2 id={titleId} className="text-xl font-strong tracking-[-0.02em]">
         {title}

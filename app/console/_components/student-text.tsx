@@ -2,8 +2,10 @@
 import { useEffect, useState } from "react";
 import { readStudentText } from "@/app/_shared/lab/api";
 import { Button } from "@/app/_shared/ui/button";
+import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { TextField } from "@/app/_shared/ui/field";
 import { Modal } from "@/app/_shared/ui/modal";
+import type { Command } from "@/lib/protocol/lab/command";
 import type { StudentText, StudentTextEntry } from "@/lib/protocol/lab/student-text";
 import type { LabClient } from "@/lib/session/view-model";
 import { ignoreRepeatedClick } from "./next";
@@ -48,8 +50,8 @@ function StudentTextList({ code, labKey, removedIds, command }: Props) {
   // New lines arrive at the top. The rows hold still under the mouse, or a click would remove the wrong one.
   const [held, setHeld] = useState<StudentText | null>(null);
 
-  async function toggle(id: string): Promise<void> {
-    const answer = await command({ do: removedIds.includes(id) ? "restoreText" : "removeText", id });
+  async function send(verb: Command): Promise<void> {
+    const answer = await command(verb);
     setCommandError(answer.ok ? null : answer.error.message);
   }
 
@@ -75,7 +77,7 @@ function StudentTextList({ code, labKey, removedIds, command }: Props) {
             key={entry.id}
             entry={{ ...entry, isRemoved: removedIds.includes(entry.id) }}
             onAim={(isAimedAt) => setHeld(isAimedAt ? found : null)}
-            onToggle={() => void toggle(entry.id)}
+            onCommand={(verb) => void send(verb)}
           />
         ))}
       </ul>
@@ -92,13 +94,13 @@ function summaryOf(found: StudentText | null, query: string): string {
 }
 
 function Row({
-  entry: { id, text, authors, isRemoved },
+  entry: { id, text, authors, soleAuthor, isRemoved },
   onAim,
-  onToggle,
+  onCommand,
 }: {
   readonly entry: StudentTextEntry;
   readonly onAim: (isAimedAt: boolean) => void;
-  readonly onToggle: () => void;
+  readonly onCommand: (verb: Command) => void;
 }) {
   return (
     <li className="flex items-start gap-3 border-t border-line py-2">
@@ -112,6 +114,15 @@ function Row({
         </p>
         <p className="truncate text-note text-muted">{authors.join(", ")}</p>
       </div>
+      {isRemoved && soleAuthor && (
+        <ConfirmButton
+          text="Remove student"
+          question={`Remove ${authors[0]} from the class?`}
+          explain="The student is notified. If they run a site, its data is deleted. They can join again unless the lab is locked."
+          confirm="Remove student"
+          onConfirm={() => onCommand({ do: "kick", ...soleAuthor })}
+        />
+      )}
       <Button
         aria-describedby={`text-${id}`}
         onPointerEnter={() => onAim(true)}
@@ -119,7 +130,7 @@ function Row({
         onClickCapture={ignoreRepeatedClick}
         onClick={() => {
           onAim(false);
-          onToggle();
+          onCommand({ do: isRemoved ? "restoreText" : "removeText", id });
         }}
       >
         {isRemoved ? "Restore" : "Remove"}

@@ -1,4 +1,5 @@
 import * as z from "zod/mini";
+import { siteIdSchema } from "../ids";
 
 const entrySchema = z.object({
   /** For the commands `removeText` and `restoreText`. */
@@ -7,6 +8,8 @@ const entrySchema = z.object({
   text: z.string(),
   /** The names of the cities that typed it. */
   authors: z.array(z.string()),
+  /** For the command `kick`. Present in a lesson if the text has one author, who still has a seat. */
+  soleAuthor: z.optional(z.object({ site: siteIdSchema, seat: z.int() })),
   isRemoved: z.boolean(),
 });
 export type StudentTextEntry = z.infer<typeof entrySchema>;
