@@ -44,7 +44,7 @@ function Breakdown({ lostBy, cities, mine }: Cities & Pick<ActResult, "lostBy">)
         <li key={site} className={cx(site === mine && "font-strong")}>
           {hasBoxes && <Boxes count={count} isMine={site === mine} />}
           {names.get(site) ?? site}
-          <span className={hasBoxes ? "sr-only" : "font-strong text-diverged"}> {count}</span>
+          <span className={hasBoxes ? "sr-only" : "font-strong"}> {count}</span>
         </li>
       ))}
       {rest.length > 0 && (
