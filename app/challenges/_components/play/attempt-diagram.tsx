@@ -4,10 +4,14 @@ import { openSoloClient, type SoloClient } from "@/app/_shared/player/solo-clien
 import { Why } from "@/app/_shared/player/why";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { useStore } from "@/app/_shared/ui/use-store";
+import { capitalise } from "@/lib/protocol/format";
 import { cityName } from "@/lib/scenario/cities";
 import type { RepairedRun } from "./repaired-run";
 
 type ViewProps = { readonly focusMs: number; readonly onClose: () => void };
+
+/** A challenge's clients are people, with sessions such as `alice`. */
+const nameOf = (node: string) => capitalise(cityName(node));
 
 /** The sandbox's "Why?" page for a finished attempt. */
 export function AttemptDiagram({ scenario, ...view }: RepairedRun & ViewProps) {
@@ -31,5 +35,5 @@ function Diagram({ client, focusMs, onClose }: ViewProps & { readonly client: So
       </MessagePage>
     );
   if (view === null) return <SimulationLoading />;
-  return <Why run={client} state={view.state} atMs={focusMs} nameOf={cityName} onClose={onClose} />;
+  return <Why run={client} state={view.state} atMs={focusMs} nameOf={nameOf} onClose={onClose} />;
 }
