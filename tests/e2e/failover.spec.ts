@@ -141,10 +141,7 @@ test("after a server restart, seats reconnect and the epoch does not decrease", 
   const { epoch } = await state(primary);
   await server.kill();
   await expect(primary.page.getByText(/the lab server is unreachable/i).first()).toBeVisible();
-  const refused = await expect
-    .poll(async () => (await run(primary, "put", "x", "during")).status)
-    .not.toBe("ok");
-  expect(refused).toBeUndefined();
+  await expect.poll(async () => (await run(primary, "put", "x", "during")).status).not.toBe("ok");
   await server.start();
   const after = await primaryOf(tabs);
   await putUntilOk(after, "x", "after");

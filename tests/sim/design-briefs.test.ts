@@ -7,6 +7,7 @@ import { cities } from "@/lib/scenario/cities";
 import { planOf } from "@/lib/scenario/plan";
 import { geographicMs } from "@/lib/sim/geography";
 import { runPlan } from "@/lib/sim/run";
+import { createSoloRun } from "@/lib/solo/solo";
 
 const [payments, cart, news] = briefs;
 assert(payments && cart && news);
@@ -51,6 +52,15 @@ test("a failed requirement's run reproduces its value", () => {
   assert(plan.ok);
   const { lostWrites } = runPlan(plan.value, { checks: [] }).report.metrics;
   expect(lost).toMatchObject({ isMet: false, measured: String(lostWrites) });
+});
+
+test.each([payments, cart])("$id: the sandbox shows as many lost writes as the verdict", (brief) => {
+  const lost = judgeDesign(brief, brief.start).results.find(({ id }) => id === "lost");
+  assert(lost);
+  const { scenario } = lost.trial;
+  expect(String(createSoloRun(scenario, scenario.durationMs + 10_000).result().lostWrites)).toBe(
+    lost.measured,
+  );
 });
 
 describe("no design passes all three briefs", () => {
