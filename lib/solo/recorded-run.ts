@@ -13,10 +13,10 @@ import type { TraceEvent } from "../protocol/trace";
 import { verbSchema } from "../protocol/verb";
 import { type City, cities } from "../scenario/cities";
 import { createPodPlayback } from "../snapshot/recorded";
+import { rejectionsFieldOf } from "./rejections";
 import type { Script, TimedAction } from "./scripts";
 import type { LossMarker } from "./solo";
 import { servedSteps, stripMs } from "./time";
-import { turnedAwayFieldOf } from "./turned-away";
 import type { WhatIfRow } from "./what-if";
 
 /** Snapshots of a recorded pod at regular intervals. */
@@ -95,7 +95,7 @@ export function createRecordedRun(recording: RecordedPod): RecordedRun {
       snapshots,
       lossMarkers,
       actions: actionsOf(events),
-      result: { ...result, sites: places.length, ...turnedAwayFieldOf(events) },
+      result: { ...result, sites: places.length, ...rejectionsFieldOf(events) },
     },
     spaceTime,
     stops: once(() => stopsOf(pod.watch, endMs, spaceTime())),

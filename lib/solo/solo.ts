@@ -12,10 +12,10 @@ import { type Plan, planOf } from "../scenario/plan";
 import { runPlan } from "../sim/run";
 import { startTraffic } from "../sim/workload";
 import { createWorld, startTimeline, type World } from "../sim/world";
+import { createRejectionCounter, type Rejections } from "./rejections";
 import type { Script, TimedAction } from "./scripts";
 import { simulatedPodSnapshot } from "./snapshot";
 import { servedSteps } from "./time";
-import { createTurnedAwayCounter, type TurnedAway } from "./turned-away";
 
 /** The snapshot interval, and so the resolution of seeking. */
 export const snapshotEveryMs = 250;
@@ -51,7 +51,7 @@ export type SoloRun = {
   readonly stops: () => Stops;
   readonly recording: () => Recording;
   readonly site: (id: string) => ReturnType<World["hosts"][number]["snapshot"]> | null;
-  readonly result: () => Omit<ActResult, "truth"> & { readonly turnedAway?: TurnedAway };
+  readonly result: () => Omit<ActResult, "truth"> & { readonly rejections?: Rejections };
   /** The run as a scenario, including future actions. `npm run sim` reproduces it event for event. */
   readonly scenario: () => Script;
   /** The report that `npm run sim` would print for the run so far, after healing all faults. */
@@ -111,7 +111,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   const { plan } = editor;
   const world = createWorld(plan);
   const watch = createPodWatch(plan.sites);
-  const turnedAway = createTurnedAwayCounter();
+  const rejections = createRejectionCounter();
   const moments: Moment[] = [];
   const lossMarkers: LossMarker[] = [];
   const diagram = createSpaceTime(plan.sites);
@@ -124,7 +124,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
   function catchUp(): void {
     for (const event of world.trace.events().slice(read)) {
       watch.add(event);
-      turnedAway.add(event);
+      rejections.add(event);
       read += 1;
     }
   }
@@ -182,7 +182,7 @@ export function createSoloRun(scenario: Script, atMs = 0): SoloRun {
       const host = world.hosts.find(({ site }) => site === id);
       return host === undefined || !host.isUp() ? null : host.snapshot();
     },
-    result: () => ({ ...watch.act(world.schedule.nowMs()).result, ...turnedAway.field() }),
+    result: () => ({ ...watch.act(world.schedule.nowMs()).result, ...rejections.field() }),
     scenario: () => editor.whole(world.schedule.nowMs()),
     report: () => soloReport(editor.soFar(world.schedule.nowMs())),
   };

@@ -7,9 +7,9 @@ import { settle } from "../sim/settle";
 import { startTraffic } from "../sim/workload";
 import { createWorld, startTimeline } from "../sim/world";
 import { machinesFor } from "./one-rule";
+import { type Rejections, rejectionsFieldOf } from "./rejections";
 import type { Script } from "./scripts";
 import { servedSteps } from "./time";
-import { type TurnedAway, turnedAwayFieldOf } from "./turned-away";
 
 /** The results of the same scenario under another configuration. */
 export type WhatIfRow = {
@@ -29,7 +29,7 @@ export type WhatIfRow = {
   readonly served: readonly number[];
   readonly sites: number;
   /** Only where sites have a capacity. */
-  readonly turnedAway?: TurnedAway;
+  readonly rejections?: Rejections;
 };
 
 /** The longest time that a system has to settle after the repair, in ms of virtual time. */
@@ -76,6 +76,6 @@ export function rowOf(plan: Plan, preset: string, machines: Machines): WhatIfRow
     unknownOps,
     writeP50Ms,
     sites: plan.sites.length,
-    ...turnedAwayFieldOf(world.trace.events()),
+    ...rejectionsFieldOf(world.trace.events()),
   };
 }

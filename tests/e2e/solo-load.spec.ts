@@ -15,12 +15,12 @@ test("a user overloads the primary, relieves it with active-active and reloads",
   await capacity.fill("8");
   await traffic.fill("16");
   await page.getByRole("button", { name: "Restart the run" }).click();
-  await expect(frankfurt).toHaveText(/\d{3}% load, turning requests away/);
+  await expect(frankfurt).toHaveText(/\d{3}% load, rejecting requests/);
   await expect(page.getByText("Frankfurt is overloaded")).toBeVisible();
 
   await page.getByLabel("System", { exact: true }).selectOption("yjs");
-  await expect(page.getByText(/Previous run: .* [1-9]\d* of \d+ requests turned away/)).toBeVisible();
-  await expect(page.getByText(/This run: .* 0 of \d+ requests turned away/)).toBeVisible();
+  await expect(page.getByText(/Previous run: .* [1-9]\d* of \d+ requests rejected/)).toBeVisible();
+  await expect(page.getByText(/This run: .* 0 of \d+ requests rejected/)).toBeVisible();
   await expect(frankfurt).toHaveText(/, \d\d% load$/);
 
   // The next save is certain to be of this run.

@@ -21,7 +21,7 @@ export function capacitySentence({ capacity }: Cluster): Sentence {
 export function capacityAdvanced({ capacity, mode }: Cluster): Sentence {
   if (capacity === undefined) return [];
   const queue = [
-    "A site turns away a request that would queue for more than ",
+    "A site rejects a request that would queue for more than ",
     durationPhrase(
       "How long may a request queue?",
       capacity.queueMs,

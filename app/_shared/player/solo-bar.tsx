@@ -167,7 +167,7 @@ function hintOf(pod: PodSnapshot, line: CutLine | null): string {
 function describeOverload({ sites }: PodSnapshot): string | null {
   const [first, ...others] = sites.filter(({ load }) => load !== undefined && load.rejected > 0);
   if (first === undefined) return null;
-  return `${others.length === 0 ? `${first.city} is` : "Several sites are"} overloaded and turning requests away.`;
+  return `${others.length === 0 ? `${first.city} is` : "Several sites are"} overloaded and rejecting requests.`;
 }
 
 /** The template element that holds the encoded run. */

@@ -374,7 +374,7 @@ function PreviousRuns({ client, state }: { readonly client: SoloClient; readonly
 
 const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
 
-function describeResult({ lostWrites, downMs, turnedAway }: SoloResult): string {
-  const load = turnedAway ? `, ${turnedAway.count} of ${turnedAway.requests} requests turned away` : "";
+function describeResult({ lostWrites, downMs, rejections }: SoloResult): string {
+  const load = rejections ? `, ${rejections.count} of ${rejections.requests} requests rejected` : "";
   return `${lostWrites} ${lostWrites === 1 ? "write" : "writes"} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}${load}`;
 }

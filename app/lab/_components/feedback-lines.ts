@@ -171,7 +171,7 @@ function describeFailure(
     const who = servedBy === null ? "the site" : servedBy === me ? "your site" : nameOf(servedBy);
     return {
       icon: "refused",
-      text: `Turned away: ${who} is overloaded`,
+      text: `Rejected: ${who} is overloaded`,
       detail: `Its queue is full. ${consequence}`,
     };
   }

@@ -35,10 +35,8 @@ export function WhatIfTable({
   readonly owner: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
-  const hasCapacity = groups.some(({ rows }) => rows.some(({ row }) => row.turnedAway !== undefined));
-  const columns: typeof usualColumns = hasCapacity
-    ? [{ head: "Turned\naway" }, ...usualColumns]
-    : usualColumns;
+  const hasCapacity = groups.some(({ rows }) => rows.some(({ row }) => row.rejections !== undefined));
+  const columns: typeof usualColumns = hasCapacity ? [{ head: "Rejected" }, ...usualColumns] : usualColumns;
   return (
     <>
       <div className="relative -mx-4 overflow-x-auto px-4">
@@ -165,7 +163,7 @@ function Row({
       <td className="w-[27rem] px-2.5 max-sm:hidden">
         <AvailabilityStrip served={row.served} className="h-5.5 w-full" />
       </td>
-      {hasCapacity && <MetricCell isNone={!row.turnedAway?.count}>{row.turnedAway?.count ?? 0}</MetricCell>}
+      {hasCapacity && <MetricCell isNone={!row.rejections?.count}>{row.rejections?.count ?? 0}</MetricCell>}
       <MetricCell isNone={row.lostWrites === 0}>
         {row.lostWrites > 0 && (
           <svg viewBox="-12 -12 24 24" aria-hidden="true" className="mr-1 inline size-4 align-[-0.1em]">

@@ -44,10 +44,10 @@ const verbFor: Readonly<Record<string, string>> = {
 
 /** Describes what a system pays for not losing writes: rejected requests, or else the longest wait. */
 function describeWait(
-  { worstMs, worstCity, turnedAway }: WhatIfRow,
+  { worstMs, worstCity, rejections }: WhatIfRow,
   nameOf: (site: string) => string,
 ): string {
-  if (turnedAway?.count) return `turned away ${count(turnedAway.count, "request")}`;
+  if (rejections?.count) return `rejected ${count(rejections.count, "request")}`;
   if (worstMs === 0) return "kept nobody waiting";
   return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
 }
@@ -62,7 +62,7 @@ export function headlineOf(
   const own = rows.find(({ variant }) => variant.isBaseline);
   if (own === undefined) return [isDone ? "The same run on every system." : "Simulating your run…"];
   const subject = owner === "class" ? "Your class" : "Your system";
-  if (turnedAwayBy(own) > 0) return overloadHeadline(subject, own, rows);
+  if (rejectedBy(own) > 0) return overloadHeadline(subject, own, rows);
   const first = `${subject} lost ${describeLosses(own, "nothing")} and ${describeWait(own.row, nameOf)}.`;
   const other = pickContrast(rows, own.row);
   if (other === undefined) return [first];
@@ -73,21 +73,21 @@ export function headlineOf(
   ];
 }
 
-const turnedAwayBy = ({ row }: VariantResult) => row.turnedAway?.count ?? 0;
+const rejectedBy = ({ row }: VariantResult) => row.rejections?.count ?? 0;
 
-/** Contrasts an overloaded baseline with the row that turned away the fewest requests. */
+/** Contrasts an overloaded baseline with the row that rejected the fewest requests. */
 function overloadHeadline(
   subject: string,
   own: VariantResult,
   rows: readonly VariantResult[],
 ): readonly string[] {
-  const first = `${subject} turned away ${count(turnedAwayBy(own), "request")} and lost ${describeLosses(own, "nothing")}.`;
+  const first = `${subject} rejected ${count(rejectedBy(own), "request")} and lost ${describeLosses(own, "nothing")}.`;
   // A system that is down for longer turns fewer requests away without serving them.
   const [best] = rows
-    .filter((each) => turnedAwayBy(each) < turnedAwayBy(own) && each.row.downMs <= own.row.downMs)
+    .filter((each) => rejectedBy(each) < rejectedBy(own) && each.row.downMs <= own.row.downMs)
     .toSorted(
       (a, b) =>
-        turnedAwayBy(a) - turnedAwayBy(b) ||
+        rejectedBy(a) - rejectedBy(b) ||
         a.row.lostWrites - b.row.lostWrites ||
         a.row.conflicts - b.row.conflicts,
     );
@@ -96,7 +96,7 @@ function overloadHeadline(
   const name = detail === "" ? inlineName : `${inlineName} (${detail})`;
   return [
     first,
-    `${name} would have turned away ${turnedAwayBy(best) || "none"} and lost ${describeLosses(best, "nothing")}.`,
+    `${name} would have rejected ${rejectedBy(best) || "none"} and lost ${describeLosses(best, "nothing")}.`,
   ];
 }
 

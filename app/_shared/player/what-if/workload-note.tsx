@@ -21,7 +21,8 @@ export function WorkloadNote({
       {isMeasured
         ? "Your class’s run was measured. All other figures are simulated from its operations and faults."
         : `Every row simulates the same ${seconds(scenario.durationMs)}.`}{" "}
-      {scenario.cluster?.capacity && `A site whose queue is full turns requests away, which the availability chart may not show. ${capacityDisclaimer} `}
+      {scenario.cluster?.capacity &&
+        `A site whose queue is full rejects requests, which the availability chart may not show. ${capacityDisclaimer} `}
       {workload.sharedKeys.size > 0 && (
         <>
           Concurrent writes can cause <Term id="lost-update">lost updates</Term> even with no fault:{" "}

@@ -19,10 +19,10 @@ import {
   lost,
   op,
   pod,
+  rejectedVote,
   sides,
   site,
   siteSeat,
-  turnedAway,
   viewOf,
   vote,
   waitingSeat,
@@ -243,11 +243,11 @@ test("a client's error explains a stale DNS record or a write sent to a replica"
   );
 });
 
-test("a student who is turned away learns which site is overloaded", () => {
+test("a student whose vote is rejected learns which site is overloaded", () => {
   const linesIn = (city: string) =>
-    feedbackLines(siteSeat(city, healthy, { ops: [turnedAway("mumbai")] }), contextOf(healthy));
+    feedbackLines(siteSeat(city, healthy, { ops: [rejectedVote("mumbai")] }), contextOf(healthy));
   expect(linesIn("tokyo")).toMatchObject([
-    { text: "Turned away: Mumbai is overloaded", detail: "Its queue is full. This vote was not counted." },
+    { text: "Rejected: Mumbai is overloaded", detail: "Its queue is full. This vote was not counted." },
   ]);
-  expect(linesIn("mumbai")).toMatchObject([{ text: "Turned away: your site is overloaded" }]);
+  expect(linesIn("mumbai")).toMatchObject([{ text: "Rejected: your site is overloaded" }]);
 });

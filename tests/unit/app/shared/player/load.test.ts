@@ -49,10 +49,10 @@ test("“What if?” counts the same rejections as the report, and names a syste
     }));
   const { ops } = soloReport(overloaded);
   const count = ops.filter(({ error }) => error === "OVERLOADED").length;
-  expect(rows[0]?.row).toMatchObject({ downMs: 0, turnedAway: { count, requests: ops.length } });
+  expect(rows[0]?.row).toMatchObject({ downMs: 0, rejections: { count, requests: ops.length } });
   expect(headlineOf(rows, true, "mine", String)).toEqual([
-    `Your system turned away ${count} requests and lost nothing.`,
-    "Yjs (CRDT) would have turned away none and lost nothing.",
+    `Your system rejected ${count} requests and lost nothing.`,
+    "Yjs (CRDT) would have rejected none and lost nothing.",
   ]);
 });
 
@@ -67,9 +67,7 @@ test("the map shows and describes load, and a new reading causes no new layout",
   });
   const [early, late] = [mapAt("postgres-async", 750), mapAt("postgres-async", 8000)];
   expect(early.cities[0]?.loadPct).toBeNull();
-  expect(late.cities[0]?.description).toMatch(
-    /^Frankfurt, primary, .* 1[45]\d% load, turning requests away$/,
-  );
+  expect(late.cities[0]?.description).toMatch(/^Frankfurt, primary, .* 1[45]\d% load, rejecting requests$/);
   expect(withoutCounts(late)).toEqual(withoutCounts(early));
   for (const { loadPct } of mapAt("yjs", 5000).cities) expect(Math.abs((loadPct ?? 0) - 60)).toBeLessThan(10);
 });

@@ -1,10 +1,10 @@
 import type { TraceEvent } from "../protocol/trace";
 
 /** How many of a whole run's requests an overloaded site rejected. */
-export type TurnedAway = { readonly count: number; readonly requests: number };
+export type Rejections = { readonly count: number; readonly requests: number };
 
 /** Counts by operation id, because both the client and the serving site trace an operation. */
-export function createTurnedAwayCounter() {
+export function createRejectionCounter() {
   const requests = new Set<string>();
   const rejected = new Set<string>();
   let hasCapacity = false;
@@ -15,15 +15,15 @@ export function createTurnedAwayCounter() {
       else if (event.kind === "fail" && event.error === "OVERLOADED") rejected.add(event.id);
     },
     /** A field for the run's result. Empty if no site had a capacity. */
-    field: (): { readonly turnedAway?: TurnedAway } =>
+    field: (): { readonly rejections?: Rejections } =>
       hasCapacity || rejected.size > 0
-        ? { turnedAway: { count: rejected.size, requests: requests.size } }
+        ? { rejections: { count: rejected.size, requests: requests.size } }
         : {},
   };
 }
 
-export function turnedAwayFieldOf(events: readonly TraceEvent[]): { readonly turnedAway?: TurnedAway } {
-  const counter = createTurnedAwayCounter();
+export function rejectionsFieldOf(events: readonly TraceEvent[]): { readonly rejections?: Rejections } {
+  const counter = createRejectionCounter();
   for (const event of events) counter.add(event);
   return counter.field();
 }
