@@ -80,7 +80,7 @@ test("a client predicts, books, shops and writes, and the teacher can remove the
     await expect(button(client, /^B:/)).toHaveAttribute("aria-pressed", "true");
     await command(server, lab, { do: "next" });
     await until(client, "is watching the act", (seat) => seat.act?.step === "see");
-    await expect(client.page.getByText("You are a client in Mumbai.")).toBeVisible();
+    await expect(client.page.getByText("Client in Mumbai").first()).toBeVisible();
   }
 
   await begin("book", second);

@@ -151,7 +151,7 @@ export function op(n: number, what: Operation, outcome: "waiting" | "refused" | 
 
 export const aVote: Operation = { f: "increment", key: "pizza", by: 1 };
 
-export function turnedAway(by: string): OpLine {
+export function rejectedVote(by: string): OpLine {
   return {
     ...op(1, aVote, by),
     outcome: { status: "fail", error: "OVERLOADED", why: "", value: null, servedBy: site(by), epoch: 3 },

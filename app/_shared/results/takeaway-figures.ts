@@ -75,6 +75,7 @@ function kindOf({ asks }: Act, result: ActResult): TakeawayFigures["kind"] {
     return hasFailed || (leaderChanges > 0 && result.lostWrites > 0) ? "recovery" : "partition";
   }
   if (asks === "failovers" || asks === "staleShare") return "other";
+  if (asks === "failbackMs" && result.failbackMs !== undefined) return "other";
   return hasFailed || leaderChanges > 0 || phases !== null || asks === "downMs" ? "recovery" : "other";
 }
 
@@ -162,13 +163,18 @@ function partitionFigures({ asks }: Act, result: ActResult, loss: Figure): Takea
 }
 
 function otherFigures({ asks }: Act, result: ActResult, loss: Figure): TakeawayFigures["figures"] {
-  const { merged, fastClock, leaderChanges = 0 } = result;
+  const { merged, fastClock, failbackMs, leaderChanges = 0 } = result;
   if (merged !== undefined) return mergeFigures(merged);
   if (asks === "staleShare") return [staleFigure(result), latencyFigure(result)];
   if (asks === "answeredWithin1sShare") return [latencyFigure(result), staleFigure(result)];
   if (asks === "refusedShare") return [failedFigure(result), loss];
   if (asks === "failovers")
     return [{ value: countOrNo(leaderChanges, "failover"), caption: "during this act" }, loss];
+  if (asks === "failbackMs" && failbackMs !== undefined)
+    return [
+      { value: `${formatShortDuration(failbackMs)} to fail back`, caption: "with no failure to detect" },
+      loss,
+    ];
   if (fastClock !== undefined)
     return [
       { value: `${formatShortDuration(fastClock.aheadMs)} fast`, caption: "clock skew in one city" },

@@ -44,9 +44,10 @@ export function describeActOutcome(act: PlayedAct, nameOf: NameOf): string {
     const unknown = unknownWrites === 0 ? "" : `, ${unknownWrites} unknown`;
     const [one, ...others] = merges === null ? gone : [];
     const causeText = one === undefined || others.length > 0 ? "" : ` when ${nameOf(one)} failed`;
+    const answer = act.asks === "failoverMs" ? `${headlineOf(act)} ` : "";
     return (
       (merges && describeLwwLoss(merges)) ??
-      `${formatCount(result.lostWrites, unit)} ${result.lostWrites === 1 ? "was" : "were"} lost${causeText}${unknown}.`
+      `${answer}${formatCount(result.lostWrites, unit)} ${result.lostWrites === 1 ? "was" : "were"} lost${causeText}${unknown}.`
     );
   }
   if (unknownWrites > 0) return `${formatCount(unknownWrites, unit)} may be lost.`;
@@ -71,6 +72,10 @@ export function lostVotesToSharedTotal({ does, shows, result }: PlayedAct): bool
   return does === "vote" && lostWrites > 0 && (isReplaced || (fastClock?.beat ?? null) !== null);
 }
 
+function headlineOf(act: PlayedAct): string {
+  return resultHeadline(act, act.result, { unit: "write", nameOf: String, isQuorum: true })[0];
+}
+
 /** Summarises an act without losses: its downtime, or the projector's headline if it was about something else. */
 function describeLosslessAct(act: PlayedAct): string {
   const { result, asks } = act;
@@ -82,7 +87,7 @@ function describeLosslessAct(act: PlayedAct): string {
     asks === "failoverMs" ||
     asks === "failbackMs"
   )
-    return resultHeadline(act, result, { unit: "write", nameOf: String, isQuorum: true })[0];
+    return headlineOf(act);
   if (result.isStillDown) return `Still down after ${formatDowntime(downMs)}.`;
   const laterMs = reroutingDelayMs(result);
   if (laterMs !== null)

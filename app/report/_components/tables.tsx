@@ -149,12 +149,14 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
             <tr key={id} className={cx(phoneRow, "border-t border-line")}>
               <th
                 scope="row"
-                className="col-span-full py-1.5 text-base font-semibold tracking-[-0.02em] sheet:text-xl"
+                className="col-span-full py-1.5 text-base font-semibold tracking-[-0.02em] sheet:pl-9.5 sheet:text-xl"
               >
-                <span className="hidden w-9.5 font-normal text-muted sheet:inline-block">{nth + 1}</span>
+                <span className="-ml-9.5 hidden w-9.5 font-normal text-muted sheet:inline-block">
+                  {nth + 1}
+                </span>
                 {system}
                 {isShared && (
-                  <span className="ml-3 font-normal wrap-anywhere text-muted max-sm:ml-0 max-sm:block">
+                  <span className="block text-base font-normal wrap-anywhere text-muted">
                     <AuthoredText>{title}</AuthoredText>
                   </span>
                 )}

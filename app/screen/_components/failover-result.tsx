@@ -78,7 +78,9 @@ export function FailoverResult({
         right={
           [
             describeBackgroundLoss(result),
-            pod && primaryName && `${primaryName} is now the ${primaryTerm(pod)}`,
+            pod &&
+              primaryName &&
+              `${primaryName} is ${result.leaderChanges === 0 ? "still" : "now"} the ${primaryTerm(pod)}`,
           ]
             .filter(Boolean)
             .join(" ") || undefined

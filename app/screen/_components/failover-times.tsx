@@ -5,7 +5,7 @@ import type { ActSnapshot, TimedFailover } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { staggerDelay } from "./projector-frame";
 
-/** `title` is its act's, and replaces the usual label about how the failure was detected. */
+/** `title` replaces the usual label about how the failure was detected. */
 type ShownFailover = TimedFailover & { readonly act: string; readonly title: string | null };
 
 /** The act, after the chain of earlier acts that it is compared with. */
@@ -17,6 +17,12 @@ function chainOf(acts: readonly ActSnapshot[], act: ActSnapshot): readonly ActSn
 
 /** The failovers of this act and of those that it is compared with, oldest first. */
 export function failoversToShow({ lesson, pods }: LabSnapshot, act: ActSnapshot): readonly ShownFailover[] {
+  const { failover, failbackMs } = act.result ?? {};
+  if (act.asks === "failbackMs" && failover !== undefined && failbackMs !== undefined)
+    return [
+      { ...failover, act: act.id, title: "Unplanned failover" },
+      { ...failover, act: act.id, title: "Planned failback", tookMs: failbackMs },
+    ];
   if (act.asks !== "failoverMs" && act.compareWith === undefined) return [];
   const failovers = chainOf(lesson?.acts ?? [], act).flatMap(({ id, title, result }) =>
     result?.failover === undefined ? [] : { ...result.failover, act: id, title },
@@ -26,7 +32,7 @@ export function failoversToShow({ lesson, pods }: LabSnapshot, act: ActSnapshot)
     failovers.length === 1
       ? pods[0]?.view.cluster.standby !== "cold"
       : new Set(failovers.map(({ timedOut }) => timedOut)).size === failovers.length;
-  return isAboutDetection ? failovers.map((failover) => ({ ...failover, title: null })) : failovers;
+  return isAboutDetection ? failovers.map((each) => ({ ...each, title: null })) : failovers;
 }
 
 /** A bar of this length fills the row, unless a failover took longer. */
@@ -48,7 +54,7 @@ export function FailoverTimes({
       className="in-turn grid grid-cols-[fit-content(60%)_1fr] items-center gap-x-10 gap-y-3 portrait:grid-cols-1"
     >
       {failovers.map((failover) => (
-        <li key={failover.act} className="contents">
+        <li key={`${failover.act} ${failover.title}`} className="contents">
           <span>
             {failover.title === null ? (
               `${nameOf(failover.from)} ${failover.timedOut ? "went silent: failure timeout" : "shut down: no timeout needed"}`

@@ -68,7 +68,9 @@ const loadPerLetter = 0.022;
 
 function Bar({ row }: { readonly row: LoadRow }) {
   const last = row.segments.at(-1);
-  const fits = ({ label, load }: LoadRow["segments"][number]) => load >= (label.length + 4) * loadPerLetter;
+  const overflow = Math.max(0, row.offered - fullLoad);
+  const fits = ({ work, label, load }: LoadRow["segments"][number]) =>
+    load - (work === "rejected" ? overflow : 0) >= (label.length + 4) * loadPerLetter;
   const isLabelBeside = last !== undefined && !fits(last) && row.segments.length === 1;
   return (
     <div

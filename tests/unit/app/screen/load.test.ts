@@ -74,6 +74,17 @@ test("failover times follow the chain of compared acts", () => {
   expect(failovers.map(({ title }) => title)).toEqual(["Cold standby", "Warm standby", "Hot standby"]);
 });
 
+test("a failback is shown beside the failover before it", () => {
+  const hot = loadAct("hot");
+  const result = { ...must(hot.result, "a result"), failbackMs: 260 };
+  const act = { ...hot, asks: "failbackMs", result } as const;
+  expect(failoversToShow(loadLabAfter("hot"), act).map(({ tookMs }) => tookMs)).toEqual([
+    result.failover?.tookMs,
+    260,
+  ]);
+  expect(takeawayFigures(act)?.figures[0].value).toBe("260 ms to fail back");
+});
+
 test("the CSV has load columns only if an act measured load", () => {
   const [header, warm, headroom] = csvOf(loadReport(["warm", "headroom"])).split("\r\n");
   expect(header).toContain("worst-off city s,busiest site %,requests,requests rejected");
