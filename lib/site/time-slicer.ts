@@ -6,7 +6,8 @@ type TimeSlicer = {
   readonly close: () => void;
 };
 
-const sliceMs = 50;
+/** One frame, so that the page also stays responsive. */
+const sliceMs = 16;
 /** Beyond this the slicer stops yielding, which pushes back on the senders. */
 const maxBacklogBytes = 32 * 1024 * 1024;
 

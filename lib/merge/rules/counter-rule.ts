@@ -66,7 +66,7 @@ export function createCounterRule(site: RuleHost, crdt: () => Rule): Counters {
     onChange: touch,
     onConflict(key, a, b, crdtReceipts) {
       // Keys other than bounded counters get the same receipts as under `crdt`.
-      const own = showBounded(accounts, key) === null ? crdtReceipts : boundedReceipts(key, a, b);
+      const own = accounts.has(key) ? boundedReceipts(key, a, b) : crdtReceipts;
       for (const receipt of own) receipts?.add({ ...receipt, merge: "bounded" });
     },
     rights: accounts.holders,

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { createTimeSlicer } from "../../../lib/site/time-slicer";
 
-/** Submits five tasks that each take 30 ms of virtual time. */
+/** Submits five tasks that each take 10 ms of virtual time. */
 function submitBurst(bytes: number) {
   let nowMs = 0;
   const timers: (() => void)[] = [];
@@ -15,7 +15,7 @@ function submitBurst(bytes: number) {
   });
   for (const n of [1, 2, 3, 4, 5])
     slicer.run(() => {
-      nowMs += 30;
+      nowMs += 10;
       done.push(n);
     }, bytes);
   return { slicer, done, fireTimer: () => timers.shift()?.() };
