@@ -1,6 +1,7 @@
 import pino, { type DestinationStream, type Logger } from "pino";
 import { showBanner } from "./banner";
 import { type Config, readConfig } from "./config";
+import { limitHeapGrowth } from "./heap";
 import { startPages } from "./http/pages";
 import { type LabServerOptions, startLabServer } from "./lab-server";
 import { explainStartError } from "./start-error";
@@ -25,6 +26,7 @@ export async function serve(options: ServeOptions): Promise<void> {
 }
 
 async function start(config: Config, { dev, version }: ServeOptions): Promise<void> {
+  limitHeapGrowth();
   const log = createLog(config.logLevel);
   // Loading Next blocks the thread, so it has to finish before seats reconnect and failure detectors start.
   const pages = await startPages(config, { dev, version });
