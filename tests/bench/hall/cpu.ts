@@ -7,6 +7,7 @@ import { emitRow } from "./rows";
 import { inSlowMotion, pause } from "./slow-motion";
 
 const slowdown = 5;
+const baselineSlowdown = 3;
 
 type Cost = { readonly msPerVote: number | null; readonly votes: number; readonly notes: string };
 
@@ -24,9 +25,15 @@ export async function benchSitesCpu(): Promise<void> {
 
 export async function benchBaselineCpu(): Promise<void> {
   const programs = await buildBaseline();
-  const before = programs && (await measureCost(programs, 40, "forty-sites"));
-  const now = await measureCost(await buildCurrent(), 40, "forty-sites");
-  emitCosts(`server CPU per vote, 40 voting sites against ${baselineCommit}`, now, before, 0.4);
+  const measure = (of: Programs) => inSlowMotion(baselineSlowdown, () => measureCost(of, 40, "forty-sites"));
+  const before = programs && (await measure(programs));
+  const now = await measure(await buildCurrent());
+  emitCosts(
+    `server CPU per vote, 40 voting sites against ${baselineCommit} (clocks slowed ${baselineSlowdown} times)`,
+    now,
+    before,
+    0.4,
+  );
 }
 
 /** All the server's CPU time per acknowledged vote, heartbeats included, in a healthy active-active cluster. */

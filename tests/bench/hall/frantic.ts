@@ -6,7 +6,7 @@ import { emitProblems } from "./rows";
 import { inSlowMotion } from "./slow-motion";
 
 const frantic = { students: hallSize, everyMs: franticEveryMs };
-const slowdown = 6;
+const slowdown = 8;
 
 export async function benchFrantic(): Promise<void> {
   report("3 and 5 sites, real time", await playLecture(frantic));
@@ -16,7 +16,7 @@ export async function benchFortySites(): Promise<void> {
   const lecture = await inSlowMotion(slowdown, () =>
     playLecture({ ...frantic, hasFortySites: true, pictures: "hall-40" }),
   );
-  report(`40 sites, not healed, clocks slowed ${slowdown} times`, lecture);
+  report(`40 sites, clocks slowed ${slowdown} times`, lecture);
 }
 
 /** Fairness is judged in the partition act, where every site accepts writes throughout. */

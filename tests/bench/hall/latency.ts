@@ -8,7 +8,12 @@ export async function benchLatency(): Promise<void> {
   const hall = await playLecture({ students: hallSize, everyMs: voteEveryMs, pictures: "hall" });
   const load = `${hall.partition.load}; baseline: ${small.partition.load}`;
   emitLatency("vote to projector", hall.partition.voteMs, small.partition.voteMs, load);
-  const presses = `the slowest of ${hall.nextMs.join(", ")} ms; baseline: of ${small.nextMs.join(", ")} ms`;
+  const presses = [hall, small]
+    .map(
+      ({ nextMs, answerMs }) =>
+        `the slowest of ${nextMs.join(", ")} ms, answered in ${answerMs.join(", ")} ms`,
+    )
+    .join("; baseline: ");
   emitLatency("Next to last phone", hall.nextMs, small.nextMs, presses);
   const problems = [...hall.problems, ...hall.falseDeaths];
   emitProblems("ledger mismatches and false deaths, 300 students", problems, hall.saved, hall.summary);

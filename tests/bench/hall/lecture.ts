@@ -24,6 +24,8 @@ type Lecture = LectureOptions & {
   readonly phones: readonly Phone[];
   /** For each press of Next, the time until the last student had it. */
   readonly nextMs: number[];
+  /** The time until the server answered, which it does after sending the step to every seat. */
+  readonly answerMs: number[];
 };
 
 /** How long results and receipts may take to agree with the ledger. */
@@ -39,7 +41,7 @@ export async function playLecture(options: LectureOptions) {
       await room.seat(options.students - 2);
       const phones = [first, await openPhone(browser, room)];
       const projector = await openDesktop(browser, `${room.server.origin}/screen/${room.lab.code}`);
-      const lecture: Lecture = { ...options, room, browser, projector, phones, nextMs: [] };
+      const lecture: Lecture = { ...options, room, browser, projector, phones, nextMs: [], answerMs: [] };
       await projector.waitForLoadState("networkidle");
       await savePictures(lecture, "lobby");
       const acts = options.hasFortySites ? [] : [await playFailover(lecture)];
@@ -51,6 +53,7 @@ export async function playLecture(options: LectureOptions) {
         partition,
         falseDeaths,
         nextMs: lecture.nextMs,
+        answerMs: lecture.answerMs,
         saved: sum(acts.map(({ saved }) => saved)),
         problems: acts.flatMap(({ problems }) => problems),
         summary: acts.map(({ summary }) => summary).join("; "),
@@ -129,10 +132,8 @@ async function finishAct(lecture: Lecture, id: string, ledger: Ledger) {
       saved: result.saved,
       problems: audit(ledger, receipts, result).map((problem) => `${id}, ${problem}`),
       summary: `${id}: ${describeAnswers(ledger)}, ${result.lostWrites} lost`,
-      // Both healed acts lose votes, so a result without losses is from before the sites had merged.
-      isFinal:
-        lecture.hasFortySites ??
-        (result.lostWrites > 0 && (id === "failover" || result.missing === undefined)),
+      // All the acts lose votes, so a result without losses is from before the sites had merged.
+      isFinal: result.lostWrites > 0 && (id === "failover" || result.missing === undefined),
     };
   }
   const checked = await settle(check, ({ problems, isFinal }) => isFinal && problems.length === 0);
@@ -150,7 +151,7 @@ async function settle<T>(read: () => Promise<T>, isExpected: (value: T) => boole
   }
 }
 
-async function pressNext({ room, phones, nextMs }: Lecture): Promise<void> {
+async function pressNext({ room, phones, nextMs, answerMs }: Lecture): Promise<void> {
   const act = room.snapshot().lesson?.act;
   const step = `${act?.id} ${act?.step}`;
   const arrivals = Promise.all([
@@ -161,6 +162,7 @@ async function pressNext({ room, phones, nextMs }: Lecture): Promise<void> {
   await pause(200);
   const pressedAt = Date.now();
   await command(room.server, room.lab, { do: "next" });
+  answerMs.push(Date.now() - pressedAt);
   nextMs.push(Math.max(...(await arrivals)) - pressedAt);
 }
 

@@ -56,7 +56,6 @@ export const hallLesson: LessonInput = {
       result: "failover",
     },
     partition,
-    // Never healed: 40 engines catching up at once stall the load generator for minutes.
-    { ...partition, id: "forty-sites", title: "A partition of 40 sites", cities: 40, heal: false },
+    { ...partition, id: "forty-sites", title: "A partition of 40 sites", cities: 40 },
   ],
 };

@@ -8,15 +8,9 @@ const lessonMinutes = 50;
 const actMinutes = 10;
 const votesPerMinute = (hallSize * 60_000) / voteEveryMs;
 const samplesPerMinute = 6;
-/** Enough to fill the server's window of tracked writes and its trace, and to see what still grows after that. */
-const defaultMinutes = 8;
-const trendMinutes = 3;
 
-/** Peak resident memory over `HALL_MINUTES` minutes' worth of votes, extrapolated if that is less than a lesson. */
+/** Peak resident memory over a lesson's worth of votes, cast as fast as the machine allows. */
 export async function benchHallMemory(): Promise<void> {
-  const minutes = Number(process.env.HALL_MINUTES ?? defaultMinutes);
-  if (!Number.isInteger(minutes) || minutes <= trendMinutes || minutes > lessonMinutes)
-    throw new Error(`HALL_MINUTES must be a whole number from ${trendMinutes + 1} to ${lessonMinutes}.`);
   await withServer(await buildCurrent(), async (openRoom) => {
     const room = await openRoom();
     await room.seat(hallSize);
@@ -24,7 +18,7 @@ export async function benchHallMemory(): Promise<void> {
     const peaks: number[] = [];
     let peak = 0;
     let votes = 0;
-    for (let minute = 0; minute < minutes; minute += 1) {
+    for (let minute = 0; minute < lessonMinutes; minute += 1) {
       // One thread cannot run 40 engines at this rate.
       if (minute % actMinutes === 0)
         await room.startAct(minute % (2 * actMinutes) === 0 ? "five-sites" : "failover");
@@ -34,16 +28,12 @@ export async function benchHallMemory(): Promise<void> {
       }
       peaks.push(peak);
     }
-    const growth = (peak - (peaks.at(-1 - trendMinutes) ?? 0)) / trendMinutes;
     const notes = [
-      `${minutes} minutes' worth cast at ${round((minutes * 60_000) / (Date.now() - since))} times the rate`,
+      `cast at ${round((lessonMinutes * 60_000) / (Date.now() - since))} times the rate`,
       "300 connected, 40 of them voting, at most 5 sites",
-      minutes === lessonMinutes
-        ? "not extrapolated"
-        : `extrapolated linearly from the last ${trendMinutes} minutes`,
       `peak by minute: ${peaks.map(Math.round).join(", ")}`,
     ].join("; ");
-    const value = Math.round(peak + growth * (lessonMinutes - minutes));
+    const value = Math.round(peak);
     emitRow(
       { metric: "server memory after 50 minutes' worth of votes", value, unit: "MB", n: votes, notes },
       512,

@@ -15,7 +15,12 @@ export async function withServer<T>(
   programs: Programs,
   work: (open: () => Promise<Room>) => Promise<T>,
 ): Promise<T> {
-  const server = await startLabServer({ HOST: "127.0.0.1", LOG_LEVEL: "warn" }, programs.server);
+  // As in `npm start`.
+  const NODE_OPTIONS = `${process.env.NODE_OPTIONS ?? ""} --max-semi-space-size=64`;
+  const server = await startLabServer(
+    { HOST: "127.0.0.1", LOG_LEVEL: "warn", NODE_OPTIONS },
+    programs.server,
+  );
   const rooms: Room[] = [];
   try {
     return await work(async () => {
