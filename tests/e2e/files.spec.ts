@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, type Page, test } from "@playwright/test";
 import { topicNames, topicUrl } from "../../app/docs/_components/topics";
 import { exportTo } from "../../server/build/export";
+import { dataLossSolution, linkWith, unionCode } from "../submissions";
 import { serveFiles } from "./file-server";
 
 let folder = "";
@@ -140,5 +141,24 @@ test("an exported challenge is judged under any base path", async ({ page }) => 
   await page.getByRole("button", { name: "Run to the end" }).click();
   await page.getByRole("link", { name: "Next challenge" }).click();
   await expect(page.getByRole("heading", { level: 1 })).toContainText("We have a replica");
+  expect(badRequests).toEqual([]);
+});
+
+test("the export tests a design, opens its failed run and reviews homework", async ({ page }) => {
+  const badRequests = collectBadRequests(page);
+  await page.goto(`${root}challenges/payments.html`);
+  await page.getByRole("button", { name: "Test my design" }).click();
+  await page.getByRole("link", { name: "Open run: Frankfurt crashes" }).click();
+  await expect(page.getByRole("group", { name: "Tokyo" })).toBeAttached();
+
+  await page.goto(`${root}challenges/review.html`);
+  const link = await linkWith({
+    name: "Ada",
+    challenges: { "async-data-loss": dataLossSolution },
+    exercises: { trip: { versions: [unionCode], solved: true } },
+  });
+  await page.getByLabel("Students’ links").fill(link);
+  await page.getByRole("button", { name: "Review", exact: true }).click();
+  await expect(page.locator("tbody tr")).toHaveText([/Ada2 of/]);
   expect(badRequests).toEqual([]);
 });
