@@ -47,7 +47,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
     await pressNext(teacher);
     await expect(now.getByRole("heading")).toHaveText(`${i + 1} ${title}`);
     await step("Predict");
-    for (const seat of seats) await press(seat.getByRole("button", { pressed: false }).first());
+    for (const seat of seats) await press(seat.getByRole("button", { name: /^A:/ }));
     await expect(projector.getByText("6of 6 have answered")).toBeVisible();
     await pressNext(teacher);
     for (const seat of seats.slice(1)) await press(seat.getByRole("button", { name: "Vote" }));
