@@ -6,7 +6,6 @@ import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import { unreachable } from "@/lib/kernel/assert";
-import { sideNameMidSentence } from "@/lib/protocol/format";
 import { cityOfSeat } from "@/lib/protocol/seat-name";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
@@ -15,8 +14,9 @@ import { PromptScene } from "./prompt-scene";
 import { Answers, QuestionHeadline } from "./question-scene";
 import { type Seen, sceneOf, unseenDoubleBooking, unseenLosses } from "./scene";
 import { useSeatHistory } from "./seat-history";
-import { ownSiteOf, sideOf } from "./situation";
+import { ownSiteOf } from "./situation";
 import { FreePlayScene, TaskScene } from "./task-scene";
+import { TornSeat } from "./torn-seat";
 import { usePreload } from "./use-preload";
 
 /** Loaded lazily so that a phone can make its first write sooner; nothing can be lost before then. */
@@ -82,7 +82,7 @@ export function CurrentScene({
     case "frozen":
       return <PausedScene city={view.city} all={scene === "frozen"} footer={footer} />;
     case "takeaway":
-      return <TakeawayScene view={view} nameOf={nameOf} footer={footer} />;
+      return <TakeawayScene view={view} sides={past.sides} nameOf={nameOf} footer={footer} />;
     case "lobby":
       return <Lobby view={view} />;
     case "lesson-over":
@@ -127,7 +127,8 @@ export function CurrentScene({
             <TornSeat
               place={booking.place}
               other={other}
-              sides={[sideOf(past.sides, cityOfSeat(booking.other)), sideOf(past.sides, view.site)]}
+              sides={past.sides}
+              cities={[cityOfSeat(booking.other), view.site]}
             />
           }
           footer={footer}
@@ -153,6 +154,7 @@ export function CurrentScene({
           view={view}
           nameOf={nameOf}
           losses={losses}
+          sides={past.sides}
           settled={settled}
           footer={footer}
           onContinue={dismissLosses}
@@ -202,88 +204,4 @@ export function CurrentScene({
     default:
       return unreachable(scene);
   }
-}
-
-const crack = "L308 128 292 152 236 162 214 150 196 186 152 178 140 158 92 166 74 150 58 182-10 176Z";
-
-/** A double-booked seat, drawn torn in two with one owner on each half. */
-function TornSeat({
-  place,
-  other,
-  sides: [above, below],
-}: {
-  readonly place: string;
-  readonly other: string;
-  /** The side on which each booking was made, the other city's first; null if unknown. */
-  readonly sides: readonly [string | null, string | null];
-}) {
-  const size = place.length <= 2 ? 232 : place.length === 3 ? 176 : 400 / place.length;
-  const number = (
-    <text
-      x="171"
-      y="222"
-      textAnchor="middle"
-      fontSize={size}
-      letterSpacing={-size * 0.06}
-      className="fill-text font-[650]"
-    >
-      {place}
-    </text>
-  );
-  return (
-    <svg
-      viewBox="-12 -2 366 334"
-      role="img"
-      aria-label={`Seat ${place} was booked by both you and ${other}.`}
-      className="mx-[-0.75rem] mt-[min(2.125rem,3.4dvh)] min-h-40 shrink basis-82"
-    >
-      <defs>
-        <clipPath id="torn-up">
-          <path d={`M-10-20H360V136${crack}`} />
-        </clipPath>
-        <clipPath id="torn-down">
-          <path d={`M-10 360H360V136${crack}`} />
-        </clipPath>
-      </defs>
-      <g transform="translate(9 26)">
-        <g clipPath="url(#torn-down)">
-          <rect width="342" height="304" rx="44" fill="var(--sand-land)" />
-          {number}
-        </g>
-        <text x="28" y="276" fontSize="21" className="fill-text font-[650]">
-          You
-        </text>
-        <SavedIn side={below} y={276} />
-      </g>
-      <g transform="translate(-9 0)">
-        <rect
-          x="0.5"
-          y="9"
-          width="341"
-          height="304"
-          rx="44"
-          fill="var(--ice-cliff)"
-          clipPath="url(#torn-up)"
-          transform="translate(0 9)"
-        />
-        <g clipPath="url(#torn-up)">
-          <rect width="342" height="304" rx="44" fill="var(--ice-land)" />
-          {number}
-        </g>
-        <text x="28" y="42" fontSize="21" className="fill-text font-[650]">
-          {other}
-        </text>
-        <SavedIn side={above} y={42} />
-      </g>
-    </svg>
-  );
-}
-
-function SavedIn({ side, y }: { readonly side: string | null; readonly y: number }) {
-  if (side === null) return null;
-  return (
-    <text x="314" y={y} textAnchor="end" fontSize="17" className="fill-text">
-      saved in {sideNameMidSentence(side)}
-    </text>
-  );
 }

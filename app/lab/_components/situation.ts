@@ -70,7 +70,7 @@ export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolea
 }
 
 function partitionSeenFrom({ sides, sites }: SeatPod, city: SiteId): SeatPartition | null {
-  const side = sides.find(({ cities }) => cities.includes(city));
+  const side = findSide(sides, city);
   if (side === undefined) return null;
   const hasSite = sites.some(({ id }) => id === city);
   const mine = hasSite && isServedAcross(side) ? { ...side, canWrite: false } : side;
@@ -96,9 +96,12 @@ export function toneOf(situation: CitySituation): Tone {
   }
 }
 
+const findSide = (sides: readonly SeatSide[], city: string) =>
+  sides.find(({ cities }) => cities.some((each) => each === city));
+
 /** The name of a city's side, if it is on one. */
 export function sideOf(sides: readonly SeatSide[], city: string): string | null {
-  return sides.find(({ cities }) => cities.some((each) => each === city))?.name ?? null;
+  return findSide(sides, city)?.name ?? null;
 }
 
 const tints: readonly Tone[] = ["ice", "sand", "heath"];
@@ -106,4 +109,10 @@ const tints: readonly Tone[] = ["ice", "sand", "heath"];
 /** A side's colour, matching the projector's map. */
 export function toneOfSide(sides: readonly SeatSide[], side: SeatSide): Tone {
   return tints[sides.indexOf(side) % tints.length] ?? "heath";
+}
+
+/** The CSS colour of the land on a city's side. Neutral if this page did not see the partition. */
+export function landColourOf(sides: readonly SeatSide[], city: string): string {
+  const side = findSide(sides, city);
+  return side === undefined ? "var(--land)" : `var(--${toneOfSide(sides, side)}-land)`;
 }

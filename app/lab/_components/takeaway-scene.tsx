@@ -8,6 +8,7 @@ import { type TakeawayFigures, takeawayFigures } from "@/app/_shared/results/tak
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { LostScene } from "./lost/lost-scene";
@@ -16,10 +17,12 @@ import { actInTakeaway } from "./scene";
 /** The concept that the act taught, with the class's figures. The student's own lost writes stay one tap away. */
 export function TakeawayScene({
   view,
+  sides,
   nameOf,
   footer,
 }: {
   readonly view: RunningSeat;
+  readonly sides: readonly SeatSide[];
   readonly nameOf: NameOf;
   readonly footer: ReactNode;
 }) {
@@ -33,6 +36,7 @@ export function TakeawayScene({
       <LostScene
         view={view}
         losses={view.lost}
+        sides={sides}
         nameOf={nameOf}
         settled
         footer={footer}

@@ -6,20 +6,28 @@ import { unreachable } from "@/lib/kernel/assert";
 import { sideNameMidSentence } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
+import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import { landColourOf } from "../situation";
 
 type LossExplanation = { readonly title: string; readonly diagram: ReactNode; readonly text: string };
+
+type Reader = {
+  /** The site that is addressed as "you". */
+  readonly me: SiteId | null;
+  /** The current primary, if known. */
+  readonly leader: SiteId | null;
+  /** The sides of the act's latest partition, if this page saw it. */
+  readonly sides: readonly SeatSide[];
+  readonly nameOf: NameOf;
+};
 
 /** Smaller differences in time are not worth showing to a student. */
 const negligibleMs = 100;
 
-/** Explains a lost write to its author. `me` is addressed as "you"; `leader` is the current primary, if known. */
+/** Explains a lost write to its author. */
 export function explainLostWrite(
   { why, savedBy }: LostWrite,
-  {
-    me,
-    leader: currentPrimary,
-    nameOf,
-  }: { readonly me: SiteId | null; readonly leader: SiteId | null; readonly nameOf: NameOf },
+  { me, leader: currentPrimary, sides, nameOf }: Reader,
 ): LossExplanation {
   const who = (site: SiteId) => (site === me ? "You" : nameOf(site));
   switch (why.kind) {
@@ -54,8 +62,8 @@ export function explainLostWrite(
         title: `${why.side} wrote later`,
         diagram: (
           <SidesDiagram
-            lost={{ side: "your side", who: "You" }}
-            kept={{ side: why.side, who: by }}
+            lost={{ side: "your side", who: "You", colour: landColourOf(sides, savedBy) }}
+            kept={{ side: why.side, who: by, colour: landColourOf(sides, why.by) }}
             altText={`Both sides accepted writes. Those from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
           />
         ),
@@ -169,25 +177,27 @@ function LogDiagram({
   );
 }
 
+type DiagramSide = { readonly side: string; readonly who: string; readonly colour: string };
+
 /** Two sides of a partition, only one of whose writes were kept. */
 function SidesDiagram({
   lost,
   kept,
   altText,
 }: {
-  readonly lost: { readonly side: string; readonly who: string };
-  readonly kept: { readonly side: string; readonly who: string };
+  readonly lost: DiagramSide;
+  readonly kept: DiagramSide;
   readonly altText: string;
 }) {
   return (
     <svg viewBox="0 0 306 150" role="img" aria-label={altText} className="mt-4 w-full">
       <path
         d="M0 12Q0 0 12 0H294Q306 0 306 12V58L262 52 250 68 204 60 192 76 130 66 118 52 60 60 46 74 0 68Z"
-        fill="var(--ice-land)"
+        fill={lost.colour}
       />
       <path
         d="M0 86 46 92 60 78 118 70 130 84 192 94 204 78 250 86 262 70 306 76V138Q306 150 294 150H12Q0 150 0 138Z"
-        fill="var(--sand-land)"
+        fill={kept.colour}
       />
       <g fontSize="17">
         <text x="16" y="32" className="fill-text font-semibold line-through">

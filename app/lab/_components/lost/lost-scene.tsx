@@ -6,6 +6,7 @@ import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { LostWrite, MissedAct } from "@/lib/protocol/lab/seat";
+import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "../city-header";
 import { nameOfWrite } from "../feedback-lines";
@@ -18,6 +19,7 @@ import { explainLostWrite } from "./loss-explanation";
 export function LostScene({
   view,
   losses,
+  sides,
   nameOf,
   settled,
   footer,
@@ -26,6 +28,7 @@ export function LostScene({
 }: {
   readonly view: RunningSeat;
   readonly losses: readonly LostWrite[];
+  readonly sides: readonly SeatSide[];
   readonly nameOf: NameOf;
   readonly settled: boolean;
   readonly footer: ReactNode;
@@ -38,6 +41,7 @@ export function LostScene({
   const { title, diagram, text } = explainLostWrite(newest, {
     me: ownSiteOf(view),
     leader: view.podSnapshot?.view.primary ?? null,
+    sides,
     nameOf,
   });
   const others = losses.filter((loss) => loss !== newest && loss.why.kind === newest.why.kind).length;
@@ -96,7 +100,7 @@ export function MissedActScene({
   readonly onContinue: () => void;
 }) {
   const me = act.wasClient ? null : view.site;
-  const why = act.latestLoss && explainLostWrite(act.latestLoss, { me, leader: null, nameOf });
+  const why = act.latestLoss && explainLostWrite(act.latestLoss, { me, leader: null, sides: [], nameOf });
   const saved = formatCount(act.saved, `saved ${unitOfTask(act.does)}`);
   return (
     <Frame
