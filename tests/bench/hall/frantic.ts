@@ -6,7 +6,8 @@ import { emitProblems } from "./rows";
 import { inSlowMotion } from "./slow-motion";
 
 const frantic = { students: hallSize, everyMs: franticEveryMs };
-const slowdown = 8;
+/** Gives each engine 30% of a core. With less, 40 engines catching up on one thread delay each other's heartbeats. */
+const slowdown = 12;
 
 export async function benchFrantic(): Promise<void> {
   report("3 and 5 sites, real time", await playLecture(frantic));
