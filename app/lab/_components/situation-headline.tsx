@@ -116,13 +116,13 @@ function describeBlockedSide({ mine, others, hasSite }: SeatPartition): string {
 
 /** Explains why nobody can write. */
 function describeOutage(
-  { singleServer, next, noMajority, isBalancerDown }: Extract<CitySituation, { is: "dark" }>,
+  { singleServer, next, obstacle, isBalancerDown }: Extract<CitySituation, { is: "dark" }>,
   primary: string,
   nameOf: NameOf,
 ): string {
   if (isBalancerDown) return "The load balancer is down, so no request reaches the database.";
   if (singleServer !== null) return `${nameOf(singleServer)} held all the data, and there is no standby.`;
-  if (noMajority !== null) return noMajority;
+  if (obstacle !== null) return obstacle;
   return next === null
     ? `The cluster needs a working ${primary}.`
     : `${nameOf(next)} is the ${primary}, but clients have not reached it yet.`;

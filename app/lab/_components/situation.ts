@@ -1,4 +1,5 @@
 import type { Tone } from "@/app/_shared/phone/tone";
+import { describeRestore } from "@/app/_shared/site/cold-standby";
 import { describeNoMajority } from "@/app/_shared/site/majority";
 import { isServedAcross } from "@/lib/protocol/deciders";
 import type { SiteId } from "@/lib/protocol/ids";
@@ -24,13 +25,13 @@ export type CitySituation =
    * No site can write, on any side.
    * `singleServer`: the server, in single-server mode.
    * `next`: a new primary that clients have not reached yet.
-   * `noMajority`: why no leader can be elected, in the projector's wording.
+   * `obstacle`: what holds up the recovery, in the projector's wording.
    */
   | {
       readonly is: "dark";
       readonly singleServer: string | null;
       readonly next: string | null;
-      readonly noMajority: string | null;
+      readonly obstacle: string | null;
       readonly isBalancerDown?: true;
     };
 
@@ -51,7 +52,7 @@ export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolea
   const cut = partitionSeenFrom(pod, city);
   // The primary is healthy, but no write reaches it, so its phone goes dark too.
   if (pod.isBalancerDown && pod.outage?.firstOkMs === null)
-    return { is: "dark", singleServer: null, next: null, noMajority: null, isBalancerDown: true };
+    return { is: "dark", singleServer: null, next: null, obstacle: null, isBalancerDown: true };
   // The primary role means nothing when every site accepts writes.
   if (isPrimary && mode !== "active-active" && mode !== "quorum")
     return { is: "primary", alone: mode === "single", cut };
@@ -63,7 +64,7 @@ export function situationOf(pod: SeatPod | null, city: SiteId, isPrimary: boolea
       is: "dark",
       singleServer: singleServerOf(pod),
       next: next?.id ?? null,
-      noMajority: describeNoMajority(pod),
+      obstacle: describeNoMajority(pod) ?? describeRestore(pod),
     };
   }
   return cut === null ? { is: "plain" } : { is: "cut", cut };

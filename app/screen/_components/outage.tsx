@@ -4,6 +4,7 @@ import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity, MapLink } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
+import { describeRestore } from "@/app/_shared/site/cold-standby";
 import { describeNoMajority } from "@/app/_shared/site/majority";
 import { primaryTerm } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
@@ -126,6 +127,7 @@ export function Outage(props: OutageProps) {
                 right={
                   describeBalancers(pod) ??
                   describeSeedWait(pod) ??
+                  describeRestore(pod) ??
                   (oldPrimary === undefined ? "" : statusText)
                 }
               />
