@@ -11,6 +11,7 @@ test("a student fails, reloads, breaks the claim and fixes the cluster", async (
   await button(page, "Crash Virginia").dblclick();
   const cards = page.getByRole("list", { name: "Moves played" }).getByRole("listitem");
   await expect(cards).toHaveText([/Crash Virginia/, /Your turn/, "Move 3", "Move 4"]);
+  await expect(page.getByText("You have 3 moves left.")).toBeVisible();
   await button(page, "Run to the end").press("Enter");
   const verdict = page.getByRole("region", { name: "The claim survived" });
   await expect(verdict).toBeFocused();

@@ -113,10 +113,10 @@ function MovePicker({ game }: { readonly game: Game }) {
 
 /** Par is hidden until the first attempt, or a claim that holds would give itself away by having none. */
 function describeBudget({ challenge: { par }, state, progress }: Game): string {
-  if (state.moves.length === maxMoves) return "You have no moves left.";
-  return progress.attempted && par !== null
-    ? `It can be done in ${countMoves(par)}.`
-    : `You have up to ${maxMoves} moves.`;
+  const left = maxMoves - state.moves.length;
+  if (left === 0) return "You have no moves left.";
+  if (progress.attempted && par !== null) return `It can be done in ${countMoves(par)}.`;
+  return left === maxMoves ? `You have up to ${maxMoves} moves.` : `You have ${countMoves(left)} left.`;
 }
 
 /** Follows an attack that missed the goal, or a wrong "It holds". */
