@@ -25,7 +25,7 @@ export type CitySituation =
    * No site can write, on any side.
    * `singleServer`: the server, in single-server mode.
    * `next`: a new primary that clients have not reached yet.
-   * `obstacle`: what holds up the recovery, in the projector's wording.
+   * `obstacle`: why recovery is waiting (no quorum, or a backup being restored), in the projector's wording.
    */
   | {
       readonly is: "dark";
@@ -97,8 +97,9 @@ export function toneOf(situation: CitySituation): Tone {
   }
 }
 
-const findSide = (sides: readonly SeatSide[], city: string) =>
-  sides.find(({ cities }) => cities.some((each) => each === city));
+export function findSide(sides: readonly SeatSide[], city: string): SeatSide | undefined {
+  return sides.find(({ cities }) => cities.some((each) => each === city));
+}
 
 /** The name of a city's side, if it is on one. */
 export function sideOf(sides: readonly SeatSide[], city: string): string | null {
@@ -112,7 +113,7 @@ export function toneOfSide(sides: readonly SeatSide[], side: SeatSide): Tone {
   return tints[sides.indexOf(side) % tints.length] ?? "heath";
 }
 
-/** The CSS colour of the land on a city's side. Neutral if this page did not see the partition. */
+/** The CSS colour that the map gives to a city's side. Grey if the city is on none of `sides`. */
 export function landColourOf(sides: readonly SeatSide[], city: string): string {
   const side = findSide(sides, city);
   return side === undefined ? "var(--land)" : `var(--${toneOfSide(sides, side)}-land)`;

@@ -3,7 +3,7 @@ import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { cityOfSeat } from "@/lib/protocol/seat-name";
-import { sideOf, toneOfSide } from "../situation";
+import { findSide, sideOf, toneOfSide } from "../situation";
 import type { Line } from "./lines";
 
 type Writers = { readonly nameOf: NameOf; readonly sides: readonly SeatSide[] };
@@ -11,7 +11,7 @@ type Writers = { readonly nameOf: NameOf; readonly sides: readonly SeatSide[] };
 const tints = { ice: "bg-(--ice-land)", sand: "bg-(--sand-land)" } as Readonly<Record<string, string>>;
 
 function tintOf(by: string, sides: readonly SeatSide[]): string {
-  const side = sides.find(({ cities }) => cities.some((city) => city === cityOfSeat(by)));
+  const side = findSide(sides, cityOfSeat(by));
   return (side && tints[toneOfSide(sides, side)]) ?? "bg-sunken";
 }
 
