@@ -6,7 +6,10 @@ import { emitProblems } from "./rows";
 import { inSlowMotion } from "./slow-motion";
 
 const frantic = { students: hallSize, everyMs: franticEveryMs };
-/** Gives each engine 30% of a core. With less, 40 engines catching up on one thread delay each other's heartbeats. */
+/**
+ * The 40 engines share one thread, so each gets the equivalent of 12/40 of a core. With less, catching up after the
+ * heal can delay their heartbeats past the failure timeout.
+ */
 const slowdown = 12;
 
 export async function benchFrantic(): Promise<void> {

@@ -33,7 +33,7 @@ export function DesignChallenge({ id }: { readonly id: string }) {
         <h1 className={headline}>{brief.title}</h1>
         <p className="font-strong">{brief.summary}</p>
         <p className="text-muted">{brief.story}</p>
-        <p className="text-muted">Each site fails in turn: {faults.join("; ")}.</p>
+        <p className="text-muted">Each site fails in turn: {faults.join(", or ")}.</p>
       </header>
       {isLoaded && <Workspace key={id} brief={brief} />}
     </Board>

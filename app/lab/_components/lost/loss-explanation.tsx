@@ -11,7 +11,7 @@ import { landColourOf } from "../situation";
 
 type LossExplanation = { readonly title: string; readonly diagram: ReactNode; readonly text: string };
 
-type Reader = {
+type LossContext = {
   /** The site that is addressed as "you". */
   readonly me: SiteId | null;
   /** The current primary, if known. */
@@ -27,7 +27,7 @@ const negligibleMs = 100;
 /** Explains a lost write to its author. */
 export function explainLostWrite(
   { why, savedBy }: LostWrite,
-  { me, leader: currentPrimary, sides, nameOf }: Reader,
+  { me, leader: currentPrimary, sides, nameOf }: LossContext,
 ): LossExplanation {
   const who = (site: SiteId) => (site === me ? "You" : nameOf(site));
   switch (why.kind) {

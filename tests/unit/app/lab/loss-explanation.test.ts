@@ -7,8 +7,8 @@ import { lost, sides, site } from "../../../pictures/seat-fixtures";
 /** The colours of the losing side and the winning side in a receipt's diagram. */
 function coloursOf(savedBy: string, winner: string, known: readonly SeatSide[]) {
   const loss = lost(1, { kind: "other-side", by: site(winner), side: "Their side", mineMs: 1, theirsMs: 2 });
-  const reader = { me: null, leader: null, sides: known, nameOf: String };
-  const { diagram } = explainLostWrite({ ...loss, savedBy: site(savedBy) }, reader);
+  const context = { me: null, leader: null, sides: known, nameOf: String };
+  const { diagram } = explainLostWrite({ ...loss, savedBy: site(savedBy) }, context);
   return renderToStaticMarkup(diagram).match(/--[\w-]+/g);
 }
 
