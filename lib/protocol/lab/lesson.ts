@@ -79,6 +79,32 @@ export function pendingIn({ sites, done }: HandStep): HandStep["sites"] {
   return sites.filter((site) => !done.includes(site));
 }
 
+/** Why a run cannot answer its act's question. */
+const inconclusiveSchema = z.enum([
+  /** The teacher moved on before the experiment was complete. */
+  "cut-short",
+  /** The planned fault led to no failover that could be timed. */
+  "no-failover",
+  /** The primary went silent instead of shutting down cleanly, or the reverse. */
+  "wrong-fault",
+  /** No two sides of the partition both wrote and then met again, so there was nothing to merge. */
+  "nothing-to-merge",
+  /** Nobody made the requests that the question is about. */
+  "no-requests",
+  /** Sites left or returned outside the plan, which may have changed the outcome. */
+  "disturbed",
+]);
+export type Inconclusive = z.infer<typeof inconclusiveSchema>;
+
+/** What keeps an act from its next step, and needs somebody in the room to fix it. */
+const blockerSchema = z.enum([
+  "too-few-awake",
+  "primary-asleep",
+  /** The partition is due to heal, but fewer than two sides are known to have written. */
+  "needs-writes",
+]);
+export type Blocker = z.infer<typeof blockerSchema>;
+
 /** An act's result, measured from its trace and provisional until the last step. `saved` means acknowledged. */
 export const actResultSchema = z.object({
   /** Set if the class replaced the act's system. `words` is its label; `preset` is null for custom settings. */
@@ -92,8 +118,10 @@ export const actResultSchema = z.object({
   phases: z.nullable(z.object({ noticedMs: z.number(), decidedMs: z.number(), savedMs: z.number() })),
   /** The outage that `downMs` measures had not ended. */
   isStillDown: z.optional(z.literal(true)),
-  /** The act's first failover after a crash or isolation of the primary. */
+  /** The failover that the act's planned fault caused. */
   failover: z.optional(failoverSchema),
+  /** Failovers caused by a phone that slept, stalled or left unasked. `leaderChanges` includes them. */
+  unplannedFailovers: z.optional(z.array(failoverSchema)),
   /** From the first successful `failback` command until that site was primary again. */
   failbackMs: z.optional(z.number()),
   /** Sites whose trace has not arrived. While there are any, the metrics are provisional. */
@@ -107,7 +135,9 @@ export const actResultSchema = z.object({
   unknownWrites: z.optional(count),
   /** Lost acknowledged writes by originating city, most first. */
   lostBy: z.array(lossSchema),
-  /** Why they were lost, in one sentence. */
+  /** Acknowledged writes that had not left their site when the act ended. They count in `saved`, but not as lost. */
+  undelivered: z.optional(z.array(lossSchema)),
+  /** Why writes were lost, in one sentence. */
   cause: z.nullable(text),
   /** `staleReads`, `reads` and write latency are measured from the fault onwards. */
   staleReads: count,
@@ -163,7 +193,9 @@ export const actResultSchema = z.object({
   ),
   /** Index of the correct answer, or null until it is known. */
   truth: z.nullable(count),
-  /** The act was cut short, so no answer is marked correct. */
+  /** Why no answer is marked. */
+  inconclusive: z.optional(inconclusiveSchema),
+  /** The released name for `inconclusive: "cut-short"`. */
   isTooShort: z.optional(z.literal(true)),
 });
 export type ActResult = z.infer<typeof actResultSchema>;
@@ -218,6 +250,10 @@ export const lessonSnapshotSchema = z.object({
       index: count,
       id: z.string(),
       step: actStepSchema,
+      /** Identifies this run of the act. */
+      round: z.optional(count),
+      /** The teacher is showing an earlier result again. Any pod in the snapshot belongs to another act. */
+      isReview: z.optional(z.literal(true)),
       /** Within the step `explain`: the takeaway has replaced the result. */
       showsTakeaway: z.optional(z.literal(true)),
       /** When the step began, ms on the pod's clock. */
@@ -234,7 +270,10 @@ export const lessonSnapshotSchema = z.object({
       goesOnMs: z.optional(z.nullable(z.number())),
       /** Describes what the next fault or repair is waiting for, if anything. */
       waitingFor: z.nullable(text),
+      blockedBy: z.optional(blockerSchema),
       byHand: z.optional(handStepSchema),
+      /** Sites whose phones went offline on request and are back online, but which the lab still keeps cut off. */
+      heldOffline: z.optional(z.array(siteIdSchema)),
       /**
        * Present if the act asks students to go offline: the longest time until it asks them to reconnect. Phones need
        * it in advance, since an offline phone cannot be told.

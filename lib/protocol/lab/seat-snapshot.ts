@@ -18,11 +18,15 @@ const picked = {
   act: {
     id: true,
     step: true,
+    round: true,
+    isReview: true,
     showsTakeaway: true,
     task: true,
     question: true,
     isForming: true,
+    blockedBy: true,
     byHand: true,
+    heldOffline: true,
     offlineForMs: true,
   },
 } as const;

@@ -124,6 +124,8 @@ export const missedActSchema = z.object({
   does: actTaskSchema.shape.do,
   saved: z.int(),
   lost: z.int(),
+  /** Writes that had not left the student's site when the act ended. They do not count in `lost`. */
+  undelivered: z.optional(z.int()),
   latestLoss: z.nullable(lostWriteSchema),
   merges: actResultSchema.shape.merges,
 });

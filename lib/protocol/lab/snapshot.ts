@@ -125,8 +125,8 @@ export const labSnapshotSchema = z.object({
   removedText: z.optional(z.array(z.string())),
   /** All cities of the class, across pods. */
   cities: z.array(citySnapshotSchema),
-  /** How many students are connected, and how many have a seat. Bots do not count. */
-  students: z.optional(z.object({ here: z.int(), joined: z.int() })),
+  /** Students who are connected, who have a seat, and who are away without being asked. Bots do not count. */
+  students: z.optional(z.object({ here: z.int(), joined: z.int(), asleep: z.optional(z.int()) })),
   /** Null in a lab without a lesson. */
   lesson: z.nullable(lessonSnapshotSchema),
   /** Null on every page but the teacher's. */

@@ -1,0 +1,15 @@
+import type { Inconclusive } from "../protocol/lab/lesson";
+
+const explanations: Readonly<Record<Inconclusive, string>> = {
+  "cut-short": "That was too short to tell who was right.",
+  "no-failover": "No replica took over from the failed primary, so there was no failover to time.",
+  "wrong-fault": "The primary did not fail in the way that the question describes.",
+  "nothing-to-merge": "There was nothing to merge: that needs two sides that both write and then reconnect.",
+  "no-requests": "Nobody used the database during the fault, so there was nothing to measure.",
+  disturbed: "Sites left or returned outside the plan, which may have changed the outcome.",
+};
+
+/** Tells the class why no answer is marked. */
+export function describeInconclusive(reason: Inconclusive): string {
+  return explanations[reason];
+}
