@@ -3,6 +3,7 @@ import type { LabCode, PodId } from "../../lib/protocol/ids";
 import { type SeatSnapshot, seatSnapshotOf } from "../../lib/protocol/lab/seat-snapshot";
 import type { LabSnapshot, PodSnapshot } from "../../lib/protocol/lab/snapshot";
 import { limits } from "../../lib/protocol/limits";
+import type { ServerClock } from "../clock";
 import { isFirstReleaseClient } from "../gateway/first-version";
 import {
   type ControlPlane,
@@ -59,13 +60,14 @@ export function pruneHealthyLinks(pod: PodSnapshot): PodSnapshot {
 /** Starts broadcasting. Consoles and projectors get every pod; a seat gets its own. */
 export function createBroadcast(options: {
   readonly lab: LabCode;
+  readonly clock: ServerClock;
   readonly control: ControlPlane;
   readonly isClass: boolean;
   readonly pods: () => readonly Pod[];
   readonly snapshot: () => LabSnapshot;
   readonly onError: (error: unknown) => void;
 }): Broadcast {
-  const { lab, control, isClass, onError } = options;
+  const { lab, clock, control, isClass, onError } = options;
   const consoles = createSubscriberGroup(control, consolesRoom(lab), (snapshot) => snapshot);
   const screens = createSubscriberGroup(control, screensRoom(lab), withoutTeacherData);
   const seats = new Map<PodId | null, SubscriberGroup>();
@@ -121,8 +123,8 @@ export function createBroadcast(options: {
     }
   }
 
-  const operatorThrottle = createBroadcastThrottle(operatorInterval, updateOperators, onError);
-  const seatThrottle = createBroadcastThrottle(seatInterval, updateSeats, onError);
+  const operatorThrottle = createBroadcastThrottle(clock, operatorInterval, updateOperators, onError);
+  const seatThrottle = createBroadcastThrottle(clock, seatInterval, updateSeats, onError);
   const throttles = [operatorThrottle, seatThrottle];
   return {
     subscribe,
@@ -216,21 +218,24 @@ const backoffFactor = 20;
 
 /** Throttles calls to `send` until closed. */
 export function createBroadcastThrottle(
+  clock: ServerClock,
   { minMs, maxMs }: ThrottleInterval,
   send: () => void,
   onError: (error: unknown) => void,
 ): BroadcastThrottle {
   let nextSlotAt = 0;
-  let timer: NodeJS.Timeout | null = null;
+  let cancelSlot: (() => void) | null = null;
   let dueAt = 0;
   let intervalMs = minMs;
-  const refreshing = setInterval(tryNow, refreshEveryMs);
+  let cancelRefresh = clock.after(refreshEveryMs, tryNow);
+  let isClosed = false;
 
   function now(): void {
-    if (timer !== null) clearTimeout(timer);
-    timer = null;
-    refreshing.refresh();
-    const sentAt = performance.now();
+    cancelSlot?.();
+    cancelSlot = null;
+    cancelRefresh();
+    if (!isClosed) cancelRefresh = clock.after(refreshEveryMs, tryNow);
+    const sentAt = clock.now();
     // Borrow at most one slot, however many teacher commands force a broadcast.
     nextSlotAt = sentAt + intervalMs + Math.min(intervalMs, Math.max(0, nextSlotAt - sentAt));
     send();
@@ -246,25 +251,26 @@ export function createBroadcastThrottle(
   }
 
   function onTime(): void {
-    const lateMs = performance.now() - dueAt;
+    const lateMs = clock.now() - dueAt;
     // Random jitter: labs that are updated in the same moment delay every heartbeat, and would stay in step.
-    intervalMs = Math.min(maxMs, minMs + backoffFactor * lateMs) * (1 + Math.random() / 4);
+    intervalMs = Math.min(maxMs, minMs + backoffFactor * lateMs) * (1 + clock.random() / 4);
     tryNow();
   }
 
   return {
     schedule(when) {
-      const at = performance.now();
+      const at = clock.now();
       const due = Math.max(at, when === "early" ? nextSlotAt - intervalMs : nextSlotAt);
-      if (timer !== null && dueAt <= due) return;
-      if (timer !== null) clearTimeout(timer);
+      if (cancelSlot !== null && dueAt <= due) return;
+      cancelSlot?.();
       dueAt = due;
-      timer = setTimeout(onTime, due - at);
+      cancelSlot = clock.after(due - at, onTime);
     },
     now,
     close() {
-      clearInterval(refreshing);
-      if (timer !== null) clearTimeout(timer);
+      isClosed = true;
+      cancelRefresh();
+      cancelSlot?.();
     },
   };
 }

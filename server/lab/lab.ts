@@ -63,7 +63,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   const pods = new Map<PodId, Pod>();
   const allPods = () => [...pods.values()];
   const { onError } = options;
-  const broadcast = createBroadcast({ lab: code, control, isClass, pods: allPods, snapshot, onError });
+  const broadcast = createBroadcast({ lab: code, clock, control, isClass, pods: allPods, snapshot, onError });
   function onChange(): void {
     broadcast.changed();
     labBots.changed();

@@ -80,7 +80,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   let written: Promise<void> = Promise.resolve();
   let nextFlush = createDeferred();
   // Stagger the flushes. All pods open together at start-up, and simultaneous writes would delay heartbeats.
-  let flushing = setTimeout(flushAgain, flushEveryMs * Math.random());
+  let cancelFlush = clock.after(flushEveryMs * clock.random(), flushAgain);
 
   function add(
     events: readonly TraceEvent[],
@@ -126,7 +126,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
   }
 
   function flushAgain(): void {
-    flushing = setTimeout(flushAgain, flushEveryMs);
+    cancelFlush = clock.after(flushEveryMs, flushAgain);
     void flush();
   }
 
@@ -186,7 +186,7 @@ export function createPodTrace(options: PodTraceOptions): PodTrace {
     nowMs,
     flush,
     async close() {
-      clearTimeout(flushing);
+      cancelFlush();
       await flush();
     },
   };

@@ -136,6 +136,7 @@ export function createPod(options: PodOptions): Pod {
   const traffic = createTraffic({
     sites,
     timing: clock,
+    draw: clock.random,
     firstNumber,
     run: edge.run,
     isIdle: createIdleCheck(connections, clock.now),
@@ -172,6 +173,7 @@ export function createPod(options: PodOptions): Pod {
   }
 
   const reachability = createReachability({
+    timing: clock,
     connections,
     trace,
     onChange,
@@ -216,6 +218,7 @@ export function createPod(options: PodOptions): Pod {
     ...evidence.now(),
   });
   const availability = watchWriteAvailability({
+    timing: clock,
     whyNobodyWrites() {
       const now = sources();
       const { cluster } = now.coordinator.view;

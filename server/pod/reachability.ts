@@ -1,5 +1,6 @@
 import type { Absence } from "../../lib/history/outages/absences";
 import type { Json } from "../../lib/kernel/json";
+import { every, type Timing } from "../../lib/net/timing";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { SeatState } from "../lab/state";
 import type { Connections } from "./connections";
@@ -22,6 +23,7 @@ export type Reachability = {
 
 type ReachabilityOptions = {
   readonly connections: Connections;
+  readonly timing: Timing;
   readonly trace: Pick<PodTrace, "record" | "nowMs">;
   /** The seats that run this pod's sites. */
   readonly seats: () => readonly SeatState[];
@@ -49,7 +51,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
   let inherited: readonly SeatState[] | null = options.recorded() === null ? options.seats() : null;
   const openedMs = trace.nowMs();
-  const timer = setInterval(tick, tickMs);
+  const stopTicking = every(options.timing, tickMs, tick);
 
   function record(verb: string, fields: Json): void {
     trace.record("coordinator", { kind: "fault", verb, fields, cause: "accident" });
@@ -129,6 +131,6 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     isSilent: (site) => isOverdue(site) || away.get(site) === "silent",
     unreachable: () =>
       away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),
-    close: () => clearInterval(timer),
+    close: stopTicking,
   };
 }

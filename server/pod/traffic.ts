@@ -1,7 +1,6 @@
 import { backgroundOperation } from "../../lib/lesson/task-actions";
 import type { Timing } from "../../lib/net/timing";
 import { opIdOf, type SessionId, type SiteId } from "../../lib/protocol/ids";
-import type { Operation } from "../../lib/protocol/operation";
 import type { ClientOperation } from "../../lib/runtime/clients";
 import type { Traffic } from "../lab/events";
 
@@ -24,6 +23,7 @@ const idleCheckMs = 1_000;
 export function createTraffic(options: {
   readonly sites: readonly SiteId[];
   readonly timing: Timing;
+  readonly draw: () => number;
   readonly firstNumber: number;
   readonly run: (operation: ClientOperation, home: SiteId | null) => Promise<unknown>;
   /** Traffic stops while this is true, since no seats are connected. */
@@ -64,7 +64,8 @@ export function createTraffic(options: {
     const done = (): void => {
       inFlight -= 1;
     };
-    const op = nextOp(traffic, opId, client, clients);
+    const value = opId.replace(":", "-");
+    const op = backgroundOperation(traffic, { client, clients, value, draw: options.draw });
     options.run({ session, opId, op }, options.sites[client - 1] ?? null).then(done, done);
   }
 
@@ -80,8 +81,4 @@ export function createTraffic(options: {
     },
     close: () => cancel?.(),
   };
-}
-
-function nextOp(traffic: Traffic, opId: string, client: number, clients: number): Operation {
-  return backgroundOperation(traffic, { client, clients, value: opId.replace(":", "-"), draw: Math.random });
 }

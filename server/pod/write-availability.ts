@@ -1,7 +1,9 @@
+import { every, type Timing } from "../../lib/net/timing";
 import type { TraceBody } from "../../lib/protocol/trace";
 
 /** Polls whether any site can accept a write, and traces each change. This drives the downtime stopwatch. */
 export function watchWriteAvailability(options: {
+  readonly timing: Timing;
   readonly whyNobodyWrites: () => string | null;
   /** False until a site has sent a status report. */
   readonly isKnown: () => boolean;
@@ -27,8 +29,7 @@ export function watchWriteAvailability(options: {
     downForMs = isAvailable ? 0 : downForMs + pollEveryMs;
   }
 
-  const timer = setInterval(poll, pollEveryMs);
-  return { downForMs: () => downForMs, close: () => clearInterval(timer) };
+  return { downForMs: () => downForMs, close: every(options.timing, pollEveryMs, poll) };
 }
 
 const pollEveryMs = 250;

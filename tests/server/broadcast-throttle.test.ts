@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { createServerClock } from "../../server/clock";
 import { createBroadcastThrottle } from "../../server/lab/broadcast";
 
 const intervalMs = 200;
@@ -11,6 +12,7 @@ afterEach(() => void vi.useRealTimers());
 function createTestThrottle() {
   let broadcasts = 0;
   const pace = createBroadcastThrottle(
+    createServerClock(),
     { minMs: intervalMs, maxMs: intervalMs },
     () => {
       broadcasts += 1;
@@ -53,7 +55,12 @@ test("urgent updates borrow the next slot, so the overall rate is unchanged", ()
 
 test("an idle room is refreshed one second after its last broadcast", () => {
   const send = vi.fn();
-  const pace = createBroadcastThrottle({ minMs: intervalMs, maxMs: intervalMs }, send, vi.fn());
+  const pace = createBroadcastThrottle(
+    createServerClock(),
+    { minMs: intervalMs, maxMs: intervalMs },
+    send,
+    vi.fn(),
+  );
   vi.advanceTimersByTime(100);
   pace.now();
   vi.advanceTimersByTime(999);

@@ -9,6 +9,7 @@ test("background traffic stops in an empty lab and resumes when a tab returns", 
   let tabs: readonly never[] = [undefined as never];
   let requests = 0;
   const traffic = createTraffic({
+    draw: Math.random,
     sites: ["mumbai" as SiteId],
     timing,
     firstNumber: 1,
