@@ -151,7 +151,7 @@ function whenRunning(seat: Seat): Promise<void> {
     check();
     function check(): void {
       const view = seat.store.get();
-      if (view.phase === "joining") return;
+      if (view.phase === "joining" || view.phase === "shut-down") return;
       unsubscribe();
       if (view.phase === "running") resolve();
       else reject(new Error(`faultline: ${view.phase === "refused" ? view.error.message : view.why}`));

@@ -24,6 +24,8 @@ export type SeatView =
   | { readonly phase: "joining"; readonly retryingAfter: ApiError | null }
   | { readonly phase: "refused"; readonly error: ApiError }
   | { readonly phase: "over"; readonly why: "kicked" | "superseded" | "lab-ended" }
+  /** To the lab this is a closed tab, but the page is still open. */
+  | { readonly phase: "shut-down"; readonly city: string }
   | ({ readonly phase: "running" } & RunningSeat);
 
 /** Fields common to all seat assignments. */
@@ -148,6 +150,12 @@ export type Seat = {
   readonly tried: (tried: MergeAttempt) => Promise<boolean>;
   /** Asks the lab to do what `act.prompt` asks of the student. */
   readonly assist: () => void;
+  /** A tab closed on such a device often gets no `pagehide`, so its site has to shut down beforehand. */
+  readonly isTouchDevice: boolean;
+  /** Does what closing the tab should: synchronously releases the lease and leaves the lab. */
+  readonly shutDown: () => void;
+  /** Takes the seat again after `shutDown`. */
+  readonly comeBack: () => Promise<void>;
   readonly dismissMissedAct: () => void;
   /** Crashes this site. `disk: "lost"` also wipes the journal. Resolves once the view reflects it. */
   readonly crash: (disk: "kept" | "lost") => Promise<void>;

@@ -6,14 +6,9 @@ import { stubSeat } from "./seat-fixtures";
 
 export const phoneAndLaptop = ["phone", "laptop"] as const;
 
-export function seatState(name: string, view: RunningSeat): PageState {
+export function seatState(name: string, view: RunningSeat, seat = stubSeat): PageState {
   const draw = () => (
-    <CurrentScene
-      seat={stubSeat}
-      view={view}
-      nameOf={namesOfClass(view.snapshot)}
-      onDetails={() => undefined}
-    />
+    <CurrentScene seat={seat} view={view} nameOf={namesOfClass(view.snapshot)} onDetails={() => undefined} />
   );
   return { name: `seat-${name}`, on: phoneAndLaptop, draw };
 }

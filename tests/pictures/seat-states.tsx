@@ -22,6 +22,7 @@ import {
   vote,
   waitingSeat,
 } from "./seat-fixtures";
+import { seatHabitStates } from "./seat-habit-states";
 import { seatHallStates } from "./seat-hall-states";
 import { seatLimitStates } from "./seat-limit-states";
 import { phoneAndLaptop, seatState } from "./seat-state";
@@ -110,6 +111,7 @@ const write = { do: "write", ask: "What else do we pack?", key: "page", by: "sit
 export const seatStates: readonly PageState[] = [
   ...seatLimitStates,
   ...seatHallStates,
+  ...seatHabitStates,
   seatState(
     "overloaded-gauge",
     siteSeat("mumbai", healthy, {

@@ -61,7 +61,7 @@ export function FooterButton({
 }
 
 /** A student who is still tapping Vote needs this long to notice that the page has changed. */
-const assistAfterMs = 1_500;
+export const noticePromptMs = 1_500;
 
 /** The alternative for a student who cannot do a step by hand. */
 export function AssistButton({
@@ -71,7 +71,7 @@ export function AssistButton({
   readonly children: string;
   readonly onClick: () => void;
 }) {
-  const isReady = useSettled(children, assistAfterMs);
+  const isReady = useSettled(children, noticePromptMs);
   return (
     <button
       type="button"

@@ -14,9 +14,9 @@ export async function generateMetadata({ params }: Params): Promise<Metadata> {
 export default async function LabPage({ params }: Params) {
   const code = normaliseLabCode((await params).code);
   return (
-    <>
+    <div data-seat>
       <InlineScript code={loadWatchdogScript} />
       <SeatEntry code={code} />
-    </>
+    </div>
   );
 }

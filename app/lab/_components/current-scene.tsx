@@ -1,5 +1,4 @@
 "use client";
-import { useState } from "react";
 import { FooterButton, MainButton } from "@/app/_shared/phone/buttons";
 import { Frame, Headline } from "@/app/_shared/phone/frame";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
@@ -18,11 +17,13 @@ import { ownSiteOf } from "./situation";
 import { FreePlayScene, TaskScene } from "./task-scene";
 import { TornSeat } from "./torn-seat";
 import { usePreload } from "./use-preload";
+import { useScopedState } from "./use-scoped-state";
 
 /** Loaded lazily so that a phone can make its first write sooner; nothing can be lost before then. */
 const LostScene = lazyComponent(async () => (await import("./preloaded-views")).LostScene);
 const MissedActScene = lazyComponent(async () => (await import("./preloaded-views")).MissedActScene);
 const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene")).TakeawayScene);
+const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
 
@@ -41,12 +42,25 @@ export function CurrentScene({
   /** Opens Details. With a key, compares that key across merge rules. */
   readonly onDetails: (key?: string) => void;
 }) {
-  const [seen, setSeen] = useState<Seen>(new Set());
-  const scene = sceneOf(view, seen);
+  const [seen, setSeen] = useScopedState<Seen>(view.pod, new Set());
+  const current = sceneOf(view, seen);
+  // Even a notice that the student opened gives way as soon as the lesson moves on.
+  const [showsMissedAct, setShowsMissedAct] = useScopedState(
+    [view.missedAct?.pod, view.pod, view.act?.step, view.act?.prompt, current].join(),
+    false,
+  );
+  const scene = showsMissedAct ? "missed-act" : current;
   const past = useSeatHistory(view);
   const settled = useSettled(scene);
   const markSeen = (names: readonly string[]) => setSeen(new Set([...seen, ...names]));
-  const footer = <FooterButton onClick={() => onDetails()}>Details</FooterButton>;
+  const footer = (
+    <>
+      {view.part !== "waiting" && <FooterButton onClick={() => onDetails()}>Details</FooterButton>}
+      {view.missedAct !== null && (
+        <FooterButton onClick={() => setShowsMissedAct(true)}>What you missed</FooterButton>
+      )}
+    </>
+  );
   const losses = unseenLosses(view, seen);
   const dismissLosses = () => markSeen(losses.map(({ op }) => op));
   usePreload(LostScene);
@@ -55,7 +69,7 @@ export function CurrentScene({
   switch (scene) {
     case "close-tab":
     case "go-offline":
-      return <PromptScene prompt={scene} view={view} footer={footer} onAssist={seat.assist} />;
+      return <PromptScene prompt={scene} view={view} footer={footer} seat={seat} />;
     case "missed-act":
       return (
         view.missedAct && (
@@ -83,6 +97,8 @@ export function CurrentScene({
       return <PausedScene city={view.city} all={scene === "frozen"} footer={footer} />;
     case "takeaway":
       return <TakeawayScene view={view} sides={past.sides} nameOf={nameOf} footer={footer} />;
+    case "review":
+      return <ReviewScene view={view} footer={footer} />;
     case "lobby":
       return <Lobby view={view} />;
     case "lesson-over":

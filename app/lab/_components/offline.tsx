@@ -6,8 +6,11 @@ import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
+import { everySiteWrites } from "@/lib/protocol/deciders";
 import type { ActResult, ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat } from "@/lib/session/view-model";
+import { blockerLine } from "./blocker-line";
+import { shownAct } from "./scene";
 
 type Offline = NonNullable<RunningSeat["offline"]>;
 
@@ -33,31 +36,65 @@ export function OfflineHeadline({
   readonly task: ActTask;
   readonly onAssist: () => void;
 }) {
-  if (view.act?.prompt === "reconnect")
-    return (
-      <>
-        <Headline size="lines">{"You’re offline.\nReconnect now."}</Headline>
-        {view.server === "connected" ? (
-          <AssistButton onClick={onAssist}>Reconnect me</AssistButton>
-        ) : (
-          <Subtext>Turn Wi-Fi back on, and keep this page open.</Subtext>
-        )}
-      </>
-    );
-  const canSave = acceptsWritesOffline(view, task);
-  const isPartOfLesson = view.part === "site" && view.snapshot?.lesson?.act?.offlineForMs !== undefined;
+  const { headline, text } = offlineAdvice(view, task);
   return (
     <>
-      <Headline size="lines">{`You’re offline.${canSave ? `\nKeep ${task.do === "vote" ? "voting" : "writing"}.` : ""}`}</Headline>
-      <Subtext>
-        {canSave
-          ? "Your data centre still accepts writes."
-          : "This system needs a connection to accept writes."}{" "}
-        {isPartOfLesson
-          ? "Keep this page open, and reconnect when the projector says so."
-          : "Keep this page open: it reconnects as soon as it can reach the lab server."}
-      </Subtext>
+      <Headline size="lines">{headline}</Headline>
+      {text === null ? (
+        <AssistButton onClick={onAssist}>Reconnect me</AssistButton>
+      ) : (
+        <Subtext>{text}</Subtext>
+      )}
     </>
+  );
+}
+
+/** `text` is null if the student has to ask the lab to reconnect the site. */
+export function offlineAdvice(
+  view: RunningSeat,
+  task: ActTask,
+): { readonly headline: string; readonly text: string | null } {
+  const { offlineForMs, heldOffline } = view.snapshot?.lesson?.act ?? {};
+  const isConnected = view.server === "connected";
+  const isPartOfLesson = view.part === "site" && offlineForMs !== undefined;
+  const canSave = acceptsWritesOffline(view, task);
+  const mustWrite = isPartOfLesson && canSave && hasNothingToMerge(view, task);
+  const [verb, keepGoing] = task.do === "vote" ? ["Vote", "Keep voting."] : ["Write", "Keep writing."];
+  const blocker = blockerLine(view);
+  const secondLine = canSave ? `\n${mustWrite && blocker !== null ? `${verb} now.` : keepGoing}` : "";
+  if (isConnected && heldOffline?.includes(view.site))
+    return {
+      headline: `Still cut off.${secondLine}`,
+      text: `${blocker?.detail ?? "You came back early, so the lab is keeping your site cut off."} It will reconnect you automatically.`,
+    };
+  if (view.act?.prompt === "reconnect")
+    return {
+      headline: mustWrite ? `${verb} first.\nThen reconnect.` : "You’re offline.\nReconnect now.",
+      text: isConnected
+        ? null
+        : mustWrite
+          ? "Otherwise your site will have nothing to merge."
+          : "Turn Wi-Fi back on, and keep this page open.",
+    };
+  const status = canSave
+    ? "Your data centre still accepts writes."
+    : "This system needs a connection to accept writes.";
+  const next = isPartOfLesson
+    ? "Keep this page open, and reconnect when the projector says so."
+    : "Keep this page open: it reconnects as soon as it can reach the lab server.";
+  return {
+    headline: `You’re offline.${secondLine}`,
+    text: blocker?.detail ?? `${mustWrite ? `${verb} at least once while offline.` : status} ${next}`,
+  };
+}
+
+/** The lab cannot tell an offline phone that its side has not written, so the phone has to notice. */
+function hasNothingToMerge({ offline, podSnapshot }: RunningSeat, task: ActTask): boolean {
+  return (
+    offline?.saved === 0 &&
+    task.do !== "none" &&
+    podSnapshot !== null &&
+    everySiteWrites(podSnapshot.view.cluster.mode)
   );
 }
 
@@ -86,7 +123,8 @@ export function describeVoteMerge({ cast, lww, crdt }: NonNullable<ActResult["me
 
 /** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
 export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): string | null {
-  const { shows, result } = view.snapshot?.lesson?.acts.find(({ id }) => id === view.act?.id) ?? {};
+  const { shows, result } = shownAct(view) ?? {};
+  if (result?.inconclusive === "nothing-to-merge") return null;
   if (shows === "merge" && result?.merges != null)
     return `${describeVoteMerge(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
   if (shows === "load" && result?.load !== undefined) {

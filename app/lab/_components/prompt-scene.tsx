@@ -1,28 +1,31 @@
 import type { ReactNode } from "react";
-import { AssistButton } from "@/app/_shared/phone/buttons";
+import { AssistButton, MainButton, noticePromptMs } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { unitOfTask } from "@/app/_shared/results/result-text";
 import { primaryTerm } from "@/app/_shared/site/names";
-import type { RunningSeat } from "@/lib/session/view-model";
+import { useSettled } from "@/app/_shared/ui/use-settled";
+import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader } from "./city-header";
 
 /**
  * Asks this student to cause a fault in a `byHand` step. Says how to return, and offers to simulate the fault
- * instead.
+ * instead. A touch device shuts its site down before the tab is closed.
  */
 export function PromptScene({
   prompt,
   view,
   footer,
-  onAssist,
+  seat,
 }: {
   readonly prompt: "close-tab" | "go-offline";
   readonly view: RunningSeat;
   readonly footer: ReactNode;
-  readonly onAssist: () => void;
+  readonly seat: Seat;
 }) {
   const isPrimary = view.podSnapshot?.view.primary === view.site;
   const unit = unitOfTask(view.act?.task.do);
+  const shutsDownFirst = prompt === "close-tab" && seat.isTouchDevice;
+  const isNoticed = useSettled(prompt, noticePromptMs);
   return (
     <Frame
       tone={isPrimary ? "primary" : "sand"}
@@ -34,7 +37,15 @@ export function PromptScene({
         />
       }
       top={
-        prompt === "close-tab" ? (
+        shutsDownFirst ? (
+          <>
+            <Headline>Shut down, then close this tab.</Headline>
+            <Subtext>
+              {isPrimary && `Every ${unit} goes through you. `}Shutting down tells the cluster that you are
+              leaving.
+            </Subtext>
+          </>
+        ) : prompt === "close-tab" ? (
           <>
             <BrowserTab title={view.city} />
             <Headline size="huge">Close this tab now.</Headline>
@@ -53,9 +64,41 @@ export function PromptScene({
       }
       footer={footer}
     >
-      <AssistButton onClick={onAssist}>
-        {prompt === "close-tab" ? "Crash it for me instead" : "Disconnect me instead"}
-      </AssistButton>
+      {shutsDownFirst ? (
+        <MainButton size="plain" disabled={!isNoticed} onClick={seat.shutDown}>
+          Shut down my site
+        </MainButton>
+      ) : (
+        <AssistButton onClick={seat.assist}>
+          {prompt === "close-tab" ? "Crash it for me instead" : "Disconnect me instead"}
+        </AssistButton>
+      )}
+    </Frame>
+  );
+}
+
+/** The page has left the lab, so only the projector can say when to come back. */
+export function ShutDownScene({
+  city,
+  onComeBack,
+}: {
+  readonly city: string;
+  readonly onComeBack: () => void;
+}) {
+  return (
+    <Frame
+      grows
+      header={<CityHeader city={city} mark="dead" />}
+      top={
+        <>
+          <BrowserTab title={city} />
+          <Headline>Close this tab now.</Headline>
+          <Subtext>Your site has shut down. Watch the projector.</Subtext>
+          <Subtext>When it asks you to come back, scan the code again or use this button.</Subtext>
+        </>
+      }
+    >
+      <AssistButton onClick={onComeBack}>{`Come back as ${city}`}</AssistButton>
     </Frame>
   );
 }

@@ -14,6 +14,7 @@ type Scene =
   | "lobby"
   | "question"
   | "takeaway"
+  | "review"
   | "lesson-over"
   | "booked-twice"
   | "lost"
@@ -29,12 +30,14 @@ export type Seen = ReadonlySet<string>;
 export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   // The student whose city the act crashed needs the takeaway too.
   if (actInTakeaway(view) !== undefined) return "takeaway";
+  if (isReview(view)) return "review";
   if (view.part === "site" && view.state === "crashed") return "down";
   if (view.part === "site" && view.state === "paused") return "paused";
   if (view.lab.frozen) return "frozen";
   const prompt = view.act?.prompt;
   if (prompt === "close-tab" || prompt === "go-offline") return prompt;
-  if (view.missedAct !== null) return "missed-act";
+  // During an act, it is offered in the footer instead.
+  if (view.missedAct !== null && view.act === null) return "missed-act";
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
   if (view.part === "waiting") return "lobby";
   const { act } = view;
@@ -44,11 +47,22 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   return shownLosses(view, seen).length > 0 ? "lost" : "task";
 }
 
-/** The act whose takeaway the class is reading, unless this student must first reconnect or catch up. */
-export function actInTakeaway({ snapshot, act, offline, missedAct }: RunningSeat): ActSnapshot | undefined {
-  if (!snapshot?.lesson?.act?.showsTakeaway || act?.prompt || offline !== null || missedAct !== null)
+/** The teacher is showing an earlier result. The seat's pod, prediction and losses belong to another act. */
+export function isReview({ snapshot }: RunningSeat): boolean {
+  return snapshot?.lesson?.act?.isReview === true;
+}
+
+/** The title, result and takeaway of the act that the class is looking at. */
+export function shownAct({ snapshot, act }: RunningSeat): ActSnapshot | undefined {
+  return snapshot?.lesson?.acts.find(({ id }) => id === act?.id);
+}
+
+/** The act whose takeaway the class is reading, unless this student must first reconnect. */
+export function actInTakeaway(view: RunningSeat): ActSnapshot | undefined {
+  if (!view.snapshot?.lesson?.act?.showsTakeaway || view.act?.prompt || view.offline !== null)
     return undefined;
-  return snapshot.lesson.acts.find(({ id, takeaway }) => id === act?.id && takeaway !== undefined);
+  const act = shownAct(view);
+  return act?.takeaway === undefined ? undefined : act;
 }
 
 export function unseenLosses({ lost }: RunningSeat, seen: Seen): readonly LostWrite[] {

@@ -5,6 +5,7 @@ import { RefusedPage } from "@/app/_shared/lab/refused-page";
 import { MainLink } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { namesOfClass } from "@/app/_shared/site/names";
+import { keepAwake } from "@/app/_shared/ui/keep-awake";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
 import { trimLink } from "@/app/_shared/ui/trim-link";
@@ -17,6 +18,7 @@ import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CurrentScene } from "./current-scene";
 import { cancelLoadWatchdog } from "./load-watchdog";
+import { ShutDownScene } from "./prompt-scene";
 import { usePreload } from "./use-preload";
 import { useRedacted } from "./use-redacted";
 
@@ -49,7 +51,12 @@ export function SeatEntry({ code }: { readonly code: string }) {
 /** Renders the running seat, or a status page while it is joining, refused or over. */
 function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }) {
   const view = useRedacted(useStore(seat.store));
-  const title = view.phase === "running" ? `${view.city}, ${roleOf(view)}` : "Joining";
+  const title =
+    view.phase === "running"
+      ? `${view.city}, ${roleOf(view)}`
+      : view.phase === "shut-down"
+        ? `${view.city}, down`
+        : "Joining";
   useEffect(() => {
     document.title = `${title} · Faultline`;
   }, [title]);
@@ -60,6 +67,8 @@ function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }
       return <RefusedPage error={view.error} code={code} page="lab" />;
     case "over":
       return <OverPage why={view.why} code={code} />;
+    case "shut-down":
+      return <ShutDownScene city={view.city} onComeBack={() => void seat.comeBack()} />;
     case "running":
       return (
         <LessonLanguage lang={view.snapshot?.lesson?.lang}>
@@ -149,6 +158,8 @@ const ClientDetails = lazyComponent(async () => (await import("./preloaded-views
 /** A running seat. The current scene stays mounted but hidden while Details is open. */
 function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningSeat }) {
   const details = useDetails();
+  const isLessonOver = view.snapshot?.lesson?.isOver === true;
+  useEffect(() => (isLessonOver ? undefined : keepAwake()), [isLessonOver]);
   usePreload(Details);
   usePreload(ClientDetails);
   const [crashedByHand, setCrashedByHand] = useState(false);

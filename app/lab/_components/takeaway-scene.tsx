@@ -2,7 +2,7 @@
 import { type ReactNode, useState } from "react";
 import { WithTerms } from "@/app/_shared/glossary/term";
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
-import { Frame, Headline } from "@/app/_shared/phone/frame";
+import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
 import { type TakeawayFigures, takeawayFigures } from "@/app/_shared/results/takeaway-figures";
 import type { NameOf } from "@/app/_shared/site/names";
@@ -12,7 +12,8 @@ import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { LostScene } from "./lost/lost-scene";
-import { actInTakeaway } from "./scene";
+import { describeUnmarked } from "./prediction-feedback";
+import { actInTakeaway, isReview, shownAct } from "./scene";
 
 /** The concept that the act taught, with the class's figures. The student's own lost writes stay one tap away. */
 export function TakeawayScene({
@@ -30,7 +31,7 @@ export function TakeawayScene({
   const langProps = useLessonTextAttributes();
   const act = actInTakeaway(view);
   if (act?.takeaway === undefined) return null;
-  const hasLosses = view.lost.length > 0;
+  const hasLosses = view.lost.length > 0 && !isReview(view);
   if (showsReceipt && hasLosses)
     return (
       <LostScene
@@ -49,7 +50,13 @@ export function TakeawayScene({
   return (
     <Frame
       grows
-      header={<CityHeader city={view.city} mark={isDown ? "dead" : ownMarkOf(view)} note="Takeaway" />}
+      header={
+        <CityHeader
+          city={view.city}
+          mark={isReview(view) ? null : isDown ? "dead" : ownMarkOf(view)}
+          note="Takeaway"
+        />
+      }
       top={
         <>
           <Headline isAuthored markup={<WithTerms text={term} />} className="mt-[min(3.25rem,3dvh)]">
@@ -68,6 +75,31 @@ export function TakeawayScene({
               {`You lost ${formatCount(view.lostCount, unitOfTask(view.act?.task.do))}. Why?`}
             </button>
           )}
+        </>
+      }
+      middle={measured && <ClassFigures measured={measured} />}
+      footer={footer}
+    />
+  );
+}
+
+/** An earlier act's result, which the teacher is showing again. There is no task. */
+export function ReviewScene({ view, footer }: { readonly view: RunningSeat; readonly footer: ReactNode }) {
+  const act = shownAct(view);
+  if (act === undefined) return null;
+  const measured = takeawayFigures(act);
+  const unmarked = describeUnmarked(act);
+  return (
+    <Frame
+      grows
+      header={<CityHeader city={view.city} mark={null} note="Review" />}
+      top={
+        <>
+          <Headline isAuthored className="mt-[min(3.25rem,3dvh)]">
+            {act.title}
+          </Headline>
+          <Subtext>The class is looking back at this act.</Subtext>
+          {unmarked !== null && <Subtext>{unmarked}</Subtext>}
         </>
       }
       middle={measured && <ClassFigures measured={measured} />}

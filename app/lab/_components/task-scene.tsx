@@ -4,13 +4,15 @@ import { FooterButton, MainButton } from "@/app/_shared/phone/buttons";
 import { Feedback } from "@/app/_shared/phone/feedback";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
-import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
+import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
+import { blockerLine } from "./blocker-line";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
 import { acceptsWritesOffline, comparisonOf, OfflineFor, OfflineHeadline, SavedHereOnly } from "./offline";
 import { OwnLoad } from "./own-load";
+import { predictionFeedback } from "./prediction-feedback";
 import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
@@ -49,7 +51,8 @@ export function TaskScene({
   useVibrateOnPromotion(situation.is === "primary");
   const { hint, middle, beside } = taskParts(view, task, shown, past.sides, nameOf);
   const predictionText = predictionFeedback(view);
-  const { perform, notice } = useTapLimit(seat, view);
+  const { perform, notice: tapNotice } = useTapLimit(seat, view);
+  const notice = tapNotice ?? blockerLine(view);
   const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const comparison = comparisonOf(view, task.key, past.wasOffline);
@@ -135,22 +138,6 @@ export function TaskScene({
 function podName({ act, snapshot, podSnapshot }: RunningSeat): string | undefined {
   const isOneOfSeveral = (snapshot?.cities.length ?? 0) > (podSnapshot?.sites.length ?? 0);
   return act === null && isOneOfSeveral ? podSnapshot?.id : undefined;
-}
-
-/** Feedback on the student's prediction once the result is revealed; null if there is none. */
-function predictionFeedback({ act, snapshot }: RunningSeat): ReactNode {
-  const actSnapshot = snapshot?.lesson?.acts.find(({ id }) => id === act?.id);
-  if (act === null || act.answer === null || actSnapshot == null || actSnapshot.expected === null)
-    return null;
-  if (act.answer === actSnapshot.result?.truth) return "Your prediction was right.";
-  const why = actSnapshot.whyNot?.[act.answer] ?? "";
-  if (why === "") return null;
-  return (
-    <>
-      You predicted “<AuthoredText>{quotable(act.question?.answers[act.answer] ?? "")}</AuthoredText>”.{" "}
-      <AuthoredText>{why}</AuthoredText>
-    </>
-  );
 }
 
 /** Having no primary while an act's cluster is starting does not count as an outage. */

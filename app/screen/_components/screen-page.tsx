@@ -2,6 +2,7 @@
 import { useEffect } from "react";
 import { LabEnded } from "@/app/_shared/lab/lab-ended";
 import { RefusedPage } from "@/app/_shared/lab/refused-page";
+import { keepAwake } from "@/app/_shared/ui/keep-awake";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
 import { MessagePage } from "@/app/_shared/ui/message-page";
 import { useStore } from "@/app/_shared/ui/use-store";
@@ -47,32 +48,4 @@ export function ScreenPage({
     default:
       return unreachable(view);
   }
-}
-
-/**
- * Holds a screen wake lock while the page is visible. Does nothing over plain HTTP, where the API is unavailable.
- * Returns a clean-up function.
- */
-function keepAwake(): () => void {
-  if (!("wakeLock" in navigator)) return () => undefined;
-  let stopped = false;
-  let release: (() => void) | undefined;
-  async function acquire(): Promise<void> {
-    if (stopped || document.hidden) return;
-    try {
-      const lock = await navigator.wakeLock.request("screen");
-      release = () => void lock.release();
-      if (stopped) release();
-    } catch {
-      // Denied, for example on low battery. The page works without it.
-    }
-  }
-  const requestLock = () => void acquire();
-  document.addEventListener("visibilitychange", requestLock);
-  requestLock();
-  return () => {
-    stopped = true;
-    document.removeEventListener("visibilitychange", requestLock);
-    release?.();
-  };
 }

@@ -15,10 +15,13 @@ import { announceSeat } from "./live-tabs";
 import { createMissedActs, type MissedActs, type UnsettledStore } from "./missed-acts";
 import { createOpIds } from "./operations";
 import type { PageHost } from "./page-host";
-import { seatViewOf, stateOf, whyNoWrite } from "./view";
+import { seatViewOf, stateOf, whileStarting, whyNoWrite } from "./view";
 
 /** A claimed seat, active until it is revoked or the page closes. */
-export type ActiveSeat = Omit<Seat, "store" | "currentView" | "close"> & {
+export type ActiveSeat = Omit<
+  Seat,
+  "store" | "currentView" | "isTouchDevice" | "shutDown" | "comeBack" | "close"
+> & {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
   readonly visibility: (hidden: boolean) => void;
@@ -195,7 +198,7 @@ function createSeatPresenter(options: {
 }): SeatPresenter {
   const { feed, connection } = options;
   const host = () => options.assigned().site?.process()?.running() ?? null;
-  /** Between acts, the previous view is shown until the new site has started. */
+  /** Between pods, the previous view is shown until the new site has started. */
   let last: RunningSeat | null = null;
   const report = createReporter(connection.report);
 
@@ -207,7 +210,8 @@ function createSeatPresenter(options: {
           missedAct: options.missedActs.current(),
           assigned: options.assigned(),
           clock: connection.clock.info(),
-        }) ?? last;
+        }) ??
+        (last && whileStarting(last));
       return last;
     },
     report() {

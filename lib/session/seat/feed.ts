@@ -12,6 +12,8 @@ export type SeatFeed = {
     "onConnectionChange" | "onSnapshot" | "onTimeline" | "onPrivateState" | "onDropped"
   >;
   readonly status: () => Pick<SiteSeat, "server" | "serverAwaySince" | "notices" | "dropped">;
+  /** When the server connection was last lost, even if it is back. */
+  readonly lastAwaySince: () => number | null;
   /** The timeline of the seat's current pod. */
   readonly timeline: () => SiteSeat["timeline"];
   /** Called when the seat is reassigned. */
@@ -47,7 +49,7 @@ export function createSeatFeed(onChange: () => void): SeatFeed {
     handlers: {
       onConnectionChange(connected, sinceMs) {
         server = connected ? "connected" : "away";
-        awaySince = connected ? null : sinceMs;
+        if (!connected) awaySince = sinceMs;
         onChange();
       },
       onSnapshot(next) {
@@ -67,10 +69,11 @@ export function createSeatFeed(onChange: () => void): SeatFeed {
     },
     status: () => ({
       server,
-      serverAwaySince: awaySince,
+      serverAwaySince: server === "away" ? awaySince : null,
       notices,
       dropped: { ...dropped },
     }),
+    lastAwaySince: () => awaySince,
     timeline: () => log.events(),
     clearTimeline() {
       log = createTimeline();

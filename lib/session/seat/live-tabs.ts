@@ -20,11 +20,11 @@ export function announceSeat(seatId: string): () => void {
 
 /** Returns the seats that no other tab of this browser is using. */
 export async function withoutLiveTab(seats: readonly SeatSecret[]): Promise<readonly SeatSecret[]> {
-  const inUse = await Promise.all(seats.map(isInUse));
+  const inUse = await Promise.all(seats.map(({ seatId }) => isInUse(seatId)));
   return seats.filter((_, i) => !inUse[i]);
 }
 
-function isInUse({ seatId }: SeatSecret): Promise<boolean> {
+export function isInUse(seatId: string): Promise<boolean> {
   const channel = channelOf(seatId);
   return new Promise<boolean>((resolve) => {
     setTimeout(resolve, answerMs, false);

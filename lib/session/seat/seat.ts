@@ -8,14 +8,15 @@ import { createPacedStore } from "../paced-store";
 import type { OverReason } from "../server/connection";
 import type { Seat, SeatOptions, SeatView } from "../view-model";
 import { type ActiveSeat, createActiveSeat } from "./active-seat";
-import { withoutLiveTab } from "./live-tabs";
+import { isInUse, withoutLiveTab } from "./live-tabs";
+import { watchPage } from "./page-lifecycle";
 import { isSignificantChange } from "./view";
 
 /** Delay before retrying a claim after a transient error. */
 const retryMs = 1_000;
 
 type Lifecycle =
-  | Extract<SeatView, { readonly phase: "joining" }>
+  | Extract<SeatView, { readonly phase: "joining" | "shut-down" }>
   | { readonly phase: "refused"; readonly error: ApiError }
   | { readonly phase: "over"; readonly why: OverReason }
   | { readonly phase: "active"; readonly active: ActiveSeat };
@@ -116,15 +117,36 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     return lifecycle.phase === "active" ? lifecycle.active : null;
   }
 
+  function shutDown(): void {
+    const city = activeSeat()?.view()?.city;
+    if (city !== undefined) transitionTo({ phase: "shut-down", city });
+  }
+
+  async function comeBack(): Promise<void> {
+    if (lifecycle.phase !== "shut-down") return;
+    transitionTo(joining);
+    const seatId = readSeatFragment();
+    // The student may have scanned the code again and left this tab open.
+    if (seatId !== null && (await isInUse(seatId))) handleRevocation("superseded", seatId);
+    else await join();
+  }
+
+  const isTouchDevice = matchMedia("(pointer: coarse)").matches;
   const unwatchPage = watchPage({
-    onHide: () => transitionTo(joining),
-    onReturn: () => void join(),
-    onVisibility: (hidden) => activeSeat()?.visibility(hidden),
+    onOpen: () => void join(),
+    onClose: () => transitionTo(joining),
+    onVisibility(hidden) {
+      // Opening the tab switcher may be the last event that a phone's page gets.
+      if (hidden && isTouchDevice && activeSeat()?.view()?.act?.prompt === "close-tab") shutDown();
+      else activeSeat()?.visibility(hidden);
+    },
   });
-  void join();
 
   return {
     store,
+    isTouchDevice,
+    shutDown,
+    comeBack,
     currentView: store.fresh,
     run: async (op, context) => activeSeat()?.run(op, context) ?? notJoined,
     perform: async (action) => activeSeat()?.perform(action) ?? notJoined,
@@ -155,26 +177,6 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
 }
 
 const notJoined = { ...unserved("fail", "SITE_DOWN", "This tab has not joined a lab."), tookMs: 0 };
-
-type PageEvents = {
-  readonly onHide: () => void;
-  /** The page was restored from the back-forward cache, and its connections are closed. */
-  readonly onReturn: () => void;
-  readonly onVisibility: (hidden: boolean) => void;
-};
-
-function watchPage({ onHide, onReturn, onVisibility }: PageEvents): () => void {
-  const onPageShow = (event: PageTransitionEvent) => void (event.persisted && onReturn());
-  const onVisibilityChange = () => onVisibility(document.hidden);
-  window.addEventListener("pagehide", onHide);
-  window.addEventListener("pageshow", onPageShow);
-  document.addEventListener("visibilitychange", onVisibilityChange);
-  return () => {
-    window.removeEventListener("pagehide", onHide);
-    window.removeEventListener("pageshow", onPageShow);
-    document.removeEventListener("visibilitychange", onVisibilityChange);
-  };
-}
 
 /** The seat id from `#seat=…`. The secret is never in the URL. */
 function readSeatFragment(): string | null {

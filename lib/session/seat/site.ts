@@ -65,6 +65,8 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
   let left = false;
   let isResponsive = false;
   let isolatedSince: number | null = null;
+  /** The connection over which `faults` arrived. */
+  let faultsLine = connection.line();
   const outbox = openTraceOutbox(claim.seatId, claim.pod);
   let stopWatching = () => {};
   const makePeer = createPeerConnectionFactory(claim.iceServers);
@@ -140,7 +142,12 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
       },
       onFaults(next, confirm) {
         faults = next;
-        isolatedSince = next.isolated.includes(claim.site) ? (isolatedSince ?? performance.now()) : null;
+        // A phone that reconnects to find itself isolated has been cut off ever since it went offline.
+        const awaySince = faultsLine === connection.line() ? null : feed.lastAwaySince();
+        faultsLine = connection.line();
+        isolatedSince = next.isolated.includes(claim.site)
+          ? (isolatedSince ?? awaySince ?? performance.now())
+          : null;
         process?.running()?.setFaults(next);
         confirm();
         void begin();

@@ -58,6 +58,12 @@ export function seatViewOf(parts: SeatViewParts): RunningSeat | null {
   };
 }
 
+/** The previous pod's view while the next site starts. It holds back the task, since no site could serve it. */
+export function whileStarting(last: RunningSeat): RunningSeat {
+  const act = last.act && { ...last.act, isForming: true, prompt: null };
+  return { ...last, act, offline: null, cannotWrite: "This site is starting." };
+}
+
 function commonFieldsOf(parts: SeatViewParts): CommonFields {
   const { claim, freshSeat, feed, assigned, missedAct } = parts;
   const { code, title, site, city, seatId } = claim;

@@ -11,9 +11,10 @@ import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "../city-header";
 import { nameOfWrite } from "../feedback-lines";
 import { LazyTerms } from "../lazy-terms";
-import { comparisonOf, describeVoteMerge } from "../offline";
+import { comparisonOf } from "../offline";
 import { ownSiteOf } from "../situation";
 import { explainLostWrite } from "./loss-explanation";
+import { describeMissedAct } from "./missed-act-text";
 
 /** Tells a student how many of their acknowledged writes were lost, and why. */
 export function LostScene({
@@ -101,18 +102,15 @@ export function MissedActScene({
 }) {
   const me = act.wasClient ? null : view.site;
   const why = act.latestLoss && explainLostWrite(act.latestLoss, { me, leader: null, sides: [], nameOf });
-  const saved = formatCount(act.saved, `saved ${unitOfTask(act.does)}`);
+  const { headline, detail } = describeMissedAct(act);
   return (
     <Frame
       header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
       top={
         <>
-          <Headline>
-            {act.lost === 0 ? `Your ${saved} survived.` : `You lost ${act.lost} of ${saved}.`}
-          </Headline>
+          <Headline>{headline}</Headline>
           <Subtext>
-            “<AuthoredText>{act.title}</AuthoredText>” ended while you were away.{" "}
-            {act.merges !== null && describeVoteMerge(act.merges)}
+            “<AuthoredText>{act.title}</AuthoredText>” ended while you were away. {detail}
           </Subtext>
         </>
       }

@@ -1,0 +1,48 @@
+import { takeawayFor } from "../../lib/glossary/glossary";
+import type { PodId } from "../../lib/protocol/ids";
+import type { ActSnapshot } from "../../lib/protocol/lab/lesson";
+import type { MissedAct } from "../../lib/protocol/lab/seat";
+import type { SeatSnapshot } from "../../lib/protocol/lab/seat-snapshot";
+import type { SiteSeat } from "../../lib/session/view-model";
+import { aResult } from "./lab-builders";
+import { act, lab, pod, siteSeat, vote } from "./seat-fixtures";
+
+type Current = NonNullable<NonNullable<SeatSnapshot["lesson"]>["act"]>;
+
+const title = "Half the class goes offline";
+export const localVote = { ...vote, by: "site" } as const;
+export const missedAct: MissedAct = {
+  pod: "pod-3" as PodId,
+  title,
+  does: "vote",
+  saved: 7,
+  lost: 0,
+  undelivered: 6,
+  latestLoss: null,
+  merges: null,
+};
+
+const inconclusiveAct: ActSnapshot = {
+  id: "a",
+  title,
+  minutes: 6,
+  system: "Last-write-wins",
+  does: "vote",
+  asks: "lostShare",
+  shows: "merge",
+  expected: [3, 1],
+  whyNot: ["The newest total replaced all the others.", ""],
+  takeaway: takeawayFor("lww"),
+  result: aResult({ truth: null, lostWrites: 0, inconclusive: "nothing-to-merge" }),
+};
+
+/** Nairobi's seat in an active-active act that sends students offline, and that ends inconclusively. */
+export function handsOnSeat(now: Partial<Current>, seat: Partial<SiteSeat> = {}): SiteSeat {
+  const base = lab([pod("dynamodb-global-tables", null)]);
+  const current = { ...act({ step: "break", task: localVote, answer: 0 }), offlineForMs: 45_000, ...now };
+  const lesson = { name: "Failover", minutes: 20, acts: [inconclusiveAct], act: current, isOver: false };
+  return siteSeat("nairobi", base, { snapshot: { ...base, lesson }, act: current, ...seat });
+}
+
+export const offlineWith = (saved: number) => ({ offline: { sinceMs: 0, saved } });
+export const askedToReconnect = { act: act({ task: localVote, prompt: "reconnect" }) };
