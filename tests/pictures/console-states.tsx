@@ -113,6 +113,19 @@ const isolatedPrimary: LabSnapshot = {
     },
   ],
 };
+const blocked: LabSnapshot = {
+  ...inAct,
+  students: { here: 11, joined: 14, asleep: 3 },
+  lesson: aLesson(3, { step: "break", blockedBy: "needs-writes" }),
+};
+const inconclusive: LabSnapshot = {
+  ...inAct,
+  lesson: aLesson(0, { step: "explain", isReview: true }, [
+    {
+      result: aResult({ inconclusive: "nothing-to-merge", undelivered: [{ site: site("lima"), count: 24 }] }),
+    },
+  ]),
+};
 const lobby = aLab({
   lesson: aLesson(null),
   teacher: {
@@ -143,6 +156,8 @@ export const consoleStates: readonly PageState[] = [
     ),
   },
   { name: "console-leader-alone", on: ["laptop", "phone"], draw: () => <Console lab={isolatedPrimary} /> },
+  { name: "console-disrupted-blocked", on: ["laptop", "phone"], draw: () => <Console lab={blocked} /> },
+  { name: "console-disrupted-review", on: ["laptop"], draw: () => <Console lab={inconclusive} /> },
   { name: "console-lobby", on: ["laptop", "phone"], draw: () => <Console lab={lobby} /> },
   {
     name: "console-plain-cut",

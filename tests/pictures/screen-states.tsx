@@ -56,6 +56,9 @@ const results = [
   { result: aResult({ staleReads: 11 }), shows: "systems" as const },
 ];
 
+const undelivered = [{ site: "lima" as SiteId, count: 24 }];
+const nap = { from: "tokyo" as SiteId, to: primarySite.id, tookMs: 3100, timedOut: true };
+
 const fastClock = aResult({
   lostWrites: 120,
   truth: 1,
@@ -270,9 +273,28 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
   }),
   "screen-stopped-early": aLab({
     lesson: aLesson(0, { step: "explain", question }, [
-      { result: aResult({ downMs: 2100, truth: null, isTooShort: true }) },
+      { result: aResult({ downMs: 2100, truth: null, inconclusive: "cut-short" }) },
     ]),
     pods: [aPod([primarySite, ...replicas])],
+  }),
+  "screen-disrupted-asleep": aLab({
+    students: { here: 11, joined: 14, asleep: 3 },
+    lesson: aLesson(1, { step: "break", blockedBy: "primary-asleep" }),
+    pods: [aPod([primarySite, ...replicas])],
+  }),
+  "screen-disrupted-no-result": aLab({
+    lesson: aLesson(0, { step: "explain", question }, [
+      { result: aResult({ truth: null, inconclusive: "nothing-to-merge", undelivered }) },
+    ]),
+  }),
+  "screen-disrupted-failover": aLab({
+    lesson: aLesson(1, { step: "explain", question, isReview: true }, [
+      {},
+      { ...results[1], result: { ...failover, unplannedFailovers: [nap] } },
+    ]),
+  }),
+  "screen-disrupted-merge": aLab({
+    lesson: aLesson(3, { step: "explain" }, [...results.slice(0, 3), { result: { ...merge, undelivered } }]),
   }),
   "screen-clock-result": aLab({
     lesson: aLesson(3, { step: "explain", question }, [

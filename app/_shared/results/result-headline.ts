@@ -39,7 +39,7 @@ export function resultHeadline(
     case "failoverMs":
       return [
         result.failover === undefined
-          ? "There was no failover."
+          ? `There was no ${result.unplannedFailovers ? "planned " : ""}failover.`
           : `Failover took ${formatShortDuration(result.failover.tookMs)}.`,
         lossText,
       ];

@@ -28,7 +28,10 @@ export function unitOfTask(does: ActTask["do"] | undefined): "vote" | "booking" 
 
 /** The noun for counts that include background traffic, whose writes are not votes. */
 export function unitWithTraffic(lab: LabSnapshot): string {
-  return lab.pods.some(({ trafficPerSec }) => trafficPerSec > 0) ? "write" : unitOf(lab);
+  // A reviewed result does not record whether there was any.
+  return lab.lesson?.act?.isReview || lab.pods.some(({ trafficPerSec }) => trafficPerSec > 0)
+    ? "write"
+    : unitOf(lab);
 }
 
 /** "Lima is unreachable", "5 cities are unreachable". */
@@ -82,7 +85,9 @@ export function failoverHeadline(result: ActResult, unit: string): readonly [str
   if (lostWrites === 0 && unknownWrites === 0)
     return [
       down,
-      result.missing === undefined ? `Every saved ${unit} survived.` : `No ${unit} is lost so far.`,
+      result.missing === undefined
+        ? `Every ${result.undelivered ? "delivered" : "saved"} ${unit} survived.`
+        : `No ${unit} is lost so far.`,
     ];
   if (lostWrites === 0) return [down, `${formatCount(unknownWrites, `saved ${unit}`)} may be lost.`];
   const more = unknownWrites === 0 ? "" : `, ${unknownWrites} unknown`;
@@ -90,6 +95,14 @@ export function failoverHeadline(result: ActResult, unit: string): readonly [str
     down,
     `${formatCount(lostWrites, `saved ${unit}`)} ${lostWrites === 1 ? "is" : "are"} gone${more}.`,
   ];
+}
+
+/** Whether the act's own merge rule discarded writes. `merges` cannot tell: it compares the rules, whichever ran. */
+export const hasOverwritten = ({ lostWrites, conflicts }: ActResult) => lostWrites > 0 && conflicts > 0;
+
+/** Whether the act's experiment never happened. A short or disturbed run still has figures worth showing. */
+export function lacksExperiment({ inconclusive }: ActResult): boolean {
+  return inconclusive !== undefined && inconclusive !== "cut-short" && inconclusive !== "disturbed";
 }
 
 /** Clients may find a new primary long after its promotion. Shorter delays than this are not reported. */
@@ -164,7 +177,7 @@ const hadNoCost = (result: ActResult) => {
 
 /** A headline for the comparison table that holds for all its rows. */
 export function systemsHeadline(acts: readonly ActSnapshot[]): string {
-  const results = acts.flatMap(({ result }) => result ?? []);
+  const results = acts.flatMap(({ result }) => result ?? []).filter((result) => !lacksExperiment(result));
   const free = results.filter(hadNoCost).length;
   if (results.length === 0) return "No results yet.";
   // Spare capacity has a price too, so an act that rejected nothing was not free.

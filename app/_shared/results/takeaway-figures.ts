@@ -4,7 +4,7 @@ import { type ClassResult, classResultOf, describeBackgroundLoss } from "@/lib/l
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import { featuredLoadOf, formatShare } from "./load-text";
-import { formatCount, formatShortDuration, minDowntimeMs, unitOfTask } from "./result-text";
+import { formatCount, formatShortDuration, lacksExperiment, minDowntimeMs, unitOfTask } from "./result-text";
 
 export type Figure = {
   /** The measurement: "3 votes lost". */
@@ -29,7 +29,7 @@ type Act = Pick<ActSnapshot, "asks" | "does" | "result"> & Partial<Pick<ActSnaps
 
 /** The class's own figures for an act's takeaway, shared by the projector, phones and the report. */
 export function takeawayFigures(act: Act): TakeawayFigures | null {
-  if (act.result === null || act.does === "merge") return null;
+  if (act.result === null || act.does === "merge" || lacksExperiment(act.result)) return null;
   const result = classResultOf(act.result, act.does);
   const kind = kindOf(act, act.result);
   const loss = lossFigure(result, unitOfTask(act.does));
@@ -101,7 +101,8 @@ function downtimeOf({ asks }: Act, { downMs, isStillDown, customersWaitMs }: Act
 /** An RPO is a length of time, so a count of lost writes can only be compared with an RPO of zero. */
 function objectivesSentence(result: ActResult, downMs: number): string {
   const { lostWrites, unknownWrites = 0, missing, isStillDown } = result;
-  const isUncertain = missing !== undefined || unknownWrites > 0 || isStillDown === true;
+  const isUncertain =
+    missing !== undefined || result.undelivered !== undefined || unknownWrites > 0 || isStillDown === true;
   const verdicts = [
     lostWrites > 0 && "misses an RPO of zero",
     lostWrites === 0 && !isUncertain && "meets an RPO of zero",
@@ -227,10 +228,12 @@ function conflictFigure({ conflicts, saved }: ActResult): Figure {
 }
 
 function caveatOf(result: ClassResult): string | null {
-  const { missing, unknownWrites = 0, isTooShort } = result;
+  const { missing, unknownWrites = 0, inconclusive, undelivered } = result;
   const caveats = [
     missing !== undefined && "These figures are provisional.",
-    isTooShort && "The act was stopped early.",
+    inconclusive === "cut-short" && "The act was stopped early.",
+    inconclusive === "disturbed" && "Sites left or returned outside the plan.",
+    undelivered !== undefined && "Some writes had not been delivered when the act ended.",
     unknownWrites > 0 && `${formatCount(unknownWrites, "write is", "writes are")} unaccounted for.`,
     describeBackgroundLoss(result),
   ];

@@ -1,4 +1,5 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
+import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
@@ -24,7 +25,8 @@ export function ConsoleFooter({
     lab.cities.length > 0 ? studentsHere(lab) : (pod?.sites.filter(isSiteRunning).length ?? 0);
   const bots = lab.cities.filter((city) => city.isHere && city.isBot).length;
   const act = lab.lesson?.act ?? null;
-  const done = act === null ? null : progressLabel(act);
+  const done = act === null || act.isReview ? null : progressLabel(act);
+  const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   const lost = pod?.figures.lostWrites ?? 0;
   return (
@@ -33,6 +35,7 @@ export function ConsoleFooter({
         value={presentCount}
         label={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`}
       />
+      {asleep !== null && <p className="rounded-lg bg-sand px-2.5 py-1 font-strong">{asleep}</p>}
       {done !== null && <Count value={Math.max(0, presentCount - pendingSites.length)} label={done} />}
       {pendingSites.length > 0 && (
         <Count

@@ -5,6 +5,7 @@ import { systemName } from "@/app/_shared/cluster-editor/systems";
 import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultMap, type MapSelection, partitionGroupsOf } from "@/app/_shared/fault-controls/fault-map";
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
+import { shownPods } from "@/app/_shared/lab/shown-pods";
 import type { CutLine } from "@/app/_shared/map/cut-line";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
@@ -48,7 +49,8 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   const [details, setDetails] = useState<Section | null>(null);
   const [chosen, setChosen] = useState<MapSelection | null>(null);
   const [line, setLine] = useState<CutLine | null>(null);
-  const pod = lab.pods.find(({ id }) => id === podId) ?? lab.pods[0] ?? null;
+  const pods = shownPods(lab);
+  const pod = pods.find(({ id }) => id === podId) ?? pods[0] ?? null;
   const cities = [...(pod?.sites ?? []), ...lab.cities].map(({ city }) => city).join();
   // biome-ignore lint/correctness/useExhaustiveDependencies: names depend on the cities, not on each snapshot.
   const nameOf = useMemo(() => namesOf(pod), [cities]);

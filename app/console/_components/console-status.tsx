@@ -49,6 +49,7 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps): string {
   if (stuck !== null) return stuck;
   if (hasActionText) return [latest.follows ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
   if (lab.lesson?.isOver === true) return "The class report is ready.";
+  if (lab.lesson?.act?.isReview) return "The class is looking at an earlier result.";
   if (pod === null) return "Cities light up as students join.";
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
   if (pod.outage !== null && pod.outage.firstOkMs === null) return "Nobody can write.";

@@ -1,9 +1,8 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useRef } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { remarkOn } from "@/app/_shared/results/disruption-text";
 import { featuredLoadOf, loadSummaryOf } from "@/app/_shared/results/load-text";
-import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
-import { Button } from "@/app/_shared/ui/button";
 import { seconds } from "@/app/_shared/ui/format";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { classResultOf } from "@/lib/lesson/class-result";
@@ -14,6 +13,7 @@ import {
   type LessonSnapshot,
   type TeacherSnapshot,
 } from "@/lib/protocol/lab/lesson";
+import { ActNotices } from "./act-notices";
 import { MergeFunctionPicker } from "./class-functions";
 import type { RunLessonCommand } from "./rerun-warning";
 
@@ -46,7 +46,6 @@ export function LessonPlan({
   readonly back: (() => void) | null;
 }) {
   const { acts, act } = lesson;
-  const stalled = teacher?.stalled;
   const langProps = useLessonTextAttributes();
   const onJump: Jump = ({ id }) => void runLessonCommand("", { do: "act", id });
   const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
@@ -84,36 +83,14 @@ export function LessonPlan({
             “{quotable(teacher.say)}”
           </p>
         )}
-        {act?.waitingFor && (
-          <p role="status" className="mt-3 text-muted">
-            {act.waitingFor}
-          </p>
-        )}
-        {act !== null && teacher?.meantFor !== undefined && (
-          <RestartAct
-            act={act.id}
-            bots={teacher.meantFor - here}
-            run={run}
-            runLessonCommand={runLessonCommand}
-            why={`This act is designed for ${teacher.meantFor} cities.`}
-            label={
-              teacher.meantFor > here
-                ? `Add ${formatCount(teacher.meantFor - here, "bot")}`
-                : "Restart with everyone"
-            }
-          />
-        )}
-        {act !== null && stalled !== undefined && (
-          <RestartAct
-            act={act.id}
-            bots={stalled.botsNeeded}
-            run={run}
-            // Ask before discarding a result, but not before discarding a stalled run.
-            runLessonCommand={act.step === "explain" ? runLessonCommand : run}
-            why={`Nobody can write: ${describeUnreachable(stalled.missing.map(nameOf))}, and too few sites are left.`}
-            label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${formatCount(stalled.botsNeeded, "bot")}`}`}
-          />
-        )}
+        <ActNotices
+          lesson={lesson}
+          teacher={teacher}
+          here={here}
+          nameOf={nameOf}
+          run={run}
+          runLessonCommand={runLessonCommand}
+        />
         {act?.question && teacher !== null && (
           <PredictionCounts
             answers={act.question.answers}
@@ -165,41 +142,6 @@ function useScrollToAct(index: number) {
     if (index >= 0) section.current?.scrollIntoView({ block: "nearest" });
   }, [index]);
   return section;
-}
-
-/** Offers to add `bots` bots and restart an act that has too few sites. */
-function RestartAct({
-  act,
-  bots,
-  why,
-  label,
-  run,
-  runLessonCommand,
-}: {
-  readonly act: string;
-  readonly bots: number;
-  readonly why: string;
-  readonly label: string;
-  readonly run: RunCommands;
-  readonly runLessonCommand: RunLessonCommand;
-}) {
-  const [isRestarting, setRestarting] = useState(false);
-  async function restart(): Promise<void> {
-    setRestarting(true);
-    if (bots <= 0 || (await run("", { do: "addBots", count: bots })))
-      await runLessonCommand("", { do: "act", id: act });
-    setRestarting(false);
-  }
-  return (
-    <div className="mt-3 flex flex-wrap items-center justify-between gap-3">
-      <p role="status" className="text-muted">
-        {why}
-      </p>
-      <Button disabled={isRestarting} onClick={() => void restart()}>
-        {label}
-      </Button>
-    </div>
-  );
 }
 
 function ActList({
@@ -344,6 +286,8 @@ function PredictionCounts({
 /** A short summary such as "3 lost", "21.0 s down" or "nothing lost". */
 function summariseResult(act: ActSnapshot): string | null {
   if (act.result === null) return null;
+  const remark = remarkOn(act);
+  if (act.result.inconclusive !== undefined) return remark;
   const load = featuredLoadOf(act);
   if (load !== null) {
     const { peak, rejected, lag, hasRejections } = loadSummaryOf(load);
@@ -355,6 +299,7 @@ function summariseResult(act: ActSnapshot): string | null {
   if (result.lostWrites > 0) return `${result.lostWrites} lost`;
   if (result.backgroundLost > 0) return `${result.backgroundLost} lost (background)`;
   if (result.unknownWrites !== undefined) return `${result.unknownWrites} unknown`;
+  if (remark !== null) return remark;
   // Without a failover, the main result is the downtime until somebody intervened.
   return result.phases === null && result.downMs > 0 ? `${seconds(result.downMs)} down` : "nothing lost";
 }

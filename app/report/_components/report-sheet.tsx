@@ -1,6 +1,7 @@
 import { Fragment, type ReactNode } from "react";
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import { RiftEdge } from "@/app/_shared/phone/side-banner";
+import { ownUndelivered, totalOf } from "@/app/_shared/results/disruption-text";
 import { formatCount } from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
@@ -35,7 +36,7 @@ export function ReportSheet({
   const acts = report.acts.filter(isPlayed);
   const lost = acts.reduce((sum, { result, does }) => sum + classResultOf(result, does).lostWrites, 0);
   const unit = unitOf(acts);
-  const claims = measuredClaims(acts);
+  const claims = measuredClaims(acts.filter(({ result }) => result.inconclusive === undefined));
   return (
     <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
       <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5 print:-mt-12">
@@ -181,6 +182,12 @@ function OwnCitySummary({
   const saved = tallies.reduce((sum, tally) => sum + tally.saved, 0);
   const lost = tallies.reduce((sum, tally) => sum + tally.lost, 0);
   const backgroundLost = (city?.deeds.reduce((sum, tally) => sum + tally.lost, 0) ?? 0) - lost;
+  const undelivered = totalOf(
+    report.acts
+      .filter(isPlayed)
+      .flatMap(({ result, does }) => ownUndelivered(result, does))
+      .filter(({ site }) => site === mine),
+  );
   const names = new Map(report.acts.map(({ id, title }) => [id, title]));
   const unit = unitOf(report.acts);
   const others = (city?.students ?? 1) - 1;
@@ -233,6 +240,7 @@ function OwnCitySummary({
               )}
             </>
           )}
+          {undelivered > 0 && ` ${undelivered} had not been delivered when the act ended.`}
           {backgroundLost > 0 && ` Background traffic in your city lost ${backgroundLost}.`}
         </span>
       </p>

@@ -1,6 +1,13 @@
+import { noResultHeadline, totalOf } from "@/app/_shared/results/disruption-text";
 import { featuredLoadOf, loadHeadline } from "@/app/_shared/results/load-text";
 import { resultHeadline } from "@/app/_shared/results/result-headline";
-import { formatCount, minDowntimeMs, reroutingDelayMs } from "@/app/_shared/results/result-text";
+import {
+  formatCount,
+  hasOverwritten,
+  lacksExperiment,
+  minDowntimeMs,
+  reroutingDelayMs,
+} from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { joinWithAnd } from "@/app/_shared/site/names";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
@@ -32,6 +39,7 @@ function formatDowntime(ms: number): string {
 
 /** Summarises an act by its load if that was its subject, otherwise by its data loss or else its downtime. */
 export function describeActOutcome(act: PlayedAct, nameOf: NameOf): string {
+  if (lacksExperiment(act.result)) return noResultHeadline;
   const load = featuredLoadOf(act);
   if (load !== null) return loadHeadline(load, act.asks, nameOf).join(" ");
   const { shows } = act;
@@ -46,7 +54,7 @@ export function describeActOutcome(act: PlayedAct, nameOf: NameOf): string {
     const causeText = one === undefined || others.length > 0 ? "" : ` when ${nameOf(one)} failed`;
     const answer = act.asks === "failoverMs" ? `${headlineOf(act)} ` : "";
     return (
-      (merges && describeLwwLoss(merges)) ??
+      (merges !== null && hasOverwritten(result) ? describeLwwLoss(merges) : null) ??
       `${answer}${formatCount(result.lostWrites, unit)} ${result.lostWrites === 1 ? "was" : "were"} lost${causeText}${unknown}.`
     );
   }
@@ -68,7 +76,9 @@ function describeLwwLoss({ cast, lww, bySide }: NonNullable<PlayedAct["result"][
 /** Whether votes were lost because they were stored as a single total under last-write-wins. */
 export function lostVotesToSharedTotal({ does, shows, result }: PlayedAct): boolean {
   const { merges, fastClock, lostWrites } = result;
-  const isReplaced = shows === "merge" && merges !== null && describeLwwLoss(merges) !== null;
+  if (lacksExperiment(result)) return false;
+  const isReplaced =
+    shows === "merge" && hasOverwritten(result) && merges !== null && describeLwwLoss(merges) !== null;
   return does === "vote" && lostWrites > 0 && (isReplaced || (fastClock?.beat ?? null) !== null);
 }
 
@@ -127,7 +137,7 @@ const columns = [
   "why lost",
   "worst-off city s",
 ];
-const cityColumns = ["city", "who", "act", "writes saved", "writes lost", "students"];
+const cityColumns = ["city", "who", "act", "writes saved", "writes lost", "students", "writes undelivered"];
 
 const loadColumns = [
   "busiest site %",
@@ -141,6 +151,12 @@ function loadCellsOf({ load }: PlayedAct["result"]): readonly (number | null)[] 
   if (load === undefined) return loadColumns.map(() => null);
   const { peakLoad, requests, rejected, lagMs } = loadTotalsOf(load.sites);
   return [Math.round(100 * peakLoad), requests, rejected, lagMs, load.forMs / 1000];
+}
+
+const disruptionColumns = ["inconclusive", "unplanned failovers", "writes undelivered"];
+
+function disruptionCellsOf({ inconclusive, unplannedFailovers = [], undelivered }: PlayedAct["result"]) {
+  return [inconclusive, unplannedFailovers.length, totalOf(undelivered)];
 }
 
 /** The report as CSV: one row per act, then one per city and act. */
@@ -166,19 +182,22 @@ export function csvOf({ acts, cities }: ClassReport): string {
       result.cause,
       (result.worstMs ?? result.downMs) / 1000,
       ...(hasLoad ? loadCellsOf(result) : []),
+      ...disruptionCellsOf(result),
     ];
   });
-  const names = new Map(acts.map(({ id, title }) => [id, title]));
-  const cityRows = cities.flatMap(({ city, isBot, students = isBot ? 0 : 1, deeds }) =>
+  const actsById = new Map(acts.map((act) => [act.id, act]));
+  const cityRows = cities.flatMap(({ site, city, isBot, students = isBot ? 0 : 1, deeds }) =>
     deeds.map(({ act, saved, lost }) => [
       city,
       isBot ? "bot" : "student",
-      names.get(act),
+      actsById.get(act)?.title,
       saved,
       lost,
       students,
+      totalOf(actsById.get(act)?.result?.undelivered?.filter((writes) => writes.site === site)),
     ]),
   );
-  const lines = [hasLoad ? [...columns, ...loadColumns] : columns, ...rows, [], cityColumns, ...cityRows];
+  const header = [...columns, ...(hasLoad ? loadColumns : []), ...disruptionColumns];
+  const lines = [header, ...rows, [], cityColumns, ...cityRows];
   return csvTable(lines);
 }

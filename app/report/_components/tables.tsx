@@ -1,4 +1,5 @@
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
+import { describeDisruptions, remarkOn } from "@/app/_shared/results/disruption-text";
 import {
   describeUnreachable,
   formatCount,
@@ -50,7 +51,7 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
                 </span>
               )}
               <span className="text-muted"> {describeBackgroundLoss(classResultOf(result, act.does))}</span>
-              {result.isTooShort && <span className="text-muted"> Stopped early.</span>}
+              <span className="text-muted"> {describeDisruptions(act, nameOf)}</span>
               {lostVotesToSharedTotal(act) && (
                 <span className="text-muted">
                   {" "}
@@ -144,6 +145,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
           const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts } = result;
           const waited = downMs < minDowntimeMs ? 0 : totalWaitMs(result);
           const worst = Math.max(waited, worstMs);
+          const remark = remarkOn(act);
           const values = [secondsOf(waited), secondsOf(worst), lostWrites, staleReads, conflicts];
           return (
             <tr key={id} className={cx(phoneRow, "border-t border-line")}>
@@ -155,6 +157,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                   {nth + 1}
                 </span>
                 {system}
+                {remark !== null && <span className="text-base font-normal text-muted"> ({remark})</span>}
                 {isShared && (
                   <span className="block text-base font-normal wrap-anywhere text-muted">
                     <AuthoredText>{title}</AuthoredText>

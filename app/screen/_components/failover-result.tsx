@@ -6,6 +6,7 @@ import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result
 import { seconds } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { Disruptions } from "./disruptions";
 import { explanationOf, voterSplitOf } from "./explanation";
 import { FailoverTimes, failoversToShow } from "./failover-times";
 import { primaryCityNameOf } from "./live-map";
@@ -71,6 +72,7 @@ export function FailoverResult({
             />
           </div>
           <Mistake act={act} answers={answers} />
+          <Disruptions lab={lab} act={act} />
         </ShrinkToFit>
       </main>
       <ActFooter

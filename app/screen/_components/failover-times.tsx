@@ -1,4 +1,4 @@
-import { formatShortDuration } from "@/app/_shared/results/result-text";
+import { formatShortDuration, lacksExperiment } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { ActSnapshot, TimedFailover } from "@/lib/protocol/lab/lesson";
@@ -25,7 +25,7 @@ export function failoversToShow({ lesson, pods }: LabSnapshot, act: ActSnapshot)
     ];
   if (act.asks !== "failoverMs" && act.compareWith === undefined) return [];
   const failovers = chainOf(lesson?.acts ?? [], act).flatMap(({ id, title, result }) =>
-    result?.failover === undefined ? [] : { ...result.failover, act: id, title },
+    result?.failover === undefined || lacksExperiment(result) ? [] : { ...result.failover, act: id, title },
   );
   // Detection explains neither a cold standby's time, nor a difference between failures that were detected alike.
   const isAboutDetection =

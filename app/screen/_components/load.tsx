@@ -5,6 +5,7 @@ import { namesOfClass } from "@/app/_shared/site/names";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { Disruptions } from "./disruptions";
 import { LoadBars } from "./load-bars";
 import { liveLoadsOf, loadRowsOf } from "./load-rows";
 import { Mistake, PredictionSummary } from "./predictions";
@@ -50,6 +51,7 @@ export function LoadResult({
       <div className="in-turn space-y-3" style={staggerDelay(2)}>
         <PredictionSummary act={act} answers={answers} />
         <Mistake act={act} answers={answers} />
+        <Disruptions lab={lab} act={act} />
       </div>
     </LoadFrame>
   );

@@ -1,5 +1,5 @@
 import { textWidth } from "@/app/_shared/map/labels";
-import { formatCount } from "@/app/_shared/results/result-text";
+import { formatCount, hasOverwritten } from "@/app/_shared/results/result-text";
 import { joinWithAnd } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
@@ -7,6 +7,7 @@ import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/history/act/merged
 import { classResultOf } from "@/lib/lesson/class-result";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { Disruptions } from "./disruptions";
 import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -22,8 +23,8 @@ export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly 
   const result = classResultOf(act.result, act.does);
   const rows = rowsOf(merges);
   const widest = Math.max(...rows.map((row) => row.cast));
-  // If the act's own system lost nothing, last-write-wins is only a hypothetical comparison.
-  const isHypothetical = act.result.lostWrites === 0 && lww < cast;
+  // If the act's own system overwrote nothing, last-write-wins is only a hypothetical comparison.
+  const isHypothetical = !hasOverwritten(act.result) && lww < cast;
   const kept = [
     <>
       Last-write-wins {isHypothetical ? "keeps" : "kept"} <Kept count={lww} of={cast} />.
@@ -45,7 +46,7 @@ export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly 
             <StaggeredLines lines={lines} />
           </h1>
           <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
-            <RuleColumn name="Last-write-wins" label={lwwCaption(merges)}>
+            <RuleColumn name="Last-write-wins" label={lwwCaption(merges, isHypothetical)}>
               {rows.map((side, i) => (
                 <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
               ))}
@@ -68,14 +69,17 @@ export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly 
             </RuleColumn>
           </section>
           <LostVotesByCity lab={lab} result={result} isMore={result.lostWrites > cast - lww} />
+          <Disruptions lab={lab} act={act} />
         </ShrinkToFit>
       </main>
-      <ActFooter
-        lab={lab}
-        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The partition has healed"}
-      />
+      <ActFooter lab={lab} right={describeHealing(lab, act)} />
     </ProjectorFrame>
   );
+}
+
+function describeHealing({ pods }: LabSnapshot, { result }: ActSnapshot): string | undefined {
+  const isHealed = pods[0]?.sides.length === 0 && !result?.missing && !result?.undelivered;
+  return isHealed ? "The partition has healed" : undefined;
 }
 
 const maxRows = 3;
@@ -99,7 +103,8 @@ function Kept({ count, of }: { readonly count: number; readonly of: number }) {
   return <span className={count < of ? "text-diverged" : ""}>{count}</span>;
 }
 
-function lwwCaption({ cast, lww, bySide }: Merges): string {
+function lwwCaption({ cast, lww, bySide }: Merges, isHypothetical: boolean): string {
+  if (isHypothetical) return `It would have dropped ${formatCount(cast - lww, "vote")}.`;
   const [loser, winner] = [
     bySide.find(({ kept }) => kept === 0),
     bySide.find(({ kept, cast: own }) => kept === own),
@@ -251,12 +256,10 @@ export function CustomMergeResult({
               </div>
             ))}
           </section>
+          <Disruptions lab={lab} act={act} />
         </ShrinkToFit>
       </main>
-      <ActFooter
-        lab={lab}
-        right={lab.pods[0]?.sides.length || act.result?.missing ? undefined : "The partition has healed"}
-      />
+      <ActFooter lab={lab} right={describeHealing(lab, act)} />
     </ProjectorFrame>
   );
 }

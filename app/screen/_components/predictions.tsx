@@ -36,7 +36,6 @@ export function Mistake({ act, answers }: Props) {
 /** How many students chose each answer, with the right one in bold. `isWide`: nothing is shown beside it. */
 export function Predictions({ act, answers, isWide }: Props & { readonly isWide: boolean }) {
   const { expected, result } = act;
-  if (result?.isTooShort === true) return <StoppedEarly />;
   if (expected === null || answers.length === 0) return null;
   if (expected.every((count) => count === 0)) return <RightAnswer answer={answers[result?.truth ?? -1]} />;
   const rows = answers.map((answer, i) => ({
@@ -56,7 +55,6 @@ export function Predictions({ act, answers, isWide }: Props & { readonly isWide:
 
 /** The right answer and how many chose it, in one line, for a result that needs the rest of the screen. */
 export function PredictionSummary({ act: { expected, result }, answers }: Props) {
-  if (result?.isTooShort === true) return <StoppedEarly />;
   const truth = result?.truth ?? -1;
   const answer = answers[truth];
   if (expected === null || answer === undefined) return null;
@@ -69,10 +67,6 @@ export function PredictionSummary({ act: { expected, result }, answers }: Props)
       </b>
     </p>
   );
-}
-
-function StoppedEarly() {
-  return <p className="min-w-0 flex-1 text-muted">Stopped too early to tell who was right.</p>;
 }
 
 type Row = {

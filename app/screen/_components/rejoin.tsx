@@ -1,6 +1,7 @@
 import { type ReactNode, useContext } from "react";
 import { displayUrl } from "@/app/_shared/join/join-url";
 import { QrCode } from "@/app/_shared/join/qr-code";
+import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -22,19 +23,26 @@ export function RejoinCode({ className }: { readonly className: string }) {
   );
 }
 
-/** A one-line banner that names unreachable cities and says how to rejoin. */
-export function RejoinBar({ lab }: { readonly lab: LabSnapshot }) {
+/** A one-line banner that counts sleeping phones, or else names unreachable cities, and says how to rejoin. */
+export function RejoinBar({
+  lab,
+  namesCities,
+}: {
+  readonly lab: LabSnapshot;
+  readonly namesCities: boolean;
+}) {
   const sites = lab.pods.flatMap((pod) => pod.sites).filter(({ isUnreachable }) => isUnreachable);
   // An unlocked lab shows its code in the footer, which is enough for a student without a site.
   const others = lab.locked ? lab.cities.filter(({ isHere, isBot }) => !isHere && !isBot) : [];
   const names = [...new Set([...sites, ...others].map(({ city }) => city))];
-  if (names.length === 0) return null;
+  const text = describeAsleep(lab) ?? (namesCities && names.length > 0 ? describeUnreachable(names) : null);
+  if (text === null) return null;
   return (
     <aside
       aria-label="How to rejoin"
       className="fixed inset-x-0 top-0 z-10 flex flex-wrap justify-between gap-x-10 bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10"
     >
-      <span>{describeUnreachable(names)}</span>
+      <span>{text}</span>
       <JoinHint />
     </aside>
   );

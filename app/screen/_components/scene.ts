@@ -1,4 +1,5 @@
 import { featuredLoadOf } from "@/app/_shared/results/load-text";
+import { lacksExperiment } from "@/app/_shared/results/result-text";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -22,6 +23,7 @@ export type Scene =
   | { readonly show: "partition"; readonly pod: PodSnapshot }
   | { readonly show: "connected"; readonly pod: PodSnapshot }
   | { readonly show: "failover" | "merge"; readonly act: ActSnapshot; readonly pod: PodSnapshot | null }
+  | { readonly show: "no-result"; readonly act: ActSnapshot }
   | { readonly show: "live-load"; readonly pod: PodSnapshot }
   | { readonly show: "load"; readonly act: ActSnapshot; readonly load: ActLoad }
   | { readonly show: "takeaway"; readonly act: ActSnapshot; readonly takeaway: Takeaway }
@@ -98,6 +100,7 @@ function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
 }
 
 function resultScene(act: ActSnapshot, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {
+  if (act.result !== null && lacksExperiment(act.result)) return { show: "no-result", act };
   if (act.result?.merged !== undefined) return { show: "own-merge", act, merged: act.result.merged };
   if (act.shows === "systems") return { show: "systems", acts: playedActsOf(lesson) };
   const load = featuredLoadOf(act);

@@ -1,10 +1,13 @@
 "use client";
+import { shownPods } from "@/app/_shared/lab/shown-pods";
+import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { partitionHeadline, systemsHeadline } from "@/app/_shared/results/result-text";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { Narrator } from "@/app/_shared/ui/narrator";
 import { unreachable } from "@/lib/kernel/assert";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { NoResult } from "./disruptions";
 import { FailoverResult } from "./failover-result";
 import { JoinContext } from "./joining";
 import { connectedHeadline, LiveMap } from "./live-map";
@@ -31,28 +34,35 @@ type ScreenProps = {
 };
 
 /** The read-only projector view: the current scene, connection notices and screen-reader announcements. */
-export function ScreenView({ lab, server, origin }: ScreenProps) {
+export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
+  const lab = { ...snapshot, pods: shownPods(snapshot) };
+  const banner = bannerOf(lab, server);
   const scene = sceneOf(lab);
   const missing = missingFrom(scene).map(namesOfClass(lab));
   return (
     <JoinContext.Provider value={{ origin, code: lab.code }}>
-      {missing.length === 0 && scene.show !== "by-hand" && <RejoinBar lab={lab} />}
+      {missing.length === 0 && <RejoinBar lab={lab} namesCities={scene.show !== "by-hand"} />}
       <Provisional missing={missing}>
         <SceneView scene={scene} lab={lab} origin={origin} />
       </Provisional>
-      {(server === "away" || lab.frozen) && (
+      {banner !== null && (
         <p
           role="status"
-          className="fixed inset-x-0 bottom-0 bg-text py-3 text-center font-strong text-wall-says text-canvas"
+          className="fixed inset-x-0 bottom-0 bg-text py-5 text-center font-strong text-wall-says text-canvas"
         >
-          {server === "away"
-            ? "Cannot reach the lab server. Cities can still talk to each other."
-            : "Paused by the teacher"}
+          {banner}
         </p>
       )}
       <Narrator sentences={[announcementOf(scene, lab)]} />
     </JoinContext.Provider>
   );
+}
+
+function bannerOf({ frozen, lesson }: LabSnapshot, server: ScreenProps["server"]): string | null {
+  if (server === "away") return "Cannot reach the lab server. Cities can still talk to each other.";
+  if (frozen) return "Paused by the teacher";
+  const blocker = lesson?.act?.blockedBy;
+  return blocker === undefined ? null : blockerTexts[blocker].request;
 }
 
 /** Sites whose traces are still missing from the displayed results. */
@@ -81,6 +91,8 @@ function SceneView({ scene, lab, origin }: { readonly scene: Scene } & Pick<Scre
     case "partition":
     case "connected":
       return <LiveMap lab={lab} pod={scene.pod} />;
+    case "no-result":
+      return <NoResult lab={lab} act={scene.act} />;
     case "failover":
       return <FailoverResult lab={lab} act={scene.act} pod={scene.pod} />;
     case "live-load":

@@ -11,6 +11,8 @@ import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 type Cell = { readonly text: string; readonly isCost: boolean; readonly isLoss?: boolean };
 export type Column = { readonly name: string; readonly cellOf: (result: ActResult) => Cell };
 
+export const unmeasuredCell: Cell = { text: "–", isCost: false };
+
 const countCell = (count: number): Cell => ({ text: String(count), isCost: count > 0 });
 
 function waitCell(result: ActResult): Cell {

@@ -1,11 +1,13 @@
 import { QrCode } from "@/app/_shared/join/qr-code";
-import { rowNameOf, systemsHeadline } from "@/app/_shared/results/result-text";
+import { remarkOn } from "@/app/_shared/results/disruption-text";
+import { lacksExperiment, rowNameOf, systemsHeadline } from "@/app/_shared/results/result-text";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { Disruptions } from "./disruptions";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
-import { type Column, columnsOf } from "./systems-columns";
+import { type Column, columnsOf, unmeasuredCell } from "./systems-columns";
 
 /** More rows would be too small to read from the back of the room. */
 const maxRows = 9;
@@ -74,6 +76,9 @@ export function Systems({
               ))}
             </tbody>
           </table>
+          {newest !== undefined && lab.lesson?.act != null && (
+            <Disruptions lab={lab} act={newest} className="mx-18 mt-4 portrait:mx-4" />
+          )}
         </ShrinkToFit>
       </main>
       <ActFooter lab={lab} />
@@ -114,7 +119,8 @@ function Row({
     !isNew
       ? "border-t-3 border-line"
       : `border-y-7 border-text ${place === "first" ? "rounded-l-3xl border-l-7 pl-[1.0625rem]" : place === "last" ? "rounded-r-3xl border-r-7 pr-[1.0625rem]" : ""}`;
-  const cells = columns.map(({ cellOf }) => cellOf(result));
+  const remark = remarkOn(act);
+  const cells = columns.map(({ cellOf }) => (lacksExperiment(result) ? unmeasuredCell : cellOf(result)));
   return (
     <tr style={style}>
       <th
@@ -123,7 +129,12 @@ function Row({
       >
         <span className="flex items-baseline py-2">
           <small className="w-15.5 shrink-0 text-[2.5rem] font-medium tracking-normal">{nth}</small>
-          <span className="wrap-anywhere portrait:min-w-60 portrait:text-[2.25rem]">{name}</span>
+          <span className="wrap-anywhere portrait:min-w-60 portrait:text-[2.25rem]">
+            {name}
+            {remark !== null && (
+              <small className="text-[2.25rem] font-medium tracking-normal text-muted"> ({remark})</small>
+            )}
+          </span>
         </span>
       </th>
       {cells.map(({ isCost, text, isLoss }, i) => (

@@ -23,3 +23,9 @@ test.each<[Command, ActStep, number | undefined]>([
 test("moving on to an act that has not been run needs no warning", () => {
   expect(rerunBy({ do: "next" }, aLesson(0, { step: "explain" }, [played]))).toBeNull();
 });
+
+test("leaving a review needs no warning", () => {
+  expect(
+    rerunBy({ do: "next" }, aLesson(0, { step: "explain", isReview: true }, [played, played])),
+  ).toBeNull();
+});

@@ -88,8 +88,8 @@ test("a failback is shown beside the failover before it", () => {
 test("the CSV has load columns only if an act measured load", () => {
   const [header, warm, headroom] = csvOf(loadReport(["warm", "headroom"])).split("\r\n");
   expect(header).toContain("worst-off city s,busiest site %,requests,requests rejected");
-  expect(warm?.split(",").slice(-5)).toEqual(["", "", "", "", ""]);
-  expect(headroom).toMatch(/,80,\d+,0,,[\d.]+$/);
+  expect(warm?.split(",").slice(-8, -3)).toEqual(["", "", "", "", ""]);
+  expect(headroom).toMatch(/,80,\d+,0,,[\d.]+,,0,0$/);
   expect(csvOf(loadReport(["warm"]))).not.toContain("busiest");
 });
 

@@ -1,0 +1,109 @@
+import { useState } from "react";
+import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { blockerTexts, describeDisruptions } from "@/app/_shared/results/disruption-text";
+import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
+import type { NameOf } from "@/app/_shared/site/names";
+import { Button } from "@/app/_shared/ui/button";
+import type { LessonSnapshot, TeacherSnapshot } from "@/lib/protocol/lab/lesson";
+import type { RunLessonCommand } from "./rerun-warning";
+
+type Props = {
+  readonly lesson: LessonSnapshot;
+  readonly teacher: TeacherSnapshot | null;
+  /** Number of connected cities, including bots. */
+  readonly here: number;
+  readonly nameOf: NameOf;
+  readonly run: RunCommands;
+  readonly runLessonCommand: RunLessonCommand;
+};
+
+/** What the current act is waiting for or what went wrong in it, and what the teacher can do about it. */
+export function ActNotices({ lesson: { act, acts }, teacher, here, nameOf, run, runLessonCommand }: Props) {
+  if (act === null) return null;
+  const { meantFor, stalled } = teacher ?? {};
+  const result = act.step === "explain" ? acts[act.index]?.result : null;
+  // The script already says why no answer is marked.
+  const notes =
+    result &&
+    describeDisruptions({ result: { ...result, inconclusive: undefined }, does: act.task.do }, nameOf);
+  const status = act.blockedBy === undefined ? (act.waitingFor ?? notes) : null;
+  const restart = { act: act.id, run, runLessonCommand };
+  return (
+    <>
+      {act.blockedBy !== undefined && (
+        <p role="alert" className="mt-3 rounded-2xl border-3 border-text bg-sand px-4 py-3">
+          <b className="block text-lead leading-tight font-strong">{blockerTexts[act.blockedBy].problem}</b>{" "}
+          {blockerTexts[act.blockedBy].remedy}
+        </p>
+      )}
+      {status && (
+        <p role="status" className="mt-3 text-muted">
+          {status}
+        </p>
+      )}
+      {result?.inconclusive !== undefined && (
+        <RestartAct
+          {...restart}
+          bots={0}
+          // There is no answer to lose, so this needs no confirmation.
+          runLessonCommand={run}
+          why="No answer is marked."
+          label="Run this act again"
+        />
+      )}
+      {meantFor !== undefined && (
+        <RestartAct
+          {...restart}
+          bots={meantFor - here}
+          why={`This act is designed for ${meantFor} cities.`}
+          label={meantFor > here ? `Add ${formatCount(meantFor - here, "bot")}` : "Restart with everyone"}
+        />
+      )}
+      {stalled !== undefined && !act.isReview && (
+        <RestartAct
+          {...restart}
+          bots={stalled.botsNeeded}
+          // Ask before discarding a result, but not before discarding a stalled run.
+          runLessonCommand={act.step === "explain" ? runLessonCommand : run}
+          why={`Nobody can write: ${describeUnreachable(stalled.missing.map(nameOf))}, and too few sites are left.`}
+          label={`Restart with those present${stalled.botsNeeded === 0 ? "" : ` and ${formatCount(stalled.botsNeeded, "bot")}`}`}
+        />
+      )}
+    </>
+  );
+}
+
+/** Offers to restart an act, after adding `bots` bots. */
+function RestartAct({
+  act,
+  bots,
+  why,
+  label,
+  run,
+  runLessonCommand,
+}: {
+  readonly act: string;
+  readonly bots: number;
+  readonly why: string;
+  readonly label: string;
+  readonly run: RunCommands;
+  readonly runLessonCommand: RunLessonCommand;
+}) {
+  const [isRestarting, setRestarting] = useState(false);
+  async function restart(): Promise<void> {
+    setRestarting(true);
+    if (bots <= 0 || (await run("", { do: "addBots", count: bots })))
+      await runLessonCommand("", { do: "act", id: act });
+    setRestarting(false);
+  }
+  return (
+    <div className="mt-3 flex flex-wrap items-center justify-between gap-3">
+      <p role="status" className="text-muted">
+        {why}
+      </p>
+      <Button disabled={isRestarting} onClick={() => void restart()}>
+        {label}
+      </Button>
+    </div>
+  );
+}
