@@ -3,6 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import Database from "libsql";
 import type { ClassReport } from "../../lib/protocol/lab/class-report";
+import type { LessonSnapshot } from "../../lib/protocol/lab/lesson";
+import type { Recordings } from "../../lib/protocol/lab/recordings";
 import type { LabStore } from "../../server/store/lab-store";
 import { createSqliteStore } from "../../server/store/sqlite-store";
 import { type Release, released, releasedFile } from "./released";
@@ -21,7 +23,7 @@ type ReleasedLab = {
   readonly journals: Databases;
 };
 export type Databases = Readonly<
-  Record<string, Readonly<Record<string, readonly (readonly [key: string | number, value: unknown])[]>>>
+  Record<string, Readonly<Record<string, readonly (readonly [key: IDBValidKey, value: unknown])[]>>>
 >;
 
 export const labsOf = (release: Release) => released<readonly ReleasedLab[]>(release, "labs");
@@ -40,6 +42,26 @@ type ReleasedLessonLab = Pick<ReleasedLab, "code" | "key" | "keys" | "journals">
 };
 
 export const lessonLabOf = (release: Release) => released<ReleasedLessonLab>(release, "lesson-lab");
+
+/** A class that played `hands-on`, and what the release served for it. The title says what happened. */
+type ReleasedClass = Pick<ReleasedLessonLab, "code" | "key" | "reportToken" | "report"> & {
+  readonly title: string;
+  readonly lesson: LessonSnapshot;
+  readonly recordings: Recordings;
+  /** The `acts` of the lab report. */
+  readonly actRows: readonly object[];
+  /** Only if the teacher pressed Back from a prediction. */
+  readonly reportBeforeBack?: ClassReport;
+  /** Only if the server was stopped during an act. An offline phone's votes are still in its trace outbox. */
+  readonly students?: readonly (ReleasedLessonLab["students"][number] & {
+    readonly isOffline: boolean;
+    /** The votes that this phone saw acknowledged in that act. */
+    readonly saved: number;
+    readonly journals: Databases;
+  })[];
+};
+
+export const classesOf = (release: Release) => released<readonly ReleasedClass[]>(release, "classes");
 
 /** Opens a release's data folder with the current store, after setting its labs to expire in an hour. */
 export async function openReleased(

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, test, vi } from "vitest";
 import { listStoredLessons } from "../../app/_shared/lesson-drafts/lesson-storage";
 import { lessonInLink } from "../../app/_shared/lesson-drafts/link";
 import { parseLessonFile } from "../../lib/formats/lesson/lesson-file";
-import { released, releasesSince } from "./released";
+import { released, releasesSince, storageWith } from "./released";
 
 type ReleasedLessons = {
   /** Lessons edited in one browser, newest first. */
@@ -39,7 +39,7 @@ describe.each(releasesSince("b94e576"))("lessons edited in %s", (release) => {
   });
 
   test("drafts in localStorage keep their ids, order and content", () => {
-    vi.stubGlobal("localStorage", { getItem: (key: string) => localStorage[key] ?? null });
+    vi.stubGlobal("localStorage", storageWith(localStorage));
     expect(listStoredLessons()).toMatchObject(lessons.map(({ id, lesson }) => ({ id, lesson })));
   });
 });

@@ -4,7 +4,7 @@ import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { exercises } from "../../lib/exercise/exercises";
 import { loadFunctionDraft } from "../../lib/session/disk/function-draft";
 import { headlessShell } from "../find-chromium";
-import { released, releasesSince } from "./released";
+import { released, releasesSince, storageWith } from "./released";
 
 type ReleasedMerge = {
   readonly links: readonly { readonly link: string; readonly exercise: string; readonly code: string }[];
@@ -60,7 +60,7 @@ describe.each(releasesSince("b94e576"))("merge functions written in %s", (releas
   });
 
   test("a student's unfinished function is restored from sessionStorage", () => {
-    vi.stubGlobal("sessionStorage", { getItem: (key: string) => draft.sessionStorage[key] ?? null });
+    vi.stubGlobal("sessionStorage", storageWith(draft.sessionStorage));
     expect(loadFunctionDraft(draft.seatId, draft.act)).toBe(draft.code);
   });
 });

@@ -2,7 +2,7 @@ import type { Page } from "playwright";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openConsole } from "../server/harness";
 import { createSeatRig, put, ready, stateOf, viewOf } from "../unit/session/seat-rig";
-import { releases, releasesSince } from "./released";
+import { releases } from "./released";
 import { type Databases, labsOf, lessonLabOf, openReleased } from "./released-labs";
 
 describe.each(releases)("a class from release %s, after an upgrade", (release) => {
@@ -34,7 +34,7 @@ describe.each(releases)("a class from release %s, after an upgrade", (release) =
   });
 });
 
-describe.each(releasesSince("b94e576"))("a lesson in progress on %s, after an upgrade", (release) => {
+describe.each(["b94e576"] as const)("a lesson in progress on %s, after an upgrade", (release) => {
   const lab = lessonLabOf(release);
 
   async function upgrade() {

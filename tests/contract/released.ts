@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
  * Releases with fixtures in `released/COMMIT/`, recorded by running them. When you change a format, add the previous
  * version's fixture in the same commit.
  */
-export const releases = ["26d15ec", "a6d858f", "b94e576"] as const;
+export const releases = ["26d15ec", "a6d858f", "b94e576", "0e7dd0a"] as const;
 export type Release = (typeof releases)[number];
 
 /** `first` and every later release, for fixtures that earlier releases lack. */
@@ -17,4 +17,9 @@ export function released<T>(release: Release, file: string): T {
 
 export function releasedFile(release: Release, name: string): Buffer {
   return gunzipSync(readFileSync(new URL(`./released/${release}/${name}.gz`, import.meta.url)));
+}
+
+/** A read-only `localStorage` or `sessionStorage` with the recorded items. */
+export function storageWith(items: Readonly<Record<string, string>>): Pick<Storage, "getItem"> {
+  return Object.assign(Object.create({ getItem: (key: string) => items[key] ?? null }), items);
 }
