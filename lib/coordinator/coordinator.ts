@@ -258,7 +258,7 @@ function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {
   return {
     view: pod.view,
     syncSet: pod.syncSet.slice(),
-    sites: [...pod.sites.values()].map(({ site, status, incarnation, report, beatMono }) => ({
+    sites: [...pod.sites.values()].map(({ site, status, incarnation, report, beatMono, left }) => ({
       site,
       status,
       role: report?.role ?? "replica",
@@ -267,6 +267,7 @@ function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {
       incarnation,
       silentMs: beatMono === null ? null : mono - beatMono,
       hidden: report?.hidden ?? false,
+      hasLeft: left,
       upstream: report?.upstream?.site ?? null,
       configured: report?.configured ?? null,
     })),

@@ -95,6 +95,8 @@ export type SiteBelief = {
   readonly silentMs: number | null;
   /** The site's browser tab is in the background. */
   readonly hidden: boolean;
+  /** It announced that it was shutting down. */
+  readonly hasLeft: boolean;
   /** The site a replica streams from; null for a primary or if unknown. */
   readonly upstream: SiteId | null;
   /** The primary according to the site's monitor; null without a monitor. */

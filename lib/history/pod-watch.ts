@@ -5,10 +5,11 @@ import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
 import { type ActMetrics, actMetricsOf } from "./act/act-metrics";
+import { type ActPlan, attribute } from "./act/attribution";
 import { type CityCounts, createWriteCounts, type SeatCounts, seatOfWrite, sumByCity } from "./act/by-city";
-import type { AckedWrite } from "./act/by-side";
+import { type AckedWrite, wroteApart } from "./act/by-side";
 import { createFailoverTimer } from "./act/failover-time";
-import { createLoadMeter, type Period } from "./act/load";
+import { createLoadMeter } from "./act/load";
 import { lossesOf } from "./act/losses";
 import { createFailoverPhases } from "./act/phases";
 import { lossesToKeep, type PodReceipts, receiptsOf } from "./act/receipts";
@@ -67,8 +68,10 @@ export type PodWatch = {
   readonly pendingOps: () => readonly EventOf<"invoke">[];
   /** A checkpoint of the metrics, which allows earlier events to be dropped from the trace. */
   readonly counted: (nowMs: number) => TraceTotals;
-  /** The results of the pod's act so far. Its load is measured within `played`, by default the whole run. */
-  readonly act: (nowMs: number, played?: Period) => ActMetrics;
+  /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */
+  readonly act: (nowMs: number, plan?: ActPlan) => ActMetrics;
+  /** True once two sides of a partition are known to have written. */
+  readonly wroteApart: () => boolean;
   /** Write availability in each of `steps` equal intervals up to now. Every availability strip draws this. */
   readonly served: (steps: number, nowMs: number) => readonly number[];
 };
@@ -109,7 +112,8 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     savedBySeat: () => run.savedBySeat(),
     pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
-    act: (nowMs, played) => run.act(nowMs, played),
+    act: (nowMs, plan) => run.act(nowMs, plan),
+    wroteApart: () => run.wroteApart(),
     served: (steps, nowMs) => run.served(steps, nowMs),
   };
 }
@@ -318,7 +322,9 @@ function watchRun(
     unlocatedLosses,
     receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
-    act(nowMs, played = { fromMs: 0, toMs: nowMs }) {
+    wroteApart: () => wroteApart(partitions.latest(), saved.entries, judge.write),
+    act(nowMs, plan) {
+      const attribution = attribute(plan, absences(), failoverTimer.all(tenures.changes()));
       const winnerOver = createWinners(judge.write);
       return actMetricsOf(
         {
@@ -335,15 +341,15 @@ function watchRun(
           winnerOver,
           saved: saved.entries,
           partitionVotes: partitionVotes.entries,
-          outage: outages.longest(nowMs),
-          wait: waits.longest(nowMs),
+          outage: outages.longest(nowMs, attribution.isPlanned),
+          wait: waits.longest(nowMs, attribution.isPlanned),
           lostBy: allClients.lostBy(),
           lostByStudents: sumByCity(students.lostBy()),
           losses: losses(nowMs, winnerOver),
           savedByStudents: sumByCity(students.savedBy()),
-          failover: failoverTimer.first(tenures.changes()),
+          attribution,
           failbackMs: failoverTimer.failbackMs(tenures.changes()),
-          load: loadMeter.read(played),
+          load: loadMeter.read(plan?.watched ?? { fromMs: 0, toMs: nowMs }),
         },
         nowMs,
       );

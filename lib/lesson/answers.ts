@@ -1,7 +1,6 @@
 import type { ActResult } from "../protocol/lab/lesson";
 import type { Measures } from "../protocol/lab/measures";
 import type { Act, Prediction } from "./schema";
-import type { ActRun } from "./state";
 
 /** Index of the correct answer: the first whose upper bound covers the measured value. Null if there is none. */
 export function correctAnswerOf({ truth }: Prediction, measures: Measures): number | null {
@@ -24,21 +23,6 @@ export function expectedAnswers({ predict, expect }: Pick<Act, "predict" | "expe
     );
     return isAllowed ? [answer] : [];
   });
-}
-
-/**
- * The answer to announce as correct. If the act was cut short, an unexpected answer is withheld: restarting a server
- * after two seconds does not show that "another server takes over".
- */
-export function verdictOf(
-  act: Pick<Act, "predict" | "expect">,
-  { step, fastForwardedStep, isOffScript }: Pick<ActRun, "step" | "fastForwardedStep" | "isOffScript">,
-  measures: Measures,
-): Pick<ActResult, "truth" | "isTooShort"> {
-  const truth = act.predict && correctAnswerOf(act.predict, measures);
-  const ranAsPlanned = step === "explain" && fastForwardedStep === null && !isOffScript;
-  const isConclusive = truth === null || ranAsPlanned || expectedAnswers(act).includes(truth);
-  return isConclusive ? { truth } : { truth: null, isTooShort: true };
 }
 
 /** The yearly downtime budget at five nines. */

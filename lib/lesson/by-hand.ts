@@ -1,9 +1,7 @@
 /** Steps that students carry out by hand: prompts them, detects completion, and injects the step at the deadline. */
 
-import { isDisruptive } from "../faults/all";
 import type { SiteId } from "../protocol/ids";
 import { type HandStep, pendingIn } from "../protocol/lab/lesson";
-import { expandStep, type ResolvedPlaceholders } from "./placeholders";
 import type { Act, BreakVerb, Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 
@@ -31,44 +29,79 @@ export function failsPrimary(step: BreakVerb): boolean {
   return (step.do === "crash" || step.do === "isolate" || step.do === "pause") && step.site === "$leader";
 }
 
-/** Keeps `$leader` on a primary that fails early, so that the script does not go on to fail its successor too. */
+/**
+ * Keeps `$leader` on a primary whose student closes the tab just before being asked to, so that the script does not
+ * go on to fail its successor too. After a nap or a stall, `$leader` moves to the successor.
+ */
 export function trackPrimary(act: Act, run: ActRun, progress: Progress): ActRun {
   if (progress.failed === undefined || run.hasLeaderFailed || run.manualStep !== null) return run;
-  if (act.break.findIndex(failsPrimary) < run.done) return run;
-  if (run.leader !== null && isDown(run.leader, progress))
+  const index = act.break.findIndex(failsPrimary);
+  if (index < run.done) return run;
+  const { phones } = progress;
+  const isAboutToBeAsked =
+    index === run.done && act.break[index]?.do === "crash" && act.break[index].byHand !== undefined;
+  const isAsPlanned = (site: SiteId) =>
+    phones === undefined || (isAboutToBeAsked && phones.shutDown.includes(site));
+  if (run.leader !== null && isDown(run.leader, progress) && isAsPlanned(run.leader))
     return run.step === "predict" ? run : { ...run, hasLeaderFailed: true, isOffScript: true };
   const leader = run.places?.$leader[0] ?? progress.leader ?? run.leader;
   return leader === run.leader ? run : { ...run, leader };
+}
+
+/** Who is asked to reconnect. The class does not wait for phones that merely sleep. */
+export function sitesToReconnect(run: ActRun, progress: Progress): readonly SiteId[] {
+  const wasSentOffline = (site: SiteId) =>
+    progress.phones === undefined ||
+    run.steps.some((step) => step.do === "isolate" && step.sites.includes(site));
+  return run.formation.sites.filter((site) => isOffline(site, progress) && wasSentOffline(site));
 }
 
 /** Prompts the affected students, and runs the step at once for bots. */
 export function startManualStep(
   step: BreakVerb & { readonly do: HandStep["do"] },
   run: ActRun,
-  places: ResolvedPlaceholders,
+  sites: readonly SiteId[],
   progress: Progress,
 ): RunTurn {
-  const sites =
-    step.do === "heal"
-      ? run.formation.sites.filter((site) => isOffline(site, progress))
-      : expandStep(step, places).flatMap((verb) =>
-          run.formation.sites.filter((site) => "site" in verb && verb.site === site),
-        );
   const bots = sites.filter((site) => run.sites.some((each) => each.site === site && each.isBot));
-  // A phone that went offline just as the lab isolated it should have to reconnect only once.
-  const { unreachable, isolated }: NonNullable<Progress["failed"]> = progress.failed ?? noFailures;
-  const isolatedAndOffline = step.do === "heal" ? isolated.filter((site) => unreachable.includes(site)) : [];
   const students = sites.filter((site) => !bots.includes(site));
   return {
     run: {
       ...run,
       manualStep: { do: step.do, sites: students, done: [], isOverdue: false },
-      scriptedAbsences: isDisruptive(step.do) ? [...run.scriptedAbsences, ...sites] : run.scriptedAbsences,
       isOffScript:
         run.isOffScript || (step.do === "restart" && students.some((site) => !isDown(site, progress))),
     },
-    commands: [...bots, ...isolatedAndOffline].map((site) => injection(step, site)),
+    commands: bots.map((site) => injection(step, site)),
   };
+}
+
+/** Notes which of the phones that were asked to go offline really did, even if the lab isolated them first. */
+export function trackOfflinePhones(act: Act, run: ActRun, { failed = noFailures }: Progress): ActRun {
+  const index = run.steps.findLastIndex((step) => step.do === "isolate");
+  const step = run.steps[index];
+  if (step === undefined || act.break[index]?.byHand === undefined) return run;
+  const gone = failed.unreachable.filter((site) => step.sites.includes(site) && !step.offline.includes(site));
+  if (gone.length === 0) return run;
+  return { ...run, steps: run.steps.with(index, { ...step, offline: [...step.offline, ...gone] }) };
+}
+
+/** Sites whose students have reconnected, and which only the fault layer still cuts off. */
+export function heldOffline({ steps, reconnecting }: ActRun, { failed, phones }: Progress): SiteId[] {
+  if (failed === undefined || phones === undefined) return [];
+  const returning = [...(steps.findLast((step) => step.do === "isolate")?.offline ?? []), ...reconnecting];
+  return failed.isolated.filter((site) => returning.includes(site) && !failed.unreachable.includes(site));
+}
+
+/** True if the primary that is being asked has lost its role in some other way, and a successor can be asked instead. */
+export function shouldAskSuccessor(step: BreakVerb, run: ActRun, progress: Progress): boolean {
+  const { phones, leader } = progress;
+  const [site] = run.manualStep === null ? [] : pendingIn(run.manualStep);
+  if (phones === undefined || site === undefined || run.done > 0 || !failsPrimary(step)) return false;
+  if (phones.awake.includes(site)) return leader !== null && leader !== site && !isOffline(site, progress);
+  if (!isDown(site, progress) || phones.awake.length < 2) return false;
+  const hasShutDown = phones.shutDown.includes(site);
+  return step.do === "crash" ? step.graceful === true && !hasShutDown : hasShutDown;
 }
 
 /**
@@ -79,15 +112,21 @@ export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progr
   const { manualStep } = run;
   if (manualStep === null) return { run, commands: [] };
   const pending = pendingIn(manualStep);
-  const noticed = pending.filter((site) => hasHappened[manualStep.do](site, progress));
-  const notes = noticed.map((site): LessonCommand => ({ do: "note", verb: manualStep.do, site }));
+  const released =
+    manualStep.do === "heal" && !progress.phones?.needsWrites ? heldOffline(run, progress) : [];
+  const noticed = pending.filter(
+    (site) => released.includes(site) || hasHappened[manualStep.do](site, progress),
+  );
+  // The fault layer follows the phone, so that one which comes back early does not end the partition.
+  const isMirrored = manualStep.do === "isolate" || manualStep.do === "heal";
+  const commands = noticed.flatMap((site): LessonCommand[] => [
+    { do: "note", verb: manualStep.do, site },
+    ...(isMirrored ? [injection(step, site)] : []),
+  ]);
   const rest = pending.filter((site) => !noticed.includes(site));
   if (rest.length > 0 && !manualStep.isOverdue && atMs < deadlineOf(step, run)) {
     const done = [...manualStep.done, ...noticed];
-    return {
-      run: noticed.length === 0 ? run : { ...run, manualStep: { ...manualStep, done } },
-      commands: notes,
-    };
+    return { run: noticed.length === 0 ? run : { ...run, manualStep: { ...manualStep, done } }, commands };
   }
   const injected: readonly LessonCommand[] =
     manualStep.do === "heal"
@@ -95,8 +134,8 @@ export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progr
       : rest.map((site) => injection(step, site));
   const isLeftDown = manualStep.do === "restart" && rest.some((site) => isOffline(site, progress));
   return {
-    run: { ...run, manualStep: null, isOffScript: run.isOffScript || isLeftDown },
-    commands: [...notes, ...injected],
+    run: { ...run, manualStep: null, reconnecting: [], isOffScript: run.isOffScript || isLeftDown },
+    commands: [...commands, ...injected],
   };
 }
 
@@ -111,9 +150,15 @@ export function assistStudent(
   if (
     step === undefined ||
     run?.manualStep?.do !== event.do ||
-    !pendingIn(run.manualStep).includes(event.site)
+    !pendingIn(run.manualStep).includes(event.site) ||
+    run.reconnecting.includes(event.site)
   )
     return { state, commands: [] };
+  if (run.blockedBy === "needs-writes")
+    return {
+      state: { ...state, run: { ...run, reconnecting: [...run.reconnecting, event.site] } },
+      commands: [],
+    };
   const manualStep = { ...run.manualStep, done: [...run.manualStep.done, event.site] };
   return { state: { ...state, run: { ...run, manualStep } }, commands: [injection(step, event.site)] };
 }

@@ -1,11 +1,10 @@
 import { unreachable } from "../kernel/assert";
 import { err, ok, type Result } from "../kernel/result";
-import { votersOf } from "../protocol/deciders";
 import type { ActStep } from "../protocol/lab/lesson";
 import { assistStudent } from "./by-hand";
-import { formationOf } from "./formation";
-import { scaleCapacity, trafficCommands } from "./load";
-import type { Act, Lesson } from "./schema";
+import { endRun, finishedRunOf, shownRun, toResultStep, updateRun } from "./runs";
+import type { Lesson } from "./schema";
+import { regroup, startRun } from "./start-run";
 import {
   type ActRun,
   type LessonEvent,
@@ -14,10 +13,10 @@ import {
   type LessonTurn,
   lobby,
 } from "./state";
-import { clusterOf, exerciseActFor } from "./submissions";
+import { exerciseActFor } from "./submissions";
 import { applyTick } from "./tick";
 
-type PresentCities = LessonEventOf<"next">["here"];
+type Transition = Result<LessonState, string>;
 
 /** Next is ignored this soon after an automatic transition, because it was meant for the previous step. */
 const nextDebounceMs = 700;
@@ -27,41 +26,74 @@ const nextDebounceMs = 700;
  * replaying the events restores a lesson after a restart. An error is a user-facing message and changes nothing.
  */
 export function conduct(lesson: Lesson, state: LessonState, event: LessonEvent): Result<LessonTurn, string> {
+  if (event.type === "tick") return ok(applyTick(lesson, state, event));
+  if (event.type === "assist") return ok(assistStudent(lesson, state, event));
+  const after = transition(lesson, state, event);
+  return after.ok ? ok({ state: after.value, commands: [] }) : after;
+}
+
+function transition(
+  lesson: Lesson,
+  state: LessonState,
+  event: Exclude<LessonEvent, { type: "tick" | "assist" }>,
+): Transition {
   switch (event.type) {
     case "next":
       return next(lesson, resumeClock(state, event.atMs), event);
     case "back":
       return back(lesson, resumeClock(state, event.atMs), event);
     case "skip":
-      return begin(lesson, resumeClock(state, event.atMs), event, (state.run?.index ?? -1) + 1, "predict");
+      return nextAct(lesson, resumeClock(state, event.atMs), event);
     case "act": {
       const index = lesson.acts.findIndex(({ id }) => id === event.id);
       if (index === -1) return err(`This lesson has no act ${event.id}.`);
-      return begin(lesson, resumeClock(state, event.atMs), event, index, event.step);
+      return startRun(lesson, resumeClock(state, event.atMs), event, index, event.step);
     }
+    case "review": {
+      // An experiment cannot go on behind another act's result.
+      const kept = state.run?.step === "predict" ? state : endRun(state);
+      return ok({ ...kept, review: { round: event.round, showsTakeaway: false } });
+    }
+    case "regroup":
+      return ok(regroup(lesson, state, event));
     case "takeaway":
       return showTakeaway(lesson, state, event.show);
-    case "tick":
-      return ok(applyTick(lesson, state, event));
     case "answer":
-      return ok(withoutCommands(recordPrediction(lesson, state, event)));
+      return ok(recordPrediction(lesson, state, event));
     case "left":
-      return ok(withoutCommands(withdrawPrediction(lesson, state, event.seat)));
-    case "assist":
-      return ok(assistStudent(lesson, state, event));
+      return ok(withdrawPrediction(lesson, state, event.seat));
     case "tried":
-      return ok(withoutCommands(recordAttempt(lesson, state, event)));
+      return ok(recordAttempt(lesson, state, event));
     case "choose":
       return choose(lesson, resumeClock(state, event.atMs), event);
     case "stop":
-      return ok(withoutCommands(state.stoppedAtMs === null ? { ...state, stoppedAtMs: event.atMs } : state));
+      return ok(state.stoppedAtMs === null ? { ...state, stoppedAtMs: event.atMs } : state);
     case "go":
-      return ok(withoutCommands(resumeClock(state, event.atMs)));
+      return ok(resumeClock(state, event.atMs));
     case "measured":
-      return ok(withoutCommands(recordResult(state, event)));
+      return ok(recordResult(state, event));
     default:
       return unreachable(event);
   }
+}
+
+/**
+ * The event to store for a teacher's button. Going to a result that exists is a review, and skipping past the end is
+ * harmless. This is not part of `conduct`, because in older logs both started a new run.
+ */
+export function interpret(lesson: Lesson, state: LessonState, event: LessonEvent): LessonEvent {
+  const shown = shownRun(state);
+  const isAtEnd = shown === null && state.isOver;
+  function reviewOf(index: number): LessonEvent {
+    const run = finishedRunOf(state, index);
+    return run === undefined ? event : { type: "review", round: run.round };
+  }
+  if (event.type === "skip" && isAtEnd) return { ...event, type: "next" };
+  if (event.type === "back" && isAtEnd) return reviewOf(lesson.acts.length - 1);
+  if (event.type === "back" && shown?.step === "predict") return reviewOf(shown.index - 1);
+  if (event.type === "act" && event.step === "explain")
+    return reviewOf(lesson.acts.findIndex(({ id }) => id === event.id));
+  return event;
 }
 
 /** Rebuilds the state from its events. Their commands have already run, and are discarded. */
@@ -72,150 +104,59 @@ export function foldLesson(lesson: Lesson, events: readonly LessonEvent[]): Less
   }, lobby);
 }
 
-function withoutCommands(state: LessonState): LessonTurn {
-  return { state, commands: [] };
-}
-
 /** Advances one step: out of the lobby, within an act, or into the next act. */
-function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">): Result<LessonTurn, string> {
+function next(lesson: Lesson, state: LessonState, event: LessonEventOf<"next">): Transition {
   const { run } = state;
-  if (run === null)
-    return state.isOver ? ok(withoutCommands(state)) : begin(lesson, state, event, 0, "predict");
-  if (run.autoAdvancedAtMs !== null && event.atMs - run.autoAdvancedAtMs < nextDebounceMs)
-    return ok(withoutCommands(state));
-  const to = (step: ActStep, change: Partial<ActRun> = {}) => ({
-    ...state,
-    run: { ...run, step, sinceMs: event.atMs, autoAdvancedAtMs: null, ...change },
-  });
+  if (state.review !== null) return nextAct(lesson, state, event);
+  if (run === null) return state.isOver ? ok(state) : nextAct(lesson, state, event);
+  if (run.autoAdvancedAtMs !== null && event.atMs - run.autoAdvancedAtMs < nextDebounceMs) return ok(state);
+  const to = (step: ActStep, change: Partial<ActRun> = {}) =>
+    ok({ ...state, run: { ...run, step, sinceMs: event.atMs, autoAdvancedAtMs: null, ...change } });
   switch (run.step) {
     case "predict":
       // A merge exercise has no break step, because its test cases contain the faults.
-      if (lesson.acts[run.index]?.task.do === "merge") return ok(withoutCommands(to("explain")));
-      return ok({
-        state: to("break", { lastMs: event.atMs }),
-        commands: trafficCommands(lesson.acts[run.index], run.formation.cluster),
-      });
+      return lesson.acts[run.index]?.task.do === "merge"
+        ? to("explain")
+        : to("break", { lastMs: event.atMs });
     case "break":
       if ((run.done > 0 || run.manualStep !== null) && event.atMs - run.lastMs < nextDebounceMs)
-        return ok(withoutCommands(state));
-      return ok(
-        withoutCommands(
-          to("see", {
-            fastForwardedStep: run.done,
-            manualStep: run.manualStep && { ...run.manualStep, isOverdue: true },
-          }),
-        ),
-      );
-    case "see": {
-      const shouldHeal = lesson.acts[run.index]?.heal === true;
-      return ok({
-        state: to("explain", { fastForwardedStep: run.done, manualStep: null }),
-        commands: shouldHeal ? [{ do: "heal" }] : [],
+        return ok(state);
+      return to("see", {
+        fastForwardedStep: run.done,
+        manualStep: run.manualStep && { ...run.manualStep, isOverdue: true },
       });
-    }
+    case "see":
+      return to("explain", { ...toResultStep(run, event.atMs), fastForwardedStep: run.done });
     case "explain":
-      return begin(lesson, state, event, run.index + 1, "predict");
+      return nextAct(lesson, state, event);
     default:
       return unreachable(run.step);
   }
 }
 
-function showTakeaway(lesson: Lesson, state: LessonState, show: boolean): Result<LessonTurn, string> {
-  const { run } = state;
+/** After a review, that may be the act whose prediction is still open. */
+function nextAct(lesson: Lesson, state: LessonState, event: LessonEventOf<"next" | "skip">): Transition {
+  const index = (shownRun(state)?.index ?? -1) + 1;
+  return state.run?.index === index
+    ? ok({ ...state, review: null })
+    : startRun(lesson, state, event, index, "predict");
+}
+
+function showTakeaway(lesson: Lesson, state: LessonState, showsTakeaway: boolean): Transition {
+  const run = shownRun(state);
   if (run?.step !== "explain") return err("The takeaway comes after an act's result.");
   if (lesson.acts[run.index]?.takeaway === undefined) return err("This act has no takeaway.");
-  return ok(withoutCommands({ ...state, run: { ...run, showsTakeaway: show } }));
+  return state.review === null
+    ? ok({ ...state, run: { ...run, showsTakeaway } })
+    : ok({ ...state, review: { ...state.review, showsTakeaway } });
 }
 
-function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">): Result<LessonTurn, string> {
-  const { run, isOver } = state;
-  if (run === null) {
-    return isOver
-      ? begin(lesson, state, event, lesson.acts.length - 1, "explain")
-      : ok(withoutCommands(state));
-  }
-  if (run.step !== "predict") return begin(lesson, state, event, run.index, "predict");
-  if (run.index > 0) return begin(lesson, state, event, run.index - 1, "explain");
-  return ok({ state: { ...state, run: null }, commands: [{ do: "disband" }] });
-}
-
-/** Starts or restarts an act at the given step with the cities present. An index past the last act ends the lesson. */
-function begin(
-  lesson: Lesson,
-  state: LessonState,
-  { atMs, here }: { readonly atMs: number; readonly here: PresentCities },
-  index: number,
-  step: ActStep,
-): Result<LessonTurn, string> {
-  const act = lesson.acts[index];
-  if (act === undefined) {
-    return ok({ state: { ...state, run: null, isOver: true }, commands: [{ do: "disband" }] });
-  }
-  // Roles rotate: `held` and `led` count the acts in which a site was a member and the primary.
-  // The site with the lowest counts becomes primary, so -1 hands the role to the one that the earlier act promoted.
-  const promoted = state.results[act.compareWith ?? ""]?.result?.failover?.to;
-  const known = here.map((city) => ({
-    ...city,
-    held: city.site === promoted ? -1 : (city.turns ?? state.held[city.site] ?? 0),
-    led: city.site === promoted ? -1 : (state.led[city.site] ?? 0),
-  }));
-  const classSize = here.reduce((sum, { students = 1 }) => sum + students, 0);
-  const cluster = scaleCapacity(clusterOf(lesson, state, act), act.capacityPerStudent, classSize);
-  const formed = formationOf({ ...act, cluster }, known);
-  if (!formed.ok) return formed;
-  const formation = formed.value;
-  const round = state.rounds + 1;
-  const run: ActRun = {
-    index,
-    round,
-    step,
-    sinceMs: atMs,
-    formation,
-    pod: "unchecked",
-    places: null,
-    sites: formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
-    done: 0,
-    lastMs: atMs,
-    savedBefore: {},
-    autoAdvancedAtMs: null,
-    fastForwardedStep: step === "see" ? 0 : null,
-    manualStep: null,
-    leader: null,
-    hasLeaderFailed: false,
-    scriptedAbsences: [],
-    isOffScript: false,
-    showsTakeaway: false,
-  };
-  return ok({
-    state: {
-      ...state,
-      run,
-      rounds: round,
-      isOver: false,
-      held: incrementCounts(
-        state.held,
-        votersOf({ members: [...formation.sites], cluster: formation.cluster }),
-      ),
-      led: incrementCounts(state.led, formation.sites.slice(0, 1)),
-    },
-    commands: [
-      { do: "form", act: act.id, round, formation },
-      // Background traffic starts when the students do. Starting earlier would distort the act's metrics.
-      ...(isWorking(act, step) ? trafficCommands(act, formation.cluster) : []),
-    ],
-  });
-}
-
-/** Students work on the task at all times except while making a prediction. */
-function isWorking({ predict }: Pick<Act, "predict">, step: ActStep): boolean {
-  return step !== "predict" || predict === null;
-}
-
-function incrementCounts(
-  counts: Readonly<Record<string, number>>,
-  sites: readonly string[],
-): Record<string, number> {
-  return { ...counts, ...Object.fromEntries(sites.map((site) => [site, (counts[site] ?? 0) + 1])) };
+function back(lesson: Lesson, state: LessonState, event: LessonEventOf<"back">): Transition {
+  const run = shownRun(state);
+  if (run === null)
+    return state.isOver ? startRun(lesson, state, event, lesson.acts.length - 1, "explain") : ok(state);
+  if (run.step !== "predict") return startRun(lesson, state, event, run.index, "predict");
+  return run.index > 0 ? startRun(lesson, state, event, run.index - 1, "explain") : ok(endRun(state));
 }
 
 /** Predictions can be submitted and changed until the break step. */
@@ -256,23 +197,24 @@ function recordAttempt(
 }
 
 /** Selects the class's merge function. If the current act runs that function, the act restarts. */
-function choose(
-  lesson: Lesson,
-  state: LessonState,
-  event: LessonEventOf<"choose">,
-): Result<LessonTurn, string> {
-  const index = state.run?.index ?? -1;
+function choose(lesson: Lesson, state: LessonState, event: LessonEventOf<"choose">): Transition {
+  const index = shownRun(state)?.index ?? -1;
   const act = lesson.acts[index];
   const source = exerciseActFor(lesson, act);
   if (act === undefined || source === null) return err("This act does not use a merge function.");
   const next = { ...state, chosen: { ...state.chosen, [source.id]: event.code } };
-  return act === source ? ok(withoutCommands(next)) : begin(lesson, next, event, index, "predict");
+  return act === source ? ok(next) : startRun(lesson, next, event, index, "predict");
 }
 
-/** Accepts a result only for the latest round in which the act's faults were injected. */
-function recordResult(state: LessonState, { act, round, result }: LessonEventOf<"measured">): LessonState {
-  if (state.played[act] !== round) return state;
-  return { ...state, results: { ...state.results, [act]: { round, result } } };
+/** A run that was left before its experiment began gets no result. */
+function recordResult(
+  state: LessonState,
+  { round, result, tallies }: LessonEventOf<"measured">,
+): LessonState {
+  const coded = result.isTooShort ? { ...result, inconclusive: "cut-short" as const } : result;
+  return updateRun(state, round, (run) =>
+    run.isPlayed ? { ...run, result: coded, tallies: tallies ?? run.tallies } : run,
+  );
 }
 
 /** Resumes the lesson clock, shifting the act's timers by the length of the pause. */

@@ -7,10 +7,11 @@ import { type GlobePoint, nearest, spreadOut } from "./distance";
 import type { Act } from "./schema";
 import { maxSitesFor, minSitesFor, resolveSizes } from "./sizes";
 
-/** A city that is present when an act starts. */
+/** A city that has joined when an act starts. */
 export type PresentCity = GlobePoint & {
   readonly site: SiteId;
   readonly isBot: boolean;
+  readonly isAsleep?: true | undefined;
   /** The number of acts in which it held data (`held`) and was primary (`led`). Lower counts are chosen first. */
   readonly held: number;
   readonly led: number;
@@ -35,12 +36,17 @@ export function citiesIn({ sites, customers }: Formation): number {
  */
 export function formationOf(
   { cluster: patch, cities, cascade }: Pick<Act, "cluster" | "cities" | "cascade">,
-  here: readonly PresentCity[],
+  joined: readonly PresentCity[],
 ): Result<Formation, string> {
-  const minSites = minSitesFor(patch);
-  if (minSites === null) return err(invalidClusterText(patch));
-  const atLeast = cascade ? Math.max(minSites, minCascadeSites) : minSites;
-  if (here.length < atLeast) return err(tooFewCitiesText(atLeast, here.length));
+  const atLeast = sitesNeededFor({ cluster: patch, cascade });
+  if (atLeast === null) return err(invalidClusterText(patch));
+  if (joined.length < atLeast) return err(tooFewCitiesText(atLeast, joined.length));
+  // Sleeping cities only make up the numbers, so that the act can start and wait for them.
+  const awake = joined.filter(({ isAsleep }) => !isAsleep);
+  const here = [...awake, ...joined.filter(({ isAsleep }) => isAsleep)].slice(
+    0,
+    Math.max(atLeast, awake.length),
+  );
   const whole = resolveCluster(resolveSizes(patch, here.length));
   if (!whole.ok) return err(whole.error.expected);
   const count = clusterSize(
@@ -70,6 +76,12 @@ export function formationOf(
 /** A primary, the upstream replica and one replica below it. */
 const minCascadeSites = 3;
 
+/** Null if the act's cluster is invalid at every size. */
+export function sitesNeededFor({ cluster, cascade }: Pick<Act, "cluster" | "cascade">): number | null {
+  const minSites = minSitesFor(cluster);
+  return minSites !== null && cascade ? Math.max(minSites, minCascadeSites) : minSites;
+}
+
 function cascadeOf([, upstream, ...downstream]: readonly SiteId[]): Pick<Cluster, "upstream"> {
   return { upstream: Object.fromEntries(downstream.map((site) => [site, upstream ?? null])) };
 }
@@ -79,12 +91,13 @@ function clusterSize({ mode }: Cluster, count: number, wanted: number | undefine
   return mode === "consensus" && wanted === undefined && count % 2 === 0 ? count - 1 : count;
 }
 
-/** Picks sites, preferring students to bots. The primary comes first, and geography decides the other roles. */
+/** Picks sites, preferring students to bots, and both to sleepers. The primary comes first, and geography decides the other roles. */
 function chooseSites(here: readonly PresentCity[], count: number, cluster: Cluster): readonly PresentCity[] {
+  const rank = ({ isAsleep, isBot }: PresentCity) => (isAsleep ? 2 : Number(isBot));
   const chosen = [...here]
-    .sort((a, b) => Number(a.isBot) - Number(b.isBot) || a.held - b.held || a.led - b.led)
+    .sort((a, b) => rank(a) - rank(b) || a.held - b.held || a.led - b.led)
     .slice(0, count)
-    .sort((a, b) => Number(a.isBot) - Number(b.isBot) || a.led - b.led);
+    .sort((a, b) => rank(a) - rank(b) || a.led - b.led);
   return orderForRoles(chosen, cluster);
 }
 

@@ -23,14 +23,23 @@ export function resolvePlaceholders(
     readonly leaderIn?: "few" | "many" | undefined;
     readonly cluster: Cluster;
     readonly chance: string;
+    /** Default: every site. */
+    readonly awake?: readonly SiteId[] | undefined;
   },
 ): ResolvedPlaceholders {
   const all = sites.map(({ site }) => site);
   const leader = options.leader ?? all[0];
-  const few = leader === undefined ? [] : smallerSide(sites, leader, options);
+  const { awake = all } = options;
+  // Each side needs somebody who can write. Where majorities matter, sleeping sites count towards them.
+  const split =
+    needsMajority(options.cluster) || awake.length < 2
+      ? sites
+      : sites.filter(({ site }) => awake.includes(site));
+  const few = leader === undefined ? [] : smallerSide(split, leader, options);
   const others = all.filter((site) => site !== leader);
   const voters = votersOf({ members: all, cluster: options.cluster }).filter((site) => site !== leader);
-  const random = voters[hash32(options.chance) % Math.max(1, voters.length)] ?? leader;
+  const candidates = voters.filter((site) => awake.includes(site));
+  const random = candidates[hash32(options.chance) % Math.max(1, candidates.length)] ?? voters[0] ?? leader;
   return {
     $leader: leader === undefined ? [] : [leader],
     $replicas: others,
@@ -39,6 +48,10 @@ export function resolvePlaceholders(
     $many: all.filter((site) => !few.includes(site)),
     $upstream: others.filter((site) => Object.values(options.cluster.upstream).includes(site)),
   };
+}
+
+function needsMajority(cluster: Cluster): boolean {
+  return cluster.mode === "consensus" || cluster.mode === "quorum" || isCertified(cluster);
 }
 
 /** The direction in which a line sweeps the map until it has passed half of the sites. */
@@ -75,8 +88,10 @@ function smallerSide(
     directions.map((direction) => half(sortAlong(sites, direction), voters)).filter(isFit);
   const ends = endsOf([...horizontal, ...vertical]);
   // A horizontal line is easiest to read. If majorities do not matter, shift it to get students on both sides.
-  const needsMajority = cluster.mode === "consensus" || cluster.mode === "quorum" || isCertified(cluster);
-  const shifts = Array.from({ length: needsMajority ? 0 : 1 + Math.floor(sites.length / 6) }, (_, n) => n);
+  const shifts = Array.from(
+    { length: needsMajority(cluster) ? 0 : 1 + Math.floor(sites.length / 6) },
+    (_, n) => n,
+  );
   const shifted = shifts.flatMap((n) => endsOf(horizontal).map((few) => few.slice(0, few.length - n)));
   const maxSize = sites.length >> 1;
   const fit = [

@@ -1,33 +1,35 @@
 import type { SeatId } from "../protocol/ids";
 import type { ActSnapshot, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
 import { expectedAnswers } from "./answers";
-import { offlineForMs } from "./by-hand";
+import { describeBlocker } from "./blockers";
+import { heldOffline, offlineForMs } from "./by-hand";
 import { citiesIn } from "./formation";
+import { describeInconclusive } from "./inconclusive";
 import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
+import { shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
 import { type ActRun, isTakeawayNext, type LessonState, type Progress } from "./state";
 import { exerciseActFor, functionsIn, solvedBy, taskOf } from "./submissions";
 import { actSystemLabel } from "./system-label";
 import { isGateUnreachable, nextTransitionAt, writesSinceLastStep } from "./tick";
 
-/** The part of the lesson state that every page may see. `podBeganMs` uses the same clock as the events. */
+/** The part of the lesson state that every page may see. */
 export function lessonSnapshot(
   lesson: Lesson,
   state: LessonState,
   now: {
-    readonly podBeganMs: number;
     readonly progress: Progress | null;
     readonly isHere?: (seat: SeatId) => boolean;
   },
 ): LessonSnapshot {
-  const { run, isOver } = state;
+  const run = shownRun(state);
   const act = lesson.acts[run?.index ?? -1];
   const lang = languageOf(lesson);
   return {
     name: lesson.name,
     ...(lang !== undefined && { lang }),
     minutes: lesson.minutes,
-    acts: lesson.acts.map((each) => actSnapshot(each, state, each === act)),
+    acts: lesson.acts.map((each, index) => actSnapshot(each, index, state)),
     act:
       run === null || act === undefined
         ? null
@@ -35,7 +37,9 @@ export function lessonSnapshot(
             index: run.index,
             id: act.id,
             step: run.step,
-            sinceMs: Math.max(0, run.sinceMs - now.podBeganMs),
+            round: run.round,
+            ...(state.review !== null && { isReview: true }),
+            sinceMs: Math.max(0, run.sinceMs - run.startedAtMs),
             ...(run.showsTakeaway && { showsTakeaway: true }),
             task: taskOf(act),
             question: act.predict && {
@@ -47,35 +51,34 @@ export function lessonSnapshot(
             ...(act.task.do === "merge" && {
               solved: solvedBy(state, act.id).filter((seat) => now.isHere?.(seat) ?? true).length,
             }),
-            goesOnMs: goesOnMs(act, state, now),
+            goesOnMs: state.stoppedAtMs === null ? goesOnMs(act, run, now.progress) : null,
             isForming: isForming(run, now.progress),
             waitingFor: waitingFor(act, run, now.progress),
-            ...handsOn(act, run),
+            ...(run.blockedBy !== null && { blockedBy: run.blockedBy }),
+            ...handsOn(act, run, now.progress),
           },
-    isOver,
+    isOver: state.isOver && run === null,
   };
 }
 
 /** The snapshot fields for faults that students cause themselves, by closing their tab or going offline. */
-function handsOn(act: Act, { manualStep }: ActRun) {
+function handsOn(act: Act, run: ActRun, progress: Progress | null) {
+  const { manualStep } = run;
+  const held = progress === null ? [] : heldOffline(run, progress);
   const forMs = offlineForMs(act);
   return {
     ...(manualStep !== null && {
       byHand: { do: manualStep.do, sites: manualStep.sites, done: manualStep.done },
     }),
+    ...(held.length > 0 && { heldOffline: held }),
     ...(forMs !== null && { offlineForMs: forMs }),
   };
 }
 
 /** When the act advances automatically, in ms since the pod started. Null if nothing is scheduled. */
-function goesOnMs(
-  act: Act,
-  { run, stoppedAtMs }: LessonState,
-  { podBeganMs, progress }: Parameters<typeof lessonSnapshot>[2],
-): number | null {
-  if (run === null || progress === null || stoppedAtMs !== null) return null;
-  const atMs = nextTransitionAt(act, run, progress);
-  return atMs === null ? null : atMs - podBeganMs;
+function goesOnMs(act: Act, run: ActRun, progress: Progress | null): number | null {
+  const atMs = progress && nextTransitionAt(act, run, progress);
+  return atMs === null ? null : atMs - run.startedAtMs;
 }
 
 /**
@@ -83,15 +86,16 @@ function goesOnMs(
  * adds the inactive students.
  */
 export function teacherSnapshot(lesson: Lesson, state: LessonState): Omit<TeacherSnapshot, "quiet"> {
-  const { run, isOver } = state;
+  const { isOver } = state;
+  const run = shownRun(state);
   const act = lesson.acts[run?.index ?? -1];
   const source = exerciseActFor(lesson, act);
   const lobbyScript = isOver
     ? "That is all for today. You can open the report from your phone."
     : "Open the address on the projector. Your phone becomes a city.";
   return {
-    say: run === null || act === undefined ? lobbyScript : teacherScript(act, run, state),
-    next: nextButtonLabel(lesson, state),
+    say: run === null || act === undefined ? lobbyScript : teacherScript(act, run),
+    next: nextButtonLabel(lesson, { run, isOver }),
     ...(run !== null && act !== undefined && isTakeawayNext(act, run) && { isTakeawayNext: true }),
     counts: act === undefined ? [] : countsOf(act, state),
     ...(source !== null && { functions: [...functionsIn(state, source.id)] }),
@@ -107,16 +111,17 @@ const requests: Readonly<Record<HandStep["do"], string>> = {
   heal: "If you are offline, reconnect now.",
 };
 
-function teacherScript(act: Act, run: ActRun, { results }: LessonState): string {
+function teacherScript(act: Act, run: ActRun): string {
   if (run.showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
-  const measured = results[act.id];
-  const result = run.step === "explain" && measured?.round === run.round ? measured.result : null;
-  if (result?.isTooShort === true) return "That was too short to tell who was right. Shall we run it again?";
+  const result = run.step === "explain" ? run.result : null;
+  if (result?.inconclusive !== undefined)
+    return `${describeInconclusive(result.inconclusive)} Shall we run it again?`;
   // The script's explanation describes the planned outcome, and must not be read out over another one.
   if (result?.isStillDown === true && result.missing !== undefined)
     return "Nobody can write yet: we are still waiting for a site to come back.";
   if (result?.truth != null && result.system === undefined && !expectedAnswers(act).includes(result.truth))
     return "This run turned out differently from the plan. Look at the figures: what did we do differently?";
+  if (run.blockedBy !== null) return describeBlocker(run.blockedBy).say;
   if (run.manualStep !== null) return requests[run.manualStep.do];
   return scriptBeforeFault(act, run) ?? act.say[scriptStepOf(act, run)];
 }
@@ -129,25 +134,22 @@ function scriptStepOf({ break: lines }: Act, { step, done }: ActRun): ActRun["st
   return step === "see" && done < lines.length ? "break" : step;
 }
 
-function actSnapshot(act: Act, state: LessonState, isCurrent: boolean): ActSnapshot {
-  const measured = state.results[act.id];
-  // Hide the previous result while the act is being replayed, but show it if the teacher goes back to review it.
-  const isPlaying = isCurrent && (state.run?.step !== "explain" || state.played[act.id] === state.run.round);
-  const isShown = measured !== undefined && (!isPlaying || measured.round === state.run?.round);
-  const isRevealed =
-    isShown && measured.result.truth !== null && (!isCurrent || state.run?.step === "explain");
-  const whyNot = isRevealed ? reasonsIn(act, measured.result.truth) : null;
-  const isExplained = isCurrent ? state.run?.step === "explain" : isShown;
+function actSnapshot(act: Act, index: number, state: LessonState): ActSnapshot {
+  const shown = shownRun(state);
+  const result = shownResultOf(state, index)?.result ?? null;
+  const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
+  const isRevealed = isExplained && result !== null && result.truth !== null;
+  const whyNot = isRevealed ? reasonsIn(act, result.truth) : null;
   return {
     id: act.id,
     title: act.title,
     minutes: act.minutes,
-    system: (isShown ? measured.result.system?.words : undefined) ?? actSystemLabel(act.cluster, act.runs),
+    system: result?.system?.words ?? actSystemLabel(act.cluster, act.runs),
     shows: act.result,
     asks: act.predict?.truth.metric ?? null,
     does: act.task.do,
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
-    result: isShown ? measured.result : null,
+    result,
     expected: isRevealed ? countsOf(act, state) : null,
     ...(whyNot !== null && { whyNot }),
     ...(isExplained && act.takeaway !== undefined && { takeaway: act.takeaway }),
@@ -170,13 +172,14 @@ export function countsOf({ id, predict }: Act, { answers }: LessonState): number
   return (predict?.answers ?? []).map((_, index) => given.filter((each) => each === index).length);
 }
 
-function isForming({ pod }: ActRun, progress: Progress | null): boolean {
-  return pod !== "ready" && progress?.isReady !== true;
+function isForming({ readiness }: ActRun, progress: Progress | null): boolean {
+  return readiness !== "ready" && progress?.isReady !== true;
 }
 
 /** Tells the class what the next fault is waiting for. */
 function waitingFor(act: Act, run: ActRun, progress: Progress | null): string | null {
   if (progress === null || run.step === "predict" || run.step === "explain") return null;
+  if (run.blockedBy !== null) return describeBlocker(run.blockedBy).status;
   if (isForming(run, progress)) return "The cluster is starting up.";
   if (run.manualStep !== null) return `${run.manualStep.done.length} of ${run.manualStep.sites.length} done.`;
   const gate = act.break[run.done]?.when;

@@ -1,23 +1,25 @@
 import * as z from "zod/mini";
-import { type SiteId, seatIdSchema, siteIdSchema } from "../protocol/ids";
+import { clusterSchema } from "../protocol/cluster";
+import { type PodId, type SiteId, seatIdSchema, siteIdSchema } from "../protocol/ids";
 import {
   type ActResult,
   type ActStep,
   actResultSchema,
   actStepSchema,
+  type Blocker,
   type HandStep,
   type MergeAttempt,
   mergeAttemptSchema,
 } from "../protocol/lab/lesson";
 import type { Verb } from "../protocol/verb";
 import type { Formation } from "./formation";
-import type { PlacedSite, ResolvedPlaceholders } from "./placeholders";
+import type { ResolvedPlaceholders } from "./placeholders";
 import type { Act } from "./schema";
 
 const atMs = z.number();
 const count = z.int().check(z.gte(0));
 
-/** The cities present, including bots. Carried by every event that may start an act. */
+/** The class's cities, including bots. Carried by every event that may start an act. */
 const here = z
   .array(
     z.object({
@@ -29,9 +31,15 @@ const here = z
       turns: z.optional(count),
       /** How many of its seats are present. Default: 1. */
       students: z.optional(count),
+      /** The number of the seat that would run its site. Default: 1. */
+      runner: z.optional(count),
+      /** None of its seats can be reached. */
+      isAsleep: z.optional(z.literal(true)),
     }),
   )
   .check(z.maxLength(100));
+
+export type ClassCities = z.infer<typeof here>;
 
 /** The status of the act's pod. */
 const progressSchema = z.object({
@@ -52,20 +60,43 @@ const progressSchema = z.object({
       isolated: z.array(siteIdSchema),
     }),
   ),
+  /** Absent in the simulator and in logs of format 3 and earlier, whose acts did not wait for phones. */
+  phones: z.optional(
+    z.object({
+      /** Sites that are running and whose heartbeats are on time. */
+      awake: z.array(siteIdSchema),
+      /** Sites that announced their shutdown, which a sleeping phone never does. */
+      shutDown: z.array(siteIdSchema),
+      /** Also true in a mode without a primary. */
+      isPrimaryAwake: z.boolean(),
+      /** The act compares the sides of a partition, and fewer than two of them have written. */
+      needsWrites: z.boolean(),
+    }),
+  ),
 });
 export type Progress = z.infer<typeof progressSchema>;
 
+const cityCounts = z.record(z.string(), count);
+/** Acknowledged writes by originating city, with and without background traffic. */
+const talliesSchema = z.object({ savedBy: cityCounts, savedByStudents: cityCounts });
+export type Tallies = z.infer<typeof talliesSchema>;
+
 /**
  * The lesson state is a pure fold of these events. `atMs` is on a clock that survives restarts. Events that change
- * nothing, such as most ticks, need not be stored.
+ * nothing, such as most ticks, need not be stored. Stored logs are replayed, so an event must keep its meaning: new
+ * behaviour needs a new event or a new optional field.
  */
 export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("next"), atMs, here }),
-  /** Returns to this act's prediction step or, from there, to the previous act's result. */
+  /** Returns to this act's prediction step or, from there, to the end of the previous act. */
   z.object({ type: z.literal("back"), atMs, here }),
   /** Skips the rest of this act. */
   z.object({ type: z.literal("skip"), atMs, here }),
   z.object({ type: z.literal("act"), atMs, here, id: z.string(), step: actStepSchema }),
+  /** Shows the result of a finished run again. */
+  z.object({ type: z.literal("review"), round: count }),
+  /** Forms the cluster again from those who are awake. `cluster` is the system that the teacher switched to. */
+  z.object({ type: z.literal("regroup"), atMs, here, cluster: z.optional(clusterSchema) }),
   z.object({ type: z.literal("takeaway"), show: z.boolean() }),
   z.object({ type: z.literal("tick"), atMs, progress: progressSchema }),
   z.object({ type: z.literal("answer"), seat: seatIdSchema, index: count }),
@@ -81,24 +112,52 @@ export const lessonEventSchema = z.discriminatedUnion("type", [
   z.object({ type: z.literal("stop"), atMs }),
   z.object({ type: z.literal("go"), atMs }),
   /** The result of a round so far. Supersedes earlier ones. */
-  z.object({ type: z.literal("measured"), act: z.string(), round: count, result: actResultSchema }),
+  z.object({
+    type: z.literal("measured"),
+    act: z.string(),
+    round: count,
+    result: actResultSchema,
+    tallies: z.optional(talliesSchema),
+  }),
 ]);
 export type LessonEvent = z.infer<typeof lessonEventSchema>;
 export type LessonEventOf<Type extends LessonEvent["type"]> = Extract<LessonEvent, { type: Type }>;
 
-/** The state of the current act. */
+/** A step of an act's `break` script, as it was carried out. */
+export type PlayedStep = {
+  readonly do: Verb["do"];
+  /** The sites that it names. */
+  readonly sites: readonly SiteId[];
+  /** Those of them whose phones really went offline. */
+  readonly offline: readonly SiteId[];
+  /** When it was asked for or injected, and when it was complete. */
+  readonly fromMs: number;
+  readonly toMs: number | null;
+};
+
+/** One run of an act: its pod, its planned faults, its result and its tallies. */
 export type ActRun = {
   readonly index: number;
   /** Identifies this run. Incremented whenever an act starts or restarts. */
   readonly round: number;
+  readonly pod: PodId;
+  /** The pod's clock counts from here. */
+  readonly startedAtMs: number;
   readonly step: ActStep;
   /** Within the step `explain`: the takeaway has replaced the result. */
   readonly showsTakeaway: boolean;
   readonly sinceMs: number;
   readonly formation: Formation;
-  readonly sites: readonly PlacedSite[];
+  /** The formation has the teacher's choice of system in place of the act's. */
+  readonly isSwitched: boolean;
+  readonly sites: ClassCities;
   /** Faults and timers wait until the pod has been ready once. */
-  readonly pod: "unchecked" | "starting" | "ready";
+  readonly readiness: "unchecked" | "starting" | "ready";
+  readonly hasTraffic: boolean;
+  readonly isHealed: boolean;
+  readonly blockedBy: Blocker | null;
+  /** The steps that have begun, in script order. */
+  readonly steps: readonly PlayedStep[];
   /** The sites behind placeholders such as `$leader`. Null until the act's first verb needs them. */
   readonly places: ResolvedPlaceholders | null;
   /** The number of completed break steps. `lastMs` is the time of the latest, or of the start of the break. */
@@ -112,22 +171,32 @@ export type ActRun = {
   readonly autoAdvancedAtMs: number | null;
   /** The step that students are being asked to carry out, since `lastMs`. */
   readonly manualStep: (HandStep & { readonly isOverdue: boolean }) | null;
-  /** The site that `$leader` will name. It follows failovers, but stays with a primary that fails before its turn. */
+  /** Sites whose students asked to be reconnected while the act still needed writes. */
+  readonly reconnecting: readonly SiteId[];
+  /** The site that `$leader` will name. It follows failovers, but stays with a primary that closes before its turn. */
   readonly leader: SiteId | null;
   /** That primary has failed already, which counts as the step that would have failed it. */
   readonly hasLeaderFailed: boolean;
-  /** Sites that are away because the act asked for it. */
-  readonly scriptedAbsences: readonly SiteId[];
   /** Students failed or restored a site at another time than the act planned. */
   readonly isOffScript: boolean;
+  /** A step found the site that it should have failed already away. */
+  readonly hasMissedTarget: boolean;
+  /** From the last step to the result. Null until then. Unlike `lastMs`, a later pause does not shift it. */
+  readonly watched: { readonly fromMs: number; readonly toMs: number } | null;
+  /** The experiment has begun, so the run may have a result. */
+  readonly isPlayed: boolean;
+  readonly result: ActResult | null;
+  readonly tallies: Tallies;
 };
-
-type Measured = { readonly round: number; readonly result: ActResult };
 
 /** A class's progress through a lesson, as plain data. */
 export type LessonState = {
-  /** Null in the lobby and after the last act. */
+  /** The only run whose pod is open. Null in the lobby and after the last act. */
   readonly run: ActRun | null;
+  /** The finished runs, oldest first. */
+  readonly past: readonly ActRun[];
+  /** The finished run that the class is looking at instead. */
+  readonly review: Pick<ActRun, "round" | "showsTakeaway"> | null;
   readonly isOver: boolean;
   readonly rounds: number;
   /** The predicted answer's index, by act and seat. */
@@ -136,12 +205,6 @@ export type LessonState = {
   readonly written: Readonly<Record<string, Readonly<Record<string, MergeAttempt>>>>;
   /** The teacher's chosen merge function, by the act in which it was written. */
   readonly chosen: Readonly<Record<string, string>>;
-  /** The latest round in which faults were injected, by act. */
-  readonly played: Readonly<Record<string, number>>;
-  readonly results: Readonly<Record<string, Measured>>;
-  /** Per city, the number of acts in which it held data or voted (`held`) and was primary (`led`). */
-  readonly held: Readonly<Record<string, number>>;
-  readonly led: Readonly<Record<string, number>>;
   /** When the lesson clock was paused, or null while it runs. */
   readonly stoppedAtMs: number | null;
 };
@@ -149,22 +212,18 @@ export type LessonState = {
 /** The initial state. */
 export const lobby: LessonState = {
   run: null,
+  past: [],
+  review: null,
   isOver: false,
   rounds: 0,
   answers: {},
   written: {},
   chosen: {},
-  played: {},
-  results: {},
-  held: {},
-  led: {},
   stoppedAtMs: null,
 };
 
-/** A side effect for the host of the lesson to run. Order matters. */
+/** An effect on the current run's pod. Order matters. A teacher's event has none: the next tick derives them. */
 export type LessonCommand =
-  /** Creates a pod for this act, moves the seats to it and closes the previous pod. */
-  | { readonly do: "form"; readonly act: string; readonly round: number; readonly formation: Formation }
   /** Starts the pod's background traffic. */
   | {
       readonly do: "traffic";
@@ -176,9 +235,7 @@ export type LessonCommand =
   /** A student has carried out a step: the trace should say that the fault was intended. */
   | { readonly do: "note"; readonly verb: HandStep["do"]; readonly site: SiteId }
   /** Repairs every fault: network, clocks, disks, pauses and crashes. */
-  | { readonly do: "heal" }
-  /** Closes the pod and returns to the lobby. */
-  | { readonly do: "disband" };
+  | { readonly do: "heal" };
 
 /** The state after an event, and the commands to run. */
 export type LessonTurn = { readonly state: LessonState; readonly commands: readonly LessonCommand[] };

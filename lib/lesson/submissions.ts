@@ -4,6 +4,7 @@ import type { SeatId } from "../protocol/ids";
 import type { ClassReport } from "../protocol/lab/class-report";
 import type { ActTask, ClassFunction, MergeAttempt } from "../protocol/lab/lesson";
 import { presets } from "../scenario/presets/all";
+import { runsOf } from "./runs";
 import type { Act, ActCluster, Lesson } from "./schema";
 import type { LessonState } from "./state";
 
@@ -91,7 +92,7 @@ export function submissionsIn({ acts }: Lesson, state: LessonState): NonNullable
   return acts.flatMap(({ id, title, task }) => {
     const tried = Object.keys(state.written[id] ?? {}).length;
     if (tried === 0) return [];
-    const hasRun = acts.some(({ id: other, runs }) => runs === id && state.played[other] !== undefined);
+    const hasRun = runsOf(state).some(({ index, isPlayed }) => isPlayed && acts[index]?.runs === id);
     const functions = functionsIn(state, id).map((each) => ({ ...each, isChosen: each.isChosen && hasRun }));
     const ask = exercises.find((exercise) => exercise.id === task.exercise)?.title ?? title;
     return [{ act: title, ask, tried, solved: solvedBy(state, id).length, functions }];

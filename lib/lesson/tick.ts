@@ -1,13 +1,19 @@
+import { blockerOf, writesGraceMs } from "./blockers";
 import {
   deadlineOf,
   failsPrimary,
   pollManualStep,
   type RunTurn,
+  shouldAskSuccessor,
+  sitesToReconnect,
   startManualStep,
+  trackOfflinePhones,
   trackPrimary,
 } from "./by-hand";
 import { citiesIn } from "./formation";
+import { trafficCommands } from "./load";
 import { expandStep, resolvePlaceholders } from "./placeholders";
+import { toResultStep } from "./runs";
 import { type Act, type BreakVerb, type Gate, isByHand, type Lesson } from "./schema";
 import type { ActRun, LessonCommand, LessonEventOf, LessonState, LessonTurn, Progress } from "./state";
 
@@ -23,47 +29,62 @@ export function applyTick(
   state: LessonState,
   { atMs, progress }: LessonEventOf<"tick">,
 ): LessonTurn {
-  const { run: before, stoppedAtMs } = state;
-  const act = lesson.acts[before?.index ?? -1];
-  const idle = { state, commands: [] };
-  if (before === null || act === undefined || stoppedAtMs !== null) return idle;
-  if (before.step === "explain") return idle;
-  const tracked = trackPrimary(act, before, progress);
-  const run = before.step === "predict" ? tracked : trackPodReadiness(tracked, atMs, progress);
-  if (run.pod !== "ready") return run === before ? idle : { state: { ...state, run }, commands: [] };
-  const afterSteps = runDueSteps(act, run, atMs, progress);
-  const isBreakComplete = afterSteps.run.done === act.break.length;
-  const isPlayed =
-    state.played[act.id] === run.round ||
-    (!isBreakComplete && afterSteps.run.done === 0 && afterSteps.run.manualStep === null);
-  const played = isPlayed ? state.played : { ...state.played, [act.id]: run.round };
-  const to = (step: ActRun["step"]): LessonState => ({
-    ...state,
-    played,
-    run: { ...afterSteps.run, step, sinceMs: atMs, autoAdvancedAtMs: atMs },
-  });
-  if (isBreakComplete && run.step === "break") return { state: to("see"), commands: afterSteps.commands };
-  if (
-    isBreakComplete &&
-    run.step === "see" &&
-    atMs - Math.max(run.sinceMs, afterSteps.run.lastMs) >= act.seeMs
-  ) {
-    return {
-      state: to("explain"),
-      commands: act.heal ? [...afterSteps.commands, { do: "heal" }] : afterSteps.commands,
-    };
-  }
-  return afterSteps.run === before && isPlayed
-    ? idle
-    : { state: { ...state, played, run: afterSteps.run }, commands: afterSteps.commands };
+  const act = lesson.acts[state.run?.index ?? -1];
+  if (state.run === null || act === undefined || state.stoppedAtMs !== null) return { state, commands: [] };
+  const started = startTraffic(act, state.run);
+  const played = playScript(act, started.run, atMs, progress);
+  const { run, commands } = healAtEnd(act, played.run);
+  return {
+    state: run === state.run ? state : { ...state, run },
+    commands: [...started.commands, ...played.commands, ...commands],
+  };
+}
+
+/** Background traffic starts when the students do. Starting earlier would distort the act's metrics. */
+function startTraffic(act: Act, run: ActRun): RunTurn {
+  if (run.hasTraffic || (run.step === "predict" && act.predict !== null)) return { run, commands: [] };
+  return { run: { ...run, hasTraffic: true }, commands: trafficCommands(act, run.formation.cluster) };
+}
+
+function healAtEnd(act: Act, run: ActRun): RunTurn {
+  if (!act.heal || run.watched === null || run.isHealed) return { run, commands: [] };
+  return { run: { ...run, isHealed: true }, commands: [{ do: "heal" }] };
+}
+
+function playScript(act: Act, before: ActRun, atMs: number, progress: Progress): RunTurn {
+  if (before.step === "explain") return { run: before, commands: [] };
+  const tracked = trackOfflinePhones(act, trackPrimary(act, before, progress), progress);
+  if (before.step === "predict") return { run: tracked, commands: [] };
+  const watched = trackBlocker(act, trackPodReadiness(tracked, atMs, progress), atMs, progress);
+  if (watched.readiness !== "ready") return { run: watched, commands: [] };
+  const { run: stepped, commands } = runDueSteps(act, watched, atMs, progress);
+  const isBreakComplete = stepped.done === act.break.length;
+  const hasBegun = isBreakComplete || stepped.steps.length > 0;
+  const run = hasBegun === stepped.isPlayed ? stepped : { ...stepped, isPlayed: hasBegun };
+  const advanced = { ...run, sinceMs: atMs, autoAdvancedAtMs: atMs };
+  if (isBreakComplete && run.step === "break") return { run: { ...advanced, step: "see" }, commands };
+  if (isBreakComplete && atMs >= resultDueAt(act, run))
+    return { run: { ...advanced, ...toResultStep(run, atMs) }, commands };
+  return { run, commands };
+}
+
+function resultDueAt({ seeMs }: Act, { sinceMs, lastMs, blockedBy }: ActRun): number {
+  return Math.max(sinceMs, lastMs) + seeMs + (blockedBy === "needs-writes" ? writesGraceMs : 0);
 }
 
 /** Starts the act's timers once the pod accepts writes, so that start-up time does not count. */
 function trackPodReadiness(run: ActRun, atMs: number, { isReady }: Progress): ActRun {
-  if (run.pod === "ready") return run;
+  if (run.readiness === "ready") return run;
   if (isReady || run.hasLeaderFailed || atMs - run.lastMs >= readyTimeoutMs)
-    return { ...run, pod: "ready", lastMs: run.pod === "starting" ? atMs : run.lastMs };
-  return run.pod === "starting" ? run : { ...run, pod: "starting" };
+    return { ...run, readiness: "ready", lastMs: run.readiness === "starting" ? atMs : run.lastMs };
+  return run.readiness === "starting" ? run : { ...run, readiness: "starting" };
+}
+
+/** The wait for the first fault starts again after a blocker, so that the cluster has recovered by then. */
+function trackBlocker(act: Act, run: ActRun, atMs: number, progress: Progress): ActRun {
+  const blockedBy = blockerOf(act, run, atMs, progress);
+  if (blockedBy === run.blockedBy) return run;
+  return { ...run, blockedBy, ...(run.steps.length === 0 && { lastMs: atMs }) };
 }
 
 /** Runs every step that is due, stopping at one that waits for students. */
@@ -75,6 +96,10 @@ function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress):
     commands.push(...turn.commands);
   }
   for (const faultStep of act.break.slice(start.done)) {
+    if (shouldAskSuccessor(faultStep, run, progress)) {
+      const withdrawn = { manualStep: null, steps: [], places: null, leader: null, fastForwardedStep: null };
+      return { run: { ...run, ...withdrawn, lastMs: atMs }, commands };
+    }
     if (run.manualStep === null) {
       if (
         run.done !== run.fastForwardedStep &&
@@ -82,11 +107,12 @@ function runDueSteps(act: Act, start: ActRun, atMs: number, progress: Progress):
         !isDue(faultStep, run, atMs, progress)
       )
         break;
-      take(beginStep(act, faultStep, { ...run, lastMs: atMs }, progress));
+      take(beginStep(act, faultStep, run, atMs, progress));
     }
     take(pollManualStep(faultStep, run, atMs, progress));
     if (run.manualStep !== null) break;
-    run = { ...run, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy };
+    const steps = run.steps.map((step) => ({ ...step, toMs: step.toMs ?? atMs }));
+    run = { ...run, steps, done: run.done + 1, lastMs: atMs, savedBefore: progress.savedBy, blockedBy: null };
   }
   return { run, commands };
 }
@@ -98,7 +124,13 @@ function isDoneEarly(faultStep: BreakVerb, { hasLeaderFailed }: ActRun): boolean
   );
 }
 
-function beginStep(act: Act, faultStep: BreakVerb, before: ActRun, progress: Progress): RunTurn {
+function beginStep(
+  act: Act,
+  faultStep: BreakVerb,
+  before: ActRun,
+  atMs: number,
+  progress: Progress,
+): RunTurn {
   const places =
     before.places ??
     resolvePlaceholders(before.sites, {
@@ -106,22 +138,37 @@ function beginStep(act: Act, faultStep: BreakVerb, before: ActRun, progress: Pro
       leaderIn: act.leader,
       cluster: before.formation.cluster,
       chance: `${act.id} ${before.round}`,
+      awake: progress.phones?.awake,
     });
-  const run = { ...before, places, hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(faultStep) };
-  if (isDoneEarly(faultStep, before)) {
-    const verb = faultStep.do === "isolate" ? "isolate" : "crash";
-    return {
-      run: { ...run, scriptedAbsences: [...run.scriptedAbsences, ...places.$leader] },
-      commands: places.$leader.map((site) => ({ do: "note", verb, site })),
-    };
-  }
-  if (isByHand(faultStep)) return startManualStep(faultStep, run, places, progress);
-  return { run, commands: expandStep(faultStep, places).map((verb) => ({ do: "perform", verb })) };
+  const verbs = expandStep(faultStep, places);
+  const sites =
+    faultStep.do === "heal"
+      ? sitesToReconnect(before, progress)
+      : verbs.flatMap((verb) =>
+          before.formation.sites.filter((site) => "site" in verb && verb.site === site),
+        );
+  const isEarly = isDoneEarly(faultStep, before);
+  const fromMs = isEarly ? (before.steps.at(-1)?.toMs ?? before.startedAtMs) : atMs;
+  const isTargetAway = sites.some((site) => progress.failed?.unreachable.includes(site));
+  const run = {
+    ...before,
+    places,
+    lastMs: atMs,
+    steps: [...before.steps, { do: faultStep.do, sites, offline: [], fromMs, toMs: null }],
+    hasLeaderFailed: before.hasLeaderFailed && !failsPrimary(faultStep),
+    hasMissedTarget: before.hasMissedTarget || (failsPrimary(faultStep) && isTargetAway && !isEarly),
+  };
+  if (isEarly) return { run, commands: sites.map((site) => ({ do: "note", verb: "crash", site })) };
+  if (isByHand(faultStep)) return startManualStep(faultStep, run, sites, progress);
+  return { run, commands: verbs.map((verb) => ({ do: "perform", verb })) };
 }
 
-function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
+function isDue({ afterMs, when, byHand }: BreakVerb, run: ActRun, atMs: number, progress: Progress): boolean {
   const waitedMs = atMs - run.lastMs;
   if (waitedMs < afterMs) return false;
+  // Offline phones can show their writes only by reconnecting, so a heal by hand is asked for regardless.
+  if (run.blockedBy === "needs-writes") return byHand !== undefined || waitedMs >= afterMs + writesGraceMs;
+  if (run.blockedBy !== null) return false;
   if (when === undefined || waitedMs >= when.byMs) return true;
   const { saved, fromCities } = writesSinceLastStep(run, progress);
   return saved >= when.saved && fromCities >= when.fromCities;
@@ -129,9 +176,9 @@ function isDue({ afterMs, when }: BreakVerb, run: ActRun, atMs: number, progress
 
 /** When the act will advance to its next fault or its result. Null if that depends on more than time. */
 export function nextTransitionAt(act: Act, run: ActRun, progress: Progress): number | null {
-  if (run.step === "predict" || run.step === "explain" || run.pod !== "ready") return null;
+  if (run.step === "predict" || run.step === "explain" || run.readiness !== "ready") return null;
   const faultStep = act.break[run.done];
-  if (faultStep === undefined) return Math.max(run.sinceMs, run.lastMs) + act.seeMs;
+  if (faultStep === undefined) return resultDueAt(act, run);
   if (run.manualStep !== null) return deadlineOf(faultStep, run);
   const { afterMs, when } = faultStep;
   const waitMs = when !== undefined && isGateUnreachable(when, run) ? Math.max(afterMs, when.byMs) : afterMs;

@@ -80,6 +80,7 @@ export function createPodPlayback(id: PodId, cities: readonly City[], cluster: C
       incarnation: 0,
       silentMs: null,
       hidden: false,
+      hasLeft: false,
       upstream: null,
       configured: null,
     };

@@ -91,13 +91,13 @@ const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAt
 
 /** Handles events open to any seat, with or without a site: lesson answers and client requests. */
 function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard): void {
-  guard.on("answer", choiceMessage, ([{ act, index }], ack) => {
-    const isAccepted = lab.conductor?.answer(seatId, act, index) ?? false;
+  guard.on("answer", choiceMessage, async ([{ act, index }], ack) => {
+    const isAccepted = (await lab.conductor?.answer(seatId, act, index)) ?? false;
     if (isAccepted) lab.seating.sendFeedback(seatId);
     ack(isAccepted);
   });
-  guard.on("tried", triedMessage, ([{ act, tried }], ack) => {
-    const isAccepted = lab.conductor?.tried(seatId, act, tried) ?? false;
+  guard.on("tried", triedMessage, async ([{ act, tried }], ack) => {
+    const isAccepted = (await lab.conductor?.tried(seatId, act, tried)) ?? false;
     if (isAccepted) lab.seating.sendFeedback(seatId);
     ack(isAccepted);
   });

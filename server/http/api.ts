@@ -1,6 +1,7 @@
 import { pipeline } from "node:stream/promises";
 import { z } from "zod";
 import { err, ok, type Result } from "../../lib/kernel/result";
+import { runWithPod } from "../../lib/lesson/runs";
 import { languageOf } from "../../lib/lesson/schema";
 import { labCodeSchema, type PodId, podIdSchema } from "../../lib/protocol/ids";
 import type { LessonSnapshot } from "../../lib/protocol/lab/lesson";
@@ -247,7 +248,7 @@ async function sendLessonReport({ rateLimits }: ApiOptions, lab: Lab, exchange: 
     return sendError(response, apiError("FORBIDDEN", "That is not this report's token."));
   }
   await Promise.all(lab.pods().map((pod) => pod.loadStoredTrace()));
-  const report = classReportOf(lab.state(), lab.pods());
+  const report = classReportOf(lab.state());
   if (report === null) sendError(response, apiError("NOT_FOUND", "This lab has no lesson."));
   else sendJson(response, 200, redactReport(report, lab.state().removedText));
 }
@@ -326,12 +327,15 @@ function recordingsOf({ title, code, pods, class: classState }: LabState): Recor
   return {
     title: title || classState?.lesson.name || code,
     ...(lang !== undefined && { lang }),
-    runs: pods.map(({ id, act, openedAtMs, isClosed }) => ({
-      pod: id,
-      name: acts.get(act ?? "") ?? id,
-      beganAt: new Date(openedAtMs).toISOString(),
-      isOpen: !isClosed,
-    })),
+    // A pod that was replaced as voting started belongs to no run.
+    runs: pods
+      .filter(({ id }) => classState === null || runWithPod(classState.lessonState, id))
+      .map(({ id, act, openedAtMs, isClosed }) => ({
+        pod: id,
+        name: acts.get(act ?? "") ?? id,
+        beganAt: new Date(openedAtMs).toISOString(),
+        isOpen: !isClosed,
+      })),
   };
 }
 

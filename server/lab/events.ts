@@ -68,12 +68,12 @@ export const labEventSchema = z.discriminatedUnion("type", [
     /** For an act's pod: its cluster, and the site that serves each client. */
     act: actPodSchema.nullable().default(null),
   }),
-  /** The pod's act has ended, and its trace is retained. Logged again with new counts when a missing site returns. */
+  /** The pod's act has ended, and its trace is retained. */
   z.object({
     type: z.literal("pod-closed"),
     pod,
-    /** Acknowledged writes by originating city. */
-    savedBy: z.record(z.string(), z.number()).default({}),
+    /** Acknowledged writes by originating city. Only in logs of format 3 and earlier: a run now has its own tallies. */
+    savedBy: z.record(z.string(), z.number()).optional(),
     /** The same, excluding background traffic. Absent in older labs. */
     savedByStudents: z.record(z.string(), z.number()).optional(),
     /** Sites that were unreachable when it ended. */

@@ -1,4 +1,5 @@
-import type { Progress } from "../../lib/lesson/state";
+import { must } from "../../lib/kernel/assert";
+import type { ActRun } from "../../lib/lesson/state";
 import type { LabCode, PodId } from "../../lib/protocol/ids";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { Bots } from "../bots/bots";
@@ -9,14 +10,14 @@ import { closeSeat } from "../pod/connections";
 import { createPod, type Pod, type PodOptions } from "../pod/pod";
 import type { LabStore, TraceSummary } from "../store/lab-store";
 import { type Broadcast, createBroadcast, pruneHealthyLinks } from "./broadcast";
-import { type ActPlan, type Conductor, createConductor, progressOf } from "./class/conductor";
+import { type Conductor, createConductor } from "./class/conductor";
 import { createFeedbackTracker } from "./class/feedback";
 import { createLabBots, type LabBots } from "./class/lab-bots";
 import { createPastActs, type PastActs } from "./class/past-acts";
 import { classSnapshot } from "./class/snapshot";
 import { redactSnapshot } from "./redact";
 import { createSeating, type Seating } from "./seating";
-import type { LabLog, LabState } from "./state";
+import { actPod, type LabLog, type LabState } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
 
 /** One running class, with its pods and seats. */
@@ -61,8 +62,14 @@ export async function openLab(options: LabOptions): Promise<Lab> {
   const { code } = state();
   const isClass = state().class !== null;
   const pods = new Map<PodId, Pod>();
+  /** The traces stored before this server started. */
+  const summaries = new Map<PodId, TraceSummary>();
   const allPods = () => [...pods.values()];
   const { onError } = options;
+  function currentPod(): Pod | undefined {
+    const stored = actPod(state());
+    return stored === null ? undefined : pods.get(stored.id);
+  }
   const broadcast = createBroadcast({ lab: code, clock, control, isClass, pods: allPods, snapshot, onError });
   function onChange(): void {
     broadcast.changed();
@@ -83,7 +90,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     feedbackFor: (seat) => feedback.of(seat),
   });
 
-  const labBots = createLabBots({ ...options, seating, pods: allPods });
+  const labBots = createLabBots({ ...options, seating, currentPod });
   let closing: Promise<unknown> = Promise.resolve();
   const pastActs = createPastActs({ ...options, onChange, closing: () => closing });
   const feedback = createFeedbackTracker({
@@ -94,42 +101,37 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     notify: seating.sendFeedback,
   });
 
-  function startPod(id: PodId, summary: TraceSummary): void {
+  function startPod(id: PodId): void {
+    const summary = summaries.get(id) ?? emptyTraceSummary;
     pods.set(id, createPod({ ...options, id, summary, onChange, onMetricsChange }));
   }
 
-  function openPod(id: PodId, plan: ActPlan | null = null): Promise<void> {
-    const sites = [...(plan?.formation.sites ?? state().sites)];
-    const act = plan && {
-      id: plan.act,
-      cluster: plan.formation.cluster,
-      customers: [...plan.formation.customers],
-      runners: plan.runners,
+  function openPod(id: PodId, run: ActRun | null = null): Promise<void> {
+    const sites = [...(run?.formation.sites ?? state().sites)];
+    const act = run && {
+      id: must(state().class?.lesson.acts[run.index], "a run's act").id,
+      cluster: run.formation.cluster,
+      customers: [...run.formation.customers],
+      runners: Object.fromEntries(run.sites.map(({ site, runner = 1 }) => [site, runner])),
     };
-    const durable = log.commit({ type: "pod-opened", pod: id, sites, atMs: clock.wall(), act });
-    startPod(id, emptyTraceSummary);
+    const durable = log.commit({
+      type: "pod-opened",
+      pod: id,
+      sites,
+      atMs: run?.startedAtMs ?? clock.wall(),
+      act,
+    });
+    startPod(id);
     return durable;
   }
 
-  async function closePod(id: PodId): Promise<void> {
-    const pod = pods.get(id);
-    pods.delete(id);
-    const saved = { savedBy: { ...pod?.savedBy() }, savedByStudents: { ...pod?.savedByStudents() } };
-    const durable = log.commit({
-      type: "pod-closed",
-      pod: id,
-      ...saved,
-      missing: [...(pod?.missing() ?? [])],
-    });
+  async function closePod(pod: Pod): Promise<void> {
+    pods.delete(pod.id);
+    const durable = log.commit({ type: "pod-closed", pod: pod.id, missing: [...pod.missing()] });
     // The tabs disconnect by themselves when they are told their new place. If the server closed a namespace while a
     // heartbeat for it is in flight, Socket.IO would take that for a protocol error and end the whole connection.
-    closing = pod?.close() ?? closing;
+    closing = Promise.all([closing, pod.close().catch(onError)]);
     await Promise.all([durable, closing]);
-  }
-
-  function progress(): Progress | null {
-    const [pod] = allPods();
-    return isClass && pod !== undefined ? progressOf(pod, state()) : null;
   }
 
   function snapshot(): LabSnapshot {
@@ -142,15 +144,17 @@ export async function openLab(options: LabOptions): Promise<Lab> {
       locked,
       frozen,
       expiresAt,
-      ...classSnapshot(state(), seating, progress(), allPods()[0]),
+      ...classSnapshot(state(), seating, currentPod()),
       pods: allPods().map((pod) => pruneHealthyLinks(pod.snapshot())),
     };
     return redactSnapshot(original, removedText);
   }
 
-  const open = state().pods.filter(({ isClosed }) => !isClosed);
-  const summaries = open.map(async ({ id }) => [id, await store.traceSummary(code, id)] as const);
-  for (const [id, summary] of await Promise.all(summaries)) startPod(id, summary);
+  const open = state().pods.flatMap(({ id, isClosed }) => (isClosed ? [] : id));
+  // The run's pod may have a trace although the server died before its opening was stored.
+  for (const id of new Set(open.concat(state().class?.lessonState.run?.pod ?? [])))
+    summaries.set(id, await store.traceSummary(code, id));
+  for (const id of open) startPod(id);
   for (const { seatId, hasStandIn } of state().seats) if (hasStandIn) await seating.incarnate(seatId);
   if (pods.size === 0 && !isClass) await openPod("pod-1" as PodId);
   const conductor = isClass
@@ -159,6 +163,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
         seating,
         openPod,
         closePod,
+        currentPod,
         pods: allPods,
         onChange,
         broadcastNow: broadcast.now,

@@ -79,8 +79,8 @@ export async function runForPod(lab: VerbContext, pod: Pod, verb: PodVerb): Prom
     case "traffic": {
       const { traffic: before } = podOf(lab.log.state(), pod.id);
       const { ratePerSec, mix = before.mix, keys = before.keys } = verb;
-      await lab.log.commit({ type: "traffic", pod: pod.id, traffic: { ratePerSec, mix, keys } });
       pod.traffic.set({ ratePerSec, mix, keys });
+      await lab.log.commit({ type: "traffic", pod: pod.id, traffic: { ratePerSec, mix, keys } });
       return ok({ unreached: [] });
     }
     case "reset":

@@ -9,7 +9,7 @@ import type { Pod } from "../pod/pod";
 import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
 import { type FreeSeat, findFreeSeat, isClassFull } from "./free-seat";
 import { runsSite, type SeatState, seatById } from "./seats";
-import { actPod, type LabLog, type LabState, placeOf } from "./state";
+import { actPod, type LabLog, type LabPod, type LabState, placeOf } from "./state";
 
 /** A claim reply, before the caller adds the ICE servers. */
 export type ClaimedSeat = Omit<ClaimReply, "iceServers">;
@@ -34,8 +34,8 @@ export type Seating = {
   readonly podOf: (seatId: SeatId) => Pod | null;
   /** Resends a seat's placement and incarnation. */
   readonly sendPlacement: (seatId: SeatId) => void;
-  /** Sends every seat its new placement after a change of act. */
-  readonly moveAll: () => void;
+  /** Sends every seat its new placement after a change of act, in which the pods `ended` were closed. */
+  readonly moveAll: (ended: readonly LabPod[]) => void;
   /** Sends a seat its private feedback, as the `word` event. */
   readonly sendFeedback: (seatId: SeatId) => void;
   /** Notifies every seat that the lab has ended. */
@@ -278,10 +278,9 @@ export function createSeating(options: SeatingOptions): Seating {
     isHere,
     refusedJoins: () => (isClassFull(state()) ? refusedJoins : 0),
     podOf,
-    moveAll() {
-      const ended = state().pods.findLast(({ isClosed }) => isClosed);
+    moveAll(ended) {
       for (const seat of state().seats) {
-        const wasMissing = ended?.missing.includes(seat.site) && runsSite(ended, seat);
+        const wasMissing = ended.some((pod) => pod.missing.includes(seat.site) && runsSite(pod, seat));
         sendPlacement(seat.seatId, !wasMissing);
       }
     },

@@ -1,11 +1,11 @@
 import type { CoordinatorMemory } from "../../lib/coordinator/types";
 import { reduceFaults } from "../../lib/faults/reducer";
-import type { CityCounts } from "../../lib/history/act/by-city";
 import { assert, must, unreachable } from "../../lib/kernel/assert";
 import { conduct } from "../../lib/lesson/conductor";
 import { nearest } from "../../lib/lesson/distance";
+import { runWithPod, updateRun } from "../../lib/lesson/runs";
 import type { Lesson } from "../../lib/lesson/schema";
-import { type LessonEvent, type LessonState, lobby } from "../../lib/lesson/state";
+import { type ActRun, type LessonEvent, type LessonState, lobby } from "../../lib/lesson/state";
 import type { Cluster } from "../../lib/protocol/cluster";
 import { type FaultState, noFaults } from "../../lib/protocol/faults";
 import type { LabCode, PodId, SeatId, SiteId } from "../../lib/protocol/ids";
@@ -38,9 +38,6 @@ export type LabPod = {
   readonly act: string | null;
   /** The act is over. */
   readonly isClosed: boolean;
-  /** Acknowledged writes by originating city. Set when the act ends. */
-  readonly savedBy: CityCounts;
-  readonly savedByStudents: CityCounts;
   /** The sites that were unreachable when the act ended. */
   readonly missing: readonly SiteId[];
 };
@@ -103,13 +100,22 @@ function reduceLab(lab: LabState, event: LabEvent): LabState {
   switch (event.type) {
     case "created":
       return initialLabState(event);
-    case "pod-opened":
-      return { ...lab, pods: [...lab.pods, initialPodState(lab, event)], seats: seatsMovedInto(lab, event) };
-    case "pod-closed":
-      return withPod(lab, event.pod, (pod) => {
-        const { savedBy, savedByStudents = savedBy, missing = pod.missing } = event;
-        return { ...pod, isClosed: true, savedBy, savedByStudents, missing };
-      });
+    case "pod-opened": {
+      const opened = {
+        ...lab,
+        pods: [...lab.pods, initialPodState(lab, event)],
+        seats: seatsMovedInto(lab, event),
+      };
+      // In logs of format 3 and earlier, the server chose the pod's id and start time.
+      return withRun(opened, ({ run }) => run, { pod: event.pod, startedAtMs: event.atMs });
+    }
+    case "pod-closed": {
+      const { pod: id, savedBy, missing } = event;
+      const closed = withPod(lab, id, (pod) => ({ ...pod, isClosed: true, missing: missing ?? pod.missing }));
+      if (savedBy === undefined) return closed;
+      const tallies = { savedBy, savedByStudents: event.savedByStudents ?? savedBy };
+      return withRun(closed, (lessonState) => runWithPod(lessonState, id), { tallies });
+    }
     case "seat-claimed": {
       const { type: _, atMs: joinedAtMs, number = 1, ...seat } = event;
       const incarnation = lab.incarnations[incarnationKey({ ...seat, number })] ?? 0;
@@ -185,7 +191,7 @@ export function seatAt(lab: LabState, pod: PodId, site: SiteId): SeatState | nul
 /** The seats that run a pod's sites. */
 export function runnersOf(lab: LabState, id: PodId): readonly SeatState[] {
   const pod = podOf(lab, id);
-  return seatsOf(lab, id).filter((seat) => runsSite(pod, seat));
+  return lab.seats.filter((seat) => (seat.pod ?? id) === id && runsSite(pod, seat));
 }
 
 /** A pod's seats, both sites and clients. */
@@ -196,8 +202,8 @@ export function seatsOf(lab: LabState, pod: PodId): readonly SeatState[] {
 
 /** The pod of the act under way; null in the lobby, and in a lab without a lesson. */
 export function actPod(lab: LabState): LabPod | null {
-  const last = lab.pods.at(-1);
-  return lab.class === null || last === undefined || last.isClosed ? null : last;
+  const id = lab.class?.lessonState.run?.pod;
+  return lab.pods.find((pod) => pod.id === id && !pod.isClosed) ?? null;
 }
 
 /** The site that serves a city's clients in the current act: its own, or else the nearest. */
@@ -252,8 +258,6 @@ function initialPodState(lab: LabState, event: LabEventOf<"pod-opened">): LabPod
     customers: event.act?.customers ?? [],
     act: event.act?.id ?? null,
     isClosed: false,
-    savedBy: {},
-    savedByStudents: {},
     missing: [],
     faults: noFaults,
     resumesAtMs: {},
@@ -267,6 +271,17 @@ function applyLessonEvent(classState: ClassState | null, event: LessonEvent): Cl
   if (classState === null) return null;
   const turn = conduct(classState.lesson, classState.lessonState, event);
   return turn.ok ? { ...classState, lessonState: turn.value.state } : classState;
+}
+
+function withRun(
+  lab: LabState,
+  find: (state: LessonState) => ActRun | null | undefined,
+  change: Partial<ActRun>,
+): LabState {
+  const found = lab.class && find(lab.class.lessonState);
+  if (lab.class === null || found == null) return lab;
+  const lessonState = updateRun(lab.class.lessonState, found.round, (run) => ({ ...run, ...change }));
+  return { ...lab, class: { ...lab.class, lessonState } };
 }
 
 /** Key into `incarnations`. */
@@ -297,15 +312,20 @@ function withPod(lab: LabState, id: PodId, change: (pod: LabPod) => LabPod): Lab
   return { ...lab, pods: lab.pods.map((pod) => (pod.id === id ? change(pod) : pod)) };
 }
 
-/** A lab's event-sourced state. `commit` is the only way to change it. */
+/** A lab's event-sourced state. */
 export type LabLog = {
   readonly state: () => LabState;
   /**
    * Applies events to the state at once and appends them to the store, after those of every earlier commit. Resolves
    * when they are durable; rejects when the store refuses them. They stay part of the state then, and are stored with
-   * the next commit, so that the log has no holes.
+   * the next commit, so that the log has no holes. Commits of the same synchronous turn are stored atomically.
    */
   readonly commit: (...events: readonly LabEvent[]) => Promise<void>;
+  /**
+   * Stores events first and applies them afterwards, so that a failure changes nothing. Until it settles, the caller
+   * must commit nothing whose order with these events matters.
+   */
+  readonly writeAhead: (...events: readonly LabEvent[]) => Promise<void>;
 };
 
 /** Continues a log from `initial`, whose events are already stored. */
@@ -314,19 +334,26 @@ export function createLabLog(store: LabStore, initial: LabState): LabLog {
   let appended: Promise<unknown> = Promise.resolve();
   let unstored: readonly LabEvent[] = [];
 
-  async function append(events: readonly LabEvent[]): Promise<void> {
-    unstored = [...unstored, ...events];
-    await store.append(state.code, unstored);
-    unstored = [];
+  async function append(ahead: readonly LabEvent[]): Promise<void> {
+    const applied = unstored;
+    if (applied.length + ahead.length > 0) await store.append(state.code, [...applied, ...ahead]);
+    unstored = unstored.slice(applied.length);
+    state = ahead.reduce(reduceLab, state);
+  }
+
+  function enqueue(ahead: readonly LabEvent[]): Promise<void> {
+    const done = appended.then(() => append(ahead));
+    appended = done.catch(() => undefined);
+    return done;
   }
 
   return {
     state: () => state,
     commit(...events) {
       state = events.reduce(reduceLab, state);
-      const done = appended.then(() => append(events));
-      appended = done.catch(() => undefined);
-      return done;
+      unstored = [...unstored, ...events];
+      return enqueue([]);
     },
+    writeAhead: (...events) => enqueue(events),
   };
 }

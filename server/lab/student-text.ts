@@ -1,3 +1,4 @@
+import { runsOf } from "../../lib/lesson/runs";
 import { bookableSeats, exclusiveItems, goods } from "../../lib/lesson/task-actions";
 import type { PodId, SeatId, SiteId } from "../../lib/protocol/ids";
 import { textId } from "../../lib/protocol/lab/redaction";
@@ -135,7 +136,8 @@ function typedInFunctions({ class: classState, seats }: LabState): readonly Type
       seatId: id as SeatId,
     })),
   );
-  const invented = Object.values(classState.lessonState.results).flatMap(({ result: { merged } }) => {
+  const invented = runsOf(classState.lessonState).flatMap(({ result }) => {
+    const merged = result?.merged;
     const written = stringsIn(merged?.crdt);
     return stringsIn(merged?.own).filter((text) => !written.includes(text));
   });

@@ -1,5 +1,5 @@
 import type { ActMetrics } from "../../lib/history/act/act-metrics";
-import type { Period } from "../../lib/history/act/load";
+import type { ActPlan } from "../../lib/history/act/attribution";
 import { createFailoverWatch } from "../../lib/history/outages/failovers";
 import type { PartitionPeriod } from "../../lib/history/outages/partitions";
 import { createPodWatch, lowLevelKinds, type PodWatch } from "../../lib/history/pod-watch";
@@ -64,7 +64,8 @@ export type PodEvidence = {
   readonly savedByStudents: PodWatch["savedByStudents"];
   readonly savedBySeat: PodWatch["savedBySeat"];
   /** The act's results so far. */
-  readonly act: (played?: Period) => ActMetrics;
+  readonly act: (plan?: ActPlan) => ActMetrics;
+  readonly wroteApart: PodWatch["wroteApart"];
   /** Flushes the trace and abandons any replay in progress. */
   readonly close: () => Promise<void>;
 };
@@ -189,7 +190,8 @@ export function createPodEvidence(
     savedBy: watch.savedBy,
     savedByStudents: watch.savedByStudents,
     savedBySeat: watch.savedBySeat,
-    act: (played) => watch.act(trace.nowMs(), played),
+    act: (plan) => watch.act(trace.nowMs(), plan),
+    wroteApart: withVerdictCache(watch.wroteApart),
     async close() {
       isClosed = true;
       await replaying;

@@ -1,7 +1,5 @@
 import type { SelfReport } from "../../lib/coordinator/routes/environment";
 import type { CoordinatorSnapshot } from "../../lib/coordinator/types";
-import type { ActMetrics } from "../../lib/history/act/act-metrics";
-import type { Period } from "../../lib/history/act/load";
 import { offlineForMs } from "../../lib/lesson/by-hand";
 import { isCertified, isDecidedBySites } from "../../lib/protocol/deciders";
 import { siteCondition } from "../../lib/protocol/faults";
@@ -80,7 +78,10 @@ export type Pod = {
   readonly savedByStudents: PodEvidence["savedByStudents"];
   readonly savedBySeat: PodEvidence["savedBySeat"];
   /** The act's results so far. */
-  readonly act: (playedOnWallClock?: Period) => ActMetrics;
+  readonly act: PodEvidence["act"];
+  readonly wroteApart: PodEvidence["wroteApart"];
+  /** The sites that are running and whose heartbeats are on time. */
+  readonly awake: () => readonly SiteId[];
   readonly close: () => Promise<void>;
 };
 
@@ -199,6 +200,8 @@ export function createPod(options: PodOptions): Pod {
   });
   const cities = sites.map(cityOf);
   const act = log.state().class?.lesson.acts.find((each) => each.id === state().act);
+  const awake = () =>
+    sites.filter((site) => connections.at(site)?.sockets.coordination && !reachability.isOverdue(site));
   const sources = () => ({
     id,
     cities,
@@ -210,9 +213,7 @@ export function createPod(options: PodOptions): Pod {
     isHandsOn: act !== undefined && offlineForMs(act) !== null,
     // Sites assigned to a seat, whether or not its tab is open.
     held: new Set(runnersOf(log.state(), id).map(({ site }) => site)),
-    running: new Set(
-      sites.filter((site) => connections.at(site)?.sockets.coordination && !reachability.isOverdue(site)),
-    ),
+    running: new Set(awake()),
     unreachable: reachability.unreachable(),
     reports,
     ...evidence.now(),
@@ -255,8 +256,9 @@ export function createPod(options: PodOptions): Pod {
     savedBySeat: evidence.savedBySeat,
     receipts: evidence.receipts,
     lostWrites: () => evidence.read().figures.lostWrites,
-    act: (played) =>
-      evidence.act(played && { fromMs: played.fromMs - openedAtMs, toMs: played.toMs - openedAtMs }),
+    act: evidence.act,
+    wroteApart: evidence.wroteApart,
+    awake,
     isOperational: () => isPodOperational(sources()),
     reachability,
     downForMs: availability.downForMs,

@@ -49,7 +49,8 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
   const away = new Map<SiteId, "closed" | "silent">();
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
-  let inherited: readonly SeatState[] | null = options.recorded() === null ? options.seats() : null;
+  let inherited: readonly SeatState[] | null = options.seats();
+  const isRestart = options.recorded() === null;
   const openedMs = trace.nowMs();
   const stopTicking = every(options.timing, tickMs, tick);
 
@@ -89,10 +90,10 @@ export function createReachability(options: ReachabilityOptions): Reachability {
       if (missedHeartbeats(site) >= unreachableHeartbeats)
         markUnreachable(site, "no heartbeat", contact.atMs);
     }
-    if (inherited !== null && !options.isSettling()) accountFor(inherited);
+    if (inherited !== null && !(isRestart && options.isSettling())) accountFor(inherited);
   }
 
-  /** After a server restart: ends the absences of students who are back, and begins those of students who are not. */
+  /** Begins the absences of students who have not connected and, after a server restart, ends those of the others. */
   function accountFor(seats: readonly SeatState[]): void {
     const recorded = options.recorded();
     if (recorded === null) return;
@@ -103,7 +104,11 @@ export function createReachability(options: ReachabilityOptions): Reachability {
         away.set(site, "silent");
         markReachable(site, incarnation);
       } else if (!isBot && connections.at(site) === null)
-        markUnreachable(site, "did not reconnect after a server restart", openedMs);
+        markUnreachable(
+          site,
+          isRestart ? "did not reconnect after a server restart" : "away since the act started",
+          openedMs,
+        );
     }
   }
 

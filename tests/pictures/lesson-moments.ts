@@ -61,9 +61,8 @@ export function simulateMoments(
   return [...moments.values()];
 }
 
-function withResult(state: LessonState, { act, result }: ActReport): LessonState {
-  const round = state.run?.round ?? 0;
-  return { ...state, results: { ...state.results, [act]: { round, result } } };
+function withResult(state: LessonState, { result }: ActReport): LessonState {
+  return { ...state, run: state.run && { ...state.run, result } };
 }
 
 /** A key that changes with the layout but not with the metrics. */
@@ -95,7 +94,7 @@ function labOf(lesson: Lesson, state: LessonState, pod: PodSnapshot, from: reado
     expiresAt: "2030-01-01T00:00:00Z",
     pods: [pod],
     cities: from.map((city) => citySnapshot(city, state)),
-    lesson: lessonSnapshot(lesson, withAnswers, { podBeganMs: 0, progress: null }),
+    lesson: lessonSnapshot(lesson, withAnswers, { progress: null }),
     teacher: {
       ...teacherSnapshot(lesson, withAnswers),
       quiet: from.slice(0, 2).map(({ id }) => id),

@@ -1,6 +1,6 @@
 import type { SiteId } from "../../protocol/ids";
 import type { ActLoad } from "../../protocol/lab/act-load";
-import type { ActResult, TimedFailover } from "../../protocol/lab/lesson";
+import type { ActResult } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
 import type { CityLoss } from "../../protocol/lab/seat";
 import type { Outage } from "../../protocol/lab/snapshot";
@@ -14,8 +14,17 @@ import type { Tally } from "../tally";
 import type { Judge, UnreportedWrites } from "../writes/judge";
 import { isLoss } from "../writes/key-state";
 import type { WinnerOver } from "../writes/winners";
-import type { CityCounts } from "./by-city";
-import { type AckedWrite, lostBySide, mergesOf, partitionSidesOf, removedElementsOf } from "./by-side";
+import type { Write } from "../writes/write";
+import type { Attribution } from "./attribution";
+import { type CityCounts, isStudentWrite } from "./by-city";
+import {
+  type AckedWrite,
+  lostBySide,
+  mergesOf,
+  partitionSidesOf,
+  removedElementsOf,
+  wroteApart,
+} from "./by-side";
 import { causeOf, slowClockLosers } from "./causes";
 import { concurrentWritesOf } from "./concurrent-writes";
 import { fastClockOf } from "./fast-clock";
@@ -31,6 +40,11 @@ export type ActMetrics = {
   readonly measures: Measures;
   /** Elements that clients deliberately removed from the shared set. */
   readonly takenOut: readonly string[];
+  /** The operations that `result.undelivered` counts. `isWrittenOff`: the pod's own ledger and receipts list it as lost. */
+  readonly undelivered: readonly { readonly op: string; readonly isWrittenOff: boolean }[];
+  /** Some site has received concurrent writes from two sides of the partition. */
+  readonly hasMerged: boolean;
+  readonly hadAccident: boolean;
 };
 
 /** Everything tracked during the act. */
@@ -53,7 +67,7 @@ type ActEvidence = {
   readonly lostBy: CityCounts;
   readonly lostByStudents: CityCounts;
   readonly savedByStudents: CityCounts;
-  readonly failover: TimedFailover | null;
+  readonly attribution: Attribution;
   readonly failbackMs: number | null;
   readonly load: ActLoad | null;
   readonly losses: readonly CityLoss[];
@@ -70,14 +84,21 @@ type ActEvidence = {
 /** Computes an act's result, which is provisional until the act ends. */
 export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
   const { cities, judge, partitions, votes, saved, outage, rule, isByUpdates, winnerOver } = evidence;
-  const { lostWrites, silentConflicts } = judge.counts();
+  const { failover, unplannedFailovers, hadAccident } = evidence.attribution;
+  const counts = judge.counts();
   const { failovers } = evidence.tally.read();
-  const lost = judge.lost();
+  const { undelivered, ...losses } = separateUndelivered(evidence);
+  const apart = new Set(undelivered.map(({ op }) => op));
+  const lostWrites = counts.lostWrites - undelivered.filter(({ isWrittenOff }) => isWrittenOff).length;
+  const lost = judge.lost().filter(({ op }) => !apart.has(op));
   const gone = new Set(lost.map(({ op }) => op));
   const { partitionVotes } = evidence;
-  for (const op of partitionVotes.keys()) if (!gone.has(op) && isLoss(judge.writeOutcomeOf(op))) gone.add(op);
-  const acked = [...partitionVotes].filter(([op]) => !saved.has(op)).concat([...saved]);
-  const stranded = new Set(lost.flatMap(({ op, isStranded }) => (isStranded ? [op] : [])));
+  for (const op of partitionVotes.keys())
+    if (!apart.has(op) && isLoss(judge.writeOutcomeOf(op))) gone.add(op);
+  const acked = [...partitionVotes]
+    .filter(([op]) => !saved.has(op))
+    .concat([...saved])
+    .filter(([op]) => !apart.has(op));
   const { reads, isServing, refused, atOnce, ...served } = evidence.service.read(nowMs);
   const staleReads = evidence.staleReads.count(nowMs);
   const downMs = outage === null ? 0 : lengthOf(outage, nowMs);
@@ -108,15 +129,17 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       lostWrites,
       ...(unknownWrites > 0 && { unknownWrites }),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
-      ...(evidence.failover !== null && { failover: evidence.failover }),
+      ...(failover !== null && { failover }),
+      ...(unplannedFailovers.length > 0 && { unplannedFailovers }),
       ...(evidence.failbackMs !== null && { failbackMs: evidence.failbackMs }),
       leaderChanges: failovers,
       customersWaitMs: served.customersWaitMs,
-      lostBy: rankLossesByCity(evidence),
+      lostBy: losses.lostBy,
+      ...(losses.undeliveredBy.length > 0 && { undelivered: losses.undeliveredBy }),
       cause: causeOf({ lost, winnerOver, ackSiteOf, cut, rule, isByUpdates, fast, slow, nameOf }),
       staleReads,
       reads,
-      conflicts: silentConflicts,
+      conflicts: counts.silentConflicts,
       writeP50Ms: served.writeP50Ms,
       refused,
       atOnce,
@@ -126,16 +149,18 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...(fastClock !== null && { fastClock }),
       ...(concurrent && { concurrent }),
       ...(evidence.load !== null && { load: evidence.load }),
-      merges: mergesOf(cut, { saved: acked, gone, stranded, rule, keptUnderLww: votes.kept }),
+      merges: mergesOf(cut, { saved: acked, gone, rule, keptUnderLww: () => votes.kept(apart) }),
     },
     measures: {
       downMs,
-      failovers,
+      failovers: Math.max(0, failovers - unplannedFailovers.length),
       // A class is asked about its own writes. Background traffic counts only where it made none.
       lostShare:
-        shareOf(totalOf(evidence.lostByStudents), totalOf(evidence.savedByStudents)) ??
-        shareOf(lostWrites, served.saved),
-      failoverMs: evidence.failover?.tookMs ?? null,
+        shareOf(
+          ownTotalOf(losses.lostBy),
+          totalOf(evidence.savedByStudents) - ownTotalOf(losses.undeliveredBy),
+        ) ?? shareOf(lostWrites, served.saved),
+      failoverMs: failover?.tookMs ?? null,
       failbackMs: evidence.failbackMs,
       lostBySide: lostBySide(cut, [...gone].map(ackSiteOf)),
       customersWaitMs: served.customersWaitMs,
@@ -146,18 +171,56 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...loadMeasuresOf(evidence.load),
     },
     takenOut: removedElementsOf(cut, saved, judge.write),
+    undelivered,
+    hasMerged: wroteApart(cut, saved, judge.write, haveMet),
+    hadAccident,
   };
 }
 
 const totalOf = (counts: CityCounts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
+const ownTotalOf = (cities: ActResult["lostBy"]) => cities.reduce((sum, { own = 0 }) => sum + own, 0);
+
+const haveMet = (a: Write, b: Write) => a.holders.has(b.author ?? "") || b.holders.has(a.author ?? "");
+
 /** An unpartitioned network counts as one side. Null if there was no fault. */
 const onlySide = (isServing: boolean | null) => (isServing === null ? null : Number(isServing));
 
-function rankLossesByCity({ lostBy, lostByStudents }: ActEvidence): ActResult["lostBy"] {
-  return Object.entries(lostBy)
-    .map(([site, count]) => ({ site: site as SiteId, count, own: lostByStudents[site] ?? 0 }))
-    .sort((a, b) => b.count - a.count);
+/** No merge rule has seen a write that only absent sites hold, so it is neither kept nor lost. */
+function separateUndelivered({ judge, saved, cities, attribution, lostBy, lostByStudents }: ActEvidence) {
+  const away = new Set<string>(attribution.awayAtEnd);
+  const isUndelivered = ({ isStranded, era, holders }: Write) =>
+    isStranded ||
+    (era !== null &&
+      holders.size > 0 &&
+      holders.size <= away.size &&
+      holders.size < cities.length &&
+      [...holders].every((site) => away.has(site)));
+  const undelivered = [...saved].flatMap(([op, { by }]) => {
+    const write = judge.write(op);
+    return by !== null && write !== undefined && isUndelivered(write)
+      ? { op, by, isWrittenOff: isLoss(judge.writeOutcomeOf(op)) }
+      : [];
+  });
+  function countAt(site: SiteId, writes: typeof undelivered) {
+    const ops = writes.filter(({ by }) => by === site);
+    return { site, count: ops.length, own: ops.filter(({ op }) => isStudentWrite(op, site)).length };
+  }
+  const ranked = (rows: ActResult["lostBy"]) =>
+    rows.filter(({ count }) => count > 0).sort((a, b) => b.count - a.count);
+  const writtenOff = undelivered.filter(({ isWrittenOff }) => isWrittenOff);
+  return {
+    undelivered,
+    undeliveredBy: ranked(
+      [...new Set(undelivered.map(({ by }) => by))].map((site) => countAt(site, undelivered)),
+    ),
+    lostBy: ranked(
+      Object.entries(lostBy).map(([city, all]) => {
+        const { site, count, own } = countAt(city as SiteId, writtenOff);
+        return { site, count: all - count, own: (lostByStudents[site] ?? 0) - own };
+      }),
+    ),
+  };
 }
 
 /** The number of sites that accepted writes, and the median latency of local and remote writes. */

@@ -3,7 +3,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Vector } from "../../protocol/vector";
 import { type PartitionPeriod, sideOf } from "../outages/partitions";
-import type { Write } from "../writes/write";
+import { saw, type Write } from "../writes/write";
 import { finalWindowStartOf } from "./service";
 
 /** An acknowledged write. */
@@ -47,8 +47,6 @@ export function removedElementsOf(
 type Votes = {
   readonly saved: readonly (readonly [op: string, write: AckedWrite])[];
   readonly gone: ReadonlySet<string>;
-  /** Lost writes that never left an unreachable site. No merge rule could have kept these. */
-  readonly stranded: ReadonlySet<string>;
   /** The merge rule. */
   readonly rule: string;
   readonly keptUnderLww: () => ReadonlySet<string>;
@@ -60,7 +58,7 @@ type Votes = {
  */
 export function mergesOf(
   partition: PartitionPeriod | null,
-  { saved, gone, stranded, rule, keptUnderLww }: Votes,
+  { saved, gone, rule, keptUnderLww }: Votes,
 ): ActResult["merges"] {
   if (partition === null) return null;
   const { sinceMs, healedMs, sides } = partition;
@@ -74,15 +72,35 @@ export function mergesOf(
   if (bySide.filter(({ own }) => own.length > 0).length < 2) return null;
   const kept = rule.startsWith("lww") && healedMs !== null ? null : keptUnderLww();
   const keptOf = (ops: readonly string[]) =>
-    ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op) && !stranded.has(op))).length;
+    ops.filter((op) => (kept === null ? !gone.has(op) : kept.has(op))).length;
   const all = cast.map(([op]) => op);
   return {
     cast: all.length,
     lww: keptOf(all),
-    crdt: all.filter((op) => !(rule === "crdt" ? gone : stranded).has(op)).length,
+    crdt: all.filter((op) => rule !== "crdt" || !gone.has(op)).length,
     siblings: bySide.map(({ own }) => own.length).filter((count) => count > 0),
     bySide: bySide.map(({ name, own }) => ({ name, cast: own.length, kept: keptOf(own) })),
   };
+}
+
+/** True if two sides of the partition wrote without seeing each other, in a pair of writes that `counts` accepts. */
+export function wroteApart(
+  partition: PartitionPeriod | null,
+  saved: ReadonlyMap<string, AckedWrite>,
+  write: (op: string) => Write | undefined,
+  counts: (a: Write, b: Write) => boolean = () => true,
+): boolean {
+  if (partition === null) return false;
+  const { sinceMs, healedMs, sides } = partition;
+  const bySide = new Map(sides.map((side) => [side, [] as Write[]]));
+  for (const [op, { servedBy, atMs }] of saved) {
+    if (atMs < sinceMs || atMs > (healedMs ?? atMs)) continue;
+    const [side, one] = [sideOf(partition, servedBy), write(op)];
+    if (side !== undefined && one !== undefined) bySide.get(side)?.push(one);
+  }
+  const lists = [...bySide.values()];
+  const conflict = (a: Write) => (b: Write) => !saw(a, b) && !saw(b, a) && counts(a, b);
+  return lists.some((own, i) => lists.slice(i + 1).some((other) => own.some((a) => other.some(conflict(a)))));
 }
 
 /** Which side of a partition lost the most writes: 0 for none, 1 for the side that wrote last, 2 for another. */

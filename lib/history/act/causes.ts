@@ -35,8 +35,6 @@ export function causeOf(context: LossContext): string | null {
 /** Explains writes that were under-replicated when their site failed or was deposed. */
 function describeErasure({ lost, ackSiteOf, nameOf }: LossContext): string {
   const author = mostCommon(lost.map(({ op }) => ackSiteOf(op)));
-  if (lost.every(({ isStranded }) => isStranded))
-    return `${nameOf(author)} was still unreachable when the act ended`;
   const others = lost.map((write) => copiesOf(write, ackSiteOf(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
     return `${nameOf(author)} had not replicated them yet`;

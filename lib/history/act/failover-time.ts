@@ -2,13 +2,16 @@ import type { SiteId } from "../../protocol/ids";
 import type { TimedFailover } from "../../protocol/lab/lesson";
 import type { TraceEvent } from "../../protocol/trace";
 import { faultStartMs } from "../outages/absences";
-import { siteOf } from "../outcomes";
+import { type EventOf, siteOf } from "../outcomes";
 import type { PrimaryChange } from "./tenures";
 
-/** Times an act's first failover, from the primary's failure to its successor's promotion. Needs no client traffic. */
+/** `atMs` is the time of the promotion. `isPhysical`: the primary's phone left, rather than the lab failing it. */
+export type ObservedFailover = TimedFailover & { readonly atMs: number; readonly isPhysical: boolean };
+
+/** Times each failover, from the primary's failure to its successor's promotion. Needs no client traffic. */
 type FailoverTimer = {
   readonly add: (event: TraceEvent) => void;
-  readonly first: (changes: readonly PrimaryChange[]) => TimedFailover | null;
+  readonly all: (changes: readonly PrimaryChange[]) => readonly ObservedFailover[];
   /** The time from a `failback` command to the promotion of its site. Null without one. */
   readonly failbackMs: (changes: readonly PrimaryChange[]) => number | null;
 };
@@ -16,24 +19,47 @@ type FailoverTimer = {
 type Signal = {
   readonly site: string | null;
   readonly atMs: number;
-  readonly kind: "fault" | "timeout" | "vacancy" | "failback";
+  readonly kind: "timeout" | "vacancy" | "failback";
 };
 
-const maxSignals = 500;
+/** A period in which a site was crashed or isolated. */
+type Failure = {
+  readonly site: string | null;
+  readonly fromMs: number;
+  toMs: number | null;
+  readonly isPhysical: boolean;
+};
+
+const maxSignals = 2_000;
 /** A closing tab releases its lease first, so its connection may close up to this long after the promotion. */
 const closingMs = 1_000;
+/** A failure that ended longer than this before its site was deposed is not the reason. */
+const unrelatedMs = 5_000;
 
 export function createFailoverTimer(): FailoverTimer {
   const signals: Signal[] = [];
+  const failures: Failure[] = [];
   let primary: SiteId | null = null;
+
+  function onFault(event: EventOf<"fault">): void {
+    const { verb, atMs, cause } = event;
+    const site = siteOf(event.fields);
+    const open = failures.filter(
+      (each) => each.toMs === null && (verb === "heal" ? !each.isPhysical : each.site === site),
+    );
+    if (verb === "failback") signals.push({ kind: "failback", site, atMs });
+    else if (verb === "restart" || verb === "reconnect" || verb === "heal")
+      for (const each of open) each.toMs = atMs;
+    // Isolating a phone that is already offline does not restart the clock.
+    else if ((verb === "crash" || verb === "isolate") && open.length === 0)
+      failures.push({ site, fromMs: faultStartMs(event), toMs: null, isPhysical: cause === "accident" });
+  }
+
   return {
     add(event) {
-      if (signals.length >= maxSignals) return;
+      if (signals.length + failures.length >= maxSignals) return;
       const { atMs } = event;
-      if (event.kind === "fault" && (event.verb === "crash" || event.verb === "isolate"))
-        signals.push({ kind: "fault", site: siteOf(event.fields), atMs: faultStartMs(event) });
-      else if (event.kind === "fault" && event.verb === "failback")
-        signals.push({ kind: "failback", site: siteOf(event.fields), atMs });
+      if (event.kind === "fault") onFault(event);
       else if (event.kind === "detect" && (event.state === "dead" || event.state === "asleep"))
         signals.push({ kind: "timeout", site: event.target, atMs });
       else if (event.kind === "view") {
@@ -50,18 +76,18 @@ export function createFailoverTimer(): FailoverTimer {
       }
       return null;
     },
-    first(changes) {
-      for (const { before: from, site: to, atMs } of changes) {
+    all: (changes) =>
+      changes.flatMap(({ before: from, site: to, atMs }) => {
         const last = (kind: Signal["kind"]) =>
           signals.findLast(
             (signal) => signal.kind === kind && signal.site === from && signal.atMs <= atMs + closingMs,
           )?.atMs;
-        const faultMs = last("fault");
-        if (faultMs === undefined) continue;
-        const failedMs = Math.min(faultMs, last("vacancy") ?? atMs, atMs);
-        return { from, to, tookMs: atMs - failedMs, timedOut: (last("timeout") ?? -1) >= failedMs };
-      }
-      return null;
-    },
+        const deposedMs = Math.min(last("vacancy") ?? atMs, atMs);
+        const failure = failures.findLast(({ site, fromMs }) => site === from && fromMs <= atMs + closingMs);
+        if (failure === undefined || (failure.toMs ?? atMs) < deposedMs - unrelatedMs) return [];
+        const failedMs = Math.min(failure.fromMs, deposedMs);
+        const timedOut = (last("timeout") ?? -1) >= failedMs;
+        return { from, to, tookMs: atMs - failedMs, timedOut, atMs, isPhysical: failure.isPhysical };
+      }),
   };
 }

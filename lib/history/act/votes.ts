@@ -23,8 +23,8 @@ type Vote = {
 /** Computes which votes last-write-wins would keep, whatever the cluster's actual rule. */
 export type VotesUnderLww = {
   readonly add: (event: TraceEvent) => void;
-  /** The votes included in the final totals. */
-  readonly kept: () => ReadonlySet<string>;
+  /** The votes included in the final totals. A vote that is `undelivered` replaces no total. */
+  readonly kept: (undelivered?: ReadonlySet<string>) => ReadonlySet<string>;
 };
 
 /** Replays every `increment` as a read-modify-write of the latest total at its site. One total per key survives. */
@@ -69,10 +69,19 @@ export function createVotesUnderLww(isNeeded: (op: string) => boolean = () => fa
     add(event) {
       if (isArrival(event) && event.f === "increment") onVote(event);
     },
-    kept() {
+    kept(undelivered = new Set()) {
       const kept = new Set<string>();
+      const latestDelivered = (key: string) =>
+        [...shownAt.values()]
+          .flatMap((shown) => shown.get(key) ?? [])
+          .filter(({ op }) => !undelivered.has(op))
+          .reduce<Vote | null>((a, b) => (a === null || isLater(b, a) ? b : a), null);
       for (const last of latest.values())
-        for (let vote: Vote | null = last; vote !== null && !kept.has(vote.op); vote = predecessorOf(vote))
+        for (
+          let vote = undelivered.has(last.op) ? latestDelivered(last.key) : last;
+          vote !== null && !kept.has(vote.op);
+          vote = predecessorOf(vote)
+        )
           kept.add(vote.op);
       return kept;
     },

@@ -13,7 +13,8 @@ type Outages = {
   readonly ended: (write: CompletedOp) => void;
   /** The current or most recent outage. */
   readonly latest: (nowMs: number) => Outage | null;
-  readonly longest: (nowMs: number) => Outage | null;
+  /** The longest of those that `counts` accepts. */
+  readonly longest: (nowMs: number, counts?: (outage: Interval) => boolean) => Outage | null;
   /** Every outage in the trace, including one that has not ended. */
   readonly intervals: (nowMs: number) => readonly Interval[];
   /** Time of the last acknowledged write. */
@@ -49,8 +50,8 @@ export function createOutages(
   let failed = 0;
   const served = createServedClients(open);
   let latest: Outage | null = null;
-  let longest: Outage | null = null;
-  const past: Interval[] = [];
+  let restored: Outage | null = null;
+  const past: Outage[] = [];
 
   function hasHangingWrite(atMs: number): boolean {
     const calledBefore = atMs - stallThresholdMs(typicalLatencyMs());
@@ -66,9 +67,8 @@ export function createOutages(
 
   function end(over: Outage | null, atMs: number): void {
     if (over !== null) {
-      past.push({ fromMs: over.lastOkMs, toMs: atMs });
       latest = { ...over, firstOkMs: atMs };
-      longest = longerOf(longest, latest, atMs);
+      past.push(latest);
     }
     sinceMs = atMs;
     failed = 0;
@@ -107,9 +107,9 @@ export function createOutages(
     if (call.atMs >= sinceMs) failed += 1;
     // A call made during the outage counts towards it even if it times out afterwards.
     else if (latest !== null && latest.firstOkMs === sinceMs && call.atMs >= latest.lastOkMs) {
-      const isLongest = longest === latest;
+      const isTraced = past.at(-1) === latest;
       latest = { ...latest, failed: latest.failed + 1 };
-      if (isLongest) longest = latest;
+      if (isTraced) past[past.length - 1] = latest;
     }
   }
 
@@ -128,18 +128,23 @@ export function createOutages(
       served.ended(write);
     },
     latest: (nowMs) => ongoing(nowMs) ?? latest,
-    longest: (nowMs) => longerOf(longest, ongoing(nowMs), nowMs),
-    intervals(nowMs) {
-      const current = ongoing(nowMs);
-      return current === null ? past : [...past, { fromMs: current.lastOkMs, toMs: nowMs }];
-    },
+    longest: (nowMs, counts = () => true) =>
+      [...past, restored, ongoing(nowMs)]
+        .filter((outage) => outage !== null && counts(intervalOf(outage, nowMs)))
+        .reduce((a, b) => longerOf(a, b, nowMs), null),
+    intervals: (nowMs) =>
+      [...past, ongoing(nowMs)].flatMap((outage) => (outage === null ? [] : intervalOf(outage, nowMs))),
     lastSavedMs: () => savedMs,
     restore(outage) {
       if (outage.firstOkMs === null) return;
       latest ??= outage;
-      longest = longerOf(longest, outage, outage.firstOkMs);
+      restored = longerOf(restored, outage, outage.firstOkMs);
     },
   };
+}
+
+function intervalOf({ lastOkMs, firstOkMs }: Outage, nowMs: number): Interval {
+  return { fromMs: lastOkMs, toMs: firstOkMs ?? nowMs };
 }
 
 function longerOf(a: Outage | null, b: Outage | null, nowMs: number): Outage | null {

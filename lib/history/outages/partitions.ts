@@ -103,7 +103,7 @@ export function createPartitionTracker(cities: readonly City[], absences: Absenc
   function latest(): PartitionPeriod | null {
     const planned: Period[] = sinceMs === null ? [] : [{ fromMs: sinceMs, toMs: healedMs }];
     const active = absences().filter((absence) => acksIn(absence, absence.site).length > 0);
-    const periods = lastIncident([...planned, ...active]);
+    const periods = lastIncident([...planned, ...active], planned[0]);
     const offline = active.filter((absence) => periods.includes(absence));
     if (offline.length === 0 || ids.length < 2) return injected(widest.sides);
     const whole = spanOf(periods);
@@ -158,12 +158,15 @@ function spanOf(periods: readonly Period[]): Period {
   };
 }
 
-/** The last run of periods that overlap or follow each other closely. */
-function lastIncident(periods: readonly Period[]): readonly Period[] {
+/** The last run of periods that overlap or follow each other closely. No later accident displaces the `planned` one. */
+function lastIncident(periods: readonly Period[], planned: Period | undefined): readonly Period[] {
   let incident: Period[] = [];
   let endMs = Number.NEGATIVE_INFINITY;
   for (const period of periods.toSorted((a, b) => a.fromMs - b.fromMs)) {
-    if (period.fromMs > endMs + sameIncidentMs) incident = [];
+    if (period.fromMs > endMs + sameIncidentMs) {
+      if (planned !== undefined && incident.includes(planned)) break;
+      incident = [];
+    }
     incident.push(period);
     endMs = Math.max(endMs, period.toMs ?? Number.POSITIVE_INFINITY);
   }

@@ -13,7 +13,7 @@ type Waits = {
   /** Records a completed write. */
   readonly ended: (write: CompletedOp) => void;
   /** Includes ongoing waits. */
-  readonly longest: (nowMs: number) => Wait | null;
+  readonly longest: (nowMs: number, counts?: (wait: Wait) => boolean) => Wait | null;
   /** Write availability in each of `steps` equal intervals up to now. */
   readonly served: (steps: number, nowMs: number, outages: readonly Interval[]) => readonly number[];
   /** Restores a wait whose events are no longer in the trace. */
@@ -112,11 +112,13 @@ export function createWaits(
       }
     },
     // No grace period: if the clients never retry, the result would grow for seconds and then shrink.
-    longest: (nowMs) =>
-      all(nowMs, 0).reduce<Wait | null>(
-        (longest, wait) => (longest === null || lengthOf(wait) > lengthOf(longest) ? wait : longest),
-        null,
-      ),
+    longest: (nowMs, counts = () => true) =>
+      all(nowMs, 0)
+        .filter(counts)
+        .reduce<Wait | null>(
+          (longest, wait) => (longest === null || lengthOf(wait) > lengthOf(longest) ? wait : longest),
+          null,
+        ),
     served(steps, nowMs, outages) {
       if (nowMs === 0) return [];
       const waits = all(nowMs, patienceMs);

@@ -9,6 +9,7 @@ import { correctAnswerOf } from "../../lesson/answers";
 import { offlineForMs } from "../../lesson/by-hand";
 import { conduct } from "../../lesson/conductor";
 import type { Formation } from "../../lesson/formation";
+import { planOfRun } from "../../lesson/runs";
 import type { Act, Lesson, MeasureExpectation } from "../../lesson/schema";
 import {
   type LessonCommand,
@@ -160,7 +161,7 @@ function simulateAct(
     world.schedule.runUntil(atMs() + tickMs);
     look?.(state, snapshot);
   }
-  const played = { fromMs: state.run?.lastMs ?? 0, toMs: atMs() };
+  const played = planOfRun(must(state.run, "the act's run"), atMs(), []);
   world.schedule.runUntil(atMs() + explainMs);
   room.stop();
   settle(plan.value, world);

@@ -1,7 +1,7 @@
-import { unreachable } from "../../../lib/kernel/assert";
-import { conduct } from "../../../lib/lesson/conductor";
-import type { Formation } from "../../../lib/lesson/formation";
-import type { LessonCommand, LessonEvent, LessonEventOf, Progress } from "../../../lib/lesson/state";
+import { must } from "../../../lib/kernel/assert";
+import { conduct, interpret } from "../../../lib/lesson/conductor";
+import { runWithPod, shownRun } from "../../../lib/lesson/runs";
+import type { ActRun, LessonCommand, LessonEvent, LessonEventOf } from "../../../lib/lesson/state";
 import type { PodId, SeatId, SiteId } from "../../../lib/protocol/ids";
 import type { MergeAttempt } from "../../../lib/protocol/lab/lesson";
 import { cityOf } from "../../catalogue";
@@ -10,9 +10,10 @@ import type { Pod } from "../../pod/pod";
 import { runForPod } from "../pod-verbs";
 import type { Seating } from "../seating";
 import type { Runners } from "../seats";
-import { type ClassState, type LabLog, type LabState, podOf } from "../state";
-import { createResults } from "./results";
-import { chooseRunners, displacedBots, presenceIn, presentCities } from "./rotation";
+import { type ClassState, type LabLog, podOf } from "../state";
+import { progressOf } from "./progress";
+import { createResults, switchedClusterOf } from "./results";
+import { classCities, displacedBots, presenceIn } from "./rotation";
 
 /** A teacher's lesson command. */
 type TeacherCommand =
@@ -23,27 +24,29 @@ type TeacherCommand =
 
 /** Leads a class through its lesson in real time, with real pods. */
 export type Conductor = {
-  /** Resolves once the command's effects are complete: to null, or to the reason it was refused. */
+  /**
+   * Resolves once the command's effects are complete: to null, or to the reason it was refused. Rejects, having changed
+   * nothing, if it could not be stored.
+   */
   readonly run: (command: TeacherCommand) => Promise<string | null>;
   /** Returns whether the answer was accepted. */
-  readonly answer: (seat: SeatId, act: string, index: number) => boolean;
+  readonly answer: (seat: SeatId, act: string, index: number) => Promise<boolean>;
   /** Records a seat's merge function attempt. Returns whether it was accepted. */
-  readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => boolean;
+  readonly tried: (seat: SeatId, act: string, tried: MergeAttempt) => Promise<boolean>;
   /** A student asks the lab to carry out the present `byHand` step for their site. */
   readonly assist: (site: SiteId, verb: string) => void;
   readonly close: () => void;
 };
-
-/** The cluster of one act, and the seats that run its sites. */
-export type ActPlan = { readonly act: string; readonly formation: Formation; readonly runners: Runners };
 
 type ConductorOptions = {
   readonly log: LabLog;
   readonly clock: ServerClock;
   readonly seating: Seating;
   readonly pods: () => readonly Pod[];
-  readonly openPod: (id: PodId, plan: ActPlan) => Promise<void>;
-  readonly closePod: (id: PodId) => Promise<void>;
+  readonly openPod: (id: PodId, run: ActRun) => Promise<void>;
+  readonly closePod: (pod: Pod) => Promise<void>;
+  readonly currentPod: () => Pod | undefined;
+  readonly isSettling: () => boolean;
   readonly onChange: () => void;
   /** Broadcasts immediately, so that the teacher sees the effect of Next. */
   readonly broadcastNow: () => void;
@@ -53,111 +56,105 @@ type ConductorOptions = {
 const tickMs = 200;
 /** How long an act waits for a newly claimed seat to connect. */
 const arriveByMs = 3_000;
+
 /**
- * Executes the commands of the pure lesson state machine. Its events go to the lab's log, so a restarted server
- * resumes at the same step. Commands run once and are not repeated on replay.
+ * Hosts the pure lesson state machine. Its events go to the lab's log, and the open pod is derived from its state, so
+ * a restarted server resumes at the same step.
  */
 export function createConductor(options: ConductorOptions): Conductor {
-  const { log, clock, seating } = options;
+  const { log, clock, seating, currentPod, onError } = options;
   let isClosed = false;
-  /** Serialises command execution. */
-  let commandQueue: Promise<void> = Promise.resolve();
-  /** The round whose pod is open. It trails the lesson's round while the previous act's pod is being replaced. */
-  let openRound = classState().lessonState.run?.round;
-  let cancel = clock.after(tickMs, tick);
+  /** Pending while a teacher's command is being stored. Other lesson events wait, to keep their order in the log. */
+  let storing: Promise<unknown> | null = null;
+  let cancel = clock.after(tickMs, onTimer);
   const results = createResults({
     ...options,
     classState,
-    onMeasured: (event) => void (isClosed || dispatch(event)),
+    onMeasured: (event) => void inTurn(() => dispatch(event)),
   });
+  void reconcilePods();
 
   function classState(): ClassState {
-    const classState = log.state().class;
-    if (classState === null) throw new Error("a conductor without a lesson");
-    return classState;
+    return must(log.state().class, "a conductor needs a lesson");
   }
 
-  function dispatch(event: LessonEvent): string | null {
+  async function inTurn<T>(work: () => T | Promise<T>): Promise<T> {
+    while (storing !== null) await storing;
+    return work();
+  }
+
+  /** Applies an event at once. Its faults start in the same turn, so that they are stored with it or not at all. */
+  function dispatch(event: LessonEvent): Promise<unknown> | null {
     const { lesson, lessonState } = classState();
     const turn = conduct(lesson, lessonState, event);
-    if (!turn.ok) return turn.error;
-    const { state, commands } = turn.value;
-    if (state === lessonState && commands.length === 0) return null;
+    if (isClosed || !turn.ok || turn.value.state === lessonState) return null;
     const durable = log.commit({ type: "lesson", event });
-    commandQueue = commandQueue
-      .then(() => durable)
-      .then(() => executeAll(commands))
-      .catch(options.onError);
+    const pod = currentPod();
+    const effects = pod === undefined ? [] : turn.value.commands.map((command) => execute(pod, command));
     options.onChange();
-    return null;
+    return Promise.all([durable, ...effects]).catch(onError);
   }
 
-  async function executeAll(commands: readonly LessonCommand[]): Promise<void> {
-    for (const command of commands) if (!isClosed) await execute(command);
+  async function execute(pod: Pod, command: LessonCommand): Promise<unknown> {
+    if (command.do === "heal") return runForPod(options, pod, { do: "repair" });
+    if (command.do === "perform") return void runForPod(options, pod, command.verb).catch(onError);
+    if (command.do === "traffic") return runForPod(options, pod, { ...command, keys: [...command.keys] });
+    const { verb, site } = command;
+    const text = `${cityOf(site).city} carried out the step "${verb}" by hand.`;
+    return pod.trace.record("coordinator", { kind: "note", text, byHand: { verb, site } });
   }
 
-  async function execute(command: LessonCommand): Promise<void> {
-    const [pod] = options.pods();
-    switch (command.do) {
-      case "form":
-        await replacePod(command);
-        openRound = command.round;
-        return;
-      case "disband":
-        if (pod !== undefined) await options.closePod(pod.id);
-        seating.moveAll();
-        return;
-      case "traffic": {
-        if (pod === undefined) return;
-        const { ratePerSec, keys, mix = podOf(log.state(), pod.id).traffic.mix } = command;
-        await runForPod(options, pod, { do: "traffic", ratePerSec, mix, keys: [...keys] });
-        return;
-      }
-      case "heal":
-        if (pod !== undefined) await runForPod(options, pod, { do: "repair" });
-        return;
-      case "perform":
-        // Not awaited: faults of the same moment must not wait for the tabs that confirm the first of them.
-        if (pod !== undefined) void runForPod(options, pod, command.verb).catch(options.onError);
-        return;
-      case "note": {
-        const { verb, site } = command;
-        const text = `${cityOf(site).city} carried out the step "${verb}" by hand.`;
-        pod?.trace.record("coordinator", { kind: "note", text, byHand: { verb, site } });
-        return;
-      }
-      default:
-        unreachable(command);
-    }
-  }
-
-  async function replacePod({ act, formation }: Omit<ActPlan, "runners">): Promise<void> {
-    const [before] = options.pods();
-    // Only the outgoing pod knows which phones are offline.
-    const isPresent = presenceIn(log.state(), seating, before);
-    if (before !== undefined) await options.closePod(before.id);
-    await Promise.all(displacedBots(log.state(), isPresent).map(seating.kick));
-    const runners = chooseRunners(log.state(), formation.sites, isPresent);
-    await options.openPod(`pod-${log.state().pods.length + 1}` as PodId, { act, formation, runners });
-    seating.moveAll();
-    options.onChange();
-  }
-
-  function tick(): void {
-    cancel = clock.after(tickMs, tick);
-
+  /** Makes the current run's pod the only open one. Synchronous, so that nobody sees an act without its pod. */
+  function reconcilePods(): Promise<unknown> | null {
     const { lessonState } = classState();
-    const [pod] = options.pods();
-    // After a restart of the server the act waits until its whole trace has been read again: its next step may depend
-    // on it.
-    if (lessonState.run === null || pod === undefined || !pod.isComplete()) return;
-    if (lessonState.run.round !== openRound) return;
-    dispatch({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
-    results.refresh();
+    const { run } = lessonState;
+    const ended = options.pods().filter(({ id }) => id !== run?.pod);
+    const isMissing = run !== null && currentPod() === undefined;
+    if (isClosed || (ended.length === 0 && !isMissing)) return null;
+    const work = ended.map((pod) => {
+      const finished = runWithPod(lessonState, pod.id);
+      if (finished !== undefined) results.recount(finished, pod);
+      return options.closePod(pod);
+    });
+    if (isMissing) {
+      const bots = displacedBots(log.state(), ({ seatId }) => seating.isHere(seatId), run.sites);
+      work.push(...bots.map(seating.kick), options.openPod(run.pod, run));
+    }
+    options.broadcastNow();
+    seating.moveAll(ended.map(({ id }) => podOf(log.state(), id)));
+    return Promise.all(work).catch(onError);
   }
 
-  function here(): LessonEventOf<"next">["here"] {
-    return presentCities(log.state(), presenceIn(log.state(), seating, options.pods()[0]));
+  function onTimer(): void {
+    cancel = clock.after(tickMs, onTimer);
+    if (storing !== null) return;
+    // After a restart everybody seems asleep until they have reconnected.
+    if (classState().lessonState.run?.blockedBy === "too-few-awake" && !options.isSettling())
+      for (const event of regrouping()) void dispatch(event);
+    void advance();
+  }
+
+  /** Carries out whatever the lesson's state calls for. */
+  function advance(): Promise<unknown> {
+    const reconciled = reconcilePods();
+    const pod = currentPod();
+    // After a restart the act waits until its whole trace has been read again: its next step may depend on it.
+    if (pod?.isComplete() !== true) return Promise.resolve(reconciled);
+    const ticked = dispatch({ type: "tick", atMs: clock.wall(), progress: progressOf(pod, log.state()) });
+    results.refresh();
+    return Promise.all([reconciled, ticked]);
+  }
+
+  function here(incumbents?: Runners) {
+    return classCities(log.state(), presenceIn(log.state(), seating, currentPod()), incumbents);
+  }
+
+  function regrouping(): LessonEvent[] {
+    const [{ run }, pod] = [classState().lessonState, currentPod()];
+    if (run === null || pod === undefined) return [];
+    const cluster = switchedClusterOf(run, pod);
+    const { runners } = podOf(log.state(), pod.id);
+    return [{ type: "regroup", atMs: clock.wall(), here: here(runners), ...(cluster && { cluster }) }];
   }
 
   function eventOf(command: TeacherCommand): LessonEvent {
@@ -190,53 +187,64 @@ export function createConductor(options: ConductorOptions): Conductor {
     });
   }
 
-  /** Whether the command forms a new pod from the students present. */
+  /** Whether the command may form a new pod from the students present. */
   function isForming({ type }: TeacherCommand): boolean {
-    const { lessonState } = classState();
-    const isBetween = lessonState.run === null || lessonState.run.step === "explain";
-    return type === "act" || type === "skip" || (type === "next" && isBetween);
+    const step = classState().lessonState.run?.step;
+    return type === "act" || type === "skip" || (type === "next" && step !== "break" && step !== "see");
+  }
+
+  async function runCommand(command: TeacherCommand): Promise<string | null> {
+    // The next run may depend on this one's result.
+    if (isForming(command) || command.type === "back" || command.type === "choose") results.measure();
+    const { lesson, lessonState: before } = classState();
+    const event = interpret(lesson, before, eventOf(command));
+    const turn = conduct(lesson, before, event);
+    if (!turn.ok) return turn.error;
+    const startsVoting = event.type === "next" && shownRun(before)?.step === "predict";
+    const events = [event, ...(startsVoting ? regrouping() : [])];
+    const stored = log.writeAhead(...events.map((each) => ({ type: "lesson", event: each }) as const));
+    storing = stored.catch(() => {});
+    try {
+      await stored;
+    } finally {
+      storing = null;
+    }
+    const effects = advance();
+    options.onChange();
+    // A seat's private state has its prediction for the act on screen.
+    if (before.review?.round !== turn.value.state.review?.round)
+      for (const { seatId } of log.state().seats) seating.sendFeedback(seatId);
+    options.broadcastNow();
+    await effects;
+    return null;
+  }
+
+  /** Applies a student's event if its act is still the current one. */
+  function dispatchIn(act: string, event: LessonEvent): Promise<boolean> {
+    return inTurn(() => {
+      const { lesson, lessonState } = classState();
+      const isCurrent = lesson.acts[lessonState.run?.index ?? -1]?.id === act;
+      if (isCurrent) void dispatch(event);
+      return isCurrent;
+    });
   }
 
   return {
     async run(command) {
       if (isForming(command)) await waitForArrivals();
-      await options.pods()[0]?.loadStoredTrace();
-      // Record the act's result before leaving it.
-      if (isForming(command) || command.type === "back" || command.type === "choose") results.measure();
-      const round = classState().lessonState.run?.round;
-      const refused = dispatch(eventOf(command));
-      if (classState().lessonState.run?.round === round) results.refresh();
-      if (refused === null) options.broadcastNow();
-      await commandQueue;
-      return refused;
+      await currentPod()?.loadStoredTrace();
+      return inTurn(() => runCommand(command));
     },
-    answer(seat, act, index) {
-      const { lesson, lessonState } = classState();
-      if (lesson.acts[lessonState.run?.index ?? -1]?.id !== act) return false;
-      dispatch({ type: "answer", seat, index });
-      return classState().lessonState.answers[act]?.[seat] === index;
-    },
-    tried(seat, act, tried) {
-      const { lesson, lessonState } = classState();
-      if (lesson.acts[lessonState.run?.index ?? -1]?.id !== act) return false;
-      dispatch({ type: "tried", seat, act, tried });
-      return classState().lessonState.written[act]?.[seat] !== undefined;
-    },
-    assist: (site, verb) => void dispatch({ type: "assist", site, do: verb }),
+    answer: async (seat, act, index) =>
+      (await dispatchIn(act, { type: "answer", seat, index })) &&
+      classState().lessonState.answers[act]?.[seat] === index,
+    tried: async (seat, act, tried) =>
+      (await dispatchIn(act, { type: "tried", seat, act, tried })) &&
+      classState().lessonState.written[act]?.[seat] !== undefined,
+    assist: (site, verb) => void inTurn(() => dispatch({ type: "assist", site, do: verb })),
     close() {
       isClosed = true;
       cancel();
     },
   };
-}
-
-/** The pod's status, which the lesson checks before injecting a fault. */
-export function progressOf(pod: Pod, lab: LabState): Progress {
-  const leader = pod.coordinator.snapshot().view.primary;
-  const failed = {
-    unreachable: [...pod.reachability.unreachable()],
-    crashed: [...pod.attendance.crashed()],
-    isolated: podOf(lab, pod.id).faults.isolated,
-  };
-  return { leader, isReady: pod.isOperational(), savedBy: pod.savedBy(), failed };
 }

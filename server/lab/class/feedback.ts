@@ -1,4 +1,5 @@
 import { noReceipts, type Receipts } from "../../../lib/history/act/receipts";
+import { shownRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import { lobby } from "../../../lib/lesson/state";
 import type { PodId, SeatId } from "../../../lib/protocol/ids";
@@ -58,7 +59,7 @@ export function createFeedbackTracker(options: {
 
   function currentAct(): Act | undefined {
     const classState = state().class;
-    return classState?.lesson.acts[classState.lessonState.run?.index ?? -1];
+    return classState?.lesson.acts[shownRun(classState.lessonState)?.index ?? -1];
   }
 
   return {

@@ -26,7 +26,7 @@ export function createLabBots(options: {
   readonly log: LabLog;
   readonly seating: Seating;
   readonly bots: Bots;
-  readonly pods: () => readonly Pod[];
+  readonly currentPod: () => Pod | undefined;
   readonly clock: ServerClock;
   readonly onError: (error: unknown) => void;
 }): LabBots {
@@ -66,11 +66,9 @@ export function createLabBots(options: {
 
   /** A write that a starting pod refused would count as downtime, so bots wait until it has been operational once. */
   function isPodStarting(): boolean {
-    const { class: classState, pods } = log.state();
-    const run = classState?.lessonState.run ?? null;
-    if (run === null || run.pod === "ready" || run.round === operationalRound) return false;
-    const pod = options.pods().find(({ id }) => id === pods[run.round - 1]?.id);
-    if (pod?.isOperational()) operationalRound = run.round;
+    const run = log.state().class?.lessonState.run ?? null;
+    if (run === null || run.readiness === "ready" || run.round === operationalRound) return false;
+    if (options.currentPod()?.isOperational()) operationalRound = run.round;
     return run.round !== operationalRound;
   }
 
@@ -110,7 +108,7 @@ export function createLabBots(options: {
       // Hot path: called for every join, prediction, report and trace batch.
       if (started.size === 0) return;
       const lab = log.state();
-      if (known?.frozen === lab.frozen && known.class?.lessonState.run === lab.class?.lessonState.run) return;
+      if (known?.frozen === lab.frozen && isSameStep(known, lab)) return;
       known = isPodStarting() ? null : lab;
       const task = known && taskOf(known);
       if (JSON.stringify(task) !== lastSentTask) sendTask(task);
@@ -122,6 +120,10 @@ export function createLabBots(options: {
   };
 }
 
+function isSameStep({ class: a }: LabState, { class: b }: LabState): boolean {
+  return a?.lessonState.run === b?.lessonState.run && a?.lessonState.review === b?.lessonState.review;
+}
+
 /**
  * The bots' task. They idle while the lab is frozen, during a prediction, before booking opens and while the result
  * is shown.
@@ -129,7 +131,6 @@ export function createLabBots(options: {
 function taskOf({ class: classState, frozen }: LabState): ActTask | null {
   if (classState === null || frozen) return null;
   const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
-    podBeganMs: 0,
     progress: null,
   });
   const isPredicting = act?.step === "predict" && act.question !== null;

@@ -1,18 +1,21 @@
 import type { ActMetrics } from "../../../lib/history/act/act-metrics";
+import { awayAtEnd } from "../../../lib/history/act/attribution";
 import { noReceipts } from "../../../lib/history/act/receipts";
-import { correctAnswerOf } from "../../../lib/lesson/answers";
+import { correctAnswerOf, expectedAnswers } from "../../../lib/lesson/answers";
+import { planOfRun, runWithPod } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
+import type { ActRun } from "../../../lib/lesson/state";
 import type { PodId, SiteId } from "../../../lib/protocol/ids";
 import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import type { MissedAct } from "../../../lib/protocol/lab/seat";
-import { seatNameOf } from "../../../lib/protocol/seat-name";
+import { authorOf, seatNameOf } from "../../../lib/protocol/seat-name";
 import { cityOf } from "../../catalogue";
 import { createPodEvidence, type PodEvidence } from "../../pod/evidence";
 import { assignedTenure, type PodOptions } from "../../pod/pod";
 import type { PodTrace } from "../../pod/pod-trace";
-import type { LabEvent } from "../events";
 import { runsSite, type SeatState } from "../seats";
 import type { LabPod } from "../state";
+import { talliesOf, withCountsOf } from "./results";
 
 /** Reopens the trace of a finished act for a student who was disconnected when it ended. */
 export type PastActs = {
@@ -79,32 +82,35 @@ export function createPastActs(options: PastActsOptions): PastActs {
     await (await known?.evidence)?.close();
   }
 
-  async function correct(pod: LabPod, act: Act, site: SiteId, evidence: PodEvidence): Promise<void> {
-    const { pods, class: classState } = log.state();
-    const measured = classState?.lessonState.results[act.id];
+  /** Returns the act's metrics, now that the trace of the site that was away has arrived. */
+  async function correct(
+    pod: LabPod,
+    act: Act,
+    run: ActRun,
+    site: SiteId,
+    evidence: PodEvidence,
+  ): Promise<ActMetrics> {
+    const plan = planOfRun(run, clock.wall(), pod.missing);
     evidence.trace.record("coordinator", {
       kind: "note",
       text: `${cityOf(site).city} returned after the act had ended.`,
-      stranded: { site, missing: [...new Set([...pod.missing, site])] },
+      stranded: { site, missing: [...new Set([...awayAtEnd(plan, evidence.absences()), site])] },
     });
-    const events: LabEvent[] = [
-      {
-        type: "pod-closed",
-        pod: pod.id,
-        savedBy: evidence.savedBy(),
-        savedByStudents: evidence.savedByStudents(),
-      },
-    ];
-    // Every round has a pod of its own. If the act was played again since, its result is not about this pod.
-    if (measured !== undefined && pods[measured.round - 1]?.id === pod.id) {
-      const result = correctResult(act, measured.result, site, evidence.act());
-      events.push({
-        type: "lesson",
-        event: { type: "measured", act: act.id, round: measured.round, result },
-      });
+    const metrics = evidence.act(plan);
+    if (run.result !== null) {
+      const result = correctResult(act, run.result, site, metrics);
+      const event = {
+        type: "measured",
+        act: act.id,
+        round: run.round,
+        result,
+        tallies: talliesOf(evidence),
+      } as const;
+      await log.commit({ type: "lesson", event });
     }
-    await Promise.all([log.commit(...events), evidence.trace.flush()]);
+    await evidence.trace.flush();
     options.onChange();
+    return metrics;
   }
 
   return {
@@ -114,23 +120,30 @@ export function createPastActs(options: PastActsOptions): PastActs {
     },
     async settle(id, seat) {
       const pod = finished(id);
-      const act = log.state().class?.lesson.acts.find((each) => each.id === pod?.act);
-      if (pod === undefined || act === undefined) return null;
+      if (pod === undefined) return null;
       const evidence = await evidenceOf(pod);
-      if (runsSite(pod, seat)) await correct(pod, act, seat.site, evidence);
-      const saved = evidence.savedBySeat()[seatNameOf(seat)] ?? 0;
+      const { class: classState } = log.state();
+      const run = classState && runWithPod(classState.lessonState, id);
+      const act = classState?.lesson.acts[run?.index ?? -1];
+      if (run == null || act === undefined) return null;
+      const metrics = runsSite(pod, seat)
+        ? await correct(pod, act, run, seat.site, evidence)
+        : evidence.act(planOfRun(run, clock.wall(), pod.missing));
+      const name = seatNameOf(seat);
+      const saved = evidence.savedBySeat()[name] ?? 0;
       if (saved === 0) return null;
-      const { count, losses } = evidence.receipts().bySeat.get(seatNameOf(seat)) ?? noReceipts;
-      const merges = act.result === "merge" ? evidence.act().result.merges : null;
+      const { count, losses } = evidence.receipts().bySeat.get(name) ?? noReceipts;
+      const undelivered = metrics.undelivered.filter(({ op }) => authorOf(op) === name);
       return {
         pod: id,
         title: act.title,
         ...(!runsSite(pod, seat) && { wasClient: true }),
         does: act.task.do,
         saved,
-        lost: count,
-        latestLoss: losses.at(-1) ?? null,
-        merges,
+        lost: count - undelivered.filter(({ isWrittenOff }) => isWrittenOff).length,
+        ...(undelivered.length > 0 && { undelivered: undelivered.length }),
+        latestLoss: losses.findLast((loss) => !undelivered.some(({ op }) => op === loss.op)) ?? null,
+        merges: act.result === "merge" ? (run.result?.merges ?? null) : null,
       };
     },
     async close() {
@@ -139,28 +152,18 @@ export function createPastActs(options: PastActsOptions): PastActs {
   };
 }
 
-/** Updates the write counts after a late trace upload. Durations stay as measured, since the act has ended. */
-function correctResult(
-  act: Act,
-  before: ActResult,
-  returned: SiteId,
-  { result, measures }: ActMetrics,
-): ActResult {
-  const { missing = [], unknownWrites: _, ...unchanged } = before;
-  const { saved, lostWrites, unknownWrites, lostBy, cause, conflicts, merges } = result;
+/**
+ * Updates the write counts after a late trace upload. Times and the merge stay as the class saw them. If the new counts
+ * contradict the answer that was marked, it follows them only to an outcome that the act expects.
+ */
+function correctResult(act: Act, before: ActResult, returned: SiteId, metrics: ActMetrics): ActResult {
+  const { missing = [], ...counted } = withCountsOf(metrics, before);
   const stillMissing = missing.filter((site) => site !== returned);
-  const { predict } = act;
-  const asksAboutLoss = predict?.truth.metric === "lostShare" || predict?.truth.metric === "lostBySide";
+  const isAboutLoss = act.predict?.truth.metric === "lostShare" && before.truth !== null;
+  const truth = isAboutLoss && act.predict ? correctAnswerOf(act.predict, metrics.measures) : null;
   return {
-    ...unchanged,
-    saved,
-    lostWrites,
-    lostBy,
-    cause,
-    conflicts,
-    merges,
-    ...(unknownWrites !== undefined && { unknownWrites }),
+    ...counted,
     ...(stillMissing.length > 0 && { missing: stillMissing }),
-    ...(asksAboutLoss && before.isTooShort !== true && { truth: correctAnswerOf(predict, measures) }),
+    ...(truth !== null && expectedAnswers(act).includes(truth) && { truth }),
   };
 }

@@ -1,9 +1,9 @@
 import { createHmac } from "node:crypto";
+import { finishedRunOf } from "../../../lib/lesson/runs";
 import { countsOf, lessonSnapshot } from "../../../lib/lesson/snapshot";
 import { submissionsIn } from "../../../lib/lesson/submissions";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
-import type { Pod } from "../../pod/pod";
 import { seatsByCity } from "../seats";
 import type { ClassState, LabState } from "../state";
 
@@ -19,15 +19,16 @@ export function reportTokenOf({ keyHash, code }: Pick<LabState, "keyHash" | "cod
  * Predictions and results by act. `written` lists the submitted merge functions, and a city's `deeds` are its
  * acknowledged (`saved`) and lost writes in each act. Null in a lab without a lesson.
  */
-export function classReportOf(lab: LabState, pods: readonly Pod[]): ClassReport | null {
+export function classReportOf(lab: LabState): ClassReport | null {
   const { class: classState, code, title } = lab;
   if (classState === null) return null;
   const { acts, name, lang } = lessonSnapshot(classState.lesson, classState.lessonState, {
-    podBeganMs: 0,
     progress: null,
   });
   const played = acts.filter(({ result }) => result !== null);
-  const saved = new Map(played.map(({ id }) => [id, savedIn(id, lab, pods)]));
+  const saved = new Map(
+    acts.map(({ id }, index) => [id, finishedRunOf(classState.lessonState, index)?.tallies]),
+  );
   return {
     code,
     title,
@@ -67,18 +68,11 @@ function predictionsIn({ lesson, lessonState }: ClassState, id: string): number[
   return act?.predict ? countsOf(act, lessonState) : null;
 }
 
-/** Acknowledged writes by city in the act's latest round. */
-function savedIn(act: string, lab: LabState, pods: readonly Pod[]) {
-  const last = lab.pods.findLast((pod) => pod.act === act);
-  const live = pods.find(({ id }) => id === last?.id);
-  return live ? { savedBy: live.savedBy(), savedByStudents: live.savedByStudents() } : last;
-}
-
 /** One row of the lab report for each act played. */
 export function actRowsOf({ class: classState }: LabState) {
   if (classState === null) return null;
   const { lesson, lessonState } = classState;
-  const { acts } = lessonSnapshot(lesson, lessonState, { podBeganMs: 0, progress: null });
+  const { acts } = lessonSnapshot(lesson, lessonState, { progress: null });
   return acts.flatMap(({ id, title, result }) => {
     if (result === null) return [];
     const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts, truth } = result;
@@ -99,6 +93,8 @@ export function actRowsOf({ class: classState }: LabState) {
         merges,
         predictions,
         ...(result.load && { load: result.load }),
+        ...(result.undelivered && { undelivered: result.undelivered }),
+        ...(result.inconclusive && { inconclusive: result.inconclusive }),
         ...(result.missing && { missing: result.missing }),
       },
     ];

@@ -1,17 +1,18 @@
-import type { Period } from "../../../lib/history/act/load";
+import type { ActMetrics } from "../../../lib/history/act/act-metrics";
 import { mergedOf } from "../../../lib/history/act/merged";
 import { canonicalJson } from "../../../lib/kernel/json";
-import { verdictOf } from "../../../lib/lesson/answers";
+import { planOfRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
-import type { ActRun, LessonEventOf } from "../../../lib/lesson/state";
+import type { ActRun, LessonEventOf, Tallies } from "../../../lib/lesson/state";
 import { taskOf } from "../../../lib/lesson/submissions";
 import { chosenSystem } from "../../../lib/lesson/system-label";
+import { verdictOf } from "../../../lib/lesson/verdict";
 import type { Cluster } from "../../../lib/protocol/cluster";
 import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import type { ServerClock } from "../../clock";
 import { inspectSites } from "../../pod/connections";
 import type { Pod } from "../../pod/pod";
-import { type ClassState, type LabLog, podOf } from "../state";
+import type { ClassState } from "../state";
 
 /** Measures the current act, and updates its result as trace events arrive. */
 type Results = {
@@ -19,12 +20,13 @@ type Results = {
   readonly refresh: () => void;
   /** Measures now, unless the result is final: the class is about to leave the act. */
   readonly measure: () => void;
+  /** Adds the writes that students have made or lost since the result was measured. Its answer and times stay. */
+  readonly recount: (run: ActRun, pod: Pod) => void;
 };
 
 type ResultsOptions = {
-  readonly log: LabLog;
   readonly clock: ServerClock;
-  readonly pods: () => readonly Pod[];
+  readonly currentPod: () => Pod | undefined;
   readonly classState: () => ClassState;
   readonly onMeasured: (event: LessonEventOf<"measured">) => void;
   readonly onError: (error: unknown) => void;
@@ -39,10 +41,10 @@ const settledMs = 10_000;
 const mergedByMs = 12_000;
 
 export function createResults(options: ResultsOptions): Results {
-  const { log, clock, classState } = options;
+  const { clock, classState } = options;
   let measuredAt = Number.NEGATIVE_INFINITY;
-  /** When a site that the result was missing last returned, on the wall clock. */
-  let returnedAtMs = 0;
+  /** When the result first appeared, or a site that it was missing last returned, on the wall clock. */
+  let unsettledAtMs = 0;
   /** The value that the sites report for the custom-merged key, and the round it belongs to. */
   let merged: {
     readonly round: number;
@@ -50,69 +52,75 @@ export function createResults(options: ResultsOptions): Results {
     readonly isFinal: boolean;
   } | null = null;
 
-  let ended: (Period & { readonly round: number }) | null = null;
+  /** The pod's count of lost writes at the last measurement. */
+  let measuredLosses: number | undefined;
 
-  /** When the class was at work. It is remembered, because pausing the lesson shifts the run's times. */
-  function playedPeriodOf({ step, round, lastMs, sinceMs }: ActRun): Period {
-    if (step !== "explain") return { fromMs: lastMs, toMs: clock.wall() };
-    if (ended?.round !== round) ended = { round, fromMs: lastMs, toMs: sinceMs };
-    return ended;
+  /** The act under way, if it can have a result. */
+  function current() {
+    const { lesson, lessonState } = classState();
+    const [{ run }, pod] = [lessonState, options.currentPod()];
+    const act = lesson.acts[run?.index ?? -1];
+    return run?.isPlayed && act !== undefined && pod !== undefined ? { act, run, pod } : null;
   }
 
-  /** The act under way and its result so far; null if there is none, or if its result is final. */
-  function unsettled() {
-    const {
-      lesson,
-      lessonState: { run, results },
-    } = classState();
-    const [pod] = options.pods();
-    const act = lesson.acts[run?.index ?? -1];
-    if (run === null || act === undefined || pod === undefined) return null;
-    const measured = results[act.id];
-    const known = measured?.round === run.round ? measured.result : null;
-    if (known?.missing?.some((site) => !pod.missing().includes(site))) returnedAtMs = clock.wall();
-    const shownForMs = clock.wall() - Math.max(run.sinceMs, returnedAtMs);
-    const isSettled = run.step === "explain" && shownForMs > settledMs + (known === null ? mergedByMs : 0);
-    // A phone gets a receipt for every loss, however late, and the projector has to agree with it.
-    const hasNewLosses = () => known !== null && known.lostWrites !== pod.lostWrites();
-    return isSettled && !hasNewLosses() ? null : { act, run, pod, known };
+  function isSettled({ result, step, sinceMs }: ActRun, pod: Pod): boolean {
+    if (result === null || result.missing?.some((site) => !pod.missing().includes(site)))
+      unsettledAtMs = clock.wall();
+    return step === "explain" && clock.wall() - Math.max(sinceMs, unsettledAtMs) > settledMs;
+  }
+
+  const metricsOf = (run: ActRun, pod: Pod) => pod.act(planOfRun(run, clock.wall(), pod.missing()));
+
+  function publish(run: ActRun, pod: Pod, result: ActResult): void {
+    measuredLosses = pod.lostWrites();
+    const act = classState().lesson.acts[run.index]?.id ?? "";
+    const tallies = talliesOf(pod);
+    if (JSON.stringify([run.result, run.tallies]) !== JSON.stringify([result, tallies]))
+      options.onMeasured({ type: "measured", act, round: run.round, result, tallies });
+  }
+
+  // A phone gets a receipt for every loss, however late, and the projector has to agree with it.
+  function recount(run: ActRun, pod: Pod): void {
+    if (run.result === null || !pod.isComplete()) return;
+    const hasNewWrites = canonicalJson(run.tallies.savedByStudents) !== canonicalJson(pod.savedByStudents());
+    if (hasNewWrites || measuredLosses !== pod.lostWrites())
+      publish(run, pod, withCountsOf(metricsOf(run, pod), run.result));
   }
 
   function measure(): void {
-    const current = unsettled();
-    if (current === null) return;
-    const { act, run, pod, known } = current;
-    const result = {
-      ...actResultOf(act, run, pod, podOf(log.state(), pod.id).cluster, playedPeriodOf(run)),
+    const now = current();
+    if (now === null || isSettled(now.run, now.pod)) return;
+    const { act, run, pod } = now;
+    publish(run, pod, {
+      ...actResultOf(act, run, pod, metricsOf(run, pod)),
       ...(merged?.round === run.round && merged.reported !== null && { merged: merged.reported.value }),
-    };
-    if (JSON.stringify(known) !== JSON.stringify(result))
-      options.onMeasured({ type: "measured", act: act.id, round: run.round, result });
+    });
   }
 
   function refresh(): void {
     if (classState().lessonState.run?.step !== "explain" || clock.now() - measuredAt < measureEveryMs) return;
-    const current = unsettled();
-    if (current === null) return;
-    const { act, run, pod } = current;
-    if (clock.now() - measuredAt < Math.min(current.known?.saved ?? 0, maxMeasureEveryMs)) return;
+    const now = current();
+    if (now === null) return;
+    const { act, run, pod } = now;
+    if (clock.now() - measuredAt < Math.min(run.result?.saved ?? 0, maxMeasureEveryMs)) return;
 
     const isMerging = act.heal && clock.wall() - run.sinceMs < mergedByMs && !pod.hasCaughtUp(run.sinceMs);
-    if (isMerging && current.known === null) return;
+    if (isMerging && run.result === null) return;
     measuredAt = clock.now();
-    if (act.runs === undefined) measure();
+    if (isSettled(run, pod)) recount(run, pod);
+    else if (act.runs === undefined) measure();
     // The custom merge's output is the result, so wait for the sites to report it.
     else
-      void queryMergedValue(act, pod, run.round)
+      void queryMergedValue(act, pod, run)
         .then(() => classState().lessonState.run?.round === run.round && measure())
         .catch(options.onError);
   }
 
   /** Queries the sites for the merged value. Once they all agree it is final, regardless of later writes. */
-  async function queryMergedValue(act: Act, pod: Pod, round: number): Promise<void> {
+  async function queryMergedValue(act: Act, pod: Pod, { round, formation }: ActRun): Promise<void> {
     const isFinal = () => merged?.round === round && merged.isFinal;
     if (isFinal()) return;
-    const found = await inspectSites(pod, podOf(log.state(), pod.id).sites);
+    const found = await inspectSites(pod, formation.sites);
     if (isFinal()) return;
     const reported = mergedOf(found, taskOf(act).key, pod.act().takenOut);
     merged = {
@@ -122,23 +130,47 @@ export function createResults(options: ResultsOptions): Results {
     };
   }
 
-  return { refresh, measure };
+  return { refresh, measure, recount };
 }
 
-/**
- * The act's result so far, including the correct prediction. `initialCluster` is what the act began with; the teacher
- * may have switched systems since.
- */
-function actResultOf(act: Act, run: ActRun, pod: Pod, initialCluster: Cluster, played: Period): ActResult {
-  const { result, measures } = pod.act(played);
-  const { cluster } = pod.coordinator.snapshot().view;
-  const missing = [...pod.missing()];
-  const isCustomSystem = canonicalJson(cluster) !== canonicalJson(initialCluster);
+export function talliesOf({ savedBy, savedByStudents }: Pick<Pod, "savedBy" | "savedByStudents">): Tallies {
+  return { savedBy: savedBy(), savedByStudents: savedByStudents() };
+}
+
+/** The result `before`, with its counts of writes brought up to date. */
+export function withCountsOf({ result }: ActMetrics, before: ActResult): ActResult {
+  const { unknownWrites: _, undelivered: __, ...unchanged } = before;
+  const { saved, lostWrites, unknownWrites, undelivered, lostBy, cause, conflicts } = result;
   return {
-    ...result,
+    ...unchanged,
+    saved,
+    lostWrites,
+    lostBy,
+    cause,
+    conflicts,
+    ...(unknownWrites && { unknownWrites }),
+    ...(undelivered && { undelivered }),
+  };
+}
+
+/** The system that the teacher chose in place of the act's, if any. */
+export function switchedClusterOf({ isSwitched, formation }: ActRun, pod: Pod): Cluster | null {
+  const { cluster } = pod.coordinator.snapshot().view;
+  return isSwitched || canonicalJson(cluster) !== canonicalJson(formation.cluster) ? cluster : null;
+}
+
+/** The act's result so far, including the correct prediction. */
+function actResultOf(act: Act, run: ActRun, pod: Pod, metrics: ActMetrics): ActResult {
+  const switched = switchedClusterOf(run, pod);
+  const missing = [...pod.missing()];
+  return {
+    ...metrics.result,
     ...(missing.length > 0 && { missing }),
     // An act's expectations apply only to its original system.
-    ...verdictOf(isCustomSystem ? { ...act, expect: [] } : act, run, measures),
-    ...(isCustomSystem && { system: chosenSystem(cluster) }),
+    ...verdictOf(switched ? { ...act, expect: [] } : act, run, {
+      ...metrics,
+      cluster: switched ?? run.formation.cluster,
+    }),
+    ...(switched && { system: chosenSystem(switched) }),
   };
 }

@@ -1,12 +1,11 @@
 /** Decides which of a city's seats runs its site in the next act. */
 
-import type { LessonEventOf } from "../../../lib/lesson/state";
-import type { SiteId } from "../../../lib/protocol/ids";
+import type { ClassCities } from "../../../lib/lesson/state";
 import { cityOf } from "../../catalogue";
 import type { Pod } from "../../pod/pod";
 import type { Seating } from "../seating";
-import { type Runners, type SeatState, seatsByCity, seatsInCity } from "../seats";
-import { type LabState, placeOf } from "../state";
+import { type Runners, runsSite, type SeatState, seatsByCity, seatsInCity } from "../seats";
+import { type LabState, podOf } from "../state";
 
 type IsPresent = (seat: SeatState) => boolean;
 
@@ -16,39 +15,44 @@ export function presenceIn(
   { isHere }: Pick<Seating, "isHere">,
   pod: Pod | undefined,
 ): IsPresent {
-  const unreachable = new Set(pod?.reachability.unreachable());
-  return (seat) => isHere(seat.seatId) && !(unreachable.has(seat.site) && placeOf(lab, seat).part === "site");
+  const unreachable = {
+    sites: pod?.reachability.unreachable() ?? [],
+    runners: pod ? podOf(lab, pod.id).runners : {},
+  };
+  return (seat) => isHere(seat.seatId) && !runsSite(unreachable, seat);
 }
 
-/** The cities in which somebody could run a site. */
-export function presentCities(lab: LabState, isPresent: IsPresent): LessonEventOf<"next">["here"] {
-  return [...seatsByCity(lab).values()].flatMap((seats) => {
-    const runner = nextRunner(seats, isPresent);
-    if (runner === undefined || !isPresent(runner)) return [];
-    const { site, isBot, turns } = runner;
+/** Every occupied city, with the seat that would run its site. Those in `incumbents` keep theirs if they are awake. */
+export function classCities(lab: LabState, isPresent: IsPresent, incumbents: Runners = {}): ClassCities {
+  return [...seatsByCity(lab)].flatMap(([site, seats]) => {
+    const turnsOf = ({ number, turns }: SeatState) => (number === incumbents[site] ? -1 : turns);
+    const [runner] = seats.toSorted(
+      (a, b) =>
+        Number(isPresent(b)) - Number(isPresent(a)) ||
+        Number(a.isBot) - Number(b.isBot) ||
+        turnsOf(a) - turnsOf(b),
+    );
+    if (runner === undefined) return [];
+    const { isBot, turns, number } = runner;
     const { lat, lon } = cityOf(site);
-    return [
-      { site, lat, lon, isBot, ...(seats.length > 1 && { turns, students: seats.filter(isPresent).length }) },
-    ];
+    return {
+      site,
+      lat,
+      lon,
+      isBot,
+      runner: number,
+      ...(!isPresent(runner) && { isAsleep: true }),
+      ...(seats.length > 1 && { turns, students: seats.filter(isPresent).length }),
+    };
   });
 }
 
-export function chooseRunners(lab: LabState, sites: readonly SiteId[], isPresent: IsPresent): Runners {
-  return Object.fromEntries(
-    sites.map((site) => [site, nextRunner(seatsInCity(lab, site), isPresent)?.number ?? 1]),
-  );
-}
-
 /** Bots whose city a student has joined. They leave when the next act forms. */
-export function displacedBots(lab: LabState, isPresent: IsPresent): readonly SeatState[] {
+export function displacedBots(lab: LabState, isPresent: IsPresent, sites: ClassCities): readonly SeatState[] {
   return lab.seats.filter(
-    ({ isBot, site }) => isBot && seatsInCity(lab, site).some((seat) => !seat.isBot && isPresent(seat)),
+    ({ isBot, site }) =>
+      isBot &&
+      !sites.some((each) => each.site === site && each.isBot) &&
+      seatsInCity(lab, site).some((seat) => !seat.isBot && isPresent(seat)),
   );
-}
-
-function nextRunner(seats: readonly SeatState[], isPresent: IsPresent): SeatState | undefined {
-  return seats.toSorted(
-    (a, b) =>
-      Number(isPresent(b)) - Number(isPresent(a)) || Number(a.isBot) - Number(b.isBot) || a.turns - b.turns,
-  )[0];
 }

@@ -1,7 +1,9 @@
+import { isDisruptive } from "../../../lib/faults/all";
 import type { SeatCounts } from "../../../lib/history/act/by-city";
+import { plannedAbsences, runsOf } from "../../../lib/lesson/runs";
 import { minSitesFor } from "../../../lib/lesson/sizes";
 import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
-import type { LessonState, Progress } from "../../../lib/lesson/state";
+import type { LessonState } from "../../../lib/lesson/state";
 import type { SiteId } from "../../../lib/protocol/ids";
 import type { CitySnapshot, TeacherSnapshot } from "../../../lib/protocol/lab/lesson";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
@@ -11,19 +13,19 @@ import type { Pod } from "../../pod/pod";
 import type { Seating } from "../seating";
 import { seatsByCity } from "../seats";
 import { actPod, type LabState, placeOf, type SeatState, servedBy } from "../state";
+import { progressOf } from "./progress";
 import { reportTokenOf } from "./report";
-import { presenceIn, presentCities } from "./rotation";
+import { classCities, presenceIn } from "./rotation";
 
 /** The class-level part of the lab snapshot. `teacher` is for consoles only. */
 export function classSnapshot(
   lab: LabState,
   seating: Pick<Seating, "isHere" | "refusedJoins">,
-  progress: Progress | null,
   pod: Pod | undefined,
 ): Pick<LabSnapshot, "cities" | "students" | "lesson" | "teacher"> {
   const { class: classState } = lab;
-  const podBeganMs = actPod(lab)?.openedAtMs ?? 0;
   const students = lab.seats.filter(({ isBot }) => !isBot);
+  const asleep = classState === null ? 0 : students.filter(isAsleepIn(lab, seating, pod)).length;
   const refusedJoins = seating.refusedJoins();
   // Without a lesson, each pod has its own city of the same name.
   const cities = classState === null ? lab.seats.map((seat) => [seat]) : [...seatsByCity(lab).values()];
@@ -32,11 +34,11 @@ export function classSnapshot(
     students: {
       here: students.filter(({ seatId }) => seating.isHere(seatId)).length,
       joined: students.length,
+      ...(asleep > 0 && { asleep }),
     },
     lesson: classState && {
       ...lessonSnapshot(classState.lesson, classState.lessonState, {
-        podBeganMs,
-        progress,
+        progress: pod === undefined ? null : progressOf(pod, lab),
         isHere: seating.isHere,
       }),
       ...(hasReport(classState.lessonState) && { reportToken: reportTokenOf(lab) }),
@@ -48,6 +50,15 @@ export function classSnapshot(
       ...(pod && stallOf(lab, seating, pod)),
     },
   };
+}
+
+/** Tests for a student who is away without having been asked. A locked phone looks like one that has left. */
+function isAsleepIn(lab: LabState, seating: Pick<Seating, "isHere">, pod: Pod | undefined) {
+  const isPresent = presenceIn(lab, seating, pod);
+  const run = lab.class?.lessonState.run;
+  const asked = run == null ? [] : plannedAbsences(run);
+  return (seat: SeatState) =>
+    !isPresent(seat) && !(asked.includes(seat.site) && placeOf(lab, seat).part === "site");
 }
 
 /** Longer than a failover takes. */
@@ -64,9 +75,11 @@ function stallOf(
   const act = classState?.lesson.acts[run?.index ?? -1];
   if (run == null || act === undefined || pod.downForMs() < stalledAfterMs) return {};
   const unreachable = pod.reachability.unreachable();
-  const missing = unreachable.filter((site) => !run.scriptedAbsences.includes(site));
+  const missing = unreachable.filter(
+    (site) => !run.steps.some((step) => isDisruptive(step.do) && step.sites.includes(site)),
+  );
   if (missing.length === 0) return {};
-  const present = presentCities(lab, presenceIn(lab, seating, pod));
+  const present = classCities(lab, presenceIn(lab, seating, pod)).filter(({ isAsleep }) => !isAsleep);
   return { stalled: { missing, botsNeeded: Math.max(0, (minSitesFor(act.cluster) ?? 0) - present.length) } };
 }
 
@@ -122,6 +135,6 @@ function citySnapshot(
 }
 
 /** A report exists once an act has been played or a merge function submitted. */
-function hasReport({ results, written }: LessonState): boolean {
-  return Object.keys(results).length + Object.keys(written).length > 0;
+function hasReport(state: LessonState): boolean {
+  return runsOf(state).some(({ result }) => result !== null) || Object.keys(state.written).length > 0;
 }

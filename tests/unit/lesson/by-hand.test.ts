@@ -44,7 +44,12 @@ function play(lines: readonly object[], { isBot = false, step = "break" as "brea
     send,
     run: () => must(state.run, "an act"),
     next: (atMs: number) => send({ type: "next", atMs, here }),
-    tick: (atMs: number, failed: Partial<Progress["failed"]> = {}, leader = mumbai) =>
+    tick: (
+      atMs: number,
+      failed: Partial<Progress["failed"]> = {},
+      leader = mumbai,
+      phones: Partial<Progress["phones"]> | null = {},
+    ) =>
       send({
         type: "tick",
         atMs,
@@ -53,6 +58,15 @@ function play(lines: readonly object[], { isBot = false, step = "break" as "brea
           isReady: true,
           savedBy: {},
           failed: { unreachable: [], crashed: [], isolated: [], ...failed },
+          ...(phones && {
+            phones: {
+              awake: here.flatMap(({ site }) => (failed.unreachable?.includes(site) ? [] : site)),
+              isPrimaryAwake: !failed.unreachable?.includes(leader),
+              shutDown: [],
+              needsWrites: false,
+              ...phones,
+            },
+          }),
         },
       }),
   };
@@ -96,13 +110,13 @@ test("the button works once, and only for the student and the step concerned", (
 });
 
 test.each([{ byHand }, {}])(
-  "a primary that fails early counts as the step, and its successor is spared: %j",
+  "in a log of format 3, any early failure of the primary counts as the step: %j",
   (how) => {
     const act = play([{ afterMs: 6_000, do: "crash", site: "$leader", ...how }], { step: "predict" });
     act.tick(0);
-    act.tick(1_000, { unreachable: [mumbai] }, frankfurt);
+    act.tick(1_000, { unreachable: [mumbai] }, frankfurt, null);
     act.next(2_000);
-    expect(act.tick(2_100, { unreachable: [mumbai] }, frankfurt)).toEqual([]);
+    expect(act.tick(2_100, { unreachable: [mumbai] }, frankfurt, null)).toEqual([]);
     expect(act.run()).toMatchObject({ step: "see", places: { $leader: [mumbai] } });
   },
 );
@@ -126,10 +140,47 @@ test("each member of a group ends up alone, and all of them are asked to reconne
   const few = act.run().manualStep?.sites ?? [];
   expect(few).toHaveLength(3);
   const [unreachable, isolated] = [few.slice(0, 1), few.slice(1)];
-  expect(act.tick(20_000, { unreachable })).toEqual(isolated.map((site) => ({ do: "isolate", site })));
+  expect(act.tick(20_000, { unreachable })).toEqual(few.map((site) => ({ do: "isolate", site })));
   act.tick(21_000, { unreachable, isolated });
   expect(act.run().manualStep?.sites.toSorted()).toEqual(few.toSorted());
-  expect(act.tick(41_000, { isolated })).toEqual([{ do: "heal" }]);
+  expect(act.tick(41_000, { isolated: few })).toEqual([{ do: "reconnect", site: few[0] }, { do: "heal" }]);
+});
+
+test("a tab that closes just before it is asked to counts as the step", () => {
+  const act = play([{ ...closeTab, afterMs: 6_000 }]);
+  act.tick(0);
+  expect(act.tick(1_000, { unreachable: [mumbai] }, frankfurt, { shutDown: [mumbai] })).toEqual([]);
+  expect(act.run()).toMatchObject({ step: "see", steps: [{ do: "crash", sites: [mumbai] }] });
+});
+
+test("nobody is asked while the primary sleeps, and then its successor is", () => {
+  const act = play([closeTab]);
+  act.tick(0, { unreachable: [mumbai] });
+  expect(act.run()).toMatchObject({ blockedBy: "primary-asleep", manualStep: null });
+  act.tick(3_000, { unreachable: [mumbai] }, frankfurt);
+  expect(act.run()).toMatchObject({ blockedBy: null, manualStep: { sites: [frankfurt] } });
+});
+
+test("a request for a clean shutdown passes to the successor of a primary that goes silent", () => {
+  const act = play([{ ...closeTab, graceful: true }]);
+  act.tick(0);
+  act.tick(4_000, { unreachable: [mumbai] }, frankfurt);
+  act.tick(4_200, { unreachable: [mumbai] }, frankfurt);
+  expect(act.run().steps).toMatchObject([{ sites: [frankfurt], toMs: null }]);
+});
+
+test("a phone that returns early stays cut off until the heal, and until both sides have written", () => {
+  const act = play([
+    { do: "isolate", site: "$leader", byHand },
+    { afterMs: 10_000, do: "heal", byHand },
+  ]);
+  const isolated = [mumbai];
+  act.tick(0);
+  expect(act.tick(4_000, { unreachable: isolated })).toEqual([{ do: "isolate", site: mumbai }]);
+  expect(act.tick(6_000, { isolated })).toEqual([]);
+  expect(act.tick(14_000, { isolated }, frankfurt, { needsWrites: true })).toEqual([]);
+  expect(act.run().blockedBy).toBe("needs-writes");
+  expect(act.tick(15_000, { isolated })).toEqual([{ do: "reconnect", site: mumbai }, { do: "heal" }]);
 });
 
 test("a step that no student can carry out is refused", () => {

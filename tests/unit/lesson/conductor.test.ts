@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { must } from "../../../lib/kernel/assert";
-import { conduct, foldLesson } from "../../../lib/lesson/conductor";
+import { conduct, foldLesson, interpret } from "../../../lib/lesson/conductor";
 import { lessonOf } from "../../../lib/lesson/read";
 import type { Lesson } from "../../../lib/lesson/schema";
 import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
@@ -99,22 +99,26 @@ function createClass(of: Lesson = lesson) {
         progress: { leader: "mumbai" as SiteId, isReady: true, savedBy },
       });
     },
+    press(type: "next" | "back" | "skip") {
+      return this.send(interpret(of, state, { type, atMs: 1000, here }));
+    },
     step: () => state.run?.step ?? null,
   };
 }
 
+const traffic = { do: "traffic", ratePerSec: 5, keys: ["order-$client"] };
 const performCommand = (verb: object) => ({ do: "perform", verb });
 
 test("Next starts an act, and ticks advance it to the result", () => {
   const room = createClass();
-  expect(room.send({ type: "next", atMs: 0, here })).toMatchObject([
-    { do: "form", act: "leader-dies", round: 1, formation: { sites: here.map(({ site }) => site) } },
-  ]);
+  room.send({ type: "next", atMs: 0, here });
+  expect(room.state().run).toMatchObject({
+    pod: "pod-1",
+    formation: { sites: here.map(({ site }) => site) },
+  });
   expect(room.tick(60_000)).toEqual([]);
-  expect(room.send({ type: "next", atMs: 60_000, here })).toEqual([
-    { do: "traffic", ratePerSec: 5, keys: ["order-$client"] },
-  ]);
-  expect(room.tick(60_100)).toEqual([performCommand({ do: "partition", groups: [["mumbai"]] })]);
+  room.send({ type: "next", atMs: 60_000, here });
+  expect(room.tick(60_100)).toEqual([traffic, performCommand({ do: "partition", groups: [["mumbai"]] })]);
   expect(room.tick(63_200, { mumbai: 4, lagos: 9 })).toEqual([]);
   expect(room.tick(64_000, { mumbai: 4, lagos: 9, tokyo: 1 })).toEqual([
     performCommand({ do: "crash", site: "mumbai", disk: "kept" }),
@@ -129,15 +133,15 @@ test("the snapshot has the next transition time, except while waiting for writes
   const room = createClass();
   const goesOnMs = (savedBy: Progress["savedBy"] = {}) => {
     const progress = { leader: "mumbai" as SiteId, isReady: true, savedBy };
-    return lessonSnapshot(lesson, room.state(), { podBeganMs: 1000, progress }).act?.goesOnMs;
+    return lessonSnapshot(lesson, room.state(), { progress }).act?.goesOnMs;
   };
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
   room.tick(10_000);
   expect(goesOnMs()).toBeNull();
   const enough = { mumbai: 4, lagos: 9, tokyo: 1 };
-  expect(goesOnMs(enough)).toBe(12_000);
+  expect(goesOnMs(enough)).toBe(13_000);
   room.tick(14_000, enough);
-  expect(goesOnMs(enough)).toBe(33_000);
+  expect(goesOnMs(enough)).toBe(34_000);
   room.send({ type: "stop", atMs: 15_000 });
   expect(goesOnMs(enough)).toBeNull();
 });
@@ -159,7 +163,7 @@ test("faults wait until the pod is ready, and start-up time does not count", () 
     room.send({ type: "tick", atMs, progress: { leader: "mumbai" as SiteId, isReady, savedBy: {} } });
   room.send({ type: "next", atMs: 0, here });
   room.send({ type: "next", atMs: 10_000, here });
-  expect(tickWithReadiness(10_100, false)).toEqual([]);
+  expect(tickWithReadiness(10_100, false)).toEqual([traffic]);
   expect(tickWithReadiness(28_000, false)).toEqual([]);
   expect(tickWithReadiness(29_000, true)).toEqual([]);
   expect(tickWithReadiness(43_900, true)).toEqual([]);
@@ -178,13 +182,13 @@ test("each Next advances one step and triggers the pending fault", () => {
     if (typeof commands === "string") throw new Error(commands);
     done.push(...commands.map((each) => (each.do === "perform" ? each.verb.do : each.do)));
   }
-  expect(done).toEqual(["partition", "crash"]);
+  expect(done).toEqual(["traffic", "partition", "crash", "heal"]);
 });
 
 test("skipping ahead triggers one fault early but keeps the delay before the next", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
-  expect(room.tick(100)).toEqual([performCommand({ do: "partition", groups: [["mumbai"]] })]);
+  expect(room.tick(100)).toEqual([traffic, performCommand({ do: "partition", groups: [["mumbai"]] })]);
   expect(room.tick(3000, { lima: 50, lagos: 1, tokyo: 1 })).toEqual([]);
   expect(teacherSnapshot(lesson, room.state()).say).toBe("Break.");
   expect(room.tick(3100, { lima: 50, lagos: 1, tokyo: 1 })).toMatchObject([{ verb: { do: "crash" } }]);
@@ -204,7 +208,7 @@ test("Next is ignored just after an automatic transition", () => {
 test("Next is ignored just after a scripted fault", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "break" });
-  expect(room.tick(1000)).toHaveLength(1);
+  expect(room.tick(1000)).toHaveLength(2);
   room.send({ type: "next", atMs: 1200, here });
   expect(room.step()).toBe("break");
   room.send({ type: "next", atMs: 2000, here });
@@ -214,13 +218,49 @@ test("Next is ignored just after a scripted fault", () => {
 test("Back returns to the prediction, then to the previous act's result", () => {
   const room = createClass();
   room.send({ type: "act", atMs: 0, here, id: "one-server", step: "see" });
-  expect(room.send({ type: "back", atMs: 1000, here })).toMatchObject([{ do: "form", round: 2 }]);
-  expect(room.state().run).toMatchObject({ index: 1, step: "predict" });
+  room.send({ type: "back", atMs: 1000, here });
+  expect(room.state().run).toMatchObject({ index: 1, step: "predict", pod: "pod-2" });
   room.send({ type: "back", atMs: 2000, here });
   expect(room.state().run).toMatchObject({ index: 0, step: "explain" });
   room.send({ type: "back", atMs: 3000, here });
-  expect(room.send({ type: "back", atMs: 4000, here })).toEqual([{ do: "disband" }]);
+  room.send({ type: "back", atMs: 4000, here });
   expect(room.state().run).toBeNull();
+});
+
+test.each(["one-server", "the end"])("reviewing a result from %s changes nothing", (from) => {
+  const room = createClass(from === "the end" ? { ...lesson, acts: lesson.acts.slice(0, 1) } : lesson);
+  room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
+  room.tick(100);
+  room.send({ type: "measured", act: "leader-dies", round: 1, result });
+  room.press("skip");
+  const before = room.state();
+  room.press("back");
+  expect(lessonSnapshot(lesson, room.state(), { progress: null })).toMatchObject({
+    act: { id: "leader-dies", step: "explain", isReview: true },
+    isOver: false,
+  });
+  room.press("next");
+  expect(room.state()).toEqual(before);
+});
+
+test("skipping after the last act does nothing", () => {
+  const room = createClass();
+  for (let presses = 0; presses < 4; presses += 1) room.press("skip");
+  expect(room.state()).toMatchObject({ run: null, isOver: true, rounds: 2 });
+});
+
+test("an act starts while phones sleep, and those who wake before the voting get a site", () => {
+  const room = createClass();
+  const asleep = here.map((city) => (city.site === "virginia" ? city : { ...city, isAsleep: true as const }));
+  room.send({ type: "next", atMs: 0, here: asleep });
+  expect(room.state().run?.formation.sites).toEqual(["virginia", "mumbai"]);
+  room.press("next");
+  room.send({ type: "regroup", atMs: 1000, here });
+  const { run, past } = room.state();
+  expect(run).toMatchObject({ step: "break", pod: "pod-2" });
+  expect([run?.formation.sites[0], run?.sites.length, past]).toEqual(["virginia", 5, []]);
+  room.send({ type: "regroup", atMs: 2000, here });
+  expect(room.state().run).toBe(run);
 });
 
 test("pausing suspends automatic steps and preserves the remaining time", () => {
@@ -237,7 +277,7 @@ test("pausing suspends automatic steps and preserves the remaining time", () => 
 test("prediction counts are visible only to the teacher until the result", () => {
   const room = createClass();
   const answer = (seat: string, index: number) => room.send({ type: "answer", seat: seat as SeatId, index });
-  const published = () => lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0];
+  const published = () => lessonSnapshot(lesson, room.state(), { progress: null }).acts[0];
   room.send({ type: "next", atMs: 0, here });
   for (const [seat, index] of Object.entries({ aaaaaaaa: 0, bbbbbbbb: 0, cccccccc: 1, dddddddd: 2 }))
     answer(seat, index);
@@ -279,7 +319,7 @@ test("wrong-answer explanations are omitted after an unexpected outcome", () => 
     const round = room.state().run?.round ?? 0;
     room.send({ type: "measured", act: "leader-dies", round, result: { ...result, truth } });
     room.send({ type: "next", atMs: 30_000, here });
-    return lessonSnapshot(own, room.state(), { podBeganMs: 0, progress: null }).acts[0];
+    return lessonSnapshot(own, room.state(), { progress: null }).acts[0];
   };
   expect(published(1)).toMatchObject({ result: { truth: 1 }, whyNot });
   expect(published(0)).toMatchObject({ result: { truth: 0 }, expected: [0, 0, 0] });
@@ -302,8 +342,7 @@ test("the teacher's break script appears only after the first fault", () => {
 
 test("the previous result is hidden while an act is replayed", () => {
   const room = createClass();
-  const published = () =>
-    lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress: null }).acts[0]?.result;
+  const published = () => lessonSnapshot(lesson, room.state(), { progress: null }).acts[0]?.result;
   room.send({ type: "act", atMs: 0, here, id: "leader-dies", step: "see" });
   room.tick(100);
   room.send({ type: "measured", act: "leader-dies", round: 1, result });
@@ -342,18 +381,18 @@ test("lesson and teacher snapshots match their schemas at every step", () => {
   const room = createClass();
   const progress: Progress = { leader: "mumbai" as SiteId, isReady: true, savedBy: { mumbai: 8 } };
   for (let i = 0; i < 12; i += 1) {
-    const snapshot = lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress });
+    const snapshot = lessonSnapshot(lesson, room.state(), { progress });
     if (i === 1) expect(snapshot.act?.question?.soon).toBe("In a moment we crash the primary.");
     expect(lessonSnapshotSchema.parse(snapshot)).toEqual(snapshot);
     expect(teacherSnapshotSchema.parse({ ...teacherSnapshot(lesson, room.state()), quiet: [] })).toBeTruthy();
     room.send({ type: "next", atMs: i * 5000, here });
     if (i === 1) {
       room.tick(5100);
-      const waiting = lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress }).act;
+      const waiting = lessonSnapshot(lesson, room.state(), { progress }).act;
       expect(waiting).toMatchObject({ step: "break", waitingFor: "Waiting for 2 more writes." });
     }
   }
-  expect(lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress })).toMatchObject({
+  expect(lessonSnapshot(lesson, room.state(), { progress })).toMatchObject({
     isOver: true,
     act: null,
   });
@@ -364,6 +403,6 @@ test("a class too small for a write gate sees its timeout instead", () => {
   for (const atMs of [0, 5000]) room.send({ type: "next", atMs, here: here.slice(0, 2) });
   room.tick(5100);
   const progress: Progress = { leader: null, isReady: true, savedBy: { mumbai: 8, frankfurt: 8 } };
-  const { act } = lessonSnapshot(lesson, room.state(), { podBeganMs: 0, progress });
+  const { act } = lessonSnapshot(lesson, room.state(), { progress });
   expect(act).toMatchObject({ waitingFor: null, goesOnMs: 20_100 });
 });

@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
-import { conduct } from "../../../lib/lesson/conductor";
+import { conduct, foldLesson } from "../../../lib/lesson/conductor";
 import { newAct } from "../../../lib/lesson/lesson-repair";
 import { lessonOf } from "../../../lib/lesson/read";
-import { lobby } from "../../../lib/lesson/state";
 import { cities } from "../../../lib/scenario/cities";
 import { seatClass } from "../../../lib/solo/rehearsal/simulated-class";
 
@@ -22,9 +21,11 @@ test.each([
     });
     if (!lesson.ok) throw new Error(lesson.error.expected);
     const here = seatClass(cities, students);
-    const turn = conduct(lesson.value, lobby, { type: "act", atMs: 0, here, id: newAct.id, step: "break" });
+    const state = foldLesson(lesson.value, [{ type: "act", atMs: 0, here, id: newAct.id, step: "break" }]);
+    expect(state.run?.formation.cluster.capacity).toMatchObject({ opsPerSec, queueMs: 500 });
+    const progress = { leader: null, isReady: false, savedBy: {} };
+    const turn = conduct(lesson.value, state, { type: "tick", atMs: 0, progress });
     expect(turn.ok && turn.value.commands).toMatchObject([
-      { do: "form", formation: { cluster: { capacity: { opsPerSec, queueMs: 500 } } } },
       { do: "traffic", ratePerSec, mix: { put: 25, get: 75 } },
     ]);
   },

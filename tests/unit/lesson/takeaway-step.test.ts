@@ -28,7 +28,7 @@ const show = { type: "takeaway", show: true } as const;
 function after(...events: LessonEvent[]) {
   const state = foldLesson(lesson, events);
   return {
-    ...lessonSnapshot(lesson, state, { podBeganMs: 0, progress: null }),
+    ...lessonSnapshot(lesson, state, { progress: null }),
     teacher: teacherSnapshot(lesson, state),
   };
 }

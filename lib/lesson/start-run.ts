@@ -1,0 +1,123 @@
+/** Creates the record of a run, with a cluster formed from the students who are awake. */
+
+import { ok, type Result } from "../kernel/result";
+import { votersOf } from "../protocol/deciders";
+import type { PodId, SiteId } from "../protocol/ids";
+import type { ActStep } from "../protocol/lab/lesson";
+import { membershipProblem } from "../scenario/combinations";
+import { type Formation, formationOf } from "./formation";
+import { scaleCapacity } from "./load";
+import { endRun, finishedRunOf } from "./runs";
+import type { Act, Lesson } from "./schema";
+import type { ActRun, ClassCities, LessonEventOf, LessonState } from "./state";
+import { clusterOf } from "./submissions";
+
+type Start = { readonly atMs: number; readonly here: ClassCities };
+
+/** Starts or restarts an act at the given step. An index past the last act ends the lesson. */
+export function startRun(
+  lesson: Lesson,
+  before: LessonState,
+  start: Start,
+  index: number,
+  step: ActStep,
+): Result<LessonState, string> {
+  const state = endRun(before);
+  const act = lesson.acts[index];
+  if (act === undefined) return ok({ ...state, isOver: true });
+  const compared = finishedRunOf(
+    state,
+    lesson.acts.findIndex(({ id }) => id === act.compareWith),
+  );
+  const promoted = compared?.result?.failover?.to;
+  const formed = form(lesson, state, act, start.here, promoted === undefined ? [] : [promoted]);
+  if (!formed.ok) return formed;
+  const run = newRun({ index, step, round: state.rounds + 1, formation: formed.value }, start);
+  return ok({ ...state, run, rounds: run.round, isOver: false });
+}
+
+/** Replaces a run that has not begun its experiment, if other seats should now run its sites. */
+export function regroup(lesson: Lesson, state: LessonState, event: LessonEventOf<"regroup">): LessonState {
+  const { run: before } = state;
+  const act = lesson.acts[before?.index ?? -1];
+  if (before === null || act === undefined || before.isPlayed || before.step === "explain") return state;
+  const { index, step, leader, formation } = before;
+  const formed = form(
+    lesson,
+    state,
+    act,
+    event.here,
+    leader === null ? formation.sites : [leader, ...formation.sites],
+  );
+  if (!formed.ok) return state;
+  const { cluster = formed.value.cluster } = event;
+  const run = newRun(
+    { index, step, round: state.rounds + 1, formation: { ...formed.value, cluster } },
+    event,
+  );
+  const isKept = ({ site, runner = 1 }: ClassCities[number]) =>
+    before.sites.some((each) => each.site === site && (each.runner ?? 1) === runner);
+  const isSame = run.sites.length === before.sites.length && run.sites.every(isKept);
+  const isWorkable =
+    run.sites.every(({ isAsleep }) => !isAsleep) && membershipProblem(cluster, formed.value.sites) === null;
+  if (isSame || !isWorkable) return state;
+  return { ...state, run: { ...run, isSwitched: event.cluster !== undefined }, rounds: run.round };
+}
+
+/** Roles rotate, so the cities that have had them least are chosen, after those that are `preferred` in that order. */
+function form(
+  lesson: Lesson,
+  state: LessonState,
+  act: Act,
+  here: ClassCities,
+  preferred: readonly SiteId[],
+): Result<Formation, string> {
+  const holders = state.past.flatMap(({ formation: { sites, cluster } }) =>
+    votersOf({ members: [...sites], cluster }),
+  );
+  const primaries = state.past.map(({ formation }) => formation.sites[0]);
+  const ranked = here.map((city) => {
+    const rank = preferred.includes(city.site) ? preferred.indexOf(city.site) - preferred.length : undefined;
+    return {
+      ...city,
+      held: rank ?? city.turns ?? holders.filter((site) => site === city.site).length,
+      led: rank ?? primaries.filter((site) => site === city.site).length,
+    };
+  });
+  const classSize = here.reduce((sum, { students = 1, isAsleep }) => sum + (isAsleep ? 0 : students), 0);
+  const cluster = scaleCapacity(clusterOf(lesson, state, act), act.capacityPerStudent, classSize);
+  return formationOf({ ...act, cluster }, ranked);
+}
+
+function newRun(run: Pick<ActRun, "index" | "round" | "step" | "formation">, { atMs, here }: Start): ActRun {
+  return {
+    ...run,
+    pod: `pod-${run.round}` as PodId,
+    sites: run.formation.sites.flatMap((site) => here.filter((city) => city.site === site)),
+    startedAtMs: atMs,
+    sinceMs: atMs,
+    lastMs: atMs,
+    isSwitched: false,
+    readiness: "unchecked",
+    hasTraffic: false,
+    isHealed: false,
+    blockedBy: null,
+    places: null,
+    steps: [],
+    done: 0,
+    savedBefore: {},
+    autoAdvancedAtMs: null,
+    fastForwardedStep: run.step === "see" ? 0 : null,
+    manualStep: null,
+    reconnecting: [],
+    leader: null,
+    hasLeaderFailed: false,
+    isOffScript: false,
+    hasMissedTarget: false,
+    showsTakeaway: false,
+    watched: null,
+    isPlayed: false,
+    result: null,
+    tallies: { savedBy: {}, savedByStudents: {} },
+  };
+}

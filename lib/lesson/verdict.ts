@@ -1,0 +1,75 @@
+/** Decides whether a run answers its act's question. */
+
+import { isDisruptive } from "../faults/all";
+import type { Cluster } from "../protocol/cluster";
+import type { ActResult, Inconclusive } from "../protocol/lab/lesson";
+import type { Measures } from "../protocol/lab/measures";
+import { correctAnswerOf, expectedAnswers } from "./answers";
+import { mergesSides } from "./blockers";
+import { failsPrimary } from "./by-hand";
+import type { Act } from "./schema";
+import type { ActRun } from "./state";
+
+/** What the trace says about a run. */
+type Observed = {
+  readonly cluster: Cluster;
+  readonly result: Pick<ActResult, "failover">;
+  readonly measures: Measures;
+  /** Some site has received writes from two sides of the partition. */
+  readonly hasMerged: boolean;
+  /** A site was away without being asked. */
+  readonly hadAccident: boolean;
+};
+
+/** The answer to announce as correct, or the reason why there is none. */
+export function verdictOf(
+  act: Act,
+  run: ActRun,
+  observed: Observed,
+): Pick<ActResult, "truth" | "inconclusive" | "isTooShort"> {
+  if (act.predict === null) return { truth: null };
+  const truth = correctAnswerOf(act.predict, observed.measures);
+  const inconclusive = whyNoExperiment(act, run, observed) ?? whyDoubtful(act, run, observed, truth);
+  if (inconclusive === null) return { truth };
+  return { truth: null, inconclusive, ...(inconclusive === "cut-short" && { isTooShort: true }) };
+}
+
+function wasHurried({ step, fastForwardedStep }: ActRun): boolean {
+  return step !== "explain" || fastForwardedStep !== null;
+}
+
+function whyNoExperiment(
+  act: Act,
+  run: ActRun,
+  { cluster, result, measures, hasMerged }: Observed,
+): Inconclusive | null {
+  if (act.break.slice(run.done).some((step) => isDisruptive(step.do))) return "cut-short";
+  if (run.hasMissedTarget) return "disturbed";
+  if (act.heal && mergesSides(act, cluster) && !hasMerged)
+    return run.step === "explain" ? "nothing-to-merge" : "cut-short";
+  const metric = act.predict?.truth.metric;
+  if (metric !== undefined && measures[metric] === null) {
+    if (wasHurried(run)) return "cut-short";
+    return metric === "failoverMs" || metric === "failbackMs" ? "no-failover" : "no-requests";
+  }
+  const asked = act.break.find(failsPrimary);
+  if (metric !== "failoverMs" || asked?.byHand === undefined || cluster.failover !== "lease") return null;
+  const timedOut = result.failover?.timedOut;
+  const isWrong = asked.do === "crash" ? asked.graceful === true && timedOut : !timedOut;
+  return isWrong ? "wrong-fault" : null;
+}
+
+/**
+ * An unexpected answer counts only if the act ran as planned: restarting a server after two seconds does not show that
+ * "another server takes over".
+ */
+function whyDoubtful(
+  act: Act,
+  run: ActRun,
+  { hadAccident }: Observed,
+  truth: number | null,
+): Inconclusive | null {
+  if (truth === null || expectedAnswers(act).includes(truth)) return null;
+  if (wasHurried(run)) return "cut-short";
+  return run.isOffScript || hadAccident ? "disturbed" : null;
+}

@@ -1,0 +1,29 @@
+import { mergesSides } from "../../../lib/lesson/blockers";
+import type { Progress } from "../../../lib/lesson/state";
+import { everySiteWrites } from "../../../lib/protocol/deciders";
+import type { Pod } from "../../pod/pod";
+import { type LabState, podOf } from "../state";
+
+/** The status of the current run's pod, which the lesson checks before each step. */
+export function progressOf(pod: Pod, lab: LabState): Progress {
+  const { view, sites } = pod.coordinator.snapshot();
+  const run = lab.class?.lessonState.run;
+  const act = run?.isPlayed && run.step !== "explain" ? lab.class?.lesson.acts[run.index] : undefined;
+  const awake = [...pod.awake()];
+  return {
+    leader: view.primary,
+    isReady: pod.isOperational(),
+    savedBy: pod.savedBy(),
+    failed: {
+      unreachable: [...pod.reachability.unreachable()],
+      crashed: [...pod.attendance.crashed()],
+      isolated: podOf(lab, pod.id).faults.isolated,
+    },
+    phones: {
+      awake,
+      shutDown: sites.flatMap(({ site, hasLeft }) => (hasLeft ? site : [])),
+      isPrimaryAwake: everySiteWrites(view.cluster.mode) || awake.some((site) => site === view.primary),
+      needsWrites: act !== undefined && mergesSides(act, view.cluster) && !pod.wroteApart(),
+    },
+  };
+}
