@@ -1,19 +1,16 @@
 import type { Page } from "playwright";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { openConsole } from "../server/harness";
-import { createSeatRig, put, ready, stateOf, viewOf } from "../unit/session/seat-rig";
-import { releases } from "./released";
-import { type Databases, labsOf, lessonLabOf, openReleased } from "./released-labs";
+import { createSeatRig, put, type Rig, ready, stateOf, viewOf } from "../unit/session/seat-rig";
+import { type Release, releases, releasesSince } from "./released";
+import { classesOf, type Databases, labsOf, lessonLabOf, openReleased } from "./released-labs";
 
 describe.each(releases)("a class from release %s, after an upgrade", (release) => {
   test("resumes its seats with all acknowledged writes, for each preset", async () => {
     const { store, remove } = await openReleased(release);
     const rig = await createSeatRig(store);
     for (const { preset, sites, urls, keys, journals } of labsOf(release)) {
-      const browser = await rig.context.newPage();
-      await browser.goto(rig.origin);
-      await browser.evaluate(fillDatabases, journals);
-      await browser.close();
+      await restoreDatabases(rig, journals);
       const tabs: Page[] = [];
       for (const url of urls) tabs.push(await rig.openSeat(`${rig.origin}${url}`));
       expect(await Promise.all(tabs.map(async (tab) => (await viewOf(tab)).site))).toEqual(sites);
@@ -34,18 +31,19 @@ describe.each(releases)("a class from release %s, after an upgrade", (release) =
   });
 });
 
-describe.each(["b94e576"] as const)("a lesson in progress on %s, after an upgrade", (release) => {
+async function upgrade(release: Release) {
+  const { store, remove } = await openReleased(release);
+  const rig = await createSeatRig(store);
+  onTestFinished(() => rig.close().then(remove));
+  return rig;
+}
+
+describe("a lesson with stand-in bots on b94e576, after an upgrade", () => {
+  const release = "b94e576";
   const lab = lessonLabOf(release);
 
-  async function upgrade() {
-    const { store, remove } = await openReleased(release);
-    const rig = await createSeatRig(store);
-    onTestFinished(() => rig.close().then(remove));
-    return rig;
-  }
-
   test("its report keeps the results and predictions of the finished act", async () => {
-    const { origin } = await upgrade();
+    const { origin } = await upgrade(release);
     const response = await fetch(`${origin}/api/labs/${lab.code}/lesson-report`, {
       headers: { Authorization: `Bearer ${lab.reportToken}` },
     });
@@ -60,14 +58,11 @@ describe.each(["b94e576"] as const)("a lesson in progress on %s, after an upgrad
   });
 
   test("students reclaim their seats, predictions and data, including from a stand-in bot", async () => {
-    const rig = await upgrade();
+    const rig = await upgrade(release);
     const teacher = await openConsole(rig, lab);
     onTestFinished(() => void teacher.socket.close());
     const city = (site: string) => teacher.picture?.cities.find((each) => each.site === site);
-    const browser = await rig.context.newPage();
-    await browser.goto(rig.origin);
-    await browser.evaluate(fillDatabases, lab.journals);
-    await browser.close();
+    await restoreDatabases(rig, lab.journals);
     await expect.poll(() => city(lab.heldByStandIn)).toMatchObject({ isBot: false, isHere: false });
 
     const tabs = await Promise.all(
@@ -84,6 +79,45 @@ describe.each(["b94e576"] as const)("a lesson in progress on %s, after an upgrad
     }
   });
 });
+
+describe.each(releasesSince("0e7dd0a"))("a class stopped during a partition on %s", (release) => {
+  test("finishes the act with the votes from an offline phone's trace outbox, and starts the next", async () => {
+    const lab = classesOf(release).find(({ students }) => students !== undefined);
+    if (lab?.students === undefined) throw new Error("no class was stopped during an act");
+    const rig = await upgrade(release);
+    const teacher = await openConsole(rig, lab);
+    onTestFinished(() => void teacher.socket.close());
+    const tabs = await Promise.all(
+      lab.students.map(async ({ site, url, answer, journals }) => {
+        await restoreDatabases(rig, journals);
+        const tab = await rig.openSeat(`${rig.origin}${url}`);
+        await expect.poll(() => viewOf(tab)).toMatchObject({ site, act: { id: "offline-lww", answer } });
+        return tab;
+      }),
+    );
+    await expect.poll(() => teacher.picture?.lesson?.act?.step).toBe("explain");
+    await rig.command(lab, { do: "skip" });
+    for (const tab of tabs) {
+      await expect.poll(() => viewOf(tab)).toMatchObject({ part: "site", act: { id: "offline-crdt" } });
+      await expect.poll(async () => (await put(tab, "after", "the upgrade")).status).toBe("ok");
+    }
+
+    const headers = { Authorization: `Bearer ${lab.reportToken}` };
+    await expect
+      .poll(async () => (await fetch(`${rig.origin}/api/labs/${lab.code}/lesson-report`, { headers })).json())
+      .toMatchObject({
+        acts: [lab.report.acts[0], { id: "offline-lww", expected: [2, 1, 0] }],
+        cities: lab.students.map(({ site, saved }) => ({ site, deeds: [{}, { own: { saved } }] })),
+      });
+  });
+});
+
+async function restoreDatabases({ context, origin }: Rig, databases: Databases): Promise<void> {
+  const page = await context.newPage();
+  await page.goto(origin);
+  await page.evaluate(fillDatabases, databases);
+  await page.close();
+}
 
 /** Runs in the browser: restores the recorded IndexedDB contents. */
 async function fillDatabases(databases: Databases): Promise<void> {
