@@ -1,5 +1,5 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join, normalize } from "node:path";
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
@@ -11,12 +11,12 @@ import { topicFile, topicNames, topicUrl } from "../../app/docs/_components/topi
 import { lessonSchema, placeholderNames } from "../../lib/lesson/schema";
 import { measureNames } from "../../lib/protocol/lab/measures";
 import { statusOf } from "../../server/api-error";
+import { filesUnder } from "./files";
 import publishedAnchors from "./published-docs-anchors.json";
 
 const sources = docsSources();
 const pages = renderDocs();
 const files = sources.map(({ topic }) => topicFile(topic));
-const listFiles = (directory: string) => readdirSync(directory, { recursive: true, encoding: "utf8" });
 const states = Object.keys(stateLegend) as SiteState[];
 const hint = "run `npm run docs` to regenerate it";
 
@@ -69,8 +69,8 @@ test.each(pages)(
 );
 
 test("every Markdown file in the docs is served", () => {
-  const served = files.map((file) => normalize(file));
-  expect(listFiles(docsFolder).filter((file) => file.endsWith(".md") && !served.includes(file))).toEqual([]);
+  const served = files.map((file) => `app/docs/${file}`);
+  expect(filesUnder("app/docs", /\.md$/).filter((file) => !served.includes(file))).toEqual([]);
 });
 
 test.each(Object.entries(publishedAnchors))("every published link to %s still works", (path, anchors) => {
@@ -79,11 +79,8 @@ test.each(Object.entries(publishedAnchors))("every published link to %s still wo
 });
 
 test("the HTTP reference lists exactly the routes that the server declares", () => {
-  const declared = listFiles("server")
-    .filter((file) => file.endsWith(".ts"))
-    .flatMap((file) => [
-      ...readFileSync(join("server", file), "utf8").matchAll(/method: "(\w+)",\s+path: "(.+?)"/g),
-    ])
+  const declared = filesUnder("server", /\.ts$/)
+    .flatMap((file) => [...readFileSync(file, "utf8").matchAll(/method: "(\w+)",\s+path: "(.+?)"/g)])
     .map(
       ([, method, path = ""]) => `${method} ${path.replaceAll(/:(\w+)/g, (_, name) => name.toUpperCase())}`,
     );
@@ -131,7 +128,7 @@ test("every Markdown link points to an existing file and anchor", () => {
 
 test("the guides to the source name only files that exist", () => {
   const source = ["lib", "app", "server", "tests"].flatMap((top) =>
-    listFiles(top).map((path) => join("/", top, path)),
+    filesUnder(top, /\.(tsx?|js|md)$/).map((path) => `/${path}`),
   );
   const missing = [
     "lib/ARCHITECTURE.md",

@@ -1,8 +1,9 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
-import { dirname, join, normalize, relative } from "node:path";
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { posix } from "node:path";
 import { expect, test } from "vitest";
+import { filesUnder } from "./files";
 
-const root = process.cwd();
 const pureFolders = [
   "kernel",
   "protocol",
@@ -78,22 +79,16 @@ const rules: Readonly<Record<string, { folders: readonly string[]; packages: rea
   },
 };
 
-function filesUnder(folder: string): string[] {
-  const here = join(root, folder);
-  return readdirSync(here, { withFileTypes: true }).flatMap((entry) =>
-    entry.isDirectory() ? filesUnder(join(folder, entry.name)) : [join(folder, entry.name)],
-  );
-}
-
-const sources = ["lib", "server", "app", "tests"].flatMap(filesUnder).filter((file) => /\.tsx?$/.test(file));
-const text = new Map(sources.map((file) => [file, readFileSync(join(root, file), "utf8")]));
+const sourcesIn = (...folders: string[]) => folders.flatMap((folder) => filesUnder(folder, /\.tsx?$/));
+const sources = sourcesIn("lib", "server", "app", "tests");
+const text = new Map(sources.map((file) => [file, readFileSync(file, "utf8")]));
 
 /** A file's imports, as root-relative paths or package names. Read as text: TypeScript 7 has no compiler API. */
 function importsOf(file: string): string[] {
   const found = (text.get(file) ?? "").matchAll(/(?:from\s+|import\s*\(\s*|import\s+)"([^"]+)"/g);
   return [...found].map(([, name = ""]) => {
-    if (name.startsWith("@/")) return normalize(name.slice(2));
-    return name.startsWith(".") ? relative(root, join(root, dirname(file), name)) : name;
+    if (name.startsWith("@/")) return name.slice(2);
+    return name.startsWith(".") ? posix.join(file, "..", name) : name;
   });
 }
 
@@ -103,9 +98,14 @@ function layerOf(file: string): string {
 
 const isLocal = (name: string) => /^(lib|server|app|tests)\//.test(name);
 
+test("relative, aliased and package imports are all recognised", () => {
+  expect(importsOf("server/lab-server.ts")).toContain("server/gateway/room-check");
+  expect(sourcesIn("app").flatMap(importsOf)).toEqual(expect.arrayContaining(["lib/protocol/ids", "react"]));
+});
+
 test("every lib folder imports only what the table allows", () => {
   const violations: string[] = [];
-  for (const file of sources.filter((name) => name.startsWith("lib/"))) {
+  for (const file of sourcesIn("lib")) {
     const layer = layerOf(file);
     const rule = rules[layer];
     if (rule === undefined) {
@@ -130,17 +130,14 @@ test("server never imports app or session, app never imports server or the simul
     server: ["app/", "lib/session/"],
     app: ["server/", "lib/sim/", "lib/verify/", "lib/cli/", "tests/"],
   };
-  const violations = sources.flatMap((file) =>
-    importsOf(file)
-      .filter((name) => (banned[layerOf(file)] ?? []).some((start) => name.startsWith(start)))
-
-      .map((name) => `${file} imports ${name}`),
+  const violations = Object.entries(banned).flatMap(([folder, prefixes]) =>
+    importsWhere(folder, (_, name) => prefixes.some((prefix) => name.startsWith(prefix))),
   );
   expect(violations).toEqual([]);
 });
 
-function importsWhere(matches: (file: string, name: string) => boolean): string[] {
-  return sources.flatMap((file) =>
+function importsWhere(folder: string, matches: (file: string, name: string) => boolean): string[] {
+  return sourcesIn(folder).flatMap((file) =>
     importsOf(file)
       .filter((name) => matches(file, name))
       .map((name) => `${file} imports ${name}`),
@@ -151,8 +148,8 @@ test("no route imports another route's components, and shared code imports no ro
   // The home page's files are directly in `app`.
   const routeOf = (path: string) => /^app\/([^/]+)\//.exec(path)?.[1] ?? "_components";
   const crossings = importsWhere(
+    "app",
     (file, name) =>
-      file.startsWith("app/") &&
       name.startsWith("app/") &&
       // The build renders every route, and routes read the data that it computed.
       routeOf(file) !== "_build" &&
@@ -164,9 +161,7 @@ test("no route imports another route's components, and shared code imports no ro
 
 test("the running server imports no build code", () => {
   const isBuild = (path: string) => path.startsWith("server/build/");
-  expect(importsWhere((file, name) => layerOf(file) === "server" && !isBuild(file) && isBuild(name))).toEqual(
-    [],
-  );
+  expect(importsWhere("server", (file, name) => !isBuild(file) && isBuild(name))).toEqual([]);
 });
 
 test("state machine outputs are dispatched in one place, shared by every host", () => {
@@ -176,7 +171,8 @@ test("state machine outputs are dispatched in one place, shared by every host", 
 });
 
 test("yjs is imported in merge by its crdt file only", () => {
-  const users = sources.filter((file) => layerOf(file) === "lib/merge" && importsOf(file).includes("yjs"));
+  const users = sourcesIn("lib/merge").filter((file) => importsOf(file).includes("yjs"));
+  expect(users).not.toEqual([]);
   expect(users.every((file) => /^lib\/merge\/rules\/crdt/.test(file))).toBe(true);
 });
 
@@ -196,9 +192,7 @@ const bannedWords: readonly RegExp[] = [
 
 test("the pure folders use no clock, randomness, promises or I/O", () => {
   const violations: string[] = [];
-  for (const file of sources.filter((name) =>
-    pureFolders.some((folder) => name.startsWith(`lib/${folder}/`)),
-  )) {
+  for (const file of sourcesIn(...pureFolders.map((folder) => `lib/${folder}`))) {
     const code = withoutComments(text.get(file) ?? "");
     for (const word of bannedWords) if (word.test(code)) violations.push(`${file}: ${word.source}`);
   }
@@ -219,9 +213,10 @@ function withoutComments(code: string): string {
 test("there are no import cycles, including type-only ones", () => {
   const byName = new Map(sources.map((file) => [file.replace(/\.tsx?$/, ""), file]));
   const graph = new Map(
-    sources
-      .filter((name) => /^(lib|server|app)\//.test(name))
-      .map((file) => [file, importsOf(file).flatMap((name) => byName.get(name) ?? [])]),
+    sourcesIn("lib", "server", "app").map((file) => [
+      file,
+      importsOf(file).flatMap((name) => byName.get(name) ?? []),
+    ]),
   );
   expect(firstCycle(graph)).toBeNull();
 });
@@ -254,7 +249,9 @@ test("source files have at most 400 lines, and there are no barrel files", () =>
   expect({ long, barrels }).toEqual({ long: [], barrels: [] });
 });
 
-test("the repository root has no unexpected entries", () => {
+test("the repository root has no unexpected tracked entries", ({ skip }) => {
+  const { status, stdout } = spawnSync("git", ["ls-files", "-z"], { encoding: "utf8" });
+  skip(status !== 0 || stdout === "", "this is not a git checkout");
   const known = [
     "package.json",
     "package-lock.json",
@@ -263,30 +260,22 @@ test("the repository root has no unexpected entries", () => {
     "LICENSE",
     "README.md",
   ];
-  const folders = ["app", "lib", "server", "public", "tests", "node_modules", "test-results", "pictures"];
-  // Untracked output of `npm start` and `npm pack`.
-  const generated = /^(dist|next-env\.d\.ts|faultline-.*\.tgz)$/;
-  const unexpected = readdirSync(root).filter(
-    (name) =>
-      !name.startsWith(".") && !known.includes(name) && !folders.includes(name) && !generated.test(name),
-  );
-  expect(unexpected.filter((name) => statSync(join(root, name)).isFile() || !folders.includes(name))).toEqual(
-    [],
-  );
+  const folders = ["app", "lib", "server", "public", "tests"];
+  const entries = stdout.split("\0").flatMap((file) => /^[^./][^/]*/.exec(file) ?? []);
+  expect(new Set(entries)).toEqual(new Set([...known, ...folders]));
 });
 
 test("browser code uses zod/mini, not the full zod build", () => {
-  const large = sources.filter(
-    (file) => /^(lib|app)\//.test(file) && /from "zod"/.test(text.get(file) ?? ""),
-  );
+  const large = sourcesIn("lib", "app").filter((file) => /from "zod"/.test(text.get(file) ?? ""));
   expect(large).toEqual([]);
 });
 
 test("exactly the routes that the base stylesheet leaves out load the full one", () => {
-  const css = readFileSync(join(root, "app/base.css"), "utf8");
+  const css = readFileSync("app/base.css", "utf8");
   const leftOut = [...css.matchAll(/@source not "\.\/([^/"]+)"/g)].map(
     ([, route]) => `app/${route}/layout.tsx`,
   );
   const loading = sources.filter((file) => importsOf(file).includes("app/_shared/theme/full-styles-layout"));
+  expect(loading).not.toEqual([]);
   expect(loading.sort()).toEqual(leftOut.sort());
 });

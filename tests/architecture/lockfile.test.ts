@@ -12,6 +12,7 @@ test("the lockfile lists every platform's binaries and no registry URLs", () => 
   const names = Object.keys(lock.packages);
   const wanted = Object.values(lock.packages).flatMap((one) => Object.keys(one.optionalDependencies ?? {}));
   const missing = wanted.filter((name) => !names.some((path) => path.endsWith(`node_modules/${name}`)));
+  expect(wanted).not.toEqual([]);
   expect(missing).toEqual([]);
   expect(Object.values(lock.packages).filter(({ resolved }) => resolved?.startsWith("http"))).toEqual([]);
 });

@@ -1,16 +1,9 @@
-import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-
-function filesUnder(folder: string, ending: string): string[] {
-  return readdirSync(folder, { recursive: true, encoding: "utf8" })
-    .filter((name) => name.endsWith(ending))
-    .map((name) => join(folder, name))
-    .sort();
-}
+import { filesUnder } from "./files";
 
 /** The titles of all `.test.ts` tests. Template placeholders are not expanded. */
-const titles = filesUnder("tests", ".test.ts").flatMap((file) =>
+const titles = filesUnder("tests", /\.test\.ts$/).flatMap((file) =>
   [...readFileSync(file, "utf8").matchAll(/\btest(?:\.each\([^)]*\))?\(\s*(["'`])(.*?)\1/gs)].map(
     ([, , title = ""]) => title,
   ),
@@ -19,7 +12,7 @@ const citedIds = new Set(
   titles.flatMap((title) => [...title.matchAll(/\[([A-Z]\d+)\]/g)].map(([, id = ""]) => id)),
 );
 
-const specs = filesUnder("lib", "SPEC.md").map((file) => ({
+const specs = filesUnder("lib", /SPEC\.md$/).map((file) => ({
   file,
   rules: [...readFileSync(file, "utf8").matchAll(/^- \*\*([A-Z]\d+)\*\*/gm)].map(([, id = ""]) => id),
 }));
@@ -40,5 +33,6 @@ test("no test claims a rule that no SPEC.md states", () => {
   const rules = new Set(specs.flatMap((spec) => spec.rules));
   const letters = new Set([...rules].map((id) => id.charAt(0)));
   const unknownIds = [...citedIds].filter((id) => letters.has(id.charAt(0)) && !rules.has(id));
+  expect(citedIds.size).toBeGreaterThan(0);
   expect(unknownIds).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join as joinPath } from "node:path";
+import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type FakeSeat, join } from "./fake-seat";
 import { type Created, command, createLab, until } from "./harness";
@@ -68,10 +69,11 @@ test("after SIGKILL during a write, writes resume within 5 s of the restart", as
   await second.kill();
 });
 
-test("the server exits with its parent shell, freeing its port and data folder", async () => {
-  const script = new URL("./serve.ts", import.meta.url).pathname;
+test("the server exits with its parent shell, freeing its port and data folder", async ({ skip }) => {
+  skip(process.platform === "win32", "Windows has no SIGTERM, and an orphan keeps its parent's id");
+  const script = fileURLToPath(new URL("./serve.ts", import.meta.url));
   // Like npm, run it through a shell that does not forward signals.
-  const shell = spawn("sh", ["-c", `"${process.execPath}" --import tsx "${script}"; true`], {
+  const shell = spawn("sh", ["-c", '"$0" --import tsx "$1"; true', process.execPath, script], {
     env: { ...process.env, npm_lifecycle_event: "start", PORT: "0", HOST: "127.0.0.1", DATA_DIR: folder },
     stdio: ["ignore", "pipe", "inherit"],
   });
