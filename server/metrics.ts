@@ -49,6 +49,8 @@ export function createMetrics(): Metrics {
       name,
       new Counter({ name, help: counters[name], labelNames: labelNames[name] ?? [], registers }),
     );
+  // Alerts need a sample from the start, and a labelled counter has none until it knows its labels.
+  for (const counter of byName.values()) counter.inc(0);
   new Counter({
     name: "process_cpu_seconds_total",
     help: "Processor time used, in seconds.",
@@ -61,7 +63,11 @@ export function createMetrics(): Metrics {
   });
   return {
     registry,
-    count: (name, labels = {}, by = 1) => byName.get(name)?.inc(labels, by),
+    count(name, labels = {}, by = 1) {
+      // The labelled series replace the initial 0.
+      if (name in labelNames) byName.get(name)?.remove({});
+      byName.get(name)?.inc(labels, by);
+    },
     gauge(name, read) {
       new Gauge({
         name,
