@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
+import { freePort } from "../free-port";
 import { join } from "./fake-seat";
 import { createLab, startServer, until } from "./harness";
 import { hasNginx, startNginx } from "./proxies";
@@ -16,5 +17,23 @@ test.skipIf(!hasNginx)(
     seat.close();
     await proxy.stop();
     await server.close();
+  },
+);
+
+test.skipIf(!hasNginx).each(["nginx.conf", "nginx-many.conf"])(
+  "%s redirects port 80 to https",
+  async (example) => {
+    const server = await startServer();
+    onTestFinished(() => server.close());
+    const [upstream, plain] = [`127.0.0.1:${server.port}`, `127.0.0.1:${await freePort()}`];
+    const proxy = await startNginx(example, {
+      "127.0.0.1:3000": upstream,
+      "10.0.0.5:3000": upstream,
+      "10.0.0.6:3000": upstream,
+      "listen 80;": `listen ${plain};`,
+    });
+    onTestFinished(() => proxy.stop());
+    const { headers } = await fetch(`http://${plain}/lab/ABCDEF`, { redirect: "manual" });
+    expect(headers.get("location")).toBe("https://lab.school.example/lab/ABCDEF");
   },
 );

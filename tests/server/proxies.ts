@@ -25,13 +25,15 @@ export async function startNginx(
   const folder = mkdtempSync(join(tmpdir(), "faultline-nginx-"));
   const site = exampleAt(example, addresses)
     .replaceAll(/^ *ssl_.*$/gm, "")
+    .replace("listen 80;", `listen 127.0.0.1:${await freePort()};`)
     .replace("listen 443 ssl", `listen 127.0.0.1:${port}`);
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"].map(
     (name) => `${name}_temp_path ${folder}/${name};`,
   );
   const http = `http { access_log off; ${temporary.join(" ")}\n${site} }`;
+  const limits = site.match(/(?<=^# {3})(worker_|events ).*/gm)?.join(" ");
   const file = join(folder, "nginx.conf");
-  writeFileSync(file, `daemon off; pid ${folder}/pid; error_log ${folder}/errors; events {}\n${http}`);
+  writeFileSync(file, `daemon off; pid ${folder}/pid; error_log ${folder}/errors; ${limits}\n${http}`);
   const nginx = spawn("nginx", ["-p", folder, "-e", `${folder}/errors`, "-c", file], { stdio: "inherit" });
   return waitForProxy(nginx, port, folder);
 }
