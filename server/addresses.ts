@@ -72,6 +72,15 @@ export function isLoopbackHost(host: string): boolean {
   return /^(localhost$|127\.|::1$)/.test(host);
 }
 
+/** Whether an IP address or host name is this machine's. */
+export function isOwnHost(host: string): boolean {
+  const plain = host.replace(/^::ffff:(?=\d+\.)|^\[|\]$|%.*/gi, "").replace(/\.local$/, "");
+  const addresses = Object.values(networkInterfaces()).flatMap((entries = []) =>
+    entries.map(({ address }) => address),
+  );
+  return isLoopbackHost(plain) || isWildcardHost(plain) || [...addresses, ...ownNames()].includes(plain);
+}
+
 /** Absolute URLs of a lab's pages, on the request's host. */
 type LabUrls = {
   readonly seatUrl: string;

@@ -1,4 +1,5 @@
-import { randomBytes } from "node:crypto";
+import { createHmac, randomBytes } from "node:crypto";
+import type { IncomingHttpHeaders } from "node:http";
 import { isIPv6 } from "node:net";
 import type { Server, Socket } from "socket.io";
 import { z } from "zod";
@@ -13,7 +14,8 @@ import {
   roomCheckPlane,
   roomSignalSchema,
 } from "../../lib/protocol/lab/room-check";
-import type { Visitor } from "../http/visitor";
+import { isOwnHost } from "../addresses";
+import { type Visitor, visitorOf } from "../http/visitor";
 import type { Metrics } from "../metrics";
 import { guardSocket } from "./guard";
 
@@ -21,7 +23,9 @@ type Device = Socket<RoomClientEvents, RoomServerEvents>;
 /** A connected device. `found` holds its latest measurements, received in the event of the same name. */
 type RoomMember = {
   readonly id: string;
+  readonly roomId: string;
   readonly socket: Device;
+  readonly address: string | null;
   readonly sinceMs: number;
   found: DeviceMeasurements | null;
 };
@@ -34,8 +38,8 @@ const abandonedAfterMs = 20 * 60_000;
 const rateLimit = { perSec: 40, burst: 200 };
 
 /**
- * Signalling for the classroom network check. Groups devices by network, forwards their signals and echo probes, and
- * broadcasts their results. Nothing is stored.
+ * Signalling for the classroom network check. Groups devices by network or invitation, forwards their signals and
+ * echo probes, and broadcasts their results. Nothing is stored.
  */
 export function serveRoomCheck(
   io: Server,
@@ -50,19 +54,36 @@ export function serveRoomCheck(
   },
 ): void {
   const rooms = new Map<string, Set<RoomMember>>();
+  const secret = randomBytes(16);
+
+  /** Behind a tunnel or a pool of NAT addresses, one classroom has several networks, so the QR code names its room. */
+  function roomIdOf(socket: Device): string {
+    const invited: unknown = socket.handshake.auth.room;
+    if (typeof invited === "string" && rooms.has(invited)) return invited;
+    const network = networkOf(options.visitorOf(socket).address);
+    return createHmac("sha256", secret).update(network).digest("hex").slice(0, 8);
+  }
 
   io.of(roomCheckPlane).on("connection", (socket: Device) => {
-    const network = networkOf(options.visitorOf(socket).address);
-    const room = rooms.get(network) ?? new Set<RoomMember>();
-    const isFull = () => room.size >= maxRoomDevices || (!rooms.has(network) && rooms.size >= roomsMax);
-    if (isFull()) for (const other of rooms.has(network) ? [room] : rooms.values()) evictAbandoned(other);
+    const roomId = roomIdOf(socket);
+    const room = rooms.get(roomId) ?? new Set<RoomMember>();
+    const isFull = () => room.size >= maxRoomDevices || (!rooms.has(roomId) && rooms.size >= roomsMax);
+    if (isFull()) for (const other of rooms.has(roomId) ? [room] : rooms.values()) evictAbandoned(other);
     // Rejected and evicted devices retry.
     if (isFull()) return void socket.disconnect();
-    const me = { id: randomBytes(4).toString("hex"), socket, sinceMs: options.wallMs(), found: null };
-    rooms.set(network, room.add(me));
+    const address = remoteAddressOf(options.visitorOf(socket), socket.handshake.headers);
+    const me = {
+      id: randomBytes(4).toString("hex"),
+      roomId,
+      socket,
+      address,
+      sinceMs: options.wallMs(),
+      found: null,
+    };
+    rooms.set(roomId, room.add(me));
     socket.on("disconnect", () => {
       room.delete(me);
-      if (room.size === 0) rooms.delete(network);
+      if (room.size === 0) rooms.delete(roomId);
       else broadcastRoom(room);
     });
     serveDevice(me, room);
@@ -75,10 +96,15 @@ export function serveRoomCheck(
   }
 
   function broadcastRoom(room: ReadonlySet<RoomMember>): void {
-    const devices = [...room].map(({ id, found }) => ({ id, found }));
-    for (const { id, socket } of room) {
+    const addresses = [...room].map(({ address }) => address);
+    const devices: Room["devices"] = [...room].map(({ id, address, found }) => ({
+      id,
+      source: address === null ? "server" : addresses.indexOf(address),
+      found,
+    }));
+    for (const { id, roomId, socket } of room) {
       const origins = [...options.originsOf(options.visitorOf(socket))];
-      socket.emit("room", { me: id, devices, origins, iceServers: options.iceServers });
+      socket.emit("room", { id: roomId, me: id, devices, origins, iceServers: options.iceServers });
     }
   }
 
@@ -102,6 +128,16 @@ export function serveRoomCheck(
       other(to)?.socket.emit("echo", () => answer());
     });
   }
+}
+
+/** A device's address, or null for a tab on this machine. It only affects advice, so a local proxy is always believed. */
+export function remoteAddressOf({ address, host }: Visitor, headers: IncomingHttpHeaders): string | null {
+  if (!isOwnHost(address)) return address;
+  // A tunnel that adds no headers also connects over loopback, but under its public name.
+  if (headers["x-forwarded-for"] === undefined)
+    return /^(::ffff:)?127\.|^::1$/.test(address) && !isOwnHost(host.replace(/:\d+$/, "")) ? address : null;
+  const client = visitorOf({ trustProxy: 1 }, headers, address).address;
+  return isOwnHost(client) ? null : client;
 }
 
 /**

@@ -16,7 +16,7 @@ test("a full room check says so, and admits a waiting device when another leaves
   const headline = page.getByRole("heading", { level: 1 });
   await expect(headline).toHaveText("The room check is full.");
   others[0]?.close();
-  await expect(page.getByText(`${maxRoomDevices} devices`)).toBeVisible();
+  await expect(page.getByText("1 device")).toBeVisible();
   await expect(headline).not.toHaveText("The room check is full.");
   for (const socket of others) socket.close();
 });

@@ -172,11 +172,13 @@ const ids = ["laptop00", "phone001", "phone002"];
 function room(count: number, path: Omit<PathMeasurement, "to">): Room {
   const here = ids.slice(0, count);
   return {
+    id: "3f9a1c2b",
     me: "laptop00",
     origins: ["http://192.168.1.20:3000"],
     iceServers: [],
     devices: here.map((id, i) => ({
       id,
+      source: i === 0 ? "server" : i,
       found: {
         kind: i === 0 ? "laptop" : "phone",
         socket: "websocket",
@@ -188,15 +190,17 @@ function room(count: number, path: Omit<PathMeasurement, "to">): Room {
 }
 
 const phoneAndLaptop = ["phone", "laptop"] as const;
-const check = (name: string, roomState: Room): PageState => ({
+const check = (name: string, roomState: Room, isOverdue = false): PageState => ({
   name: `check-${name}`,
   on: phoneAndLaptop,
-  draw: () => <RoomCheckResult room={roomState} />,
+  draw: () => <RoomCheckResult room={roomState} isOverdue={isOverdue} />,
 });
 
 /** The room check and the class report. */
 export const reportStates: readonly PageState[] = [
   check("alone", room(1, { direct: "trying", directMs: null, labMs: null })),
+  check("no-phone", room(1, { direct: "trying", directMs: null, labMs: null }), true),
+  check("slow", room(3, { direct: "blocked", directMs: null, labMs: 900 })),
   check("blocked", room(3, { direct: "blocked", directMs: null, labMs: 24 })),
   check("open", room(3, { direct: "open", directMs: 4, labMs: 24 })),
   {

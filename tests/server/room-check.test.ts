@@ -2,7 +2,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { Server } from "socket.io";
 import { io as connect, type Socket } from "socket.io-client";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import {
   type DeviceMeasurements,
   maxRoomDevices,
@@ -10,7 +10,8 @@ import {
   roomCheckPlane,
 } from "../../lib/protocol/lab/room-check";
 import { socketPath } from "../../lib/protocol/lab/wire";
-import { networkOf, serveRoomCheck } from "../../server/gateway/room-check";
+import { lanAddresses } from "../../server/addresses";
+import { networkOf, remoteAddressOf, serveRoomCheck } from "../../server/gateway/room-check";
 import { createMetrics } from "../../server/metrics";
 import { counterValue, startServer, type TestServer, until } from "./harness";
 
@@ -25,13 +26,14 @@ afterAll(async () => {
 
 type Device = { readonly socket: Socket; readonly room: () => Room | null };
 
-function open(origin = server.origin): Device {
+function open(origin = server.origin, options: Parameters<typeof connect>[1] = {}): Device {
   let room: Room | null = null;
   const socket = connect(`${origin}${roomCheckPlane}`, {
     path: socketPath,
     transports: ["websocket"],
     forceNew: true,
     reconnection: false,
+    ...options,
   });
   socket.on("room", (next: Room) => {
     room = next;
@@ -114,6 +116,35 @@ test("an abandoned page is evicted only when the room is full", async () => {
   old.socket.connect();
   await until("it has reconnected", () => others[0]?.room()?.devices.length === maxRoomDevices);
   await io.close();
+});
+
+test("a device on another network joins a room only with its id", async () => {
+  const proxied = await startServer({ config: { trustProxy: 1 } });
+  onTestFinished(() => proxied.close());
+  const from = (address: string, room: unknown) =>
+    until(
+      "it has a room",
+      open(proxied.origin, { extraHeaders: { "x-forwarded-for": address }, auth: { room } }).room,
+    );
+  const { id } = await from("127.0.0.1", "");
+  expect((await from("198.51.100.7", "00000000")).devices).toHaveLength(1);
+  expect((await from("198.51.100.8", { id })).devices).toHaveLength(1);
+  expect((await from("198.51.100.9", id)).devices.map(({ source }) => source)).toEqual(["server", 1]);
+});
+
+const own = lanAddresses()[0]?.address ?? "127.0.0.1";
+
+test.each([
+  ["a tab on localhost", "::1", "localhost:3000", undefined, null],
+  ["a tab on the server's LAN address", `::ffff:${own}`, `${own}:3000`, undefined, null],
+  ["a local tab behind a proxy", "127.0.0.1", "lab.example", own, null],
+  ["a phone", "198.51.100.7", `${own}:3000`, undefined, "198.51.100.7"],
+  ["a phone behind a proxy, without TRUST_PROXY", "127.0.0.1", "localhost", "198.51.100.7", "198.51.100.7"],
+  ["a phone behind a tunnel that adds no headers", "127.0.0.1", "lab.example", undefined, "127.0.0.1"],
+])("remoteAddressOf recognises %s", (_, address, host, forwardedFor, expected) => {
+  expect(remoteAddressOf({ address, host, isSecure: false }, { "x-forwarded-for": forwardedFor })).toBe(
+    expected,
+  );
 });
 
 test("networkOf groups private addresses and IPv6 prefixes", () => {

@@ -8,7 +8,10 @@ import { Headline, Subtext } from "@/app/_shared/phone/frame";
 import { useStore } from "@/app/_shared/ui/use-store";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 import type { RoomCheck } from "@/lib/session/server/room-check";
-import { verdictOf } from "./verdict";
+import { countMachines, verdictOf } from "./verdict";
+
+/** Long enough to unlock a phone and scan the code. */
+const arrivalMs = 30_000;
 
 /** Pre-class network test. Opened on the teacher's laptop and two phones, it reports which connections work. */
 export function RoomCheckPage() {
@@ -18,7 +21,10 @@ export function RoomCheckPage() {
     let isUnmounted = false;
     void import("@/lib/session/server/room-check").then(({ createRoomCheck }) => {
       if (isUnmounted) return;
-      opened = createRoomCheck(matchMedia("(pointer: coarse)").matches ? "phone" : "laptop");
+      opened = createRoomCheck(
+        matchMedia("(pointer: coarse)").matches ? "phone" : "laptop",
+        location.hash.slice(1),
+      );
       setCheck(opened);
     });
     return () => {
@@ -31,6 +37,13 @@ export function RoomCheckPage() {
 
 function RunningCheck({ check }: { readonly check: RoomCheck }) {
   const view = useStore(check.store);
+  const [arrival, setArrival] = useState<"expected" | "overdue" | "seen">("expected");
+  if (arrival !== "seen" && view.phase === "open" && countMachines(view.room) > 1) setArrival("seen");
+  useEffect(() => {
+    if (arrival !== "expected") return;
+    const timer = setTimeout(() => setArrival("overdue"), arrivalMs);
+    return () => clearTimeout(timer);
+  }, [arrival]);
   if (view.phase === "connecting") return <Waiting headline="One moment." />;
   if (view.phase === "full")
     return (
@@ -39,7 +52,7 @@ function RunningCheck({ check }: { readonly check: RoomCheck }) {
       </Waiting>
     );
   if (view.phase === "unreachable") return <Waiting headline="The server is not responding." />;
-  return <RoomCheckResult room={view.room} />;
+  return <RoomCheckResult room={view.room} isOverdue={arrival === "overdue"} />;
 }
 
 function Waiting({ headline, children }: { readonly headline: string; readonly children?: string }) {
@@ -70,18 +83,23 @@ function Header({ devices }: { readonly devices: number | null }) {
 }
 
 /** The verdict, the measurements and the recommended action. */
-export function RoomCheckResult({ room }: { readonly room: Room }) {
-  const { headline, rows, advice, detail, direct, phonesNeeded } = verdictOf(room);
+export function RoomCheckResult({ room, isOverdue }: { readonly room: Room; readonly isOverdue: boolean }) {
+  const here = location.origin;
+  const origin = (isLoopback(here) ? room.origins.find((each) => !isLoopback(each)) : null) ?? here;
+  const { headline, rows, advice, detail, hasGuide, direct, phonesNeeded } = verdictOf(room, {
+    origin,
+    isOverdue,
+  });
   return (
     <main className="[--do:var(--text)] [--do-ink:var(--canvas)] flex min-h-page flex-col px-6 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] wide:grid wide:grid-cols-[minmax(0,1.35fr)_minmax(0,1fr)] wide:grid-rows-[auto_auto_minmax(0,1fr)] wide:gap-x-[5vw] wide:px-10 wide:pt-[min(1.75rem,4dvh)] wide:pb-[min(2rem,4dvh)]">
       <header className="flex items-center gap-2.5 text-words font-medium wide:col-span-2">
-        <Header devices={room.devices.length} />
+        <Header devices={countMachines(room)} />
       </header>
       <div aria-live="polite" className="wide:col-span-2">
         <Headline className="mt-[min(2.125rem,4dvh)]">{headline}</Headline>
       </div>
       {direct === "alone" || phonesNeeded > 0 ? (
-        <OtherDevices room={room} />
+        !isLoopback(origin) && <OtherDevices url={`${origin}/check#${room.id}`} />
       ) : (
         <RoomDiagram direct={direct} />
       )}
@@ -100,7 +118,15 @@ export function RoomCheckResult({ room }: { readonly room: Room }) {
         </ul>
         <p className="mt-[min(1.75rem,3dvh)] text-aside leading-snug text-muted">
           <b className="block text-field font-[650] tracking-[-0.03em] text-text">{advice}</b>
-          {detail}
+          {detail}{" "}
+          {hasGuide && (
+            <a
+              href="/docs/operating#campus"
+              className="whitespace-nowrap text-text underline underline-offset-4"
+            >
+              Network guide
+            </a>
+          )}
         </p>
         {direct !== "alone" && <MainLink href="/">Start a lesson</MainLink>}
       </div>
@@ -109,16 +135,14 @@ export function RoomCheckResult({ room }: { readonly room: Room }) {
 }
 
 /** QR code and address for opening this page on the phones. */
-function OtherDevices({ room }: { readonly room: Room }) {
-  const here = location.origin;
-  const origin = (isLoopback(here) ? room.origins.find((each) => !isLoopback(each)) : null) ?? here;
+function OtherDevices({ url }: { readonly url: string }) {
   return (
     <div className="mt-5 mb-2 flex flex-wrap items-center gap-x-5 gap-y-2 wide:mt-[5dvh] wide:flex-col wide:items-start wide:gap-4">
       <QrCode
-        text={`${origin}/check`}
+        text={url}
         className="size-[min(11rem,24dvh)] shrink-0 rounded-xl short:size-[18dvh] wide:size-[min(26rem,30vw,50dvh)]"
       />
-      <Address url={`${origin}/check`} className="text-lg wide:text-lead" />
+      <Address url={url} className="text-lg wide:text-lead" />
     </div>
   );
 }

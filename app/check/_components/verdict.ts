@@ -1,3 +1,4 @@
+import { isLoopback } from "@/app/_shared/join/join-url";
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 
@@ -7,6 +8,8 @@ type Verdict = {
   /** Recommended action for the teacher. */
   readonly advice: string;
   readonly detail: string | null;
+  /** The advice is explained in the manual. */
+  readonly hasGuide?: true;
   readonly rows: readonly Row[];
   readonly direct: PathMeasurement["direct"] | "alone";
   /**
@@ -20,16 +23,29 @@ const slowMs = 400;
 /** Above this skew, the devices' own clocks would decide which write counts as the latest. */
 const maxSkewMs = 1_000;
 
-/** Rates the room's network from the measurements of all its devices. */
-export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
-  const found = devices.flatMap((device) => (device.found === null ? [] : [device.found]));
-  const phones = new Set(devices.filter((device) => device.found?.kind === "phone").map(({ id }) => id));
-  const paths = devices.flatMap(({ id, found: findings }) =>
-    (findings?.paths ?? []).map((path) => ({ ...path, from: id })),
-  );
+/** `origin` is where phones are invited to, and `isOverdue` means that they have had time to arrive. */
+type Invitation = { readonly origin: string; readonly isOverdue: boolean };
+type Device = Room["devices"][number];
+
+const isPhone = ({ source, found }: Device) => source !== "server" && found?.kind === "phone";
+/** Phones often share an address behind NAT, but desktop tabs at one address count as one computer. */
+const machineOf = (device: Device) => (isPhone(device) ? device.id : device.source);
+
+export const countMachines = ({ devices }: Pick<Room, "devices">) => new Set(devices.map(machineOf)).size;
+
+/** Rates the room's network from the measurements between its machines. */
+export function verdictOf({ devices }: Pick<Room, "devices">, invitation: Invitation): Verdict {
+  const remote = devices.filter(({ source }) => source !== "server");
+  const found = remote.flatMap((device) => device.found ?? []);
+  const phones = new Set(devices.filter(isPhone).map(({ id }) => id));
+  const machines = new Map(devices.map((device) => [device.id, machineOf(device)]));
+  const deviceCount = countMachines({ devices });
+  const paths = devices
+    .flatMap(({ id, found: findings }) => (findings?.paths ?? []).map((path) => ({ ...path, from: id })))
+    .filter(({ from, to }) => machines.has(to) && machines.get(from) !== machines.get(to));
   const phonePaths = paths.filter(({ from, to }) => phones.has(from) && phones.has(to));
   const relevantPaths = phonePaths.length > 0 ? phonePaths : paths;
-  const direct = devices.length > 1 && relevantPaths.length === 0 ? "trying" : directOf(relevantPaths);
+  const direct = deviceCount > 1 && relevantPaths.length === 0 ? "trying" : directOf(relevantPaths);
   const labMs = median(paths.flatMap((path) => path.labMs ?? []));
   const polls = found.some(({ socket }) => socket === "polling");
   const rows: readonly Row[] = [
@@ -49,11 +65,42 @@ export function verdictOf({ devices }: Pick<Room, "devices">): Verdict {
           ? { icon: "refused" as const, value: "blocked" }
           : { icon: "saved" as const, value: "open" }),
     },
-    { name: "Clock skew", ...clockRow(found.flatMap(({ clockMs }) => clockMs ?? [])) },
+    { name: "Clock skew", ...clockRow(devices.flatMap((device) => device.found?.clockMs ?? [])) },
   ];
-  const phonesNeeded = Math.max(0, Math.min(2 - phones.size, 3 - devices.length));
+  const phonesNeeded = Math.max(0, Math.min(2 - phones.size, 3 - deviceCount));
   const isSlow = labMs !== null && labMs > slowMs;
-  return { ...conclusion({ direct, polls, isSlow, phonesNeeded }), rows, direct, phonesNeeded };
+  const noPhone = phonesNeeded === 2 ? withoutPhones(invitation, devices.length > 1) : null;
+  return { ...(noPhone ?? conclusion({ direct, polls, isSlow, phonesNeeded })), rows, direct, phonesNeeded };
+}
+
+type Conclusion = Pick<Verdict, "headline" | "advice" | "detail" | "hasGuide">;
+
+const connectHint = "Connect to the Wi-Fi that your class will use.";
+
+function withoutPhones({ origin, isOverdue }: Invitation, hasSeveralTabs: boolean): Conclusion {
+  if (isLoopback(origin)) {
+    return {
+      headline: "Phones cannot join.",
+      advice: "The server has no network address.",
+      detail: "Connect this computer to a network, and start Faultline without the HOST setting.",
+      hasGuide: true,
+    };
+  }
+  if (!isOverdue) {
+    return {
+      headline: "Add two phones.",
+      advice: "Open this page on two phones.",
+      detail: hasSeveralTabs ? "More tabs on this computer do not test the Wi-Fi." : connectHint,
+    };
+  }
+  return {
+    headline: "No phone has arrived.",
+    advice: "Does the page fail to load?",
+    detail: origin.startsWith("https:")
+      ? "Sign the phone in to the Wi-Fi. If you use a tunnel, check that it is still running at this address."
+      : "Allow Node.js through the firewall. If that fails, this Wi-Fi probably isolates its devices: use a tunnel or a hosted server.",
+    hasGuide: true,
+  };
 }
 
 /** Word joiners stop a headline from wrapping at the hyphen. */
@@ -66,32 +113,23 @@ type Findings = {
   readonly phonesNeeded: number;
 };
 
-function conclusion({
-  direct,
-  polls,
-  isSlow,
-  phonesNeeded,
-}: Findings): Pick<Verdict, "headline" | "advice" | "detail"> {
-  if (direct === "alone" || phonesNeeded > 0) {
-    const isOne = phonesNeeded === 1;
-    return {
-      headline: isOne ? "One more phone." : "Add two phones.",
-      advice: `Open this page on ${isOne ? "another phone" : "two phones"}.`,
-      detail: "Connect to the Wi-Fi that your class will use.",
-    };
-  }
+function conclusion({ direct, polls, isSlow, phonesNeeded }: Findings): Conclusion {
+  if (phonesNeeded > 0)
+    return { headline: "One more phone.", advice: "Open this page on another phone.", detail: connectHint };
   if (isSlow) {
     return {
       headline: `This ${wifi} is slow.`,
-      advice: "Use a phone’s hotspot.",
+      advice: "Try another network or your own router.",
       detail: "On this network, votes will arrive with a noticeable delay.",
+      hasGuide: true,
     };
   }
   if (polls) {
     return {
       headline: `This ${wifi} will do, slowly.`,
-      advice: "Try a phone’s hotspot.",
+      advice: "For a large class, try another network.",
       detail: "This network blocks WebSockets. Lessons still work, using HTTP polling.",
+      hasGuide: true,
     };
   }
   if (direct === "trying")
@@ -100,7 +138,7 @@ function conclusion({
     return {
       headline: `This ${wifi} will do.`,
       advice: "You are ready to teach.",
-      detail: "The server will relay messages. A phone’s hotspot would be faster.",
+      detail: "The server will relay messages between the devices.",
     };
   }
   return {

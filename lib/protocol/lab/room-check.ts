@@ -30,11 +30,18 @@ export const deviceMeasurementsSchema = z.object({
 });
 export type DeviceMeasurements = z.infer<typeof deviceMeasurementsSchema>;
 
+const deviceSchema = z.object({
+  id: deviceIdSchema,
+  /** The same number for all devices at one IP address, or `server` for a tab on the server's own machine. */
+  source: z.union([z.literal("server"), z.int()]),
+  found: z.nullable(deviceMeasurementsSchema),
+});
+
 export const roomSchema = z.object({
+  /** A device that sends this as `auth.room` joins the room from any address. */
+  id: z.string(),
   me: deviceIdSchema,
-  devices: z
-    .array(z.object({ id: deviceIdSchema, found: z.nullable(deviceMeasurementsSchema) }))
-    .check(z.maxLength(maxRoomDevices)),
+  devices: z.array(deviceSchema).check(z.maxLength(maxRoomDevices)),
   /** Origins at which other devices can open this page, most likely first. */
   origins: z.array(z.string()),
   iceServers: z.array(iceServerSchema),

@@ -34,9 +34,9 @@ const measureEveryMs = 1_000;
 const rejoinDelayMs = 2_000;
 
 /** Joins the room check, probes the direct and relayed paths to every other device, and publishes the results. */
-export function createRoomCheck(kind: DeviceMeasurements["kind"]): RoomCheck {
+export function createRoomCheck(kind: DeviceMeasurements["kind"], roomId: string): RoomCheck {
   const manager = openManager(roomCheckLab);
-  const socket = manager.socket(roomCheckPlane) as unknown as RoomSocket;
+  const socket = manager.socket(roomCheckPlane, { auth: { room: roomId } }) as unknown as RoomSocket;
   const timing = pageTiming();
   const permits = createPermits(timing);
   const probes = new Map<string, PathProbe>();

@@ -1,0 +1,109 @@
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { type Browser, test as base, expect, type Page } from "@playwright/test";
+import { headlessShell } from "../find-chromium";
+import { freePort } from "../free-port";
+import { hasProgram } from "../programs";
+import { hasNginx, startNginx } from "../server/proxies";
+import { command, type LabServer, startLabServer } from "./lab-server";
+import { openSeat, primaryOf, putUntilOk, type Tab, until, waitForMesh } from "./tabs";
+
+/** The flags of the manual's recipe, as environment variables. */
+function documentedSettings(): Record<string, string> {
+  const [, recipe = ""] = /behind a tunnel\n(.*)/.exec(readFileSync("app/docs/operating.md", "utf8")) ?? [];
+  return Object.fromEntries(
+    [...recipe.matchAll(/--([a-z-]+) (\S+)/g)].map(([, flag = "", value = ""]) => [
+      flag.toUpperCase().replaceAll("-", "_"),
+      value,
+    ]),
+  );
+}
+const settings = documentedSettings();
+
+/** nginx plays the tunnel: it terminates TLS, and reports every visitor at the campus's public address. */
+const test = base.extend<{ tunnel: { readonly server: LabServer; readonly publicUrl: string } }>({
+  // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the parameter list.
+  tunnel: async ({}, use, testInfo) => {
+    const [key, certificate] = [testInfo.outputPath("key.pem"), testInfo.outputPath("certificate.pem")];
+    const request = "req -x509 -newkey rsa:2048 -nodes -subj /CN=tunnel.example".split(" ");
+    execFileSync("openssl", [...request, "-keyout", key, "-out", certificate], { stdio: "ignore" });
+    const port = await freePort();
+    const publicUrl = `${settings.PUBLIC_URL}:${port}`;
+    const server = await startLabServer({ ...settings, PUBLIC_URL: publicUrl });
+    const proxy = await startNginx("nginx.conf", {
+      "127.0.0.1:3000": `127.0.0.1:${server.port}`,
+      "location /": `listen 127.0.0.1:${port} ssl; ssl_certificate "${certificate}"; ssl_certificate_key "${key}"; location /`,
+      $proxy_add_x_forwarded_for: "198.51.100.7",
+    });
+    await use({ server, publicUrl });
+    await proxy.stop();
+    await server.close();
+  },
+});
+
+const shell = headlessShell();
+test.use({
+  launchOptions: { ...shell, args: shell.args.map((arg) => arg.replace("lab.test", "tunnel.example")) },
+});
+test.skip(!hasNginx || !hasProgram("openssl"), "nginx or openssl is not installed");
+test.afterEach(({ browser }) => Promise.all(browser.contexts().map((context) => context.close())));
+
+/** A phone that can reach only the tunnel. */
+async function isolatedPhone(browser: Browser) {
+  const phone = await browser.newContext({ ignoreHTTPSErrors: true, isMobile: true, hasTouch: true });
+  await phone.addInitScript("delete window.RTCPeerConnection");
+  return phone;
+}
+
+async function scan(page: Page): Promise<string> {
+  const label = await page
+    .getByRole("img", { name: /^QR code of/ })
+    .first()
+    .getAttribute("aria-label");
+  return label?.replace("QR code of ", "") ?? "";
+}
+
+test("the room check ignores local tabs, and finds phones that arrive through a tunnel", async ({
+  browser,
+  context,
+  page,
+  tunnel,
+}) => {
+  const url = `${tunnel.server.origin}/check`;
+  for (const tab of [await context.newPage(), await context.newPage(), page]) await tab.goto(url);
+  const headline = page.getByRole("heading", { level: 1 });
+  await expect(page.getByText("More tabs on this computer do not test the Wi-Fi.")).toBeVisible();
+  await expect(headline).toHaveText("No phone has arrived.");
+
+  const invitation = await scan(page);
+  expect(invitation).toContain(`${tunnel.publicUrl}/check#`);
+  for (const verdict of ["One more phone.", /will do\.$/]) {
+    await (await (await isolatedPhone(browser)).newPage()).goto(invitation);
+    await expect(headline).toHaveText(verdict);
+  }
+  await expect(page.getByText("3 devices")).toBeVisible();
+});
+
+test("isolated phones join from the projector and fail over through a tunnel", async ({
+  browser,
+  page,
+  tunnel: { server, publicUrl },
+}) => {
+  const created = await page.request.post(`${server.origin}/api/labs`, {
+    data: { lesson: "hands-on" },
+    headers: { authorization: `Bearer ${settings.CREATE_KEY}` },
+  });
+  const lab = await created.json();
+  await page.goto(lab.screenUrl);
+  await expect.poll(() => scan(page)).toBe(`${publicUrl}/lab/${lab.code}`);
+  const tabs: Tab[] = [];
+  for (let n = 0; n < 3; n += 1) tabs.push(await openSeat(await isolatedPhone(browser), await scan(page)));
+  await command(server, lab, { do: "next" });
+  await waitForMesh(tabs, "relay");
+
+  const primary = await primaryOf(tabs);
+  await primary.page.close();
+  const survivors = tabs.filter((tab) => tab !== primary);
+  await putUntilOk(await primaryOf(survivors), "x", 1);
+  for (const tab of survivors) await until(tab, "has the new primary's write", ({ keys }) => keys.x === 1);
+});
