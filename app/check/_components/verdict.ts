@@ -119,7 +119,7 @@ function conclusion({ direct, polls, isSlow, phonesNeeded }: Findings): Conclusi
   if (isSlow) {
     return {
       headline: `This ${wifi} is slow.`,
-      advice: "Try another network or your own router.",
+      advice: "Try another network.",
       detail: "On this network, votes will arrive with a noticeable delay.",
       hasGuide: true,
     };
@@ -127,7 +127,7 @@ function conclusion({ direct, polls, isSlow, phonesNeeded }: Findings): Conclusi
   if (polls) {
     return {
       headline: `This ${wifi} will do, slowly.`,
-      advice: "For a large class, try another network.",
+      advice: "Try another network.",
       detail: "This network blocks WebSockets. Lessons still work, using HTTP polling.",
       hasGuide: true,
     };

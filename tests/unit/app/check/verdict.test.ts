@@ -41,7 +41,7 @@ test("the room check gives a verdict on the network and a next step", () => {
   ]);
   expect(read(rate(room({ direct: "open", directMs: 3, labMs: 9 })).headline)).toBe("This Wi-Fi is good.");
   const polling = rate(room({ direct: "open", directMs: 3, labMs: 9 }, { socket: "polling" }));
-  expect(polling.advice).toBe("For a large class, try another network.");
+  expect(polling.advice).toBe("Try another network.");
   expect(read(rate(room({ direct: "open", directMs: 3, labMs: 900 })).headline)).toBe("This Wi-Fi is slow.");
 });
 
