@@ -40,13 +40,12 @@ describe.each(releasesSince("0e7dd0a"))("classes taught on %s", (release) => {
 
     test("the reports keep their results, predictions and votes by city", async () => {
       const { expiresAt: _, cities, ...report } = lab.report;
-      // After Back, the release reported no saved votes for the act that was shown again.
-      const reviewed = lab.reportBeforeBack?.acts.at(-1)?.id;
+      // After Back, the release miscounted the saved votes of the act that was shown again.
       expect(await (await get("lesson-report", lab.reportToken)).json()).toMatchObject({
         ...report,
-        cities: cities.map((city) => ({
+        cities: cities.map((city, i) => ({
           ...city,
-          deeds: city.deeds.map((writes) => (writes.act === reviewed ? { lost: writes.lost } : writes)),
+          deeds: city.deeds.map((writes, act) => lab.reportBeforeBack?.cities[i]?.deeds[act] ?? writes),
         })),
       });
       expect((await (await get("report")).json()).acts).toMatchObject(lab.actRows);
