@@ -23,7 +23,10 @@ type ReleasedLab = {
   readonly journals: Databases;
 };
 export type Databases = Readonly<
-  Record<string, Readonly<Record<string, readonly (readonly [key: IDBValidKey, value: unknown])[]>>>
+  Record<
+    string,
+    Readonly<Record<string, readonly (readonly [key: string | number | [string, number], value: unknown])[]>>
+  >
 >;
 
 export const labsOf = (release: Release) => released<readonly ReleasedLab[]>(release, "labs");
