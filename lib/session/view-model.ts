@@ -5,7 +5,7 @@ import type { PageDocument } from "../net/page";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { Command } from "../protocol/lab/command";
 import type { ActQuestion, ActStep, ActTask, MergeAttempt } from "../protocol/lab/lesson";
-import type { LostWrite, MissedAct } from "../protocol/lab/seat";
+import type { LostWrite, MissedAct, PrivateSeatState } from "../protocol/lab/seat";
 import type { SeatPod, SeatSnapshot } from "../protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { ApiError } from "../protocol/lab/wire";
@@ -43,6 +43,7 @@ type SeatBase = {
   readonly seatName: string;
   /** True when the claim wanted an older seat and got a new one (duplicated tab, expired seat). */
   readonly freshSeat: boolean;
+  readonly recovery?: PrivateSeatState["recovery"];
   readonly server: "connected" | "connecting" | "away";
   /** When the server connection was lost, on the page's clock. Null while connected. */
   readonly serverAwaySince: number | null;
@@ -146,6 +147,8 @@ export type Seat = {
   readonly perform: (action: TaskAction) => Promise<Outcome & { readonly tookMs: number }>;
   /** Submits or changes a prediction. False if the question is closed or the server did not reply. */
   readonly answer: (index: number) => Promise<boolean>;
+  /** Asks the teacher for one of the sites in `recovery`. */
+  readonly requestSeat: (site: SiteId) => void;
   /** Submits a tested merge function. False if the server did not accept it. */
   readonly tried: (tried: MergeAttempt) => Promise<boolean>;
   /** Asks the lab to do what `act.prompt` asks of the student. */

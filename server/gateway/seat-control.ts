@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { err, type Result } from "../../lib/kernel/result";
 import { linkCondition } from "../../lib/protocol/faults";
-import { opIdSchema, sessionIdSchema } from "../../lib/protocol/ids";
+import { opIdSchema, sessionIdSchema, siteIdSchema } from "../../lib/protocol/ids";
 import { mergeAttemptSchema } from "../../lib/protocol/lab/lesson";
 import { type ApiError, seatReportSchema, signalToSchema } from "../../lib/protocol/lab/wire";
 import { operationSchema, unserved } from "../../lib/protocol/operation";
@@ -87,6 +87,7 @@ const requestMessage = z.tuple([
   z.object({ opId: opIdSchema, session: sessionIdSchema, op: operationSchema }),
 ]);
 const choiceMessage = z.tuple([z.object({ act: z.string().max(64), index: z.int().min(0).max(10) })]);
+const siteMessage = z.tuple([siteIdSchema]);
 const triedMessage = z.tuple([z.object({ act: z.string().max(64), tried: mergeAttemptSchema })]);
 
 /** Handles events open to any seat, with or without a site: lesson answers and client requests. */
@@ -101,6 +102,7 @@ function serveClass(lab: Lab, { seatId, site, number }: SeatState, guard: Guard)
     if (isAccepted) lab.seating.sendFeedback(seatId);
     ack(isAccepted);
   });
+  guard.on("request-seat", siteMessage, ([wanted]) => lab.recovery.request(seatId, wanted));
   guard.on("run", requestMessage, async ([request], answer) => {
     const { session, opId, op } = request;
     const isOwn = authorOf(session) === seatNameOf({ site, number }) && opId.startsWith(`${session}:`);

@@ -131,6 +131,11 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     }
     case "kick":
       return kickSeat(lab, verb);
+    case "allowSeat":
+    case "refuseSeat": {
+      const isDecided = await lab.recovery.decide(verb.id, verb.do === "allowSeat");
+      return isDecided ? ok({ unreached: [] }) : refuse("This request is no longer open.");
+    }
     case "addBots": {
       const refused = await lab.labBots.add(verb.count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);

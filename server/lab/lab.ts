@@ -1,6 +1,6 @@
 import { must } from "../../lib/kernel/assert";
 import type { ActRun } from "../../lib/lesson/state";
-import type { LabCode, PodId } from "../../lib/protocol/ids";
+import type { LabCode, PodId, SiteId } from "../../lib/protocol/ids";
 import type { LabSnapshot } from "../../lib/protocol/lab/snapshot";
 import type { Bots } from "../bots/bots";
 import type { ServerClock } from "../clock";
@@ -16,6 +16,7 @@ import { createLabBots, type LabBots } from "./class/lab-bots";
 import { createPastActs, type PastActs } from "./class/past-acts";
 import { classSnapshot } from "./class/snapshot";
 import { redactSnapshot } from "./redact";
+import { createSeatRecovery, type SeatRecovery } from "./seat-recovery";
 import { createSeating, type Seating } from "./seating";
 import { actPod, type LabLog, type LabState } from "./state";
 import { createStudentTextIndex, type StudentTextIndex } from "./student-text";
@@ -28,6 +29,7 @@ export type Lab = {
   readonly pods: () => readonly Pod[];
   readonly pod: (id: PodId) => Pod | null;
   readonly seating: Seating;
+  readonly recovery: SeatRecovery;
   /** Leads the class through its lesson; null in a lab without one. */
   readonly conductor: Conductor | null;
   readonly labBots: LabBots;
@@ -79,7 +81,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     broadcast.metricsChanged();
     labBots.changed();
   }
-  const seating = createSeating({
+  const seating: Seating = createSeating({
     log,
     openPod,
     onChange,
@@ -87,8 +89,10 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     onError: options.onError,
     pod: (id) => pods.get(id) ?? null,
 
-    feedbackFor: (seat) => feedback.of(seat),
+    feedbackFor: (seat) => ({ ...feedback.of(seat), ...recovery.offerFor(seat) }),
   });
+  const stopWaitingFor = (site: SiteId): void => conductor?.assist(site, "restart");
+  const recovery = createSeatRecovery({ state, clock, seating, stopWaitingFor, onChange });
 
   const labBots = createLabBots({ ...options, seating, currentPod });
   let closing: Promise<unknown> = Promise.resolve();
@@ -144,7 +148,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
       locked,
       frozen,
       expiresAt,
-      ...classSnapshot(state(), seating, currentPod()),
+      ...classSnapshot(state(), seating, currentPod(), recovery.pending()),
       pods: allPods().map((pod) => pruneHealthyLinks(pod.snapshot())),
     };
     return redactSnapshot(original, removedText);
@@ -175,6 +179,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
     log,
     state,
     seating,
+    recovery,
     conductor,
     labBots,
     pastActs,
@@ -188,6 +193,7 @@ export async function openLab(options: LabOptions): Promise<Lab> {
       conductor?.close();
       labBots.close();
       feedback.close();
+      recovery.close();
       broadcast.close();
       const operators = [consolesRoom(code), screensRoom(code)];
       if (ended) {

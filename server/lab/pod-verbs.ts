@@ -29,6 +29,8 @@ export const classVerbs = [
   "lock",
   "unlock",
   "phase",
+  "allowSeat",
+  "refuseSeat",
   "removeText",
   "restoreText",
   "next",

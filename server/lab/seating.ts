@@ -5,6 +5,7 @@ import type { ApiError, ClaimReply, ClaimRequest } from "../../lib/protocol/lab/
 import { apiError } from "../api-error";
 import { cityOf } from "../catalogue";
 import type { ControlSocket } from "../gateway/rooms";
+import { traceCommand } from "../pod/fault-control";
 import type { Pod } from "../pod/pod";
 import { hashSecret, matchesHash, newSeatId, newSecret } from "../secrets";
 import { type FreeSeat, findFreeSeat, isClassFull } from "./free-seat";
@@ -24,10 +25,17 @@ export type Seating = {
   readonly incarnate: (seatId: SeatId) => Promise<number | null>;
   /** Evicts the seat's holder and frees the seat. If it runs a site, that site's data is discarded. */
   readonly kick: (seat: SeatState) => Promise<void>;
+  /**
+   * Frees the owner's seat and moves the newcomer's into its place, with an empty disk. The newcomer keeps its own
+   * credentials and must claim again, so no secret has to reach a phone that may be asleep.
+   */
+  readonly handOver: (owner: SeatState, newcomer: SeatState) => Promise<void>;
   /** Registers an authenticated page, and sends it its placement and the active faults. */
   readonly enter: (seatId: SeatId, socket: ControlSocket) => void;
   readonly leave: (seatId: SeatId, socketId: string, reason: string) => void;
   readonly isHere: (seatId: SeatId) => boolean;
+  /** Whether the seat has been neither connected nor claimed since then, as far as this process knows. */
+  readonly isAwaySince: (seatId: SeatId, wallMs: number) => boolean;
   /** Attempts to join since the class became full; 0 while it has room. */
   readonly refusedJoins: () => number;
   /** The pod in which the seat runs its site; null where it runs none. */
@@ -240,8 +248,27 @@ export function createSeating(options: SeatingOptions): Seating {
     await durable;
   }
 
+  async function handOver(owner: SeatState, { seatId, secretHash }: SeatState): Promise<void> {
+    const { pod, site, number, joinedAtMs: atMs } = owner;
+    const running = podOf(owner.seatId);
+    end(pages.get(seatId), "superseded");
+    connecting.set(seatId, options.wallMs());
+    running?.attendance.expel(site);
+    // Writes that only the old disk held now count as lost.
+    if (running !== null) traceCommand(running.trace, "crash", { site, disk: "lost" });
+    await Promise.all([
+      running?.coordinator.forget(site),
+      log.commit(
+        { type: "seat-freed", seatId: owner.seatId },
+        { type: "seat-freed", seatId },
+        { type: "seat-claimed", pod, site, number, seatId, secretHash, isBot: false, atMs },
+      ),
+    ]);
+  }
+
   return {
     claim,
+    handOver,
     sendPlacement,
     async reclaimForBot(seatId, secret) {
       const seat = pages.has(seatId) ? null : await nextIncarnation(seatId, true);
@@ -272,10 +299,12 @@ export function createSeating(options: SeatingOptions): Seating {
       if (seat !== null) podOf(seatId)?.attendance.detach("control", seat.site, socketId, reason);
       if (pages.get(seatId)?.socket.id !== socketId) return;
       pages.delete(seatId);
-      leftAtMs.set(seatId, options.wallMs());
+      // A tab that vanished without closing its socket is noticed late.
+      leftAtMs.set(seatId, options.wallMs() - (reason === "ping timeout" ? patientProbeMs : 0));
       onChange();
     },
     isHere,
+    isAwaySince: (id, wallMs) => !isHere(id) && (connecting.get(id) ?? leftAtMs.get(id) ?? 0) <= wallMs,
     refusedJoins: () => (isClassFull(state()) ? refusedJoins : 0),
     podOf,
     moveAll(ended) {

@@ -321,6 +321,7 @@ export const stubSeat: Seat = {
   shutDown: () => {},
   comeBack: async () => {},
   assist: () => {},
+  requestSeat: () => {},
   dismissMissedAct: () => {},
   dismissDiscarded: () => undefined,
   pageDocument: () => null,

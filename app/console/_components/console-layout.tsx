@@ -25,6 +25,7 @@ import { JoinPanel, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
 import { LessonPlan } from "./lesson-plan";
 import { AutoAdvanceCountdown, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
+import { SeatRequests } from "./seat-requests";
 import { StudentTextButton } from "./student-text";
 import { useLessonSteps } from "./use-lesson-steps";
 
@@ -155,6 +156,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
               )}
               {statusLine}
               <LabFullNotice lab={lab} />
+              <SeatRequests lab={lab} run={run} />
               {!isKeyKept && (
                 <p className="mt-1.5 text-note text-muted">
                   This browser blocks site data. Save this page's full link to open the console again.

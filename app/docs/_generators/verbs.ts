@@ -21,6 +21,9 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   lock: "Stops new students from joining.",
   unlock: "Lets new students join again.",
   kick: "Removes the student who runs this site and frees the seat. In a lesson, `seat` selects any of the city's students by number.",
+  allowSeat:
+    "Grants a student's request for a [forgotten seat](hands-on.md#forgotten-seat). The console supplies the `id`.",
+  refuseSeat: "Refuses a request for a forgotten seat.",
   removeText: "Masks text that a student typed. `GET /api/labs/CODE/student-text` lists the ids.",
   restoreText: "Shows removed text again.",
   repair: "Clears every link, clock and disk fault, resumes paused sites and restarts crashed ones.",

@@ -26,6 +26,7 @@ const TakeawayScene = lazyComponent(async () => (await import("./takeaway-scene"
 const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene")).ReviewScene);
 /** Loaded lazily, because only merge lessons need the exercise runner. */
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
+const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
 
 /** Renders the student's current scene and tracks which losses they have dismissed. */
 export function CurrentScene({
@@ -58,6 +59,9 @@ export function CurrentScene({
       {view.part !== "waiting" && <FooterButton onClick={() => onDetails()}>Details</FooterButton>}
       {view.missedAct !== null && (
         <FooterButton onClick={() => setShowsMissedAct(true)}>What you missed</FooterButton>
+      )}
+      {view.recovery && view.server === "connected" && (
+        <SeatOffer recovery={view.recovery} nameOf={nameOf} onRequest={seat.requestSeat} />
       )}
     </>
   );

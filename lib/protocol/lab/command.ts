@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { type PodId, podIdSchema, siteIdSchema } from "../ids";
+import { type PodId, podIdSchema, seatIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { verbSchema } from "../verb";
 import { actStepSchema, mergeAttemptSchema } from "./lesson";
@@ -34,6 +34,9 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("unlock") }),
   /** Removes whoever runs the site or, in a lesson, the student with that `seat` number in the city. */
   z.strictObject({ do: z.literal("kick"), site: siteIdSchema, seat: z.optional(z.int().check(z.gte(1))) }),
+  /** Decides a newcomer's request for an absent student's seat. The ids come from `teacher.seatRequests`. */
+  z.strictObject({ do: z.literal("allowSeat"), id: seatIdSchema }),
+  z.strictObject({ do: z.literal("refuseSeat"), id: seatIdSchema }),
   /** Masks something that a student typed, or shows it again. The ids come from `GET …/student-text`. */
   z.strictObject({ do: z.literal("removeText"), id: z.string().check(z.maxLength(32)) }),
   z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(32)) }),

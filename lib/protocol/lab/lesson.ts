@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { siteIdSchema } from "../ids";
+import { seatIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
@@ -301,6 +301,8 @@ export const teacherSnapshotSchema = z.object({
   quiet: z.array(siteIdSchema),
   /** Attempts to join that were refused because the class is full. Absent once there is room again. */
   refusedJoins: z.optional(count),
+  /** Newcomers, now in the city `from`, who ask for an absent student's `site`. Oldest first. */
+  seatRequests: z.optional(z.array(z.object({ id: seatIdSchema, from: siteIdSchema, site: siteIdSchema }))),
   /** The submitted merge functions, most common first, in acts that use them. */
   functions: z.optional(z.array(classFunctionSchema)),
   /** The intended number of cities. Set before the break step if the act started with fewer. */
@@ -311,6 +313,7 @@ export const teacherSnapshotSchema = z.object({
   isStopped: z.boolean(),
 });
 export type TeacherSnapshot = z.infer<typeof teacherSnapshotSchema>;
+export type SeatRequest = NonNullable<TeacherSnapshot["seatRequests"]>[number];
 
 /** A city on the class map, whether or not it holds data. If it does, `isHere` and `isBot` describe its site. */
 export const citySnapshotSchema = z.object({

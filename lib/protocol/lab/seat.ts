@@ -109,6 +109,10 @@ export const privateSeatStateSchema = z.object({
   lost: z.array(lostWriteSchema).check(z.maxLength(maxReportedLosses)),
   /** How many lost writes are older than those in `lost`. Absent if the list is complete. */
   moreLost: z.optional(z.int()),
+  /** The absent sites that this newcomer may ask the teacher for, or the one that it has asked for. */
+  recovery: z.optional(
+    z.object({ status: z.enum(["offered", "requested", "refused"]), sites: z.array(siteIdSchema) }),
+  ),
 });
 export type PrivateSeatState = z.infer<typeof privateSeatStateSchema>;
 

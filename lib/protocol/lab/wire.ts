@@ -222,6 +222,8 @@ export type LabClientEvents = {
   "missed-act": (pod: PodId, answer: (reply: { readonly act: MissedAct | null }) => void) => void;
   /** The student cannot carry out the present `byHand` step, and asks the lab to do it. */
   assist: (verb: HandStep["do"]) => void;
+  /** Asks the teacher for a site that the seat's private state offers under `recovery`. */
+  "request-seat": (site: SiteId) => void;
   /** A fresh incarnation for a restart of the site in the same tab. */
   incarnate: (answer: (incarnation: number) => void) => void;
   /** Requests that this site rejoin and discard its divergent writes. `refused` gives the reason for a denial. */

@@ -143,6 +143,7 @@ export function createActiveSeat(
       if (step !== undefined) connection.assist(step.do);
     },
     dismissMissedAct: missedActs.dismiss,
+    requestSeat: connection.requestSeat,
     async tried(tried) {
       const act = presenter.view()?.act;
       return act == null ? false : ((await connection.tried(act.id, tried)) ?? false);

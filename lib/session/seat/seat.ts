@@ -32,6 +32,8 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
   const vault = createVault();
   let lifecycle: Lifecycle = joining;
   let closed = false;
+  /** Lets this page claim its seat again in a browser that blocks storage. */
+  let lastClaimed: SeatSecret | null = null;
   const store = createPacedStore<SeatView>(viewOf, isSignificantChange);
 
   function viewOf(): SeatView {
@@ -50,7 +52,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     transitionTo(joining);
     const wanted = readSeatFragment();
     for (;;) {
-      const old = wanted === null ? null : await vault.find(wanted);
+      const old = wanted === null ? null : ((await vault.find(wanted)) ?? lastClaimed);
       const isPlainLink = wanted === null && preference.site === undefined;
       const held = isPlainLink
         ? await withoutLiveTab((await vault.all()).filter((seat) => seat.code === code))
@@ -75,6 +77,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
   function activate(claim: ClaimReply, freshSeat: boolean, stored: SeatSecret | null | undefined): void {
     const { seatId, secret } = claim;
     let entry: SeatSecret = { ...stored, seatId, secret, code: claim.code };
+    lastClaimed = entry;
     let pendingSave = vault.save(entry);
     function updateEntry(change: Partial<SeatSecret>): Promise<void> {
       entry = { ...entry, ...change };
@@ -108,6 +111,8 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
   }
 
   function handleRevocation(why: OverReason, seatId: string): void {
+    // The teacher has moved this seat to another city, which ends the claim but keeps the credentials.
+    if (why === "superseded" && activeSeat()?.view()?.recovery?.status === "requested") return void join();
     transitionTo({ phase: "over", why });
     if (why === "lab-ended") void eraseLab(vault, code);
     if (why === "kicked") void eraseSeat(vault, seatId);
@@ -151,6 +156,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     run: async (op, context) => activeSeat()?.run(op, context) ?? notJoined,
     perform: async (action) => activeSeat()?.perform(action) ?? notJoined,
     answer: async (index) => (await activeSeat()?.answer(index)) ?? false,
+    requestSeat: (site) => activeSeat()?.requestSeat(site),
     tried: async (tried) => (await activeSeat()?.tried(tried)) ?? false,
     assist: () => activeSeat()?.assist(),
     dismissMissedAct: () => activeSeat()?.dismissMissedAct(),

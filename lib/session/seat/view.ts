@@ -79,6 +79,7 @@ function commonFieldsOf(parts: SeatViewParts): CommonFields {
     seatId,
     seatName: seatNameOf(claim),
     freshSeat,
+    recovery: feed.privateState().recovery,
     snapshot,
     podSnapshot,
     act: actOf(parts, podSnapshot),

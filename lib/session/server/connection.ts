@@ -107,6 +107,7 @@ export type Connection = {
   readonly missedAct: (pod: PodId) => Promise<{ readonly act: MissedAct | null } | null>;
   /** Asks the lab to carry out the student's hands-on step. */
   readonly assist: LabClientEvents["assist"];
+  readonly requestSeat: LabClientEvents["request-seat"];
   /** Obtains a new incarnation number for a restart. */
   readonly incarnate: () => Promise<number | null>;
   /** Requests that this site rejoin the cluster. */
@@ -233,6 +234,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
       call(z.int(), (answer) => control.emit("late-trace", pod, batch.lines, batch.rows, answer)),
     missedAct: (pod) => call(missedReplySchema, (answer) => control.emit("missed-act", pod, answer)),
     assist: (verb) => void (control.connected && control.emit("assist", verb)),
+    requestSeat: (site) => void (control.connected && control.emit("request-seat", site)),
     incarnate: () => call(z.int().check(z.gte(1)), (answer) => control.emit("incarnate", answer)),
     rejoin: () => call(rejoinSchema, (answer) => control.emit("rejoin", answer)),
     reportDiskLost: () => call(z.literal(true), (answer) => control.emit("disk-lost", () => answer(true))),

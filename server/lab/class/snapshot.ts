@@ -5,7 +5,7 @@ import { minSitesFor } from "../../../lib/lesson/sizes";
 import { lessonSnapshot, teacherSnapshot } from "../../../lib/lesson/snapshot";
 import type { LessonState } from "../../../lib/lesson/state";
 import type { SiteId } from "../../../lib/protocol/ids";
-import type { CitySnapshot, TeacherSnapshot } from "../../../lib/protocol/lab/lesson";
+import type { CitySnapshot, SeatRequest, TeacherSnapshot } from "../../../lib/protocol/lab/lesson";
 import type { LabSnapshot } from "../../../lib/protocol/lab/snapshot";
 import { seatNameOf } from "../../../lib/protocol/seat-name";
 import { cityOf } from "../../catalogue";
@@ -22,6 +22,7 @@ export function classSnapshot(
   lab: LabState,
   seating: Pick<Seating, "isHere" | "refusedJoins">,
   pod: Pod | undefined,
+  seatRequests: SeatRequest[],
 ): Pick<LabSnapshot, "cities" | "students" | "lesson" | "teacher"> {
   const { class: classState } = lab;
   const students = lab.seats.filter(({ isBot }) => !isBot);
@@ -46,6 +47,7 @@ export function classSnapshot(
     teacher: classState && {
       ...teacherSnapshot(classState.lesson, classState.lessonState),
       quiet: inactiveStudents(lab, seating, pod?.savedBySeat() ?? {}),
+      ...(seatRequests.length > 0 && { seatRequests }),
       ...(refusedJoins > 0 && { refusedJoins }),
       ...(pod && stallOf(lab, seating, pod)),
     },
