@@ -1,7 +1,7 @@
 import { useState } from "react";
 import { AssistButton } from "@/app/_shared/phone/buttons";
 import { Headline, Subtext } from "@/app/_shared/phone/frame";
-import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
+import { formatCount, lacksExperiment, unitOfTask } from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
@@ -124,7 +124,7 @@ export function describeVoteMerge({ cast, lww, crdt }: NonNullable<ActResult["me
 /** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
 export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): string | null {
   const { shows, result } = shownAct(view) ?? {};
-  if (result?.inconclusive === "nothing-to-merge") return null;
+  if (result != null && lacksExperiment(result)) return null;
   if (shows === "merge" && result?.merges != null)
     return `${describeVoteMerge(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
   if (shows === "load" && result?.load !== undefined) {

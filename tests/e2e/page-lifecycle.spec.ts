@@ -1,0 +1,161 @@
+import { type BrowserContext, expect, type Page } from "@playwright/test";
+import { test } from "./fixtures";
+import { command, createLab, type LabServer, lessonReport } from "./lab-server";
+import { prerenderSeat } from "./prerender";
+import { killRenderers, openBrowser } from "./processes";
+import { shortLesson } from "./short-lesson";
+import { advanceTo, openSeat, primaryOf, run, siteOf, state, until } from "./tabs";
+
+const phone = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } };
+const headline = (page: Page) => page.getByRole("heading", { level: 1 });
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+test.use({ actionTimeout: 45_000 });
+
+/** Playwright keeps every page visible. */
+function setHidden(page: Page, value: boolean): Promise<void> {
+  return page.evaluate((value) => {
+    Object.defineProperty(document, "hidden", { value, configurable: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, value);
+}
+
+/** Plays the hands-on lesson until the primary, which runs on `device`, is asked to close its tab. */
+async function askToClose(server: LabServer, device: BrowserContext, classmate: BrowserContext) {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const url = `${server.origin}/lab/${lab.code}`;
+  const [primary, replica] = [await openSeat(device, url), await openSeat(classmate, url)];
+  // Being hidden before the request must not shut the site down.
+  for (const hidden of [true, false]) await setHidden(primary.page, hidden);
+  await command(server, lab, { do: "act", id: "close-the-tab", step: "break" });
+  for (const { page } of [primary, replica]) await button(page, "Vote").click();
+  await until(primary, "asked to close", ({ act }) => act?.prompt === "close-tab");
+  async function expectFastFailover(): Promise<void> {
+    await expect
+      .poll(async () => (await lessonReport(server, lab)).acts[0]?.result)
+      .toMatchObject({ truth: 0, failover: { from: primary.site, timedOut: false } });
+  }
+  async function askedBack(): Promise<void> {
+    const projector = await classmate.newPage();
+    await projector.goto(`${server.origin}/screen/${lab.code}`);
+    await expect(headline(projector)).toContainText("Come back now.");
+  }
+  return { url, primary, replica, askedBack, expectFastFailover };
+}
+
+test("a phone that is hidden, frozen and killed without pagehide fails over at once", async ({
+  browser,
+  context,
+  server,
+}) => {
+  const own = await openBrowser(browser);
+  try {
+    const device = await own.newContext(phone);
+    const { url, primary, replica, askedBack, expectFastFailover } = await askToClose(
+      server,
+      device,
+      context,
+    );
+    // The debugger stops the page in the first task after the event.
+    await (await device.newCDPSession(primary.page)).send("Debugger.enable");
+    await primary.page.evaluate("document.onvisibilitychange = () => setTimeout(() => { debugger; }); null");
+    await setHidden(primary.page, true);
+    await primaryOf([replica]);
+    await killRenderers(own);
+    await askedBack();
+    expect((await openSeat(device, url)).site).toBe(primary.site);
+    await expectFastFailover();
+  } finally {
+    await own.close();
+  }
+});
+
+test("a student who shuts down and never closes the tab comes back by a button", async ({
+  browser,
+  context,
+  server,
+}) => {
+  const { primary, askedBack, expectFastFailover } = await askToClose(
+    server,
+    await browser.newContext(phone),
+    context,
+  );
+  await button(primary.page, "Shut down my site").tap();
+  await expect(headline(primary.page)).toHaveText("Close this tab now.");
+  await askedBack();
+  await button(primary.page, "Come back as Mumbai").tap();
+  await expectFastFailover();
+  expect(await siteOf(primary.page)).toBe(primary.site);
+  expect((await state(primary)).role).toBe("replica");
+});
+
+test("a laptop that is asked to close keeps serving in a hidden tab", async ({ context, server }) => {
+  const { primary } = await askToClose(server, context, context);
+  await setHidden(primary.page, true);
+  expect((await run(primary, "put", "x", 1)).status).toBe("ok");
+});
+
+test("a missed act waits in the footer, and gives way when voting starts", async ({
+  context,
+  page,
+  server,
+}) => {
+  const acts = shortLesson.acts.flatMap((act) => [act, { ...act, id: "again" }]);
+  const lab = await createLab(server, { lesson: { ...shortLesson, minutes: 10, acts } });
+  const url = `${server.origin}/lab/${lab.code}`;
+  const [leaves] = [await openSeat(context, url), await openSeat(context, url), await openSeat(context, url)];
+  await command(server, lab, { do: "act", id: "vote", step: "break" });
+  await button(leaves.page, "Vote").click();
+  await expect(leaves.page.getByRole("status")).toContainText("Saved");
+  await leaves.page.goto("about:blank");
+  await advanceTo(server, lab, "explain");
+  await command(server, lab, { do: "act", id: "again" });
+  await page.goto(url);
+  await expect(button(page, "What you missed")).toBeVisible();
+  await command(server, lab, { do: "back" });
+  await expect(page.getByText("The class is looking back at this act.")).toBeVisible();
+  await command(server, lab, { do: "next" });
+  await expect(headline(page)).toHaveText("Will every vote count?");
+  await button(page, "What you missed").click();
+  await expect(page.getByText("ended while you were away")).toBeVisible();
+  await command(server, lab, { do: "next" });
+  await button(page, "Vote").click();
+  // The pod was formed again to include this student, and its site serves the very first vote.
+  await expect(page.getByRole("status")).toContainText("Saved here");
+});
+
+test("a prerendered page takes a seat only when it is shown", async ({ context, server }, info) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const seat = await prerenderSeat(server.origin, `/lab/${lab.code}`, info.outputPath("profile"));
+  try {
+    await expect.poll(seat.hasStarted).toBe(true);
+    const { page, site } = await openSeat(context, `${server.origin}/lab/${lab.code}`);
+    expect(site, "the first city is still free").toBe("mumbai");
+    await expect(page.getByText("You are the first one here.")).toBeVisible();
+    seat.show();
+    await expect(page.getByText("2 cities have joined.")).toBeVisible();
+  } finally {
+    await seat.close();
+  }
+});
+
+test("a seat holds one wake lock whenever it is visible, and turns off pull-to-refresh", async ({
+  context,
+  server,
+}) => {
+  await context.addInitScript(`
+    window.locks = [];
+    navigator.wakeLock.request = async (type) => locks[locks.push({ type, released: false }) - 1];`);
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const { page } = await openSeat(context, `${server.origin}/lab/${lab.code}`);
+  const held = () => page.evaluate("locks.filter((lock) => !lock.released).map((lock) => lock.type)");
+  await expect.poll(held).toEqual(["screen"]);
+  await page.evaluate("locks[0].released = true");
+  await setHidden(page, true);
+  expect(await held()).toEqual([]);
+  await setHidden(page, false);
+  expect(await held()).toEqual(["screen"]);
+  await headline(page).click();
+  expect(await held()).toEqual(["screen"]);
+  await expect(page.locator("html")).toHaveCSS("overscroll-behavior-y", "none");
+});
