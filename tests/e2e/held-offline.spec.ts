@@ -1,0 +1,29 @@
+import { expect } from "@playwright/test";
+import { type Phone, test } from "./classroom";
+import { command, createLab } from "./lab-server";
+
+const vote = (phone: Phone) => phone.page().getByRole("button", { name: "Vote", exact: true }).click();
+const isAsked = (phone: Phone) => phone.page().getByText("Go offline now.").isVisible();
+
+test("a phone that is held offline keeps its count, and is reconnected once the other side has voted", {
+  tag: "@long",
+}, async ({ classroom: { server, newPhone }, page: projector }) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const [a, b] = [await newPhone(), await newPhone()];
+  for (const phone of [a, b]) await phone.scan(lab.code);
+  await command(server, lab, { do: "act", id: "offline-crdt", step: "break" });
+  for (const phone of [a, b]) await vote(phone);
+  await expect.poll(() => Promise.all([a, b].map(isAsked))).toContain(true);
+  const [held, other] = (await isAsked(a)) ? [a, b] : [b, a];
+  held.goOffline();
+  await expect(held.page().getByText("Vote at least once while offline.")).toBeVisible();
+  await vote(held);
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  await expect(projector.getByRole("heading", { level: 1 })).toContainText("Reconnect now.");
+  held.goOnline();
+  await expect(other.page().getByRole("status")).toContainText("Vote now");
+  await expect(held.page().getByRole("heading", { level: 1 })).toHaveText("Still cut off. Keep voting.");
+  await expect(held.page().getByRole("status")).toHaveText("1 vote saved on this device only");
+  await vote(other);
+  await expect(held.page().getByText("last-write-wins keeps 1 and a CRDT keeps 2")).toBeVisible();
+});
