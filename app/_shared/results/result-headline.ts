@@ -3,7 +3,13 @@ import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import { type ActResult, type ActSnapshot, timeToPromotionMs } from "@/lib/protocol/lab/lesson";
 import type { NameOf } from "../site/names";
 import { joinWithAnd } from "../site/names";
-import { failoverHeadline, formatShortDuration, formatSpokenDuration, minDowntimeMs } from "./result-text";
+import {
+  failoverHeadline,
+  formatShortDuration,
+  formatSpokenDuration,
+  minDowntimeMs,
+  plannedFailoversOf,
+} from "./result-text";
 
 type HeadlineOptions = {
   readonly unit: string;
@@ -35,11 +41,12 @@ export function resultHeadline(
   }
   if (own !== null) return result.downMs < minDowntimeMs ? [own, lossText] : [downtimeText, own];
   const sidesText = sides.length === 0 ? null : describeWritableSides(sides);
+  const noFailover = result.unplannedFailovers ? "The fault caused no failover." : "There was no failover.";
   switch (asks) {
     case "failoverMs":
       return [
         result.failover === undefined
-          ? `There was no ${result.unplannedFailovers ? "planned " : ""}failover.`
+          ? noFailover
           : `Failover took ${formatShortDuration(result.failover.tookMs)}.`,
         lossText,
       ];
@@ -53,7 +60,10 @@ export function resultHeadline(
           : `Failover took ${formatShortDuration(result.failover.tookMs)}.`,
       ];
     case "failovers":
-      return [leaderChanges === 0 ? "There was no failover." : downtimeText, lossText];
+      return [
+        leaderChanges !== undefined && plannedFailoversOf(result) === 0 ? noFailover : downtimeText,
+        lossText,
+      ];
     case "sidesThatSaved":
       return [sidesText ?? downtimeText, lossText];
     case "staleShare":

@@ -100,22 +100,25 @@ export function failoverHeadline(result: ActResult, unit: string): readonly [str
 /** Whether the act's own merge rule discarded writes. `merges` cannot tell: it compares the rules, whichever ran. */
 export const hasOverwritten = ({ lostWrites, conflicts }: ActResult) => lostWrites > 0 && conflicts > 0;
 
-/** Whether the act's experiment never happened. A short or disturbed run still has figures worth showing. */
-export function lacksExperiment({ inconclusive }: ActResult): boolean {
-  return inconclusive !== undefined && inconclusive !== "cut-short" && inconclusive !== "disturbed";
+/** Whether the act's experiment never happened. A short or disturbed run still shows its figures, if it has any. */
+export function lacksExperiment({ inconclusive, saved, downMs }: ActResult): boolean {
+  if (inconclusive === "cut-short" || inconclusive === "disturbed") return saved === 0 && downMs === 0;
+  return inconclusive !== undefined;
+}
+
+/** The failovers that the act's own faults caused. Only these belong in its headline. */
+export function plannedFailoversOf({ leaderChanges = 0, unplannedFailovers = [] }: ActResult): number {
+  return Math.max(0, leaderChanges - unplannedFailovers.length);
 }
 
 /** Clients may find a new primary long after its promotion. Shorter delays than this are not reported. */
 const minReportedReroutingMs = 3000;
 
 /** How long clients went on waiting after the outage ended; null if that is not worth reporting. */
-export function reroutingDelayMs({
-  downMs,
-  leaderChanges = 0,
-  customersWaitMs = null,
-}: ActResult): number | null {
+export function reroutingDelayMs(result: ActResult): number | null {
+  const { downMs, customersWaitMs } = result;
   const reroutingMs = (customersWaitMs ?? 0) - downMs;
-  return leaderChanges <= 1 && downMs >= minDowntimeMs && reroutingMs > minReportedReroutingMs
+  return plannedFailoversOf(result) <= 1 && downMs >= minDowntimeMs && reroutingMs > minReportedReroutingMs
     ? reroutingMs
     : null;
 }
@@ -140,10 +143,11 @@ export function rowNameOf(
 const noticeableWaitMs = 1000;
 
 function describeDowntime(result: ActResult): string {
-  const { downMs, worstMs = downMs, leaderChanges = 0 } = result;
+  const { downMs, worstMs = downMs } = result;
+  const failovers = plannedFailoversOf(result);
   if (result.isStillDown && result.missing !== undefined)
     return `Still down after ${formatSpokenDuration(downMs)}.`;
-  if (leaderChanges > 1) return `${spellCount(leaderChanges)} failovers.`;
+  if (failovers > 1) return `${spellCount(failovers)} failovers.`;
   // There was no cluster-wide outage, but one city's clients may still have waited.
   if (downMs < minDowntimeMs)
     return worstMs < noticeableWaitMs

@@ -25,8 +25,6 @@ function actStartedBy(command: Command, { act, acts }: LessonSnapshot): number |
   const current = act?.index ?? -1;
   switch (command.do) {
     case "next":
-      // After a review, the class returns to where it was.
-      if (act?.isReview) return null;
       return act === null || act.step === "explain" ? current + 1 : null;
     case "skip":
       return current + 1;

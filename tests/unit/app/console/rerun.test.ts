@@ -24,8 +24,8 @@ test("moving on to an act that has not been run needs no warning", () => {
   expect(rerunBy({ do: "next" }, aLesson(0, { step: "explain" }, [played]))).toBeNull();
 });
 
-test("leaving a review needs no warning", () => {
+test("moving on from a review warns before it replaces the following act's result", () => {
   expect(
-    rerunBy({ do: "next" }, aLesson(0, { step: "explain", isReview: true }, [played, played])),
-  ).toBeNull();
+    rerunBy({ do: "next" }, aLesson(0, { step: "explain", isReview: true }, [played, played]))?.number,
+  ).toBe(2);
 });

@@ -77,3 +77,16 @@ test("a review looks the same whichever pod is running", () => {
   const pod = aPod([aSite(tokyo, { role: "primary" }), aSite(lima, { isUnreachable: true })]);
   expect(projectorOf({ lesson, pods: [pod] })).toBe(projectorOf({ lesson, pods: [] }));
 });
+
+test("an unplanned failover does not take over the headline", () => {
+  const unplannedFailovers = [{ from: tokyo, to: lima, tookMs: 3000, timedOut: true }];
+  const result = aResult({ downMs: 4200, leaderChanges: 2, unplannedFailovers });
+  expect(projectorOf({ lesson: aLesson(0, { step: "explain" }, [{ result }]) })).toContain(
+    "Down for 4.2 seconds.",
+  );
+});
+
+test("an act that was stopped before anybody voted does not say that votes survived", () => {
+  for (const page of pagesOf({ truth: null, inconclusive: "cut-short", saved: 0, merges: null }).pages)
+    expect(page).toContain("No result this time.");
+});
