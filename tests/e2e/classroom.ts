@@ -2,12 +2,18 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Browser, test as base, chromium, type Page } from "@playwright/test";
+import {
+  type Browser,
+  type BrowserContextOptions,
+  test as base,
+  chromium,
+  type Page,
+} from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { headlessShell } from "../find-chromium";
 import { hasProgram } from "../programs";
 import { type LabServer, startLabServer } from "./lab-server";
-import { siteOf } from "./tabs";
+import { setHidden, siteOf, state } from "./tabs";
 
 /**
  * A browser in a network namespace of its own, on plain http. Taking its link down stops WebSockets and WebRTC alike.
@@ -24,9 +30,15 @@ export type Phone = {
   readonly goOnline: () => void;
   /** Stops or continues every process of the browser, as a phone does that falls asleep. */
   readonly setAsleep: (isAsleep: boolean) => void;
+  /** The screen locks: the page is hidden, then the browser stops and its network goes silent. */
+  readonly lock: () => Promise<void>;
+  readonly unlock: () => Promise<void>;
 };
 
-type Classroom = { readonly server: LabServer; readonly newPhone: () => Promise<Phone> };
+type Classroom = {
+  readonly server: LabServer;
+  readonly newPhone: (options?: BrowserContextOptions) => Promise<Phone>;
+};
 
 const ip = (args: string) => execFileSync("ip", args.split(" "), { encoding: "utf8" });
 
@@ -51,7 +63,7 @@ export const test = base.extend<{ classroom: Classroom }>({
     ip(`link set ${room} up`);
     const server = await startLabServer({ HOST: `${subnet}.1` });
 
-    async function newPhone(): Promise<Phone> {
+    async function newPhone(options?: BrowserContextOptions): Promise<Phone> {
       const name = `${room}p${browsers.size}`;
       function goOnline(): void {
         ip(`-n ${room} link set ${name} master wifi up`);
@@ -66,10 +78,12 @@ export const test = base.extend<{ classroom: Classroom }>({
       goOnline();
       const browser = await launchIn(name, folder);
       browsers.set(name, browser);
-      const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
+      const context = await browser.newContext({ viewport: { width: 390, height: 844 }, ...options });
       context.setDefaultTimeout(45_000);
+      const lastPage = () => must(context.pages().at(-1), "an open tab");
+      const loseSignal = () => void ip(`-n ${room} link set ${name} nomaster`);
       return {
-        page: () => must(context.pages().at(-1), "an open tab"),
+        page: lastPage,
         async scan(code) {
           const page = await context.newPage();
           // Chromium aborts the requests that it makes just after a change of network.
@@ -82,9 +96,19 @@ export const test = base.extend<{ classroom: Classroom }>({
           return siteOf(page);
         },
         goOffline: () => void ip(`-n ${name} link set wlan0 down`),
-        loseSignal: () => void ip(`-n ${room} link set ${name} nomaster`),
+        loseSignal,
         goOnline,
         setAsleep: (isAsleep) => signal(name, isAsleep ? "STOP" : "CONT"),
+        async lock() {
+          await setHidden(lastPage(), true);
+          signal(name, "STOP");
+          loseSignal();
+        },
+        async unlock() {
+          goOnline();
+          signal(name, "CONT");
+          await setHidden(lastPage(), false);
+        },
       };
     }
 
@@ -100,6 +124,22 @@ export const test = base.extend<{ classroom: Classroom }>({
     rmSync(folder, { recursive: true });
   },
 });
+
+export const stateOf = (phone: Phone) => state({ page: phone.page() });
+
+/** Waits until `count` phones show this prompt, and returns them. */
+export async function waitForPrompt(
+  phones: readonly Phone[],
+  prompt: string,
+  count: number,
+): Promise<[Phone, ...Phone[]]> {
+  async function prompted(): Promise<Phone[]> {
+    const states = await Promise.all(phones.map(stateOf));
+    return phones.filter((_, i) => states[i]?.act?.prompt === prompt);
+  }
+  await base.expect.poll(prompted).toHaveLength(count);
+  return (await prompted()) as [Phone, ...Phone[]];
+}
 
 function launchIn(namespace: string, folder: string): Promise<Browser> {
   const { executablePath = chromium.executablePath(), args } = headlessShell();

@@ -1,12 +1,11 @@
 import { expect, type Page } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { openFile } from "../../lib/solo/replay";
-import { type Phone, test } from "./classroom";
+import { type Phone, stateOf, test, waitForPrompt } from "./classroom";
 import { command, createLab, lessonReport, readLab } from "./lab-server";
-import { advanceTo, openDetails, putUntilOk, state, waitForMesh } from "./tabs";
+import { advanceTo, openDetails, putUntilOk, waitForMesh } from "./tabs";
 
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
-const stateOf = (phone: Phone) => state({ page: phone.page() });
 
 test.use({ viewport: { width: 1920, height: 1080 }, actionTimeout: 45_000 });
 test.describe.configure({ timeout: 400_000 });
@@ -14,20 +13,6 @@ test.describe.configure({ timeout: 400_000 });
 async function vote(phone: Phone, times: number): Promise<void> {
   for (let n = 0; n < times; n += 1)
     await phone.page().getByRole("button", { name: "Vote", exact: true }).click();
-}
-
-/** Waits until `count` phones show this prompt, and returns them. */
-async function waitForPrompt(
-  phones: readonly Phone[],
-  prompt: string,
-  count: number,
-): Promise<[Phone, ...Phone[]]> {
-  async function prompted(): Promise<Phone[]> {
-    const states = await Promise.all(phones.map(stateOf));
-    return phones.filter((_, i) => states[i]?.act?.prompt === prompt);
-  }
-  await expect.poll(prompted).toHaveLength(count);
-  return (await prompted()) as [Phone, ...Phone[]];
 }
 
 test("students play the hands-on lesson by closing tabs and taking phones offline", { tag: "@long" }, async ({
@@ -122,7 +107,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
   expect(acts[1]?.result?.downMs).toBeGreaterThan(1500);
 });
 
-test("a student who returns after the act learns what was lost, and the provisional result is corrected", {
+test("a student who returns after the act learns what was not delivered, and the provisional result is corrected", {
   tag: "@long",
 }, async ({ classroom: { server, newPhone }, page: projector }) => {
   const lab = await createLab(server, { lesson: "hands-on" });
@@ -144,9 +129,7 @@ test("a student who returns after the act learns what was lost, and the provisio
     await expect(phone.page().getByRole("status")).toContainText("6 votes");
   }
   await closes.page().close();
-  await command(server, lab, { do: "next" });
-  await expect(projector.getByText(/Go offline now|Reconnect now/).first()).toBeVisible();
-  await command(server, lab, { do: "next" });
+  await advanceTo(server, lab, "explain");
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
   await command(server, lab, { do: "skip" });
   await server.kill();
@@ -155,15 +138,20 @@ test("a student who returns after the act learns what was lost, and the provisio
   for (const phone of [closes, waits]) phone.goOnline();
   await closes.scan(lab.code);
   for (const phone of [closes, waits])
-    await expect(headline(phone.page())).toHaveText("You lost 6 of 7 saved votes.");
+    await expect(headline(phone.page())).toHaveText("6 of 7 saved votes were not delivered.");
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
   const { acts, cities } = await lessonReport(server, lab);
-  expect(acts[0]?.result).toMatchObject({ saved: 15, lostWrites: 12 });
+  expect(acts[0]?.result).toMatchObject({
+    saved: 15,
+    lostWrites: 0,
+    undelivered: [{ count: 6 }, { count: 6 }],
+    truth: null,
+  });
   expect(acts[0]?.result?.missing).toBeUndefined();
   expect(cities.map(({ deeds }) => deeds[0]?.own)).toEqual([
     { saved: 1, lost: 0 },
-    { saved: 7, lost: 6 },
-    { saved: 7, lost: 6 },
+    { saved: 7, lost: 0 },
+    { saved: 7, lost: 0 },
   ]);
 });
 

@@ -85,6 +85,14 @@ export async function openSeparateClass(
   return tabs;
 }
 
+/** Playwright keeps every page visible. */
+export function setHidden(page: Page, value: boolean): Promise<void> {
+  return page.evaluate((value) => {
+    Object.defineProperty(document, "hidden", { value, configurable: true });
+    document.dispatchEvent(new Event("visibilitychange"));
+  }, value);
+}
+
 /** Opens each seat's Details view. */
 export async function openDetails(...tabs: readonly Pick<Tab, "page">[]): Promise<void> {
   for (const { page } of tabs) {

@@ -1,0 +1,217 @@
+import { expect, type Page } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
+import { type Phone, stateOf, test, waitForPrompt } from "./classroom";
+import { type CreatedLab, command, createLab, type LabServer, lessonReport, reportToken } from "./lab-server";
+import { advanceTo, nextButton, pressNext, primaryOf, showTakeaway, siteOf } from "./tabs";
+
+type Room = {
+  readonly server: LabServer;
+  readonly lab: CreatedLab;
+  readonly phones: readonly Phone[];
+  readonly teacher: Page;
+  readonly projector: Page;
+};
+
+const headline = (page: Page) => page.getByRole("heading", { level: 1 });
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+const except = (phones: readonly Phone[], ...others: Phone[]) =>
+  phones.filter((phone) => !others.includes(phone));
+
+test.use({
+  viewport: { width: 1366, height: 768 },
+  contextOptions: { reducedMotion: "reduce" },
+  actionTimeout: 45_000,
+});
+test.describe.configure({ timeout: 400_000 });
+
+async function vote(phones: readonly Phone[], times: number): Promise<void> {
+  for (let n = 0; n < times; n += 1)
+    await Promise.all(phones.map((phone) => button(phone.page(), "Vote").tap()));
+}
+
+async function predict({ phones, projector }: Room, letter: string): Promise<void> {
+  const name = new RegExp(`^${letter}:`);
+  await Promise.all(phones.map((phone) => phone.page().getByRole("button", { name }).tap()));
+  await expect(projector.getByText("4of 4 have answered")).toBeVisible();
+}
+
+async function primaryAmong(phones: readonly Phone[]): Promise<Phone> {
+  const { page } = await primaryOf(phones.map((phone) => ({ page: phone.page(), site: "a phone" })));
+  return must(
+    phones.find((phone) => phone.page() === page),
+    "the primary's phone",
+  );
+}
+
+async function expectAsleep({ teacher, projector }: Room, count: string): Promise<void> {
+  for (const page of [teacher, projector])
+    await expect(page.getByText(`${count} asleep or away`)).toBeVisible();
+}
+
+/** Starts the voting, and returns the two phones that are then asked to go offline. */
+async function startPartition({ server, lab, phones, teacher, projector }: Room): Promise<[Phone, Phone]> {
+  await pressNext(teacher);
+  await expect(teacher.locator("[aria-current=step]")).toHaveText("Break");
+  // However slow the machine, no request replaces the Vote button before everybody has used it.
+  await command(server, lab, { do: "stop" });
+  await vote(phones, 3);
+  await command(server, lab, { do: "go" });
+  const [one, other] = await waitForPrompt(phones, "go-offline", 2);
+  await expect(headline(projector)).toContainText("Go offline now.");
+  return [one, must(other, "a second phone")];
+}
+
+async function stallThePrimary(room: Room): Promise<void> {
+  const { server, lab, phones, teacher, projector } = room;
+  await pressNext(teacher);
+  await predict(room, "A");
+  await pressNext(teacher);
+  await expect(nextButton(teacher)).toContainText("automatically in");
+  const stalled = await primaryAmong(phones);
+  stalled.loseSignal();
+  await primaryAmong(except(phones, stalled));
+  stalled.goOnline();
+
+  const [successor] = await waitForPrompt(except(phones, stalled), "close-tab", 1);
+  await button(successor.page(), "Shut down my site").tap();
+  await expect(headline(successor.page())).toHaveText("Close this tab now.");
+  await successor.page().close();
+  await expect(headline(projector)).toContainText("Come back now.");
+  const city = await successor.scan(lab.code);
+  await expect(projector.getByRole("main")).toContainText("4 were right");
+  await expect(projector.getByRole("main")).toContainText(/unplanned failovers?, from Mumbai to/);
+  expect((await lessonReport(server, lab)).acts[0]?.result?.failover).toMatchObject({
+    from: city,
+    timedOut: false,
+  });
+}
+
+async function sleepThroughNext(room: Room): Promise<void> {
+  const sleepers = room.phones.slice(1);
+  await showTakeaway(room.teacher);
+  for (const phone of sleepers) await phone.lock();
+  await expectAsleep(room, "3 phones are");
+  await pressNext(room.teacher);
+  await expect(headline(room.projector)).toContainText("The primary goes offline without warning.");
+  for (const phone of sleepers) await phone.unlock();
+  await predict(room, "B");
+  await expect(room.projector.getByText("asleep or away")).toBeHidden();
+}
+
+async function lockThePrimary(room: Room): Promise<void> {
+  const { phones, teacher, projector } = room;
+  const sleeper = await primaryAmong(phones);
+  const awake = except(phones, sleeper);
+  await sleeper.lock();
+  await expectAsleep(room, "1 phone is");
+  await pressNext(teacher);
+  const [primary] = await waitForPrompt(awake, "go-offline", 1);
+  for (const phone of except(awake, primary))
+    await expect.poll(async () => (await stateOf(phone)).role).toBe("replica");
+  primary.loseSignal();
+  await sleeper.unlock();
+  await expect(headline(projector)).toContainText("Reconnect now.");
+  primary.goOnline();
+  await expect(projector.getByLabel("Failover times").getByRole("listitem")).toHaveText([
+    /shut down/,
+    /failure timeout/,
+  ]);
+  await expect(projector.getByRole("main")).toContainText("4 were right");
+}
+
+async function returnEarly(room: Room): Promise<void> {
+  const { server, lab, phones, teacher, projector } = room;
+  await advanceTo(server, lab, "predict");
+  await predict(room, "B");
+  const asked = await startPartition(room);
+  for (const phone of asked) phone.loseSignal();
+  await expect(headline(projector)).not.toContainText("Go offline now.");
+  for (const phone of asked) phone.goOnline();
+  for (const phone of asked) await expect(headline(phone.page())).toContainText("Still cut off.");
+  await vote(except(phones, ...asked), 2);
+
+  await expect(teacher.getByRole("main").getByRole("alert")).toContainText("There is nothing to merge yet.");
+  await expect(projector.getByText("We need writes on both sides.")).toBeVisible();
+  for (const phone of asked) expect((await stateOf(phone)).keys.votes).toBeLessThanOrEqual(12);
+  await vote([asked[0]], 1);
+  await expect(headline(projector)).toContainText(/^5 votes were cast\.\s*Last-write-wins kept 1\./);
+}
+
+async function lookBack(room: Room): Promise<void> {
+  const { server, lab, teacher, projector } = room;
+  await advanceTo(server, lab, "predict");
+  await predict(room, "A");
+  const before = await lessonReport(server, lab);
+  expect(before.cities.map(({ deeds }) => deeds[2]?.own?.saved).sort()).toEqual([3, 4, 5, 5]);
+  await button(teacher, "Back").click();
+  await expect(headline(projector)).toContainText("5 votes were cast.");
+  expect(await lessonReport(server, lab)).toEqual(before);
+  await showTakeaway(teacher);
+  await pressNext(teacher);
+  await expect(projector.getByText("4of 4 have answered")).toBeVisible();
+}
+
+async function castNoVotes(room: Room): Promise<void> {
+  const { server, lab, teacher, projector } = room;
+  for (const phone of await startPartition(room)) await button(phone.page(), "Disconnect me instead").tap();
+  await expect(headline(projector)).not.toContainText("Go offline now.");
+  await advanceTo(server, lab, "explain");
+  await expect(headline(projector)).toHaveText("No result this time.");
+  await expect(projector.getByRole("main")).toContainText("There was nothing to merge");
+  await button(teacher, "Run this act again").click();
+  await expect(teacher.locator("[aria-current=step]")).toHaveText("Predict");
+}
+
+async function returnLate(room: Room): Promise<void> {
+  const { server, lab, phones, teacher, projector } = room;
+  const [punctual, late] = await startPartition(room);
+  for (const phone of phones) await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(12);
+  for (const phone of [punctual, late]) phone.goOffline();
+  await expect(headline(projector)).not.toContainText("Go offline now.");
+  await vote(phones, 2);
+  await expect(headline(projector)).toContainText("Reconnect now.");
+  punctual.goOnline();
+  await expect(projector.getByText("1 of 2")).toBeVisible();
+  await pressNext(teacher);
+  await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
+  await vote([late], 3);
+  await showTakeaway(teacher);
+  await pressNext(teacher);
+  await expect(headline(teacher)).toHaveText("The lesson is over");
+
+  late.goOnline();
+  await expect(headline(late.page())).toHaveText("5 of 8 saved votes were not delivered.");
+  await expect(projector.getByRole("row").last()).toContainText("5 undelivered");
+  const { acts } = await lessonReport(server, lab);
+  expect(acts.map(({ result }) => result?.truth)).toEqual([0, 1, 1, 0]);
+  expect(acts[3]?.result).toMatchObject({
+    lostWrites: 0,
+    undelivered: [{ site: await siteOf(late.page()), count: 5 }],
+  });
+  await teacher.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
+  const row = teacher.getByRole("listitem").filter({ hasText: "Offline again, with a CRDT" });
+  await expect(row).toContainText(/merged into 6 votes\.\s+5 votes from .+ had not been delivered/);
+}
+
+test("the hands-on lesson survives phones that lock, stall and return late", { tag: "@long" }, async ({
+  classroom: { server, newPhone },
+  page: projector,
+  context,
+}) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  const phones: Phone[] = [];
+  while (phones.length < 4) phones.push(await newPhone({ hasTouch: true, isMobile: true }));
+  for (const phone of phones) await phone.scan(lab.code);
+  const teacher = await context.newPage();
+  await teacher.goto(lab.consoleUrl);
+  await projector.goto(`${server.origin}/screen/${lab.code}`);
+  const room = { server, lab, phones, teacher, projector };
+
+  await test.step("a stall's failover is named, but the planned one is timed", () => stallThePrimary(room));
+  await test.step("Next works while three phones are locked", () => sleepThroughNext(room));
+  await test.step("those awake at the vote run the sites", () => lockThePrimary(room));
+  await test.step("phones that return early stay cut off until they have voted", () => returnEarly(room));
+  await test.step("Back shows the last result and changes nothing", () => lookBack(room));
+  await test.step("a partition without votes marks no answer and is run again", () => castNoVotes(room));
+  await test.step("a late phone's votes are undelivered, not overwritten", () => returnLate(room));
+});
