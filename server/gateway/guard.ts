@@ -87,6 +87,8 @@ export type Guard = {
   /** Registers a disconnect handler. */
   readonly onClose: (handle: (reason: string) => void) => void;
   readonly drop: Drop;
+  /** The clock for any further rate limits on this socket. */
+  readonly now: () => number;
   /** Charges the equivalent of `messages` to the rate limit. Returns false, and counts a drop, if over the limit. */
   readonly admits: (messages: number) => boolean;
 };
@@ -149,6 +151,7 @@ export function guardSocket(
   return {
     drop,
     admits,
+    now,
     on(event, schema, handle) {
       handlers.set(event, (args) => {
         const last = args.at(-1);

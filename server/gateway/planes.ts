@@ -182,7 +182,10 @@ type SeatOnPlane = {
 };
 
 /** Receives heartbeats and lease releases; sends views and leases. The coordinator host applies injected faults. */
-function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, guard }: SeatOnPlane): void {
+export function serveCoordination(
+  socket: PlaneSocket<"coordination">,
+  { pod, seat, guard }: SeatOnPlane,
+): void {
   const { site, incarnation } = seat;
   pod.attendance.attach("coordination", seat, socket);
   guard.onClose((reason) => pod.attendance.detach("coordination", site, socket.id, reason));
@@ -198,7 +201,7 @@ function serveCoordination(socket: PlaneSocket<"coordination">, { pod, seat, gua
 }
 
 /** Carries client requests to this site. The page only sends replies. */
-function serveEdge(socket: PlaneSocket<"edge">, { pod, seat, guard }: SeatOnPlane): void {
+export function serveEdge(socket: PlaneSocket<"edge">, { pod, seat, guard }: SeatOnPlane): void {
   pod.attendance.attach("edge", seat, socket);
   guard.onClose((reason) => pod.attendance.detach("edge", seat.site, socket.id, reason));
 }

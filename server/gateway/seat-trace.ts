@@ -33,7 +33,7 @@ function timesOf(line: TraceLine): number | readonly number[] {
 /** Receives a seat's trace. `currentPod` returns the pod in which its tab runs a site. */
 export function serveTrace(lab: Lab, seat: SeatState, guard: Guard, currentPod: () => Pod | null): void {
   const { site } = seat;
-  const now = () => performance.now();
+  const { now } = guard;
   const eventBudget = createTokenBucket({ ...traceRateLimit, now });
   // Each correction re-evaluates a whole act.
   const corrections = createTokenBucket({ perSec: 0.2, burst: 3, now });

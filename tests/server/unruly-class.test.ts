@@ -1,0 +1,129 @@
+import { expect, test } from "vitest";
+import { must } from "@/lib/kernel/assert";
+import { lessonNamed } from "@/lib/lesson/bundled/all";
+import type { HandStep } from "@/lib/protocol/lab/lesson";
+import { playClass } from "../soak/class/play";
+import { inRoom, type Room } from "../soak/class/room";
+import { obedient } from "../soak/class/student";
+
+const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
+
+/** Four students who do as they are asked, starting at the act's prediction. No invariant may break. */
+async function inAct(id: string, script: (room: Room) => Promise<void>): Promise<void> {
+  const violations = await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
+    await room.press({ do: "act", id, step: "predict" });
+    await room.time.sleep(5000);
+    await script(room);
+  });
+  expect(violations).toEqual([]);
+}
+
+async function resultOf(room: Room) {
+  await room.until(() => room.result() !== null, 300_000);
+  await room.time.sleep(5000);
+  return must(room.result(), "the act shows a result");
+}
+
+async function play(room: Room) {
+  await room.press({ do: "next" });
+  return resultOf(room);
+}
+
+function phoneOf({ phones }: Room, city: string | null | undefined) {
+  return must(
+    phones.find(({ site }) => site === city),
+    "a student's city",
+  );
+}
+
+async function askedTo(room: Room, verb: HandStep["do"]) {
+  await room.until(() => room.act()?.byHand?.do === verb, 120_000);
+  return phoneOf(room, room.act()?.byHand?.sites[0]);
+}
+
+test.each([2, 3])("%i of four phones sleep through Next, wake during the prediction and get sites", (count) =>
+  inAct("close-the-tab", async (room) => {
+    await play(room);
+    for (const phone of room.phones.slice(0, count)) phone.setLocked(true);
+    await room.time.sleep(12_000);
+    await room.press({ do: "next" });
+    for (const phone of room.phones) phone.setLocked(false);
+    await room.time.sleep(10_000);
+    await room.press({ do: "next" });
+    expect(room.snapshot().pods[0]?.sites).toHaveLength(4);
+  }),
+);
+
+test("the act times the tab that it asked to close, not the primary's earlier stall", () =>
+  inAct("close-the-tab", async (room) => {
+    await room.press({ do: "next" });
+    const stalled = phoneOf(room, room.snapshot().pods[0]?.view.primary);
+    stalled.setOffline(true);
+    room.time.after(4000, () => stalled.setOffline(false));
+    expect(await resultOf(room)).toMatchObject({ truth: 0, unplannedFailovers: [{ from: stalled.site }] });
+  }));
+
+test("the act times the tab that it asked to close, not a nap during the prediction", () =>
+  inAct("close-the-tab", async (room) => {
+    const napper = phoneOf(room, room.snapshot().pods[0]?.view.primary);
+    for (const isLocked of [true, false]) {
+      napper.setLocked(isLocked);
+      await room.time.sleep(10_000);
+    }
+    expect(await play(room)).toMatchObject({ truth: 0, failover: { timedOut: false } });
+  }));
+
+test("a phone that returns after the lesson does not make the CRDT lose votes", () =>
+  inAct("offline-crdt", async (room) => {
+    await room.press({ do: "next" });
+    const late = await askedTo(room, "isolate");
+    late.setOffline(true);
+    await resultOf(room);
+    await room.press({ do: "next" });
+    late.setOffline(false);
+    await room.time.sleep(10_000);
+    expect(room.report().acts[0]?.result).toMatchObject({
+      truth: 0,
+      lostWrites: 0,
+      undelivered: [{ site: late.site }],
+    });
+  }));
+
+test("Back from the next prediction leaves the report as it was", () =>
+  inAct("offline-lww", async (room) => {
+    await play(room);
+    await room.press({ do: "next" });
+    const { cities } = room.report();
+    await room.press({ do: "back" });
+    expect(room.report().cities).toEqual(cities);
+  }));
+
+test("Next reports a failed store write, and works when pressed again", () =>
+  inAct("offline-lww", async (room) => {
+    await play(room);
+    await room.time.sleep(30_000);
+    room.server.afterAppends(0, { kind: "store outage", forMs: 100 });
+    expect(await room.press({ do: "next" })).toMatch(/disk is full/);
+    await room.time.sleep(1000);
+    await room.press({ do: "next" });
+    expect(room.act()?.id).toBe("offline-crdt");
+    expect(await play(room)).toMatchObject({ truth: 0 });
+  }));
+
+test.each([1, 2, 4, 5])("unruly class %i keeps every invariant", async (seed) => {
+  const { violations, verdicts } = await playClass({ lesson, seed });
+  expect(violations).toEqual([]);
+  expect(verdicts.some(({ inconclusive }) => inconclusive === null)).toBe(true);
+});
+
+test.each([6, 7, 8, 10])("unruly class %i survives store failures and restarts", async (seed) => {
+  expect((await playClass({ lesson, seed, hasServerFaults: true })).violations).toEqual([]);
+});
+
+test("a seed always tells the same story", async () => {
+  const stories: string[][] = [[], []];
+  for (const story of stories)
+    await playClass({ lesson, seed: 2, hasServerFaults: true, onStory: (line) => story.push(line) });
+  expect(stories[0]).toEqual(stories[1]);
+  expect(stories[0]?.join()).toContain("server: crash");
+});

@@ -1,0 +1,73 @@
+import type { Timing } from "@/lib/net/timing";
+import type { PodId, SiteId } from "@/lib/protocol/ids";
+import type { Outcome } from "@/lib/protocol/operation";
+
+/** A student's write. It stays `unknown` unless the phone gets an answer. */
+export type Write = {
+  readonly site: SiteId;
+  readonly pod: PodId;
+  readonly isRouted: boolean;
+  readonly atMs: number;
+  endMs: number;
+  status: Outcome["status"];
+};
+
+type Moment = { readonly site: SiteId; readonly atMs: number };
+
+/** What really happened to the sites of one pod. */
+type PodFacts = {
+  readonly promotions: Moment[];
+  readonly cleanShutdowns: Moment[];
+  /** The sites that crashed, closed, slept or went offline. */
+  readonly failed: Set<SiteId>;
+  /** For each site, the peers that it could not reach when it accepted a write. */
+  readonly wroteWithout: Map<SiteId, Set<SiteId>>;
+  /** Sites that reported back after the pod had closed. `hasNews` if they brought events that the server lacked. */
+  readonly returns: { readonly site: SiteId; hasNews: boolean; endMs: number }[];
+};
+
+export type Invariant =
+  | "continues"
+  | "awake-get-sites"
+  | "counts-balance"
+  | "result-is-final"
+  | "crdt-keeps-votes"
+  | "experiment-took-place"
+  | "no-exception";
+
+export type Ledger = ReturnType<typeof createLedger>;
+
+/** The ground truth of one class, recorded by its phones, and the invariants that the lab broke. */
+export function createLedger(time: Timing, onStory: (line: string) => void = () => {}) {
+  const pods = new Map<PodId, PodFacts>();
+  const writes: Write[] = [];
+  const serverFaults: { readonly kind: string; readonly fromMs: number; readonly toMs: number }[] = [];
+  const violations = new Set<string>();
+  const tell = (line: string) => onStory(`${(time.now() / 1000).toFixed(2).padStart(8)}  ${line}`);
+
+  function broke(invariant: Invariant, how: string): void {
+    const line = `${invariant}: ${how}`;
+    if (!violations.has(line)) tell(`BROKEN ${line}`);
+    violations.add(line);
+  }
+
+  return {
+    writes,
+    serverFaults,
+    violations,
+    tell,
+    broke,
+    threw: (error: unknown) => broke("no-exception", String(error instanceof Error ? error.stack : error)),
+    of(pod: PodId): PodFacts {
+      const facts = pods.get(pod) ?? {
+        promotions: [],
+        cleanShutdowns: [],
+        failed: new Set(),
+        wroteWithout: new Map(),
+        returns: [],
+      };
+      pods.set(pod, facts);
+      return facts;
+    },
+  };
+}

@@ -1,0 +1,105 @@
+import { createFaultPipe, type FaultPipe, isSilent } from "@/lib/net/fault";
+import type { Peer } from "@/lib/net/link";
+import type { Timing } from "@/lib/net/timing";
+import { type FaultState, linkCondition } from "@/lib/protocol/faults";
+import type { PodId, SiteId } from "@/lib/protocol/ids";
+import type { Envelope } from "@/lib/runtime/codec";
+import type { SiteHost, SitePorts } from "@/lib/runtime/site-host";
+import { latencyMs } from "./sockets";
+
+/** `stalled` holds a phone's frames up. Once it is `lost`, its links are down and those frames are gone. */
+export type Radio = "up" | "stalled" | "lost";
+
+/** A running site. It knows only the peers and faults that the server has managed to tell it. */
+type Member = Peer & {
+  readonly pod: PodId;
+  readonly host: SiteHost<Envelope>;
+  readonly radio: () => Radio;
+  readonly peers: () => readonly Peer[];
+  readonly faults: () => FaultState;
+};
+
+export type Membership = {
+  readonly send: SitePorts<Envelope>["send"];
+  /** Call when the member's radio, peers or faults have changed. */
+  readonly refresh: () => void;
+  readonly unreachable: () => readonly SiteId[];
+  readonly leave: () => void;
+};
+
+/** The direct links between phones, each through the production fault layer. */
+export type Mesh = { readonly join: (member: Member) => Membership };
+
+type Node = Member & { readonly links: Map<SiteId, Link>; hasLeft: boolean };
+type Link = {
+  readonly offer: FaultPipe<Envelope>["offer"];
+  readonly refresh: () => void;
+  readonly carries: () => boolean;
+};
+
+export function createMesh(timing: Timing, seed: number): Mesh {
+  const pods = new Map<PodId, Map<SiteId, Node>>();
+  return {
+    join(member) {
+      const node: Node = { ...member, links: new Map(), hasLeft: false };
+      const nodes = pods.get(node.pod) ?? new Map<SiteId, Node>();
+      pods.set(node.pod, nodes.set(node.site, node));
+      for (const other of nodes.values()) {
+        if (other === node) continue;
+        node.links.set(other.site, createLink(node, other, timing, seed));
+        other.links.set(node.site, createLink(other, node, timing, seed));
+      }
+      function refresh(): void {
+        for (const [site, link] of node.links) {
+          link.refresh();
+          nodes.get(site)?.links.get(node.site)?.refresh();
+        }
+      }
+      return {
+        send: (to, lane, frame) => void node.links.get(to)?.offer(lane, 0, frame),
+        refresh,
+        unreachable: () => [...node.links].flatMap(([site, link]) => (link.carries() ? [] : [site])),
+        leave() {
+          node.hasLeft = true;
+          refresh();
+        },
+      };
+    },
+  };
+}
+
+function expects(node: Node, peer: Node): boolean {
+  if (node.hasLeft || node.radio() === "lost") return false;
+  return node.peers().some(({ site, incarnation }) => site === peer.site && incarnation === peer.incarnation);
+}
+
+/** One direction. A cut takes effect as soon as either end knows of it. */
+function createLink(from: Node, to: Node, timing: Timing, seed: number): Link {
+  const held: Envelope[] = [];
+  let isOpen = false;
+  let isUp = false;
+  const carries = () => isOpen && from.radio() === "up" && to.radio() === "up";
+  const isCut = (a: Node, b: Node) =>
+    isSilent(linkCondition(a.faults(), a.site, b.site)) ||
+    isSilent(linkCondition(b.faults(), a.site, b.site));
+  const pipe = createFaultPipe({ seed, name: `${from.site}>${to.site}`, timing, deliver });
+
+  function deliver(frame: Envelope): void {
+    if (carries()) timing.after(latencyMs, () => to.host.receive(from.site, frame));
+    else if (isOpen) held.push(frame);
+  }
+
+  return {
+    offer: pipe.offer,
+    carries,
+    refresh() {
+      const wasUp = isUp;
+      isOpen = expects(from, to) && expects(to, from) && !isCut(from, to);
+      isUp = isOpen && !isCut(to, from);
+      if (isOpen) pipe.set(linkCondition(from.faults(), from.site, to.site));
+      else pipe.clear();
+      for (const frame of held.splice(0)) deliver(frame);
+      if (isUp !== wasUp) from.host.link(to.site, isUp);
+    },
+  };
+}

@@ -1,0 +1,45 @@
+import type { Lesson } from "@/lib/lesson/schema";
+import { limits } from "@/lib/protocol/limits";
+import { openMergeCalls } from "@/lib/sandbox/for-rules";
+import { cities } from "@/lib/scenario/cities";
+import { sitesFor } from "./invariants";
+import { inRoom, type RoomOptions } from "./room";
+import { unruly } from "./student";
+import { teach, type Verdict } from "./teacher";
+import { createDice } from "./time";
+
+type ClassOptions = Pick<RoomOptions, "lesson" | "seed" | "onStory"> & {
+  /** By default the seed decides. */
+  readonly students?: number | undefined;
+  readonly hasServerFaults?: boolean;
+};
+
+export const maxStudents = limits.sitesPerPod;
+
+/** The smallest class that can play every act without bots. */
+export function minStudentsFor({ acts }: Lesson): number {
+  const sites = cities.map(({ id }) => id);
+  let count = 2;
+  while (count < maxStudents && acts.some((act) => sitesFor(act, sites.slice(0, count)) === 0)) count += 1;
+  return count;
+}
+
+/** Most classes are small: they cost far less to simulate, and one phone matters more in them. */
+function classSizeOf(seed: number): number {
+  const dice = createDice(seed, "class size");
+  const size = dice.pick({ large: 0.03, medium: 0.12 });
+  if (size === null) return 2 + dice.below(5);
+  return size === "medium" ? 7 + dice.below(8) : 15 + dice.below(maxStudents - 14);
+}
+
+/** Plays a whole lesson with an unruly class. The same options always give the same story. */
+export async function playClass(options: ClassOptions) {
+  const { lesson, seed, hasServerFaults = false } = options;
+  const students = options.students ?? Math.max(minStudentsFor(lesson), classSizeOf(seed));
+  await openMergeCalls();
+  let verdicts: readonly Verdict[] = [];
+  const violations = await inRoom({ ...options, students, habits: unruly }, async (room) => {
+    verdicts = await teach(room, createDice(seed, "teacher"), hasServerFaults);
+  });
+  return { students, verdicts, violations };
+}

@@ -1,0 +1,201 @@
+import { assert, must } from "@/lib/kernel/assert";
+import type { Lesson } from "@/lib/lesson/schema";
+import { every } from "@/lib/net/timing";
+import type { ActStep } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { classReportOf } from "@/server/lab/class/report";
+import { runCommand } from "@/server/lab/commands";
+import { checkSites, createAuditor } from "./invariants";
+import { createLedger } from "./ledger";
+import { createMesh } from "./mesh";
+import { createPhone, type Phone } from "./phone";
+import { observe, type SeenRun } from "./runs";
+import { diskFull, startServer } from "./server";
+import { createStudent, glanceMs, type Habits, isVoting } from "./student";
+import type { Surroundings } from "./tab";
+import { createDice, createTime } from "./time";
+
+export type RoomOptions = {
+  readonly lesson: Lesson;
+  readonly seed: number;
+  readonly students: number;
+  readonly habits: Habits;
+  readonly onStory?: ((line: string) => void) | undefined;
+};
+
+export type Button =
+  | { readonly do: "next" | "back" | "skip" | "stop" | "go" | "repair" }
+  | { readonly do: "takeaway"; readonly show: boolean }
+  | { readonly do: "act"; readonly id: string; readonly step: ActStep };
+
+/** A seated class, whose invariants are checked as time passes and after each button. */
+export type Room = ReturnType<typeof createRoom>;
+
+/** Outside the voting, little changes without the teacher. */
+const idleLookEveryMs = 2500;
+const auditEveryMs = 5000;
+const commandTimeoutMs = 20_000;
+/** The whole class taps at most this often a second, since every write costs CPU at every site. */
+const maxClassTapsPerSec = 3;
+
+/** Seats a class, lets `teach` lead it, and returns the invariants that were broken. */
+export async function inRoom(
+  options: RoomOptions,
+  teach: (room: Room) => Promise<void>,
+): Promise<readonly string[]> {
+  const { lesson, seed } = options;
+  const time = createTime();
+  const ledger = createLedger(time, options.onStory);
+  async function play(): Promise<void> {
+    const server = await startServer(lesson, time, createDice(seed, "server"), ledger);
+    const around = { time, server, ledger, mesh: createMesh(time, seed) };
+    const phones: Phone[] = [];
+    while (phones.length < options.students) {
+      const claim = await server.process()?.lab.seating.claim({});
+      assert(claim?.ok === true, "the class has room");
+      phones.push(createPhone(around, claim.value));
+    }
+    const room = createRoom(options, around, phones);
+    await time.sleep(5000);
+    await teach(room);
+    room.audit();
+  }
+  await time.run(play()).catch(ledger.threw);
+  return [...ledger.violations];
+}
+
+function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings, phones: readonly Phone[]) {
+  const { time, server, ledger } = around;
+  const runs: SeenRun[] = [];
+  const auditor = createAuditor({ ledger, phones, runs });
+  const tapsPerSec = Math.min(1, maxClassTapsPerSec / phones.length);
+  const students = phones.map((phone) =>
+    createStudent({
+      phone,
+      time,
+      habits,
+      tapsPerSec,
+      dice: createDice(seed, phone.site),
+      primaryFaultIn: (id) => primaryFaultIn(lesson, id),
+    }),
+  );
+  const lab = () => must(server.process(), "the server is running").lab;
+  const report = () => must(classReportOf(lab().state(), lab().pods()), "the lab has a lesson");
+  let snapshot = lab().snapshot();
+  let caption = "";
+  let isPressing = false;
+
+  function look(): void {
+    if (server.process() === null) return;
+    const before = { place: placeOf(snapshot), caption };
+    snapshot = lab().snapshot();
+    caption = captionOf(snapshot);
+    if (caption !== before.caption) ledger.tell(`projector: ${caption}`);
+    if (!isPressing && placeOf(snapshot) !== before.place)
+      ledger.broke(
+        "continues",
+        `the class moved from ${before.place} to ${placeOf(snapshot)} without the teacher`,
+      );
+    // While a command is under way, the snapshot may pair one act with the pod of another.
+    if (!isPressing) observe(runs, lesson, snapshot, time.now());
+  }
+
+  function audit(): void {
+    if (server.process() !== null && !isPressing) auditor(report(), time.now());
+  }
+
+  /** Resolves to whether the condition came to hold in time. */
+  async function until(holds: () => boolean, withinMs: number): Promise<boolean> {
+    const endMs = time.now() + withinMs;
+    while (!holds() && time.now() < endMs) await time.sleep(glanceMs);
+    return holds();
+  }
+
+  /** Resolves to the error that the teacher sees, or null. */
+  async function press(button: Button): Promise<string | null> {
+    await until(() => server.process() !== null, commandTimeoutMs);
+    look();
+    const [before, pressedMs, process] = [snapshot, time.now(), server.process()];
+    ledger.tell(`teacher: ${Object.values(button).join(" ")}`);
+    isPressing = true;
+    const answered = runCommand(lab(), button).then(
+      (answer) => (answer.ok ? null : answer.error.message),
+      (thrown: unknown) => (thrown === diskFull ? diskFull.message : Promise.reject(thrown)),
+    );
+    const abandoned = until(() => server.process() !== process, commandTimeoutMs).then(() => "no answer");
+    const error = await Promise.race([answered, abandoned]);
+    await until(() => server.process() !== null, commandTimeoutMs);
+    look();
+    isPressing = false;
+    observe(runs, lesson, snapshot, time.now());
+    if (error !== null) ledger.tell(`teacher: sees "${error}"`);
+    const isHealthy = server.lastFaultMs() < pressedMs;
+    const mayBeRefused = !isHealthy || button.do === "takeaway" || button.do === "repair";
+    if (error !== null && !mayBeRefused) ledger.broke("continues", `${button.do} failed: ${error}`);
+    if (error !== null && server.process() === process && placeOf(before) !== placeOf(snapshot))
+      ledger.broke("continues", `${button.do} failed, yet the class moved to ${placeOf(snapshot)}`);
+    checkAct(before, isHealthy ? time.now() - pressedMs : null);
+    audit();
+    return error;
+  }
+
+  function checkAct(before: LabSnapshot, tookMs: number | null): void {
+    const shown = snapshot.lesson?.act;
+    if (shown == null || shown.isReview) return;
+    const act = runs.find(({ isOpen }) => isOpen)?.act;
+    if (act?.id !== shown.id) ledger.broke("continues", `${shown.id} has begun without its pod`);
+    else if (
+      tookMs !== null &&
+      before.lesson?.act?.step === "predict" &&
+      !before.lesson.act.isReview &&
+      isVoting(shown)
+    ) {
+      const problem = checkSites(act, snapshot.pods[0]?.view.members ?? [], phones, tookMs);
+      if (problem !== null) ledger.broke("awake-get-sites", problem);
+    }
+  }
+
+  every(time, glanceMs, () => {
+    if (isVoting(act()) || time.now() % idleLookEveryMs < glanceMs) look();
+    for (const glance of students) glance(snapshot);
+    if (time.now() % auditEveryMs < glanceMs) audit();
+  });
+  const act = () => snapshot.lesson?.act ?? null;
+  const result = () => snapshot.lesson?.acts[act()?.index ?? -1]?.result ?? null;
+  return { ...around, lesson, phones, press, until, audit, report, act, result, snapshot: () => snapshot };
+}
+
+function primaryFaultIn({ acts }: Lesson, id: string) {
+  const step = acts.find((act) => act.id === id)?.break.find(({ byHand }) => byHand !== undefined);
+  return (step?.do === "crash" || step?.do === "isolate") && step.site === "$leader" ? step.do : null;
+}
+
+/** The part of the class's progress that only the teacher can change, and that a restart must therefore keep. */
+function placeOf({ lesson }: LabSnapshot): string {
+  if (lesson?.act == null) return lesson?.isOver ? "the end" : "the lobby";
+  const { id, step, isReview } = lesson.act;
+  if (isReview) return `the review of ${id}`;
+  return step === "predict" ? `the prediction of ${id}` : id;
+}
+
+function captionOf(snapshot: LabSnapshot): string {
+  const {
+    lesson,
+    pods: [pod],
+  } = snapshot;
+  if (lesson?.act == null) return placeOf(snapshot);
+  const { id, index, step, isReview, blockedBy, byHand } = lesson.act;
+  const result = lesson.acts[index]?.result;
+  return [
+    `${id} ${isReview ? "review" : step}`,
+    pod && `${pod.id} of ${pod.sites.length}`,
+    pod?.view.primary && `primary ${pod.view.primary}`,
+    pod?.faults.isolated.length && `isolated ${pod.faults.isolated}`,
+    blockedBy,
+    byHand && `asks ${byHand.sites} to ${byHand.do} (${byHand.done.length} done)`,
+    result && `answer ${result.inconclusive ?? result.truth}, ${result.lostWrites} lost`,
+    result?.missing && `missing ${result.missing}`,
+  ]
+    .filter(Boolean)
+    .join(", ");
+}

@@ -1,0 +1,115 @@
+import { assert } from "@/lib/kernel/assert";
+import type { Lesson } from "@/lib/lesson/schema";
+import type { LabCode } from "@/lib/protocol/ids";
+import { planLab } from "@/server/catalogue";
+import type { LabEventOf } from "@/server/lab/events";
+import { type Lab, openLab } from "@/server/lab/lab";
+import { reconnectGraceMs } from "@/server/lab/labs";
+import { createLabLog, foldLab } from "@/server/lab/state";
+import { createMetrics } from "@/server/metrics";
+import type { LabStore } from "@/server/store/lab-store";
+import { createMemoryStore } from "../../server/memory-store";
+import type { Ledger } from "./ledger";
+import { type Connection, createConnection, emptyControlPlane } from "./sockets";
+import { createSuspendable, type Dice, epochMs, type Time } from "./time";
+
+/** The production lab in virtual time, in a process that can be killed and over a store that can fail. */
+export type Server = {
+  /** Null while the server is down. */
+  readonly process: () => ServerProcess | null;
+  /** Lets this many appends to the lab's log succeed, and then injects the fault. */
+  readonly afterAppends: (count: number, fault: ServerFault) => void;
+  readonly inject: (fault: ServerFault) => void;
+  /** When the server was last down, or its store last refused a write. */
+  readonly lastFaultMs: () => number;
+};
+
+/** A store outage of 0 ms refuses only the write under way. */
+export type ServerFault = { readonly kind: "store outage" | "crash"; readonly forMs: number };
+export type ServerProcess = { readonly lab: Lab; readonly connect: () => Connection };
+
+export const diskFull = Object.assign(new Error("database or disk is full"), { code: "SQLITE_FULL" });
+const code = "BCDFGH" as LabCode;
+const metrics = { ...createMetrics(), count: () => {} };
+const noBots = { send: () => {}, secret: "", close: async () => {} };
+
+export async function startServer(lesson: Lesson, time: Time, dice: Dice, ledger: Ledger): Promise<Server> {
+  const disk = createMemoryStore();
+  let running: ServerProcess | null = null;
+  let timers = createSuspendable(time);
+  let planned: { count: number; readonly fault: ServerFault } | null = null;
+  let refusesUntilMs = -1;
+  let lastFaultMs = Number.NEGATIVE_INFINITY;
+  const onError = (error: unknown) => void (error === diskFull || ledger.threw(error));
+
+  function inject({ kind, forMs }: ServerFault): void {
+    if (running === null) return;
+    ledger.tell(`server: ${kind} for ${Math.round(forMs)} ms`);
+    lastFaultMs = Math.max(lastFaultMs, time.now() + forMs);
+    ledger.serverFaults.push({ kind, fromMs: time.now(), toMs: time.now() + forMs });
+    if (kind === "store outage") refusesUntilMs = time.now() + forMs;
+    else {
+      timers.suspend();
+      timers = createSuspendable(time);
+      running = null;
+      time.after(forMs, () => void boot().catch(ledger.threw));
+    }
+  }
+
+  async function boot(): Promise<void> {
+    const timing = timers;
+    const bootedMs = time.now();
+    const isServerAlive = () => timers === timing;
+    async function write(isLog: boolean): Promise<void> {
+      await new Promise<void>((resolve) => timing.after(1, resolve));
+      if (isLog && planned !== null && planned.count-- === 0) inject(planned.fault);
+      if (!isServerAlive()) await new Promise(() => {});
+      if (time.now() <= refusesUntilMs) throw diskFull;
+    }
+    const store: LabStore = {
+      ...disk,
+      append: (...args) => write(true).then(() => disk.append(...args)),
+      appendTrace: (...args) => write(false).then(() => disk.appendTrace(...args)),
+    };
+    refusesUntilMs = -1;
+    const lab = await openLab({
+      log: createLabLog(store, foldLab(await store.read(code))),
+      store,
+      clock: { ...timing, wall: () => epochMs + time.now(), random: dice.unit },
+      control: emptyControlPlane,
+      onError,
+      metrics,
+      bots: noBots,
+      isSettling: () => time.now() - bootedMs < reconnectGraceMs,
+    });
+    running = { lab, connect: () => createConnection({ timing, isServerAlive, onError }) };
+  }
+
+  await disk.append(code, [creationOf(lesson)]);
+  await boot();
+  return {
+    process: () => running,
+    afterAppends(count, fault) {
+      planned = { count, fault };
+    },
+    inject,
+    lastFaultMs: () => lastFaultMs,
+  };
+}
+
+function creationOf(lesson: Lesson): LabEventOf<"created"> {
+  const setup = planLab({ lesson });
+  assert(setup.ok, "the lesson is valid");
+  return {
+    type: "created",
+    code,
+    title: lesson.name,
+    cluster: setup.value.cluster,
+    sites: [...setup.value.sites],
+    lesson,
+    keyHash: "key",
+    replayTokenHash: "token",
+    atMs: epochMs,
+    expiresAtMs: epochMs + 86_400_000,
+  };
+}

@@ -1,0 +1,198 @@
+import { zeroHlc } from "@/lib/clock/hlc";
+import { createEngine } from "@/lib/engine/all-parts";
+import { err, ok } from "@/lib/kernel/result";
+import type { Peer } from "@/lib/net/link";
+import { every, type Timing } from "@/lib/net/timing";
+import { type FaultState, noFaults, siteCondition } from "@/lib/protocol/faults";
+import type { SiteId } from "@/lib/protocol/ids";
+import { type SeatAssignment, seedOf } from "@/lib/protocol/lab/seat";
+import type { EdgeRequest, LabServerEvents } from "@/lib/protocol/lab/wire";
+import { type Outcome, unserved } from "@/lib/protocol/operation";
+import type { TraceBody, TraceEvent } from "@/lib/protocol/trace";
+import { type Envelope, sharingCodec } from "@/lib/runtime/codec";
+import type { createMemoryDisk } from "@/lib/runtime/disk";
+import { requestWithTimeout } from "@/lib/runtime/requests";
+import { createSiteClock } from "@/lib/runtime/site-clock";
+import { createSiteHost, reasonOf, type SiteHost, type SiteRequest } from "@/lib/runtime/site-host";
+import { inspectionOf } from "@/lib/runtime/site-inspection";
+import { createReporter, reportEveryMs } from "@/lib/site/report";
+import type { Ledger } from "./ledger";
+import type { Membership, Mesh, Radio } from "./mesh";
+import { epochMs } from "./time";
+import type { Uplink } from "./uplink";
+
+/** What a browser keeps of a site when its tab closes. */
+export type SiteStorage = {
+  readonly disk: ReturnType<typeof createMemoryDisk>;
+  outbox: TraceEvent[];
+  lastE: number;
+};
+
+type SiteOptions = {
+  readonly site: SiteId;
+  readonly place: Extract<SeatAssignment, { part: "site" }>;
+  readonly storage: SiteStorage;
+  readonly timing: Timing;
+  readonly uplink: Uplink;
+  readonly mesh: Mesh;
+  readonly ledger: Ledger;
+  readonly radio: () => Radio;
+};
+
+export type Site = ReturnType<typeof createSite>;
+
+const noStamp = { vc: {}, hlc: zeroHlc };
+const ignore = () => {};
+export const maxBatchEvents = 500;
+
+/** Runs a real engine for one assignment of a tab. It starts once the server has sent the faults. */
+export function createSite(options: SiteOptions) {
+  const { site, place, storage, timing, uplink, ledger, radio } = options;
+  const { pod, index, firstLife } = place;
+  const facts = ledger.of(pod);
+  const clock = createSiteClock(epochMs);
+  const recorder = createRecorder(options, () => clock.read(timing.now()).wall);
+  const sendReport = createReporter((status) => uplink.emit("report", [status]));
+  const stopReports = every(timing, reportEveryMs, report);
+  let faults: FaultState | null = null;
+  let peers: readonly Peer[] = [];
+  let host: SiteHost<Envelope> | null = null;
+  let links: Membership | null = null;
+  const condition = () => siteCondition(faults ?? noFaults, site);
+
+  function record(body: TraceBody): void {
+    if (body.kind === "role" && body.role === "primary") facts.promotions.push({ site, atMs: timing.now() });
+    if (body.kind === "append")
+      for (const peer of links?.unreachable() ?? [])
+        facts.wroteWithout.set(site, (facts.wroteWithout.get(site) ?? new Set<SiteId>()).add(peer));
+    recorder.record(body);
+  }
+
+  function start(): void {
+    const incarnation = uplink.incarnation();
+    const seed = seedOf(pod, place.openedAtMs);
+    host = createSiteHost(createEngine({ site, index, seed, incarnation, firstLife, receipts: "none" }), {
+      now: () => clock.read(timing.now()),
+      after: (ms, run) => timing.after(clock.trueDelayMs(ms), run),
+      disk: storage.disk,
+      codec: sharingCodec,
+      send: (to, lane, frame, message) => links?.send(to, lane, frame, message),
+      coordinate: uplink.coordinate,
+      trace: { record, sent: ignore, received: ignore, dropped: ignore, stamp: () => noStamp },
+      onChange: ignore,
+      onDropped: ignore,
+      onStopped: (why) => ledger.threw(`${site} stopped: ${reasonOf(why)}`),
+    });
+    host.setCondition(condition());
+    host.start(storage.disk.read());
+    links = options.mesh.join({
+      site,
+      incarnation,
+      pod,
+      host,
+      radio,
+      peers: () => peers,
+      faults: () => faults ?? noFaults,
+    });
+    links.refresh();
+    uplink.setSite({ message: host.coordination, request: ask });
+  }
+
+  function stop(isClean: boolean): void {
+    if (isClean && host !== null) {
+      facts.cleanShutdowns.push({ site, atMs: timing.now() });
+      host.visibility(false);
+      host.leave();
+      recorder.upload();
+    } else host?.crash();
+    links?.leave();
+    host = null;
+    links = null;
+    uplink.setSite(null);
+  }
+
+  function report(): void {
+    if (host === null || radio() !== "up") return;
+    const engine = host.snapshot();
+    const cannotWrite = condition().paused ? "This site is paused." : engine.cannotWrite;
+    sendReport(String(uplink.connectedAtMs()), { engine, cannotWrite, links: [], rates: new Map() });
+  }
+
+  function ask(request: EdgeRequest, answer: (outcome: Outcome) => void): void {
+    if (host === null) answer(unserved("fail", "SITE_DOWN"));
+    else requestWithTimeout(host, timing.after, { ...request, deadlineMs: 5000 } as SiteRequest, answer);
+  }
+
+  const operate: LabServerEvents["operate"] = (command, done) => {
+    if (command.do === "op") return ask(command, (outcome) => done(ok(outcome)));
+    ledger.tell(`${site}: told to ${command.do}`);
+    if (command.do === "crash") {
+      facts.failed.add(site);
+      stop(command.graceful === true);
+      if (command.disk === "lost") storage.disk.wipe();
+    } else {
+      if (host !== null) return done(err("The site is running."));
+      uplink.setIncarnation(command.incarnation);
+      start();
+    }
+    done(ok(null));
+  };
+
+  return {
+    ask,
+    operate,
+    inspect: () => inspectionOf(host?.snapshot() ?? null),
+    setHidden: (isHidden: boolean) => host?.visibility(isHidden),
+    radioChanged: () => links?.refresh(),
+    setPeers(next: readonly Peer[]) {
+      peers = next;
+      links?.refresh();
+    },
+    setFaults(next: FaultState) {
+      const isFirst = faults === null;
+      faults = next;
+      clock.set(timing.now(), condition().skewMs, condition().driftPpm);
+      if (isFirst) start();
+      host?.setCondition(condition());
+      links?.refresh();
+    },
+    close(isClean: boolean) {
+      stop(isClean);
+      stopReports();
+      recorder.close();
+    },
+  };
+}
+
+/** Uploads as often as a tab does, but leaves out the events and vector clocks that no result depends on. */
+function createRecorder({ site, place, storage, timing, uplink }: SiteOptions, wall: () => number) {
+  function upload(): void {
+    if (storage.outbox.length === 0) return;
+    const batch = storage.outbox.slice(0, maxBatchEvents);
+    uplink.emit("trace", [place.pod, batch, []], (upTo: number) => {
+      const before = storage.outbox.length;
+      storage.outbox = storage.outbox.filter(({ e }) => e > upTo);
+      if (before - storage.outbox.length === maxBatchEvents) upload();
+    });
+  }
+  return {
+    upload,
+    close: every(timing, 1000, upload),
+    record(body: TraceBody) {
+      if (body.kind === "persist") return;
+      storage.lastE += 1;
+      const atMs = epochMs + timing.now() - place.openedAtMs;
+      storage.outbox.push({
+        site,
+        e: storage.lastE,
+        vc: noStamp.vc,
+        atMs,
+        errMs: 1,
+        wallMs: wall(),
+        hlc: [0, 0],
+        ...body,
+      });
+      if (body.kind === "ok" && body.id.startsWith(`${site}.`)) timing.after(30, upload);
+    },
+  };
+}

@@ -1,0 +1,109 @@
+import { must } from "@/lib/kernel/assert";
+import { expectedAnswers } from "@/lib/lesson/answers";
+import { actSteps } from "@/lib/protocol/lab/lesson";
+import type { Button, Room } from "./room";
+import type { ServerFault } from "./server";
+import { isVoting } from "./student";
+import type { Dice } from "./time";
+
+/** How a run of an act with a question ended. */
+export type Verdict = {
+  readonly act: string;
+  /** Why no answer was marked, or null if one was. */
+  readonly inconclusive: string | null;
+  /** The marked answer is not the one that the lesson's author expects. */
+  readonly isSurprising: boolean;
+  /** The teacher pressed a stray button during the run. */
+  readonly hasSlip: boolean;
+  readonly isRerun: boolean;
+};
+
+/** The chance of a stray button in each step of an act. */
+const slipChance = 0.06;
+/** With server faults on: the chance of one during each command, and again in the half minute after it. */
+const serverFaultChance = 0.15;
+/** How long the teacher waits for sleepers before overriding the wait with Next. */
+const patienceMs = 60_000;
+const maxReruns = 2;
+const maxActMs = 400_000;
+const maxStepsPerAct = 40;
+
+/** Leads the class to the end of its lesson, and runs inconclusive acts again. */
+export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): Promise<readonly Verdict[]> {
+  const { time, lesson, ledger, server } = room;
+  const verdicts: Verdict[] = [];
+  const judged = new Set<string | undefined>();
+  let hasSlip = false;
+
+  async function press(button: Button): Promise<void> {
+    if (hasServerFaults && dice.chance(serverFaultChance)) server.afterAppends(dice.below(4), anyFault(dice));
+    if (hasServerFaults && dice.chance(serverFaultChance))
+      time.after(dice.seconds(0, 30), () => server.inject(anyFault(dice)));
+    await room.press(button);
+  }
+
+  async function watch(id: string): Promise<void> {
+    const isOver = () => !isVoting(room.act());
+    const isBlocked = () => room.act()?.blockedBy !== undefined;
+    if (!(await room.until(() => isOver() || isBlocked(), maxActMs))) {
+      ledger.broke("continues", `${id} hangs without saying what blocks it`);
+      await press({ do: "skip" });
+    } else if (!(await room.until(() => !isBlocked(), patienceMs))) await press({ do: "next" });
+  }
+
+  async function explain(index: number): Promise<void> {
+    const act = must(lesson.acts[index], "an act of this lesson");
+    const pod = room.snapshot().pods[0]?.id;
+    const isNew = act.predict !== null && !room.act()?.isReview && !judged.has(pod);
+    judged.add(pod);
+    if (isNew && !(await room.until(() => room.result() !== null, 60_000)) && !hasSlip)
+      ledger.broke("continues", `${act.id} shows no result`);
+    await time.sleep(dice.seconds(5, 20));
+    const result = room.result();
+    if (isNew && result !== null) {
+      const { truth } = result;
+      const failures = verdicts.filter((each) => each.act === act.id && each.inconclusive !== null).length;
+      const inconclusive = truth === null ? (result.inconclusive ?? "unexplained") : null;
+      const isSurprising = truth !== null && !expectedAnswers(act).includes(truth);
+      verdicts.push({ act: act.id, inconclusive, isSurprising, hasSlip, isRerun: failures > 0 });
+      if (truth === null && failures < maxReruns) return press({ do: "act", id: act.id, step: "predict" });
+    }
+    if (room.snapshot().teacher?.isTakeawayNext) await press({ do: "takeaway", show: true });
+    await time.sleep(dice.seconds(2, 15));
+    await press({ do: "next" });
+  }
+
+  for (let steps = 0; steps < maxStepsPerAct * lesson.acts.length; steps += 1) {
+    const act = room.act();
+    if (act?.step === "predict") hasSlip = false;
+    if (dice.chance(slipChance)) {
+      await time.sleep(dice.seconds(0, 20));
+      hasSlip = true;
+      await press(anyButton(room, dice));
+    } else if (room.snapshot().teacher?.isStopped) {
+      await time.sleep(dice.seconds(2, 30));
+      await press({ do: "go" });
+    } else if (act === null && room.snapshot().lesson?.isOver) {
+      await room.until(() => room.phones.every((phone) => phone.isSettled()), 200_000);
+      return verdicts;
+    } else if (act === null || act.step === "predict") {
+      await time.sleep(dice.seconds(10, 35));
+      await press({ do: "next" });
+    } else if (act.step === "explain") await explain(act.index);
+    else await watch(act.id);
+  }
+  ledger.broke("continues", "the lesson never ends");
+  return verdicts;
+}
+
+function anyButton({ lesson: { acts } }: Room, dice: Dice): Button {
+  const oneOf = <T>(choices: readonly T[]) => must(choices[dice.below(choices.length)], "a choice");
+  const verb = oneOf(["next", "next", "back", "back", "skip", "stop", "repair", "takeaway", "act"] as const);
+  if (verb === "act") return { do: verb, id: oneOf(acts).id, step: oneOf(actSteps) };
+  return verb === "takeaway" ? { do: verb, show: dice.chance(0.5) } : { do: verb };
+}
+
+function anyFault(dice: Dice): ServerFault {
+  if (dice.chance(0.4)) return { kind: "crash", forMs: dice.seconds(1, 8) };
+  return { kind: "store outage", forMs: dice.chance(0.5) ? 0 : dice.seconds(0, 5) };
+}
