@@ -20,6 +20,8 @@ export type Verdict = {
 
 /** The chance of a stray button in each step of an act. */
 const slipChance = 0.06;
+/** The chance of going back from a prediction to show the last result again. */
+const reviewChance = 0.08;
 /** With server faults on: the chance of one during each command, and again in the half minute after it. */
 const serverFaultChance = 0.15;
 /** How long the teacher waits for sleepers before overriding the wait with Next. */
@@ -88,7 +90,8 @@ export async function teach(room: Room, dice: Dice, hasServerFaults: boolean): P
       return verdicts;
     } else if (act === null || act.step === "predict") {
       await time.sleep(dice.seconds(10, 35));
-      await press({ do: "next" });
+      const hasEarlierResult = room.snapshot().lesson?.acts[(act?.index ?? 0) - 1]?.result != null;
+      await press({ do: hasEarlierResult && dice.chance(reviewChance) ? "back" : "next" });
     } else if (act.step === "explain") await explain(act.index);
     else await watch(act.id);
   }
