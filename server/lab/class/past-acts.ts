@@ -1,6 +1,7 @@
 import type { ActMetrics } from "../../../lib/history/act/act-metrics";
 import { awayAtEnd } from "../../../lib/history/act/attribution";
 import { noReceipts } from "../../../lib/history/act/receipts";
+import { canonicalJson } from "../../../lib/kernel/json";
 import { correctAnswerOf, expectedAnswers } from "../../../lib/lesson/answers";
 import { planOfRun, runWithPod } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
@@ -97,7 +98,7 @@ export function createPastActs(options: PastActsOptions): PastActs {
       stranded: { site, missing: [...new Set([...awayAtEnd(plan, evidence.absences()), site])] },
     });
     const metrics = evidence.act(plan);
-    if (run.result !== null) {
+    if (run.result !== null && (run.result.missing?.includes(site) || hasNewCounts(run, metrics, evidence))) {
       const result = correctResult(act, run.result, site, metrics);
       const event = {
         type: "measured",
@@ -150,6 +151,15 @@ export function createPastActs(options: PastActsOptions): PastActs {
       await Promise.all([...reopened.keys()].map(release));
     },
   };
+}
+
+/** Background traffic runs on after the result, so its count alone is no reason to change what the class saw. */
+function hasNewCounts({ result, tallies }: ActRun, metrics: ActMetrics, evidence: PodEvidence): boolean {
+  return (
+    result?.lostWrites !== metrics.result.lostWrites ||
+    result.unknownWrites !== metrics.result.unknownWrites ||
+    canonicalJson(tallies.savedByStudents) !== canonicalJson(evidence.savedByStudents())
+  );
 }
 
 /**

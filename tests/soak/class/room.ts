@@ -80,7 +80,7 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
     }),
   );
   const lab = () => must(server.process(), "the server is running").lab;
-  const report = () => must(classReportOf(lab().state(), lab().pods()), "the lab has a lesson");
+  const report = () => must(classReportOf(lab().state()), "the lab has a lesson");
   let snapshot = lab().snapshot();
   let caption = "";
   let isPressing = false;
