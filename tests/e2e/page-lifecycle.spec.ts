@@ -4,21 +4,13 @@ import { command, createLab, type LabServer, lessonReport } from "./lab-server";
 import { prerenderSeat } from "./prerender";
 import { killRenderers, openBrowser } from "./processes";
 import { shortLesson } from "./short-lesson";
-import { advanceTo, openSeat, primaryOf, run, siteOf, state, until } from "./tabs";
+import { advanceTo, openSeat, primaryOf, run, setHidden, siteOf, state, until } from "./tabs";
 
 const phone = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } };
 const headline = (page: Page) => page.getByRole("heading", { level: 1 });
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
 test.use({ actionTimeout: 45_000 });
-
-/** Playwright keeps every page visible. */
-function setHidden(page: Page, value: boolean): Promise<void> {
-  return page.evaluate((value) => {
-    Object.defineProperty(document, "hidden", { value, configurable: true });
-    document.dispatchEvent(new Event("visibilitychange"));
-  }, value);
-}
 
 /** Plays the hands-on lesson until the primary, which runs on `device`, is asked to close its tab. */
 async function askToClose(server: LabServer, device: BrowserContext, classmate: BrowserContext) {
