@@ -14,9 +14,25 @@ const remindAfterMs = 8_000;
 
 /** True if the act is about merging what students write on different sides of a partition. */
 export function mergesSides({ task, result, break: steps }: Act, cluster: Cluster): boolean {
-  const isMultiWriter = cluster.mode === "active-active" && !isCertified(cluster);
   const partitions = steps.some((step) => step.do === "partition" || step.do === "isolate");
-  return result === "merge" && task.do !== "none" && task.by === "site" && isMultiWriter && partitions;
+  return (
+    result === "merge" && task.do !== "none" && task.by === "site" && isMultiWriter(cluster) && partitions
+  );
+}
+
+/** True if the act is about merging what its own script writes on both sides of a partition. */
+export function mergesScriptedWrites({ result, break: steps }: Act, cluster: Cluster): boolean {
+  const writers = new Set<string>();
+  let isPartitioned = false;
+  for (const step of steps) {
+    if (step.do === "partition" || step.do === "heal") isPartitioned = step.do === "partition";
+    if (isPartitioned && step.do === "op" && step.op.f !== "get") writers.add(step.site);
+  }
+  return result === "merge" && isMultiWriter(cluster) && writers.has("$few") && writers.has("$many");
+}
+
+function isMultiWriter(cluster: Cluster): boolean {
+  return cluster.mode === "active-active" && !isCertified(cluster);
 }
 
 export function blockerOf(act: Act, run: ActRun, atMs: number, { phones, failed }: Progress): Blocker | null {

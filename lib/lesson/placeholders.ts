@@ -45,7 +45,10 @@ export function resolvePlaceholders(
     $replicas: others,
     $random: random === undefined ? [] : [random],
     $few: few,
-    $many: all.filter((site) => !few.includes(site)),
+    // A scripted operation goes to the first of them.
+    $many: all
+      .filter((site) => !few.includes(site))
+      .sort((a, b) => Number(awake.includes(b)) - Number(awake.includes(a))),
     $upstream: others.filter((site) => Object.values(options.cluster.upstream).includes(site)),
   };
 }

@@ -5,7 +5,7 @@ import type { Cluster } from "../protocol/cluster";
 import type { ActResult, Inconclusive } from "../protocol/lab/lesson";
 import type { Measures } from "../protocol/lab/measures";
 import { correctAnswerOf, expectedAnswers } from "./answers";
-import { mergesSides } from "./blockers";
+import { mergesScriptedWrites, mergesSides } from "./blockers";
 import { failsPrimary } from "./by-hand";
 import type { Act } from "./schema";
 import type { ActRun } from "./state";
@@ -45,7 +45,7 @@ function whyNoExperiment(
 ): Inconclusive | null {
   if (act.break.slice(run.done).some((step) => isDisruptive(step.do))) return "cut-short";
   if (run.hasMissedTarget) return "disturbed";
-  if (act.heal && mergesSides(act, cluster) && !hasMerged)
+  if (act.heal && (mergesSides(act, cluster) || mergesScriptedWrites(act, cluster)) && !hasMerged)
     return run.step === "explain" ? "nothing-to-merge" : "cut-short";
   const metric = act.predict?.truth.metric;
   if (metric !== undefined && measures[metric] === null) {

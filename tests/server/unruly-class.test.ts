@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { must } from "@/lib/kernel/assert";
-import { lessonNamed } from "@/lib/lesson/bundled/all";
+import { importableActs, lessonNamed } from "@/lib/lesson/bundled/all";
 import type { HandStep } from "@/lib/protocol/lab/lesson";
 import { playClass } from "../soak/class/play";
 import { inRoom, type Room } from "../soak/class/room";
@@ -10,11 +10,19 @@ const lesson = must(lessonNamed("hands-on"), "a bundled lesson");
 
 /** Four students who do as they are asked, starting at the act's prediction. No invariant may break. */
 async function inAct(id: string, script: (room: Room) => Promise<void>): Promise<void> {
-  const violations = await inRoom({ lesson, seed: 1, students: 4, habits: obedient }, async (room) => {
-    await room.press({ do: "act", id, step: "predict" });
-    await room.time.sleep(5000);
-    await script(room);
-  });
+  const owner = must(
+    importableActs().find(({ acts }) => acts.some((act) => act.id === id)),
+    "a bundled act",
+  );
+  const played = must(lessonNamed(owner.id), "a bundled lesson");
+  const violations = await inRoom(
+    { lesson: played, seed: 1, students: 4, habits: obedient },
+    async (room) => {
+      await room.press({ do: "act", id, step: "predict" });
+      await room.time.sleep(5000);
+      await script(room);
+    },
+  );
   expect(violations).toEqual([]);
 }
 
@@ -110,6 +118,21 @@ test("a phone that sleeps through Next with nothing left to report does not chan
     replica.setLocked(false);
     await room.time.sleep(10_000);
     expect(room.report().acts).toEqual(acts);
+  }));
+
+test("no answer is marked if the script's writes go to sleeping phones", () =>
+  inAct("version-vectors", async (room) => {
+    await room.press({ do: "next" });
+    await room.time.sleep(3000);
+    for (const phone of room.phones) phone.setLocked(true);
+    expect(await resultOf(room)).toMatchObject({ truth: null, inconclusive: "nothing-to-merge" });
+  }));
+
+test("a question about four cities is not answered by the three that were awake", () =>
+  inAct("two-halves", async (room) => {
+    room.phones[0]?.setLocked(true);
+    await room.time.sleep(10_000);
+    expect(await play(room)).toMatchObject({ truth: null, inconclusive: "disturbed" });
   }));
 
 test("Next reports a failed store write, and works when pressed again", () =>

@@ -145,12 +145,27 @@ const checkFault: Check = ({ result }, { act, pod, hasInjectedFault }, { ledger 
     : null;
 };
 
+const checkSize: Check = ({ result: { truth } }, { act, siteCount }, { phones }) => {
+  if (truth === null || expectedAnswers(act).includes(truth)) return null;
+  const possible = Math.min(
+    act.cities ?? 0,
+    sitesFor(
+      act,
+      phones.map(({ site }) => site),
+    ),
+  );
+  return siteCount < possible
+    ? `an unexpected answer is marked after a run with ${siteCount} of ${possible} sites`
+    : null;
+};
+
 const checks: readonly (readonly [Invariant, Check])[] = [
   ["counts-balance", checkTotals],
   ["counts-balance", checkLedgers],
   ["crdt-keeps-votes", checkCrdt],
   ["experiment-took-place", checkFailover],
   ["experiment-took-place", checkFault],
+  ["experiment-took-place", checkSize],
 ];
 
 /** Returns a function that checks the class report, and compares it with the one before. */

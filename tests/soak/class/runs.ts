@@ -7,6 +7,7 @@ import { isVoting } from "./student";
 export type SeenRun = {
   readonly act: Act;
   readonly pod: PodId;
+  readonly siteCount: number;
   readonly openedMs: number;
   lastSeenMs: number;
   isOpen: boolean;
@@ -27,6 +28,7 @@ export function observe(runs: SeenRun[], lesson: Lesson, snapshot: LabSnapshot, 
   const run: SeenRun = runs.find(({ isOpen }) => isOpen) ?? {
     act,
     pod: pod.id,
+    siteCount: pod.sites.length,
     openedMs: nowMs - pod.nowMs,
     lastSeenMs: nowMs,
     isOpen: true,
