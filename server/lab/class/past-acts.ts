@@ -153,11 +153,14 @@ export function createPastActs(options: PastActsOptions): PastActs {
   };
 }
 
-/** Background traffic runs on after the result, so its count alone is no reason to change what the class saw. */
+/**
+ * Background traffic runs until the pod closes, when its last writes go unreported. Neither is a reason to change what
+ * the class saw.
+ */
 function hasNewCounts({ result, tallies }: ActRun, metrics: ActMetrics, evidence: PodEvidence): boolean {
   return (
     result?.lostWrites !== metrics.result.lostWrites ||
-    result.unknownWrites !== metrics.result.unknownWrites ||
+    (result.unknownWrites ?? 0) > (metrics.result.unknownWrites ?? 0) ||
     canonicalJson(tallies.savedByStudents) !== canonicalJson(evidence.savedByStudents())
   );
 }
