@@ -1,4 +1,5 @@
 import { must } from "../kernel/assert";
+import { formatDuration } from "../protocol/format";
 import type { ReportOp } from "../protocol/report";
 import { movesOf } from "./attempt";
 import { downtimeOf, type Figure, worstDowntimeOf } from "./figures";
@@ -6,7 +7,7 @@ import { downtimeLabel, lostWritesLabel, outcomeOf } from "./outcome";
 import { countMissedWrites, latencyOf } from "./requests";
 import { type AttemptRun, isAcknowledged, runAttempt } from "./run";
 import type { Challenge, Fix, Move } from "./schema";
-import { formatDuration, requestName } from "./wording";
+import { requestName } from "./wording";
 
 /** One measurement without and with a fix. */
 export type CostRow = {

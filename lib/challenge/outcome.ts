@@ -1,20 +1,12 @@
 import { isRead } from "../history/outcomes";
 import { unreachable } from "../kernel/assert";
 import { everySiteWrites } from "../protocol/deciders";
-import { capitalise, listOf, seconds } from "../protocol/format";
+import { capitalise, formatDuration, listOf, seconds } from "../protocol/format";
 import { primaryTerm } from "../protocol/primary-term";
 import { downtimeOf, type Figure, periodFigure, untilRepaired } from "./figures";
 import { countMissedWrites, countNewerWrites, describeRequest } from "./requests";
 import { type AttemptRun, endedBefore, isAcknowledged } from "./run";
-import {
-  counted,
-  countedSubject,
-  formatDuration,
-  formatValue,
-  nodeName,
-  operationNoun,
-  paragraph,
-} from "./wording";
+import { counted, countedSubject, formatValue, nodeName, operationNoun, paragraph } from "./wording";
 
 /** A run in terms of its goal: in sentences, and as a row of the cost table. */
 type Outcome = {

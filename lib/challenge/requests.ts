@@ -1,8 +1,9 @@
 import { isRead } from "../history/outcomes";
 import { errorCodes } from "../protocol/error-code";
+import { formatDuration } from "../protocol/format";
 import type { ReportOp } from "../protocol/report";
 import { type AttemptRun, endedBefore, isAcknowledged } from "./run";
-import { counted, formatDuration, formatValue, requestName } from "./wording";
+import { counted, formatValue, requestName } from "./wording";
 
 export function latencyOf({ callMs, retMs }: ReportOp): number {
   return (retMs ?? callMs) - callMs;

@@ -1,5 +1,5 @@
 import { isRead } from "../history/outcomes";
-import { capitalise, cityOf, seconds } from "../protocol/format";
+import { capitalise, cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { ReportOp } from "../protocol/report";
 
@@ -11,10 +11,6 @@ export function counted(count: number, noun: string): string {
 /** "No write was", "1 write was", "4 writes were". */
 export function countedSubject(count: number, noun: string): string {
   return count === 0 ? `No ${noun} was` : `${counted(count, noun)} ${count === 1 ? "was" : "were"}`;
-}
-
-export function formatDuration(ms: number): string {
-  return ms < 1000 ? `${Math.round(ms)} ms` : seconds(ms);
 }
 
 export function formatValue(value: unknown): string {

@@ -1,4 +1,3 @@
-import type { ActResult } from "../protocol/lab/lesson";
 import type { Measures } from "../protocol/lab/measures";
 import type { Act, Prediction } from "./schema";
 
@@ -23,44 +22,4 @@ export function expectedAnswers({ predict, expect }: Pick<Act, "predict" | "expe
     );
     return isAllowed ? [answer] : [];
   });
-}
-
-/** The yearly downtime budget at five nines. */
-export const fiveNinesBudgetMs = 315_000;
-
-const outagesPerYear = ({ downMs }: ActResult) =>
-  downMs < 1 ? null : `Five nines allow that ${times(Math.floor(fiveNinesBudgetMs / downMs))} a year.`;
-const price = ({ lostWrites }: ActResult) => `The ${lostWrites > 0 ? "older" : "newer"} price wins.`;
-const twoPrimaries = ({ sides = [], leaderChanges = 0 }: ActResult) =>
-  leaderChanges > 0 && sides.filter(({ canSave }) => canSave).length > 1 ? "Two primaries at once." : null;
-const tent = ({ lostWrites }: ActResult) => (lostWrites > 0 ? "The tent is back." : "The tent stays out.");
-const healthyDatabase = ({ gone = [], downMs }: ActResult) =>
-  downMs > 0 && gone.length === 0 ? "No database server failed." : null;
-const secondBalancer = ({ refused, saved }: ActResult) =>
-  saved > 0 && refused === 0 ? "The second balancer carried on." : null;
-const conflicts = ({ lostWrites }: ActResult) =>
-  lostWrites > 0 ? "Clients overwrote their own votes." : "There were no conflicts.";
-
-/** Result sentences that answer an act's specific question, by act id. */
-const answers: Readonly<Record<string, (result: ActResult) => string | null>> = {
-  "somebody-comes": outagesPerYear,
-  "by-itself": outagesPerYear,
-  "old-price": price,
-  "clocks-that-learn": price,
-  "the-tent-is-back": tent,
-  "the-tent-stays-out": tent,
-  "no-fencing": twoPrimaries,
-  "one-balancer": healthyDatabase,
-  "two-balancers": secondBalancer,
-  "sticky-sessions": conflicts,
-  "clients-move": conflicts,
-};
-
-/** Null if the standard result metrics already answer the act's question. */
-export function actSpecificAnswer(act: string, result: ActResult): string | null {
-  return (Object.hasOwn(answers, act) ? answers[act] : undefined)?.(result) ?? null;
-}
-
-export function times(count: number): string {
-  return count === 1 ? "once" : `${count} times`;
 }

@@ -1,5 +1,6 @@
+import { formatDuration } from "../protocol/format";
 import { type ActResult, type ActSnapshot, timeToPromotionMs } from "../protocol/lab/lesson";
-import { fiveNinesBudgetMs, times } from "./answers";
+import { outagesPerYear } from "./headline";
 
 /**
  * A textbook claim that a class can test. `measured` comments on it given an act's result, or returns null if the
@@ -16,18 +17,19 @@ export const claims: readonly Claim[] = [
   {
     says: "One server is a single point of failure.",
     acts: ["one-server", "somebody-comes"],
-    measured: ({ downMs }) => (downMs > 0 ? `Yes. Everybody waited ${seconds(downMs)} for it.` : null),
+    measured: ({ downMs }) => (downMs > 0 ? `Yes. Everybody waited ${formatDuration(downMs)} for it.` : null),
   },
   {
     says: "A failover takes 30 seconds to a few minutes.",
     acts: ["leader-dies", "by-itself", "by-address"],
     measured: ({ downMs, phases }) =>
-      downMs > 0 && phases !== null ? `${seconds(downMs)}, with timers ten times shorter.` : null,
+      downMs > 0 && phases !== null ? `${formatDuration(downMs)}, with timers ten times shorter.` : null,
   },
   {
     says: "Repairing a failed server takes hours or days.",
     acts: ["somebody-comes", "one-server"],
-    measured: ({ downMs }) => (downMs > 0 ? `${seconds(downMs)}, with an operator standing by.` : null),
+    measured: ({ downMs }) =>
+      downMs > 0 ? `${formatDuration(downMs)}, with an operator standing by.` : null,
   },
   {
     says: "Writes from a distant data centre take twice as long.",
@@ -36,7 +38,7 @@ export const claims: readonly Claim[] = [
     measured: ({ nearMs = null, farMs = null }) =>
       nearMs === null || farMs === null || farMs < 1.5 * nearMs
         ? null
-        : `${milliseconds(farMs)} there, ${milliseconds(nearMs)} at the primary.`,
+        : `${formatDuration(farMs)} there, ${formatDuration(nearMs)} at the primary.`,
   },
   {
     says: "Two active servers do twice the work.",
@@ -56,7 +58,9 @@ export const claims: readonly Claim[] = [
     says: "With a replica there is no single point of failure.",
     acts: ["a-copy-by-hand"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `The replica had all the data, but nobody could write for ${seconds(downMs)}.` : null,
+      downMs > 0
+        ? `The replica had all the data, but nobody could write for ${formatDuration(downMs)}.`
+        : null,
   },
   {
     says: "A single primary means strong consistency.",
@@ -72,18 +76,19 @@ export const claims: readonly Claim[] = [
     measured: ({ writeP50Ms, lostWrites }) =>
       writeP50Ms === null
         ? null
-        : `${milliseconds(writeP50Ms)} per write, and ${lostWrites === 0 ? "nothing" : writes(lostWrites)} lost.`,
+        : `${formatDuration(writeP50Ms)} per write, and ${lostWrites === 0 ? "nothing" : writes(lostWrites)} lost.`,
   },
   {
     says: "Active-active has no downtime.",
     acts: ["room-splits"],
     measured: ({ downMs, lostWrites }) =>
-      downMs > 0 ? `It was down for ${seconds(downMs)}.` : `True. It cost ${writes(lostWrites)}.`,
+      downMs > 0 ? `It was down for ${formatDuration(downMs)}.` : `True. It cost ${writes(lostWrites)}.`,
   },
   {
     says: "A CRDT counter keeps every increment.",
-    acts: ["same-with-a-crdt", "room-splits"],
-    measured: ({ merges }) => (merges === null ? null : `It kept ${merges.crdt} of ${merges.cast}.`),
+    acts: ["same-with-a-crdt", "offline-crdt"],
+    measured: ({ merges }) =>
+      merges === null ? null : `It kept ${merges.crdt} of ${merges.cast} during the partition.`,
   },
   {
     says: "The last write wins.",
@@ -106,7 +111,7 @@ export const claims: readonly Claim[] = [
     says: "A fourth server makes it safer.",
     acts: ["four-lose-two"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `Two of four crashed, and nobody could write for ${seconds(downMs)}.` : null,
+      downMs > 0 ? `Two of four crashed, and nobody could write for ${formatDuration(downMs)}.` : null,
   },
   {
     says: "Reads from a nearby replica are faster.",
@@ -124,7 +129,7 @@ export const claims: readonly Claim[] = [
     acts: ["they-meet"],
     measured: ({ staleReads, writeP50Ms }) =>
       staleReads === 0 && writeP50Ms !== null
-        ? `True when each key has one writer. A write took ${milliseconds(writeP50Ms)}.`
+        ? `True when each key has one writer. A write took ${formatDuration(writeP50Ms)}.`
         : null,
   },
   {
@@ -133,7 +138,7 @@ export const claims: readonly Claim[] = [
     measured: ({ phases, customersWaitMs = null }) =>
       customersWaitMs === null || phases === null
         ? null
-        : `It was promoted after ${seconds(timeToPromotionMs(phases))}, but clients found it after ${seconds(customersWaitMs)}: DNS records are cached.`,
+        : `It was promoted after ${formatDuration(timeToPromotionMs(phases))}, but clients found it after ${formatDuration(customersWaitMs)}: DNS records are cached.`,
   },
   {
     says: "Only the primary accepts writes.",
@@ -141,7 +146,7 @@ export const claims: readonly Claim[] = [
     measured: ({ customersWaitMs = null }) =>
       customersWaitMs === null
         ? null
-        : `True. Clients still connected to the old one waited ${seconds(customersWaitMs)}.`,
+        : `True. Clients still connected to the old one waited ${formatDuration(customersWaitMs)}.`,
   },
   {
     says: "MongoDB with replica sets is active-active.",
@@ -159,7 +164,7 @@ export const claims: readonly Claim[] = [
     measured: ({ downMs }) =>
       downMs < 1000
         ? "True. A city crashed, and the others kept accepting writes."
-        : `Nobody could write for ${seconds(downMs)}.`,
+        : `Nobody could write for ${formatDuration(downMs)}.`,
   },
   {
     says: "Fail over as fast as you can.",
@@ -178,7 +183,7 @@ export const claims: readonly Claim[] = [
     says: "Five nines allow five minutes of downtime a year.",
     acts: ["by-itself", "somebody-comes"],
     measured: ({ downMs }) =>
-      downMs > 0 ? `That covers this outage ${times(Math.floor(fiveNinesBudgetMs / downMs))} a year.` : null,
+      downMs > 0 ? `That covers this outage ${times(outagesPerYear(downMs))} a year.` : null,
   },
 ];
 
@@ -193,13 +198,7 @@ export function measuredClaims(
   });
 }
 
-function seconds(ms: number): string {
-  return ms < 10_000 ? `${(ms / 1000).toFixed(1)} s` : `${Math.round(ms / 1000)} s`;
-}
-
-function milliseconds(ms: number): string {
-  return ms < 1000 ? `${Math.round(ms)} ms` : seconds(ms);
-}
+const times = (count: number) => (count === 1 ? "once" : `${count} times`);
 
 function stale(count: number): string {
   return count === 1 ? "1 stale read" : `${count} stale reads`;

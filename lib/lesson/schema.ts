@@ -151,6 +151,21 @@ const trafficSchema = z
     }),
   );
 
+const outcome = z.optional(z.boolean());
+/** A sentence for the result, used if the run had (true) or did not have (false) each outcome in `when`. */
+const headlineSchema = z.strictObject({
+  when: z.optional(
+    z.strictObject({
+      lostWrites: outcome,
+      failedWrites: outcome,
+      downtime: outcome,
+      crash: outcome,
+      splitBrain: outcome,
+    }),
+  ),
+  text: z.string().check(z.minLength(1), z.maxLength(60)),
+});
+
 /**
  * One act of a lesson. `say` is the teacher's script for each step, `predict` is the question for the class, and
  * `break` lists the faults to inject. `result` selects the result view, and `expect` holds assertions that are
@@ -189,6 +204,7 @@ const actSchema = z.strictObject({
   seeMs: z._default(waitMs, 20_000),
   heal: z._default(z.boolean(), true),
   result: z._default(z.enum(["failover", "merge", "systems", "load"]), "systems"),
+  headlines: z.optional(z.array(headlineSchema).check(z.maxLength(4))),
   takeaway: z.optional(takeawaySchema),
   expect: z._default(z.array(z.union([measureExpectation, expectSchema])).check(z.maxLength(100)), []),
 });

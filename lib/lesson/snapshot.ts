@@ -4,7 +4,7 @@ import { expectedAnswers } from "./answers";
 import { describeBlocker } from "./blockers";
 import { heldOffline, offlineForMs } from "./by-hand";
 import { citiesIn } from "./formation";
-import { describeInconclusive } from "./inconclusive";
+import { headlineOf } from "./headline";
 import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
 import { shownResultOf, shownRun } from "./runs";
 import { type Act, type Gate, type Lesson, languageOf } from "./schema";
@@ -29,7 +29,7 @@ export function lessonSnapshot(
     name: lesson.name,
     ...(lang !== undefined && { lang }),
     minutes: lesson.minutes,
-    acts: lesson.acts.map((each, index) => actSnapshot(each, index, state)),
+    acts: lesson.acts.map((each, index) => actSnapshot(lesson, each, index, state)),
     act:
       run === null || act === undefined
         ? null
@@ -115,7 +115,7 @@ function teacherScript(act: Act, run: ActRun): string {
   if (run.showsTakeaway && act.takeaway !== undefined) return act.takeaway.text;
   const result = run.step === "explain" ? run.result : null;
   if (result?.inconclusive !== undefined)
-    return `${describeInconclusive(result.inconclusive)} Shall we run it again?`;
+    return "This run cannot tell us who was right. Shall we run it again?";
   // The script's explanation describes the planned outcome, and must not be read out over another one.
   if (result?.isStillDown === true && result.missing !== undefined)
     return "Nobody can write yet: we are still waiting for a site to come back.";
@@ -134,11 +134,12 @@ function scriptStepOf({ break: lines }: Act, { step, done }: ActRun): ActRun["st
   return step === "see" && done < lines.length ? "break" : step;
 }
 
-function actSnapshot(act: Act, index: number, state: LessonState): ActSnapshot {
+function actSnapshot({ acts }: Lesson, act: Act, index: number, state: LessonState): ActSnapshot {
   const shown = shownRun(state);
   const result = shownResultOf(state, index)?.result ?? null;
   const isExplained = shown?.index === index ? shown.step === "explain" : result !== null;
   const isRevealed = isExplained && result !== null && result.truth !== null;
+  const headline = result && headlineOf(act, result);
   const whyNot = isRevealed ? reasonsIn(act, result.truth) : null;
   return {
     id: act.id,
@@ -150,6 +151,8 @@ function actSnapshot(act: Act, index: number, state: LessonState): ActSnapshot {
     does: act.task.do,
     ...(act.compareWith !== undefined && { compareWith: act.compareWith }),
     result,
+    ...(headline && { headline }),
+    ...(acts.slice(index + 1).some(({ cluster }) => cluster.merge === "crdt") && { withholdsCrdt: true }),
     expected: isRevealed ? countsOf(act, state) : null,
     ...(whyNot !== null && { whyNot }),
     ...(isExplained && act.takeaway !== undefined && { takeaway: act.takeaway }),

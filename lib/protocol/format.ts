@@ -16,6 +16,17 @@ export function seconds(ms: number): string {
   return `${(Math.max(0, ms) / 1000).toFixed(1)} s`;
 }
 
+/** A measured duration: "41 ms", "4.2 s". */
+export function formatDuration(ms: number): string {
+  return ms < 950 ? `${ms > 0 ? Math.max(1, Math.round(ms)) : 0} ms` : seconds(ms);
+}
+
+/** A configured duration, without needless digits: "50 ms", "0.5 s", "3 s", "2 min". */
+export function formatSetting(ms: number): string {
+  if (ms >= 120_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
+  return ms < 100 && ms > 0 ? `${ms} ms` : `${Number((ms / 1000).toFixed(2))} s`;
+}
+
 /** "Pune", "Pune and Delhi", "Pune, Delhi and Lagos". */
 export function listOf(names: readonly string[]): string {
   const last = names.at(-1) ?? "nobody";

@@ -91,7 +91,7 @@ test("a primary that closes early is the only one to fail, and projector, phone 
   const back = await openSeat(context, lab.seatUrl);
   await expect(headline(projector)).toContainText("3 saved votes are gone.");
   await expect(projector.getByText("Mumbai lost 3")).toBeVisible();
-  await expect(projector.getByText(/Background traffic lost \d+ write/)).toBeVisible();
+  await expect(projector.getByText(/background traffic/i)).toHaveCount(0);
   await expect(headline(back.page)).toHaveText("3 votes were saved, then lost.");
   expect((await lessonReport(server, lab)).acts[0]?.result).toMatchObject({
     leaderChanges: 1,

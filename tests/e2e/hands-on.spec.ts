@@ -90,10 +90,13 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       await expect(headline(projector)).toHaveText("Are you offline? Reconnect now.");
       real.goOnline();
       await helped.page().getByRole("button", { name: "Reconnect me" }).click();
-      await expect(headline(projector)).toContainText("16 votes were cast.");
-      await expect(headline(projector)).toContainText(/Last-write-wins (kept|keeps) 5\./);
-      await expect(headline(projector)).toContainText("The CRDT kept 16.");
-      await expect(real.page().getByText("last-write-wins keeps 5 and a CRDT keeps 16")).toBeVisible();
+      const kept =
+        rule === "crdt"
+          ? ["The CRDT kept 16.", "Last-write-wins would keep 5."]
+          : ["Last-write-wins kept 5."];
+      const result = ["16 votes during the partition.", ...kept];
+      await expect(headline(projector)).toHaveText(new RegExp(`^${result.join("\\s*")}\\s*$`));
+      await expect(real.page().getByText(result.join(" "))).toBeVisible();
       if (rule === "crdt")
         for (const phone of phones)
           await expect.poll(async () => (await stateOf(phone)).keys.votes).toBe(12 + 16);

@@ -25,5 +25,5 @@ test("a phone that is held offline keeps its count, and is reconnected once the 
   await expect(held.page().getByRole("heading", { level: 1 })).toHaveText("Still cut off. Keep voting.");
   await expect(held.page().getByRole("status")).toHaveText("1 vote saved on this device only");
   await vote(other);
-  await expect(held.page().getByText("last-write-wins keeps 1 and a CRDT keeps 2")).toBeVisible();
+  await expect(held.page().getByText("2 votes during the partition.")).toBeVisible();
 });

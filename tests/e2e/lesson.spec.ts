@@ -15,11 +15,11 @@ async function openStudentPage(browser: Browser, address: string, isPhone: boole
 
 /** Each act's title and the result headline expected on the projector. */
 const acts = [
-  { title: "One server", shows: /^Down for 1\d\.\d seconds\.\s*Every saved vote survived\.$/ },
+  { title: "One server", shows: /^Down for 1\d\.\d s\.\s*Every saved vote survived\.$/ },
   { title: "The primary crashes", shows: /^Down for .*\d+ saved votes are gone\.$/ },
   { title: "Synchronous replication", shows: /saved within a second\.\s*Every saved vote survived\.$/ },
-  { title: "A network partition", shows: /votes were cast\.\s*Last-write-wins kept/ },
-  { title: "The same, with a CRDT", shows: /(\d+) votes were cast\..*The CRDT kept \1\./ },
+  { title: "A network partition", shows: /votes during the partition\.\s*Last-write-wins kept/ },
+  { title: "The same, with a CRDT", shows: /(\d+) votes during the partition\..*The CRDT kept \1\./ },
   { title: "Your own system", shows: /^Only (\w+) could write\.\s*Every saved vote survived\.$/ },
 ];
 

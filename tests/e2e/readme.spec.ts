@@ -91,5 +91,5 @@ test("the README's first lesson works as described", { tag: "@long" }, async ({ 
 
   await showTakeaway(page, "PageDown");
   await beginAct("with a CRDT");
-  await voteUntil(tabs, shows(/^(\d+) votes were cast\.\s*The CRDT kept \1\./));
+  await voteUntil(tabs, shows(/^(\d+) votes during the partition\.\s*The CRDT kept \1\./));
 });

@@ -134,7 +134,9 @@ async function returnEarly(room: Room): Promise<void> {
   await expect(projector.getByText("We need writes on both sides.")).toBeVisible();
   for (const phone of asked) expect((await stateOf(phone)).keys.votes).toBeLessThanOrEqual(12);
   await vote([asked[0]], 1);
-  await expect(headline(projector)).toContainText(/^5 votes were cast\.\s*Last-write-wins kept 1\./);
+  await expect(headline(projector)).toContainText(
+    /^5 votes during the partition\.\s*Last-write-wins kept 1\./,
+  );
 }
 
 async function lookBack(room: Room): Promise<void> {
@@ -144,7 +146,7 @@ async function lookBack(room: Room): Promise<void> {
   const before = await lessonReport(server, lab);
   expect(before.cities.map(({ deeds }) => deeds[2]?.own?.saved).sort()).toEqual([3, 4, 5, 5]);
   await button(teacher, "Back").click();
-  await expect(headline(projector)).toContainText("5 votes were cast.");
+  await expect(headline(projector)).toContainText("5 votes during the partition.");
   expect(await lessonReport(server, lab)).toEqual(before);
   await showTakeaway(teacher);
   await pressNext(teacher);
@@ -190,7 +192,7 @@ async function returnLate(room: Room): Promise<void> {
   });
   await teacher.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
   const row = teacher.getByRole("listitem").filter({ hasText: "Offline again, with a CRDT" });
-  await expect(row).toContainText(/merged into 6 votes\.\s+5 votes from .+ had not been delivered/);
+  await expect(row).toContainText(/The CRDT kept 6\..+ 5 votes from .+ had not been delivered/);
 }
 
 test("the hands-on lesson survives phones that lock, stall and return late", { tag: "@long" }, async ({

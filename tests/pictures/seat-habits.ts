@@ -19,7 +19,6 @@ export const missedAct: MissedAct = {
   lost: 0,
   undelivered: 6,
   latestLoss: null,
-  merges: null,
 };
 
 const inconclusiveAct: ActSnapshot = {

@@ -94,7 +94,6 @@ function viewsAtLimit(sample: string): Record<string, RunningSeat> {
         does: "vote",
         saved: 3,
         lost: 1,
-        merges: null,
         latestLoss: lost(1, { kind: "stranded" }),
       },
     }),

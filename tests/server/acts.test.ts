@@ -112,7 +112,7 @@ test("restarting the only server at once is reported as too short, not as a fail
   const shownAct = () => console.picture?.lesson?.acts.find(({ id }) => id === "one-server");
   await until("there is a result", () => shownAct()?.result != null);
   expect(shownAct()).toMatchObject({ expected: null, result: { truth: null, isTooShort: true } });
-  expect(console.picture?.teacher?.say).toContain("too short");
+  expect(console.picture?.teacher?.say).toContain("run it again");
 
   console.socket.close();
   await server.close();

@@ -1,7 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { must } from "../../lib/kernel/assert";
-import { actSpecificAnswer, expectedAnswers } from "../../lib/lesson/answers";
+import { expectedAnswers } from "../../lib/lesson/answers";
 import { lessonNamed } from "../../lib/lesson/bundled/all";
+import { headlineOf } from "../../lib/lesson/headline";
 import type { Lesson } from "../../lib/lesson/schema";
 import { siblingValuesOf } from "../../lib/protocol/siblings";
 import { playAct } from "../../lib/solo/rehearsal/play";
@@ -24,8 +25,8 @@ describe.each([2, 3, 12, 40])("with %i students", (students) => {
   test("a lease limits the writes lost to split brain, and synchronous replication loses none", () => {
     const unfenced = play(splitBrain, 0, students).result;
     const fenced = play(splitBrain, 1, students).result;
-    expect(actSpecificAnswer("no-fencing", unfenced)).toBe("Two primaries at once.");
-    expect(actSpecificAnswer("no-fencing", fenced)).toBeNull();
+    expect(headlineOf(splitBrain.acts[0] ?? {}, unfenced)).toBe("Two primaries at once.");
+    expect(headlineOf(splitBrain.acts[0] ?? {}, fenced)).toBeUndefined();
     expect(unfenced.lostWrites).toBeGreaterThan(2 * fenced.lostWrites);
     expect(play(splitBrain, 2, students).result.lostWrites).toBe(0);
   });

@@ -1,6 +1,7 @@
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import { err, type Result } from "@/lib/kernel/result";
 import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
+import { formatSetting } from "@/lib/protocol/format";
 import type { City } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { membershipProblem } from "@/lib/scenario/combinations";
@@ -101,12 +102,6 @@ export function tryClusterPatch(
   return wanted.ok && problem === null ? wanted : err(reasonOf(problem?.expected ?? ""));
 }
 
-/** Formats as "1 s", "0.5 s" or "2 min". */
-function duration(ms: number): string {
-  if (ms >= 120_000 && ms % 60_000 === 0) return `${ms / 60_000} min`;
-  return ms < 100 && ms > 0 ? `${ms} ms` : `${Number((ms / 1000).toFixed(2))} s`;
-}
-
 /** Builds a single-choice phrase. */
 export function choicePhrase(
   title: string,
@@ -123,7 +118,7 @@ export function durationPhrase(
   suggestions: readonly number[],
   patch: (ms: number) => ClusterPatch,
 ): Phrase {
-  return { kind: "amount", unit: "ms", format: duration, title, value, range, suggestions, patch };
+  return { kind: "amount", unit: "ms", format: formatSetting, title, value, range, suggestions, patch };
 }
 
 /** Builds an integer phrase that suggests values up to 5. */

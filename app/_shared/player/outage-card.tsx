@@ -1,5 +1,5 @@
+import { seconds } from "@/lib/protocol/format";
 import type { Outage } from "@/lib/protocol/lab/snapshot";
-import { seconds } from "../ui/format";
 
 /** The "Nobody can write" timer, shown until a write is acknowledged again. */
 export function OutageCard({ outage, atMs }: { readonly outage: Outage | null; readonly atMs: number }) {

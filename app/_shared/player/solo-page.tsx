@@ -1,6 +1,7 @@
 "use client";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { EngineSnapshot } from "@/lib/engine/types";
+import { seconds } from "@/lib/protocol/format";
 import type { SessionId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -15,7 +16,7 @@ import { ScreenReaderCities } from "../map/marks";
 import { VersionsKept } from "../results/versions-kept";
 import { describeSiteLoad } from "../site/site-load";
 import { describeSiteStatus } from "../site/site-state";
-import { seconds, shortValue } from "../ui/format";
+import { shortValue } from "../ui/format";
 import { lazyComponent } from "../ui/lazy-component";
 import { MessagePage } from "../ui/message-page";
 import { Narrator } from "../ui/narrator";

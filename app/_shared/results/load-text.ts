@@ -1,32 +1,11 @@
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import type { ActLoad, ActSiteLoad } from "@/lib/protocol/lab/act-load";
-import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { NameOf } from "../site/names";
-import { formatCount, formatShortDuration } from "./result-text";
+import { formatCount } from "./result-text";
 
 /** Never rounds something down to nothing. */
 export function formatShare(share: number): string {
   return share > 0 && share < 0.005 ? "<1%" : `${Math.round(100 * share)}%`;
-}
-
-/** The act's load if that is its subject, otherwise null. */
-export function featuredLoadOf({
-  shows,
-  asks,
-  result,
-}: Pick<ActSnapshot, "asks" | "result"> & Partial<Pick<ActSnapshot, "shows">>): ActLoad | null {
-  const isAsked = asks === "rejectedShare" || asks === "peakLoad" || asks === "replicaLagMs";
-  return shows === "load" || isAsked ? (result?.load ?? null) : null;
-}
-
-/** The busiest site, then the rejections, or the lag if the act asks about it. */
-export function loadHeadline({ sites }: ActLoad, asks: ActSnapshot["asks"], nameOf: NameOf) {
-  const { rejected, requests, lagMs } = loadTotalsOf(sites);
-  const busiest = describeBusiest(sites, "was", nameOf);
-  if (asks === "replicaLagMs" && lagMs !== null)
-    return [busiest, `Replication lag reached ${formatShortDuration(lagMs)}.`] as const;
-  if (rejected === 0) return [busiest, "No request was rejected."] as const;
-  return [busiest, `${formatProportion(rejected, requests)} requests failed.`] as const;
 }
 
 export function liveLoadHeadline(sites: readonly ActSiteLoad[], nameOf: NameOf) {
@@ -40,7 +19,7 @@ export function liveLoadHeadline(sites: readonly ActSiteLoad[], nameOf: NameOf) 
 /** Loads this close to each other differ only by chance, so no site is singled out. */
 const evenWithin = 0.1;
 
-function describeBusiest(sites: readonly ActSiteLoad[], verb: "is" | "was", nameOf: NameOf): string {
+export function describeBusiest(sites: readonly ActSiteLoad[], verb: "is" | "was", nameOf: NameOf): string {
   const { running, peakLoad } = loadTotalsOf(sites);
   const load = formatShare(peakLoad);
   const [busiest, ...others] = running.filter(({ offered }) => peakLoad - offered < evenWithin);
@@ -50,7 +29,7 @@ function describeBusiest(sites: readonly ActSiteLoad[], verb: "is" | "was", name
 }
 
 /** "2 in 7" if that is exact, "About 2 in 7" within a percentage point, otherwise "23% of". */
-function formatProportion(part: number, whole: number): string {
+export function formatProportion(part: number, whole: number): string {
   for (let outOf = 2; outOf <= 7; outOf += 1) {
     const count = Math.round((outOf * part) / whole);
     if (count > 0 && count < outOf && Math.abs(count / outOf - part / whole) <= 0.01)
@@ -63,15 +42,4 @@ function formatProportion(part: number, whole: number): string {
 export function describeRejections({ sites, forMs }: ActLoad): string {
   const { rejected, requests } = loadTotalsOf(sites);
   return `${rejected} of ${formatCount(requests, "request")} rejected in ${Math.round(forMs / 1000)} s`;
-}
-
-/** An act's load as table cells. */
-export function loadSummaryOf({ sites }: ActLoad) {
-  const { peakLoad, rejected, requests, lagMs } = loadTotalsOf(sites);
-  return {
-    peak: formatShare(peakLoad),
-    rejected: formatShare(rejected / Math.max(1, requests)),
-    lag: lagMs === null ? null : formatShortDuration(lagMs),
-    hasRejections: rejected > 0,
-  };
 }

@@ -2,8 +2,8 @@ import type { TimePoint } from "@/lib/history/space-time/lifecycles";
 import { type Loss, lossAt, type Stops } from "@/lib/history/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import { unreachable } from "@/lib/kernel/assert";
+import { seconds } from "@/lib/protocol/format";
 import type { NameOf } from "../site/names";
-import { seconds } from "../ui/format";
 
 /**
  * An event to step to in the diagram. `query` selects the slice of the trace to load, and `caption` builds its caption.

@@ -1,11 +1,6 @@
 import type { Json } from "@/lib/kernel/json";
 import type { Operation } from "@/lib/protocol/operation";
 
-/** "12.3 s", "4:07" above a minute. */
-export function seconds(ms: number): string {
-  return ms < 60_000 ? `${(ms / 1000).toFixed(1)} s` : clockTime(ms);
-}
-
 /** Formats elapsed time as m:ss. */
 export function clockTime(ms: number): string {
   const whole = Math.max(0, Math.floor(ms / 1000));

@@ -1,5 +1,6 @@
 import { isLoopback } from "@/app/_shared/join/join-url";
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
+import { formatDuration } from "@/lib/protocol/format";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 
 type Row = { readonly icon: FeedbackLine["icon"]; readonly name: string; readonly value: string };
@@ -55,7 +56,7 @@ export function verdictOf({ devices }: Pick<Room, "devices">, invitation: Invita
     },
     {
       name: "Through the server",
-      ...(labMs === null ? waiting : { icon: "saved" as const, value: formatMs(labMs) }),
+      ...(labMs === null ? waiting : { icon: "saved" as const, value: formatDuration(labMs) }),
     },
     {
       name: "WebSocket",
@@ -158,7 +159,7 @@ function directOf(paths: readonly PathMeasurement[]): Verdict["direct"] {
 
 function directRow(direct: Verdict["direct"], ms: number | null): Omit<Row, "name"> {
   if (direct === "blocked") return { icon: "refused", value: "blocked" };
-  return direct === "open" ? { icon: "saved", value: ms === null ? "open" : formatMs(ms) } : waiting;
+  return direct === "open" ? { icon: "saved", value: ms === null ? "open" : formatDuration(ms) } : waiting;
 }
 
 function clockRow(offsetsMs: readonly number[]): Omit<Row, "name"> {
@@ -172,8 +173,4 @@ function clockRow(offsetsMs: readonly number[]): Omit<Row, "name"> {
 
 function median(values: readonly number[]): number | null {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? null;
-}
-
-function formatMs(ms: number): string {
-  return `${Math.max(1, Math.round(ms))} ms`;
 }

@@ -1,7 +1,8 @@
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
-import { blockerTexts, describeDisruptions } from "@/app/_shared/results/disruption-text";
+import { blockerTexts } from "@/app/_shared/results/disruption-text";
 import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import type { LessonSnapshot, TeacherSnapshot } from "@/lib/protocol/lab/lesson";
@@ -17,15 +18,13 @@ type Props = {
   readonly runLessonCommand: RunLessonCommand;
 };
 
-/** What the current act is waiting for or what went wrong in it, and what the teacher can do about it. */
+/** What the current act is waiting for or its result, and what the teacher can do about it. */
 export function ActNotices({ lesson: { act, acts }, teacher, here, nameOf, run, runLessonCommand }: Props) {
   if (act === null) return null;
   const { meantFor, stalled } = teacher ?? {};
-  const result = act.step === "explain" ? acts[act.index]?.result : null;
-  // The script already says why no answer is marked.
-  const notes =
-    result &&
-    describeDisruptions({ result: { ...result, inconclusive: undefined }, does: act.task.do }, nameOf);
+  const shown = acts[act.index];
+  const { result, headline, notes } =
+    act.step === "explain" && isPlayed(shown) ? accountOf(shown, nameOf) : {};
   const status = act.blockedBy === undefined ? (act.waitingFor ?? notes) : null;
   const restart = { act: act.id, run, runLessonCommand };
   return (
@@ -34,6 +33,11 @@ export function ActNotices({ lesson: { act, acts }, teacher, here, nameOf, run, 
         <p role="alert" className="mt-3 rounded-2xl border-3 border-text bg-sand px-4 py-3">
           <b className="block text-lead leading-tight font-strong">{blockerTexts[act.blockedBy].problem}</b>{" "}
           {blockerTexts[act.blockedBy].remedy}
+        </p>
+      )}
+      {headline && (
+        <p role="status" aria-label="Result" className="mt-3 text-lead leading-tight font-strong">
+          {headline.join(" ")}
         </p>
       )}
       {status && (

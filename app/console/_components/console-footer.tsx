@@ -28,7 +28,8 @@ export function ConsoleFooter({
   const done = act === null || act.isReview ? null : progressLabel(act);
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
-  const lost = pod?.figures.lostWrites ?? 0;
+  // An act's result counts its losses, without the background traffic that this figure includes.
+  const lost = lab.lesson === null ? (pod?.figures.lostWrites ?? 0) : 0;
   return (
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
       <Count

@@ -1,11 +1,8 @@
 import { useEffect, useRef } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
-import { remarkOn } from "@/app/_shared/results/disruption-text";
-import { featuredLoadOf, loadSummaryOf } from "@/app/_shared/results/load-text";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
-import { seconds } from "@/app/_shared/ui/format";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
-import { classResultOf } from "@/lib/lesson/class-result";
 import { capitalise } from "@/lib/protocol/format";
 import {
   type ActSnapshot,
@@ -284,22 +281,11 @@ function PredictionCounts({
 }
 
 /** A short summary such as "3 lost", "21.0 s down" or "nothing lost". */
-function summariseResult(act: ActSnapshot): string | null {
-  if (act.result === null) return null;
-  const remark = remarkOn(act);
-  if (act.result.inconclusive !== undefined) return remark;
-  const load = featuredLoadOf(act);
-  if (load !== null) {
-    const { peak, rejected, lag, hasRejections } = loadSummaryOf(load);
-    if (act.asks === "replicaLagMs" && lag !== null) return `${lag} lag`;
-    return hasRejections ? `${rejected} rejected` : `${peak} load`;
-  }
-  const result = classResultOf(act.result, act.does);
-  if (result.missing !== undefined) return `${result.lostWrites} lost so far`;
-  if (result.lostWrites > 0) return `${result.lostWrites} lost`;
-  if (result.backgroundLost > 0) return `${result.backgroundLost} lost (background)`;
-  if (result.unknownWrites !== undefined) return `${result.unknownWrites} unknown`;
+function summariseResult(act: ActSnapshot): string | undefined {
+  if (!isPlayed(act)) return undefined;
+  const { remark, figures, topic, result } = accountOf(act, String);
   if (remark !== null) return remark;
-  // Without a failover, the main result is the downtime until somebody intervened.
-  return result.phases === null && result.downMs > 0 ? `${seconds(result.downMs)} down` : "nothing lost";
+  if (result.lostWrites > 0 || result.missing)
+    return `${result.lostWrites} lost${result.missing ? " so far" : ""}`;
+  return topic === "recovery" || result.load ? figures[1]?.value : "nothing lost";
 }

@@ -3,7 +3,7 @@ import { joinWithAnd, type NameOf, primaryTerm } from "@/app/_shared/site/names"
 import { shortValue } from "@/app/_shared/ui/format";
 import { graphemeSpan } from "@/lib/kernel/characters";
 import type { ErrorCode } from "@/lib/protocol/error-code";
-import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
+import { formatDuration, sideNameMidSentence } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
@@ -217,10 +217,6 @@ function describeConsequence(op: Operation, task: ActTask | null): string {
 
 function truncate(line: string): string {
   return line.length <= 24 ? line : `${line.slice(0, graphemeSpan(line, 22, 1).from).trimEnd()}…`;
-}
-
-function formatDuration(ms: number): string {
-  return ms < 1_000 ? `${Math.max(1, Math.round(ms))} ms` : seconds(ms);
 }
 
 function ordinal(n: number): string {

@@ -1,13 +1,13 @@
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { AssistButton } from "@/app/_shared/phone/buttons";
 import { Headline, Subtext } from "@/app/_shared/phone/frame";
-import { formatCount, lacksExperiment, unitOfTask } from "@/app/_shared/results/result-text";
+import { unitOfTask } from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
+import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { useTicking } from "@/app/_shared/ui/use-store";
-import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { everySiteWrites } from "@/lib/protocol/deciders";
-import type { ActResult, ActTask } from "@/lib/protocol/lab/lesson";
+import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { blockerLine } from "./blocker-line";
 import { shownAct } from "./scene";
@@ -116,20 +116,14 @@ export function SavedHereOnly({ saved, task }: Pick<Offline, "saved"> & { readon
   );
 }
 
-/** Compares last-write-wins and a CRDT on the votes cast during a partition, using the projector's figures. */
-export function describeVoteMerge({ cast, lww, crdt }: NonNullable<ActResult["merges"]>): string {
-  return `Of ${formatCount(cast, "vote")} cast during the partition, last-write-wins keeps ${lww} and a CRDT keeps ${crdt}.`;
-}
+const ClassHeadline = lazyComponent(async () => (await import("./class-figures")).ClassHeadline);
 
-/** The act's comparison once it has a result. Without one, a phone that was offline compares its own merged totals. */
-export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): string | null {
-  const { shows, result } = shownAct(view) ?? {};
-  if (result != null && lacksExperiment(result)) return null;
-  if (shows === "merge" && result?.merges != null)
-    return `${describeVoteMerge(result.merges)}${result.missing === undefined ? "" : " This is provisional."}`;
-  if (shows === "load" && result?.load !== undefined) {
-    const { rejected, requests } = loadTotalsOf(result.load.sites);
-    return `Sites rejected ${rejected} of ${formatCount(requests, "request")}.`;
+/** The result of an act about merging or load. Without a lesson, a phone that was offline compares its own totals. */
+export function comparisonOf(view: RunningSeat, key: string, wasOffline: boolean): ReactNode {
+  const act = shownAct(view);
+  if (act !== undefined) {
+    const isCompared = act.shows === "load" ? act.result?.load : act.shows === "merge" && act.result?.merges;
+    return isCompared ? <ClassHeadline view={view} /> : null;
   }
   if (!wasOffline || view.part !== "site") return null;
   const [lww, crdt] = [view.engine.merges.lww?.[key], view.engine.merges.crdt?.[key]];

@@ -6,7 +6,7 @@ import type { RunningSeat } from "@/lib/session/view-model";
 import { shownAct } from "./scene";
 
 /** Says why an inconclusive act has no right answer; null for any other act. */
-export function describeUnmarked({ result }: ActSnapshot): string | null {
+function describeUnmarked({ result }: ActSnapshot): string | null {
   return result?.inconclusive === undefined
     ? null
     : `No answer is marked. ${describeInconclusive(result.inconclusive)}`;

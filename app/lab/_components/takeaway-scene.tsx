@@ -4,15 +4,13 @@ import { WithTerms } from "@/app/_shared/glossary/term";
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
-import { type TakeawayFigures, takeawayFigures } from "@/app/_shared/results/takeaway-figures";
 import type { NameOf } from "@/app/_shared/site/names";
-import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader, ownMarkOf } from "./city-header";
+import { ClassFigures } from "./class-figures";
 import { LostScene } from "./lost/lost-scene";
-import { describeUnmarked } from "./prediction-feedback";
 import { actInTakeaway, isReview, shownAct } from "./scene";
 
 /** The concept that the act taught, with the class's figures. The student's own lost writes stay one tap away. */
@@ -45,7 +43,6 @@ export function TakeawayScene({
       />
     );
   const { term, text } = act.takeaway;
-  const measured = takeawayFigures(act);
   const isDown = view.part === "site" && view.state === "crashed";
   return (
     <Frame
@@ -77,7 +74,7 @@ export function TakeawayScene({
           )}
         </>
       }
-      middle={measured && <ClassFigures measured={measured} />}
+      middle={<ClassFigures view={view} />}
       footer={footer}
     />
   );
@@ -87,8 +84,6 @@ export function TakeawayScene({
 export function ReviewScene({ view, footer }: { readonly view: RunningSeat; readonly footer: ReactNode }) {
   const act = shownAct(view);
   if (act === undefined) return null;
-  const measured = takeawayFigures(act);
-  const unmarked = describeUnmarked(act);
   return (
     <Frame
       grows
@@ -99,35 +94,10 @@ export function ReviewScene({ view, footer }: { readonly view: RunningSeat; read
             {act.title}
           </Headline>
           <Subtext>The class is looking back at this act.</Subtext>
-          {unmarked !== null && <Subtext>{unmarked}</Subtext>}
         </>
       }
-      middle={measured && <ClassFigures measured={measured} />}
+      middle={<ClassFigures view={view} />}
       footer={footer}
     />
-  );
-}
-
-function ClassFigures({ measured: { figures, conclusion, caveat } }: { readonly measured: TakeawayFigures }) {
-  return (
-    <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
-      <h2 className="font-medium text-muted">Your class’s results</h2>
-      {figures.map(({ value, caption, term = "", isLoss }) => (
-        <p key={caption}>
-          <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>
-            {value}
-          </b>
-          <span className="text-muted">
-            <WithTerms text={`${caption} ${term}`} />
-          </span>
-        </p>
-      ))}
-      {conclusion !== null && (
-        <p>
-          <WithTerms text={conclusion} />
-        </p>
-      )}
-      {caveat !== null && <p className="text-muted">{caveat}</p>}
-    </section>
   );
 }

@@ -1,10 +1,9 @@
 import { formatCount } from "@/app/_shared/results/result-text";
+import type { PlayedAct } from "@/app/_shared/results/wording";
 import { cx } from "@/app/_shared/ui/cx";
-import { classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult } from "@/lib/protocol/lab/lesson";
-import type { PlayedAct } from "./report-text";
 
 const maxListedCities = 12;
 /** If any city lost more writes than this, numbers replace the boxes. */
@@ -17,7 +16,6 @@ export function LostWritesByCity({ acts, cities, mine }: Cities & { readonly act
   return (
     <div className="grid grid-cols-1 gap-x-10 gap-y-6 sheet:grid-cols-2">
       {acts
-        .map((act) => ({ ...act, result: classResultOf(act.result, act.does) }))
         .filter(({ result }) => result.lostWrites > 0)
         .map(({ id, title, result }) => (
           <section key={id} aria-label={title} className="break-inside-avoid">

@@ -10,8 +10,8 @@ import { trimLink } from "@/app/_shared/ui/trim-link";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ApiError } from "@/lib/protocol/lab/wire";
+import { csvOf } from "./report-csv";
 import { ReportSheet } from "./report-sheet";
-import { csvOf } from "./report-text";
 
 /** Loads and shows the class report. The URL fragment holds the access token and, optionally, the reader's city. */
 export function ReportEntry({ code }: { readonly code: string }) {

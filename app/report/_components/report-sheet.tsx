@@ -1,21 +1,29 @@
 import { Fragment, type ReactNode } from "react";
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import { RiftEdge } from "@/app/_shared/phone/side-banner";
-import { ownUndelivered, totalOf } from "@/app/_shared/results/disruption-text";
 import { formatCount } from "@/app/_shared/results/result-text";
+import { isPlayed } from "@/app/_shared/results/wording";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { Wordmark } from "@/app/_shared/ui/wordmark";
+import { cityWritesOf, classResultOf } from "@/lib/history/act/class-result";
 import { measuredClaims } from "@/lib/lesson/claims";
-import { classResultOf } from "@/lib/lesson/class-result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
-import { LoadTable } from "./load-table";
 import { LostWritesByCity } from "./lost-writes";
-import { closingQuestions, isPlayed, ownWriteTallies, unitOf } from "./report-text";
 import { SuggestedChallenges } from "./suggested-challenges";
 import { ActsTable, MergeFunctionList, SystemsTable } from "./tables";
 import { hasTakeaway, Takeaways } from "./takeaways";
+
+/** Ungraded questions for discussion or written answers. */
+const closingQuestions = [
+  "Which of these systems would you trust with your money?",
+  "Which one would you use to count votes?",
+  "How long would you wait for a write to be safely replicated?",
+] as const;
+
+/** The noun for the class's writes: "vote" only if every act was a vote. */
+const unitOf = (acts: ClassReport["acts"]) => (acts.every(({ does }) => does === "vote") ? "vote" : "write");
 
 /**
  * The class report, for screen and print: losses, the reader's own city, each act's result and a system comparison.
@@ -34,9 +42,11 @@ export function ReportSheet({
   readonly actions: ReactNode;
 }) {
   const acts = report.acts.filter(isPlayed);
-  const lost = acts.reduce((sum, { result, does }) => sum + classResultOf(result, does).lostWrites, 0);
+  const counted = acts.map((act) => ({ ...act, result: classResultOf(act) }));
+  const lost = counted.reduce((sum, { result }) => sum + result.lostWrites, 0);
+  const nameOf = (id: string) => report.cities.find(({ site }) => site === id)?.city ?? id;
   const unit = unitOf(acts);
-  const claims = measuredClaims(acts.filter(({ result }) => result.inconclusive === undefined));
+  const claims = measuredClaims(counted.filter(({ result }) => result.inconclusive === undefined));
   return (
     <main className="paper mx-auto max-w-[85.4rem] overflow-hidden bg-surface box-decoration-clone px-6 pb-10 wrap-break-word sheet:px-[6.4rem] print:pt-12">
       <div className="-mx-6 flex flex-col bg-ice px-6 pt-6 pb-2 sheet:-mx-[6.4rem] sheet:px-[6.4rem] sheet:pt-8.5 print:-mt-12">
@@ -55,11 +65,7 @@ export function ReportSheet({
         {/* The headline's second line is short, which leaves space for the reader's city. */}
         <div className="paper:grid paper:*:col-start-1 paper:*:row-start-1">
           <h1 className="mt-5.5 text-[min(6.5rem,14vw)] leading-[0.94] font-strong tracking-[-0.055em] print:text-[6.5rem]">
-            {lost === 0
-              ? acts.some(({ result }) => result.lostWrites > 0)
-                ? `You lost no ${unit}s.`
-                : "Nothing was lost."
-              : `You lost ${formatCount(lost, unit)}.`}
+            {lost === 0 ? `You lost no ${unit}s.` : `You lost ${formatCount(lost, unit)}.`}
             <br />
             {lost === 0 ? "You tried." : "On purpose."}
           </h1>
@@ -73,26 +79,21 @@ export function ReportSheet({
       {acts.length > 0 && (
         <>
           <ReportSection title="What you predicted, and what happened" aside="who was right">
-            <ActsTable acts={report.acts} cities={report.cities} />
+            <ActsTable acts={acts} nameOf={nameOf} />
           </ReportSection>
-          <ReportSection title="What each system cost">
-            <SystemsTable acts={report.acts} />
+          <ReportSection title="What each system cost" aside="over the whole act">
+            <SystemsTable acts={acts} nameOf={nameOf} />
           </ReportSection>
         </>
       )}
-      {acts.some(({ result }) => result.load !== undefined) && (
-        <ReportSection title="Load and capacity">
-          <LoadTable acts={report.acts} />
-        </ReportSection>
-      )}
       {acts.some(hasTakeaway) && (
         <ReportSection title="Takeaways">
-          <Takeaways acts={report.acts} />
+          <Takeaways acts={acts} nameOf={nameOf} />
         </ReportSection>
       )}
       {lost > 0 && (
         <ReportSection title={`Whose ${unit}s were lost`}>
-          <LostWritesByCity acts={acts} cities={report.cities} mine={mine} />
+          <LostWritesByCity acts={counted} cities={report.cities} mine={mine} />
         </ReportSection>
       )}
       {report.written !== undefined && report.written.length > 0 && (
@@ -178,25 +179,18 @@ function OwnCitySummary({
   readonly onSelectCity: (site: SiteId) => void;
 }) {
   const city = report.cities.find(({ site }) => site === mine);
-  const tallies = ownWriteTallies(city?.deeds ?? [], report.acts);
+  const tallies = city === undefined ? [] : cityWritesOf(city, report.acts);
   const saved = tallies.reduce((sum, tally) => sum + tally.saved, 0);
   const lost = tallies.reduce((sum, tally) => sum + tally.lost, 0);
-  const backgroundLost = (city?.deeds.reduce((sum, tally) => sum + tally.lost, 0) ?? 0) - lost;
-  const undelivered = totalOf(
-    report.acts
-      .filter(isPlayed)
-      .flatMap(({ result, does }) => ownUndelivered(result, does))
-      .filter(({ site }) => site === mine),
-  );
-  const names = new Map(report.acts.map(({ id, title }) => [id, title]));
+  const undelivered = tallies.reduce((sum, tally) => sum + tally.undelivered, 0);
   const unit = unitOf(report.acts);
   const others = (city?.students ?? 1) - 1;
   const writes = others > 0 ? `your city’s ${unit}s` : `your ${unit}s`;
   const losses = tallies.filter((tally) => tally.lost > 0);
   const where = losses.map((tally, i) => (
-    <Fragment key={tally.act}>
+    <Fragment key={tally.act.id}>
       {losses.length > 1 && `${i === 0 ? ":" : ","} ${tally.lost}`} in{" "}
-      <AuthoredText>“{names.get(tally.act)}”</AuthoredText>
+      <AuthoredText>“{tally.act.title}”</AuthoredText>
     </Fragment>
   ));
   return (
@@ -241,7 +235,6 @@ function OwnCitySummary({
             </>
           )}
           {undelivered > 0 && ` ${undelivered} had not been delivered when the act ended.`}
-          {backgroundLost > 0 && ` Background traffic in your city lost ${backgroundLost}.`}
         </span>
       </p>
     </div>

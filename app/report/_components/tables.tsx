@@ -1,35 +1,25 @@
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
-import { describeDisruptions, remarkOn } from "@/app/_shared/results/disruption-text";
-import {
-  describeUnreachable,
-  formatCount,
-  minDowntimeMs,
-  totalWaitMs,
-  waitColumnLabel,
-} from "@/app/_shared/results/result-text";
+import { comparisonOf } from "@/app/_shared/results/comparison";
+import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
 import { Tally } from "@/app/_shared/results/tally";
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
+import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
-import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { mergeTestCount } from "@/lib/protocol/lab/lesson";
-import {
-  describeActOutcome,
-  isPlayed,
-  lostVotesToSharedTotal,
-  type PlayedAct,
-  topPredictionOf,
-} from "./report-text";
+import { topPredictionOf } from "./report-csv";
+
+type ReportAct = PlayedAct<ClassReport["acts"][number]>;
+type Props = { readonly acts: readonly ReportAct[]; readonly nameOf: NameOf };
 
 /** For each act: the most common prediction, the outcome and how many students were right. */
-export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">) {
-  const names = new Map<string, string>(cities.map(({ site, city }) => [site, city]));
-  const nameOf = (site: string) => names.get(site) ?? site;
+export function ActsTable({ acts, nameOf }: Props) {
   return (
     <ol>
       {acts.map((act, i) => {
-        if (!isPlayed(act)) return null;
-        const { id, title, expected, result } = act;
+        const { id, title, expected } = act;
+        const { headline, notes, result, view } = accountOf(act, nameOf);
         const all = expected?.reduce((sum, n) => sum + n, 0) ?? 0;
         const right = result.truth === null ? null : (expected?.[result.truth] ?? null);
         return (
@@ -43,16 +33,15 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
             </span>
             <TopPrediction act={act} />
             <span>
-              <b className="font-strong tracking-[-0.02em]">{describeActOutcome(act, nameOf)}</b>
+              <b className="font-strong tracking-[-0.02em]">{headline.join(" ")}</b>
               {result.missing && (
                 <span className="text-muted">
                   {" "}
                   Provisional: {describeUnreachable(result.missing.map(nameOf))}.
                 </span>
               )}
-              <span className="text-muted"> {describeBackgroundLoss(classResultOf(result, act.does))}</span>
-              <span className="text-muted"> {describeDisruptions(act, nameOf)}</span>
-              {lostVotesToSharedTotal(act) && (
+              <span className="text-muted"> {notes}</span>
+              {view !== "none" && act.does === "vote" && act.shows === "merge" && result.conflicts > 0 && (
                 <span className="text-muted">
                   {" "}
                   Storing each vote in its own row would have kept them all.
@@ -68,7 +57,7 @@ export function ActsTable({ acts, cities }: Pick<ClassReport, "acts" | "cities">
 }
 
 /** The most common prediction. Expands to show the question and why each wrong answer is wrong. */
-function TopPrediction({ act: { question, expected, whyNot = [] } }: { readonly act: PlayedAct }) {
+function TopPrediction({ act: { question, expected, whyNot = [] } }: { readonly act: ReportAct }) {
   const answers = question?.answers ?? [];
   const topAnswer = topPredictionOf(expected, answers);
   const wrong = answers.flatMap((answer, i) => (whyNot[i] ? [{ answer, why: whyNot[i] }] : []));
@@ -113,15 +102,12 @@ function CorrectCount({ right, all }: { readonly right: number; readonly all: nu
   );
 }
 
-const columns = ["longest wait (s)", "writes lost", "stale reads", "conflicts"] as const;
-
 /** On a phone the system's name has its own line, which leaves room for five-digit figures. */
-const phoneRow = "max-sm:grid max-sm:grid-cols-5 max-sm:items-end max-sm:pb-1.5";
+const phoneRow = "max-sm:grid max-sm:grid-cols-4 max-sm:items-end max-sm:pb-1.5";
 
-const secondsOf = (ms: number) => (ms < minDowntimeMs ? 0 : (ms / 1000).toFixed(1));
-
-/** Compares the downtime, lost writes, stale reads and conflicts of the systems that the class ran. */
-export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
+/** The projector's comparison, with every act. */
+export function SystemsTable({ acts, nameOf }: Props) {
+  const { columns, rows } = comparisonOf(acts);
   return (
     <table className="w-full text-left tracking-[-0.01em]">
       <thead>
@@ -129,7 +115,7 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
           <th scope="col" className="col-span-full font-normal">
             <span className="sr-only">System</span>
           </th>
-          {[waitColumnLabel(acts), ...columns].map((name) => (
+          {columns.map((name) => (
             <th key={name} scope="col" className="py-1 pl-2 text-right font-normal sheet:w-36">
               {name}
             </th>
@@ -137,16 +123,9 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
         </tr>
       </thead>
       <tbody>
-        {acts.map((act, nth) => {
-          if (!isPlayed(act)) return null;
-          const { id, system, title, result } = act;
-          // Acts that ran the same system are distinguished by title.
-          const isShared = acts.some((other) => other !== act && other.system === system);
-          const { downMs, worstMs = downMs, lostWrites, staleReads, conflicts } = result;
-          const waited = downMs < minDowntimeMs ? 0 : totalWaitMs(result);
-          const worst = Math.max(waited, worstMs);
-          const remark = remarkOn(act);
-          const values = [secondsOf(waited), secondsOf(worst), lostWrites, staleReads, conflicts];
+        {rows.map(({ act, name, cells }, nth) => {
+          const { id, system } = act;
+          const { remark } = accountOf(act, nameOf);
           return (
             <tr key={id} className={cx(phoneRow, "border-t border-line")}>
               <th
@@ -158,25 +137,24 @@ export function SystemsTable({ acts }: Pick<ClassReport, "acts">) {
                 </span>
                 {system}
                 {remark !== null && <span className="text-base font-normal text-muted"> ({remark})</span>}
-                {isShared && (
+                {name !== system && (
                   <span className="block text-base font-normal wrap-anywhere text-muted">
-                    <AuthoredText>{title}</AuthoredText>
+                    <AuthoredText>{name}</AuthoredText>
                   </span>
                 )}
               </th>
-              {values.map((value, i) => (
+              {cells.map(({ text, isCost, isLoss }, i) => (
                 <td
-                  // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
-                  key={i}
+                  key={columns[i]}
                   className={cx(
                     "text-right text-lg whitespace-nowrap tracking-[-0.03em] sm:pl-2 sheet:text-action",
-                    Number(value) === 0 ? "text-muted" : "font-strong",
+                    isCost ? "font-strong" : "text-muted",
                   )}
                 >
-                  {i === 2 && lostWrites > 0 && (
+                  {isLoss && (
                     <FeedbackIcon icon="lost" className="mr-2 inline size-5 align-[-0.125em] max-sm:hidden" />
                   )}
-                  {value}
+                  {text}
                 </td>
               ))}
             </tr>

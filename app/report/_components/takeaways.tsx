@@ -1,22 +1,31 @@
 import { WithTerms } from "@/app/_shared/glossary/term";
-import { takeawayFigures } from "@/app/_shared/results/takeaway-figures";
-
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
+import type { NameOf } from "@/app/_shared/site/names";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
-import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { findingsOf } from "@/lib/history/act/findings";
 
-type Act = ClassReport["acts"][number];
-
-/** An act without its own takeaway is still listed if its metrics support a conclusion about RTO, RPO or CAP. */
-export function hasTakeaway(act: Act): boolean {
-  return act.takeaway !== undefined || takeawayFigures(act)?.conclusion != null;
+/** An act without its own takeaway is still listed if it illustrates RTO, RPO or CAP. */
+export function hasTakeaway(act: PlayedAct): boolean {
+  const { view, topic } = findingsOf(act);
+  return act.takeaway !== undefined || (view !== "none" && topic !== "other");
 }
 
 /** Each act's key concept beside the class's measurements. */
-export function Takeaways({ acts }: Pick<ClassReport, "acts">) {
+export function Takeaways({
+  acts,
+  nameOf,
+}: {
+  readonly acts: readonly PlayedAct[];
+  readonly nameOf: NameOf;
+}) {
   return (
     <>
-      <ol>{acts.map((act, i) => hasTakeaway(act) && <Takeaway key={act.id} act={act} nth={i + 1} />)}</ol>
-      {acts.some((act) => takeawayFigures(act)?.kind === "recovery") && (
+      <ol>
+        {acts.map(
+          (act, i) => hasTakeaway(act) && <Takeaway key={act.id} act={act} nth={i + 1} nameOf={nameOf} />,
+        )}
+      </ol>
+      {acts.some((act) => findingsOf(act).topic === "recovery") && (
         <p className="border-t border-line pt-3 text-muted">
           Your recovery point objective (RPO) is how much recent data you may lose. Your recovery time
           objective (RTO) is how long you may be down.
@@ -26,16 +35,24 @@ export function Takeaways({ acts }: Pick<ClassReport, "acts">) {
   );
 }
 
-function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
+function Takeaway({
+  act,
+  nth,
+  nameOf,
+}: {
+  readonly act: PlayedAct;
+  readonly nameOf: NameOf;
+  readonly nth: number;
+}) {
   const own = useLessonTextAttributes();
-  const summary = takeawayFigures(act);
+  const summary = accountOf(act, nameOf);
   return (
     <li className="grid break-inside-avoid grid-cols-1 gap-x-4 gap-y-2 border-t border-line py-3 text-words first:border-t-0 sheet:grid-cols-[1.5rem_minmax(0,1fr)_minmax(0,1fr)] sheet:items-baseline">
       <span className="hidden text-xl whitespace-nowrap text-muted sheet:block">{nth}</span>
       <div {...own} className="sheet:pr-6">
         <h3 className="text-xl font-strong tracking-[-0.02em]">
           <WithTerms
-            text={act.takeaway?.term ?? (summary?.kind === "partition" ? "CAP theorem" : "RPO and RTO")}
+            text={act.takeaway?.term ?? (summary.topic === "partition" ? "CAP theorem" : "RPO and RTO")}
           />
         </h3>
         {act.takeaway !== undefined && (
@@ -44,7 +61,7 @@ function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
           </p>
         )}
       </div>
-      {summary !== null && (
+      {act.does !== "merge" && (
         <div>
           <p>
             {summary.figures.map(({ value, caption, term }) => (
@@ -55,7 +72,7 @@ function Takeaway({ act, nth }: { readonly act: Act; readonly nth: number }) {
             ))}
           </p>
           <p className="text-muted">
-            {summary.conclusion !== null && <WithTerms text={summary.conclusion} />} {summary.caveat}
+            {summary.conclusion !== null && <WithTerms text={summary.conclusion} />}
           </p>
         </div>
       )}

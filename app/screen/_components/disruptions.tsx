@@ -1,28 +1,28 @@
-import { describeDisruptions, noResultHeadline } from "@/app/_shared/results/disruption-text";
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
-import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
-type Props = { readonly lab: LabSnapshot; readonly act: ActSnapshot };
+type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
 
-/** A note under a result, if the act did not run as planned. */
+/** The notes under a result, if there are any. */
 export function Disruptions({ lab, act, className = "" }: Props & { readonly className?: string }) {
-  const text = describeDisruptions(act, namesOfClass(lab));
+  const text = accountOf(act, namesOfClass(lab)).notes;
   if (text === "") return null;
   return <p className={`rounded-2xl bg-sand px-6 py-3 text-wall-foot leading-tight ${className}`}>{text}</p>;
 }
 
 /** Replaces the result of an act whose experiment did not take place. */
 export function NoResult({ lab, act }: Props) {
+  const { headline, notes } = accountOf(act, namesOfClass(lab));
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col pt-6 pb-10">
-        <Headline>{noResultHeadline}</Headline>
+        <Headline>{headline.join(" ")}</Headline>
         <ShrinkToFit className="flex flex-col justify-center gap-12 py-10">
           <p className="bg-sand px-24 py-14 text-[4.125rem] leading-[1.15] tracking-[-0.02em] text-pretty portrait:px-10">
-            {describeDisruptions(act, namesOfClass(lab))}
+            {notes}
           </p>
           <p className="px-24 text-muted portrait:px-10">No prediction is marked right or wrong.</p>
         </ShrinkToFit>

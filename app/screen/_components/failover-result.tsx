@@ -1,13 +1,12 @@
-import { isAboutWriteLatency, resultHeadline } from "@/app/_shared/results/result-headline";
-import { minDowntimeMs, reroutingDelayMs, unitOf, unitWithTraffic } from "@/app/_shared/results/result-text";
+import { accountOf, type PlayedAct, phaseLabels } from "@/app/_shared/results/wording";
 import { type NameOf, namesOfClass, primaryTerm } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
-import { classResultOf, describeBackgroundLoss } from "@/lib/lesson/class-result";
-import { seconds } from "@/lib/protocol/format";
-import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
+import type { Findings } from "@/lib/history/act/findings";
+import { formatDuration } from "@/lib/protocol/format";
+import type { ActResult } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
-import { explanationOf, voterSplitOf } from "./explanation";
+import { explanationOf } from "./explanation";
 import { FailoverTimes, failoversToShow } from "./failover-times";
 import { primaryCityNameOf } from "./live-map";
 import { commonMistake, Mistake, Predictions } from "./predictions";
@@ -25,25 +24,14 @@ export function FailoverResult({
   pod,
 }: {
   readonly lab: LabSnapshot;
-  readonly act: ActSnapshot;
+  readonly act: PlayedAct;
   readonly pod: PodSnapshot | null;
 }) {
-  if (act.result === null) return null;
-  const classResult = classResultOf(act.result, act.does);
-  // Client rerouting time is shown only in acts that ask about it.
-  const result = act.asks === "customersWaitMs" ? classResult : { ...classResult, customersWaitMs: null };
-  const unit = unitOf(lab);
   const nameOf = namesOfClass(lab);
-  const isQuorum = pod?.view.cluster.mode === "quorum";
-  const headline = resultHeadline(act, result, { unit, unitOfAll: unitWithTraffic(lab), nameOf, isQuorum });
+  const { headline, phases, result } = accountOf(act, nameOf);
   const failovers = failoversToShow(lab, act);
-  const voterSplit = voterSplitOf(result, pod);
-  const hasNoMajority = voterSplit?.parts.every(({ hasQuorum }) => !hasQuorum) === true;
   const explanation = explanationOf(act, result, pod, nameOf);
   const primaryName = pod === null ? null : primaryCityNameOf(pod);
-  const spans = isAboutWriteLatency(act.asks, result, isQuorum)
-    ? []
-    : downtimeSpansOf(result, unitWithTraffic(lab), nameOf);
   const answers = lab.lesson?.act?.question?.answers ?? [];
   return (
     <ProjectorFrame isLong>
@@ -59,9 +47,7 @@ export function FailoverResult({
           {failovers.length > 0 ? (
             <FailoverTimes failovers={failovers} nameOf={nameOf} />
           ) : (
-            <DowntimeBar
-              spans={hasNoMajority ? [{ ms: result.downMs, label: "without a majority" }] : spans}
-            />
+            <DowntimeBar phases={phases} />
           )}
           <div className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
             {explanation ?? (result.lostBy.length > 0 && <LostWrites nameOf={nameOf} result={result} />)}
@@ -78,14 +64,9 @@ export function FailoverResult({
       <ActFooter
         lab={lab}
         right={
-          [
-            describeBackgroundLoss(result),
-            pod &&
-              primaryName &&
-              `${primaryName} is ${result.leaderChanges === 0 ? "still" : "now"} the ${primaryTerm(pod)}`,
-          ]
-            .filter(Boolean)
-            .join(" ") || undefined
+          pod &&
+          primaryName &&
+          `${primaryName} is ${result.leaderChanges === 0 ? "still" : "now"} the ${primaryTerm(pod)}`
         }
       />
     </ProjectorFrame>
@@ -94,44 +75,21 @@ export function FailoverResult({
 
 const tones = ["border-outage", "border-muted/75", "border-outline/70", "border-outline/40"] as const;
 
-type Span = { readonly ms: number; readonly label: string };
-
-/** Splits the downtime into failover phases, or returns a single span if there was no failover. */
-function downtimeSpansOf(result: ActResult, unit: string, nameOf: NameOf): readonly Span[] {
-  const { downMs, phases } = result;
-  if (downMs < minDowntimeMs) return [];
-  if (result.isStillDown) return [{ ms: downMs, label: "and nobody can write yet" }];
-  if (phases === null) {
-    const [gone, ...others] = result.gone ?? [];
-    const isBack =
-      gone !== undefined &&
-      others.length === 0 &&
-      result.leaderChanges === 0 &&
-      !result.missing?.includes(gone);
-    return [{ ms: downMs, label: isBack ? `until ${nameOf(gone)} was back` : "until writes resumed" }];
-  }
-  const reroutingMs = reroutingDelayMs(result);
-  return [
-    { ms: phases.noticedMs, label: "detection" },
-    { ms: phases.decidedMs, label: "promotion" },
-    { ms: phases.savedMs, label: `first ${unit} saved` },
-    ...(reroutingMs === null ? [] : [{ ms: reroutingMs, label: "rerouting clients" }]),
-  ];
-}
-
 /** Each segment's width is proportional to its duration, but never narrower than its label. */
-function DowntimeBar({ spans }: { readonly spans: readonly Span[] }) {
-  if (spans.length === 0) return null;
+function DowntimeBar({ phases }: Pick<Findings, "phases">) {
+  if (phases.length === 0) return null;
   return (
     <ol className="in-turn flex gap-3 portrait:flex-wrap portrait:gap-y-8" style={staggerDelay(2)}>
-      {spans.map(({ ms, label }, i) => (
+      {phases.map(({ ms, phase }, i) => (
         <li
-          key={label}
+          key={phase}
           style={{ flexGrow: Math.max(1, ms) }}
           className={`min-w-max basis-0 border-t-[3.25rem] pt-4 whitespace-nowrap not-last:pr-6 ${tones[i]}`}
         >
-          <b className="block font-strong text-[4.125rem] leading-[1.02] tracking-[-0.04em]">{seconds(ms)}</b>
-          {label}
+          <b className="block font-strong text-[4.125rem] leading-[1.02] tracking-[-0.04em]">
+            {formatDuration(ms)}
+          </b>
+          {phaseLabels[phase]}
         </li>
       ))}
     </ol>

@@ -1,6 +1,6 @@
-import { formatShortDuration, lacksExperiment } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import { formatDuration } from "@/lib/protocol/format";
 import type { ActSnapshot, TimedFailover } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { staggerDelay } from "./projector-frame";
@@ -25,7 +25,9 @@ export function failoversToShow({ lesson, pods }: LabSnapshot, act: ActSnapshot)
     ];
   if (act.asks !== "failoverMs" && act.compareWith === undefined) return [];
   const failovers = chainOf(lesson?.acts ?? [], act).flatMap(({ id, title, result }) =>
-    result?.failover === undefined || lacksExperiment(result) ? [] : { ...result.failover, act: id, title },
+    result?.failover === undefined || result.inconclusive === "wrong-fault"
+      ? []
+      : { ...result.failover, act: id, title },
   );
   // Detection explains neither a cold standby's time, nor a difference between failures that were detected alike.
   const isAboutDetection =
@@ -48,32 +50,36 @@ export function FailoverTimes({
 }) {
   const longestMs = Math.max(scaleMs, ...failovers.map(({ tookMs }) => tookMs));
   return (
-    <ol
-      aria-label="Failover times"
-      style={staggerDelay(2)}
-      className="in-turn grid grid-cols-[fit-content(60%)_1fr] items-center gap-x-10 gap-y-3 portrait:grid-cols-1"
-    >
-      {failovers.map((failover) => (
-        <li key={`${failover.act} ${failover.title}`} className="contents">
-          <span>
-            {failover.title === null ? (
-              `${nameOf(failover.from)} ${failover.timedOut ? "went silent: failure timeout" : "shut down: no timeout needed"}`
-            ) : (
-              <AuthoredText>{failover.title}</AuthoredText>
-            )}
-          </span>
-          <span className="flex items-center gap-5">
-            <i
-              aria-hidden="true"
-              style={{ width: `${(failover.tookMs / longestMs) * 68}%` }}
-              className="h-13 min-w-2 bg-outage"
-            />
-            <b className="font-strong text-[4.125rem] leading-none tracking-[-0.04em] whitespace-nowrap">
-              {formatShortDuration(failover.tookMs)}
-            </b>
-          </span>
-        </li>
-      ))}
-    </ol>
+    <div className="in-turn" style={staggerDelay(2)}>
+      <ol
+        aria-label="Failover times"
+        className="grid grid-cols-[fit-content(60%)_1fr] items-center gap-x-10 gap-y-3 portrait:grid-cols-1"
+      >
+        {failovers.map((failover) => (
+          <li key={`${failover.act} ${failover.title}`} className="contents">
+            <span>
+              {failover.title === null ? (
+                `${nameOf(failover.from)} ${failover.timedOut ? "went silent: failure timeout" : "shut down: no timeout needed"}`
+              ) : (
+                <AuthoredText>{failover.title}</AuthoredText>
+              )}
+            </span>
+            <span className="flex items-center gap-5">
+              <i
+                aria-hidden="true"
+                style={{ width: `${(failover.tookMs / longestMs) * 68}%` }}
+                className="h-13 min-w-2 bg-outage"
+              />
+              <b className="font-strong text-[4.125rem] leading-none tracking-[-0.04em] whitespace-nowrap">
+                {formatDuration(failover.tookMs)}
+              </b>
+            </span>
+          </li>
+        ))}
+      </ol>
+      <p className="mt-3 text-wall-foot text-muted">
+        Timed from failure to promotion. Downtime differs: it is the gap between writes.
+      </p>
+    </div>
   );
 }

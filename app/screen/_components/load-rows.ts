@@ -1,8 +1,8 @@
 import { formatShare } from "@/app/_shared/results/load-text";
-import { formatShortDuration } from "@/app/_shared/results/result-text";
 import type { NameOf } from "@/app/_shared/site/names";
 import { siteStateOf } from "@/app/_shared/site/site-state";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
+import { formatDuration } from "@/lib/protocol/format";
 import type { ActSiteLoad } from "@/lib/protocol/lab/act-load";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { loadOf } from "@/lib/protocol/load";
@@ -96,7 +96,7 @@ function noteOf(group: readonly ActSiteLoad[]): string | null {
   const { requests, lagMs } = loadTotalsOf(group);
   const waitMs = meanOf(group, (site) => site.waitMs);
   if (group.length > 1) return "on average";
-  if (lagMs !== null && lagMs >= noticeableDelayMs) return `lag ${formatShortDuration(lagMs)}`;
+  if (lagMs !== null && lagMs >= noticeableDelayMs) return `lag ${formatDuration(lagMs)}`;
   if (requests === 0) return "no clients";
-  return waitMs >= noticeableDelayMs ? `queue ${formatShortDuration(waitMs)}` : null;
+  return waitMs >= noticeableDelayMs ? `queue ${formatDuration(waitMs)}` : null;
 }

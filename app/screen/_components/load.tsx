@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
-import { describeRejections, liveLoadHeadline, loadHeadline } from "@/app/_shared/results/load-text";
+import { describeRejections, liveLoadHeadline } from "@/app/_shared/results/load-text";
 import { formatCount } from "@/app/_shared/results/result-text";
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
-import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { LoadBars } from "./load-bars";
@@ -37,14 +37,14 @@ export function LoadResult({
   load,
 }: {
   readonly lab: LabSnapshot;
-  readonly act: ActSnapshot;
+  readonly act: PlayedAct;
   readonly load: ActLoad;
 }) {
   const nameOf = namesOfClass(lab);
   const answers = lab.lesson?.act?.question?.answers ?? [];
   return (
     <LoadFrame
-      headline={loadHeadline(load, act.asks, nameOf)}
+      headline={accountOf(act, nameOf).headline}
       footer={<ActFooter lab={lab} right={describeRejections(load)} />}
     >
       <LoadBars rows={loadRowsOf(load.sites, nameOf)} />

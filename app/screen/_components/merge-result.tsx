@@ -1,13 +1,14 @@
 import { textWidth } from "@/app/_shared/map/labels";
-import { formatCount, hasOverwritten } from "@/app/_shared/results/result-text";
-import { joinWithAnd } from "@/app/_shared/site/names";
+import { formatCount } from "@/app/_shared/results/result-text";
+import { accountOf, type PlayedAct, ruleNames } from "@/app/_shared/results/wording";
+import { joinWithAnd, namesOfClass } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/history/act/merged";
-import { classResultOf } from "@/lib/lesson/class-result";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
+import { PredictionSummary } from "./predictions";
 import { ActFooter, fitFontSize, ProjectorFrame, StaggeredLines, staggerDelay } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
 
@@ -15,60 +16,59 @@ type Merges = NonNullable<ActResult["merges"]>;
 const tones = ["bg-ice-cliff", "bg-sand-vote", "bg-heath-cliff"] as const;
 const toneOf = (i: number) => tones[i % tones.length] ?? tones[0];
 
-/** Compares how last-write-wins, a CRDT and siblings handle the votes cast during a partition. */
-export function MergeResult({ lab, act }: { readonly lab: LabSnapshot; readonly act: ActSnapshot }) {
-  const merges = act.result?.merges;
-  if (act.result === null || merges == null) return null;
-  const { cast, lww, crdt } = merges;
-  const result = classResultOf(act.result, act.does);
+type Props = { readonly lab: LabSnapshot; readonly act: PlayedAct };
+
+/** Shows what last-write-wins and, unless a later act asks about it, a CRDT make of a partition's votes. */
+export function MergeResult({ lab, act }: Props) {
+  const { main, result } = accountOf(act, namesOfClass(lab));
+  const { merges } = result;
+  if (merges === null) return null;
+  const rules = main.filter((finding) => finding.kind === "votes-kept");
   const rows = rowsOf(merges);
   const widest = Math.max(...rows.map((row) => row.cast));
-  // If the act's own system overwrote nothing, last-write-wins is only a hypothetical comparison.
-  const isHypothetical = !hasOverwritten(act.result) && lww < cast;
-  const kept = [
-    <>
-      Last-write-wins {isHypothetical ? "keeps" : "kept"} <Kept count={lww} of={cast} />.
-    </>,
-    <>
-      The CRDT kept <Kept count={crdt} of={cast} />.
-    </>,
-  ];
-  const lines = [<>{cast} votes were cast.</>, ...(isHypothetical ? kept.reverse() : kept)];
+  return (
+    <MergeFrame lab={lab} act={act}>
+      <section className="in-turn flex gap-20 portrait:flex-col" style={staggerDelay(3)}>
+        {rules.map(({ rule }) => (
+          <div
+            key={rule}
+            className="grid flex-1 grid-cols-[max-content_minmax(0,1fr)_max-content] items-center gap-x-6 gap-y-2 text-wall-city leading-tight"
+          >
+            <h2 className="col-span-full font-strong text-wall-says tracking-[-0.02em]">{ruleNames[rule]}</h2>
+            {rows.map((side, i) => (
+              <SideVotes
+                key={side.name}
+                {...side}
+                kept={rule === "crdt" ? side.cast : side.kept}
+                widest={widest}
+                tone={toneOf(i)}
+              />
+            ))}
+          </div>
+        ))}
+      </section>
+      <LostVotesByCity lab={lab} result={result} />
+      <div className="in-turn" style={staggerDelay(4)}>
+        <PredictionSummary act={act} answers={lab.lesson?.act?.question?.answers ?? []} />
+      </div>
+    </MergeFrame>
+  );
+}
+
+function MergeFrame({ lab, act, children }: Props & { readonly children: React.ReactNode }) {
+  const { headline } = accountOf(act, namesOfClass(lab));
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col justify-between gap-8">
           <p className="sr-only">{act.title}</p>
           <h1
-            style={{ fontSize: fitFontSize([`Last-write-wins keeps ${lww}.`], 9.25) }}
+            style={{ fontSize: fitFontSize(headline, 9.25) }}
             className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
           >
-            <StaggeredLines lines={lines} />
+            <StaggeredLines lines={headline} />
           </h1>
-          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
-            <RuleColumn name="Last-write-wins" label={lwwCaption(merges, isHypothetical)}>
-              {rows.map((side, i) => (
-                <Votes key={side.name} {...side} widest={widest} tone={toneOf(i)} />
-              ))}
-            </RuleColumn>
-            <RuleColumn name="CRDT" label={crdtCaption(merges)}>
-              {rows.map((side, i) => (
-                <Votes key={side.name} cast={side.cast} kept={side.cast} widest={widest} tone={toneOf(i)} />
-              ))}
-            </RuleColumn>
-            <RuleColumn
-              name="Siblings"
-              label={`${merges.siblings.length > maxRows ? `${merges.siblings.length} totals.` : `${merges.siblings.join(" or ")}?`} You must choose.`}
-            >
-              {merges.siblings.slice(0, maxRows).map((count, i) => (
-                // biome-ignore lint/suspicious/noArrayIndexKey: the order is fixed.
-                <div key={i} className="rounded-[0.8rem] border-4 border-text p-1.25">
-                  <Votes cast={count} kept={count} widest={widest} tone={toneOf(i)} isLow />
-                </div>
-              ))}
-            </RuleColumn>
-          </section>
-          <LostVotesByCity lab={lab} result={result} isMore={result.lostWrites > cast - lww} />
+          {children}
           <Disruptions lab={lab} act={act} />
         </ShrinkToFit>
       </main>
@@ -92,74 +92,31 @@ function rowsOf({ bySide, cast, lww }: Merges): Merges["bySide"] {
   return [largest, { name: "The other sides", cast: cast - largest.cast, kept: lww - largest.kept }];
 }
 
-function crdtCaption({ cast, crdt, siblings }: Merges): string {
-  if (crdt < cast) return `${cast - crdt} never reached another site.`;
-  return siblings.length > maxRows
-    ? `${siblings.length} sides add up to ${crdt}.`
-    : `${joinWithAnd(siblings.map(String))} add up to ${crdt}.`;
-}
+type SideProps = Merges["bySide"][number] & { readonly widest: number; readonly tone: string };
 
-function Kept({ count, of }: { readonly count: number; readonly of: number }) {
-  return <span className={count < of ? "text-diverged" : ""}>{count}</span>;
-}
-
-function lwwCaption({ cast, lww, bySide }: Merges, isHypothetical: boolean): string {
-  if (isHypothetical) return `It would have dropped ${formatCount(cast - lww, "vote")}.`;
-  const [loser, winner] = [
-    bySide.find(({ kept }) => kept === 0),
-    bySide.find(({ kept, cast: own }) => kept === own),
-  ];
-  if (bySide.length === 2 && loser !== undefined && winner !== undefined && loser !== winner)
-    return `One shared total: ${winner.name}’s ${winner.cast} overwrote ${loser.name}’s ${loser.cast}.`;
-  return cast === lww
-    ? "Nothing was overwritten."
-    : `${formatCount(cast - lww, "vote was", "votes were")} overwritten.`;
-}
-
-function RuleColumn({
-  name,
-  label,
-  children,
-}: {
-  readonly name: string;
-  readonly label: string;
-  readonly children: React.ReactNode;
-}) {
+function SideVotes(side: SideProps) {
+  const { name, kept, cast } = side;
   return (
-    <div>
-      <h2 className="font-strong text-wall-says tracking-[-0.02em]">{name}</h2>
-      <div aria-hidden="true" className="my-4.5 grid gap-1.75">
-        {children}
-      </div>
-      <p className="text-wall-city leading-tight">{label}</p>
-    </div>
+    <>
+      <span>{name}</span> <Votes {...side} />{" "}
+      <span className="text-right">
+        <b className={cx("font-strong", kept < cast && "text-diverged")}>{kept}</b> of {cast}
+      </span>
+    </>
   );
 }
 
 /** One box per vote, or a proportional bar when a row has more than twenty. */
-function Votes({
-  cast,
-  kept,
-  widest,
-  tone,
-  isLow = false,
-}: {
-  readonly cast: number;
-  readonly kept: number;
-  readonly widest: number;
-  readonly tone: string;
-  readonly isLow?: boolean;
-}) {
-  const height = isLow ? "h-7.5" : "h-11.5";
+function Votes({ cast, kept, widest, tone }: SideProps) {
   const lostClass = "border-4 border-dashed border-diverged";
   if (widest > 20) {
     const share = (count: number) => ({ width: `${(count / widest) * 100}%` });
     return (
       <div className="flex gap-1">
-        <i style={share(kept)} className={`${height} rounded-lg ${tone} ${kept === 0 ? "hidden" : ""}`} />
+        <i style={share(kept)} className={`h-11.5 rounded-lg ${tone} ${kept === 0 ? "hidden" : ""}`} />
         <i
           style={share(cast - kept)}
-          className={`${height} rounded-lg ${lostClass} ${kept === cast ? "hidden" : ""}`}
+          className={`h-11.5 rounded-lg ${lostClass} ${kept === cast ? "hidden" : ""}`}
         />
       </div>
     );
@@ -171,7 +128,7 @@ function Votes({
     >
       {Array.from({ length: cast }, (_, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: these shapes have no ids.
-        <i key={i} className={`${height} rounded-[0.44rem] ${i < kept ? tone : lostClass}`} />
+        <i key={i} className={`h-11.5 rounded-[0.44rem] ${i < kept ? tone : lostClass}`} />
       ))}
     </div>
   );
@@ -180,26 +137,18 @@ function Votes({
 const maxLineWidthEm = 41.5;
 
 /**
- * The cities that lost the most votes, as many as fit on one line. `isMore` means that some were lost outside the
+ * The cities that lost the most votes, as many as fit on one line. Some may have been lost outside the
  * partition: given real latency, last-write-wins drops concurrent votes on a healthy network too.
  */
-function LostVotesByCity({
-  lab,
-  result,
-  isMore: hasLossOutsidePartition,
-}: {
-  readonly lab: LabSnapshot;
-  readonly result: ActResult;
-  readonly isMore: boolean;
-}) {
+function LostVotesByCity({ lab, result }: { readonly lab: LabSnapshot; readonly result: ActResult }) {
   if (result.lostBy.length === 0) return null;
-  const nameOf = (id: string) => lab.cities.find(({ site }) => site === id)?.city ?? id;
+  const nameOf = namesOfClass(lab);
   const listCities = (count: number) => {
     const rest = result.lostBy.length - count;
     const shown = result.lostBy.slice(0, count).map(({ site, count: lost }) => `${nameOf(site)} ${lost}`);
     return `${shown.join(", ")}${rest > 0 ? ` and ${formatCount(rest, "other city", "other cities")}` : ""}`;
   };
-  const title = hasLossOutsidePartition ? "Lost in the whole act:" : "Lost:";
+  const title = "Lost in the whole act:";
   const fitting = result.lostBy
     .map((_, i) => listCities(i + 1))
     .filter((line) => textWidth(title) + textWidth(line) < maxLineWidthEm);
@@ -214,67 +163,34 @@ function LostVotesByCity({
 }
 
 type Merged = NonNullable<ActResult["merged"]>;
-const rules = [
-  { of: "own", name: "Your merge", keeps: "kept", loses: "lost" },
-  { of: "lww", name: "Last-write-wins", keeps: "keeps", loses: "loses" },
-  { of: "crdt", name: "The CRDT", keeps: "keeps", loses: "loses" },
-] as const;
-type RuleLabels = (typeof rules)[number];
+const rules = ["own", "lww", "crdt"] as const;
 
 const maxListedItems = 14;
 const maxResurrected = 6;
 
 /** Compares the class's merge function with last-write-wins and a CRDT on the same writes. */
-export function CustomMergeResult({
-  lab,
-  act,
-  merged,
-}: {
-  readonly lab: LabSnapshot;
-  readonly act: ActSnapshot;
-  readonly merged: Merged;
-}) {
+export function CustomMergeResult({ lab, act, merged }: Props & { readonly merged: Merged }) {
   const all = mergedItemsOf(merged);
-  const headline = rules.map((rule) => ruleHeadline(merged, rule));
   return (
-    <ProjectorFrame isLong>
-      <main className="flex min-h-0 flex-1 flex-col px-24 pt-12 pb-10 portrait:px-10">
-        <ShrinkToFit className="flex flex-col justify-between gap-8">
-          <p className="sr-only">{act.title}</p>
-          <h1
-            style={{ fontSize: fitFontSize(headline, 9.25) }}
-            className="-ml-1.5 font-strong leading-[1.02] tracking-[-0.045em]"
-          >
-            <StaggeredLines lines={headline} />
-          </h1>
-          <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
-            {rules.map(({ of, name }) => (
-              <div key={of}>
-                <h2 className="mb-5 font-strong text-wall-says tracking-[-0.02em]">{name}</h2>
-                <ItemList all={all} kept={itemsInValue(merged[of])} lost={lostUnder(merged, of)} />
-                <p className="mt-5 text-wall-city text-muted">{describeResurrected(merged, of)}</p>
-              </div>
-            ))}
-          </section>
-          <Disruptions lab={lab} act={act} />
-        </ShrinkToFit>
-      </main>
-      <ActFooter lab={lab} right={describeHealing(lab, act)} />
-    </ProjectorFrame>
+    <MergeFrame lab={lab} act={act}>
+      <section className="in-turn grid grid-cols-3 gap-12 portrait:grid-cols-1" style={staggerDelay(3)}>
+        {rules.map((of) => (
+          <div key={of}>
+            <h2 className="mb-5 font-strong text-wall-says tracking-[-0.02em]">{ruleNames[of]}</h2>
+            <ItemList all={all} kept={itemsInValue(merged[of])} lost={lostUnder(merged, of)} />
+            <p className="mt-5 text-wall-city text-muted">{describeResurrected(merged, of)}</p>
+          </div>
+        ))}
+      </section>
+    </MergeFrame>
   );
 }
 
-/** Reports items lost rather than items kept, because a deliberate removal is not a loss. */
-function ruleHeadline(merged: Merged, { of, name, keeps, loses }: RuleLabels): string {
-  const value = merged[of];
-  if (typeof value === "number") return `${name} counts ${value}.`;
-  // Results stored by older versions do not record removals.
-  if (merged.takenOut === undefined) return `${name} ${keeps} ${itemsInValue(value).length}.`;
-  return `${name} ${loses} ${lostUnder(merged, of).length || "nothing"}.`;
-}
-
 /** Lists items that survived the merge although one side removed them. */
-function describeResurrected({ takenOut = [], ...merged }: Merged, of: RuleLabels["of"]): string | null {
+function describeResurrected(
+  { takenOut = [], ...merged }: Merged,
+  of: (typeof rules)[number],
+): string | null {
   const resurrected = itemsInValue(merged[of]).filter((item) => takenOut.includes(item));
   if (resurrected.length === 0) return null;
   const items =

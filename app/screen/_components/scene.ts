@@ -1,5 +1,5 @@
-import { featuredLoadOf } from "@/app/_shared/results/load-text";
-import { lacksExperiment } from "@/app/_shared/results/result-text";
+import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
+import { findingsOf } from "@/lib/history/act/findings";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { ActResult, ActSnapshot, HandStep, LessonSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -12,7 +12,7 @@ export type Scene =
   /** Students are writing merge functions. */
   | { readonly show: "merging"; readonly act: CurrentAct }
   /** The result of running the class's merge function. */
-  | { readonly show: "own-merge"; readonly act: ActSnapshot; readonly merged: Merged }
+  | { readonly show: "own-merge"; readonly act: PlayedAct; readonly merged: Merged }
   | { readonly show: "question"; readonly act: CurrentAct; readonly pod: PodSnapshot | null }
   /** Waiting for students to cause or repair a fault. */
   | { readonly show: "by-hand"; readonly step: HandStep; readonly pod: PodSnapshot }
@@ -22,12 +22,12 @@ export type Scene =
   | { readonly show: "single-server-outage"; readonly pod: PodSnapshot; readonly outage: Outage }
   | { readonly show: "partition"; readonly pod: PodSnapshot }
   | { readonly show: "connected"; readonly pod: PodSnapshot }
-  | { readonly show: "failover" | "merge"; readonly act: ActSnapshot; readonly pod: PodSnapshot | null }
-  | { readonly show: "no-result"; readonly act: ActSnapshot }
+  | { readonly show: "failover" | "merge"; readonly act: PlayedAct; readonly pod: PodSnapshot | null }
+  | { readonly show: "no-result"; readonly act: PlayedAct }
   | { readonly show: "live-load"; readonly pod: PodSnapshot }
-  | { readonly show: "load"; readonly act: ActSnapshot; readonly load: ActLoad }
+  | { readonly show: "load"; readonly act: PlayedAct; readonly load: ActLoad }
   | { readonly show: "takeaway"; readonly act: ActSnapshot; readonly takeaway: Takeaway }
-  | { readonly show: "systems"; readonly acts: readonly ActSnapshot[] }
+  | { readonly show: "systems"; readonly acts: readonly PlayedAct[] }
   /** Several pods side by side. */
   | { readonly show: "pods"; readonly pods: readonly PodSnapshot[] };
 
@@ -48,14 +48,14 @@ export function sceneOf(lab: LabSnapshot): Scene {
     if (pod === null) return { show: "lobby" };
     return second === undefined ? liveScene(pod, lab) : { show: "pods", pods: occupiedPods };
   }
-  if (lesson.isOver) return { show: "systems", acts: playedActsOf(lesson) };
+  if (lesson.isOver) return { show: "systems", acts: lesson.acts.filter(isPlayed) };
   if (lesson.act === null) return { show: "lobby" };
   const { index, step, question, task, showsTakeaway } = lesson.act;
   const act = lesson.acts[index];
   if (showsTakeaway && act?.takeaway !== undefined) return { show: "takeaway", act, takeaway: act.takeaway };
   if (task.do === "merge") return { show: "merging", act: lesson.act };
   if (step === "predict" && question !== null) return { show: "question", act: lesson.act, pod };
-  if (step === "explain" && act?.result != null) return resultScene(act, lesson, pod);
+  if (step === "explain" && isPlayed(act)) return resultScene(act, lesson, pod);
   if (pod === null) return { show: "lobby" };
   if (second !== undefined) return { show: "pods", pods: occupiedPods };
   const live = liveActScene(act, pod, lab);
@@ -99,14 +99,11 @@ function liveScene(pod: PodSnapshot, { cities }: LabSnapshot): Scene {
   return { show: pod.sides.length > 0 ? "partition" : "connected", pod };
 }
 
-function resultScene(act: ActSnapshot, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {
-  if (act.result !== null && lacksExperiment(act.result)) return { show: "no-result", act };
-  if (act.result?.merged !== undefined) return { show: "own-merge", act, merged: act.result.merged };
-  if (act.shows === "systems") return { show: "systems", acts: playedActsOf(lesson) };
-  const load = featuredLoadOf(act);
-  if (load !== null) return { show: "load", act, load };
-  // The merge comparison needs votes from several sides. Otherwise show downtime and loss.
-  return { show: act.shows === "merge" && act.result?.merges != null ? "merge" : "failover", act, pod };
+function resultScene(act: PlayedAct, lesson: LessonSnapshot, pod: PodSnapshot | null): Scene {
+  const { view, result } = findingsOf(act);
+  if (view === "none") return { show: "no-result", act };
+  if (result.merged !== undefined) return { show: "own-merge", act, merged: result.merged };
+  if (act.shows === "systems") return { show: "systems", acts: lesson.acts.filter(isPlayed) };
+  if (view === "load" && result.load !== undefined) return { show: "load", act, load: result.load };
+  return { show: view === "merge" ? "merge" : "failover", act, pod };
 }
-
-const playedActsOf = ({ acts }: LessonSnapshot) => acts.filter(({ result }) => result !== null);

@@ -1,7 +1,8 @@
 "use client";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
+import { comparisonOf } from "@/app/_shared/results/comparison";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
-import { partitionHeadline, systemsHeadline } from "@/app/_shared/results/result-text";
+import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { Narrator } from "@/app/_shared/ui/narrator";
@@ -130,7 +131,7 @@ function announcementOf(scene: Scene, lab: LabSnapshot): string {
         ? "An overloaded site is rejecting requests."
         : "No request is being rejected.";
     case "systems":
-      return systemsHeadline(scene.acts);
+      return comparisonOf(scene.acts).headline;
     case "takeaway":
       return `${scene.takeaway.term}: ${scene.takeaway.text}`;
     default:

@@ -1,13 +1,11 @@
 import { QrCode } from "@/app/_shared/join/qr-code";
-import { remarkOn } from "@/app/_shared/results/disruption-text";
-import { lacksExperiment, rowNameOf, systemsHeadline } from "@/app/_shared/results/result-text";
+import { type Cell, comparisonOf } from "@/app/_shared/results/comparison";
+import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
-import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { ShrinkToFit } from "./shrink-to-fit";
-import { type Column, columnsOf, unmeasuredCell } from "./systems-columns";
 
 /** More rows would be too small to read from the back of the room. */
 const maxRows = 9;
@@ -19,24 +17,23 @@ export function Systems({
   origin,
 }: {
   readonly lab: LabSnapshot;
-  readonly acts: readonly ActSnapshot[];
+  readonly acts: readonly PlayedAct[];
   /** The origin at which phones reach this server. */
   readonly origin: string;
 }) {
   const allActs = lab.lesson?.acts ?? [];
   const token = lab.lesson?.isOver === true ? lab.lesson.reportToken : undefined;
-  const nameOf = rowNameOf(acts);
-  const columns = columnsOf(acts);
-  const newest = lab.lesson?.act == null ? acts.at(-1) : allActs[lab.lesson.act.index];
+  const { headline, columns, rows } = comparisonOf(acts);
+  const newest = acts.find(({ id }) => id === lab.lesson?.act?.id) ?? acts.at(-1);
   const first = Math.max(0, acts.findIndex(({ id }) => id === newest?.id) + 1 - maxRows);
-  const shown = acts.slice(first, first + maxRows);
+  const shown = rows.slice(first, first + maxRows);
   // Rows shrink to fit a fixed total height.
   const row = { height: `${Math.min(7, (token === undefined ? 42 : 36) / Math.max(1, shown.length))}rem` };
   return (
     <ProjectorFrame isLong>
       <main className="flex min-h-0 flex-1 flex-col pb-6 portrait:overflow-x-auto">
         <div className="flex items-start justify-between">
-          <Headline>{systemsHeadline(acts)}</Headline>
+          <Headline>{headline}</Headline>
           {token !== undefined && <ReportCode url={`${origin}/report/${lab.code}#${token}`} />}
         </div>
         <ShrinkToFit>
@@ -47,7 +44,7 @@ export function Systems({
                   <span className="sr-only">System</span>
                   {shown.length < acts.length && `The report lists all ${acts.length} acts.`}
                 </th>
-                {columns.map(({ name }) => (
+                {columns.map((name) => (
                   <th
                     key={name}
                     scope="col"
@@ -63,12 +60,12 @@ export function Systems({
               </tr>
             </thead>
             <tbody>
-              {shown.map((act) => (
+              {shown.map(({ act, name, cells }) => (
                 <Row
                   key={act.id}
                   act={act}
-                  name={nameOf(act)}
-                  columns={columns}
+                  name={name}
+                  cells={cells}
                   nth={allActs.indexOf(act) + 1}
                   isNew={act.id === newest?.id}
                   style={row}
@@ -101,26 +98,23 @@ function ReportCode({ url }: { readonly url: string }) {
 function Row({
   act,
   name,
-  columns,
+  cells,
   nth,
   isNew,
   style,
 }: {
-  readonly act: ActSnapshot;
+  readonly act: PlayedAct;
   readonly name: string;
-  readonly columns: readonly Column[];
+  readonly cells: readonly Cell[];
   readonly nth: number;
   readonly isNew: boolean;
   readonly style: { readonly height: string };
 }) {
-  const { result } = act;
-  if (result === null) return null;
   const frame = (place: "first" | "middle" | "last") =>
     !isNew
       ? "border-t-3 border-line"
       : `border-y-7 border-text ${place === "first" ? "rounded-l-3xl border-l-7 pl-[1.0625rem]" : place === "last" ? "rounded-r-3xl border-r-7 pr-[1.0625rem]" : ""}`;
-  const remark = remarkOn(act);
-  const cells = columns.map(({ cellOf }) => (lacksExperiment(result) ? unmeasuredCell : cellOf(result)));
+  const { remark } = accountOf(act, String);
   return (
     <tr style={style}>
       <th

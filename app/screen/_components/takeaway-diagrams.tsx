@@ -1,22 +1,22 @@
-import { formatCount, minDowntimeMs } from "@/app/_shared/results/result-text";
-import { wasUnavailable } from "@/app/_shared/results/takeaway-figures";
+import { formatCount } from "@/app/_shared/results/result-text";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
-import type { ClassResult } from "@/lib/lesson/class-result";
+import type { Findings } from "@/lib/history/act/findings";
 
 const maxLossMarks = 8;
 
 /** The textbook diagram, not to scale: lost writes lie before the failure, and downtime after it. */
-export function RecoveryTimeline({ result }: { readonly result: ClassResult }) {
-  const { lostWrites, backgroundLost, downMs, isStillDown, leaderChanges = 0, gone = [] } = result;
-  const hasLoss = lostWrites + backgroundLost > 0;
-  const wasDown = downMs >= minDowntimeMs;
+export function RecoveryTimeline({ result, wait }: Findings) {
+  const { lostWrites, leaderChanges = 0, gone = [] } = result;
+  const hasLoss = lostWrites > 0;
+  const wasDown = wait.kind !== "no-wait";
+  const isStillDown = wait.kind === "still-down";
   const [lastSafe, failure, recovery] =
     leaderChanges > 0
       ? [
           "last replicated write",
           gone.length > 0 ? "primary fails" : "primary is cut off",
-          "failover complete",
+          wait.kind === "failover" ? "replica promoted" : "writes resume",
         ]
       : ["last surviving write", "failure", wasDown ? "writes resume" : "writes continue"];
   return (
@@ -55,11 +55,11 @@ function Tick() {
 const sideColours = ["bg-ice", "bg-sand", "bg-heath"] as const;
 
 /** The sides of the partition. Each offline phone is a side, so there may be too many to draw. */
-export function PartitionSides({ result }: { readonly result: ClassResult }) {
+export function PartitionSides({ result, cap }: Findings) {
   const { sides = [] } = result;
   if (sides.length > sideColours.length) return null;
   // Otherwise a side without writes may only have been idle.
-  const isKnown = sides.every(({ canSave }) => canSave) || wasUnavailable(result);
+  const isKnown = sides.every(({ canSave }) => canSave) || cap.isAvailable === false;
   return (
     <ul className="flex min-w-0 flex-1 gap-6">
       {sides.map(({ name, sites, canSave }, i) => (

@@ -1,9 +1,9 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
 import { formatCount } from "@/app/_shared/results/result-text";
-import { type Figure, takeawayFigures } from "@/app/_shared/results/takeaway-figures";
+import { type ActAccount, accountOf, isPlayed, type Statement } from "@/app/_shared/results/wording";
+import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
-import { classResultOf } from "@/lib/lesson/class-result";
 import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./projector-frame";
@@ -39,7 +39,11 @@ export function TakeawayScreen({
             {text}
           </p>
           <div className="in-turn my-auto pt-10" style={staggerDelay(1)}>
-            {act.does === "merge" ? <SolvedCount lab={lab} /> : <Measurements act={act} />}
+            {act.does === "merge" ? (
+              <SolvedCount lab={lab} />
+            ) : (
+              isPlayed(act) && <Measurements account={accountOf(act, namesOfClass(lab))} />
+            )}
           </div>
         </ShrinkToFit>
       </main>
@@ -55,16 +59,14 @@ const figureLayouts = {
   other: "flex-1 grid-cols-2 gap-x-12",
 } as const;
 
-function Measurements({ act }: { readonly act: ActSnapshot }) {
-  const summary = takeawayFigures(act);
-  if (act.result === null || summary === null) return null;
-  const { kind, figures, conclusion, caveat } = summary;
-  const result = classResultOf(act.result, act.does);
+function Measurements({ account }: { readonly account: ActAccount }) {
+  const { view, topic, figures, conclusion, notes } = account;
+  const kind = view === "none" ? "other" : topic;
   return (
     <>
-      {kind === "recovery" && <RecoveryTimeline result={result} />}
+      {kind === "recovery" && <RecoveryTimeline {...account} />}
       <div className="flex gap-x-16 gap-y-8 portrait:flex-col">
-        {kind === "partition" && <PartitionSides result={result} />}
+        {kind === "partition" && <PartitionSides {...account} />}
         <div className={cx("grid gap-y-6 portrait:grid-cols-1", figureLayouts[kind])}>
           {figures.map((figure) => (
             <BigFigure key={figure.caption} figure={figure} hasRule={kind === "other"} />
@@ -72,7 +74,7 @@ function Measurements({ act }: { readonly act: ActSnapshot }) {
         </div>
       </div>
       <p className="mt-10 text-[2.5rem] text-pretty">
-        {conclusion} <span className="text-muted">{caveat}</span>
+        {conclusion} <span className="text-muted">{notes}</span>
       </p>
     </>
   );
@@ -85,7 +87,13 @@ function SolvedCount({ lab }: { readonly lab: LabSnapshot }) {
   return <BigFigure figure={{ value, caption: "wrote a merge function that passes every test" }} hasRule />;
 }
 
-function BigFigure({ figure, hasRule }: { readonly figure: Figure; readonly hasRule: boolean }) {
+function BigFigure({
+  figure,
+  hasRule,
+}: {
+  readonly figure: Omit<Statement, "sentence">;
+  readonly hasRule: boolean;
+}) {
   return (
     <p className={cx("min-w-0 text-[2.5rem] leading-[1.3]", hasRule && "border-t-[0.5rem] border-text pt-8")}>
       <strong

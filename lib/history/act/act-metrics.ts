@@ -126,6 +126,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...worstDowntimeOf(evidence.wait, downMs),
       phases: evidence.steps.of(outage),
       saved: served.saved,
+      savedByStudents: totalOf(evidence.savedByStudents),
       lostWrites,
       ...(unknownWrites > 0 && { unknownWrites }),
       ...(outage?.firstOkMs === null && { isStillDown: true }),
@@ -149,6 +150,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...(fastClock !== null && { fastClock }),
       ...(concurrent && { concurrent }),
       ...(evidence.load !== null && { load: evidence.load }),
+      ...(cut !== null && { mergeRule: rule }),
       merges: mergesOf(cut, { saved: acked, gone, rule, keptUnderLww: () => votes.kept(apart) }),
     },
     measures: {

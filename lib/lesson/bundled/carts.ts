@@ -94,6 +94,7 @@ const whereIsTheTent: Question = {
 const tentIsBack: ActInput = {
   id: "the-tent-is-back",
   title: "Deleting during a partition",
+  headlines: [{ when: { lostWrites: true }, text: "The tent is back." }, { text: "The tent stays out." }],
   minutes: 3,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "none", ask: "Watch your cart." },

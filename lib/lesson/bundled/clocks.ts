@@ -44,6 +44,10 @@ const whichPrice: Question = {
 const oldPrice: ActInput = {
   id: "old-price",
   title: "An old price beats a new one",
+  headlines: [
+    { when: { lostWrites: true }, text: "The older price wins." },
+    { text: "The newer price wins." },
+  ],
   minutes: 6,
   cluster: { mode: "active-active", merge: "lww" },
   task: { do: "none", ask: "What does it cost?" },

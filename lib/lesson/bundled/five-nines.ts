@@ -23,6 +23,7 @@ const manualRestart: ActInput = {
   ...common,
   id: "somebody-comes",
   title: "Manual restart",
+  headlines: [{ when: { downtime: true }, text: "Five nines allow {outagesPerYear} of those a year." }],
   minutes: 5,
   cluster: { preset: "single" },
   say: {
@@ -78,6 +79,7 @@ const automatic: ActInput = {
   ...common,
   id: "by-itself",
   title: "Automatic failover",
+  headlines: manualRestart.headlines,
   minutes: 4,
   cluster: { preset: "postgres-async" },
   cities: 5,

@@ -27,7 +27,7 @@ const closeTab: ActInput = {
   title: "Close the primary’s tab",
   say: {
     predict:
-      "The blue phone is the primary: every vote goes through it. Other sites are replicas. Its owner will close the tab.",
+      "The blue phone is the primary: every vote goes through it. Other sites are replicas. The primary’s owner will close the tab.",
     break: "The primary is gone. Keep voting, and watch whose phone turns blue.",
     see: "A replica was promoted. An old primary that returns becomes a replica.",
     explain: "That was a failover. A closing tab releases its lease, so a replica could be promoted at once.",

@@ -140,6 +140,7 @@ const oneBalancer: ActInput = {
   ...byProxy,
   id: "one-balancer",
   title: "One load balancer",
+  headlines: [{ when: { downtime: true, crash: false }, text: "No database server failed." }],
   say: {
     predict:
       "Back to the proxy, which is our load balancer. The database has replicas, but there is only one load balancer.",
@@ -170,6 +171,7 @@ const twoBalancers: ActInput = {
   ...oneBalancer,
   id: "two-balancers",
   title: "Two load balancers",
+  headlines: [{ when: { failedWrites: false }, text: "The second balancer carried on." }],
   minutes: 3,
   cluster: { preset: "postgres-async", route: { ...proxy, balancers: 2 } },
   say: {
@@ -213,6 +215,10 @@ const areVotesLost: Omit<Question, "ask"> = {
 const stickySessions: ActInput = {
   id: "sticky-sessions",
   title: "Sticky sessions",
+  headlines: [
+    { when: { lostWrites: true }, text: "Clients overwrote their own votes." },
+    { text: "There were no conflicts." },
+  ],
   minutes: 4,
   cluster: { mode: "active-active", merge: "lww", route: "local" },
   cities: 2,

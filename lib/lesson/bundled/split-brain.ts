@@ -21,6 +21,7 @@ const noFencing: ActInput = {
   ...primaryCutOff,
   id: "no-fencing",
   title: "Failover without fencing",
+  headlines: [{ when: { splitBrain: true }, text: "Two primaries at once." }],
   cluster: { mode: "active-passive", fencing: [] },
   say: {
     predict:

@@ -1,6 +1,7 @@
 import { takeawayFor } from "../../glossary/glossary";
+import { seconds } from "../../protocol/format";
 import { afterFirstWrites } from "../bundled/bundled-lesson";
-import { clientsIn, inSeconds, type Outage, type Source } from "./outage";
+import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "A Byzantine failure in the real world",
@@ -59,7 +60,7 @@ export const cloudflare2020: Outage = {
   measured: ({ metrics }) =>
     metrics.downMs < 1000
       ? "Writes succeeded throughout."
-      : `Nobody could write for ${inSeconds(metrics.downMs)}, with just one of three links down.`,
+      : `Nobody could write for ${seconds(metrics.downMs)}, with just one of three links down.`,
   simplified: "The simulation shows the elections, but not the database failovers that they triggered.",
   clock: { atMs: 5000, utc: "2020-11-02T14:43:00Z", timesAsFast: 20 },
   incident,

@@ -1,6 +1,7 @@
 import { takeawayFor } from "../../glossary/glossary";
+import { seconds } from "../../protocol/format";
 import { afterFirstWrites } from "../bundled/bundled-lesson";
-import { describeLostCount, inSeconds, type Outage, type Source } from "./outage";
+import { describeLostCount, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Downtime last Saturday",
@@ -62,7 +63,7 @@ export const github2012: Outage = {
     source: report,
   },
   measured: ({ metrics }) =>
-    `${metrics.splitBrainMs === 0 ? "There was one primary at a time" : `Split brain lasted ${inSeconds(metrics.splitBrainMs)}`}. ${describeLostCount(metrics.lostWrites, "saved file")}.`,
+    `${metrics.splitBrainMs === 0 ? "There was one primary at a time" : `Split brain lasted ${seconds(metrics.splitBrainMs)}`}. ${describeLostCount(metrics.lostWrites, "saved file")}.`,
   simplified:
     "The simulation has one pair where GitHub had several, and its lost files are not GitHub’s figures.",
   incident,

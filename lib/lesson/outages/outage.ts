@@ -72,5 +72,3 @@ export function clientsIn(
 export function describeLostCount(count: number, noun: string): string {
   return count === 1 ? `1 ${noun} was lost` : `${count === 0 ? "No" : count} ${noun}s were lost`;
 }
-
-export const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;

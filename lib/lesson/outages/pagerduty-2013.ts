@@ -1,6 +1,7 @@
 import { takeawayFor } from "../../glossary/glossary";
+import { seconds } from "../../protocol/format";
 import { afterFirstWrites } from "../bundled/bundled-lesson";
-import { clientsIn, inSeconds, type Outage, type Source } from "./outage";
+import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Outage Post-Mortem – April 13, 2013",
@@ -57,7 +58,7 @@ export const pagerduty2013: Outage = {
   measured: ({ metrics }) =>
     metrics.downMs < 1000
       ? "Alerts were accepted throughout."
-      : `No alerts were accepted for ${inSeconds(metrics.downMs)}.`,
+      : `No alerts were accepted for ${seconds(metrics.downMs)}.`,
   simplified:
     "The simulation isolates both sites at once, whereas the real outage began with a degraded peering point.",
   incident,

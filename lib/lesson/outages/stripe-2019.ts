@@ -1,6 +1,7 @@
 import { takeawayFor } from "../../glossary/glossary";
+import { seconds } from "../../protocol/format";
 import { afterFirstWrites } from "../bundled/bundled-lesson";
-import { clientsIn, inSeconds, type Outage, type Source } from "./outage";
+import { clientsIn, type Outage, type Source } from "./outage";
 
 const report: Source = {
   title: "Root cause analysis: significantly elevated error rates on 2019‑07‑10",
@@ -56,7 +57,7 @@ export const stripe2019: Outage = {
     says: "Most requests failed for 27 minutes, until the cluster was restarted, and for another 93 minutes that evening.",
     source: report,
   },
-  measured: ({ metrics }) => `Nobody could pay for ${inSeconds(metrics.downMs)}.`,
+  measured: ({ metrics }) => `Nobody could pay for ${seconds(metrics.downMs)}.`,
   simplified:
     "At Stripe a database bug blocked the election, whereas in the simulation the cause is a missing majority.",
   clock: { atMs: 8000, utc: "2019-07-10T16:35:00Z", timesAsFast: 150 },

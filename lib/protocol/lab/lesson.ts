@@ -130,6 +130,8 @@ export const actResultSchema = z.object({
   leaderChanges: z.optional(count),
   customersWaitMs: z.optional(z.nullable(z.number())),
   saved: count,
+  /** The same, without background traffic. Absent in older results. */
+  savedByStudents: z.optional(count),
   lostWrites: count,
   /** Acknowledged writes with an unknown outcome, because their city left before uploading its whole trace. */
   unknownWrites: z.optional(count),
@@ -169,6 +171,8 @@ export const actResultSchema = z.object({
   /** Only where sites have a capacity. */
   load: z.optional(actLoadSchema),
   concurrent: z.optional(concurrentWritesSchema),
+  /** The cluster's own merge rule, if `merges` compares it with others. */
+  mergeRule: z.optional(z.string()),
   /** The vote total under each merge rule, for acts that count votes during a partition. */
   merges: z.nullable(
     z.object({
@@ -224,6 +228,10 @@ export const actSnapshotSchema = z.object({
   does: z.optional(actTaskSchema.shape.do),
   /** The earlier act whose failover time is shown beside this one's. */
   compareWith: z.optional(z.string()),
+  /** A later act asks what a CRDT does, so this one must not show it. */
+  withholdsCrdt: z.optional(z.literal(true)),
+  /** The lesson's own sentence about the result. */
+  headline: z.optional(text),
   /** The metric that students predict, or null if there is no question. */
   asks: z.nullable(z.enum(measureNames)),
   /** Null until the act has been played. */

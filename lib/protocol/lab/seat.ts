@@ -3,7 +3,7 @@ import { hash32 } from "../../kernel/random";
 import { opIdSchema, type PodId, podIdSchema, siteIdSchema } from "../ids";
 import { limits } from "../limits";
 import { operationSchema } from "../operation";
-import { actResultSchema, actTaskSchema, mergeAttemptSchema } from "./lesson";
+import { actTaskSchema, mergeAttemptSchema } from "./lesson";
 
 /**
  * A seat's assignment: run a site, act as a client of a pod (`customer`), or wait in the lobby. `openedAtMs` is the
@@ -131,6 +131,5 @@ export const missedActSchema = z.object({
   /** Writes that had not left the student's site when the act ended. They do not count in `lost`. */
   undelivered: z.optional(z.int()),
   latestLoss: z.nullable(lostWriteSchema),
-  merges: actResultSchema.shape.merges,
 });
 export type MissedAct = z.infer<typeof missedActSchema>;

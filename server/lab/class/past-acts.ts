@@ -144,7 +144,6 @@ export function createPastActs(options: PastActsOptions): PastActs {
         lost: count - undelivered.filter(({ isWrittenOff }) => isWrittenOff).length,
         ...(undelivered.length > 0 && { undelivered: undelivered.length }),
         latestLoss: losses.findLast((loss) => !undelivered.some(({ op }) => op === loss.op)) ?? null,
-        merges: act.result === "merge" ? (run.result?.merges ?? null) : null,
       };
     },
     async close() {

@@ -140,10 +140,11 @@ export function talliesOf({ savedBy, savedByStudents }: Pick<Pod, "savedBy" | "s
 /** The result `before`, with its counts of writes brought up to date. */
 export function withCountsOf({ result }: ActMetrics, before: ActResult): ActResult {
   const { unknownWrites: _, undelivered: __, ...unchanged } = before;
-  const { saved, lostWrites, unknownWrites, undelivered, lostBy, cause, conflicts } = result;
+  const { saved, savedByStudents, lostWrites, unknownWrites, undelivered, lostBy, cause, conflicts } = result;
   return {
     ...unchanged,
     saved,
+    savedByStudents,
     lostWrites,
     lostBy,
     cause,

@@ -137,7 +137,7 @@ async function finishAct(lecture: Lecture, id: string, ledger: Ledger) {
     };
   }
   const checked = await settle(check, ({ problems, isFinal }) => isFinal && problems.length === 0);
-  await lecture.projector.getByRole("heading", { name: /votes (were cast|are gone)/ }).waitFor();
+  await lecture.projector.getByRole("heading", { name: /votes (during the partition|are gone)/ }).waitFor();
   await savePictures(lecture, `${id}-result`);
   return checked;
 }

@@ -1,9 +1,9 @@
 import type { ReactNode } from "react";
 import type { TermId } from "@/lib/glossary/glossary";
+import { seconds } from "@/lib/protocol/format";
 import { Term } from "../../glossary/term";
 import { SiteMark } from "../../site/site-mark";
 import { cx } from "../../ui/cx";
-import { seconds } from "../../ui/format";
 import { AvailabilityStrip, availabilityLabel } from "../availability-strip";
 import type { LabelledFaultSpan } from "../fault-spans";
 import type { RowGroup } from "./what-if-groups";

@@ -1,7 +1,6 @@
-import { listOf } from "@/lib/protocol/format";
+import { listOf, seconds } from "@/lib/protocol/format";
 import type { WhatIfRow } from "@/lib/solo/what-if";
 import type { Workload } from "@/lib/solo/workload";
-import { seconds } from "../../ui/format";
 import type { Variant } from "./what-if-variants";
 
 /** A variant and its result. */

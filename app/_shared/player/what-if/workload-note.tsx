@@ -1,9 +1,9 @@
 import { useMemo } from "react";
+import { seconds } from "@/lib/protocol/format";
 import type { Script } from "@/lib/solo/scripts";
 import { workloadOf } from "@/lib/solo/workload";
 import { capacityDisclaimer } from "../../cluster-settings/capacity-sentences";
 import { Term } from "../../glossary/term";
-import { seconds } from "../../ui/format";
 import { describeWorkload } from "./what-if-text";
 
 /** Says what the rows of "What if?" have in common, and why some systems lose writes when nothing is broken. */

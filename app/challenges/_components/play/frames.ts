@@ -8,6 +8,7 @@ import type { EngineSnapshot } from "@/lib/engine/types";
 import { must } from "@/lib/kernel/assert";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { isSevered, linkCondition, siteCondition } from "@/lib/protocol/faults";
+import { formatSetting } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { type SoloRun, snapshotEveryMs } from "@/lib/solo/solo";
@@ -84,14 +85,12 @@ function valueNotes({ keys }: EngineSnapshot, { challenge }: Moment): string[] {
     .map((key) => `${key}: ${shortValue(keys[key]?.value, 16)}`);
 }
 
-const duration = (ms: number) => (ms < 1000 ? `${ms} ms` : `${ms / 1000} s`);
-
 function faultNotes(site: SiteId, pod: PodSnapshot): string[] {
   const { paused, skewMs, diskDelayMs, applyPerSec } = siteCondition(pod.faults, site);
   return [
     ...cutNotes(site, pod),
     paused && "paused",
-    skewMs !== 0 && `clock ${duration(Math.abs(skewMs))} ${skewMs > 0 ? "ahead" : "behind"}`,
+    skewMs !== 0 && `clock ${formatSetting(Math.abs(skewMs))} ${skewMs > 0 ? "ahead" : "behind"}`,
     diskDelayMs > 0 && "slow disk",
     applyPerSec !== null && "throttled",
   ].filter((note) => note !== false);
@@ -120,7 +119,7 @@ function linksOf({ challenge, pod, engines }: Moment): MapLink[] {
     const kind = engines.filter(({ site }) => ends.includes(site)).length === 2 ? "replication" : "waiting";
     const { delayMs } = linkCondition(faults, from, to);
     if (delayMs > 0 && delayMs !== challenge.scenario.network?.delayMs)
-      return { from, to, kind, badge: duration(delayMs) };
+      return { from, to, kind, badge: formatSetting(delayMs) };
     const isUsed =
       everySiteWrites(view.cluster.mode) ||
       usual.some((link) => ends.includes(link.from) && ends.includes(link.to));

@@ -4,8 +4,9 @@ import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
-import { clockTime, seconds } from "@/app/_shared/ui/format";
+import { clockTime } from "@/app/_shared/ui/format";
 import { Card } from "@/app/_shared/ui/section";
+import { seconds } from "@/lib/protocol/format";
 import type { PodMetrics, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */

@@ -2,11 +2,11 @@
 import { VersionsKept } from "@/app/_shared/results/versions-kept";
 import { linkStatusLabels, transportLabels } from "@/app/_shared/site/display-text";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
-import { seconds } from "@/app/_shared/ui/format";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { FoldedSection } from "@/app/_shared/ui/section";
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { LinkInfo } from "@/lib/net/link";
+import { seconds } from "@/lib/protocol/format";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { OperationForm } from "../keys/operation-form";
 import { OperationLog, OperationResult } from "../keys/operation-log";

@@ -1,9 +1,8 @@
 import type { ReactNode } from "react";
 import { ClockDiagram } from "@/app/_shared/results/clock-diagram";
 import type { NameOf } from "@/app/_shared/site/names";
-import { seconds } from "@/app/_shared/ui/format";
 import { unreachable } from "@/lib/kernel/assert";
-import { sideNameMidSentence } from "@/lib/protocol/format";
+import { seconds, sideNameMidSentence } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LostWrite } from "@/lib/protocol/lab/seat";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";

@@ -71,10 +71,10 @@ export function LostScene({
             text,
             others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
             isSharedTotal && "Storing each vote in its own row would have kept them all.",
-            comparison,
           ]
             .filter(Boolean)
-            .join(" ")}
+            .join(" ")}{" "}
+          {comparison}
         </Receipt>
       }
       footer={footer}
@@ -137,7 +137,7 @@ function Receipt({
 }: {
   readonly title: string;
   readonly diagram: ReactNode;
-  readonly children: string;
+  readonly children: ReactNode;
 }) {
   return (
     <div

@@ -1,17 +1,15 @@
 import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
 import type { MissedAct } from "@/lib/protocol/lab/seat";
-import { describeVoteMerge } from "../offline";
 
 /** What became of a student's writes in a missed act. Undelivered writes neither survived nor were lost. */
-export function describeMissedAct({ does, saved, lost, undelivered = 0, merges, wasClient }: MissedAct): {
+export function describeMissedAct({ does, saved, lost, undelivered = 0, wasClient }: MissedAct): {
   readonly headline: string;
   readonly detail: string | null;
 } {
   const unit = unitOfTask(does);
   const total = formatCount(saved, `saved ${unit}`);
   const loss = lost === 0 ? null : `You lost ${lost} of ${total}.`;
-  if (undelivered === 0)
-    return { headline: loss ?? `Your ${total} survived.`, detail: merges && describeVoteMerge(merges) };
+  if (undelivered === 0) return { headline: loss ?? `Your ${total} survived.`, detail: null };
   const [were, them] = undelivered === 1 ? ["was", "it"] : ["were", "them"];
   const writes = formatCount(undelivered, loss === null ? unit : `other ${unit}`);
   return {

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
-import { formatShare, liveLoadHeadline, loadHeadline } from "../../../../app/_shared/results/load-text";
-import { takeawayFigures } from "../../../../app/_shared/results/takeaway-figures";
-import { csvOf } from "../../../../app/report/_components/report-text";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import type { ActSnapshot } from "@/lib/protocol/lab/lesson";
+import { formatShare, liveLoadHeadline } from "../../../../app/_shared/results/load-text";
+import { csvOf } from "../../../../app/report/_components/report-csv";
 import { failoversToShow } from "../../../../app/screen/_components/failover-times";
 import { liveLoadsOf, loadRowsOf } from "../../../../app/screen/_components/load-rows";
 import { sceneOf } from "../../../../app/screen/_components/scene";
@@ -15,11 +16,10 @@ const loadIn = (id: string) => must(loadAct(id).result?.load, "a measured load")
 const rowsIn = (id: string) => loadRowsOf(loadIn(id).sites, () => "Lima");
 const nameOf = () => "Lima";
 
+const account = (act: ActSnapshot) => (isPlayed(act) ? accountOf(act, nameOf) : null);
+
 test("the survivor of two sites at 70% is at 140% and rejects 2 requests in 7", () => {
-  expect(loadHeadline(loadIn("survivor"), "rejectedShare", nameOf)).toEqual([
-    "Lima was at 140%.",
-    "2 in 7 requests failed.",
-  ]);
+  expect(account(loadAct("survivor"))?.headline).toEqual(["Lima was at 140%.", "2 in 7 requests failed."]);
   const rows = rowsIn("survivor");
   expect(rows.find(({ state }) => state === "dead")?.note).toBe("down, was at 70%");
   expect(rows.flatMap(({ segments }) => segments.map(({ label }) => label))).toEqual([
@@ -27,7 +27,7 @@ test("the survivor of two sites at 70% is at 140% and rejects 2 requests in 7", 
     "Lima’s",
     "rejected",
   ]);
-  expect(takeawayFigures(loadAct("survivor"))?.figures.map(({ value }) => value)).toEqual([
+  expect(account(loadAct("survivor"))?.figures.map(({ value }) => value)).toEqual([
     "140% of capacity",
     "29% rejected",
   ]);
@@ -82,14 +82,14 @@ test("a failback is shown beside the failover before it", () => {
     result.failover?.tookMs,
     260,
   ]);
-  expect(takeawayFigures(act)?.figures[0].value).toBe("260 ms to fail back");
+  expect(account(act)?.figures[0]?.value).toBe("260 ms to fail back");
 });
 
 test("the CSV has load columns only if an act measured load", () => {
   const [header, warm, headroom] = csvOf(loadReport(["warm", "headroom"])).split("\r\n");
   expect(header).toContain("worst-off city s,busiest site %,requests,requests rejected");
-  expect(warm?.split(",").slice(-8, -3)).toEqual(["", "", "", "", ""]);
-  expect(headroom).toMatch(/,80,\d+,0,,[\d.]+,,0,0$/);
+  expect(warm?.split(",").slice(-9, -4)).toEqual(["", "", "", "", ""]);
+  expect(headroom).toMatch(/,80,\d+,0,,[\d.]+,,,0,0$/);
   expect(csvOf(loadReport(["warm"]))).not.toContain("busiest");
 });
 

@@ -1,12 +1,5 @@
 import { expect, test } from "vitest";
-import { resultHeadline } from "@/app/_shared/results/result-headline";
-import {
-  failoverHeadline,
-  formatSpokenDuration,
-  partitionHeadline,
-  reroutingDelayMs,
-  systemsHeadline,
-} from "@/app/_shared/results/result-text";
+import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { voterSplitOf } from "@/app/screen/_components/explanation";
 import { connectedHeadline, sideFigure } from "@/app/screen/_components/live-map";
 import { fitFontSize, StaggeredLines } from "@/app/screen/_components/projector-frame";
@@ -14,7 +7,7 @@ import { sceneOf } from "@/app/screen/_components/scene";
 import { reduceFaults } from "@/lib/faults/reducer";
 import { noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
-import type { ActResult, ActSnapshot, LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { ActResult, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { aCity, aLab, aLesson, aPod, aResult, aSide, aSite } from "../../../pictures/lab-builders";
 
@@ -209,98 +202,4 @@ test("under consensus, each side shows its number of live voters", () => {
     value: "1",
     unit,
   });
-});
-
-test("the failover headline reports downtime and lost writes", () => {
-  expect(failoverHeadline(aResult({ downMs: 4200, lostWrites: 3 }), "vote")).toEqual([
-    "Down for 4.2 seconds.",
-    "3 saved votes are gone.",
-  ]);
-  expect(failoverHeadline(aResult(), "write")).toEqual([
-    "Nobody had to wait.",
-    "Every saved write survived.",
-  ]);
-  expect(failoverHeadline(aResult({ downMs: 0, worstMs: 13_900 }), "write")[0]).toBe(
-    "One city waited 13.9 seconds.",
-  );
-  const second = (result: Partial<ActResult>) => failoverHeadline(aResult(result), "vote")[1];
-  expect(second({ unknownWrites: 2 })).toBe("2 saved votes may be lost.");
-  expect(second({ lostWrites: 3, unknownWrites: 2 })).toBe("3 saved votes are gone, 2 unknown.");
-  const firstOf = (result: Partial<ActResult>) => failoverHeadline(aResult(result), "vote")[0];
-  expect(firstOf({ downMs: 2900, customersWaitMs: 8500 })).toBe("Clients waited 8.5 s.");
-  expect(reroutingDelayMs(aResult({ downMs: 2900, customersWaitMs: 8500 }))).toBe(5600);
-  expect(firstOf({ downMs: 2900, customersWaitMs: 3100 })).toBe("Down for 2.9 seconds.");
-  expect(firstOf({ downMs: 2900, leaderChanges: 6 })).toBe("6 failovers.");
-  expect(formatSpokenDuration(125_000)).toBe("2:05 minutes");
-});
-
-test("a result's first sentence answers the prediction question", () => {
-  const context = { unit: "vote", nameOf: () => "Lima", isQuorum: true };
-  const headlineFor = (asks: ActSnapshot["asks"], result: Partial<ActResult>) =>
-    resultHeadline({ id: "an-act", asks }, aResult(result), context);
-  const reads = { staleReads: 18, reads: 240, writeP50Ms: 3 };
-  expect(headlineFor("staleShare", reads)).toEqual(["18 of 240 reads were stale.", "A write took 3 ms."]);
-  // Reports the count that was asked about, not the median latency.
-  const atOnce = (saved: number) =>
-    headlineFor("answeredWithin1sShare", { reads: 240, writeP50Ms: 1003, atOnce: { asked: 40, saved } });
-  expect(atOnce(0)).toEqual(["No vote was saved within a second.", "No stale reads."]);
-  expect([atOnce(3)[0], atOnce(40)[0]]).toEqual([
-    "3 of 40 votes were saved within a second.",
-    "Every vote was saved within a second.",
-  ]);
-  // With a primary, slow writes are also reported as latency rather than downtime.
-  const headlineWithPrimary = (leaderChanges: number) =>
-    resultHeadline(
-      { id: "an-act", asks: "answeredWithin1sShare" },
-      aResult({ reads: 240, writeP50Ms: 1600, downMs: 2100, leaderChanges }),
-      { ...context, isQuorum: false },
-    )[0];
-  expect([headlineWithPrimary(0), headlineWithPrimary(1)]).toEqual([
-    "A write took 1.6 seconds.",
-    "A write took 1.6 seconds.",
-  ]);
-  const side = (name: string, canSave: boolean) => ({ name, canSave, sites: [] });
-  const saved = (...sides: NonNullable<ActResult["sides"]>) => headlineFor("sidesThatSaved", { sides })[0];
-  expect(saved(side("North", false), side("South", true))).toBe("Only South could write.");
-  expect(saved(side("North", true), side("South", true))).toBe("Both sides could write.");
-  expect(saved(side("North", false), side("South", false))).toBe("Neither side could write.");
-  expect(headlineFor("failovers", { leaderChanges: 0 })[0]).toBe("There was no failover.");
-  const fastClock = { site: lagos, aheadMs: 5000, beat: null };
-  expect(headlineFor("lostShare", { fastClock, lostWrites: 2 })).toEqual([
-    "Lima’s clock was 5 s fast.",
-    "2 saved votes are gone, none from that city.",
-  ]);
-  expect(headlineFor("refusedShare", { refused: 2, saved: 5 })[0]).toBe("2 of 7 votes were rejected.");
-  const phases = { noticedMs: 2900, decidedMs: 200, savedMs: 0 };
-  expect(headlineFor("customersWaitMs", { downMs: 3100, phases, customersWaitMs: 12_000 })).toEqual([
-    "Clients waited 12.0 s.",
-    "Failover took 3.1 s.",
-  ]);
-  // Some acts have a headline of their own.
-  const customHeadline = (id: string, result: Partial<ActResult>) =>
-    resultHeadline({ id, asks: "lostShare" }, aResult(result), context);
-  expect(customHeadline("the-tent-is-back", { lostWrites: 1 })).toEqual([
-    "The tent is back.",
-    "1 saved vote is gone.",
-  ]);
-  expect(customHeadline("somebody-comes", { downMs: 20_000 })[1]).toBe(
-    "Five nines allow that 15 times a year.",
-  );
-  expect(headlineFor("downMs", { downMs: 4200 })[0]).toBe("Down for 4.2 seconds.");
-});
-
-test("the comparison's headline holds for every row", () => {
-  const rows = (...results: ActResult[]) =>
-    aLesson(
-      null,
-      {},
-      results.map((result) => ({ result })),
-    ).acts.filter(({ result }) => result !== null);
-  const [free, slow, lossy] = [aResult(), aResult({ downMs: 4000 }), aResult({ lostWrites: 2 })];
-  expect(systemsHeadline(rows(slow, lossy))).toBe("Nothing is free.");
-  expect(systemsHeadline(rows(slow, free, lossy))).toBe("One of them cost nothing.");
-  expect(systemsHeadline(rows(free, free))).toBe("Nothing went wrong.");
-  // One-second writes and an unavailable side both count as costs.
-  const sides = [{ name: "South", sites: [], canSave: false }];
-  expect(systemsHeadline(rows(aResult({ writeP50Ms: 1003 }), aResult({ sides })))).toBe("Nothing is free.");
 });

@@ -1,9 +1,9 @@
 import { createElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { expect, test } from "vitest";
-import { describeDisruptions } from "../../../../../app/_shared/results/disruption-text";
+import { accountOf } from "@/app/_shared/results/wording";
+import { csvOf } from "../../../../../app/report/_components/report-csv";
 import { ReportSheet } from "../../../../../app/report/_components/report-sheet";
-import { csvOf } from "../../../../../app/report/_components/report-text";
 import { ScreenView } from "../../../../../app/screen/_components/screen-view";
 import { must } from "../../../../../lib/kernel/assert";
 import type { ActResult } from "../../../../../lib/protocol/lab/lesson";
@@ -45,8 +45,8 @@ test("undelivered votes are reported as undelivered", () => {
     expect(page).toContain("24 votes from Tokyo had not been delivered when the act ended.");
     expect(page).not.toMatch(/overwr/);
   }
-  expect(csv.split("\r\n")[1]).toMatch(/,,0,26$/);
-  expect(csv).toMatch(/^Tokyo,.*,30,0,1,26\r?$/m);
+  expect(csv.split("\r\n")[1]).toMatch(/,,0,24$/);
+  expect(csv).toMatch(/^Tokyo,.*,30,0,1,24\r?$/m);
 });
 
 test("a loss under a CRDT is not blamed on last-write-wins", () => {
@@ -64,7 +64,7 @@ test("an act without its experiment says why and claims no outcome", () => {
 test("unplanned failovers are all counted, and the first three are named", () => {
   const nap = { from: tokyo, to: lima, tookMs: 3000, timedOut: true };
   const textOf = (count: number) =>
-    describeDisruptions({ result: aResult({ unplannedFailovers: Array(count).fill(nap) }) }, String);
+    accountOf({ ...crdtAct, result: aResult({ unplannedFailovers: Array(count).fill(nap) }) }, String).notes;
   expect(textOf(0)).toBe("");
   expect(textOf(1)).toBe("There was 1 unplanned failover, from tokyo to lima.");
   expect(textOf(5)).toMatch(
@@ -81,9 +81,7 @@ test("a review looks the same whichever pod is running", () => {
 test("an unplanned failover does not take over the headline", () => {
   const unplannedFailovers = [{ from: tokyo, to: lima, tookMs: 3000, timedOut: true }];
   const result = aResult({ downMs: 4200, leaderChanges: 2, unplannedFailovers });
-  expect(projectorOf({ lesson: aLesson(0, { step: "explain" }, [{ result }]) })).toContain(
-    "Down for 4.2 seconds.",
-  );
+  expect(projectorOf({ lesson: aLesson(0, { step: "explain" }, [{ result }]) })).toContain("Down for 4.2 s.");
 });
 
 test("an act that was stopped before anybody voted does not say that votes survived", () => {

@@ -1,0 +1,47 @@
+import { WithTerms } from "@/app/_shared/glossary/term";
+import { accountOf, isPlayed } from "@/app/_shared/results/wording";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { cx } from "@/app/_shared/ui/cx";
+import type { RunningSeat } from "@/lib/session/view-model";
+
+type Props = { readonly view: Pick<RunningSeat, "snapshot"> };
+
+function accountIn({ snapshot }: Props["view"]) {
+  const act = snapshot?.lesson?.acts.find(({ id }) => id === snapshot.lesson?.act?.id);
+  return isPlayed(act) && act.does !== "merge" ? accountOf(act, namesOfClass(snapshot)) : null;
+}
+
+/** The projector's headline. */
+export function ClassHeadline({ view }: Props) {
+  const account = accountIn(view);
+  return account && `${account.headline.join(" ")}${account.result.missing ? " This is provisional." : ""}`;
+}
+
+export function ClassFigures({ view }: Props) {
+  const account = accountIn(view);
+  if (account === null) return null;
+  const { figures, conclusion, notes, result } = account;
+  return (
+    <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
+      <h2 className="font-medium text-muted">Your class’s results</h2>
+      {figures.map(({ value, caption, term = "", isLoss }) => (
+        <p key={caption}>
+          <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>
+            {value}
+          </b>
+          <span className="text-muted">
+            <WithTerms text={`${caption} ${term}`} />
+          </span>
+        </p>
+      ))}
+      {conclusion !== null && (
+        <p>
+          <WithTerms text={conclusion} />
+        </p>
+      )}
+      <p className="text-muted">
+        {result.missing && "These figures are provisional."} {notes}
+      </p>
+    </section>
+  );
+}

@@ -1,0 +1,103 @@
+import { isPlayed, type PlayedAct } from "@/app/_shared/results/wording";
+import { cityWritesOf, totalOf } from "@/lib/history/act/class-result";
+import { findingsOf } from "@/lib/history/act/findings";
+import { loadTotalsOf } from "@/lib/history/act/load-totals";
+import { csvTable } from "@/lib/kernel/csv";
+import type { ClassReport } from "@/lib/protocol/lab/class-report";
+
+/** The most common prediction; null if there were none. */
+export function topPredictionOf(counts: readonly number[] | null, answers: readonly string[]): string | null {
+  const maxCount = Math.max(0, ...(counts ?? []));
+  return maxCount === 0 ? null : (answers[(counts ?? []).indexOf(maxCount)] ?? null);
+}
+
+const columns = [
+  "act",
+  "system",
+  "question",
+  "expected by most",
+  "what was true",
+  "right answers",
+  "answers",
+  "down s",
+  "writes saved",
+  "writes lost",
+  "stale reads",
+  "conflicts",
+  "write p50 ms",
+  "why lost",
+  "worst-off city s",
+];
+const cityColumns = ["city", "who", "act", "writes saved", "writes lost", "students", "writes undelivered"];
+
+const loadColumns = [
+  "busiest site %",
+  "requests",
+  "requests rejected",
+  "longest lag ms",
+  "load measured for s",
+];
+
+function loadCellsOf({ load }: PlayedAct["result"]): readonly (number | null)[] {
+  if (load === undefined) return loadColumns.map(() => null);
+  const { peakLoad, requests, rejected, lagMs } = loadTotalsOf(load.sites);
+  return [Math.round(100 * peakLoad), requests, rejected, lagMs, load.forMs / 1000];
+}
+
+const laterColumns = ["failover s", "inconclusive", "unplanned failovers", "writes undelivered"];
+
+/** The report as CSV: one row per act, then one per city and act. Background traffic has rows of its own. */
+export function csvOf({ acts, cities }: ClassReport): string {
+  const hasLoad = acts.some(({ result }) => result?.load !== undefined);
+  const rows = acts.filter(isPlayed).map((act) => {
+    const { title, system, question, expected } = act;
+    const { result, main } = findingsOf(act);
+    const [failoverSeconds] = main.flatMap((each) => (each.kind === "failover" ? each.ms / 1000 : []));
+    const answers = question?.answers ?? [];
+    const { truth } = result;
+    return [
+      title,
+      system,
+      question?.ask,
+      topPredictionOf(expected, answers),
+      truth === null ? null : answers[truth],
+      truth === null ? null : expected?.[truth],
+      expected?.reduce((sum, n) => sum + n, 0),
+      result.downMs / 1000,
+      result.saved,
+      result.lostWrites,
+      result.staleReads,
+      result.conflicts,
+      result.writeP50Ms,
+      result.lostWrites > 0 ? result.cause : null,
+      (result.worstMs ?? result.downMs) / 1000,
+      ...(hasLoad ? loadCellsOf(result) : []),
+      failoverSeconds,
+      result.inconclusive,
+      result.unplannedFailovers?.length ?? 0,
+      totalOf(result.undelivered),
+    ];
+  });
+  const cityRows = cities.flatMap((each) => {
+    const { city, isBot, students = isBot ? 0 : 1 } = each;
+    return cityWritesOf(each, acts).flatMap(({ act, background, countsBackground, ...counted }) => {
+      const rowOf = (who: string, { saved, lost, undelivered }: typeof counted) => [
+        city,
+        who,
+        act.title,
+        saved,
+        lost,
+        students,
+        undelivered,
+      ];
+      if (countsBackground) return [rowOf("background", counted)];
+      return [
+        rowOf(isBot ? "bot" : "student", counted),
+        ...(background.saved > 0 ? [rowOf("background", background)] : []),
+      ];
+    });
+  });
+  const header = [...columns, ...(hasLoad ? loadColumns : []), ...laterColumns];
+  const lines = [header, ...rows, [], cityColumns, ...cityRows];
+  return csvTable(lines);
+}
