@@ -5,7 +5,7 @@ import type { SiteId } from "../protocol/ids";
 import { finishConfigure, whyInterrupted } from "./configure";
 import { isPositionPollOver, vacate, whyTenureEnded } from "./decider";
 import { beginDrain, busy, drainTimeoutMs, isQuiet, isSettled, keepsAuthority } from "./drain";
-import { lacking, whyIneligible } from "./eligible";
+import { describeObstacle, whyIneligible } from "./eligible";
 import { beginEmptyGeneration } from "./generation";
 import { isAppointed } from "./kind";
 import { isLeaseOver } from "./lease";
@@ -16,8 +16,7 @@ import { issueView, note } from "./view";
 export function reset(turn: Turn): string | null {
   const { pod } = turn;
   if (pod.change !== null) return busy;
-  if (!isUnused(pod))
-    beginDrain(turn, { kind: "reset" }, "The operator empties the pod: writes pause first.");
+  if (!isUnused(pod)) beginDrain(turn, { kind: "reset" }, "Writes are paused while the cluster is reset.");
   return null;
 }
 
@@ -27,24 +26,23 @@ export function promote(turn: Turn, to: SiteId): string | null {
   const { view } = pod;
   const city = cityOf(to);
   if (pod.change !== null) return busy;
-  if (hasNoLog(view.cluster))
-    return "Every site of this cluster accepts writes; there is no primary to choose.";
+  if (hasNoLog(view.cluster)) return "Every site accepts writes, so there is no primary to choose.";
   if (isDecidedBySites(view.cluster))
-    return "The sites of this cluster decide among themselves who is primary; nobody can be appointed.";
+    return "These sites elect their own primary, so you cannot promote one.";
   if (view.cluster.failover === "none" && view.cluster.mode !== "single")
-    return "This cluster has no failover: set failover to manual or lease first.";
+    return "Failover is turned off. Set it to manual or lease first.";
   const obstacle = whyIneligible(pod, memberOf(pod, to));
   if (view.primary === to && obstacle === null) return `${city} is already the primary.`;
-  if (obstacle === lacking) return `${city} may not be promoted: ${whyLossy(pod)}`;
-  if (obstacle !== null) return `${city} may not be promoted: it ${obstacle}.`;
+  if (obstacle === "lacking") return `${city} cannot be promoted. ${whyLossy(pod)}`;
+  if (obstacle !== null) return describeObstacle(to, obstacle);
   if (view.primary !== null && memberOf(pod, view.primary).status === "alive") {
-    const reason = `The operator hands over to ${city}: writes pause until it has them all.`;
+    const reason = `Switching over to ${city}. Writes are paused until it catches up.`;
     switchOver(turn, to, { reason, promotionReason: byOperator(to) });
     return null;
   }
   pod.requestedPrimary = { site: to, orderly: false, promotionReason: byOperator(to) };
   if (view.primary !== null)
-    vacate(turn, `The operator promotes ${city}, since ${cityOf(view.primary)} is silent.`);
+    vacate(turn, `${cityOf(view.primary)} is not responding, so the operator is promoting ${city}.`);
   return null;
 }
 
@@ -53,17 +51,17 @@ export function failback(turn: Turn, to: SiteId): string | null {
   const { primary } = turn.pod.view;
   const isLed = primary !== null && memberOf(turn.pod, primary).status === "alive";
   if (isLed) return promote(turn, to);
-  return `There is no living primary to take the reign back from: promote ${cityOf(to)} instead, and risk what it lacks.`;
+  return `Failback needs a running primary. You can promote ${cityOf(to)} instead, but writes may be lost.`;
 }
 
 /** Asks a site to rejoin as a replica. Returns the reason for refusal, or null. */
 export function rejoin({ pod, outputs }: Turn, site: SiteId): string | null {
   const { view } = pod;
   const city = cityOf(site);
-  if (hasNoLog(view.cluster)) return "Every site of this cluster is a writer; nobody rejoins a primary.";
-  if (view.primary === site) return `${city} is the primary: there is nobody for it to follow.`;
-  if (!view.members.includes(site)) return `${city} is a spare that nothing is replicated to.`;
-  if (!memberOf(pod, site).connected) return `${city} is out of reach.`;
+  if (hasNoLog(view.cluster)) return "Every site accepts writes, so there is no primary to rejoin.";
+  if (view.primary === site) return `${city} is the primary, so it cannot rejoin as a replica.`;
+  if (!view.members.includes(site)) return `${city} is a spare and holds no data.`;
+  if (!memberOf(pod, site).connected) return `${city} is unreachable.`;
   outputs.push({ type: "send", to: site, message: { type: "rejoin", viewNumber: view.number } });
   return null;
 }
@@ -84,8 +82,8 @@ function byOperator(to: SiteId): string {
 function whyLossy({ incumbent, syncSet }: PodState): string {
   const holders = [...(incumbent === null || incumbent.diskLost ? [] : [incumbent.primary]), ...syncSet];
   return holders.length === 0
-    ? "nobody is known to hold every acknowledged write."
-    : `only ${listOf(holders.map(cityOf))} ${holders.length === 1 ? "is" : "are"} known to hold every acknowledged write.`;
+    ? "No site is known to have every acknowledged write."
+    : `Only ${listOf(holders.map(cityOf))} ${holders.length === 1 ? "is" : "are"} known to have every acknowledged write.`;
 }
 
 /** Advances the pending change. Returns true while it blocks all other decisions. */
@@ -97,7 +95,7 @@ export function advanceChange(turn: Turn): boolean {
   const interrupted = plan.kind === "switchover" ? whyTenureEnded(pod, now) : whyInterrupted(turn, plan);
   if (interrupted !== null) {
     pod.change = null;
-    if (plan.kind === "configure") note(turn, `The change is given up: ${interrupted}`);
+    if (plan.kind === "configure") note(turn, `The change was cancelled. ${interrupted}`);
     return false;
   }
   const settled = isSettled(pod, change);
@@ -109,7 +107,11 @@ export function advanceChange(turn: Turn): boolean {
   if (mayStillWrite && plan.kind !== "reset") {
     pod.change = null;
     const who = pod.view.primary === null ? "The primary" : cityOf(pod.view.primary);
-    issueView(turn, { phase: "serving" }, `The change is given up: ${who} did not pause its writes in time.`);
+    issueView(
+      turn,
+      { phase: "serving" },
+      `The change was cancelled. ${who} did not pause its writes in time.`,
+    );
     return false;
   }
   if (mayHoldOldLease(pod, plan, now)) return true;
@@ -117,8 +119,8 @@ export function advanceChange(turn: Turn): boolean {
   // The silent primary acknowledged writes until its lease ended. The positions that the others report, now that they
   // no longer follow it, show which of those writes they hold.
   if (unpaused !== null) {
-    const why = `${cityOf(unpaused)} did not pause its writes, and its lease is over`;
-    vacate(turn, `${why}: the others are asked how far their logs reach.`, { phase: "draining" });
+    const why = `${cityOf(unpaused)} did not pause its writes, and its lease has expired.`;
+    vacate(turn, `${why} The replicas' logs are being compared.`, { phase: "draining" });
   }
   if (!isPositionPollOver(pod, now)) return true;
   finish(turn, plan, settled);
@@ -174,9 +176,13 @@ function handOver(
   const { pod } = turn;
   const former = pod.view.primary === null ? "the primary" : cityOf(pod.view.primary);
   if (!settled) {
-    issueView(turn, { phase: "serving" }, `${cityOf(to)} did not catch up in time: ${former} stays primary.`);
+    issueView(
+      turn,
+      { phase: "serving" },
+      `${cityOf(to)} did not catch up in time, so ${former} stays primary.`,
+    );
     return;
   }
   pod.requestedPrimary = { site: to, orderly: true, promotionReason };
-  vacate(turn, `${former} steps down: ${cityOf(to)} holds everything it held.`);
+  vacate(turn, `${cityOf(to)} has caught up, so ${former} stepped down.`);
 }

@@ -1,6 +1,6 @@
 import type { Cluster } from "../protocol/cluster";
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
-import { capitalise, cityOf } from "../protocol/format";
+import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { isGone, vacate, whyTenureEnded } from "./decider";
 import { restartSilenceTimers } from "./detector";
@@ -26,21 +26,21 @@ export function configure(turn: Turn, cluster: Cluster, presets: PresetNames): s
   if (pod.change !== null) return busy;
   if (changedAxes(before, cluster).length === 0) return null;
   const description = describeClusterChange(before, cluster, presets);
-  const reason = `The operator ${description}.`;
+  const reason = `${description}.`;
   if (isUnused(pod)) {
     const { number: _, reason: __, ...fresh } = firstView(pod.members, cluster);
     issueView(turn, fresh, reason);
     return null;
   }
-  const plan: Plan = { kind: "configure", cluster, description: capitalise(description) };
+  const plan: Plan = { kind: "configure", cluster, description };
   if (!keepsGeneration(before, cluster)) {
-    if (seedOf(pod) === null) return `${whyNoSeed(pod)} So nobody can carry the data into another mode.`;
-    beginDrain(turn, plan, `${reason} Writes pause until every site holds the same.`);
+    if (seedOf(pod) === null) return `The mode cannot be changed yet. ${whyNoSeed(pod)}`;
+    beginDrain(turn, plan, "Reconfiguring. Writes are paused until every site has caught up.");
   } else if (isTuning(before, cluster, presets)) {
     restartSilenceTimers(pod.sites.values(), turn.now);
     issueView(turn, { cluster, members: membersUnder(pod, cluster) }, reason);
   } else if (isAppointed(cluster) && livePrimaryOf(pod) === null) applyConfiguration(turn, plan);
-  else beginDrain(turn, plan, `${reason} Writes pause until those under way are settled.`);
+  else beginDrain(turn, plan, "Reconfiguring. New writes are paused until pending ones finish.");
   return null;
 }
 
@@ -72,19 +72,20 @@ function applyConfiguration(turn: Turn, { cluster, description }: Plan): void {
   if (cluster.failover !== before.failover) pod.recoveredMono = null;
   // Without a primary, the last recorded sync set stays valid as long as `ack` and `sync` give the same guarantee.
   if (livePrimary !== null || syncGuaranteeOf(cluster) !== syncGuaranteeOf(before)) pod.syncSet = [];
-  if (isDecidedBySites(cluster)) issueView(turn, serving, `${description}: the sites begin a new epoch.`);
+  if (isDecidedBySites(cluster)) issueView(turn, serving, `${description}. The sites start a new epoch.`);
   else if (hasNoLog(cluster))
     issueView(
       turn,
       { ...serving, epoch: previousEpoch + 1 },
-      `${description}: every site goes on taking writes.`,
+      `${description}. Every site still accepts writes.`,
     );
-  else if (livePrimary === null) vacate(turn, `${description}: the next primary begins a new epoch.`, next);
+  else if (livePrimary === null)
+    vacate(turn, `${description}. The next primary will start a new epoch.`, next);
   else
     issueView(
       turn,
       { ...serving, epoch: previousEpoch + 1 },
-      `${description}: ${cityOf(livePrimary)} stays primary.`,
+      `${description}. ${cityOf(livePrimary)} stays primary.`,
     );
 }
 

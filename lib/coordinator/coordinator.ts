@@ -122,7 +122,7 @@ function onMessage(turn: Turn, member: Member, message: SiteToCoordinator): void
       if (message.epoch !== turn.pod.view.epoch) return;
       member.left = true;
       endLease(member);
-      markSuspect(turn, member, "Its page said goodbye.");
+      markSuspect(turn, member, "Its tab was closed.");
       return;
     default:
       unreachable(message);
@@ -171,7 +171,7 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
     if (member.status !== "alive") {
       recordFinding(turn, member, {
         state: "alive",
-        evidence: `Incarnation ${incarnation} of it connected.`,
+        evidence: "It has connected.",
       });
     }
   }
@@ -182,7 +182,7 @@ function onConnected(turn: Turn, member: Member, incarnation: number): void {
 
 function onDisconnected(turn: Turn, member: Member): void {
   member.connected = false;
-  markSuspect(turn, member, "Its connection closed: a hint, not a proof.");
+  markSuspect(turn, member, "Its connection closed, but it may still be running.");
 }
 
 function markSuspect(turn: Turn, member: Member, evidence: string): void {
@@ -201,7 +201,7 @@ function onTick(turn: Turn): void {
   pod.lastTick = now;
   if (isLateTick(gapMs, tickMs, rule)) {
     restartSilenceTimers(pod.sites.values(), now);
-    note(turn, `The coordinator itself was away for ${seconds(gapMs)}: nobody is judged by that silence.`);
+    note(turn, `The coordinator was paused for ${seconds(gapMs)}, so failure timeouts were restarted.`);
     return;
   }
   allowForLateness(turn, latenessOf(gapMs, tickMs));
@@ -221,11 +221,7 @@ function allowForLateness(turn: Turn, lateMs: number): void {
   pod.behindMs = Math.max(0, pod.behindMs + (lateMs > 0 ? lateMs : -tickMs / latenessDecayFactor));
   if (pod.behindMs === 0) noteOnce(turn, "lateness", null);
   else if (pod.behindMs > pod.view.cluster.detector.heartbeatMs / 2)
-    noteOnce(
-      turn,
-      "lateness",
-      "The lab's server is busy and late itself: that time counts as nobody's silence.",
-    );
+    noteOnce(turn, "lateness", "The lab server is running slowly, so failure timeouts are extended.");
 }
 
 /** The detector's finding for a site. Where witnesses are required, silence alone does not make it dead. */
@@ -238,7 +234,7 @@ function findingOn(turn: Turn, member: Member): Finding | null {
   const witnesses = witnessVerdictOf(pod, member, now, silence);
   if (witnesses.verdict === "gone") return witnesses.finding;
   if (witnesses.verdict === "none" || silence === null || silence.state === "suspect") return silence;
-  const spared = `${cityOf(member.site)} is unreachable from here, but ${witnesses.why}: no action.`;
+  const spared = `The coordinator cannot reach ${cityOf(member.site)}. ${witnesses.why}`;
   noteOnce(turn, `witnesses of ${member.site}`, spared);
   return member.status === "alive" ? { state: "suspect", evidence: spared } : null;
 }
@@ -251,7 +247,7 @@ function onForget(turn: Turn, member: Member): void {
   pod.syncSet = pod.syncSet.filter((site) => site !== member.site);
   if (pod.incumbent?.primary === member.site) pod.incumbent = { ...pod.incumbent, diskLost: true };
   persistMemory(turn);
-  note(turn, `What ${cityOf(member.site)} held is gone and counts for nothing.`);
+  note(turn, `${cityOf(member.site)} has lost its data.`);
 }
 
 function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {
@@ -303,10 +299,9 @@ function preempt(turn: Turn): void {
   const isSettled = pod.recoveredMono === null || now - pod.recoveredMono >= settleMs;
   if (!isSettled || sinceMono === null || now - sinceMono < holdMs) return;
   pod.catchUp = null;
-  const why = `it has kept up for ${seconds(holdMs)}, and the first of the list is preferred`;
   switchOver(turn, first, {
-    reason: `${cityOf(first)} takes the reign back: ${why} (failback: preempt).`,
-    promotionReason: `${cityOf(first)} reigns again: the first of the list is preferred (failback: preempt).`,
+    reason: `Failing back to ${cityOf(first)}, the preferred primary. It has kept up for ${seconds(holdMs)}.`,
+    promotionReason: `Failback is complete. ${cityOf(first)} is the primary again.`,
   });
 }
 

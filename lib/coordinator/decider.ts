@@ -4,7 +4,14 @@ import { cityOf, describeLogPosition, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { origin } from "../protocol/position";
 import type { View } from "../protocol/view";
-import { compareLogs, eligible, furthestAhead, whyIneligible, whyNoCandidate } from "./eligible";
+import {
+  compareLogs,
+  describeObstacle,
+  eligible,
+  furthestAhead,
+  whyIneligible,
+  whyNoCandidate,
+} from "./eligible";
 import { fence, isLeaseOver, whyStoreDown, whyTooEarly, whyUnproven } from "./lease";
 import { hasAppliedView, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { noteSkipped, treeUnder, whyFlapping, whyNotApplied } from "./topology";
@@ -46,13 +53,13 @@ export function whyTenureEnded(pod: PodState, now: number): string | null {
   const { view, incumbent } = pod;
   if (view.primary === null || incumbent === null) return null;
   const member = memberOf(pod, view.primary);
-  if (incumbent.diskLost) return `The disk of ${cityOf(view.primary)} is lost, and its reign with it.`;
+  if (incumbent.diskLost) return `${cityOf(view.primary)} lost its disk and is no longer the primary.`;
   if (member.left && member.incarnation === incumbent.incarnation)
-    return `${cityOf(view.primary)} closed its page and gave its lease back.`;
+    return `${cityOf(view.primary)} shut down and released its lease.`;
   if (member.incarnation > incumbent.incarnation)
-    return `${cityOf(view.primary)} has restarted: it is not primary by memory.`;
+    return `${cityOf(view.primary)} restarted and is no longer the primary.`;
   return isGone(member) && isAutomatic(view.cluster) && whyFlapping(pod, now) === null
-    ? `${cityOf(view.primary)} is ${member.status}: its reign is over.`
+    ? `${cityOf(view.primary)} is ${member.status} and is no longer the primary.`
     : null;
 }
 
@@ -81,7 +88,7 @@ function whyUnnoticed({ view, incumbent, vacatedMono }: PodState, now: number): 
   const { failover, detector } = view.cluster;
   const leftMs = vacatedMono + detector.timeoutMs - now;
   if (failover !== "managed" || incumbent?.diskLost !== true || leftMs <= 0) return null;
-  return `The provider has not yet confirmed that ${cityOf(incumbent.primary)} has failed: that takes another ${seconds(leftMs)}.`;
+  return `The provider needs another ${seconds(leftMs)} to confirm that ${cityOf(incumbent.primary)} has failed.`;
 }
 
 /** Issues a view without a primary, which prompts every site to report its position. `change` is merged into it. */
@@ -159,33 +166,32 @@ function chooseFurthest(pod: PodState, former: SiteId): Choice {
   const winner = furthestAhead(pod, eligible(pod));
   if (winner === null) return { winner, reason: whyNoCandidate(pod) };
   if (winner.site === former) {
-    const why = "no site that may be promoted is further ahead";
-    return { winner, reason: `${cityOf(former)} reigns again, in a new epoch: ${why}.` };
+    return { winner, reason: `${cityOf(former)} is the primary again. No eligible replica has a newer log.` };
   }
   const place = describeLogPosition(winner.report?.position ?? origin);
   if (whyIneligible(pod, winner) !== null) {
-    const why = `nobody who holds every acknowledged write is left, and it reaches furthest (${place})`;
-    return { winner, reason: `${cityOf(winner.site)} succeeds ${cityOf(former)}, uncleanly: ${why}.` };
+    const why = `No in-sync replica was left, and it had the newest log (${place}).`;
+    return {
+      winner,
+      reason: `${cityOf(winner.site)} replaced ${cityOf(former)} in an unclean election. ${why}`,
+    };
   }
-  const why = `of the sites that may be promoted it is the furthest ahead (${place})`;
-  return { winner, reason: `${cityOf(winner.site)} succeeds ${cityOf(former)}: ${why}.` };
+  const why = `It had the newest eligible log (${place}).`;
+  return { winner, reason: `${cityOf(winner.site)} replaced ${cityOf(former)}. ${why}` };
 }
 
 /** Without automatic failover, only the former primary is promoted, if it returns with its disk. */
 function chooseFormer(pod: PodState, { primary, diskLost }: Incumbent, why = whyWaiting(pod)): Choice {
   const winner = memberOf(pod, primary);
   if (diskLost || whyIneligible(pod, winner) !== null) return { winner: null, reason: why };
-  return { winner, reason: `${cityOf(primary)} is back with its disk and reigns again, in a new epoch.` };
+  return { winner, reason: `${cityOf(primary)} is back with its data and is the primary again.` };
 }
 
 /** For an empty pod: the first member or, after a timeout, the first eligible one. */
 function chooseFirst(pod: PodState, now: number): Choice {
   const [first] = viewMembers(pod);
   if (first?.status === "alive") {
-    return {
-      winner: first,
-      reason: `${cityOf(first.site)} is the first primary: it leads the list of sites.`,
-    };
+    return { winner: first, reason: `${cityOf(first.site)} is the first primary.` };
   }
   const next = furthestAhead(pod, eligible(pod));
   const hasWaited =
@@ -195,7 +201,7 @@ function chooseFirst(pod: PodState, now: number): Choice {
   }
   return {
     winner: next,
-    reason: `${cityOf(next.site)} is the first primary: ${cityOf(first.site)} did not come.`,
+    reason: `${cityOf(next.site)} is the first primary, because ${cityOf(first.site)} did not join.`,
   };
 }
 
@@ -213,25 +219,22 @@ function chooseRequested(turn: Turn): Choice | null {
     if (isBehind) {
       note(
         turn,
-        `${city} is promoted although ${cityOf(rival.site)} is further ahead: what ${city} lacks is lost.`,
+        `${city} was promoted while behind ${cityOf(rival.site)}. The writes that it missed are lost.`,
       );
     }
     return { winner: member, reason: requestedPrimary.promotionReason };
   }
   pod.requestedPrimary = null;
-  note(
-    turn,
-    `${city} is not promoted after all: it ${obstacle ?? "lacks the last writes of its predecessor"}.`,
-  );
+  note(turn, describeObstacle(member.site, obstacle ?? "behind"));
   return null;
 }
 
 function whyWaiting({ view, incumbent }: PodState): string {
   const former = incumbent === null ? "The primary" : cityOf(incumbent.primary);
-  const loss = incumbent?.diskLost ? `The disk of ${former} is lost` : `${former} is gone`;
+  const loss = incumbent?.diskLost ? `${former} has lost its disk.` : `${former} is down.`;
   return view.cluster.failover === "manual"
-    ? `${loss} and failover is manual: the operator must promote a site.`
-    : `${loss} and this cluster has no failover: nobody else ever takes over.`;
+    ? `${loss} Failover is manual, so the operator must promote a replica.`
+    : `${loss} Failover is turned off, so no replica will be promoted.`;
 }
 
 /** What the cluster waits for, in one sentence; null while all is well. */
@@ -256,7 +259,6 @@ function whyStalled(pod: PodState, primary: Member, now: number): string | null 
   if (spared !== undefined) return spared;
   const { timeoutMs } = pod.view.cluster.detector;
   const silentMs = now - countedFrom;
-  const limits = `of the ${seconds(timeoutMs)} after which it counts as dead`;
-  const early = isLeaseOver(pod, now) ? "" : ", and its lease may still be running";
-  return `${cityOf(site)} is suspect: silent for ${seconds(silentMs)} ${limits}${early}.`;
+  const early = isLeaseOver(pod, now) ? "" : " Its lease may still be valid.";
+  return `${cityOf(site)} has been silent for ${seconds(silentMs)}. The failure timeout is ${seconds(timeoutMs)}.${early}`;
 }

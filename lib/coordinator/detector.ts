@@ -140,8 +140,8 @@ export function findSilence(
   if (found === null) return null;
   const { level, evidence } = found;
   if (level === "dead" && hidden) {
-    const silence = `Its page was hidden and has been silent for ${seconds(now - watched.countedFrom)}`;
-    return { state: "asleep", evidence: `${silence}: it is replaced like a dead one.` };
+    const silence = `Its tab is hidden and has been silent for ${seconds(now - watched.countedFrom)}.`;
+    return { state: "asleep", evidence: `${silence} This counts as a failure.` };
   }
   if (level === "dead") return { state: "dead", evidence: evidence() };
   return watched.status === "alive" ? { state: "suspect", evidence: evidence() } : null;
@@ -169,10 +169,13 @@ function gauge(watched: DetectorState, rule: Rule, now: number): Gauge | null {
 
 function gaugeSilence(silentMs: number, rule: Rule): Gauge | null {
   if (silentMs < rule.timeoutMs && silentMs < suspectAfterMs(rule)) return null;
-  const silent = () => `Silent for ${seconds(silentMs)}`;
+  const silent = () => `No heartbeat for ${seconds(silentMs)}`;
   if (silentMs >= rule.timeoutMs)
-    return { level: "dead", evidence: () => `${silent()}; the limit is ${seconds(rule.timeoutMs)}.` };
-  const evidence = () => `${silent()}; a heartbeat is due every ${seconds(rule.heartbeatMs)}.`;
+    return {
+      level: "dead",
+      evidence: () => `${silent()}. The failure timeout is ${seconds(rule.timeoutMs)}.`,
+    };
+  const evidence = () => `${silent()}. One is due every ${seconds(rule.heartbeatMs)}.`;
   return { level: "suspect", evidence };
 }
 
@@ -180,14 +183,15 @@ function gaugePhi(silentMs: number, phi: number): Gauge | null {
   if (phi <= phiSuspect) return null;
   const isDead = phi > phiThreshold;
   const limit = isDead ? phiThreshold : phiSuspect;
-  const evidence = () => `Silent for ${seconds(silentMs)}: phi ${phi.toFixed(1)} over ${limit}.`;
+  const evidence = () =>
+    `No heartbeat for ${seconds(silentMs)}. Phi is ${phi.toFixed(1)}, above the threshold of ${limit}.`;
   return { level: isDead ? "dead" : "suspect", evidence };
 }
 
 /** Only the lease counts: a silent holder is alive until its lease has run out at the store. */
 function gaugeLease(overMs: number): Gauge | null {
   if (overMs < 0) return null;
-  return { level: "dead", evidence: () => "Its lease has run out at the store." };
+  return { level: "dead", evidence: () => "Its lease has expired." };
 }
 
 /**

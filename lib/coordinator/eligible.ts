@@ -1,4 +1,3 @@
-import { unreachable } from "../kernel/assert";
 import { hasSyncSet, isReadOnly } from "../protocol/deciders";
 import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
@@ -6,36 +5,35 @@ import { comparePositions, origin } from "../protocol/position";
 import { promotionQuorumSize } from "../protocol/quorum";
 import { hasAppliedView, listCities, type Member, memberOf, type PodState, viewMembers } from "./pod";
 
-/** The result of `whyIneligible` for a site outside the sync set. */
-export const lacking = "may lack acknowledged writes";
+const obstacles = {
+  spare: "is a spare and holds no data",
+  readOnly: "only serves reads",
+  empty: "has not joined",
+  left: "has shut down",
+  suspect: "is not responding",
+  dead: "is down",
+  asleep: "is asleep",
+  unreported: "has not reported its log position yet",
+  rebuilding: "is still copying its data",
+  outdated: "has data from an older configuration",
+  lacking: "may be missing acknowledged writes",
+  behind: "is missing the old primary's last writes",
+} as const;
+type Obstacle = keyof typeof obstacles;
 
-/** Why this site may not become primary, as the end of a sentence; null when it may. */
-export function whyIneligible(pod: PodState, member: Member): string | null {
-  const { site, report } = member;
-  if (!pod.view.members.includes(site)) return "is a spare that nothing is replicated to";
-  if (isReadOnly(site, pod.view)) return "only serves reads";
-  const absence = whyAbsent(member);
-  if (absence !== null) return absence;
-  if (report === null) return "has not told its position yet";
-  if (report.role === "rebuilding") return "is still copying its data";
-  if (report.generation !== pod.view.generation) return "holds the data of an older configuration";
-  return holdsEverything(pod, site) ? null : lacking;
+export function describeObstacle(site: SiteId, obstacle: Obstacle): string {
+  return `${cityOf(site)} cannot be promoted, because it ${obstacles[obstacle]}.`;
 }
 
-function whyAbsent({ status, left }: Member): string | null {
-  switch (status) {
-    case "empty":
-      return "is not here";
-    case "suspect":
-      return left ? "has said goodbye" : "is suspect";
-    case "dead":
-    case "asleep":
-      return `is ${status}`;
-    case "alive":
-      return null;
-    default:
-      return unreachable(status);
-  }
+/** Why this site may not become primary; null when it may. */
+export function whyIneligible(pod: PodState, { site, report, status, left }: Member): Obstacle | null {
+  if (!pod.view.members.includes(site)) return "spare";
+  if (isReadOnly(site, pod.view)) return "readOnly";
+  if (status !== "alive") return status === "suspect" && left ? "left" : status;
+  if (report === null) return "unreported";
+  if (report.role === "rebuilding") return "rebuilding";
+  if (report.generation !== pod.view.generation) return "outdated";
+  return holdsEverything(pod, site) ? null : "lacking";
 }
 
 /**
@@ -73,7 +71,7 @@ function holdsThisData({ view }: PodState, { report }: Member): boolean {
 export function eligible(pod: PodState): readonly Member[] {
   const inSync = viewMembers(pod).filter((member) => whyIneligible(pod, member) === null);
   if (inSync.length > 0 || !mayBeUnclean(pod)) return inSync;
-  return viewMembers(pod).filter((member) => whyIneligible(pod, member) === lacking);
+  return viewMembers(pod).filter((member) => whyIneligible(pod, member) === "lacking");
 }
 
 /** True if unclean leader election (Kafka) is enabled and every in-sync site is gone. Suspects are still awaited. */
@@ -82,7 +80,7 @@ function mayBeUnclean(pod: PodState): boolean {
   if (view.cluster.sync.unclean !== true || !hasSyncSet(view.cluster) || incumbent === null) return false;
   return [incumbent.primary, ...syncSet].every((site) => {
     const member = memberOf(pod, site);
-    return member.status === "dead" || member.status === "asleep" || whyIneligible(pod, member) === lacking;
+    return member.status === "dead" || member.status === "asleep" || whyIneligible(pod, member) === "lacking";
   });
 }
 
@@ -104,30 +102,28 @@ export function furthestAhead(pod: PodState, members: readonly Member[]): Member
 /** Explains why no site is eligible, and what promoting one would risk. */
 export function whyNoCandidate(pod: PodState): string {
   const { view, incumbent, syncSet } = pod;
-  if (!hasSyncSet(view.cluster) || incumbent === null) return `Nobody may be promoted: ${everyReason(pod)}.`;
+  if (!hasSyncSet(view.cluster) || incumbent === null)
+    return `No site can be promoted. ${describeSites(pod, view.members)}`;
   const former = cityOf(incumbent.primary);
-  const outOfSync = viewMembers(pod).filter((member) => whyIneligible(pod, member) === lacking);
+  const outOfSync = viewMembers(pod).filter((member) => whyIneligible(pod, member) === "lacking");
   const cost =
-    outOfSync.length === 0 ? "nobody else is here" : `promoting ${listCities(outOfSync)} could lose them`;
+    outOfSync.length === 0
+      ? "No other site is available."
+      : `Promoting ${listCities(outOfSync)} could lose writes.`;
+  if (syncSet.length > 0 && view.cluster.sync.rule === "any")
+    return `A safe failover needs the log positions of ${votersNeeded(pod)} of ${listOf(syncSet.map(cityOf))}. ${describeSites(pod, view.members)}`;
   // The former primary is known to be gone, so the message names only its replicas.
-  if (syncSet.length > 0 && view.cluster.sync.rule === "any") {
-    const { count } = view.cluster.sync;
-    return `Every acknowledged write is on ${count} of ${listOf(syncSet.map(cityOf))}, and who is furthest ahead of ${votersNeeded(pod)} of them is not known: ${everyReason(pod)}.`;
-  }
-  if (syncSet.length > 0) {
-    const verb = syncSet.length === 1 ? "holds" : "hold";
-    const reasons = listOf([...new Set(syncSet.map((site) => reasonOf(pod, site)))]);
-    return `${listOf(syncSet.map(cityOf))} ${verb} every acknowledged write but ${reasons}; ${cost}.`;
-  }
+  if (syncSet.length > 0)
+    return `No synchronous standby can be promoted. ${describeSites(pod, syncSet)} ${cost}`;
   return incumbent.diskLost
-    ? `${former} alone held every acknowledged write, and its disk is lost; only ack: async or a reset goes on.`
-    : `Only ${former} holds every acknowledged write, and it ${reasonOf(pod, incumbent.primary)}; ${cost}.`;
+    ? `Only ${former} had every acknowledged write, and its disk is lost. Switch to asynchronous replication or reset the lab.`
+    : `Only the old primary has every acknowledged write. ${describeSites(pod, [incumbent.primary])} ${cost}`;
 }
 
-function everyReason(pod: PodState): string {
-  return listOf(viewMembers(pod).map(({ site }) => `${cityOf(site)} ${reasonOf(pod, site)}`));
-}
-
-function reasonOf(pod: PodState, site: SiteId): string {
-  return whyIneligible(pod, memberOf(pod, site)) ?? "may be promoted";
+function describeSites(pod: PodState, sites: readonly SiteId[]): string {
+  const sentences = sites.flatMap((site) => {
+    const obstacle = whyIneligible(pod, memberOf(pod, site));
+    return obstacle === null ? [] : `${cityOf(site)} ${obstacles[obstacle]}.`;
+  });
+  return sentences.join(" ");
 }

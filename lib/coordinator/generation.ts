@@ -24,19 +24,19 @@ export function changeGeneration(
   const { pod } = turn;
   const seed = seedOf(pod);
   if (seed === null) {
-    issueView(turn, { phase: "serving" }, `The change is given up: ${whyNoSeed(pod)}`);
+    issueView(turn, { phase: "serving" }, `The change was cancelled. ${whyNoSeed(pod)}`);
     return;
   }
   const city = cityOf(seed.site);
   const unsettled = commitsByMajority(pod.view.cluster)
-    ? "of a majority of the sites its log reaches furthest"
-    : `not all sites agreed in time, and what ${city} lacks is lost`;
+    ? "It had the newest log in a majority of the sites."
+    : `The sites did not converge in time, so writes that ${city} missed are lost.`;
   const allAlive = viewMembers(pod).every(({ status }) => status === "alive");
-  const agreed = allAlive ? "all sites agreed" : "all sites that answer agreed";
+  const agreed = allAlive ? "All sites were in sync." : "All reachable sites were in sync.";
   const caveat = settled ? agreed : unsettled;
   const members = cluster.mode === "single" ? [seed.site] : pod.members.slice();
   const change = { cluster, members, change: { above: highestEpoch(pod), words: description } };
-  seedGeneration(turn, seed, change, `${description}, with the data of ${city}: ${caveat}.`);
+  seedGeneration(turn, seed, change, `${description}. The data comes from ${city}. ${caveat}`);
 }
 
 /**
@@ -56,13 +56,8 @@ export function reseedAfterDiskLoss(turn: Turn): void {
   );
   const next = furthestAhead(pod, holders);
   if (next === null) return;
-  const loss = `${cityOf(seed)} lost its disk before anybody had its copy`;
-  seedGeneration(
-    turn,
-    next,
-    { cluster },
-    `${loss}: the cluster goes on with the data of ${cityOf(next.site)}.`,
-  );
+  const loss = `${cityOf(seed)} lost its disk before its data was copied.`;
+  seedGeneration(turn, next, { cluster }, `${loss} The data now comes from ${cityOf(next.site)}.`);
 }
 
 /** A blank disk is at the start of the first generation; a later log begins at zero too, on top of its seed's data. */
@@ -97,7 +92,7 @@ export function beginEmptyGeneration(turn: Turn): void {
   beginGeneration(
     turn,
     { primary: isLed ? view.primary : null, seed: null },
-    "The pod was emptied by the operator.",
+    "The operator reset the cluster.",
   );
 }
 
@@ -123,7 +118,7 @@ export function seedOf(pod: PodState): Member | null {
 /** Why `seedOf` finds no site. */
 export function whyNoSeed(pod: PodState): string {
   if (!commitsByMajority(pod.view.cluster)) return whyNoCandidate(pod);
-  return "Only a majority of the sites knows what was acknowledged, and none has told how far its logs reach.";
+  return "A majority of the sites must report their log positions first.";
 }
 
 /** True where a write is acknowledged by being on a majority of the disks, whoever is primary. */
@@ -156,5 +151,5 @@ export function replaceSeed(turn: Turn): void {
   if (report !== null && (status === "alive" || status === "suspect")) return;
   const [next] = eligible(pod).filter(({ site }) => site !== seed);
   if (next !== undefined)
-    issueView(turn, { seed: next.site }, `${cityOf(next.site)} gives newcomers their copy now.`);
+    issueView(turn, { seed: next.site }, `New sites now copy their data from ${cityOf(next.site)}.`);
 }

@@ -3,8 +3,9 @@ import type { Cluster } from "../protocol/cluster";
 import { hasNoLog, isCertified, isDecidedBySites } from "../protocol/deciders";
 import { listOf } from "../protocol/format";
 
+type PresetName = { readonly name: string; readonly shortTitle: string };
 /** The names of the presets before and after a change; null for settings that no preset has. */
-export type PresetNames = { readonly from: string | null; readonly to: string | null };
+export type PresetNames = { readonly from: PresetName | null; readonly to: PresetName | null };
 
 /** Identifies the authority that orders writes. Changing it starts a new generation from one seed (C61, C101). */
 function kindOf(cluster: Cluster): string {
@@ -57,14 +58,14 @@ const tuning: readonly (keyof Cluster)[] = [
 
 /** True for a change that needs no new epoch (rule C60): tuning only, and not from one preset to another. */
 export function isTuning(before: Cluster, after: Cluster, { from, to }: PresetNames): boolean {
-  if (from !== null && to !== null && from !== to) return false;
+  if (from !== null && to !== null && from.name !== to.name) return false;
   return changedAxes(before, after).every(
     (axis) => tuning.includes(axis) || (axis === "detector" && before.detector.kind === after.detector.kind),
   );
 }
 
-/** For example "switched from postgres-async to etcd-raft" or "changed ack and sync". */
+/** For example "Switched from “Kafka” to “Riak”" or "Changed ack and sync". */
 export function describeClusterChange(before: Cluster, after: Cluster, { from, to }: PresetNames): string {
-  if (to !== null && to !== from) return `switched from ${from ?? "settings of its own"} to ${to}`;
-  return `changed ${listOf(changedAxes(before, after))}`;
+  if (to === null || to.name === from?.name) return `Changed ${listOf(changedAxes(before, after))}`;
+  return `Switched from ${from === null ? "custom settings" : `“${from.shortTitle}”`} to “${to.shortTitle}”`;
 }

@@ -79,7 +79,7 @@ export function whyTooEarly(pod: PodState, now: number): string | null {
   const holder = [...pod.sites.values()].find((member) => mayHold(pod, member, now));
   if (holder === undefined) return null;
   const left = seconds((holder.lease?.until ?? now) - now);
-  return `${cityOf(holder.site)} may still hold its lease for ${left}; nobody is promoted before.`;
+  return `Failover must wait ${left} for ${cityOf(holder.site)}'s lease to expire.`;
 }
 
 /**
@@ -95,7 +95,7 @@ export function whyStoreDown(pod: PodState): string | null {
   const present = members.length - gone.length;
   if (present >= needed) return null;
   const verb = gone.length === 1 ? "is" : "are";
-  return `The lease store has lost its majority: ${listOf(gone.map(cityOf))} ${verb} out of reach, and ${needed} of its ${members.length} members are needed.`;
+  return `The lease store has lost its majority. It needs ${needed} of its ${members.length} members, and ${listOf(gone.map(cityOf))} ${verb} unreachable.`;
 }
 
 /**
@@ -124,10 +124,11 @@ function unconfirmed(pod: PodState, primary: SiteId): readonly SiteId[] {
 
 function consequence({ view }: PodState, primary: SiteId, missing: readonly SiteId[]): string {
   const city = cityOf(primary);
-  if (!view.cluster.store.failsafe) return `No lease is renewed, so ${city} stops although nothing ails it.`;
+  if (!view.cluster.store.failsafe)
+    return `${city} is healthy, but must stop because it cannot renew its lease.`;
   return missing.length === 0
-    ? `Failsafe: every other member confirms ${city}, so it stays primary.`
-    : `Failsafe does not help: ${listOf(missing.map(cityOf))} cannot confirm ${city}.`;
+    ? `${city} stays primary in failsafe mode, because every other member confirms it.`
+    : `Failsafe mode cannot keep ${city} as primary, because ${listOf(missing.map(cityOf))} cannot confirm it.`;
 }
 
 /** How long the former primary may step down by itself before it is stopped, and between two attempts, in ms. */
@@ -143,7 +144,7 @@ export function needsProof({ failover, fencing }: Cluster): boolean {
 export function whyUnproven(pod: PodState): string | null {
   const { incumbent, view } = pod;
   if (incumbent === null || !needsProof(view.cluster) || isStopped(pod, incumbent)) return null;
-  return `${cityOf(incumbent.primary)} is not proven to have stopped, and without that proof nobody is promoted (stonith).`;
+  return `Failover is waiting for confirmation that ${cityOf(incumbent.primary)} is powered off (STONITH).`;
 }
 
 /**
@@ -156,7 +157,7 @@ export function fence(turn: Turn): void {
   if (incumbent === null || whyUnproven(pod) === null || now - pod.vacatedMono < graceMs) return;
   if (pod.fenceRequestedMono !== null && now - pod.fenceRequestedMono < fenceRetryMs) return;
   if (pod.fenceRequestedMono === null)
-    note(turn, `${cityOf(incumbent.primary)} is to be stopped from outside before anybody takes over.`);
+    note(turn, `${cityOf(incumbent.primary)} is being powered off before the failover.`);
   pod.fenceRequestedMono = now;
   outputs.push({ type: "fence", site: incumbent.primary, incarnation: incumbent.incarnation });
 }
@@ -168,7 +169,7 @@ export function onFenced(turn: Turn, stopped: NonNullable<PodState["stopped"]>):
   if (pod.incumbent?.primary !== stopped.site || pod.incumbent.incarnation !== stopped.incarnation) return;
   pod.stopped = stopped;
   if (member.lease?.incarnation === stopped.incarnation) member.lease = null;
-  note(turn, `${cityOf(stopped.site)} is proven to have stopped.`);
+  note(turn, `${cityOf(stopped.site)} is confirmed to be powered off.`);
 }
 
 /** True once the former primary is fenced, has released its lease, or has applied the view that demoted it. */

@@ -30,7 +30,7 @@ export function observe(turn: Turn): void {
   if (claimant?.site === view.primary && highest === view.epoch) return;
   if (claimant !== null) announceClaim(turn, claimant, highest);
   else if (view.primary !== null && hasWithdrawnClaim(pod, memberOf(pod, view.primary)))
-    issueView(turn, { primary: null }, `${cityOf(view.primary)} no longer says that it is primary.`);
+    issueView(turn, { primary: null }, `${cityOf(view.primary)} is no longer the primary.`);
 }
 
 /** Every site in the primary component is a primary, so the view mirrors their epoch and names none. */
@@ -39,7 +39,7 @@ function noteComponent(turn: Turn, claims: readonly Member[], highest: number): 
   const [first] = claims.filter((member) => epochOf(member) === highest);
   if (first === undefined || highest === view.epoch) return;
   const seed = view.seed === null ? null : first.site;
-  const reason = `${changePrefixOf(view)}The primary component of epoch ${highest}: a majority of the sites orders every write.`;
+  const reason = `${changePrefixOf(view)}A majority of the sites formed the primary component in epoch ${highest}.`;
   issueView(turn, { epoch: highest, primary: null, seed }, reason);
 }
 
@@ -76,14 +76,14 @@ function announceClaim(turn: Turn, { site, incarnation }: Member, epoch: number)
   const { failover, mode } = pod.view.cluster;
   const how =
     mode === "consensus"
-      ? "a majority of the sites voted for it"
+      ? "A majority of the sites voted for it."
       : failover === "votes"
-        ? "the monitors on the sites made it primary"
-        : "nobody with a higher priority advertises itself to it";
+        ? "The monitors promoted it."
+        : "It hears from no site with a higher priority.";
   issueView(
     turn,
     { epoch, primary: site, seed },
-    `${changePrefixOf(pod.view)}${cityOf(site)} leads epoch ${epoch} by its own word: ${how}.`,
+    `${changePrefixOf(pod.view)}${cityOf(site)} took over in epoch ${epoch}. ${how}`,
   );
 }
 
@@ -98,5 +98,5 @@ function noteTie(turn: Turn, best: readonly Member[], epoch: number): void {
 
 function tieOf(best: readonly Member[], epoch: number): string {
   const names = listCities(best);
-  return `${names} both say that they are primary in epoch ${epoch}: nobody decided between them.`;
+  return `Split brain: ${names} each claim to be the primary in epoch ${epoch}.`;
 }

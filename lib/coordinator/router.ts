@@ -40,7 +40,7 @@ export function createRouter(environment: RoutingEnvironment): Router {
     if (choice.site === null || view === null || !view.cluster.fencing.includes("router")) return choice;
     const report = environment.probe(choice.site);
     if (report?.role !== "primary" || report.epoch >= highestEpoch) return choice;
-    const why = `${cityOf(choice.site)} still reigns in epoch ${report.epoch}, but epoch ${highestEpoch} has begun: the router sends nobody there.`;
+    const why = `The router has fenced ${cityOf(choice.site)}. It is still in epoch ${report.epoch}, and the current epoch is ${highestEpoch}.`;
     return noRoute("FENCED", why);
   }
 
@@ -53,7 +53,7 @@ export function createRouter(environment: RoutingEnvironment): Router {
       beginChecks(routing, view);
     },
     route(session, nowMs) {
-      if (view === null) return noRoute("NO_PRIMARY", "The edge has not heard from the coordinator yet.");
+      if (view === null) return noRoute("NO_PRIMARY", "The router has not heard from the coordinator yet.");
       return fence(choose(routing, view, { session, nowMs }));
     },
     announce(site) {
@@ -72,7 +72,7 @@ export function createRouter(environment: RoutingEnvironment): Router {
         highestEpoch = epoch;
         return outcome;
       }
-      const why = `The answer of ${cityOf(servedBy as SiteId)} carries epoch ${epoch}, but epoch ${highestEpoch} has begun: it is refused.`;
+      const why = `${cityOf(servedBy as SiteId)}'s response was rejected. It is from epoch ${epoch}, and the current epoch is ${highestEpoch}.`;
       const status = isRead ? "fail" : "unknown";
       return { status, error: "FENCED", why, value: null, servedBy, epoch };
     },

@@ -14,14 +14,10 @@ export function startPod(start: Start, outputs: CoordinatorOutput[]): PodState {
   const turn = { pod, now, outputs };
   if (memory === null) announce(turn);
   else {
-    note(turn, `The coordinator has restarted: it promotes nobody for ${seconds(memory.quietMs)}.`);
+    note(turn, `The coordinator restarted. Failover is on hold for ${seconds(memory.quietMs)}.`);
     // Pending changes are not persisted; the operator can request them again.
     if (memory.view.phase === "draining") {
-      issueView(
-        turn,
-        { phase: "serving" },
-        "The coordinator restarted and gave up the change that was under way.",
-      );
+      issueView(turn, { phase: "serving" }, "The change was cancelled because the coordinator restarted.");
     }
   }
   return pod;

@@ -15,7 +15,7 @@ export function whyFlapping(pod: PodState, now: number): string | null {
   const { recoveredMono, view } = pod;
   if (view.cluster.failover !== "topology" || recoveredMono === null) return null;
   if (now - recoveredMono >= antiFlapMs) return null;
-  return `The last automatic recovery was less than ${seconds(antiFlapMs)} ago, and another one would be flapping: an operator must decide.`;
+  return `The last failover was less than ${seconds(antiFlapMs)} ago. To prevent flapping, the next one must be manual.`;
 }
 
 /** Replicas whose upstream is dead are given its upstream: the grandparent, or the primary itself. */
@@ -33,7 +33,7 @@ export function reparent(turn: Turn): void {
   issueView(
     turn,
     { cluster: { ...cluster, upstream: { ...cluster.upstream, ...moved } } },
-    `${cityOf(dead.site)} is dead: ${listOf(orphans.map(cityOf))} now ${orphans.length === 1 ? "streams" : "stream"} from ${cityOf(above ?? primary)}.`,
+    `${cityOf(dead.site)} is down, so ${listOf(orphans.map(cityOf))} now ${orphans.length === 1 ? "streams" : "stream"} from ${cityOf(above ?? primary)}.`,
   );
 }
 
@@ -48,16 +48,17 @@ export function noteSkipped(turn: Turn, winner: Member): void {
   const furthest = ahead.reduce((best, member) => (compareLogs(member, best) > 0 ? member : best));
   note(
     turn,
-    `${listCities(ahead)} ${ahead.length === 1 ? "is" : "are"} further ahead than ${cityOf(winner.site)} but not valid: ${lostBetween(furthest, winner)}.`,
+    `${listCities(ahead)} ${ahead.length === 1 ? "is" : "are"} ahead of ${cityOf(winner.site)} but cannot be promoted. ${lostBetween(furthest, winner)}`,
   );
 }
 
 function lostBetween(ahead: Member, winner: Member): string {
   const [theirs, its] = [ahead.report?.position, winner.report?.position];
   if (theirs === undefined || its === undefined || comparePositions(theirs, its) <= 0)
-    return "nothing is lost";
+    return "No writes are lost.";
   const count = theirs.lsn - its.lsn;
-  return count <= 0 ? "what only they hold is counted lost" : `${count} writes are counted lost`;
+  if (count <= 0) return "The extra writes are lost.";
+  return count === 1 ? "1 write is lost." : `${count} writes are lost.`;
 }
 
 /** The replication tree after a promotion: the new primary is the root and adopts the old one's children. */
@@ -86,5 +87,5 @@ export function whyNotApplied(pod: PodState): string | null {
   );
   return behind.length === 0
     ? null
-    : `${listCities(behind)} still ${behind.length === 1 ? "applies" : "apply"} what was received, and the promotion waits for that.`;
+    : `Failover is waiting for ${listCities(behind)} to apply the writes already received.`;
 }

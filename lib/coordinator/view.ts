@@ -29,13 +29,13 @@ function whyNoFirst(cluster: Cluster, first: SiteId | undefined): string {
 }
 
 /** Why a pod has no primary yet where the sites elect it. */
-export const nobodyClaims = "The sites decide among themselves who is primary, and none of them is yet.";
+export const nobodyClaims = "The sites have not elected a primary yet.";
 
 /** Why a pod without data has no primary yet. */
 export function waitingForFirst(first: SiteId | undefined): string {
   return first === undefined
-    ? "The pod has no sites."
-    : `${cityOf(first)} is to be the first primary, once it joins.`;
+    ? "The cluster has no sites."
+    : `Waiting for ${cityOf(first)} to join as the first primary.`;
 }
 
 /** Replaces the view: durable first, then recorded, then sent to everyone who is connected. */

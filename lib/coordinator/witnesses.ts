@@ -53,11 +53,11 @@ function byReplicas(pod: PodState, { site }: Member): WitnessVerdict {
   if (fine.length > 0)
     return {
       verdict: "there",
-      why: `${listCities(fine)} still stream${verbSuffix(fine)} from it, so it lives`,
+      why: `It still replicates to ${listCities(fine)}, so it is not declared dead.`,
     };
   if (broken.length === 0 || broken.length < reachable.length)
-    return { verdict: "there", why: "no replica of it says that replication is broken" };
-  const evidence = `Unreachable from here, and all its replicas that can be asked (${listCities(broken)}) say that replication is broken.`;
+    return { verdict: "there", why: "Its replicas have not confirmed the failure." };
+  const evidence = `The coordinator and its reachable replicas (${listCities(broken)}) have all lost contact with it.`;
   return { verdict: "gone", finding: { state: "dead", evidence } };
 }
 
@@ -70,12 +70,8 @@ function byPeerReports(pod: PodState, member: Member, now: number, enough: numbe
       status === "alive" && report?.peers.some(({ site, state }) => site === member.site && state === "dead"),
   );
   const isOverdue = now - member.countedFrom >= suspectAfterMs(pod.view.cluster.detector);
-  const count = `${accusers.length} of the ${enough} that it takes`;
-  if (accusers.length < enough || !isOverdue) return { verdict: "there", why: `only ${count} accuse it` };
-  const evidence = `Overdue here, and ${listCities(accusers)} ${accusers.length === 1 ? "has" : "have"} found it dead: ${count}.`;
+  const count = `Failure reports from other sites: ${accusers.length}, with ${enough} needed.`;
+  if (accusers.length < enough || !isOverdue) return { verdict: "there", why: count };
+  const evidence = `Its heartbeat is overdue, and ${listCities(accusers)} reported it dead.`;
   return { verdict: "gone", finding: { state: "dead", evidence } };
-}
-
-function verbSuffix(members: readonly Member[]): string {
-  return members.length === 1 ? "s" : "";
 }

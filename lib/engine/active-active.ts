@@ -123,7 +123,7 @@ export function createActiveActive(site: Site): Mode {
       ...stamps.journal(),
       { type: "copy", copy: replica.store.copy(), generation: site.generation },
     ],
-    roleStatus: () => ({ role: "primary", reason: "Every site takes writes in this mode." }),
+    roleStatus: () => ({ role: "primary", reason: "Every site accepts writes in this mode." }),
     beatFields: () => ({
       position: positionOf(parts),
       seenDigest: digestOf(canonicalJson(replica.store.seen())),
@@ -239,7 +239,7 @@ function warnOfSiblings(site: Site, replica: ReplicaState, key: string): void {
   const { value, beside } = replica.store.read(replica.rule, key);
   const count = beside?.length ?? 1;
   if (siblingValuesOf(value) !== null && count === limits.siblingsWarn)
-    note(site, `The key "${key}" now holds ${count} values side by side, and nobody has settled them.`);
+    note(site, `The key "${key}" now has ${count} unresolved siblings.`);
 }
 
 /** Ignores messages still in flight from another mode or generation. */
@@ -267,7 +267,7 @@ function mergeCopy({ site, replica, offset }: ActiveActiveParts, from: SiteId, c
   // A snapshot too far in the future is requested again until the local clock catches up.
   if (copy.kind !== "merge" || !offset.isNear(copy.hlc)) return;
   const refusal = mergeSnapshot(site, replica, from, copy);
-  if (refusal !== null) note(site, `Refused a copy from ${describeRefusal(from, refusal)}.`);
+  if (refusal !== null) note(site, `Rejected a snapshot from ${describeRefusal(from, refusal)}.`);
   else persist(site, [{ type: "copy", copy, generation: site.generation }]);
 }
 
@@ -299,7 +299,7 @@ function install({ site, replica, stamps }: ActiveActiveParts, copy: FullSync): 
   replica.isNew = false;
   if (copy.stampsFrom !== undefined) stamps.restore(copy.stampsFrom);
   const refusal = replica.store.install(copy, site.now.wall, expiresTombstonesByAge(site));
-  if (refusal !== null) note(site, `Could not read the copy: ${refusal}.`);
+  if (refusal !== null) note(site, `The snapshot could not be read (${refusal}).`);
 }
 
 /** With no single log, the number of writes seen stands in for a position. */

@@ -252,8 +252,7 @@ function onPrimary(state: Consensus, from: SiteId, message: SiteMessageOf<"entri
 }
 
 function isOfThisEpoch(state: Consensus, from: SiteId, epoch: number): boolean {
-  if (epoch > state.ballot.epoch)
-    adoptEpoch(state, epoch, `${cityOf(from)} knows of epoch ${epoch}, which is newer.`);
+  if (epoch > state.ballot.epoch) adoptEpoch(state, epoch, `${cityOf(from)} is in a newer epoch, ${epoch}.`);
   return epoch === state.ballot.epoch;
 }
 
@@ -284,7 +283,7 @@ function begin(state: Consensus, isNewHere: boolean): void {
   state.begun = true;
   const isNew = ballot.epoch === 0;
   if (isNew) state.ballot = { epoch: view.epoch, votedFor: null };
-  enterStage(state, { ...leaderlessFollower }, `${cityOf(identity.site)} has not heard a primary yet.`);
+  enterStage(state, { ...leaderlessFollower }, `${cityOf(identity.site)} has not heard from a leader yet.`);
   const deciding = voters(state);
   const first = view.seed !== null && deciding.includes(view.seed) ? view.seed : deciding[0];
   const isFirst = first === identity.site;
@@ -367,7 +366,7 @@ function cannotWrite(state: Consensus): string | null {
     const alone = whyNoMajority(state);
     if (alone !== null || stage.kind === "primary") return alone;
   }
-  if (primary === null) return `No site is primary at the moment. ${reason}`;
+  if (primary === null) return `There is no leader at the moment. ${reason}`;
   return whyReplicaCannot(state, primary);
 }
 
@@ -386,12 +385,11 @@ function whyNoMajority(state: Consensus): string | null {
 
 function whyReplicaCannot(state: Consensus, primary: SiteId): string | null {
   const { site, upstream } = state;
-  const me = `${cityOf(site.identity.site)} is a replica`;
+  const me = cityOf(site.identity.site);
   if (site.view?.cluster.writeAt !== "forward")
-    return `${me} and takes no writes: send them to the primary ${cityOf(primary)}.`;
-  if (site.linkUp.get(primary) === false)
-    return `${me} and has no connection to the primary ${cityOf(primary)}.`;
+    return `${me} is a replica. Send writes to the leader, ${cityOf(primary)}.`;
+  if (site.linkUp.get(primary) === false) return `${me} cannot reach the leader, ${cityOf(primary)}.`;
   const silentMs = site.now.mono - (upstream.lastContactMono ?? site.now.mono);
   if (silentMs < timeoutMs(state)) return null;
-  return `${me} and the primary ${cityOf(primary)} has not been heard for ${seconds(silentMs)}.`;
+  return `${me} has not heard from the leader, ${cityOf(primary)}, for ${seconds(silentMs)}.`;
 }

@@ -44,16 +44,15 @@ export function noteDiscarded(site: Site, lost: readonly DiscardedWrite[]): void
 
 /** Traces the writes received in a snapshot, which would otherwise appear lost with their original disks. */
 export function noteCopied(site: Site, from: SiteId, copy: FullSync): void {
-  const text = `${cityOf(site.identity.site)} has a full copy from ${cityOf(from)}.`;
+  const text = `${cityOf(site.identity.site)} finished a full sync from ${cityOf(from)}.`;
   record(site, { kind: "note", text, holds: copy.kind === "merge" ? copy.seen : copy.shadow });
 }
 
 /** Discard reason for a write missing from the new generation's snapshot (E52). */
-export const notReceived = "The site that the new configuration started from had not received it.";
+export const notReceived = "It had not reached the site whose data was kept in the reconfiguration.";
 
 /** Discard reason for an unresolved sibling (E57). */
-export const notSettled =
-  "Nobody had settled the values of this key, and the new configuration keeps one of them.";
+export const notSettled = "The key had unresolved siblings, and the new configuration keeps only one.";
 
 /** Ids of the writes visible in a snapshot. */
 export function versionsIn(copy: FullSync): readonly string[] {

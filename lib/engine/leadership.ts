@@ -12,7 +12,7 @@ export type Leadership = {
 export const nobodyLeads: Leadership = {
   epoch: 0,
   primary: null,
-  reason: "Not yet heard from the coordinator.",
+  reason: "Waiting for the coordinator.",
 };
 
 /** Leadership after applying a view. Where the sites elect the primary, only the initial view overrides it. */

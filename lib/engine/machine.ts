@@ -209,7 +209,7 @@ function onPersisted({ site, mode }: Shell, seq: number): void {
 
 /** The page is closing: answer what is open, give the lease back, and do nothing more. */
 function leave({ site, mode }: Shell): void {
-  const why = "The tab of this site was closed.";
+  const why = "This site's tab was closed.";
   for (const request of [...site.requests.values()]) {
     giveUp(site, request, { error: request.mayHaveHappened ? "CONNECTION_LOST" : "SITE_DOWN", why });
   }
@@ -263,7 +263,7 @@ function recoverLeadership(site: Site, { view, decided }: SiteMeta): void {
   }
   const { epoch, primary } = decided.leadership;
   const me = site.identity.site;
-  const reason = `${cityOf(me)} led epoch ${epoch} before it restarted: it is not primary by memory.`;
+  const reason = `${cityOf(me)} restarted and is no longer the primary of epoch ${epoch}.`;
   const isForgotten = primary === me && !resumesAfterRestart(view);
   site.leadership = isForgotten ? { epoch, primary: null, reason } : decided.leadership;
   site.vote = decided.vote;

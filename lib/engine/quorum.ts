@@ -163,7 +163,7 @@ function onWrite(parts: QuorumParts, from: SiteId, message: SiteMessageOf<"quoru
   if (versions.some(({ key }) => isFull(state, key))) return;
   for (const version of versions) {
     if (isForged(state, version))
-      note(site, `Refused ${version.opId} from ${cityOf(from)}: it is written in the name of this site.`);
+      note(site, `Rejected ${version.opId} from ${cityOf(from)}: it falsely claims to come from this site.`);
     else if (owed !== null && !isOwner(state, version.key)) hints.host(version, [owed], "apply");
     else if (!isOwner(state, version.key)) hints.host(version, ownersIn(state, version.key), "repair");
     // An expired tombstone of a key that is absent here changes nothing.
@@ -389,5 +389,5 @@ function cannotWrite({ site, reach }: QuorumParts): string | null {
   const up = members.filter(reach.isUp);
   const needed = quorumRequirementOf(site.view, site.identity.site, members, cluster.quorum.w);
   if (needed.isMet(up)) return null;
-  return `A write needs ${needed.description}, and from here only ${listOf(up.map(cityOf))} can be reached.`;
+  return `A write needs ${needed.description}, but only ${listOf(up.map(cityOf))} can be reached.`;
 }

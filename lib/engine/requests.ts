@@ -81,7 +81,7 @@ function canDeduplicate(site: Site, epoch: number): boolean {
 export function onDeadline({ site }: Shell, opId: string): void {
   const request = site.requests.get(opId);
   if (request === undefined) return;
-  giveUp(site, request, request.timeoutRefusal ?? { error: "TIMEOUT", why: "No answer came in time." });
+  giveUp(site, request, request.timeoutRefusal ?? { error: "TIMEOUT", why: "The request timed out." });
 }
 
 function admit(shell: Shell, request: Request): void {
@@ -128,7 +128,7 @@ function refusalOf(op: Operation): Refusal | null {
     return { error: "KEY_TOO_LONG", why: `Keys are at most ${limits.keyChars} characters.` };
   }
   if (!isWellFormedText(op)) {
-    return { error: "BAD_OPERATION", why: "Half of a character (a lone surrogate) is no text." };
+    return { error: "BAD_OPERATION", why: "The text contains an incomplete character (a lone surrogate)." };
   }
   if (valuesOf(op).some((value) => jsonBytes(value) > limits.valueBytes))
     return { error: "VALUE_TOO_LARGE", why: "Values are at most 16 KB." };

@@ -22,9 +22,8 @@ export type Shell = {
 
 /** The role this site plays now, and why. */
 export function roleStatusOf({ site, mode, rebuild }: Shell): RoleStatus {
-  if (site.left)
-    return { role: "fenced", reason: "The tab of this site was closed and its lease given back." };
-  if (site.view === null) return { role: "replica", reason: "Not yet heard from the coordinator." };
+  if (site.left) return { role: "fenced", reason: "This site shut down and released its lease." };
+  if (site.view === null) return { role: "replica", reason: "Waiting for the coordinator." };
   if (rebuild !== null)
     return { role: "rebuilding", reason: `Copying all data from ${cityOf(rebuild.source)}.` };
   return mode.roleStatus();
@@ -40,9 +39,9 @@ export function recordRoleChange(shell: Shell): boolean {
   if (site.role?.role === role && site.role.epoch === epoch && changed === null) return false;
   site.role = { role, epoch };
   if (changed !== null) site.changeTraced = changed.above;
-  const prefix = changed === null || reason.startsWith(changed.words) ? "" : `${changed.words}. `;
+  const why = changed === null ? reason : `${changed.words}.`;
   const end = role === "primary" ? shell.mode.end() : null;
-  record(site, { kind: "role", role, epoch, reason: prefix + reason, ...(end !== null && { end }) });
+  record(site, { kind: "role", role, epoch, reason: why, ...(end !== null && { end }) });
   return true;
 }
 

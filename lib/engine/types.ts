@@ -161,6 +161,7 @@ export type KeyState = {
   readonly beside?: readonly string[];
   /** Why the custom merge function failed. */
   readonly fault?: string;
+  readonly isRunaway?: boolean;
   /** Revision tree: the values of branches that lost, until they are resolved. */
   readonly conflicts?: readonly Json[];
 };

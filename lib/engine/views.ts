@@ -108,7 +108,7 @@ function becomeSpare(shell: Shell, view: View): void {
 function startAsSeed(shell: Shell, view: View): void {
   const { site } = shell;
   const holds = convert(shell, view);
-  const text = `The cluster goes on with the data of ${cityOf(site.identity.site)}.`;
+  const text = `The new configuration starts with ${cityOf(site.identity.site)}'s data.`;
   record(site, { kind: "note", text, holds, begins: view.generation });
 }
 

@@ -112,7 +112,7 @@ export function describeMendEffect(pod: PodSnapshot): string {
   );
 }
 
-/** "North can write. South and Lima cannot: no primary is reachable." Null where there are no sides. */
+/** "North can write. South and Lima cannot write. No primary is reachable." Null where there are no sides. */
 function describeSides({ sides }: PodSnapshot): string | null {
   if (sides.length < 2) return null;
   const nameAll = (some: readonly SideSnapshot[]) => listOf(some.map(({ name: side }) => side));
@@ -129,12 +129,7 @@ function describeSides({ sides }: PodSnapshot): string | null {
       : []),
     ...reasons.map((reason) => {
       const alike = unavailable.filter(({ why }) => why === reason);
-      return `${nameAll(alike)} cannot${reason === null ? "" : `: ${asClause(reason)}`}.`;
+      return `${nameAll(alike)} cannot write.${reason === null ? "" : ` ${reason}`}`;
     }),
   ].join(" ");
-}
-
-/** Fits a reason into the middle of a sentence. Others may start with a city, which keeps its capital. */
-function asClause(why: string): string {
-  return why.replace(/^No /, "no ");
 }

@@ -13,6 +13,7 @@ export type ShownValue = {
   readonly deletions?: readonly string[];
   /** Why the application's merge function failed. */
   readonly fault?: string;
+  readonly isRunaway?: boolean;
   /** Losing values that are retained as conflicts. */
   readonly conflicts?: readonly Json[];
 };

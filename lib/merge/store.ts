@@ -237,7 +237,9 @@ function planWrite({ known, rules, only }: State, request: ProposedWrite): Reado
   return plans;
 }
 
-const ruleDisabled: Plan = { result: err({ error: "BAD_OPERATION", why: "This rule is not kept here." }) };
+const ruleDisabled: Plan = {
+  result: err({ error: "BAD_OPERATION", why: "This merge rule is turned off at this site." }),
+};
 
 /** Builds the rule-independent fields of the next write in this site's stream. */
 function stampWrite(state: State, { opId, session, op, wall, deps }: WriteRequest): ReplicatedOp {

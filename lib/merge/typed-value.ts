@@ -13,7 +13,7 @@ export type Refusal = { readonly error: ErrorCode; readonly why: string; readonl
 export function wrongType(key: string, current: string, expected: string): Refusal {
   return {
     error: "WRONG_TYPE",
-    why: `The key "${key}" holds a ${current}, and this works on a ${expected}.`,
+    why: `The key "${key}" holds a ${current}, but this operation needs a ${expected}.`,
   };
 }
 
@@ -96,7 +96,7 @@ function increment(from: number, by: number): Result<TypedValue, Refusal> {
   if (Number.isSafeInteger(value)) return ok({ type: "counter", value });
   return err({
     error: "BAD_OPERATION",
-    why: "The counter would leave the integers that JSON keeps exactly.",
+    why: "The counter would exceed the safe integer range.",
   });
 }
 
@@ -109,7 +109,7 @@ function reserve(
     current === null ? 0 : isCount && Number.isSafeInteger(current.value) ? Number(current.value) : null;
   if (left === null) return err(wrongType(key, current?.type ?? "value", "counter"));
   if (left < amount) {
-    const why = `Only ${left} of "${key}" are left, and ${amount} were wanted.`;
+    const why = `"${key}" has only ${left} left, and the request needs ${amount}.`;
     return err({ error: "RIGHTS_EXHAUSTED", why, value: left });
   }
   return ok({ type: current?.type === "register" ? "register" : "counter", value: left - amount });

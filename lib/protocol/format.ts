@@ -1,10 +1,30 @@
 import type { SiteId } from "./ids";
 import type { Position } from "./position";
 
+const accentedNames: ReadonlyMap<string, string> = new Map([
+  ["sao-paulo", "São Paulo"],
+  ["montreal", "Montréal"],
+  ["reykjavik", "Reykjavík"],
+  ["bogota", "Bogotá"],
+]);
+
 /** A site's display name: `new-york` becomes "New York". */
 export function cityOf(site: SiteId): string {
+  const accented = accentedNames.get(site);
+  if (accented !== undefined) return accented;
   // Fast path: most ids are one word, and this runs on every engine step.
   return site.includes("-") ? site.split("-").map(capitalise).join(" ") : capitalise(site);
+}
+
+/**
+ * An operation id for display: `mumbai.1:15` is "Mumbai's write 15", and `edge-2:7` is "Client 2's write 7". Other
+ * ids are unchanged. `at`, the site that served it, is named unless it is the author's.
+ */
+export function describeWrite(opId: string, at?: string): string {
+  const [, site, client, n] = /^(?:([a-z][a-z-]*)\.\d+|edge-(\d+)):(\d+)$/.exec(opId) ?? [];
+  const author = site === undefined ? `Client ${client}` : cityOf(site as SiteId);
+  const name = n === undefined ? opId : `${author}'s write ${n}`;
+  return at === undefined || at === site ? name : `${name} at ${cityOf(at as SiteId)}`;
 }
 
 export function capitalise(text: string): string {

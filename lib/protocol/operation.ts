@@ -49,7 +49,12 @@ export const valueSchema = z
     z.unknown().check(z.refine((value) => isJson(value, 32), "expected a JSON value at most 32 levels deep")),
     z.transform((value) => value as Json),
   )
-  .check(z.refine((value) => jsonBytes(value) <= limits.valueBytes, "values are at most 16 KB"));
+  .check(
+    z.refine((value) => jsonBytes(value) <= limits.valueBytes, {
+      error: "values are at most 16 KB",
+      params: { isTooLarge: true },
+    }),
+  );
 
 const operations = z.discriminatedUnion("f", [
   z.strictObject({ f: z.literal("put"), key, value: valueSchema }),

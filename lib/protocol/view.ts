@@ -27,7 +27,7 @@ export type Role = z.infer<typeof roleSchema>;
 const changeSchema = z.object({
   /** The highest epoch known when it was made: every primary after it has a higher one. */
   above: z.int().check(z.gte(0)),
-  /** For display, such as "Switched from postgres-async to etcd-raft". */
+  /** For display, such as "Changed ack and sync". */
   words: z.string(),
 });
 
@@ -53,7 +53,7 @@ export const viewSchema = z.object({
   phase: z.enum(["serving", "draining"]),
   /** Null until the pod is first reconfigured. */
   change: z.nullable(changeSchema),
-  /** One sentence: why this view replaced the one before. */
+  /** For display: why this view replaced the one before. */
   reason: z.string(),
 });
 export type View = z.infer<typeof viewSchema>;

@@ -93,7 +93,7 @@ export function createCoordinatorHost(
       queue.enqueue(coordinator.step(make(timing.now())), answer);
     } catch (error) {
       recover(error);
-      answer(fatalReason ?? "The coordinator failed at that and has begun again from its memory.");
+      answer(fatalReason ?? "The command failed, and the coordinator restarted from its saved state.");
     }
     queue.drain();
   }
@@ -107,8 +107,8 @@ export function createCoordinatorHost(
     const now = timing.now();
     failedAt = [...failedAt.filter((at) => now - at < failureWindowMs), now];
     if (failedAt.length >= maxFailures || !tryRestart())
-      fatalReason = `The coordinator has failed too often and given up, so nobody is promoted any more. Start a new lab. The reason: ${why}`;
-    const text = fatalReason ?? `The coordinator failed and has begun again from its memory: ${why}`;
+      fatalReason = `The coordinator stopped after repeated errors, so failover no longer works. Start a new lab. Last error: ${why}`;
+    const text = fatalReason ?? `The coordinator restarted from its saved state after an error: ${why}`;
     ports.record({ kind: "note", text: text.slice(0, 500) });
     ports.onFailed(error);
   }

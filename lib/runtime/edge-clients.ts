@@ -163,7 +163,7 @@ function driverStateOf(view: View): DriverState {
 }
 
 function connectionRefused(site: SiteId) {
-  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: nothing listens there.`);
+  return unserved("fail", "SITE_DOWN", `${cityOf(site)} is down: connection refused.`);
 }
 
 /** Tracks the sites that a city's clients avoid after failed attempts. */

@@ -1,3 +1,4 @@
+import type * as z from "zod/mini";
 import { err, ok, type Result } from "../kernel/result";
 import type { Timing } from "../net/timing";
 import type { ErrorCode } from "../protocol/error-code";
@@ -15,15 +16,14 @@ export function admitOperation(value: unknown): Result<Operation, Outcome> {
   if (parsed.success) return ok(parsed.data);
   const issue = parsed.error.issues[0];
   const where = issue?.path.join(".") ?? "";
-  const error = codeOf(where, issue?.code ?? "", issue?.message ?? "");
   const why = `${where === "" ? "operation" : where}: ${issue?.message ?? "not well formed"}.`;
-  return err(unserved("fail", error, why));
+  return err(unserved("fail", codeOf(where, issue), why));
 }
 
-function codeOf(where: string, code: string, message: string): ErrorCode {
-  if (where === "key" && code === "too_big") return "KEY_TOO_LONG";
-  if ((where === "text" && code === "too_big") || message.includes("at most 16 KB")) return "VALUE_TOO_LARGE";
-  return "BAD_OPERATION";
+function codeOf(where: string, issue: z.core.$ZodIssue | undefined): ErrorCode {
+  if (where === "key" && issue?.code === "too_big") return "KEY_TOO_LONG";
+  if (where === "text" && issue?.code === "too_big") return "VALUE_TOO_LARGE";
+  return issue?.code === "custom" && issue.params?.isTooLarge ? "VALUE_TOO_LARGE" : "BAD_OPERATION";
 }
 
 /** Time past the deadline before an unanswered operation is reported as unknown. */

@@ -160,7 +160,7 @@ export function createSiteHost<Frame>(engine: Engine, ports: SitePorts<Frame>): 
 
   function stopBecause(why: SiteStop): void {
     if (inputs.isStopped()) return;
-    trace.record({ kind: "note", text: `This site stopped by itself: ${reasonOf(why)}`.slice(0, 500) });
+    trace.record({ kind: "note", text: `This site stopped after an error: ${reasonOf(why)}`.slice(0, 500) });
     stop();
     ports.onStopped(why);
   }

@@ -48,6 +48,6 @@ function leadingApplies(
 }
 
 function oversizeNote({ site, e, vc, atMs, errMs, wallMs, hlc, kind }: TraceEvent, size: number): TraceEvent {
-  const text = `An event of kind ${kind} was too large to ship: ${size} bytes.`;
+  const text = `An event (${kind}, ${size} bytes) was too large to upload.`;
   return { site, e, vc, atMs, errMs, wallMs, hlc, kind: "note", text };
 }

@@ -1,15 +1,18 @@
 import type { MergeFunctionError } from "../merge/rules/merge-function";
-import { runawayMessages } from "../merge/rules/runaway";
 import { linesBefore } from "./source";
 
-export const limitMessages = { ...runawayMessages, nesting: "it is nested too deeply" } as const;
+export const limitFaults = {
+  fuel: { why: "it does too much work, perhaps in an infinite loop", isRunaway: true },
+  memory: { why: "it needs too much memory", isRunaway: true },
+  nesting: { why: "it is nested too deeply" },
+} as const;
 
 /** QuickJS's messages are kept where a student knows them from a browser. */
-const plainMessages: ReadonlyMap<string, string> = new Map([
-  ["interrupted", limitMessages.fuel],
-  ["stack overflow", "it overflows the stack, probably through infinite recursion"],
-  ["out of memory", limitMessages.memory],
-  ["unexpected token in expression: ''", "the code ends too early"],
+const plainFaults = new Map<string, Omit<MergeFunctionError, "line">>([
+  ["interrupted", limitFaults.fuel],
+  ["stack overflow", { why: "it overflows the stack, probably through infinite recursion" }],
+  ["out of memory", limitFaults.memory],
+  ["unexpected token in expression: ''", { why: "the code ends too early" }],
 ]);
 
 /** Without promises, QuickJS compiles an async function to an object that cannot be called. */
@@ -29,11 +32,11 @@ export function faultOf(thrown: unknown, program: string): MergeFunctionError {
   const [, row = 0, column = 1] = /merge\.js:(\d+)(?::(\d+))?/.exec(stack) ?? [];
   const line = Number(row) - linesBefore;
   const text = lines[line - 1];
-  const why = plainMessages.get(message) ?? message;
-  if (text === undefined) return { why, line: null };
-  if (message !== "not a function") return { why, line };
+  const fault = plainFaults.get(message) ?? { why: message };
+  if (text === undefined) return { ...fault, line: null };
+  if (message !== "not a function") return { ...fault, line };
   const callee = calleeAt(lines.slice(line - 1).join("\n"), Number(column));
-  if (callee === undefined) return { why, line };
+  if (callee === undefined) return { ...fault, line };
   const isArgument = /^.*\(native\)/.test(stack);
   return { why: `${isArgument ? "the argument of " : ""}${callee} is not a function`, line };
 }

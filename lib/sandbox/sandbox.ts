@@ -2,7 +2,7 @@ import type { QuickJSHandle } from "quickjs-emscripten-core";
 import type { Json } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
 import type { CallMerge, MergeFunctionError } from "../merge/rules/merge-function";
-import { faultOf, limitMessages, missingBrace } from "./faults";
+import { faultOf, limitFaults, missingBrace } from "./faults";
 import { fuelFor, limits } from "./limits";
 import { type Machine, type Snapshot, startMachine } from "./machine";
 import { realmSource } from "./realm";
@@ -82,10 +82,10 @@ function attempt<Value>(realm: Realm, work: () => Result<Value, MergeFunctionErr
     result = work();
   } catch {
     // Unless a limit was exhausted, the host's own stack overflowed.
-    result = err({ why: limitMessages.nesting, line: null });
+    result = err({ ...limitFaults.nesting, line: null });
   }
   const limit = realm.exhausted();
-  if (limit !== null) result = err({ why: limitMessages[limit], line: result.ok ? null : result.error.line });
+  if (limit !== null) result = err({ ...limitFaults[limit], line: result.ok ? null : result.error.line });
   return { result, output: realm.printed.splice(0) };
 }
 
@@ -113,7 +113,7 @@ function compile(realm: Realm, program: string): Result<Compiled, MergeFunctionE
   const { context, empty } = realm;
   realm.wipe();
   realm.restore(empty);
-  if (bracketDepth(program) > limits.brackets) return err({ why: limitMessages.nesting, line: null });
+  if (bracketDepth(program) > limits.brackets) return err({ ...limitFaults.nesting, line: null });
   const syntaxError = (text: string) =>
     context.evalCode(text, fileName, { type: "global", compileOnly: true }).error;
   const isScript = syntaxError(wrapped(program)) === undefined;

@@ -44,6 +44,12 @@ export function presetOf(cluster: Cluster): string | null {
   return findPresetName(currentPresets, axes) ?? findPresetName(before, axes);
 }
 
+/** The presets on either side of a reconfiguration. */
+export function presetChangeOf(before: Cluster, after: Cluster) {
+  const find = (id: string | null) => presets.find(({ name }) => name === id) ?? null;
+  return { from: find(presetOf(before)), to: find(presetOf(after)) };
+}
+
 /** The shortest patch from `before` to `target`: a preset name if one matches, otherwise the changed axes. */
 export function patchTo(target: Cluster, before: Cluster): ClusterPatch {
   const { capacity = null, ...settings } = target;

@@ -6,7 +6,7 @@ import { type FaultState, isSevered, linkCondition, noFaults, siteCondition } fr
 import type { NodeId, SiteId } from "../protocol/ids";
 import type { Verb, VerbOf } from "../protocol/verb";
 import { resolveCluster } from "../scenario/cluster";
-import { presetOf } from "../scenario/preset-of";
+import { presetChangeOf } from "../scenario/preset-of";
 import type { ConnectionChange } from "./connections";
 import { homeOf } from "./endpoints";
 import type { SimPod } from "./pod";
@@ -115,7 +115,7 @@ function configure({ coordinator, trace }: SimPod, { cluster: patch }: VerbOf<"c
   const before = coordinator.view().cluster;
   const after = resolveCluster(patch, before);
   if (after.ok) {
-    const presets = { from: presetOf(before), to: presetOf(after.value) };
+    const presets = presetChangeOf(before, after.value);
     coordinator.input((mono) => ({ type: "configure", mono, cluster: after.value, presets }));
   } else trace.record("coordinator", { kind: "note", text: `Refused: ${after.error.expected}` });
 }

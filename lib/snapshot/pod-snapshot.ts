@@ -46,6 +46,8 @@ export type PodObservation = {
   readonly running: ReadonlySet<SiteId>;
   /** Sites whose tabs the lab server cannot reach. A simulated pod has none. */
   readonly unreachable?: readonly SiteId[];
+  /** Sites whose tabs have only just become reachable again. */
+  readonly returning?: readonly SiteId[];
   /** The act sends students offline. A site that the lab isolates for its student is shown like one that is offline. */
   readonly isHandsOn?: boolean;
   /** The latest report from each connected seat. */
@@ -92,7 +94,11 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
       const status = statusOf({ isHeld: held.has(site), belief, report, isCutOff, isWorking });
       const load = running.has(site) ? sources.loads.get(site) : undefined;
       const snapshot = { ...siteSnapshot(city, belief, report, status), ...(load && { load }) };
-      return unreachable.includes(site) ? { ...snapshot, isUnreachable: true } : snapshot;
+      if (unreachable.includes(site)) return { ...snapshot, isUnreachable: true };
+      const isBack = (isWorking && report !== null) || sources.returning?.includes(site);
+      return isBack && (status === "dead" || status === "asleep")
+        ? { ...snapshot, isReconnecting: true }
+        : snapshot;
     }),
     links: linksOf(reports),
     faults,
@@ -113,14 +119,14 @@ function isBalancerDown({ coordinator, faults }: PodObservation): boolean {
   return runningBalancers(coordinator.view.cluster, faults.crashedBalancers) === 0;
 }
 
-/** One sentence on why no site can accept a write, or null if one can. */
+/** Why no site can accept a write, or null if one can. */
 export function whyNobodyWrites(sources: PodObservation): string | null {
-  if (sources.isRouted && isBalancerDown(sources)) return "The load balancer is down";
+  if (sources.isRouted && isBalancerDown(sources)) return "The load balancer is down.";
   const sites = sources.cities.map(({ id }) => id);
   const whole = { name: "", sites, saved: 0, lastMs: sources.lastSavedMs };
   const sides = evaluateSides(sources.cut?.sides ?? [whole], sidesFrom(sources));
   if (sides.some(({ canWrite }) => canWrite)) return null;
-  return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join("; ");
+  return sides.map(({ name, why }) => (name === "" ? `${why}` : `${name}: ${why}`)).join(" ");
 }
 
 /** True if every reachable site is alive and has reported, and every site that should accept writes does. */
@@ -260,7 +266,7 @@ function evaluateSides(sides: readonly SideWrites[], sources: SideSources): Side
   if (reached === null) return judged;
   // A client-only city can use a primary on either side if the edge reaches it. A city with a site cannot.
   const canWrite = judged.some((side) => side.canWrite && side.leaders.some((site) => reached.has(site)));
-  const why = canWrite ? null : "Clients cannot reach a site that accepts writes";
+  const why = canWrite ? null : "Clients cannot reach a site that accepts writes.";
   const hasClients = ({ cities }: SideSnapshot) => cities.some((city) => sources.customers.has(city));
   return judged.map((side) => (hasClients(side) ? { ...side, canWrite, why: side.why ?? why } : side));
 }
@@ -281,16 +287,17 @@ function writeBlockerOf(side: SideWrites, leaders: readonly SiteId[], sources: S
   const { view, refusals, slowedMs, nowMs } = sources;
   const { members, cluster } = view;
   const present = sites.filter((site) => refusals.has(site));
-  if (present.length === 0) return "No site is running";
+  if (present.length === 0) return "No site is running.";
   if (cluster.mode === "consensus" || isCertified(cluster)) {
     const voters = votersOf(view);
     const near = present.filter((site) => voters.includes(site));
-    if (2 * near.length <= voters.length) return `${near.length} of the ${voters.length} voters`;
+    if (2 * near.length <= voters.length)
+      return `A majority is needed, but only ${near.length} of the ${voters.length} voters can be reached.`;
   }
   const { n, w, sloppy } = cluster.quorum;
   if (cluster.mode === "quorum" && !sloppy && n >= members.length && present.length < w)
-    return `${present.length} of the ${w} replicas needed`;
-  if (leaders.length === 0) return `No ${cluster.mode === "consensus" ? "leader" : "primary"} is reachable`;
+    return `A write needs ${w} replicas, but only ${present.length} can be reached.`;
+  if (leaders.length === 0) return `No ${cluster.mode === "consensus" ? "leader" : "primary"} is reachable.`;
   // Every write briefly waits for its replicas, which the site reports as a blocker. Ignore that just after a
   // successful write.
   if (lastMs !== null && nowMs - lastMs < justNowMs + 2 * slowedMs) return null;

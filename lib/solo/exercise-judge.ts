@@ -11,7 +11,6 @@ import { ddmin } from "../kernel/ddmin";
 import type { Json } from "../kernel/json";
 import { versionOf } from "../merge/rules/app-rule";
 import type { MergeFunctionError } from "../merge/rules/merge-function";
-import { isRunaway } from "../merge/rules/runaway";
 import { callsOf, type MergeCall } from "../merge/rules/versions";
 import type { ClusterPatch } from "../protocol/cluster";
 import { cityOf, listOf } from "../protocol/format";
@@ -95,13 +94,13 @@ export function runMergeTest(
   testCase: MergeTestCase,
   cluster: ClusterPatch,
 ): MergeTestResult {
-  const { wrong, hasAckedWrite, end, fault } = play(
+  const { wrong, hasAckedWrite, end, runaway } = play(
     workload,
     testCase,
     cluster,
     cluster.merge === "app" ? verdictOnlyMachines : productionMachines,
   );
-  return { wrong, hasAckedWrite, end, ...(isRunaway(fault) && { runaway: fault }) };
+  return { wrong, hasAckedWrite, end, ...(runaway !== undefined && { runaway }) };
 }
 
 /** Runs a test case and returns its result with a narrative, the merge calls and a replayable scenario. */
@@ -185,7 +184,7 @@ function play(
     wrong,
     hasAckedWrite,
     end,
-    fault,
+    runaway: shown[0]?.isRunaway ? fault : undefined,
     program,
     clientWrites,
     scenario,

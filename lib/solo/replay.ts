@@ -2,6 +2,7 @@ import * as z from "zod/mini";
 import { historiesIn, readRecording, traceIn } from "../formats/histories/read-histories";
 import { type CheckLine, layOutWitness, type WitnessLayout } from "../formats/histories/subject";
 import { readDocument, truncatedLineOf } from "../formats/parse/document";
+import { canonicalJson } from "../kernel/json";
 import { err, ok, type Result } from "../kernel/result";
 import { findBundledScenario } from "../scenario/bundled/all";
 import { createRecordedRun, type RecordedRun } from "./recorded-run";
@@ -29,7 +30,13 @@ export type HistoryVerdict = CheckLine & {
 };
 
 const maxHistories = 50;
-const runNamedSchema = z.object({ scenario: z.string(), seed: z.int(), digest: z.string() });
+const runNamedSchema = z.object({
+  scenario: z.string(),
+  seed: z.int(),
+  config: z.unknown(),
+  ops: z.unknown(),
+  roles: z.unknown(),
+});
 
 /** Parses a trace, scenario, report or Jepsen history. Errors are user-facing messages. */
 export function openFile(text: string): Result<OpenedFile, string> {
@@ -63,15 +70,19 @@ export function openFile(text: string): Result<OpenedFile, string> {
   return ok({ is: "history", lines, truncatedLine });
 }
 
-/** The bundled scenario behind a report, if rerunning it gives the same digest. */
+/**
+ * The bundled scenario behind a report, if rerunning it gives the same history. The digest would not do, because it
+ * also covers the wording of messages.
+ */
 function runOf(report: unknown): Script | null {
   const named = runNamedSchema.safeParse(report);
   if (!named.success) return null;
-  const { scenario: name, seed, digest } = named.data;
+  const { scenario: name, seed } = named.data;
   const found = findBundledScenario(name)?.scenario;
   if (found === undefined) return null;
   const scenario = { ...found, seed } as Script;
-  return soloReport(scenario).digest === digest ? scenario : null;
+  const { config, ops, roles } = soloReport(scenario);
+  return canonicalJson({ ...named.data, config, ops, roles }) === canonicalJson(named.data) ? scenario : null;
 }
 
 function openTrace(lines: readonly unknown[], truncatedLine: TruncatedLine): Result<OpenedFile, string> {

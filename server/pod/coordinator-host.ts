@@ -8,7 +8,7 @@ import type { SiteId } from "../../lib/protocol/ids";
 import type { TraceBody } from "../../lib/protocol/trace";
 import type { View } from "../../lib/protocol/view";
 import * as shared from "../../lib/runtime/coordinator-host";
-import { presetOf } from "../../lib/scenario/preset-of";
+import { presetChangeOf } from "../../lib/scenario/preset-of";
 
 /** One pod's coordinator with sockets, the real clock and the injected faults of its links. */
 export type CoordinatorHost = {
@@ -88,7 +88,7 @@ export function createCoordinatorHost(options: CoordinatorHostOptions): Coordina
     receive: paths.up,
     setFaults: paths.setFaults,
     configure(cluster) {
-      const presets = { from: presetOf(host.snapshot().view.cluster), to: presetOf(cluster) };
+      const presets = presetChangeOf(host.snapshot().view.cluster, cluster);
       return submit((mono) => ({ type: "configure", mono, cluster, presets }));
     },
     promote: (site) => submit((mono) => ({ type: "promote", mono, site })),

@@ -215,6 +215,7 @@ export function createPod(options: PodOptions): Pod {
     held: new Set(runnersOf(log.state(), id).map(({ site }) => site)),
     running: new Set(awake()),
     unreachable: reachability.unreachable(),
+    returning: sites.filter(reachability.isReturning),
     reports,
     ...evidence.now(),
   });

@@ -18,6 +18,8 @@ export type Reachability = {
   /** The site stopped answering without closing its connection, so it may still be running. */
   readonly isSilent: (site: SiteId) => boolean;
   readonly unreachable: () => readonly SiteId[];
+  /** The site has only just come back, so its first heartbeat may still be on its way. */
+  readonly isReturning: (site: SiteId) => boolean;
   readonly close: () => void;
 };
 
@@ -48,6 +50,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
   /** The incarnation that each site last connected with: returning with the same one means that it kept running. */
   const incarnations = new Map(options.seats().map(({ site, incarnation }) => [site, incarnation]));
   const away = new Map<SiteId, "closed" | "silent">();
+  const returningUntilMs = new Map<SiteId, number>();
   /** The seats as they were when this server process opened the pod; null once they have been accounted for. */
   let inherited: readonly SeatState[] | null = options.seats();
   const isRestart = options.recorded() === null;
@@ -71,6 +74,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     if (tab?.sockets.control === undefined) return;
     incarnations.set(site, tab.incarnation);
     if (!away.delete(site)) return;
+    returningUntilMs.set(site, trace.nowMs() + unreachableHeartbeats * options.heartbeatMs());
     if (tab.incarnation === before) record("reconnect", { site, reason: "contact restored" });
     else record("restart", { site });
   }
@@ -136,6 +140,7 @@ export function createReachability(options: ReachabilityOptions): Reachability {
     isSilent: (site) => isOverdue(site) || away.get(site) === "silent",
     unreachable: () =>
       away.size === 0 ? [] : options.seats().flatMap(({ site }) => (away.has(site) ? [site] : [])),
+    isReturning: (site) => trace.nowMs() < (returningUntilMs.get(site) ?? 0),
     close: stopTicking,
   };
 }

@@ -22,7 +22,7 @@ export function watchWriteAvailability(options: {
     const isAvailable = why === null;
     if (isAvailable === seen && isAvailable !== canWrite) {
       canWrite = isAvailable;
-      const text = isAvailable ? "The cluster accepts writes." : `Nobody can write. ${why}.`.slice(0, 500);
+      const text = isAvailable ? "The cluster accepts writes." : `Nobody can write. ${why}`.slice(0, 500);
       options.record({ kind: "note", text, canWrite });
     }
     seen = isAvailable;

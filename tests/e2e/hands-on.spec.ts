@@ -40,7 +40,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
     const [primary] = await waitForPrompt(phones, "close-tab", 1);
     await expect(headline(projector)).toHaveText("Are you Mumbai? Close your tab now.");
     await primary.page().close({ runBeforeUnload: true });
-    await expect(projector.getByLabel("How to rejoin")).toContainText(["Mumbai is unreachable"]);
+    await expect(projector.locator("body")).toContainText("Mumbai is unreachable");
     await expect(headline(projector)).toHaveText("Are you Mumbai? Come back now.");
     await expect(projector.getByLabel("How to rejoin")).toContainText(lab.code);
     expect(await primary.scan(lab.code)).toBe("mumbai");

@@ -78,7 +78,7 @@ async function switchPreset({ console, tabs }: RunningClass, from: string, to: P
     await expect(tab.page.getByText(`This cluster models ${presetLabel(to.name)}.`)).toBeVisible();
     await expect(tab.page.getByText(`reconfigured: ${presetLabel(to.name)}`).first()).toBeVisible();
     const pattern = new RegExp(
-      `^${cityOf(tab)} is .* in epoch (\\d+): Switched from “?${presetLabel(from)}”? to “${presetLabel(to.name)}”[.:,]`,
+      `^${cityOf(tab)} is .* in epoch (\\d+)\\. Switched from “?${presetLabel(from)}”? to “${presetLabel(to.name)}”\\.`,
     );
     const sentence = tab.page.getByText(pattern).first();
     await expect(sentence).toBeVisible();
@@ -122,7 +122,7 @@ async function writeAtPrimary(tabs: readonly Tab[], preset: Preset): Promise<voi
     if (writeAt === "forward") await putUntilOk(tab, `by ${tab.site}`, preset.name);
     else {
       expect(await run(tab, "put", "x", 1)).toMatchObject({ status: "fail", error: "NOT_PRIMARY" });
-      await expect(tab.page.getByText("takes no writes: send them to the primary").first()).toBeVisible();
+      await expect(tab.page.getByText("Send writes to the primary").first()).toBeVisible();
     }
   }
   for (const tab of tabs)
@@ -139,7 +139,7 @@ async function writeFromEdge({ lab }: RunningClass, key: string): Promise<void> 
 
 const hasPrimary = ({ cluster: { mode } }: Preset) => mode === "active-passive" || mode === "consensus";
 /** How the UI names a configuration that matches no preset. */
-const ownSettings = "settings of its own";
+const ownSettings = "custom settings";
 
 test("a running pod switches through every preset, reports each change on every seat and accepts writes", {
   tag: "@long",

@@ -109,7 +109,7 @@ const cutOff = aPod(
   {
     sides: [
       aSide("Mumbai", alone, { saved: 24 }),
-      aSide("The rest", rest, { leaders: [], canWrite: false, why: "No primary is reachable" }),
+      aSide("The rest", rest, { leaders: [], canWrite: false, why: "No primary is reachable." }),
     ],
     cutSinceMs: 55_000,
   },
@@ -197,7 +197,16 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
   "screen-rift": aLab({ lesson: aLesson(3), pods: [partitionedPod({ saved: 14 }, { saved: 9 })] }),
   "screen-rift-no-leader": aLab({
     lesson: aLesson(5),
-    pods: [partitionedPod({ leaders: [], canWrite: false, why: "2 of the 5 voters" }, { saved: 9 })],
+    pods: [
+      partitionedPod(
+        {
+          leaders: [],
+          canWrite: false,
+          why: "A majority is needed, but only 2 of the 5 voters can be reached.",
+        },
+        { saved: 9 },
+      ),
+    ],
   }),
   "screen-rift-all-lead": aLab({
     lesson: aLesson(4),
@@ -218,6 +227,14 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
         primarySite,
         ...replicas.map((site, i) => (i < 2 ? aSite(site.id, { isUnreachable: true }) : site)),
       ]),
+    ],
+  }),
+  "screen-hands-on-unreachable-outage": aLab({
+    lesson: aLesson(1),
+    pods: [
+      aPod([{ ...primarySite, isUnreachable: true }, ...replicas], {
+        outage: { lastOkMs: 57_000, firstOkMs: null, failed: 4 },
+      }),
     ],
   }),
   "screen-hands-on-provisional": aLab({

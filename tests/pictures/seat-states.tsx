@@ -44,14 +44,19 @@ function healedState(name: string, id: string, more: Parameters<typeof siteSeat>
 const healthy = lab([pod("postgres-async", "mumbai")]);
 const partitioned = lab([pod("postgres-async", "mumbai", { sides: sides() })]);
 const noQuorum = lab([
-  pod("postgres-async", null, { sides: sides({ canWrite: false, why: "2 of the 5 voters" }) }),
+  pod("postgres-async", null, {
+    sides: sides({
+      canWrite: false,
+      why: "A majority is needed, but only 2 of the 5 voters can be reached.",
+    }),
+  }),
 ]);
 const [north, south] = sides();
 const isolatedPrimary = lab([
   pod("postgres-async", "mumbai", {
     sides: [
       { ...south, name: "Mumbai", cities: [site("mumbai")] },
-      { ...north, name: "The rest", canWrite: false, why: "No primary is reachable" },
+      { ...north, name: "The rest", canWrite: false, why: "No primary is reachable." },
     ] as SideSnapshot[],
   }),
 ]);

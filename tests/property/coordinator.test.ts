@@ -9,7 +9,7 @@ import { hasSyncSet, isDecidedBySites } from "../../lib/protocol/deciders";
 import type { SiteId } from "../../lib/protocol/ids";
 import type { View } from "../../lib/protocol/view";
 import { resolveCluster } from "../../lib/scenario/cluster";
-import { presetOf } from "../../lib/scenario/preset-of";
+import { presetChangeOf } from "../../lib/scenario/preset-of";
 import type { FakeSite } from "../unit/coordinator/fake-site";
 import { cluster, trio, views } from "../unit/coordinator/helpers";
 import { createPod, type TestPod } from "../unit/coordinator/pod";
@@ -208,7 +208,7 @@ test("[C60] [C102] [C103] acknowledgement semantics never change within an epoch
       for (const { view } of views(play(testCase))) {
         if (isDecidedBySites(view.cluster) || view.primary === null) continue;
         const before = viewByEpoch.get(view.epoch) ?? view;
-        const presets = { from: presetOf(before.cluster), to: presetOf(view.cluster) };
+        const presets = presetChangeOf(before.cluster, view.cluster);
         if (!isTuning(before.cluster, view.cluster, presets))
           throw new Error(`${before.reason} and ${view.reason} in epoch ${view.epoch}`);
         if (view.change !== null) expect(view.epoch).toBeGreaterThan(view.change.above);

@@ -21,16 +21,18 @@ test("a partition's description says which sides can write, and groups the rest 
   const cut = { do: "isolate", site: mumbai } as const;
   const describeSides = (...sides: SideSnapshot[]) => consequenceOf(cut, [podOf({ sides })], true);
   expect(
-    describeSides(unwritableSide("The rest", "No primary is reachable"), aSide("Mumbai", [mumbai])),
-  ).toBe("Mumbai can write. The rest cannot: no primary is reachable.");
+    describeSides(unwritableSide("The rest", "No primary is reachable."), aSide("Mumbai", [mumbai])),
+  ).toBe("Mumbai can write. The rest cannot write. No primary is reachable.");
   expect(
     describeSides(
-      unwritableSide("North", "2 of the 5 voters"),
+      unwritableSide("North", "A majority is needed, but only 2 of the 5 voters can be reached."),
       aSide("South", [mumbai]),
-      unwritableSide("Lima", "2 of the 5 voters"),
+      unwritableSide("Lima", "A majority is needed, but only 2 of the 5 voters can be reached."),
     ),
-  ).toBe("South can write. North and Lima cannot: 2 of the 5 voters.");
-  const served = { leaders: [], why: "No primary is reachable" };
+  ).toBe(
+    "South can write. North and Lima cannot write. A majority is needed, but only 2 of the 5 voters can be reached.",
+  );
+  const served = { leaders: [], why: "No primary is reachable." };
   expect(
     describeSides(
       aSide("The rest", [mumbai]),

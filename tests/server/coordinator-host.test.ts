@@ -115,8 +115,8 @@ test("a crash-looping coordinator gives up and reports the cause to callers", as
   host.setConnection(mumbai, 1);
   const { epoch } = host.snapshot().view;
   isBroken = true;
-  await until("it has given up", () => notes.some((text) => text.includes("given up")));
-  expect(await host.promote(mumbai)).toMatch(/given up.*a bug at every turn/);
+  await until("it has given up", () => notes.some((text) => text.includes("stopped after repeated errors")));
+  expect(await host.promote(mumbai)).toMatch(/repeated errors.*a bug at every turn/);
   expect(errors).toHaveLength(10);
   expect(host.snapshot().view.epoch).toBeGreaterThanOrEqual(epoch);
   host.close();

@@ -145,7 +145,7 @@ test("disk-lost is acknowledged after the coordinator has recorded it", async ()
   const trace = await fetch(`${server.origin}/api/labs/${lab.code}/trace`, {
     headers: { Authorization: `Bearer ${lab.key}` },
   });
-  expect(await trace.text()).toContain("What Frankfurt held is gone");
+  expect(await trace.text()).toContain("Frankfurt has lost its data");
 });
 
 test("invalid verbs and unknown sites are rejected with no effect", async () => {

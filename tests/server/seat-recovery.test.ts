@@ -104,7 +104,7 @@ test("the coordinator forgets the old disk, and the trace records its loss", asy
   await decide("allowSeat", await rescanAndAsk());
   const headers = { Authorization: `Bearer ${lab.key}` };
   const trace = await (await fetch(`${server.origin}/api/labs/${lab.code}/trace`, { headers })).text();
-  expect(trace).toContain("What Mumbai held is gone");
+  expect(trace).toContain("Mumbai has lost its data");
   expect(trace).toContain('{"site":"mumbai","disk":"lost"}');
 });
 

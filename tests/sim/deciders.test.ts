@@ -99,7 +99,7 @@ describe("votes (Redis Sentinel)", () => {
       event.kind === "detect" && event.site !== "coordinator" ? [event.evidence] : [],
     );
     expect(evidence).toContainEqual(expect.stringContaining("subjectively down"));
-    expect(evidence).toContainEqual(expect.stringContaining("the quorum is 2: objectively down"));
+    expect(evidence).toContainEqual(expect.stringContaining("and the quorum is 2"));
     expect(outcome.report.ledger.unaccounted).toBe(0);
   });
 
@@ -120,7 +120,9 @@ describe("votes (Redis Sentinel)", () => {
     const ending = outcome.events.find(
       (event) => event.kind === "role" && event.site === "mumbai" && event.epoch === 2,
     );
-    expect(ending).toMatchObject({ reason: expect.stringContaining("went on as primary of epoch 1") });
+    expect(ending).toMatchObject({
+      reason: expect.stringContaining("still acted as the primary of epoch 1"),
+    });
   });
 
   test("[E142] epoch fencing stops the old primary one message after the heal", () => {
@@ -143,7 +145,7 @@ describe("votes (Redis Sentinel)", () => {
       (event) => event.kind === "detect" && event.evidence.includes("objectively down"),
     );
     expect(detected).not.toEqual([]);
-    expect(notesContaining(outcome, "was not elected in epoch 2: it has 1 of 2 votes")).not.toEqual([]);
+    expect(notesContaining(outcome, "lost the election in epoch 2 with 1 of 2 votes")).not.toEqual([]);
     const loose = run(three, { ...sentinel, monitors: { ...monitors, majority: false } }, timeline);
     expect(duringRun(promotions(loose))).toHaveLength(2);
   });
@@ -198,7 +200,7 @@ describe("votes (Redis Sentinel)", () => {
 
   test("[E143] a paused monitor declares no site dead", () => {
     const outcome = run(three, sentinel, [{ atMs: 3000, do: "pause", site: "frankfurt", forMs: 8000 }]);
-    expect(notesContaining(outcome, "stood still")).toHaveLength(1);
+    expect(notesContaining(outcome, "This monitor was paused")).toHaveLength(1);
     const convicted = outcome.events.filter(
       (event) => event.kind === "detect" && event.site === "frankfurt" && event.state !== "alive",
     );

@@ -64,7 +64,7 @@ function runWithHostFaults(row: GuaranteeRow, seed: number, counts: FaultCounts)
     schedule.after(4500, () => perform({ do: "restart", site: broken.site }));
   });
   const hasFailed = ({ kind, text }: { kind: string; text?: string }) =>
-    kind === "note" && text === "This site stopped by itself: The disk failed.";
+    kind === "note" && text === "This site stopped after an error: The disk failed.";
   counts.failures += run.events.filter(hasFailed).length;
   counts.drops += run.events.filter((event) => event.kind === "drop" && event.msg === "INBOX_FULL").length;
   const requests = run.events.flatMap((event) =>

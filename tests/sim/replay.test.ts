@@ -64,7 +64,7 @@ test("replay gives a rejected write a receipt with its reason, and repeats right
   const { receipts, merges } = bundled("a10-prevented");
   const refused = receipts.filter(({ outcome, merge }) => outcome === "refused" && merge === "bounded");
   expect(refused).toEqual([expect.objectContaining({ op: "b:1", key: "stock", by: null })]);
-  expect(refused[0]?.why).toMatch(/^This site holds rights to 0 of "stock"/);
+  expect(refused[0]?.why).toMatch(/^This site's share of "stock" is 0/);
   expect(merges.bounded).toEqual({ stock: 0 });
   const sold = runAndReplay({
     name: "two shops, and all that is left is wanted at one of them",

@@ -151,9 +151,9 @@ test.each([
       { atMs: atMs + 800, do: "restart", site },
     ];
     const run = chain(seed, siteFaults, { mix: { increment: 1 } }, diskLoss);
-    expect(run.events.some((event) => event.kind === "view" && /before anybody had/.test(event.reason))).toBe(
-      true,
-    );
+    expect(
+      run.events.some((event) => event.kind === "view" && /before its data was copied/.test(event.reason)),
+    ).toBe(true);
     expectCounted(run);
   },
 );

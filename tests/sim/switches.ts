@@ -53,7 +53,7 @@ type ViewEvent = Extract<TraceEvent, { kind: "view" }>;
 type Switch = { readonly words: string; readonly above: number; readonly atMs: number };
 
 /** Matches the reason of a view that switches presets. */
-const betweenPresets = /^Switched from \S+ to [^\s,:]+/;
+const betweenPresets = /^Switched from “.+?” to “.+?”/;
 
 /** The reconfigurations whose view reason matches the pattern, in order. */
 export function switchesOf(events: readonly TraceEvent[], pattern = betweenPresets): readonly Switch[] {
@@ -61,7 +61,9 @@ export function switchesOf(events: readonly TraceEvent[], pattern = betweenPrese
   return views.flatMap(({ reason, atMs }, i) => {
     const words = pattern.exec(reason)?.[0];
     // Skip the repeat in the view for the epoch that the sites then start themselves.
-    return words === undefined || reason.startsWith(`${words}. `)
+    return words === undefined ||
+      /took over in epoch|formed the primary component/.test(reason) ||
+      reason === `${words}.`
       ? []
       : [{ words, atMs, above: views[i - 1]?.epoch ?? 0 }];
   });

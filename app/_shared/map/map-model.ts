@@ -37,6 +37,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
     hasSinglePrimary &&
     !isInOutage &&
     leaders.includes(site.id) &&
+    (site.role === "primary" || pod.sides.length > 0) &&
     // A single site needs no label, but two partitioned sites can each be the primary of their side.
     (leaders.length < sites.length || pod.sides.length > 0) &&
     !unwritable.includes(site.id);

@@ -1,23 +1,17 @@
 import { isCertified, votersOf } from "@/lib/protocol/deciders";
-import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
+import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 
 type VoterCount = { readonly reachable: number; readonly total: number };
 
 /** Live voters among `cities` (`reachable`) and voters in total (`total`). Null unless the cluster needs a majority. */
-function votersAmong(cities: readonly string[], { view, sites }: SeatPod): VoterCount | null {
+export function votersAmong(cities: readonly string[], { view, sites }: SeatPod): VoterCount | null {
   if (view.cluster.mode !== "consensus" && !isCertified(view.cluster)) return null;
   const voters = votersOf(view);
   const reachable = sites.filter(
     (site) => isSiteRunning(site) && cities.includes(site.id) && voters.includes(site.id),
   );
   return { reachable: reachable.length, total: voters.length };
-}
-
-/** A side's share of the voters, which determines whether it can keep writing. */
-export function describeSideVoters({ cities }: SeatSide, pod: SeatPod): string | null {
-  const voterCount = votersAmong(cities, pod);
-  return voterCount && `${voterCount.reachable} of the ${voterCount.total} voters`;
 }
 
 /** Explains that no side has a majority of the voters; null if one does, or none is needed. */

@@ -2,8 +2,8 @@ import { isDisruptive } from "@/lib/faults/all";
 import { unreachable } from "@/lib/kernel/assert";
 import type { Json } from "@/lib/kernel/json";
 import { presetLabel } from "@/lib/lesson/system-label";
+import { describeWrite } from "@/lib/protocol/format";
 import type { TraceEvent } from "@/lib/protocol/trace";
-import { humaniseIds } from "../site/display-text";
 import { joinWithAnd, type NameOf } from "../site/names";
 import { clockTime } from "../ui/format";
 
@@ -58,17 +58,15 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
   const site = nameOf(event.site);
   switch (event.kind) {
     case "role":
-      return `${site} is ${event.role} in epoch ${event.epoch}: ${formatReason(event.reason)}`;
+      return `${site} is ${roleLabels[event.role]} in epoch ${event.epoch}. ${event.reason}`;
     case "view":
-      return event.primary === null
-        ? `View ${event.number}, epoch ${event.epoch}: ${formatReason(event.reason)}`
-        : `View ${event.number}, epoch ${event.epoch}, ${nameOf(event.primary)} is primary: ${formatReason(event.reason)}`;
+      return event.reason === "" ? null : event.reason;
     case "detect":
-      return `${nameOf(event.target)} is ${detectionLabels[event.state]}: ${event.evidence}`;
+      return `${nameOf(event.target)} is ${detectionLabels[event.state]}. ${event.evidence}`;
     case "fault":
       return `${faultSentence(event.verb, event.fields, nameOf)}${causeSuffixes[event.cause]}`;
     case "discard":
-      return `${site} discarded ${humaniseIds(event.op, nameOf)} (key ${event.key}): ${humaniseIds(event.why, nameOf)}`;
+      return `${site} discarded ${describeWrite(event.op)} (key ${event.key}). ${event.why}`;
     case "note":
       return event.text;
     case "invoke":
@@ -89,18 +87,13 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
   }
 }
 
-/** Replaces the preset ids in the coordinator's "Switched from postgres-async to etcd-raft: …" with display names. */
-function formatReason(reason: string): string {
-  return reason.replace(
-    /^Switched from (.+?) to ([^\s.,:]+)/,
-    (_, from: string, to: string) => `Switched from ${quotePreset(from)} to ${quotePreset(to)}`,
-  );
-}
-
-function quotePreset(preset: string): string {
-  const label = presetLabel(preset);
-  return label === preset ? preset : `“${label}”`;
-}
+const roleLabels = {
+  primary: "primary",
+  replica: "a replica",
+  candidate: "a candidate",
+  fenced: "fenced",
+  rebuilding: "rebuilding",
+} as const;
 
 const causeSuffixes = {
   planned: "",
@@ -110,7 +103,7 @@ const causeSuffixes = {
 
 const detectionLabels = {
   alive: "responding",
-  suspect: "suspected down",
+  suspect: "suspected to be down",
   dead: "declared dead",
   asleep: "asleep",
 } as const;

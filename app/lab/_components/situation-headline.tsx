@@ -111,7 +111,7 @@ function describeBlockedSide({ mine, others, hasSite }: SeatPartition): string {
   const serving = others.find(({ canWrite }) => canWrite);
   if (!hasSite && serving !== undefined)
     return `This side cannot accept writes. Yours may be routed to ${sideNameMidSentence(serving.name)}.`;
-  return `Nobody here can write.${mine.why === null ? "" : ` ${mine.why}.`}`;
+  return `Nobody here can write.${mine.why === null ? "" : ` ${mine.why}`}`;
 }
 
 /** Explains why nobody can write. */

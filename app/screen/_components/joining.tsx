@@ -2,8 +2,8 @@ import { createContext, useContext } from "react";
 import { displayUrl } from "@/app/_shared/join/join-url";
 import { Address, QrCode } from "@/app/_shared/join/qr-code";
 
-/** The origin at which phones reach this server, and the lab code. */
-export const JoinContext = createContext({ origin: "", code: "" });
+/** The origin at which phones reach this server, the lab code, and whether a notice already shows them. */
+export const JoinContext = createContext({ origin: "", code: "", hasRejoinNotice: false });
 
 /** The QR code, lab code and address. Sized in em: at 1 rem it fills the projector's height. */
 export function HowToJoin({ className }: { readonly className: string }) {

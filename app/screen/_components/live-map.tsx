@@ -8,7 +8,7 @@ import {
   spellCount,
   unitWithTraffic,
 } from "@/app/_shared/results/result-text";
-import { describeSideVoters } from "@/app/_shared/site/majority";
+import { votersAmong } from "@/app/_shared/site/majority";
 import { namesOf, primaryTerm } from "@/app/_shared/site/names";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useLandscape } from "@/app/_shared/ui/use-size";
@@ -92,19 +92,27 @@ export function describeLiveLosses(
   return `${lostWrites === 1 ? "1 saved write is" : `${lostWrites} saved writes are`} gone${soFar}.`;
 }
 
+/** A fault that nothing else on the projector reveals, and that therefore takes the headline. */
+function describeHiddenFault(pod: PodSnapshot): string | null {
+  const skewed = pod.faults.sites.find(({ condition }) => Math.abs(condition.skewMs) >= 1000);
+  if (skewed === undefined) return describeBalancers(pod) ?? describeLostUpstream(pod);
+  const skewSeconds = Math.round(skewed.condition.skewMs / 1000);
+  return `${namesOf(pod)(skewed.site)}’s clock is ${Math.abs(skewSeconds)} s ${skewSeconds > 0 ? "fast" : "slow"}.`;
+}
+
+/** The unreachable cities that `connectedHeadline` reports. */
+export function headlinedCities(pod: PodSnapshot): readonly string[] {
+  if (describeHiddenFault(pod) !== null || primaryCityNameOf(pod) !== null) return [];
+  return pod.sites.filter(({ isUnreachable }) => isUnreachable).map(({ city }) => city);
+}
+
 /** The headline while there is no partition or outage: the most notable fault, or else who accepts writes. */
 export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"] = []): string {
+  const unreachable = headlinedCities(pod);
+  if (unreachable.length > 0) return `${describeUnreachable(unreachable)}.`;
+  const hiddenFault = describeHiddenFault(pod);
+  if (hiddenFault !== null) return hiddenFault;
   const primary = primaryCityNameOf(pod);
-  const skewed = pod.faults.sites.find(({ condition }) => Math.abs(condition.skewMs) >= 1000);
-  // Clock skew comes first, because nothing else on the projector reveals it.
-  if (skewed !== undefined) {
-    const skewSeconds = Math.round(skewed.condition.skewMs / 1000);
-    return `${namesOf(pod)(skewed.site)}’s clock is ${Math.abs(skewSeconds)} s ${skewSeconds > 0 ? "fast" : "slow"}.`;
-  }
-  const indirectFault = describeBalancers(pod) ?? describeLostUpstream(pod);
-  if (indirectFault !== null) return indirectFault;
-  const unreachable = pod.sites.filter(({ isUnreachable }) => isUnreachable).map(({ city }) => city);
-  if (primary === null && unreachable.length > 0) return `${describeUnreachable(unreachable)}.`;
   if (primary !== null) {
     if (pod.view.cluster.mode === "single") return `Everything is in ${primary}.`;
     if (isPrimaryCutFromCoordinator(pod)) return `The coordinator cannot reach ${primary}.`;
@@ -118,17 +126,20 @@ export function connectedHeadline(pod: PodSnapshot, cities: LabSnapshot["cities"
   }
   const writers = currentPrimariesOf(pod);
   if (writers.length === 0) return `There is no ${primaryTerm(pod)}.`;
+  if (pod.view.primary !== null) return `Waiting for a ${primaryTerm(pod)}.`;
   const latencyMs = injectedLatencyOf(pod);
   if (latencyMs >= noticeableDelayMs) return `Network latency is ${seconds(latencyMs)}.`;
-  const downSites = pod.sites.filter((site) => writers.includes(site.id) && !isSiteRunning(site));
+  const downSites = pod.sites.filter((site) => writers.includes(site.id) && isDown(site));
   if (downSites.length > 0) return describeDownSites(downSites, writers.length);
   const hasClients = cities.some((city) => city.part === "customer" && city.isHere);
   return hasClients ? `${spellCount(writers.length)} cities take writes.` : "Every city takes writes.";
 }
 
+const isDown = (site: PodSiteSnapshot) => !isSiteRunning(site) && !site.isReconnecting;
+
 /** Reports cascading replicas whose upstream is down. Null if there are none. */
 function describeLostUpstream({ sites, view }: PodSnapshot): string | null {
-  const downReplicas = sites.filter((site) => site.id !== view.primary && !isSiteRunning(site));
+  const downReplicas = sites.filter((site) => site.id !== view.primary && isDown(site));
   const { length } = sites.filter(
     (site) => isSiteRunning(site) && downReplicas.some(({ id }) => id === cascadeSourceOf(site.id, view)),
   );
@@ -163,12 +174,11 @@ function isPrimaryCutFromCoordinator({ view, faults }: PodSnapshot): boolean {
   return view.primary !== null && linkCondition(faults, view.primary, "coordinator").cut;
 }
 
-/** Null unless there is exactly one primary and it is reachable. */
+/** Null unless there is exactly one primary, which is reachable and has taken up the role. */
 export function primaryCityNameOf(pod: PodSnapshot): string | null {
   const [primary, ...others] = currentPrimariesOf(pod);
-  return others.length > 0
-    ? null
-    : (pod.sites.find(({ id, isUnreachable }) => id === primary && !isUnreachable)?.city ?? null);
+  const site = pod.sites.find(({ id }) => id === primary);
+  return others.length === 0 && site?.role === "primary" && !site.isUnreachable ? site.city : null;
 }
 
 /** The figure shown on a side: its voter count, the count that stops it writing, or its acknowledged writes. */
@@ -177,9 +187,11 @@ export function sideFigure(
   unit: string,
   pod: PodSnapshot,
 ): { value: string; unit: string } {
-  const { canWrite, why, saved } = side;
-  const reason = describeSideVoters(side, pod) ?? (canWrite ? null : why);
-  const [, value, rest] = /^(\d+) (.+)$/.exec(reason ?? "") ?? [];
-  if (value !== undefined && rest !== undefined) return { value, unit: rest };
+  const { cities, canWrite, leaders, saved } = side;
+  const voters = votersAmong(cities, pod);
+  if (voters !== null) return { value: String(voters.reachable), unit: `of the ${voters.total} voters` };
+  const { mode, quorum } = pod.view.cluster;
+  if (mode === "quorum" && !canWrite && leaders.length < quorum.w)
+    return { value: String(leaders.length), unit: `of the ${quorum.w} replicas needed` };
   return { value: String(saved), unit: saved === 1 ? unit : `${unit}s` };
 }

@@ -59,10 +59,9 @@ export function Outage(props: OutageProps) {
   const newPrimary = cities.find(
     ({ id, state }) => id === pod.view.primary && state !== "dead" && (isOver || id !== oldPrimaryId),
   );
-  const isGone = pod.sites.some(
-    ({ id, status }) => id === oldPrimaryId && (status === "dead" || status === "asleep"),
-  );
-  const isUnreachable = pod.sites.some((site) => site.id === oldPrimaryId && site.isUnreachable);
+  const failed = pod.sites.find(({ id }) => id === oldPrimaryId);
+  const isGone = failed?.status === "dead" || failed?.status === "asleep";
+  const condition = failed?.isReconnecting ? "reconnecting" : isGone ? "down" : "silent";
   const detectionMs = useDetectionMs(isGone, props);
   const detectionText = detectionMs === null ? "" : `Detected after ${seconds(detectionMs)}. `;
   const term = primaryTerm(pod);
@@ -75,7 +74,7 @@ export function Outage(props: OutageProps) {
     return {
       ...city,
       state: "dead",
-      label: `${city.name} ${isUnreachable ? "is unreachable" : isGone ? "is down" : "is silent"}`,
+      label: `${city.name} is ${failed?.isUnreachable ? "unreachable" : condition}`,
       isHighlighted: true,
     };
   });
@@ -95,7 +94,9 @@ export function Outage(props: OutageProps) {
   const statusText =
     newPrimary === undefined
       ? (noMajority ?? waiting)
-      : `${newPrimary.name} ${newPrimary.id === oldPrimaryId ? "is back" : `is the new ${term}`}.`;
+      : newPrimary.id === oldPrimaryId
+        ? "Writes have resumed."
+        : `${newPrimary.name} is the new ${term}.`;
   return (
     <ProjectorFrame>
       <main className="flex min-h-0 flex-1 flex-col">
@@ -141,10 +142,15 @@ export function Outage(props: OutageProps) {
 }
 
 /**
- * The current or most recent primary. A crashed primary keeps its role until it is replaced, unless it lost its disk;
+ * The primary that failed. A crashed primary keeps its role until it is replaced, unless it lost its disk;
  * then it is identified as the only dead site.
  */
-function lastPrimaryOf({ view, sites }: PodSnapshot): string | null {
+export function lastPrimaryOf({ view, sites, outage }: PodSnapshot): string | null {
+  // A busy server may report the outage only after the promotion.
+  const isHealthy = sites.some(
+    (site) => site.id === view.primary && site.status === "alive" && !site.isUnreachable,
+  );
+  if (isHealthy && outage?.replaced !== undefined) return outage.replaced;
   const primaries = sites.filter(({ role }) => role === "primary");
   const [one, ...others] = primaries.length > 0 ? primaries : sites.filter(({ status }) => status === "dead");
   return view.primary ?? (others.length > 0 ? null : (one?.id ?? null));

@@ -1,9 +1,9 @@
-import type { CSSProperties, ReactNode } from "react";
+import { type CSSProperties, type ReactNode, useContext } from "react";
 import { textWidth } from "@/app/_shared/map/labels";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { Mark } from "@/app/_shared/ui/wordmark";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
-import { JoinHint } from "./joining";
+import { JoinContext, JoinHint } from "./joining";
 import { ShrinkToFit } from "./shrink-to-fit";
 
 /**
@@ -80,6 +80,7 @@ export function ActFooter({
   readonly right?: ReactNode;
 }) {
   const { lesson } = lab;
+  const { hasRejoinNotice } = useContext(JoinContext);
   const act = lesson?.act == null ? undefined : lesson.acts[lesson.act.index];
   const name =
     act === undefined ? (
@@ -102,7 +103,7 @@ export function ActFooter({
           {more}
         </>
       }
-      right={right ?? (!lab.locked && <JoinHint />)}
+      right={right ?? (!lab.locked && !hasRejoinNotice && <JoinHint />)}
     />
   );
 }

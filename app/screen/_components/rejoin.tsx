@@ -6,6 +6,9 @@ import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { JoinContext, JoinHint } from "./joining";
+import { headlinedCities } from "./live-map";
+import { lastPrimaryOf } from "./outage";
+import { isAwaitingStudents, type Scene } from "./scene";
 
 /** QR code and address for students who have closed their tab. */
 export function RejoinCode({ className }: { readonly className: string }) {
@@ -23,27 +26,48 @@ export function RejoinCode({ className }: { readonly className: string }) {
   );
 }
 
-/** A one-line banner that counts sleeping phones, or else names unreachable cities, and says how to rejoin. */
-export function RejoinBar({
-  lab,
-  namesCities,
-}: {
-  readonly lab: LabSnapshot;
-  readonly namesCities: boolean;
-}) {
+/** Counts sleeping phones, or else names the unreachable cities that the scene does not. Null if nobody is away. */
+export function describeAbsences(lab: LabSnapshot, scene: Scene): string | null {
   const sites = lab.pods.flatMap((pod) => pod.sites).filter(({ isUnreachable }) => isUnreachable);
   // An unlocked lab shows its code in the footer, which is enough for a student without a site.
   const others = lab.locked ? lab.cities.filter(({ isHere, isBot }) => !isHere && !isBot) : [];
   const names = [...new Set([...sites, ...others].map(({ city }) => city))];
-  const text = describeAsleep(lab) ?? (namesCities && names.length > 0 ? describeUnreachable(names) : null);
-  if (text === null) return null;
+  const asleep = describeAsleep(lab);
+  if (asleep !== null || names.length === 0 || scene.show === "by-hand") return asleep;
+  const named = citiesNamedIn(scene);
+  const unnamed = names.filter((name) => !named.includes(name));
+  if (unnamed.length > 0) return describeUnreachable(unnamed);
+  return showsAddress(lab, scene) ? null : "Closed your tab?";
+}
+
+function citiesNamedIn(scene: Scene): readonly string[] {
+  if (scene.show === "connected") return headlinedCities(scene.pod);
+  if (scene.show !== "outage" || scene.outage.replaced !== undefined) return [];
+  const failed = lastPrimaryOf(scene.pod);
+  return scene.pod.sites.flatMap(({ id, city }) => (id === failed ? city : []));
+}
+
+function showsAddress(lab: LabSnapshot, scene: Scene): boolean {
+  if (scene.show === "by-hand") return scene.step.do === "restart" || scene.step.do === "heal";
+  return scene.show === "lobby" || (scene.show === "connected" && isAwaitingStudents(lab));
+}
+
+type RejoinBarProps = { readonly lab: LabSnapshot; readonly scene: Scene; readonly text: string };
+
+/** A one-line banner that says who is away and how to rejoin. Live scenes fill the screen, so they move down for it. */
+export function RejoinBar({ lab, scene, text }: RejoinBarProps) {
+  const isLive =
+    !("act" in scene) && scene.show !== "lobby" && scene.show !== "by-hand" && scene.show !== "systems";
   return (
     <aside
       aria-label="How to rejoin"
-      className="fixed inset-x-0 top-0 z-10 flex flex-wrap justify-between gap-x-10 bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10"
+      className={cx(
+        "fixed inset-x-0 top-0 z-10 flex flex-wrap justify-between gap-x-10 bg-sand px-24 text-[2.25rem] leading-[3rem] font-medium text-text portrait:static portrait:px-10",
+        isLive && "landscape:[&+div_.stage]:pt-12",
+      )}
     >
       <span>{text}</span>
-      <JoinHint />
+      {!showsAddress(lab, scene) && <JoinHint />}
     </aside>
   );
 }

@@ -19,7 +19,7 @@ import { CustomMergeResult, MergeResult } from "./merge-result";
 import { Outage, SingleServerOutage } from "./outage";
 import { Pods } from "./pods";
 import { Question } from "./question";
-import { Provisional, RejoinBar } from "./rejoin";
+import { describeAbsences, Provisional, RejoinBar } from "./rejoin";
 import { type Scene, sceneOf } from "./scene";
 import { Systems } from "./systems";
 import { TakeawayScreen } from "./takeaway";
@@ -40,9 +40,12 @@ export function ScreenView({ lab: snapshot, server, origin }: ScreenProps) {
   const banner = bannerOf(lab, server);
   const scene = sceneOf(lab);
   const missing = missingFrom(scene).map(namesOfClass(lab));
+  const absences = missing.length === 0 ? describeAbsences(lab, scene) : null;
   return (
-    <JoinContext.Provider value={{ origin, code: lab.code }}>
-      {missing.length === 0 && <RejoinBar lab={lab} namesCities={scene.show !== "by-hand"} />}
+    <JoinContext.Provider
+      value={{ origin, code: lab.code, hasRejoinNotice: absences !== null || missing.length > 0 }}
+    >
+      {absences !== null && <RejoinBar lab={lab} scene={scene} text={absences} />}
       <Provisional missing={missing}>
         <SceneView scene={scene} lab={lab} origin={origin} />
       </Provisional>

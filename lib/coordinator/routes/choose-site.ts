@@ -60,7 +60,7 @@ function byRoute(routing: Routing, view: View, { session, nowMs }: RouteRequest)
     const up = view.members.filter(checks.isUp);
     return up.length > 0
       ? firstOf(environment, nextInTurn(routing, up))
-      : noRoute("NO_PRIMARY", "No site passes the proxy's checks.");
+      : noRoute("NO_PRIMARY", "No site passes the proxy's health checks.");
   }
   return unreachable(route);
 }
@@ -75,9 +75,7 @@ function primaryOf({ vip }: Routing, { cluster, primary }: View): SiteId | null 
 
 function reach({ isConnected }: RoutingEnvironment, site: SiteId | null): Choice {
   if (site === null) return noRoute("NO_PRIMARY", "No site is primary at the moment.");
-  return isConnected(site)
-    ? { site }
-    : noRoute("SITE_DOWN", `${cityOf(site)} is the primary, and nothing listens there.`);
+  return isConnected(site) ? { site } : noRoute("SITE_DOWN", `The primary, ${cityOf(site)}, is down.`);
 }
 
 /** Clients that learn only by trying (`isHealthy`) start again with the first site once all have failed. */
@@ -130,12 +128,12 @@ function askMonitors(
   if (answers.length < needed)
     return noRoute(
       "NO_PRIMARY",
-      `Only ${answers.length} of ${monitors.length} monitors answer; ${needed} must.`,
+      `Only ${answers.length} of ${monitors.length} monitors responded, and the client needs ${needed}.`,
     );
   const named = answers.filter(({ primary }) => primary !== null);
   const site = named.toSorted((a, b) => b.epoch - a.epoch)[0]?.primary ?? null;
-  if (site === null) return noRoute("NO_PRIMARY", "The monitors that answer know of no primary.");
+  if (site === null) return noRoute("NO_PRIMARY", "No reachable monitor knows of a primary.");
   return isConnected(site)
     ? { site }
-    : noRoute("SITE_DOWN", `The monitors still name ${cityOf(site)}, and nothing listens there.`);
+    : noRoute("SITE_DOWN", `The monitors still point to ${cityOf(site)}, which is down.`);
 }

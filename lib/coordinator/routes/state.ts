@@ -66,9 +66,9 @@ function createDns() {
       if (kept !== undefined && isConnected(kept)) return { site: kept };
       open.delete(session);
       const site = resolve(session, answer, ttlMs, nowMs);
-      if (site === null) return noRoute("NO_PRIMARY", "The name points to no site: nobody is primary.");
+      if (site === null) return noRoute("NO_PRIMARY", "There is no primary for the address to point to.");
       if (!isConnected(site))
-        return noRoute("SITE_DOWN", `The name still points to ${cityOf(site)}, and nothing listens there.`);
+        return noRoute("SITE_DOWN", `The address still points to ${cityOf(site)}, which is down.`);
       open.set(session, site);
       return { site };
     },

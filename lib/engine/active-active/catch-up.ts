@@ -1,7 +1,7 @@
 import { covers } from "../../clock/vector";
 import type { UpdateRefusal } from "../../merge/rules/crdt-guard";
 import type { Refusal } from "../../merge/typed-value";
-import { cityOf, seconds } from "../../protocol/format";
+import { cityOf, describeWrite, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-full-sync";
 import type { FullSync } from "../../protocol/site/message";
@@ -26,7 +26,7 @@ export function createCatchUpGate(site: Site, replica: ReplicaState, stamps: Sta
   return {
     refusal() {
       if (!replica.isNew) return null;
-      const why = `${cityOf(site.identity.site)} has lost its disk: it serves nobody until another site has told it what was deleted.`;
+      const why = `${cityOf(site.identity.site)} lost its disk and must catch up with another site before it serves requests.`;
       return { error: "REBUILDING", why };
     },
     check() {
@@ -38,7 +38,10 @@ export function createCatchUpGate(site: Site, replica: ReplicaState, stamps: Sta
       replica.isNew = false;
       persist(site, [{ type: "life", incarnation: replica.diskIncarnation }]);
       if (source?.stampsFrom != null) stamps.raise(source.stampsFrom);
-      note(site, "Caught up with what was written and deleted before its disk was lost, and serves again.");
+      note(
+        site,
+        `${cityOf(site.identity.site)} has caught up after losing its disk and is serving requests again.`,
+      );
     },
   };
 }
@@ -104,13 +107,13 @@ export function mergeSnapshot(
   return null;
 }
 
-function noteResurrection(site: Site, replica: ReplicaState, from: SiteId, { key, write }: StampedKey): void {
+function noteResurrection(site: Site, replica: ReplicaState, from: SiteId, { key }: StampedKey): void {
   const over = replica.purged.get(key) ?? null;
   const graceMs = Number(site.view?.cluster.repair.tombstoneMs);
   const here = cityOf(site.identity.site);
   note(
     site,
-    `"${key}" is back as ${write.opId} wrote it: ${over ?? "somebody"} had deleted it, ${here} forgot that after ${seconds(graceMs)}, and ${cityOf(from)} was away for longer.`,
+    `The key "${key}" is back, although ${over === null ? "a client" : describeWrite(over)} had deleted it. ${here} dropped its tombstone after ${seconds(graceMs)}, and ${cityOf(from)} was away for longer.`,
   );
 }
 

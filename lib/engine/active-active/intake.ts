@@ -40,7 +40,10 @@ export function createIntake(
     if (refused.size >= maxRefusalCounters) refused.clear();
     refused.set(name, count);
     if (count % 100 === 1)
-      note(site, `Refused ${op.opId} from ${describeRefusal(op.origin, refusal)}; ${count} so far.`);
+      note(
+        site,
+        `Rejected ${op.opId} from ${describeRefusal(op.origin, refusal)}. That makes ${count} so far.`,
+      );
   }
 
   /** Tries to apply a write. `early`: it must wait. `done`: a duplicate, or refused. */
@@ -158,10 +161,10 @@ function createInbox(isDue: (op: ReplicatedOp) => boolean): Inbox {
 const refusalText: Readonly<Record<ApplyRefusal, string>> = {
   UPDATE_UNREADABLE: "Yjs cannot read it",
   UPDATE_FORGED: "it edits under another site's Yjs client id",
-  UPDATE_OUT_OF_TURN: "it does not go on where its site's last edit ended",
-  UPDATE_FOREIGN: "it holds what no site of ours writes",
-  ACTOR_FORGED: "it is written in the name of another site",
-  TOO_MANY_KEYS: "no more keys fit here",
+  UPDATE_OUT_OF_TURN: "it does not follow that site's previous edit",
+  UPDATE_FOREIGN: "it contains an unsupported type of content",
+  ACTOR_FORGED: "it claims to come from another site",
+  TOO_MANY_KEYS: "this site has reached its key limit",
 };
 
 /** "Pune: it is written in the name of another site (ACTOR_FORGED)". */

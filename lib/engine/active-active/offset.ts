@@ -1,5 +1,5 @@
 import type { Refusal } from "../../merge/typed-value";
-import { cityOf, listOf, seconds } from "../../protocol/format";
+import { cityOf, describeWrite, listOf, seconds } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { ReplicatedOp } from "../../protocol/site/replicated-op";
 import type { Hlc } from "../../protocol/vector";
@@ -49,8 +49,8 @@ export function createClockOffsetGuard(site: Site): ClockOffsetGuard {
     holdBack({ origin, opId, hlc }) {
       heldBack += 1;
       if (heldBack % 100 !== 1) return;
-      const far = `${seconds(aheadMs(hlc.l))} ahead of this site's clock, and at most ${seconds(limit() ?? 0)} are allowed`;
-      note(site, `Holds ${opId} back: the clock of ${cityOf(origin)} is ${far}.`);
+      const far = `${cityOf(origin)}'s clock is ${seconds(aheadMs(hlc.l))} ahead, and the limit is ${seconds(limit() ?? 0)}.`;
+      note(site, `${describeWrite(opId)} is held back. ${far}`);
     },
     compare(peer, wallMs) {
       const { generation } = site;
@@ -65,7 +65,7 @@ export function createClockOffsetGuard(site: Site): ClockOffsetGuard {
       const all = maxOffsetMs === null ? [] : complaints();
       if (maxOffsetMs === null || 2 * all.length <= peersOf(site).length) return null;
       const far = listOf(all.map(([peer, byMs]) => `${seconds(byMs)} ahead of ${cityOf(peer)}'s`));
-      const why = `The clock of ${cityOf(site.identity.site)} is ${far}, and at most ${seconds(maxOffsetMs)} are allowed: its writes would win by their clock alone.`;
+      const why = `${cityOf(site.identity.site)}'s clock is ${far}. It rejects writes while the offset is above ${seconds(maxOffsetMs)}.`;
       return { error: "CLOCK_AHEAD", why };
     },
   };

@@ -85,7 +85,7 @@ export function createRights(
       const late = waiting.filter(({ sinceMono }) => site.now.mono - sinceMono >= maxWaitMs());
       waiting = waiting.filter((each) => !late.includes(each) && isOpen(site, each.request));
       for (const { request, refusal } of late) {
-        const why = `${refusal.why} Nobody passed any on within ${seconds(maxWaitMs())}.`;
+        const why = `${refusal.why} No site transferred any within ${seconds(maxWaitMs())}.`;
         fail(site, request, { ...refusal, why });
       }
     },

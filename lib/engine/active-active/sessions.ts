@@ -89,12 +89,12 @@ export function createSessions(site: Site, replica: ReplicaState): Sessions {
   function refuse({ request, need }: Waiting, stream: string): void {
     const author = authorOf(stream);
     if (isGone(need, stream)) {
-      const why = `This session rests on a write of ${cityOf(author)}, which lost its disk before anybody had it: the session starts again.`;
+      const why = `This session was reset. It depended on a write that was lost with ${cityOf(author)}'s disk.`;
       fail(site, request, { error: "SESSION_LOST", why });
       return;
     }
     const { site: here } = site.identity;
-    const why = `${cityOf(here)} still lacks a write of ${cityOf(author)} that this session has made or read.`;
+    const why = `${cityOf(here)} has not yet received a write from ${cityOf(author)} that this session depends on.`;
     const answer = {
       error: "STALE",
       why,

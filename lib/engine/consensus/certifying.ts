@@ -1,5 +1,6 @@
 import type { Refusal } from "../../merge/typed-value";
 import { isCertified } from "../../protocol/deciders";
+import { describeWrite } from "../../protocol/format";
 import type { Outcome, WriteOperation } from "../../protocol/operation";
 import { finish, isOpen } from "../answer";
 import { versionOf } from "../log/keys";
@@ -42,7 +43,7 @@ export function conflictOf({ log }: Consensus, request: Request, { f, key }: Wri
   if (autoRetried.has(f)) return null;
   const first = versionOf(log.tip, key);
   if (request.basis === undefined || request.basis === first) return null;
-  const why = `"${key}" was changed by ${first ?? "another write"} before this write had its turn in the order of all sites: the first one wins, and this one is rolled back.`;
+  const why = `This write was rolled back, because ${first == null ? "another write" : describeWrite(first)} changed "${key}" first.`;
   return { error: "CERTIFICATION_FAILED", why };
 }
 

@@ -36,12 +36,12 @@ export function closesAlone(state: Consensus): boolean {
 
 export function noLeaderRefusal({ site }: Consensus): Refusal {
   const me = cityOf(site.identity.site);
-  return { error: "UNAVAILABLE", why: `${me} hears no leader, so it serves nobody, not even readers.` };
+  return { error: "UNAVAILABLE", why: `${me} cannot reach a leader, so it rejects reads and writes.` };
 }
 
 export function outsideComponent({ site }: Consensus): Refusal {
   const me = cityOf(site.identity.site);
-  const why = `${me} is not part of a primary component: it hears no majority of the sites, so it serves nobody.`;
+  const why = `${me} is outside the primary component. Without a majority, it rejects reads and writes.`;
   return { error: "UNAVAILABLE", why };
 }
 

@@ -52,7 +52,7 @@ export function seekElection(state: Consensus): void {
     enterStage(
       state,
       { ...leaderlessFollower },
-      `${silence(state)}. It has no vote, and waits for those that do.`,
+      `${silence(state)} It is not a voter, so it waits for an election.`,
     );
     return;
   }
@@ -96,7 +96,7 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
     (site.view?.cluster.raft.checkQuorum ?? true) && hasPrimary(state) && !isFromLeader;
   if (epoch > state.ballot.epoch) {
     if (ignoresCandidate) return;
-    adoptEpoch(state, epoch, `${cityOf(from)} asks for votes in epoch ${epoch}.`);
+    adoptEpoch(state, epoch, `${cityOf(from)} started an election for epoch ${epoch}.`);
   }
   const { stage, ballot } = state;
   const isFree = stage.kind === "replica" && stage.primary === null;
@@ -116,7 +116,7 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
 export function renewTerm(state: Consensus): void {
   const { site, stage } = state;
   if (stage.kind !== "primary" || !needsNewEpoch(site.view, site.leadership)) return;
-  stepDown(state, `${cityOf(site.identity.site)} ends its reign, since the cluster was changed.`);
+  stepDown(state, `${cityOf(site.identity.site)} stepped down because the cluster was reconfigured.`);
   campaign(state);
 }
 
@@ -124,7 +124,7 @@ export function onVote(state: Consensus, from: SiteId, message: SiteMessageOf<"v
   const { stage } = state;
   const { epoch, trial, granted } = message;
   if (!(trial && granted) && epoch > state.ballot.epoch) {
-    adoptEpoch(state, epoch, `${cityOf(from)} knows of epoch ${epoch}.`);
+    adoptEpoch(state, epoch, `${cityOf(from)} is in a newer epoch, ${epoch}.`);
     return;
   }
   if (stage.kind !== (trial ? "trial" : "campaign") || epoch !== stage.epoch || !granted) return;
@@ -146,7 +146,7 @@ function stepDown(state: Consensus, why: string): void {
   armElection(state);
   const city = cityOf(state.site.identity.site);
   for (const { request } of stage.pendingReads) {
-    fail(state.site, request, { error: "FENCED", why: `${city} is not primary any more. ${why}` });
+    fail(state.site, request, { error: "FENCED", why: `${city} is no longer the leader. ${why}` });
   }
 }
 
@@ -170,8 +170,8 @@ function watchQuorum(state: Consensus): void {
     setTimer(site, "election", Math.ceil(leftMs));
     return;
   }
-  const silent = `No majority has answered ${cityOf(site.identity.site)} for ${seconds(timeoutMs(state))}`;
-  stepDown(state, `${silent}: it steps down.`);
+  const city = cityOf(site.identity.site);
+  stepDown(state, `${city} stepped down after ${seconds(timeoutMs(state))} without a majority.`);
 }
 
 /** Increments the term and persists a vote for itself before requesting others. */
@@ -181,7 +181,7 @@ function campaign(state: Consensus): void {
   const epoch = state.ballot.epoch + 1;
   persistBallot(state, { epoch, votedFor: me });
   const stage: Stage = { kind: "campaign", epoch, granted: new Set() };
-  enterStage(state, stage, `${cityOf(me)} asks for the votes of epoch ${epoch}.`);
+  enterStage(state, stage, `${cityOf(me)} started an election for epoch ${epoch}.`);
   whenDurable(site, () => {
     if (state.stage !== stage) return;
     stage.granted.add(me);
@@ -198,7 +198,7 @@ function tallyVotes(state: Consensus): void {
     return;
   }
   const votes = `${stage.granted.size} of ${voters(state).length}`;
-  const reason = `${cityOf(site.identity.site)} won the vote of epoch ${stage.epoch}: ${votes}.`;
+  const reason = `${cityOf(site.identity.site)} won the election for epoch ${stage.epoch} with ${votes} votes.`;
   becomeLeader(state, (tenure) => enterStage(state, tenure, reason));
   watchQuorum(state);
   atEnd(site, state.calls.serveUnanswered);
@@ -231,10 +231,10 @@ function answerVote(
 }
 
 function whyTrial(state: Consensus, epoch: number): string {
-  return `${silence(state)} and asks who would vote for it in epoch ${epoch}.`;
+  return `${silence(state)} It started a pre-vote for epoch ${epoch}.`;
 }
 
 function silence({ upstream: { lastContactMono }, site }: Consensus): string {
   const since = lastContactMono === null ? "" : ` for ${seconds(site.now.mono - lastContactMono)}`;
-  return `${cityOf(site.identity.site)} has heard no primary${since}`;
+  return `${cityOf(site.identity.site)} has not heard from a leader${since}.`;
 }

@@ -23,7 +23,7 @@ export function follow(state: Consensus, from: SiteId): boolean {
     enterStage(
       state,
       { ...leaderlessFollower, primary: from },
-      `${cityOf(from)} leads epoch ${ballot.epoch}.`,
+      `${cityOf(from)} is the leader in epoch ${ballot.epoch}.`,
     );
     state.upstream = { site: from, sinceMono: site.now.mono, lastContactMono: site.now.mono };
     forwardAgain(state, from);
@@ -96,7 +96,7 @@ export function onCopy(state: Consensus, from: SiteId, copy: FullSync): void {
 export function lostTo(state: Consensus, copy: FullSync): readonly DiscardedWrite[] {
   const past = copy.kind === "merge" ? copy.past : copy.shadow;
   const isLost = ({ write }: ConsensusEntry) => write !== null && !covers(past, write.shadow);
-  return discardedOf(state, state.log.entries.filter(isLost), "The surviving history does not have it.");
+  return discardedOf(state, state.log.entries.filter(isLost), "It is not in the new leader's log.");
 }
 
 /** Appends new entries after truncating any conflicting, uncommitted suffix. Returns true if any were new. */
@@ -118,7 +118,7 @@ function appendNew(state: Consensus, from: SiteId, entries: readonly ConsensusEn
 /** Truncates after `lsn` and reports the discarded writes. */
 function truncateConflicts(state: Consensus, lsn: number, from: SiteId): void {
   const { site, log, ballot } = state;
-  const why = `${cityOf(from)} became primary in epoch ${ballot.epoch} without it: no majority had it.`;
+  const why = `It had not reached a majority when ${cityOf(from)} became the leader in epoch ${ballot.epoch}.`;
   const lost = discardedOf(state, log.entries.slice(lsn - log.base.lsn), why);
   abandonWaitersAfter(state, lsn, from);
   truncate(log, lsn);
@@ -131,7 +131,7 @@ function truncateConflicts(state: Consensus, lsn: number, from: SiteId): void {
 /** Completes requests waiting on entries after `lsn` as unknown: another site may still hold them. */
 function abandonWaitersAfter(state: Consensus, lsn: number, from: SiteId): void {
   const { site } = state;
-  const why = `${cityOf(from)} is primary now and does not have it; another site may still.`;
+  const why = `The new leader, ${cityOf(from)}, does not have this write. Another site may still have it.`;
   for (const waiting of state.waiting) {
     if (waiting.lsn > lsn) leaveUnknown(site, waiting.request, { error: "FENCED", why });
   }

@@ -85,7 +85,7 @@ export function propose(state: Consensus, leader: PrimaryStage, request: Request
 
 const compactedRefusal: Refusal = {
   error: "FENCED",
-  why: "Its primary died before it answered, and the log no longer reaches back to when it was asked.",
+  why: "The leader failed before responding, and the log no longer shows whether this write committed.",
 };
 
 /**
@@ -133,7 +133,7 @@ function readyLsn(state: Consensus): number {
 /** Drops closed requests, and times out forwarded ones after 2T. */
 export function tickWaiting(state: Consensus): void {
   const { site } = state;
-  const why = "No majority of the sites had it in time.";
+  const why = "The write did not reach a majority in time.";
   for (const { request, sinceMono } of state.waiting) {
     const isOver = request.requester.kind === "site" && site.now.mono - sinceMono > 2 * timeoutMs(state);
     if (isOver) leaveUnknown(site, request, { error: "TIMEOUT", why });

@@ -73,10 +73,9 @@ export function bootstrapPrimary(shell: Shell, before: View | null): void {
   const isNewHere = before !== null || isFirstIncarnation(site);
   if (!isInitialView(view, before) || !isNewHere || leads(site)) return;
   const epoch = Math.max(1, view.epoch, site.epochAtStart + 1);
-  const why = view.seed === null ? "it leads the list of sites" : "it holds the data";
   adoptLeadership(shell, {
     epoch,
     primary: identity.site,
-    reason: `${cityOf(identity.site)} is the first primary: ${why}.`,
+    reason: `${cityOf(identity.site)} is the first primary.`,
   });
 }

@@ -35,7 +35,7 @@ export function createPauseGuard(site: Site): PauseGuard {
         fromMono = tiltUntilMono;
         note(
           site,
-          `This watcher stood still for ${seconds(gapMs())}: it convicts nobody for ${seconds(holdMs)}.`,
+          `This monitor was paused for ${seconds(gapMs())}, so failure detection is on hold for ${seconds(holdMs)}.`,
         );
       }
       lastTickMono = mono;

@@ -97,33 +97,35 @@ function takeOver(peer: Peer): void {
   const city = cityOf(me);
   const silent = seconds(silentMs(peer));
   if (before !== null && before !== me) {
-    const evidence = `${city} has heard no advertisement for ${silent}; its limit is ${seconds(masterDownMs(site))}.`;
+    const evidence = `${city} has received no advertisement for ${silent}. The timeout is ${seconds(masterDownMs(site))}.`;
     record(site, { kind: "detect", target: before, state: "dead", evidence });
   }
-  const silenceText = `${city} has heard no advertisement of its priority ${ownPriority(site)} or higher for ${silent}`;
-  lead(peer, `${silenceText} and makes itself primary.`);
-  note(site, `${city} announces the virtual address as its own (gratuitous ARP).`);
+  const silenceText = `No site with priority ${ownPriority(site)} or higher has advertised for ${silent}.`;
+  lead(peer, `${silenceText} ${city} took over as primary.`);
+  note(site, `${city} claimed the virtual IP address (gratuitous ARP).`);
 }
 
 /** Of two primaries the one with the higher priority stays, whatever either has written. */
 function stepDown(peer: Peer, from: SiteId): void {
   const { site } = peer.shell;
-  const reason = `${cityOf(from)} advertises a higher priority than ${cityOf(site.identity.site)}, which steps back.`;
+  const reason = `${cityOf(site.identity.site)} stepped down because ${cityOf(from)} has a higher priority.`;
   adoptLeadership(peer.shell, { epoch: site.leadership.epoch, primary: null, reason });
   peer.lastContactMono = site.now.mono;
 }
 
 /** Moves to a higher epoch without gratuitous ARP, so a peer that took the address meanwhile keeps the clients. */
 function reassert(peer: Peer, from: SiteId): void {
-  const above = `its priority is above that of ${cityOf(from)}: it goes past epoch ${peer.claimed}`;
-  lead(peer, `${cityOf(peer.shell.site.identity.site)} never stepped back, and ${above}.`);
+  lead(
+    peer,
+    `${cityOf(peer.shell.site.identity.site)} stays primary because ${cityOf(from)} has a lower priority.`,
+  );
 }
 
 /** Starts a new epoch after a configuration change. */
 function renew(peer: Peer): void {
   const { site } = peer.shell;
   if (!leads(site) || !needsNewEpoch(site.view, site.leadership)) return;
-  lead(peer, `${cityOf(site.identity.site)} goes on advertising itself.`);
+  lead(peer, `${cityOf(site.identity.site)} stays primary.`);
 }
 
 function lead(peer: Peer, reason: string): void {

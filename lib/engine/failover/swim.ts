@@ -75,10 +75,10 @@ function mergeTable(swim: Swim, from: SiteId, table: readonly MemberRow[]): void
 
 function evidenceOf(from: SiteId, { state, incarnation, by }: MemberRow): string {
   if (state === "alive") {
-    return `It refuted the suspicion in incarnation ${incarnation}, says ${cityOf(from)}.`;
+    return `${cityOf(from)} reports that it refuted the suspicion (incarnation ${incarnation}).`;
   }
   const who = by.length === 0 ? cityOf(from) : listOf(by.map(cityOf));
-  return `${who} found it ${state} in incarnation ${incarnation}, says ${cityOf(from)}.`;
+  return `${cityOf(from)} reports that ${who} marked it ${state} (incarnation ${incarnation}).`;
 }
 
 /** Refutes a suspicion of this site, which also worsens its local health. */
@@ -158,7 +158,7 @@ function fail(swim: Swim, { target, helperCount, nacks, sentMono }: Probe): void
   const row = rowOf(swim, target);
   if (row.state === "dead") return;
   const silent = seconds(mono - sentMono);
-  const evidence = `It answered neither ${cityOf(me)} nor the ${helperCount ?? 0} asked to try for it within ${silent}.`;
+  const evidence = `It did not answer ${cityOf(me)}'s probe within ${silent} (indirect probes: ${helperCount ?? 0}).`;
   const accused: MemberRow = { site: target, incarnation: row.incarnation, state: "suspect", by: [me] };
   setRow(swim, target, mergeRow(row, accused, mono), evidence);
 }

@@ -163,7 +163,7 @@ function demoteStrayPrimary(monitor: Monitor, watched: Watched, report: PingRepo
   const sinceMs = site.now.mono - watched.strayMono;
   if (sinceMs < strayBeats * heartbeatMs(monitor) || pauseGuard.isTilted()) return;
   const { epoch, primary } = configuration;
-  const reason = `${cityOf(primary)} is primary in epoch ${epoch}; ${cityOf(watched.site)} went on as primary of epoch ${report.epoch} for ${seconds(sinceMs)} after it was reached again.`;
+  const reason = `${cityOf(primary)} is the primary in epoch ${epoch}. ${cityOf(watched.site)} still acted as the primary of epoch ${report.epoch} for ${seconds(sinceMs)} after reconnecting.`;
   if (watched.site === site.identity.site) applyToSite(shell, { epoch, primary, reason }, true);
   else {
     const order = { type: "configuration", epoch, primary, reason, converts: true } as const;
@@ -186,7 +186,7 @@ function onDownQuery(
     site.vote = { epoch, leader: from };
     yieldTo(monitor, epoch);
     persistMeta(site);
-    note(site, `The monitor of ${cityOf(me)} votes for that of ${cityOf(from)} in epoch ${epoch}.`);
+    note(site, `${cityOf(me)}'s monitor voted for ${cityOf(from)}'s in epoch ${epoch}.`);
   }
   const down = pauseGuard.isTilted() ? null : isDown(monitor, about) && about === watchedPrimary(monitor);
   const { vote } = site;
@@ -292,6 +292,6 @@ function applyToSite(shell: Shell, claim: Leadership, converts: boolean): void {
   if (!outranks(claim, leadership, view?.members ?? [])) return;
   const isFenced = view?.cluster.fencing.some((level) => level === "epoch" || level === "majority") ?? false;
   if (leads(site) && !converts && !isFenced) return;
-  const forgotten = `${cityOf(me)} led epoch ${claim.epoch} in an earlier life: it waits for the monitors.`;
+  const forgotten = `${cityOf(me)} restarted after being the primary in epoch ${claim.epoch}. It is waiting for the monitors.`;
   adoptLeadership(shell, claim.primary === me ? { ...claim, primary: null, reason: forgotten } : claim);
 }

@@ -44,12 +44,12 @@ export function forwardOrRefuse(writer: Forwarder, request: Request, instead: Re
   }
   const writeAt = site.view?.cluster.writeAt ?? "forward";
   if ((op.f !== "get" && writeAt !== "forward") || (requester.kind === "site" && requester.hops >= 2)) {
-    const why = `${cityOf(site.identity.site)} is a replica: send writes to the primary ${cityOf(primary)}.`;
+    const why = `${cityOf(site.identity.site)} is a replica. Send writes to the primary, ${cityOf(primary)}.`;
     refuse(site, request, { error: "NOT_PRIMARY", why }, writeAt === "redirect" ? primary : null);
     return;
   }
   if (site.linkUp.get(primary) === false) {
-    const why = `${cityOf(site.identity.site)} has no connection to the primary ${cityOf(primary)}.`;
+    const why = `${cityOf(site.identity.site)} cannot reach the primary, ${cityOf(primary)}.`;
     fail(site, request, instead ?? { error: "UNREACHABLE", why });
     return;
   }

@@ -31,14 +31,17 @@ function whyGuarded({ site, replicas }: PrimaryReplica): Refusal | null {
   });
   if (liveReplicas.length >= wanted) return null;
   const me = cityOf(site.identity.site);
-  const why = `${me} has heard from ${liveReplicas.length} of the ${wanted} replicas it needs within ${seconds(maxLagMs)}.`;
+  const why = `${me} has heard from only ${liveReplicas.length} of the ${wanted} replicas it needs in the last ${seconds(maxLagMs)}.`;
   return { error: "NO_REPLICAS", why };
 }
 
 /** Unacknowledged entries cannot be compacted, so their number is bounded. */
 function whyFull({ log }: PrimaryReplica): Refusal | null {
   if (endOf(log).lsn - log.appliedLsn < limits.logEntries / 2) return null;
-  return { error: "TOO_BUSY", why: `${limits.logEntries / 2} writes already wait to be acknowledged.` };
+  return {
+    error: "TOO_BUSY",
+    why: `${limits.logEntries / 2} writes are already waiting to be acknowledged.`,
+  };
 }
 
 /** Why the site that is named primary may not act as one now. */
@@ -46,22 +49,23 @@ export function whyNotActing(site: Site): string {
   const me = cityOf(site.identity.site);
   const { beats, leadership, now } = site;
   if (beats.challengedBy !== null) {
-    return `Another site knows epoch ${beats.challengedBy}, so ${me} stops until the coordinator has confirmed epoch ${leadership.epoch}.`;
+    return `Another site is in epoch ${beats.challengedBy}. ${me} rejects writes until the coordinator confirms epoch ${leadership.epoch}.`;
   }
-  if (isOfEarlierIncarnation(site)) return `${me} was primary before it restarted and waits for a new epoch.`;
+  if (isOfEarlierIncarnation(site))
+    return `${me} restarted and must be promoted again before it accepts writes.`;
   if (site.preparing !== null) return site.preparing;
-  if (!beats.granted) return `${me} has just been made primary and waits for the coordinator to confirm it.`;
+  if (!beats.granted) return `${me} is waiting for the coordinator to confirm its promotion.`;
   if (site.view?.cluster.fencing.includes("majority"))
-    return `${me} hears too few monitors, so it stops: they may have chosen another primary.`;
+    return `${me} rejects writes because it cannot reach a majority of the monitors.`;
   const since = beats.leaseUntil === null ? "" : ` ${seconds(now.mono - beats.leaseUntil)} ago`;
-  return `The lease of ${me} ran out${since} because the coordinator does not answer.`;
+  return `${me}'s lease expired${since} because it cannot reach the coordinator.`;
 }
 
 /** What PostgreSQL writes into a standby's log when its timeline left the primary's. */
 export function describeDivergence({ site, log }: PrimaryReplica, from: SiteId, fork: Position): string {
   const [me, upstream] = [cityOf(site.identity.site), cityOf(from)];
-  const start = `REFUSE DIVERGED: the requested starting point, ${describeLogPosition(endOf(log))}, is not in this server's history`;
-  return `${start}: ${me} left the history of ${upstream} after ${describeLogPosition(fork)}.`;
+  const end = describeLogPosition(endOf(log));
+  return `${me} cannot replicate from ${upstream}. Its log diverged after ${describeLogPosition(fork)} and ends at ${end}.`;
 }
 
 /** Why this replica is detached (diverged or resyncing), or null. */
@@ -132,18 +136,17 @@ function whyWaiting(writer: PrimaryReplica, lsn: number): string | null {
   const whom = needed < sites.length ? `${needed} of ${some}` : some;
   if (ack === "remote-write") return `Writes wait until they are received by ${whom}.`;
   if (ack === "remote-apply") return `Writes wait until they are applied by ${whom}.`;
-  return `Writes wait until they are on the disk of ${whom}.`;
+  return `Writes wait until they are saved to disk by ${whom}.`;
 }
 
 function whyReplicaCannot({ site, upstream }: PrimaryReplica, primary: SiteId): string | null {
-  const me = `${cityOf(site.identity.site)} is a replica`;
+  const me = cityOf(site.identity.site);
   const writeAt = site.view?.cluster.writeAt;
-  if (writeAt !== "forward") return `${me} and takes no writes: send them to the primary ${cityOf(primary)}.`;
-  if (site.linkUp.get(primary) === false)
-    return `${me} and has no connection to the primary ${cityOf(primary)}.`;
+  if (writeAt !== "forward") return `${me} is a replica. Send writes to the primary, ${cityOf(primary)}.`;
+  if (site.linkUp.get(primary) === false) return `${me} cannot reach the primary, ${cityOf(primary)}.`;
   const timeoutMs = site.view?.cluster.detector.timeoutMs ?? 0;
   const silentMs = upstream.lastContactMono === null ? null : site.now.mono - upstream.lastContactMono;
-  if (silentMs === null) return `${me} and has not yet heard from the primary ${cityOf(primary)}.`;
+  if (silentMs === null) return `${me} has not yet heard from the primary, ${cityOf(primary)}.`;
   if (silentMs < timeoutMs) return null;
-  return `${me} and the primary ${cityOf(primary)} has not been heard for ${seconds(silentMs)}.`;
+  return `${me} has not heard from the primary, ${cityOf(primary)}, for ${seconds(silentMs)}.`;
 }

@@ -116,7 +116,7 @@ function settlePreparing(writer: PrimaryReplica): void {
   const { site } = writer;
   if (site.preparing === null) return;
   const why = whyPreparing(writer);
-  site.preparing = why ?? `${cityOf(site.identity.site)} holds everything and waits to be confirmed.`;
+  site.preparing = why ?? `${cityOf(site.identity.site)} has caught up and is waiting for its promotion.`;
   if (why === null) writer.beatNow();
 }
 
@@ -135,8 +135,8 @@ function whyPreparing(writer: PrimaryReplica): string | null {
   const writes = left === 1 ? "1 write" : `${left} writes`;
   if (applying.restoredMono !== null && site.now.mono < applying.restoredMono) {
     const took = seconds(coldStandby.restoreMs);
-    return `${me} restores its base image, which takes ${took}, and then replays ${writes} before it takes over.`;
+    return `${me} must restore its backup (${took}) and replay ${writes} before it takes over.`;
   }
   if (left === 0 || applyRateOf(writer) === null) return null;
-  return `${me} applies the ${writes} it has received before it takes over.`;
+  return `${me} must apply ${writes} before it takes over.`;
 }

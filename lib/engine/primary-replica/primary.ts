@@ -44,7 +44,7 @@ export function endTenure(writer: PrimaryReplica): void {
   writer.replicas.clear();
   // A sync set must not carry over to another epoch.
   beginSync(writer, site.beats.number + 1);
-  const why = `${cityOf(site.identity.site)} is no longer primary, and had not yet acknowledged this.`;
+  const why = `${cityOf(site.identity.site)} stopped being the primary before it acknowledged this write.`;
   for (const { request } of waiting) giveUp(site, request, { error: "FENCED", why });
 }
 
@@ -63,7 +63,7 @@ export function write(writer: PrimaryReplica, request: Request, op: WriteOperati
   }
   const { forwardedEpochs } = request;
   if (forwardedEpochs !== null && isRetriedAcrossEpochs(request) && log.base.epoch >= forwardedEpochs.first) {
-    const why = "An earlier primary may have carried this out: the log no longer reaches back so far.";
+    const why = "The log no longer shows whether an earlier primary applied this write.";
     leaveUnknown(site, request, { error: "FENCED", why });
     return;
   }
@@ -172,7 +172,7 @@ function answerAt(writer: PrimaryReplica, lsn: number, request: Request, outcome
     return;
   }
   if (isSync(writer) && outcome.status === "ok") {
-    const why = `${cityOf(writer.site.identity.site)} has it, and no copy has confirmed it: it may yet be lost.`;
+    const why = `${cityOf(writer.site.identity.site)} has this write, but no replica has confirmed it. It could still be lost.`;
     request.timeoutRefusal = { error: "NOT_REPLICATED", why };
   }
   writer.waiting.push({ lsn, request, outcome });

@@ -143,26 +143,28 @@ function isInHistory({ site }: PrimaryReplica, position: Position | null): boole
 /** Only a hot standby serves reads. */
 function whyUnreadable({ site }: PrimaryReplica, { standby }: Cluster): Refusal | null {
   if (standby === "hot") return null;
-  const does = standby === "warm" ? "applies the log" : "keeps shipped segments";
-  const why = `${cityOf(site.identity.site)} is a ${standby} standby: it ${does} and serves no reads.`;
+  const why = `${cityOf(site.identity.site)} is a ${standby} standby, so it does not serve reads.`;
   return { error: "NOT_PRIMARY", why };
 }
 
 function whyBehindToken({ site }: PrimaryReplica, position: Position | null): Refusal {
-  const place = position === null ? "what this session has seen" : describeLogPosition(position);
+  const place = position === null ? "this session's last read or write" : describeLogPosition(position);
   const waited = seconds(site.view?.cluster.detector.heartbeatMs ?? 0);
-  const why = `This session has seen ${place}, and ${cityOf(site.identity.site)} does not show that after ${waited}.`;
+  const why = `${cityOf(site.identity.site)} did not catch up with ${place} within ${waited}.`;
   return { error: "STALE", why };
 }
 
 function whyBehind({ site }: PrimaryReplica, lag: number | null, maxLag: number): Refusal {
   const me = cityOf(site.identity.site);
   const behind = lag === null ? `${me} does not know how far it is behind` : `${me} is ${lag} writes behind`;
-  return { error: "STALE", why: `${behind}, and at most ${maxLag} are allowed for a read here.` };
+  return { error: "STALE", why: `${behind}. The limit for reads is ${maxLag}.` };
 }
 
 function whyLost({ site, log }: PrimaryReplica, position: Position | null): Refusal {
   const place = position === null ? "it" : describeLogPosition(position);
-  const now = `${cityOf(site.identity.site)} reigns in epoch ${site.leadership.epoch} over ${describeLogPosition(appliedPositionOf(log))}`;
-  return { error: "SESSION_LOST", why: `This session has seen ${place}, which did not survive: ${now}.` };
+  const now = `${cityOf(site.identity.site)} now has ${describeLogPosition(appliedPositionOf(log))}.`;
+  return {
+    error: "SESSION_LOST",
+    why: `This session had seen ${place}, which was lost in a failover. ${now}`,
+  };
 }

@@ -117,7 +117,7 @@ export function lostWrites(writer: PrimaryReplica, entries: readonly LogEntry[])
   const { primary } = site.leadership;
   const why =
     primary === null || primary === site.identity.site
-      ? "The surviving history does not have it."
+      ? "It is not in the new primary's log."
       : `${cityOf(primary)} became primary in epoch ${site.leadership.epoch} without it.`;
   return entries.map((entry) =>
     discardedWrite(entry, log.logged.get(entry.opId)?.acknowledged ?? false, why),

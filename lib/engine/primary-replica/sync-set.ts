@@ -199,7 +199,7 @@ export function watchSemi(writer: PrimaryReplica): void {
     semi.degradedLsn = end;
     note(
       site,
-      `${me} acknowledges alone from now on: no replica has confirmed a write for ${seconds(timeoutMs)}.`,
+      `${me} fell back to asynchronous replication. No replica has confirmed a write for ${seconds(timeoutMs)}.`,
     );
     return;
   }
@@ -207,7 +207,7 @@ export function watchSemi(writer: PrimaryReplica): void {
   if (best === null || !isClose) return;
   semi.degradedLsn = null;
   semi.sinceMono = null;
-  note(site, `${me} waits for a replica again: ${cityOf(best.site)} has caught up.`);
+  note(site, `${cityOf(best.site)} has caught up, so ${me} is semi-synchronous again.`);
 }
 
 /** Why `ack: semi` has fallen back to asynchronous, or null. */

@@ -48,6 +48,6 @@ export function archive({ site, log, tail }: PrimaryReplica): boolean {
   tail.archivedMono = site.now.mono;
   if (size <= 0) return false;
   tail.archivedLsn = log.flushed.lsn;
-  note(site, `A segment of ${size} writes is archived for the cold standbys.`);
+  note(site, `A log segment of ${size} writes was archived for the cold standbys.`);
   return true;
 }

@@ -73,7 +73,7 @@ function coordinateWrite(
   const { held, hinted } = state;
   const isNew = !held.has(op.key) && !hinted.has(op.key);
   if (isNew && held.size + hinted.size >= limits.keysPerSite) {
-    const why = `A site holds at most ${limits.keysPerSite} keys, deleted ones and those that it keeps for others included.`;
+    const why = `A site holds at most ${limits.keysPerSite} keys, including tombstones and hints.`;
     fail(state.site, request, { error: "TOO_MANY_KEYS", why });
     return;
   }
@@ -166,7 +166,7 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
   request.mayHaveHappened = true;
   waits.add(request, () => {
     const who = ackedBy.size === 0 ? "No site" : `Only ${listOf([...ackedBy].map(cityOf))}`;
-    const why = `${who} confirmed it, and a write needs ${needed?.description}: nothing is taken back, so it may yet be seen.`;
+    const why = `${who} confirmed the write, which needs ${needed?.description}. It is not rolled back, so it may still appear.`;
     return { error: "TIMEOUT", why };
   });
   const count = (site: SiteId) => {

@@ -35,11 +35,14 @@ export function quorumRequirementOf(
     [...sites].filter((site) => regionOf(members, site) === region).length;
   switch (scope) {
     case "any":
-      return { isMet: (by) => [...by].length >= needed, description: `${needed} of ${owners.length}` };
+      return {
+        isMet: (by) => [...by].length >= needed,
+        description: `${needed} of ${owners.length} replicas`,
+      };
     case "local":
       return {
         isMet: (by) => inRegion(by, here) >= needed,
-        description: `${needed} of the ${inRegion(owners, here)} in its own region`,
+        description: `${needed} of the ${inRegion(owners, here)} replicas in its region`,
       };
     case "each":
       return {
@@ -146,7 +149,7 @@ export function failIfUnavailable(
   if (needed?.isMet(replicaSlotsOf(preferred, up))) return false;
   const who = up.length === 0 ? "none" : `only ${listOf(up.map(cityOf))}`;
   const verb = kind === "r" ? "read" : "write";
-  const why = `A ${verb} needs ${needed?.description ?? "sites"}, and of those that hold "${request.op.key}" ${who} can be reached.`;
+  const why = `A ${verb} of "${request.op.key}" needs ${needed?.description ?? "sites"}, but ${who} can be reached.`;
   fail(by.state.site, request, { error: "UNAVAILABLE", why });
   return true;
 }

@@ -165,7 +165,7 @@ function conclude(reading: Read): void {
 
 function whyLate({ request, preferred, needed, answers, decided }: Read) {
   if (needed?.isMet(replicaSlotsOf(preferred, answers.keys())) && decided === null) {
-    const why = `The sites that answered hold less of "${request.op.key}" than this session has written or read.`;
+    const why = `The replicas that responded have an older version of "${request.op.key}" than this session has seen.`;
     return { error: "STALE", why } as const;
   }
   const why = `Only ${answers.size} ${answers.size === 1 ? "site" : "sites"} answered, and a read needs ${needed?.description}.`;

@@ -177,10 +177,7 @@ export function hasTooManySiblings(state: Quorum, version: Version): boolean {
 
 function warnOfSiblings({ site, rule }: Quorum, key: string, before: Versions, after: Versions): void {
   if (rule === "siblings" && before.length < limits.siblingsWarn && after.length >= limits.siblingsWarn)
-    note(
-      site,
-      `The key "${key}" now holds ${after.length} values side by side, and nobody has settled them.`,
-    );
+    note(site, `The key "${key}" now has ${after.length} unresolved siblings.`);
 }
 
 /**

@@ -70,7 +70,7 @@ function readLines(text: string): Result<Document, string> | null {
   const lineNumbers = lines.map(({ number }) => number);
   const values: unknown[] = [];
   for (const [i, { line, number }] of lines.entries()) {
-    const value = parseJson(line);
+    const value = parseJson(line, number);
     if (value.ok) {
       values.push(value.value);
       continue;
@@ -78,7 +78,7 @@ function readLines(text: string): Result<Document, string> | null {
     if (i === 0) return null;
     if (i === lines.length - 1 && isTruncatedJson(line))
       return ok({ is: "lines", values, lineNumbers, truncatedLine: number });
-    return err(value.error.replace("line 1", `line ${number}`));
+    return value;
   }
   return ok({ is: "lines", values, lineNumbers, truncatedLine: null });
 }

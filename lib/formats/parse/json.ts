@@ -1,7 +1,7 @@
 import { err, ok, type Result } from "../../kernel/result";
 
 /** Parses JSON. Errors give the line and the expected token, which not every browser's JSON.parse does. */
-export function parseJson(text: string): Result<unknown, string> {
+export function parseJson(text: string, firstLine = 1): Result<unknown, string> {
   try {
     return ok(JSON.parse(text));
   } catch {
@@ -10,7 +10,9 @@ export function parseJson(text: string): Result<unknown, string> {
       at < text.length
         ? formatCharacter(String.fromCodePoint(text.codePointAt(at) ?? 0))
         : "the end of the input";
-    return err(`expected JSON: line ${lineAt(text, at)}: expected ${expected}, found ${found}`);
+    return err(
+      `expected JSON: line ${firstLine - 1 + lineAt(text, at)}: expected ${expected}, found ${found}`,
+    );
   }
 }
 

@@ -1,4 +1,5 @@
 import { isUnavailabilityError } from "../../protocol/error-code";
+import type { SiteId } from "../../protocol/ids";
 import type { Outage } from "../../protocol/lab/snapshot";
 import type { TraceEvent } from "../../protocol/trace";
 import type { CompletedOp } from "../operations";
@@ -52,6 +53,9 @@ export function createOutages(
   let latest: Outage | null = null;
   let restored: Outage | null = null;
   const past: Outage[] = [];
+  let promotion:
+    | { readonly from: SiteId | undefined; readonly to: SiteId; readonly atMs: number }
+    | undefined;
 
   function hasHangingWrite(atMs: number): boolean {
     const calledBefore = atMs - stallThresholdMs(typicalLatencyMs());
@@ -116,6 +120,8 @@ export function createOutages(
   return {
     add(event) {
       served.add(event);
+      if (event.kind === "view" && event.primary !== null && event.primary !== promotion?.to)
+        promotion = { from: promotion?.to, to: event.primary, atMs: event.atMs };
       if (event.kind !== "note" || event.site !== "coordinator" || event.canWrite === undefined) return;
       // An outage also ends when the coordinator reports that writes are possible again, before any client has tried.
       const over = event.canWrite ? inProgress(event.atMs) : null;
@@ -127,7 +133,11 @@ export function createOutages(
       else if (isUnavailabilityError(write.end.error)) onRefused(write);
       served.ended(write);
     },
-    latest: (nowMs) => ongoing(nowMs) ?? latest,
+    latest(nowMs) {
+      const outage = ongoing(nowMs) ?? latest;
+      if (outage === null || promotion?.from === undefined || promotion.atMs < outage.lastOkMs) return outage;
+      return { ...outage, replaced: promotion.from };
+    },
     longest: (nowMs, counts = () => true) =>
       [...past, restored, ongoing(nowMs)]
         .filter((outage) => outage !== null && counts(intervalOf(outage, nowMs)))

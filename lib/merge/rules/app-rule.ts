@@ -13,7 +13,6 @@ import { isTransfer } from "./bounded";
 import { createDeltaSums } from "./delta-sums";
 import { valueUnder } from "./lww-value";
 import type { Plan, ProposedWrite, Rule, RuleHost } from "./rule";
-import { isRunaway } from "./runaway";
 import { createSiblingRule } from "./sibling-rule";
 import { type Context, type Fold, liveSiblings, unfolded } from "./siblings";
 import { createVersions } from "./versions";
@@ -39,8 +38,8 @@ export function createAppRule(site: RuleHost): Rule {
     const program = programFor(rules, key);
     if (program !== null && all.length > 1) {
       const merged = versions.show(key, program);
-      if (!merged.ok && isRunaway(merged.error.why)) stalled.add(key);
-      return merged.ok ? merged : { fault: merged.error.why };
+      if (!merged.ok && merged.error.isRunaway) stalled.add(key);
+      return merged.ok ? merged : { fault: merged.error };
     }
     // A single value already reflects everything its writer had read, so there is nothing to merge.
     const value = liveSiblings(all).length > 1 ? mergeByRules(all, key, rules, sums.of) : null;
@@ -76,7 +75,7 @@ export function createAppRule(site: RuleHost): Rule {
     plan(request, agreedResult) {
       const { op, context, served } = request;
       if (served === "app" && isStaleContext(op, context, announced(op.key))) {
-        const why = `Others have written "${op.key}" since this session read it, and every city may have forgotten what it was: read it again.`;
+        const why = `"${op.key}" has changed since this session read it. Read it again before writing.`;
         return { result: err({ error: "REVISION_CONFLICT", why, value: shown(op.key).value }) };
       }
       const plan = siblings.plan(request, agreedResult);

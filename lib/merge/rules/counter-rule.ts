@@ -1,5 +1,5 @@
 import { err, ok, type Result } from "../../kernel/result";
-import { cityOf, listOf } from "../../protocol/format";
+import { cityOf, describeWrite, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { WriteOperation } from "../../protocol/operation";
 import type { Write } from "../../protocol/site/merge-full-sync";
@@ -127,8 +127,7 @@ function isZeroIncrement(op: WriteOperation): boolean {
   return op.f === "increment" && op.by === 0;
 }
 
-const whyNoDelete =
-  "A bounded counter is not deleted: other sites hold rights to it and may be using them at this moment.";
+const whyNoDelete = "A bounded counter cannot be deleted, because other sites may be spending their shares.";
 
 /** Receipts for two concurrent writes to a bounded counter. A write of any other type loses. */
 function boundedReceipts(key: string, a: KnownWrite, b: KnownWrite): readonly Receipt[] {
@@ -137,7 +136,7 @@ function boundedReceipts(key: string, a: KnownWrite, b: KnownWrite): readonly Re
   if (first === undefined) return [];
   if (second !== undefined) return counted.map(({ write }) => mergedReceipt(key, write));
   const { opId } = first.write;
-  const why = `A concurrent write, ${opId}, made the key a bounded counter, and that type wins.`;
+  const why = `The key became a bounded counter in ${describeWrite(opId)}, which was concurrent. That type wins.`;
   return others.map(({ write }) => overwrittenReceipt("bounded", key, write, opId, why));
 }
 
@@ -159,8 +158,8 @@ function rightsExhausted({ accounts, stream }: CounterSite, key: string, wanted:
   const others = Object.entries(accounts.holders(key)).filter(([holder, n]) => holder !== stream && n > 0);
   const elsewhere =
     others.length === 0
-      ? "nobody else holds any"
+      ? "No other site holds any"
       : listOf(others.map(([holder, n]) => `${cityOf(holder.replace(/#\d+$/, "") as SiteId)} holds ${n}`));
-  const why = `This site holds rights to ${own} of "${key}" and ${wanted} were wanted; ${elsewhere}.`;
+  const why = `This site's share of "${key}" is ${own}, and the request needs ${wanted}. ${elsewhere}.`;
   return { error: "RIGHTS_EXHAUSTED", why, value: accounts.value(key) };
 }

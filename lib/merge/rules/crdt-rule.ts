@@ -1,6 +1,7 @@
 import { covers } from "../../clock/vector";
 import { canonicalJson } from "../../kernel/json";
 import { err } from "../../kernel/result";
+import { describeWrite } from "../../protocol/format";
 import type { OpId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { WriteOperation } from "../../protocol/operation";
@@ -141,7 +142,7 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
 
 const absent: ShownValue = { value: null, type: null, version: null };
 
-const whyFull = `The document of the rule crdt remembers all that was overwritten, ${limits.documentItems} pieces by now, and takes no more: another mode, or a reset, begins a new one.`;
+const whyFull = `The CRDT document has reached its limit of ${limits.documentItems} items, including overwritten ones. Reset the lab or change the mode.`;
 
 /** The register or record field that a write overwrites. Null for other operations. */
 type Cell = { readonly type: DataType; readonly field: string | null } | null;
@@ -175,7 +176,7 @@ function crdtReceipts(
 
 function registerReceipt(key: string, write: Write, author: OpId): Receipt {
   if (write.opId === author) return keptReceipt("crdt", key, write, "Its site has the higher Yjs client id.");
-  const why = `Only one value can be kept. The concurrent write ${author} wins because it has the higher Yjs client id, regardless of time.`;
+  const why = `Only one value can be kept. ${describeWrite(author)} was concurrent and wins because it has the higher Yjs client id, regardless of time.`;
   return overwrittenReceipt("crdt", key, write, author, why);
 }
 
@@ -191,7 +192,7 @@ function typeConflictReceipts(
   winner: Write,
   shows: DataType | null,
 ): readonly Receipt[] {
-  const why = `A concurrent write, ${winner.opId}, made the key a ${shows}, and that type wins.`;
+  const why = `The key became a ${shows} in ${describeWrite(winner.opId)}, which was concurrent. That type wins.`;
   return [
     overwrittenReceipt("crdt", key, loser, winner.opId, why),
     keptReceipt("crdt", key, winner, `The key is now a ${shows}.`),

@@ -1,5 +1,5 @@
 import type { LwwOrder } from "../../protocol/cluster";
-import { cityOf } from "../../protocol/format";
+import { cityOf, describeWrite } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { WriteOperation } from "../../protocol/operation";
 import type { MergeFullSync, StampedKey, Write } from "../../protocol/site/merge-full-sync";
@@ -171,19 +171,21 @@ function recordConflict(
     const why =
       lost === loser.write
         ? describeLoss(write, lost, ahead)
-        : `It was part of the value of ${loser.write.opId}, which lost to ${write.opId}.`;
+        : `It was part of the value of ${describeWrite(loser.write.opId)}, which lost to ${describeWrite(write.opId)}.`;
     receipts.add(overwrittenReceipt(merge, key, lost, write.opId, why));
   }
   for (const part of shown) {
     if (part === write)
-      receipts.add(keptReceipt(merge, key, write, `It beat ${loser.write.opId} because it ${ahead}.`));
+      receipts.add(
+        keptReceipt(merge, key, write, `It beat ${describeWrite(loser.write.opId)} because it ${ahead}.`),
+      );
     else if (receipts.outcomeOf(merge, part.opId) === "overwritten")
-      receipts.add(keptReceipt(merge, key, part, `It is part of the value of ${write.opId}.`));
+      receipts.add(keptReceipt(merge, key, part, `It is part of the value of ${describeWrite(write.opId)}.`));
   }
 }
 
 function describeLoss(winner: Write, loser: Write, ahead: string): string {
   return hasSeen(loser.shadow, winner)
-    ? `It was written after ${winner.opId} had been seen at ${cityOf(loser.site as SiteId)}, but that write ${ahead}. It was acknowledged but never visible.`
-    : `It lost to ${winner.opId} at ${cityOf(winner.site as SiteId)}, which was concurrent and ${ahead}.`;
+    ? `It was written after ${describeWrite(winner.opId)} had been seen at ${cityOf(loser.site as SiteId)}, but that write ${ahead}. It was acknowledged but never visible.`
+    : `It lost to ${describeWrite(winner.opId, winner.site)}, which was concurrent and ${ahead}.`;
 }

@@ -5,7 +5,12 @@ import type { DataType, TypedValue } from "../../protocol/site/replicated-op";
 import { setOf } from "../typed-value";
 
 /** Why a merge function failed, worded for its author. */
-export type MergeFunctionError = { readonly why: string; readonly line: number | null };
+export type MergeFunctionError = {
+  readonly why: string;
+  readonly line: number | null;
+  /** It ran out of time or memory. Unlike other faults, this costs the call's whole allowance. */
+  readonly isRunaway?: true;
+};
 /** The merged value (null for an absent key) or an error. */
 export type Merged = Result<TypedValue | null, MergeFunctionError>;
 

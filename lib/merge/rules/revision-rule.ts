@@ -1,4 +1,5 @@
 import { err, type Result } from "../../kernel/result";
+import { describeWrite } from "../../protocol/format";
 import type { WriteOperation } from "../../protocol/operation";
 import type { Revision, TypedValue } from "../../protocol/site/replicated-op";
 import { leafOf } from "../agreed";
@@ -54,12 +55,12 @@ function planRevision(
     // Seeded data (`seq` 0) counts as read by every session.
     const hasRead = winningLeaves(leaves).some(({ write: { stream, seq } }) => seq <= (context[stream] ?? 0));
     if (!hasRead) {
-      const why = `"${op.key}" is at revision ${nameOf(winner)}, which this session has not read: read it and write again.`;
+      const why = `"${op.key}" is now at revision ${nameOf(winner)}. Read it again before writing.`;
       return err({ error: "REVISION_CONFLICT", why, value: winner.value?.value ?? null });
     }
   }
   if (leaves.length >= maxLeaves) {
-    const why = `The key "${op.key}" has ${leaves.length} branches: settle them before it is edited.`;
+    const why = `The key "${op.key}" has ${leaves.length} conflicting branches. Resolve them before editing it.`;
     return err({ error: "TOO_MANY_SIBLINGS", why });
   }
   return agreedResult ?? applyWrite(winner?.value ?? null, op);
@@ -92,7 +93,7 @@ function recordRevision(
   const branches = new Set(replaced.map(({ hash }) => hash));
   for (const { write: settled } of branches.size > 1 ? replaced : []) {
     const all = branches.size === 2 ? "both" : `all ${branches.size}`;
-    const why = `It was resolved by ${write.opId}, which was based on ${all} branches.`;
+    const why = `It was resolved by ${describeWrite(write.opId)}, which was based on ${all} branches.`;
     receipts.add({ ...note, op: settled.opId, outcome: "overwritten", by: write.opId, why });
   }
   // Weaker branches already have a receipt, and a key that a whole hall writes has a hundred of them.
@@ -105,14 +106,14 @@ function recordRevision(
     const [winner, loser] = isAhead ? [leaf, other] : [other, leaf];
     const by = winner.write.opId;
     if (winner.hash === loser.hash) {
-      const shared = `It made the same edit to the same revision as ${by}, so the two become one revision`;
+      const shared = `It made the same edit to the same revision as ${describeWrite(by)}, so the two become one revision`;
       const lost = { outcome: "overwritten", unseen: true, why: `${shared} and count only once.` } as const;
       const merged = { outcome: "merged", why: `${shared}.` } as const;
       receipts.add({ ...note, op: loser.write.opId, by, ...(isAdditive(f) ? lost : merged) });
       continue;
     }
     receipts.add({ ...note, op: loser.write.opId, outcome: "sibling", by, why: describeLoss(winner, loser) });
-    const why = `It is the winning revision, and ${loser.write.opId} is kept as a conflict.`;
+    const why = `It is the winning revision, and ${describeWrite(loser.write.opId)} is kept as a conflict.`;
     receipts.add({ ...note, op: by, outcome: "kept", by: loser.write.opId, why });
   }
 }
@@ -120,11 +121,12 @@ function recordRevision(
 function describeLoss(winner: Leaf, loser: Leaf): string {
   const by = winner.write.opId;
   const tail = "It is kept as a conflict until it is resolved.";
-  if (loser.value === null) return `It is a delete, so it loses to ${by} on a live branch. ${tail}`;
+  if (loser.value === null)
+    return `It is a delete, so it loses to ${describeWrite(by)} on a live branch. ${tail}`;
   if (winner.edits > loser.edits)
-    return `The branch of ${by} has ${winner.edits} edits and this one has ${loser.edits}. The longer branch wins, regardless of time. ${tail}`;
+    return `The branch of ${describeWrite(by)} has ${winner.edits} edits and this one has ${loser.edits}. The longer branch wins, regardless of time. ${tail}`;
   const edits = winner.edits === 1 ? "1 edit" : `${winner.edits} edits`;
-  return `Both branches have ${edits}, and ${by} has the greater hash. ${tail}`;
+  return `Both branches have ${edits}, and ${describeWrite(by)} has the greater hash. ${tail}`;
 }
 
 /** The winner and any leaves with the same hash. */

@@ -1,3 +1,4 @@
+import { describeWrite } from "../../protocol/format";
 import type { OpId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import type { MergeFullSync } from "../../protocol/site/merge-full-sync";
@@ -123,14 +124,14 @@ function recordSiblings(
 }
 
 function whyReplaced(by: OpId, count: number): string {
-  if (count === 1) return `It was replaced by ${by}, whose client had read it.`;
-  return `It was resolved by ${by}, whose client had read ${count === 2 ? "both" : `all ${count}`} values.`;
+  if (count === 1) return `It was replaced by ${describeWrite(by)}, whose client had read it.`;
+  return `It was resolved by ${describeWrite(by)}, whose client had read ${count === 2 ? "both" : `all ${count}`} values.`;
 }
 
 function describeSibling(one: OpId, other: OpId, hadRead: boolean): string {
   return hadRead
-    ? `A false sibling: the writer of ${one} had read ${other}, but a single version vector per key cannot record that.`
-    : `Both are kept: the writer of ${one} had not read ${other}.`;
+    ? `A false sibling: the author of ${describeWrite(one)} had read ${describeWrite(other)}, but a single version vector per key cannot record that.`
+    : `Both are kept: the author of ${describeWrite(one)} had not read ${describeWrite(other)}.`;
 }
 
 function describeResolution(rules: string): string {

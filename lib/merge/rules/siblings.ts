@@ -9,6 +9,7 @@ import type { ShownValue } from "../rule-view";
 import { applyWrite, type Refusal } from "../typed-value";
 import { compareLwwHlc } from "../write";
 import type { Sibling } from "./dotted-map";
+import type { MergeFunctionError } from "./merge-function";
 
 /** A session's causal context for a key: a version vector, "held" for everything at this site, or null for none. */
 export type Context = Vector | "held" | null;
@@ -27,7 +28,7 @@ export function isSiblingRule(rule: MergeRule): rule is SiblingRule {
 }
 
 /** The merged value (null for an absent key), or why the siblings remain. */
-type Folded = { readonly value: TypedValue | null } | { readonly fault: string | null };
+type Folded = { readonly value: TypedValue | null } | { readonly fault: MergeFunctionError | null };
 export type Fold = (all: readonly Sibling[], key: string) => Folded;
 /** No rule resolves the siblings. */
 export const unfolded: Folded = { fault: null };
@@ -44,7 +45,10 @@ export function showSiblings(all: readonly Sibling[], key: string, fold?: Fold):
   const [first] = shown;
   if (first === undefined) return { value: null, type: null, version };
   const { value, type } = first.value;
-  const fault = folded.fault === null ? {} : { fault: folded.fault };
+  const fault = folded.fault && {
+    fault: folded.fault.why,
+    ...(folded.fault.isRunaway && { isRunaway: true }),
+  };
   if (shown.length === 1) return { value, type, version, ...fault };
   return { value: siblingsOf(shown), type, version, ...siblingIdsOf(all), ...fault };
 }
@@ -115,12 +119,12 @@ function siblingsOf(present: readonly LiveSibling[]): Json {
 
 /** Error for an operation that needs a single value when the key has siblings. */
 export function unresolvedSiblingsError({ f, key }: WriteOperation, count: number, value: Json): Refusal {
-  const why = `The key "${key}" holds ${count} values side by side`;
+  const why = `The key "${key}" has ${count} siblings`;
   if (f === "cas") return { error: "CAS_MISMATCH", why: `${why}.`, value };
-  return { error: "SIBLINGS", why: `${why}: settle them by a put before changing a part.` };
+  return { error: "SIBLINGS", why: `${why}. Resolve them with a put first.` };
 }
 
 export function tooManySiblingsError(key: string): Refusal {
-  const why = `The key "${key}" already holds ${limits.maxSiblings} values that this session has not read: read them and write one that settles them.`;
+  const why = `The key "${key}" already has ${limits.maxSiblings} siblings. Read them, then write a value that resolves them.`;
   return { error: "TOO_MANY_SIBLINGS", why };
 }

@@ -47,6 +47,8 @@ export const podSiteSnapshotSchema = z.object({
   cannotWrite: z.nullable(z.string()),
   /** The lab server cannot reach its tab, and cannot tell whether it has crashed or is partitioned. */
   isUnreachable: z.optional(z.literal(true)),
+  /** The site is back, but the coordinator has not had a heartbeat from it yet. */
+  isReconnecting: z.optional(z.literal(true)),
 });
 export type PodSiteSnapshot = z.infer<typeof podSiteSnapshotSchema>;
 
@@ -57,6 +59,8 @@ export const outageSchema = z.object({
   firstOkMs: z.nullable(z.number()),
   /** Writes rejected during the outage. 0 if it is known only from the sites' own reports. */
   failed: z.int().check(z.gte(0)),
+  /** The primary when the outage began, if another has been promoted since. */
+  replaced: z.optional(siteIdSchema),
 });
 export type Outage = z.infer<typeof outageSchema>;
 

@@ -67,7 +67,7 @@ test("[C103] the change is aborted if the primary does not confirm the pause", (
   pod.run(2100);
   expect(pod.view()).toMatchObject({ phase: "serving", epoch: 1, primary: "mumbai", change: null });
   expect(pod.view().cluster.ack).toBe("async");
-  expect(pod.view().reason).toBe("The change is given up: Mumbai did not pause its writes in time.");
+  expect(pod.view().reason).toBe("The change was cancelled. Mumbai did not pause its writes in time.");
 });
 
 test("[C103] losing the primary aborts the change, and the old settings choose the successor", () => {
@@ -78,7 +78,7 @@ test("[C103] losing the primary aborts the change, and the old settings choose t
   change(pod, { preset: "postgres-async" });
   pod.close("mumbai");
   pod.run(200);
-  expect(notes(pod)).toContain("The change is given up: Mumbai closed its page and gave its lease back.");
+  expect(notes(pod)).toContain("The change was cancelled. Mumbai shut down and released its lease.");
   expect(pod.view()).toMatchObject({ primary: "delhi", epoch: 2, cluster: { ack: "sync" } });
 });
 
@@ -92,7 +92,7 @@ test("[C103] without a live primary the change applies at once and the next epoc
   pod.run(100);
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 2, change: { above: 1 } });
   expect(reasons(pod)).toContain(
-    "Switched from settings of its own to postgres-async: the next primary begins a new epoch.",
+    "Switched from custom settings to “PostgreSQL, asynchronous”. The next primary will start a new epoch.",
   );
 });
 
@@ -132,10 +132,10 @@ test("[C81] [C105] the view mirrors each new epoch and describes the change in t
     pod.run(1000);
   }
   expect(pod.view()).toMatchObject({ epoch: 3, primary: "mumbai" });
-  const claims = reasons(pod).filter((reason) => reason.includes("Mumbai leads epoch"));
-  expect(claims.slice(1).map((reason) => reason.split(" by its")[0])).toEqual([
-    "Changed failback. Mumbai leads epoch 2",
-    "Mumbai leads epoch 3",
+  const claims = reasons(pod).filter((reason) => reason.includes("Mumbai took over in epoch"));
+  expect(claims.slice(1).map((reason) => reason.split(/(?<=\d)\./)[0])).toEqual([
+    "Changed failback. Mumbai took over in epoch 2",
+    "Mumbai took over in epoch 3",
   ]);
 });
 
@@ -148,10 +148,10 @@ test("[C105] a change is described by preset names, or else by the changed setti
   change(pod, { preset: "cassandra-one" });
   pod.run(1100);
   expect(reasons(pod).filter((reason) => reason.match(/^(Changed|Switched)/))).toEqual([
-    "Switched from postgres-async to postgres-sync: Mumbai stays primary.",
-    "Changed sync: Mumbai stays primary.",
-    "Switched from settings of its own to single: Mumbai stays primary.",
-    "Switched from single to cassandra-one, with the data of Mumbai: all sites agreed.",
+    "Switched from “PostgreSQL, asynchronous” to “PostgreSQL, synchronous”. Mumbai stays primary.",
+    "Changed sync. Mumbai stays primary.",
+    "Switched from custom settings to “Single server, no replica”. Mumbai stays primary.",
+    "Switched from “Single server, no replica” to “Cassandra”. The data comes from Mumbai. All sites were in sync.",
   ]);
 });
 

@@ -29,7 +29,7 @@ test("[C80] the coordinator neither promotes nor grants leases when sites elect 
   claim(pod, "delhi", 50_000);
   expect(pod.view()).toMatchObject({ epoch: 3, primary: "pune" });
   pod.promote("delhi");
-  expect(pod.refused()).toContain("decide among themselves");
+  expect(pod.refused()).toContain("elect their own primary");
 });
 
 test("[C81] the claim with the highest epoch wins, and a tie is noted", () => {
@@ -37,7 +37,7 @@ test("[C81] the claim with the highest epoch wins, and a tie is noted", () => {
   claim(pod, "mumbai", 1);
   claim(pod, "pune", 1);
   expect(pod.view()).toMatchObject({ epoch: 1, primary: "mumbai" });
-  expect(notes(pod).filter((text) => text.includes("both say that they are primary"))).toHaveLength(1);
+  expect(notes(pod).filter((text) => text.includes("each claim to be the primary"))).toHaveLength(1);
   claim(pod, "mumbai", 1, "replica");
   expect(pod.view()).toMatchObject({ epoch: 1, primary: "pune" });
   claim(pod, "pune", 2);
@@ -107,7 +107,9 @@ test("[C83] without a lease store majority there is no renewal and no failover",
   pod.run(6000);
   expect(pod.life("mumbai").leaseUntil).toBe(lastLease);
   expect(pod.view()).toMatchObject({ epoch: 1, primary: "mumbai" });
-  expect(pod.snapshot().waitingFor).toMatch(/^The lease store has lost its majority: Pune and Delhi are out/);
+  expect(pod.snapshot().waitingFor).toMatch(
+    /^The lease store has lost its majority.* Pune and Delhi are unreachable/,
+  );
   pod.join("delhi");
   pod.run(2000);
   expect(pod.life("mumbai").leaseUntil).toBeGreaterThan(pod.now());
@@ -125,11 +127,11 @@ test("[C84] failsafe keeps the primary only while every other member confirms it
   pod.life("delhi").cut = true;
   pod.run(8000);
   expect(mumbai.leaseUntil).toBeGreaterThan(pod.now());
-  expect(notes(pod).at(-1)).toContain("every other member confirms Mumbai");
+  expect(notes(pod).at(-1)).toContain("Mumbai stays primary in failsafe mode");
   mumbai.peers = [{ site: city("pune"), state: "alive" }];
   pod.run(6000);
   expect(mumbai.leaseUntil).toBeLessThan(pod.now());
-  expect(pod.snapshot().waitingFor).toContain("Delhi cannot confirm Mumbai");
+  expect(pod.snapshot().waitingFor).toContain("Delhi cannot confirm it");
 });
 
 const topology = {
@@ -147,7 +149,7 @@ test("[C85] an unreachable primary is replaced only if its replicas report broke
   expect(statusOf(pod, "mumbai")).toBe("suspect");
   expect(pod.view()).toMatchObject({ epoch: 1, primary: "mumbai" });
   const why =
-    "Mumbai is unreachable from here, but Pune and Delhi still stream from it, so it lives: no action.";
+    "The coordinator cannot reach Mumbai. It still replicates to Pune and Delhi, so it is not declared dead.";
   expect(notes(pod).filter((text) => text === why)).toHaveLength(1);
   streams(pod, "mumbai", false, "pune", "delhi");
   pod.run(1500);
@@ -163,7 +165,7 @@ test("[C86] replicas of a dead intermediate are reparented to its upstream", () 
   pod.run(4500);
   expect(pod.view()).toMatchObject({ epoch: 1, primary: "mumbai" });
   expect(pod.view().cluster.upstream).toEqual({ pune: "mumbai", delhi: "mumbai" });
-  expect(pod.view().reason).toBe("Pune is dead: Delhi now streams from Mumbai.");
+  expect(pod.view().reason).toBe("Pune is down, so Delhi now streams from Mumbai.");
 });
 
 test("[C87] no second automatic recovery within a minute", () => {
@@ -176,7 +178,7 @@ test("[C87] no second automatic recovery within a minute", () => {
   pod.crash("pune");
   pod.run(20_000);
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
-  expect(pod.snapshot().waitingFor).toContain("would be flapping: an operator must decide");
+  expect(pod.snapshot().waitingFor).toContain("To prevent flapping, the next one must be manual");
   pod.run(45_000);
   expect(pod.view()).toMatchObject({ epoch: 3, primary: "delhi" });
 });
@@ -202,7 +204,7 @@ test("[C88] an ineligible replica's extra writes are counted as lost", () => {
   pod.crash("mumbai");
   pod.run(4000);
   expect(pod.view()).toMatchObject({ primary: "delhi" });
-  expect(notes(pod)).toContain("Pune is further ahead than Delhi but not valid: 3 writes are counted lost.");
+  expect(notes(pod)).toContain("Pune is ahead of Delhi but cannot be promoted. 3 writes are lost.");
 });
 
 const managed = { preset: "rds-multi-az-cluster" } as const;
@@ -213,7 +215,7 @@ test("[C89] promotion waits for fencing, which is retried every second", () => {
   pod.run(20_000);
   expect(pod.view()).toMatchObject({ epoch: 1, primary: null });
   expect(pod.snapshot().waitingFor).toBe(
-    "Mumbai is not proven to have stopped, and without that proof nobody is promoted (stonith).",
+    "Failover is waiting for confirmation that Mumbai is powered off (STONITH).",
   );
   expect(pod.fences().length).toBeGreaterThan(10);
   expect(pod.fences()[0]).toEqual({ site: "mumbai", incarnation: 1 });
@@ -258,7 +260,7 @@ test("[C119] a provider notices a lost disk no sooner than a silent site", () =>
   pod.run(2900);
   expect(pod.view().primary).toBeNull();
   expect(pod.fences()).toEqual([]);
-  expect(pod.snapshot().waitingFor).toContain("The provider has not yet confirmed that Mumbai has failed");
+  expect(pod.snapshot().waitingFor).toContain("to confirm that Mumbai has failed");
   pod.run(500);
   pod.fenced("mumbai", 1);
   pod.run(100);
@@ -277,7 +279,7 @@ test("[C91] managed readers apply their backlog before a promotion", () => {
   pod.fenced("mumbai", 1);
   pod.run(3000);
   expect(pod.view().primary).toBeNull();
-  expect(pod.snapshot().waitingFor).toContain("Delhi still applies what was received");
+  expect(pod.snapshot().waitingFor).toContain("waiting for Delhi to apply");
   pod.life("delhi").appliedLsn = 9;
   pod.run(1100);
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "pune" });
@@ -337,7 +339,7 @@ test("[C93] manual failback is a switchover or is refused", () => {
   pod.crash("mumbai");
   pod.run(5000);
   pod.failback("pune");
-  expect(pod.refused()).toContain("no living primary to take the reign back from");
+  expect(pod.refused()).toContain("Failback needs a running primary");
 });
 
 test("[C94] a replica is asked to rejoin, the primary is not", () => {
@@ -358,7 +360,7 @@ test("[C99] under rule any, a candidate must be the most advanced of enough resp
   pod.crash("mumbai");
   pod.run(4000);
   expect(pod.view().primary).toBeNull();
-  expect(pod.view().reason).toContain("Every acknowledged write is on 1 of Pune, Delhi and Lima");
+  expect(pod.view().reason).toContain("needs the log positions of 3 of Pune, Delhi and Lima");
   pod.join("delhi");
   pod.run(1500);
   expect(pod.view()).toMatchObject({ epoch: 2, primary: "delhi" });

@@ -61,7 +61,7 @@ test("[C14] after its own pause the coordinator declares no site dead and restar
   pod.run(1000);
   pod.suspend(10_000);
   expect(trio.map((site) => statusOf(pod, site))).not.toContain("dead");
-  expect(records(pod, "note").at(-1)?.text).toContain("itself was away for 10.0 s");
+  expect(records(pod, "note").at(-1)?.text).toContain("was paused for 10.0 s");
   pod.run(2950);
   expect(statusOf(pod, "delhi")).toBe("suspect");
   pod.run(100);
@@ -76,7 +76,7 @@ test("[C16] a busy server's delay is deducted from every site's silence", () => 
   // For four seconds it ticks only twice a second, each time 400 ms late.
   for (let look = 0; look < 9; look += 1) pod.suspend(450);
   expect(trio.map((site) => statusOf(pod, site))).toEqual(["alive", "alive", "alive"]);
-  expect(records(pod, "note").filter(({ text }) => text.includes("late itself"))).toHaveLength(1);
+  expect(records(pod, "note").filter(({ text }) => text.includes("running slowly"))).toHaveLength(1);
   pod.run(1_500);
   expect(statusOf(pod, "delhi")).toBe("suspect");
   pod.run(1_500);
@@ -93,7 +93,7 @@ test("[C16] repeated pauses over half a second are noted once and do not mask a 
     pod.run(1000);
   }
   expect(trio.map((site) => statusOf(pod, site))).toEqual(["alive", "alive", "dead"]);
-  expect(records(pod, "note").filter(({ text }) => /was away|late itself/.test(text))).toHaveLength(1);
+  expect(records(pod, "note").filter(({ text }) => /was paused|running slowly/.test(text))).toHaveLength(1);
 });
 
 test("[C14] a coordinator pause does not revive dead sites", () => {
@@ -125,6 +125,6 @@ test("[C5] every status change is recorded with its evidence", () => {
   pod.run(1100);
   const findings = records(pod, "detect").filter(({ target }) => target === "delhi");
   expect(findings.map(({ state }) => state)).toEqual(["alive", "suspect", "dead", "alive"]);
-  expect(findings[2]?.evidence).toBe("Silent for 3.0 s; the limit is 3.0 s.");
+  expect(findings[2]?.evidence).toBe("No heartbeat for 3.0 s. The failure timeout is 3.0 s.");
   expect(findings[3]?.evidence).toBe("A heartbeat arrived after 5.0 s of silence.");
 });

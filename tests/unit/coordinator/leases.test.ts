@@ -68,7 +68,7 @@ test("[C32] a shorter timeout does not shorten a lease that was granted before",
   pod.life("mumbai").frozen = true;
   pod.run(granted - pod.now());
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1 });
-  expect(pod.snapshot().waitingFor).toMatch(/^Mumbai may still hold its lease/);
+  expect(pod.snapshot().waitingFor).toMatch(/^Failover must wait .* for Mumbai's lease/);
   pod.run(1000);
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 2 });
 });
@@ -106,9 +106,7 @@ test("[C34] a primary's lease ends early only once it reports the vacant view", 
   pod.run(2000);
   pod.promote("pune");
   expect(pod.view()).toMatchObject({ primary: null });
-  expect(pod.snapshot().waitingFor).toMatch(
-    /^Delhi may still hold its lease for \d\.\d s; nobody is promoted before\.$/,
-  );
+  expect(pod.snapshot().waitingFor).toMatch(/^Failover must wait \d\.\d s for Delhi's lease to expire\.$/);
   pod.run(2000);
   expect(pod.view()).toMatchObject({ primary: "pune", epoch: 3 });
   expect(promotedAt(pod)).toBeGreaterThanOrEqual(lastRenewal + 3000);

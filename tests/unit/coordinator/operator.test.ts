@@ -17,7 +17,7 @@ test("[C60] a timing change keeps the epoch and restarts the silence timers", ()
     epoch: 1,
     generation: 0,
     phase: "serving",
-    reason: "The operator changed readFrom and detector.",
+    reason: "Changed readFrom and detector.",
   });
   expect(trio.map((site) => statusOf(pod, site))).toEqual(["alive", "alive", "alive"]);
   // The lease that was granted for 20 s is over by then.
@@ -33,7 +33,7 @@ test("[C61] a change of mode waits until every replica holds what the primary ho
   change(pod, { mode: "active-active" });
   pod.run(1500);
   expect(pod.view()).toMatchObject({ phase: "draining", epoch: 1, primary: "mumbai", generation: 0 });
-  expect(pod.snapshot().waitingFor).toMatch(/Writes pause until every site holds the same\.$/);
+  expect(pod.snapshot().waitingFor).toMatch(/Writes are paused until every site has caught up\.$/);
   pod.life("delhi").position = { epoch: 1, lsn: 5 };
   pod.run(1000);
   expect(pod.view()).toMatchObject({
@@ -53,7 +53,7 @@ test("[C61] the drain waits at most three seconds, then reports the loss", () =>
   const asked = pod.now();
   pod.run(3100);
   expect(pod.view()).toMatchObject({ generation: 1, seed: "mumbai" });
-  expect(pod.view().reason).toContain("what Mumbai lacks is lost");
+  expect(pod.view().reason).toContain("writes that Mumbai missed are lost");
   expect((views(pod).at(-1)?.atMs ?? 0) - asked).toBe(3000);
 });
 
@@ -125,7 +125,9 @@ test("[C62] a mode change is refused if the seed would lack acknowledged writes"
   pod.close("mumbai");
   pod.run(500);
   change(pod, { mode: "active-active" });
-  expect(pod.refused()).toMatch(/^Only Mumbai holds every acknowledged write.*into another mode\.$/);
+  expect(pod.refused()).toMatch(
+    /^The mode cannot be changed yet. Only the old primary has every acknowledged write/,
+  );
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 0 });
 });
 
@@ -138,7 +140,7 @@ test("[C62] the change is aborted if every possible seed fails", () => {
   pod.run(7000);
   expect(pod.view().cluster.mode).toBe("active-passive");
   expect(pod.view()).toMatchObject({ phase: "serving", generation: 0, primary: null });
-  expect(views(pod).some(({ view }) => view.reason.startsWith("The change is given up: "))).toBe(true);
+  expect(views(pod).some(({ view }) => view.reason.startsWith("The change was cancelled. "))).toBe(true);
 });
 
 test("[C69] a seed that itself awaits a full sync is replaced once by the most advanced site", () => {
@@ -207,7 +209,7 @@ test("[C64] the old primary keeps its role if it flushed more while stepping dow
   pod.run(200);
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 2 });
   expect(records(pod, "note").at(-1)?.text).toBe(
-    "Delhi is not promoted after all: it lacks the last writes of its predecessor.",
+    "Delhi cannot be promoted, because it is missing the old primary's last writes.",
   );
 });
 
@@ -233,7 +235,7 @@ test("[C65] a forced promotion uses the named site and reports the loss", () => 
     reason: "The operator made Pune the primary.",
   });
   expect(records(pod, "note").at(-1)?.text).toBe(
-    "Pune is promoted although Delhi is further ahead: what Pune lacks is lost.",
+    "Pune was promoted while behind Delhi. The writes that it missed are lost.",
   );
 });
 
@@ -247,12 +249,12 @@ test("[C66] an invalid promotion is refused with a reason", () => {
   });
   expect(refusals).toEqual([
     "Mumbai is already the primary.",
-    "Pune may not be promoted: only Mumbai is known to hold every acknowledged write.",
-    "Delhi may not be promoted: it is dead.",
+    "Pune cannot be promoted. Only Mumbai is known to have every acknowledged write.",
+    "Delhi cannot be promoted, because it is down.",
   ]);
   const none = runningPod({ failover: "none" });
   none.promote("pune");
-  expect(none.refused()).toContain("no failover");
+  expect(none.refused()).toContain("Failover is turned off");
   const many = runningPod({ preset: "yjs" });
   many.promote("pune");
   expect(many.refused()).toContain("there is no primary to choose");
@@ -282,7 +284,7 @@ test("[C67] primary failure aborts a switchover, and a coordinator restart abort
   pod.stop();
   pod.start();
   expect(pod.view()).toMatchObject({ phase: "serving", primary: "delhi", epoch: 2, generation: 0 });
-  expect(pod.view().reason).toContain("gave up the change");
+  expect(pod.view().reason).toContain("The change was cancelled");
 });
 
 test("[C68] before anybody has joined, every change takes effect at once", () => {
@@ -305,7 +307,7 @@ test("[C70] a single site is the only member; the others are spares and never pr
   pod.run(60_000);
   expect(pod.view()).toMatchObject({ primary: "mumbai", members: ["mumbai"] });
   pod.promote("pune");
-  expect(pod.refused()).toBe("Pune may not be promoted: it is a spare that nothing is replicated to.");
+  expect(pod.refused()).toBe("Pune cannot be promoted, because it is a spare and holds no data.");
   pod.join("mumbai");
   pod.run(100);
   change(pod, { mode: "active-passive" });

@@ -29,7 +29,9 @@ test("[C95] a site is declared dead above phi 8, with the value as evidence", ()
   pod.run(1900);
   expect(statusOf(pod, "delhi")).toBe("dead");
   const evidence = records(pod, "detect").filter(({ target }) => target === "delhi");
-  expect(evidence.at(-1)?.evidence).toMatch(/^Silent for 3\.\d s: phi \d+\.\d over 8\.$/);
+  expect(evidence.at(-1)?.evidence).toMatch(
+    /^No heartbeat for 3\.\d s\. Phi is \d+\.\d, above the threshold of 8\.$/,
+  );
 });
 
 test("[C96] the exponential form takes over 18 s at a beat a second", () => {
@@ -53,7 +55,7 @@ test("[C97] the lease detector declares a holder dead at expiry, never earlier",
   pod.run(200);
   expect(records(pod, "detect").at(-1)).toMatchObject({
     target: "mumbai",
-    evidence: "Its lease has run out at the store.",
+    evidence: "Its lease has expired.",
   });
 });
 

@@ -11,7 +11,7 @@ import type { SiteId } from "../../../lib/protocol/ids";
 import type { TraceBody } from "../../../lib/protocol/trace";
 import type { View } from "../../../lib/protocol/view";
 import { type CoordinatorHost, createCoordinatorHost } from "../../../lib/runtime/coordinator-host";
-import { presetOf } from "../../../lib/scenario/preset-of";
+import { presetChangeOf } from "../../../lib/scenario/preset-of";
 import {
   applyView,
   createFakeSite,
@@ -311,7 +311,7 @@ export function createPod(options: { sites: readonly string[]; cluster: Cluster;
       input((mono) => ({ type: "fenced", mono, site: site as SiteId, incarnation }));
     },
     configure(cluster: Cluster): void {
-      const presets = { from: presetOf(host.snapshot().view.cluster), to: presetOf(cluster) };
+      const presets = presetChangeOf(host.snapshot().view.cluster, cluster);
       input((mono) => ({ type: "configure", mono, cluster, presets }));
     },
     reset: () => input((mono) => ({ type: "reset", mono })),

@@ -11,7 +11,7 @@ test("[C40] the first site of the list is the first primary, even if another one
   pod.join("pune");
   pod.run(2000);
   expect(pod.view()).toMatchObject({ primary: null, epoch: 0 });
-  expect(pod.snapshot().waitingFor).toBe("Mumbai is to be the first primary, once it joins.");
+  expect(pod.snapshot().waitingFor).toBe("Waiting for Mumbai to join as the first primary.");
   pod.join("mumbai");
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
 });
@@ -24,7 +24,7 @@ test("[C40] the best available site is promoted if the first is absent for a tim
   expect(pod.view()).toMatchObject({
     primary: "pune",
     epoch: 1,
-    reason: expect.stringContaining("Mumbai did not come"),
+    reason: expect.stringContaining("Mumbai did not join"),
   });
 });
 
@@ -47,7 +47,7 @@ test("[C41] a primary that loses its disk is demoted", () => {
   pod.forget("mumbai");
   expect(pod.view()).toMatchObject({
     primary: null,
-    reason: expect.stringContaining("disk of Mumbai is lost"),
+    reason: expect.stringContaining("Mumbai lost its disk"),
   });
   pod.join("mumbai").position = { epoch: 0, lsn: 0 };
   pod.run(3100);
@@ -126,7 +126,7 @@ test("[C45] manual failover waits for the operator or the former primary", () =>
   pod.run(10_000);
   expect(pod.view()).toMatchObject({ primary: "mumbai", epoch: 1 });
   expect(pod.snapshot().waitingFor).toBe(
-    "Mumbai is gone and failover is manual: the operator must promote a site.",
+    "Mumbai is down. Failover is manual, so the operator must promote a replica.",
   );
   pod.mend("mumbai");
   pod.run(1100);
@@ -148,14 +148,14 @@ test("[C45] without failover only the former primary is promoted, if it has its 
   pod.join("mumbai");
   pod.run(10_000);
   expect(pod.view()).toMatchObject({ primary: null, epoch: 2 });
-  expect(pod.snapshot().waitingFor).toContain("The disk of Mumbai is lost");
+  expect(pod.snapshot().waitingFor).toContain("Mumbai has lost its disk");
 });
 
 test("[C46] with no eligible site the view stays vacant and says why", () => {
   const pod = runningPod();
   for (const site of trio) pod.crash(site);
   pod.run(4000);
-  const why = "Nobody may be promoted: Mumbai is dead, Pune is dead and Delhi is dead.";
+  const why = "No site can be promoted. Mumbai is down. Pune is down. Delhi is down.";
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1, reason: why });
   expect(pod.snapshot().waitingFor).toBe(why);
   pod.join("delhi");
@@ -211,7 +211,7 @@ test("[C51] [C46] losing all in-sync sites blocks promotion, and the reason stat
   pod.run(3500);
   pod.crash("mumbai");
   pod.run(3500);
-  const why = "Pune holds every acknowledged write but is dead; promoting Delhi could lose them.";
+  const why = "No synchronous standby can be promoted. Pune is down. Promoting Delhi could lose writes.";
   expect(pod.view()).toMatchObject({ primary: null, epoch: 1, reason: why });
   pod.join("mumbai");
   pod.run(100);
@@ -242,7 +242,7 @@ test("[C121] unclean election happens only once all in-sync sites are gone", () 
     expect(pod.view()?.primary).toBe("mumbai");
     pod.run(3000);
     expect(pod.view()?.primary).toBe(unclean ? "delhi" : null);
-    if (unclean) expect(pod.view()?.reason).toMatch(/^Delhi succeeds Mumbai, uncleanly: /);
+    if (unclean) expect(pod.view()?.reason).toMatch(/^Delhi replaced Mumbai in an unclean election/);
   }
 });
 
@@ -254,7 +254,7 @@ test("[C52] with an empty sync set only the last primary is eligible", () => {
   expect(pod.view()).toMatchObject({
     primary: null,
     reason:
-      "Only Mumbai holds every acknowledged write, and it is dead; promoting Pune and Delhi could lose them.",
+      "Only the old primary has every acknowledged write. Mumbai is down. Promoting Pune and Delhi could lose writes.",
   });
   pod.join("mumbai");
   pod.run(100);
@@ -290,7 +290,7 @@ test("[C54] a wiped site is ineligible, both as sync standby and as last primary
   pod.run(4000);
   expect(pod.view().primary).toBeNull();
   expect(pod.snapshot().waitingFor).toBe(
-    "Delhi alone held every acknowledged write, and its disk is lost; only ack: async or a reset goes on.",
+    "Only Delhi had every acknowledged write, and its disk is lost. Switch to asynchronous replication or reset the lab.",
   );
 });
 
@@ -304,7 +304,7 @@ test("[C72] a forgotten site holds nothing until it reports again", () => {
   pod.close("mumbai");
   pod.run(200);
   expect(pod.view().primary).toBe("pune");
-  expect(records(pod, "note").some(({ text }) => text.includes("What Delhi held is gone"))).toBe(true);
+  expect(records(pod, "note").some(({ text }) => text.includes("Delhi has lost its data"))).toBe(true);
 });
 
 test("[C4] a view that was lost is sent again with the next heartbeat", () => {
@@ -320,5 +320,5 @@ test("[C4] a view that was lost is sent again with the next heartbeat", () => {
   expect(pod.join("mumbai").view).toBeNull();
   pod.run(0);
   expect(pod.life("mumbai").view).toEqual(pod.view());
-  expect(views(pod).at(-1)?.view.reason).toMatch(/^Pune succeeds Mumbai/);
+  expect(views(pod).at(-1)?.view.reason).toMatch(/^Pune replaced Mumbai/);
 });

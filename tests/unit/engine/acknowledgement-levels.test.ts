@@ -80,8 +80,8 @@ test("[E67] semi: silently degrades to async after one timeout, traces it, and r
   world.advance(3000);
   expect(world.snapshot("mumbai").degraded).toBeNull();
   expect(notes(world)).toEqual([
-    "Mumbai acknowledges alone from now on: no replica has confirmed a write for 3.0 s.",
-    "Mumbai waits for a replica again: Pune has caught up.",
+    "Mumbai fell back to asynchronous replication. No replica has confirmed a write for 3.0 s.",
+    "Pune has caught up, so Mumbai is semi-synchronous again.",
   ]);
   world.cut("mumbai", "pune");
   const waiting = world.client("mumbai", put("x", "C"));
@@ -144,7 +144,7 @@ test("[E90] any 2 of 3: whichever two answer first are enough, and all three are
   world.settle();
   expect(world.outcome(two)).toBeNull();
   expect(world.snapshot("mumbai").cannotWrite).toBe(
-    "Writes wait until they are on the disk of 1 of Pune and Delhi.",
+    "Writes wait until they are saved to disk by 1 of Pune and Delhi.",
   );
   world.host("pune").diskSlow = false;
   world.settle();
@@ -196,7 +196,7 @@ test("[E97] the guard refuses writes without enough recently seen replicas", () 
   world.cut("mumbai", "pune");
   world.advance(3500);
   const refused = world.client("mumbai", put("x", "B"));
-  const why = "Mumbai has heard from 0 of the 1 replicas it needs within 2.0 s.";
+  const why = "Mumbai has heard from only 0 of the 1 replicas it needs in the last 2.0 s.";
   expect(world.outcome(refused)).toMatchObject({ status: "fail", error: "NO_REPLICAS", why });
   expect(world.snapshot("mumbai").cannotWrite).toBe(why);
 });

@@ -25,7 +25,7 @@ test("[E61] synchronous: a write is durable at the standby before it is acknowle
   world.advance(2000);
   expect(world.snapshot("delhi").keys).toHaveProperty("x");
   expect(world.outcome(id)).toBeNull();
-  expect(world.snapshot("mumbai").cannotWrite).toBe("Writes wait until they are on the disk of Pune.");
+  expect(world.snapshot("mumbai").cannotWrite).toBe("Writes wait until they are saved to disk by Pune.");
   world.host("pune").diskSlow = false;
   world.settle();
   expect(world.outcome(id)?.status).toBe("ok");

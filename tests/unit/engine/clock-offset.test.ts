@@ -30,7 +30,7 @@ test("[M64] a future-dated write is deferred until the local clock is close, the
   const notes = events.flatMap((event) =>
     event.kind === "note" && event.site === "mumbai" ? [event.text] : [],
   );
-  expect(notes.find((text) => text.startsWith("Holds us:1 back"))).toContain("at most 0.5 s are allowed");
+  expect(notes.find((text) => text.startsWith("us:1 is held back"))).toContain("the limit is 0.5 s");
 });
 
 test("[M64] a site with a fast clock refuses writes until it is corrected", () => {

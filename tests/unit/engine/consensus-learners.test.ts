@@ -43,7 +43,7 @@ test("[E126] a leader left with only learners is replaced, and learners never ca
   expect(world.snapshot("mumbai").cannotWrite).toBe("This side has 1 of 3 voters: no majority.");
   expect(world.snapshot("lima")).toMatchObject({ role: "replica", primary: null });
   expect(world.snapshot("lima").cannotWrite).toMatch(
-    /^No site is primary at the moment\. Lima has heard no primary for [\d.]+ s\. It has no vote/,
+    /^There is no leader at the moment\. Lima has not heard from a leader for [\d.]+ s\. It is not a voter/,
   );
-  expect(learning.flatMap((name) => reasons(world, name)).join()).not.toContain("asks for the votes");
+  expect(learning.flatMap((name) => reasons(world, name)).join()).not.toContain("started an election");
 });

@@ -16,7 +16,9 @@ test("[E114] uncommitted entries are truncated, listed with a reason and never a
   world.advance(3000);
   expect(world.snapshot("mumbai").keys.x?.value).toBe("kept");
   expect(world.snapshot("mumbai").discarded).toMatchObject([{ opId: "c:100", acknowledged: false }]);
-  expect(world.snapshot("mumbai").discarded[0]?.why).toMatch(/became primary in epoch \d without it/);
+  expect(world.snapshot("mumbai").discarded[0]?.why).toMatch(
+    /not reached a majority when \w+ became the leader/,
+  );
   expect(world.outcome(lost)).toMatchObject({ status: "unknown", error: "FENCED" });
 });
 

@@ -286,7 +286,7 @@ test("[E179] a write carries its coordinator's vector, and forged writes are ref
     message: { ...letter.message, versions: [forged] },
   });
   expect(shows(pod, ["delhi"], "z")).toEqual([null]);
-  expect(pod.traced.some(({ event }) => event.kind === "note" && event.text.startsWith("Refused"))).toBe(
+  expect(pod.traced.some(({ event }) => event.kind === "note" && event.text.startsWith("Rejected"))).toBe(
     true,
   );
 });

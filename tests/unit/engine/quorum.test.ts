@@ -81,7 +81,10 @@ test("[E163] a write with fewer than w confirmations is unknown, names its holde
   const id = pod.op("mumbai", put("x", "half"));
   pod.advance(3500);
   expect(pod.outcomes.get(id)).toMatchObject({ status: "unknown", error: "TIMEOUT" });
-  expect(pod.outcomes.get(id)).toHaveProperty("why", expect.stringContaining("Only Mumbai confirmed it"));
+  expect(pod.outcomes.get(id)).toHaveProperty(
+    "why",
+    expect.stringContaining("Only Mumbai confirmed the write"),
+  );
   expect(shows(pod, three, "x")).toEqual(["half", null, null]);
 });
 

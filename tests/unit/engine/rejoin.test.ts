@@ -30,7 +30,7 @@ function diverged(rejoin: Cluster["rejoin"], between: (world: World) => void = (
 }
 
 const sentence =
-  "REFUSE DIVERGED: the requested starting point, epoch 1, write 2, is not in this server's history: Mumbai left the history of Pune after epoch 1, write 1.";
+  "Mumbai cannot replicate from Pune. Its log diverged after epoch 1, write 1 and ends at epoch 1, write 2.";
 
 test("[E53] follow: a diverged site stops replicating, reports it and serves no reads", () => {
   const world = diverged("follow");

@@ -93,7 +93,7 @@ test("[E75] a lagging replica reports staleness if the primary is unreachable", 
   expect(world.outcome(read)).toMatchObject({
     status: "fail",
     error: "STALE",
-    why: "This session has seen epoch 1, write 1, and Pune does not show that after 1.0 s.",
+    why: "Pune did not catch up with epoch 1, write 1 within 1.0 s.",
   });
 });
 
@@ -109,7 +109,7 @@ test("[E76] a session whose write was lost is notified and starts again", () => 
   expect(world.outcome(read)).toMatchObject({
     status: "fail",
     error: "SESSION_LOST",
-    why: "This session has seen epoch 1, write 1, which did not survive: Pune reigns in epoch 2 over an empty log.",
+    why: "This session had seen epoch 1, write 1, which was lost in a failover. Pune now has an empty log.",
   });
   const roaming = startRead(world, "delhi", having(lost));
   world.advance(1300);
@@ -146,7 +146,7 @@ test("[E77] a replica serves reads while its known lag is small enough, and asks
   expect(world.outcome(startRead(world, "pune", having(null)))).toMatchObject({
     status: "fail",
     error: "STALE",
-    why: "Pune is 2 writes behind, and at most 1 are allowed for a read here.",
+    why: "Pune is 2 writes behind. The limit for reads is 1.",
   });
 });
 
@@ -206,7 +206,7 @@ test("[E79] redirect gives the client a target; reject names the primary only in
     expect(outcome).toMatchObject({
       status: "fail",
       error: "NOT_PRIMARY",
-      why: "Pune is a replica: send writes to the primary Mumbai.",
+      why: "Pune is a replica. Send writes to the primary, Mumbai.",
     });
     expect(outcome?.status === "fail" ? outcome.redirectTo : null).toBe(
       writeAt === "redirect" ? "mumbai" : undefined,

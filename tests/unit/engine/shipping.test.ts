@@ -205,9 +205,7 @@ test("[E45] an idle stream carries the end of the log, so lag is 0 and a silent 
   expect(world.snapshot("pune").lagOps).toBe(7);
   world.cut("mumbai", "pune");
   world.advance(4000);
-  expect(world.snapshot("pune").cannotWrite).toBe(
-    "Pune is a replica and the primary Mumbai has not been heard for 4.0 s.",
-  );
+  expect(world.snapshot("pune").cannotWrite).toBe("Pune has not heard from the primary, Mumbai, for 4.0 s.");
 });
 
 test("[E50] a former primary rewinds: what only it had is recorded, kept and shown until dismissed", () => {

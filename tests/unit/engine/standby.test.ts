@@ -22,7 +22,7 @@ test("[E92] a warm standby applies everything and refuses reads; promoted, it se
   const refused = world.outcome(world.client("pune", get("x")));
   expect(refused).toMatchObject({
     status: "fail",
-    why: "Pune is a warm standby: it applies the log and serves no reads.",
+    why: "Pune is a warm standby, so it does not serve reads.",
   });
   world.change({ primary: site("pune") });
   world.settle();
@@ -60,7 +60,7 @@ test("[E93] a cold standby that is promoted restores for 8 s and replays 200 wri
   const unread = world.outcome(world.client("pune", get("x")));
   expect(unread).toMatchObject({ status: "fail", error: "REBUILDING" });
   expect(world.snapshot("pune").cannotWrite).toBe(
-    `Pune restores its base image, which takes 8.0 s, and then replays ${lsn} writes before it takes over.`,
+    `Pune must restore its backup (8.0 s) and replay ${lsn} writes before it takes over.`,
   );
   while (world.snapshot("pune").role !== "primary" && world.mono() < from + 30_000) world.advance(50);
   const tookMs = world.mono() - from;
@@ -105,7 +105,7 @@ test("[E95] a slow replica that is promoted applies all it has received before i
   world.change({ primary: site("pune") });
   world.advance(1000);
   expect(world.snapshot("pune").role).toBe("candidate");
-  expect(world.snapshot("pune").cannotWrite).toMatch(/^Pune applies the 4\d writes it has received/);
+  expect(world.snapshot("pune").cannotWrite).toMatch(/^Pune must apply 4\d writes/);
   world.advance(4500);
   expect(world.snapshot("pune").role).toBe("primary");
   expect(Object.keys(world.snapshot("pune").keys).length).toBe(50);

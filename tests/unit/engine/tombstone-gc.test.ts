@@ -204,7 +204,7 @@ describe("purging tombstones by age", () => {
     expect(shown(pod, "x")).toEqual(["undead", "undead", "undead"]);
     expect(new Set(three.map((id) => pod.snapshot(id).dataDigest)).size).toBe(1);
     expect(notes(pod)).toContainEqual(
-      '"x" is back as delhi-client:1 wrote it: delhi-client:2 had deleted it, Delhi forgot that after 5.0 s, and Pune was away for longer.',
+      'The key "x" is back, although delhi-client:2 had deleted it. Delhi dropped its tombstone after 5.0 s, and Pune was away for longer.',
     );
   });
 

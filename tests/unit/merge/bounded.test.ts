@@ -17,7 +17,7 @@ test("[M30] the first increment splits rights evenly, and a site can spend only 
   exchange(pune, lima, oslo);
   expect(rights(oslo)).toEqual({ pune: 2, lima: 3, oslo: 2 });
   lima.write(sell(3), 2, "bounded");
-  expect(() => lima.write(sell(1), 3, "bounded")).toThrow("RIGHTS_EXHAUSTED: This site holds rights to 0");
+  expect(() => lima.write(sell(1), 3, "bounded")).toThrow(/RIGHTS_EXHAUSTED: This site's share of .* is 0/);
   expect(() => lima.write({ f: "delete", key: "stock" }, 3, "bounded")).toThrow("UNSUPPORTED");
   exchange(pune, lima, oslo);
   expect(pune.store.values("bounded")).toEqual({ stock: 4 });
@@ -99,7 +99,7 @@ test("[M33] under other rules, reserve decrements the local value, including an 
     pune.write({ f: "put", key: "stock", value: 3 }, 1, rule);
     pune.write(sell(2), 2, rule);
     expect(pune.store.values(rule)).toEqual({ stock: 1 });
-    expect(() => pune.write(sell(2), 3, rule)).toThrow('RIGHTS_EXHAUSTED: Only 1 of "stock" are left');
+    expect(() => pune.write(sell(2), 3, rule)).toThrow('RIGHTS_EXHAUSTED: "stock" has only 1 left');
     pune.write({ f: "put", key: "stock", value: "a lot" }, 4, rule, "held");
     expect(() => pune.write(sell(1), 5, rule)).toThrow("WRONG_TYPE");
   }

@@ -206,7 +206,7 @@ test("[M90] a full Yjs document accepts only deletes, and other rules are unaffe
   exchange(pune, oslo);
 
   expect(() => pune.write({ f: "put", key: "x0", value: "late" }, 100, "crdt", "held")).toThrow(
-    /^DOCUMENT_FULL: The document of the rule crdt remembers all that was overwritten/,
+    /^DOCUMENT_FULL: The CRDT document has reached its limit/,
   );
   const put = pune.write({ f: "put", key: "x0", value: "late" }, 100, "lww", "held");
   expect(put.refusedBy).toEqual(["crdt", "bounded"]);

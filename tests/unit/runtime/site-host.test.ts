@@ -192,7 +192,7 @@ test("a failed engine assertion stops the site and is traced, without throwing t
   rig.host.link(pune, true);
   rig.host.link(pune, false);
   expect(rig.stops).toEqual([{ type: "assertion", message: "a log without gaps" }]);
-  const text = "This site stopped by itself: a log without gaps";
+  const text = "This site stopped after an error: a log without gaps";
   expect(rig.recorded).toEqual([{ kind: "note", text }]);
   expect(rig.types()).toEqual(["start", "link"]);
 });

@@ -279,7 +279,7 @@ test("a disk wiped by its student is reported to the coordinator", async () => {
   const { city } = await viewOf(second);
   await second.evaluate(() => window.seat.crash("lost"));
   const coordinatorNotes = async () => (await eventsOf(lab, "coordinator")).map(({ text }) => text);
-  await expect.poll(coordinatorNotes).toContain(`What ${city} held is gone and counts for nothing.`);
+  await expect.poll(coordinatorNotes).toContain(`${city} has lost its data.`);
   await second.evaluate(() => window.seat.restart());
   await expect.poll(async () => (await stateOf(second)).keys.x).toBe("A");
 });

@@ -75,12 +75,14 @@ test("opening a file detects a scenario, checks a Jepsen history or reports the 
   expect(openFile("Dear diary")).toMatchObject({ ok: false, error: expect.stringContaining("not a trace") });
 });
 
-test("a report reopens its scenario if the digest matches, and is otherwise checked as a history", () => {
+test("a report reopens its scenario if the history matches, and is otherwise checked as a history", () => {
   const found = findBundledScenario("a1-acknowledged-write-lost")?.scenario;
   if (found === undefined) throw new Error("no such scenario");
   const report = soloReport({ ...found, seed: 5 } as Script);
   expect(openOrThrow(JSON.stringify(report))).toMatchObject({ is: "scenario", scenario: { seed: 5 } });
-  const other = openOrThrow(JSON.stringify({ ...report, digest: "of another version" }));
+  const reworded = openOrThrow(JSON.stringify({ ...report, digest: "of another version" }));
+  expect(reworded).toMatchObject({ is: "scenario" });
+  const other = openOrThrow(JSON.stringify({ ...report, ops: report.ops.slice(1) }));
   expect(other).toMatchObject({ is: "history" });
 });
 

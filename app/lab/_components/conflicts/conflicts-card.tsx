@@ -1,7 +1,5 @@
 "use client";
 import { useMemo } from "react";
-import { humaniseIds } from "@/app/_shared/site/display-text";
-import type { NameOf } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { shortValue } from "@/app/_shared/ui/format";
 import { Section } from "@/app/_shared/ui/section";
@@ -11,6 +9,7 @@ import type { Receipt } from "@/lib/merge/receipts";
 import { describeAppRules, rulesForKey } from "@/lib/merge/rules/app";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
+import { describeWrite } from "@/lib/protocol/format";
 import type { Seat } from "@/lib/session/view-model";
 import { LazyTerms } from "../lazy-terms";
 import { ResolveConflictForm } from "./resolve-form";
@@ -24,12 +23,10 @@ export function ConflictsCard({
   engine,
   cluster,
   run,
-  nameOf,
 }: {
   readonly engine: EngineSnapshot;
   readonly cluster: Cluster & { readonly merge: MergeRule };
   readonly run: Seat["run"];
-  readonly nameOf: NameOf;
 }) {
   const { merge } = cluster;
   const conflictedKeys = useMemo(
@@ -67,25 +64,18 @@ export function ConflictsCard({
           state={state}
           failedRules={merge === "app" ? describeAppRules(rulesForKey(cluster.app.rules, name)) : ""}
           run={run}
-          nameOf={nameOf}
         />
       ))}
       {unresolved.length > maxListedKeys && (
         <p className="text-muted">and {unresolved.length - maxListedKeys} more keys</p>
       )}
       {merge === "app" && <MergedByRules keys={byRule} cluster={cluster} />}
-      {decisions.length > 0 && <RecentConflicts receipts={decisions} nameOf={nameOf} />}
+      {decisions.length > 0 && <RecentConflicts receipts={decisions} />}
     </Section>
   );
 }
 
-function RecentConflicts({
-  receipts,
-  nameOf,
-}: {
-  readonly receipts: readonly Receipt[];
-  readonly nameOf: NameOf;
-}) {
+function RecentConflicts({ receipts }: { readonly receipts: readonly Receipt[] }) {
   return (
     <section
       aria-label="Recent conflicts"
@@ -106,9 +96,9 @@ function RecentConflicts({
                 {receipt.outcome === "overwritten" && receipt.unseen && (
                   <LossMark className="mr-1.5 inline size-3" />
                 )}
-                {humaniseIds(receipt.op, nameOf)} {outcomeLabels[receipt.outcome]}.
+                {describeWrite(receipt.op)} {outcomeLabels[receipt.outcome]}.
               </span>{" "}
-              <span className="text-muted">{humaniseIds(receipt.why, nameOf)}</span>
+              <span className="text-muted">{receipt.why}</span>
             </span>
           </li>
         ))}

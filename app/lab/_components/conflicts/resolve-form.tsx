@@ -1,12 +1,11 @@
 "use client";
 import { type FormEvent, useState } from "react";
-import { humaniseIds } from "@/app/_shared/site/display-text";
-import type { NameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { parseValue, shortValue } from "@/app/_shared/ui/format";
 import type { KeyState } from "@/lib/engine/types";
 import type { Json } from "@/lib/kernel/json";
+import { describeWrite } from "@/lib/protocol/format";
 import type { Seat } from "@/lib/session/view-model";
 import { resolveConflict, siblingsOf } from "./siblings";
 
@@ -17,7 +16,6 @@ export function ResolveConflictForm({
   state,
   failedRules,
   run,
-  nameOf,
 }: {
   readonly name: string;
   /** The conflicting values, with the winner first if there is one. */
@@ -26,7 +24,6 @@ export function ResolveConflictForm({
   /** Description of the application rules that failed to merge these values; "" if the key has none. */
   readonly failedRules: string;
   readonly run: Seat["run"];
-  readonly nameOf: NameOf;
 }) {
   const [draft, setDraft] = useState("");
   const [busy, setBusy] = useState(false);
@@ -67,7 +64,7 @@ export function ResolveConflictForm({
               {shortValue(value, 200)}
             </span>
             {writers !== null && (
-              <span className="text-caption text-muted">{humaniseIds(writers[i] ?? "", nameOf)}</span>
+              <span className="text-caption text-muted">{describeWrite(writers[i] ?? "")}</span>
             )}
             {isTree && <span className="text-caption text-muted">{i === 0 ? "winner" : "hidden"}</span>}
             <Button

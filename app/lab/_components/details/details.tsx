@@ -1,7 +1,6 @@
 "use client";
 import { Power, RotateCcw } from "lucide-react";
 import { useState } from "react";
-import { humaniseIds } from "@/app/_shared/site/display-text";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import { siteStateIn, siteStateOf } from "@/app/_shared/site/site-state";
 import { Button } from "@/app/_shared/ui/button";
@@ -12,6 +11,7 @@ import { Notice } from "@/app/_shared/ui/notice";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
+import { describeWrite } from "@/lib/protocol/format";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { ConflictsCard } from "../conflicts/conflicts-card";
 import { LazyTerms } from "../lazy-terms";
@@ -61,10 +61,10 @@ export function Details({
             <RulesTable engine={engine} comparedKey={comparedKey} nameOf={nameOf} />
           )}
           {cluster !== undefined && mayConflict(cluster) && (
-            <ConflictsCard engine={engine} cluster={cluster} run={seat.run} nameOf={nameOf} />
+            <ConflictsCard engine={engine} cluster={cluster} run={seat.run} />
           )}
           <CrashRow seat={seat} isDown={isDown} />
-          <DiscardedWrites seat={seat} view={view} nameOf={nameOf} />
+          <DiscardedWrites seat={seat} view={view} />
         </div>
       </div>
       <AdvancedSections seat={seat} view={view} nameOf={nameOf} />
@@ -211,15 +211,7 @@ function CrashRow({ seat, isDown }: { readonly seat: Seat; readonly isDown: bool
 }
 
 /** Lists this site's writes that did not survive a failover. */
-function DiscardedWrites({
-  seat,
-  view,
-  nameOf,
-}: {
-  readonly seat: Seat;
-  readonly view: SiteSeat;
-  readonly nameOf: NameOf;
-}) {
+function DiscardedWrites({ seat, view }: { readonly seat: Seat; readonly view: SiteSeat }) {
   const writes = discardedWritesOf(view);
   if (writes.length === 0) return null;
   const isOne = writes.length === 1;
@@ -245,9 +237,8 @@ function DiscardedWrites({
               {operationText(write.op)}
             </p>
             <p className="text-caption text-muted">
-              {humaniseIds(write.opId, nameOf)}, position {write.position.epoch}:{write.position.lsn},{" "}
-              {write.acknowledged ? "acknowledged" : "no acknowledgement recorded"}.{" "}
-              {humaniseIds(write.why, nameOf)}
+              {describeWrite(write.opId)}, position {write.position.epoch}:{write.position.lsn},{" "}
+              {write.acknowledged ? "acknowledged" : "no acknowledgement recorded"}. {write.why}
             </p>
           </li>
         ))}

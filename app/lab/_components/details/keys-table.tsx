@@ -1,9 +1,9 @@
 "use client";
 import { useMemo, useState } from "react";
-import { humaniseIds } from "@/app/_shared/site/display-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { Section } from "@/app/_shared/ui/section";
 import type { EngineSnapshot, KeyState } from "@/lib/engine/types";
+import { describeWrite } from "@/lib/protocol/format";
 import { siblingsOf } from "../conflicts/siblings";
 import { LazyTerms } from "../lazy-terms";
 
@@ -40,7 +40,7 @@ export function KeysTable({
               <td className="w-2/5 py-1 text-right text-note break-words text-muted">
                 {state.version === null
                   ? "nobody"
-                  : humaniseIds(state.version, nameOf).replace(/ (?=\d+$)/, "\u00a0")}
+                  : describeWrite(state.version).replace(/ (?=\d+$)/, "\u00a0")}
               </td>
             </tr>
           ))}

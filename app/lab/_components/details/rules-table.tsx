@@ -1,6 +1,5 @@
 "use client";
 import { useEffect, useMemo, useRef, useState } from "react";
-import { humaniseIds } from "@/app/_shared/site/display-text";
 import { formatValueForDisplay, type NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { Section } from "@/app/_shared/ui/section";
@@ -9,6 +8,7 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Receipt } from "@/lib/merge/receipts";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import { type MergeRule, mergeRules } from "@/lib/protocol/cluster";
+import { describeWrite } from "@/lib/protocol/format";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
 import { LazyTerms } from "../lazy-terms";
 
@@ -169,7 +169,7 @@ function RuleRow({
               ? "No writes were lost under this rule."
               : `${lost.length} ${lost.length === 1 ? "write was" : "writes were"} silently overwritten.`}
           </p>
-          <ReceiptList receipts={[...lost, ...merged]} nameOf={nameOf} />
+          <ReceiptList receipts={[...lost, ...merged]} />
         </div>
       </details>
     </li>
@@ -210,19 +210,12 @@ function barsOf(merges: Merges, key: string, value: Json): readonly Bar[] {
   );
 }
 
-function ReceiptList({
-  receipts,
-  nameOf,
-}: {
-  readonly receipts: readonly Receipt[];
-  readonly nameOf: NameOf;
-}) {
+function ReceiptList({ receipts }: { readonly receipts: readonly Receipt[] }) {
   return (
     <ul className="mt-1 space-y-1">
       {receipts.slice(0, 6).map((receipt) => (
         <li key={receipt.op}>
-          <span className="text-text">{humaniseIds(receipt.op, nameOf)}</span>:{" "}
-          {humaniseIds(receipt.why, nameOf)}
+          <span className="text-text">{describeWrite(receipt.op)}</span>: {receipt.why}
         </li>
       ))}
       {receipts.length > 6 && <li>and {receipts.length - 6} more</li>}

@@ -52,13 +52,13 @@ export function stepElection(monitor: Monitor, isAgreed: boolean, renews: SiteId
     case "election":
       if (isLate(view.cluster, attempt.sinceMono, now.mono)) {
         const got = `${attempt.votes.size} of ${monitorsOf(shell).length} votes`;
-        const why = `The monitor of ${me} was not elected in epoch ${attempt.epoch}: it has ${got}`;
+        const why = `${me}'s monitor lost the election in epoch ${attempt.epoch} with ${got}.`;
         giveUp(monitor, view.cluster, why);
       }
       return;
     case "promoting":
       if (now.mono - attempt.sinceMono > failoverTimingsOf(view.cluster).failoverMs) {
-        giveUp(monitor, view.cluster, `${cityOf(attempt.candidate)} did not become primary in time`);
+        giveUp(monitor, view.cluster, `${cityOf(attempt.candidate)} did not become primary in time.`);
       } else if (configuration?.epoch !== attempt.epoch) sendPromotion(shell, attempt);
       else monitor.attempt = null;
       return;
@@ -87,8 +87,8 @@ function begin(monitor: Monitor, renews: SiteId | null): void {
   monitor.attempt = { phase: "election", epoch, sinceMono: mono, votes: new Set(), renews };
   site.vote = { epoch, leader: me };
   persistMeta(site);
-  const aim = renews === null ? "to lead the failover" : `to let ${cityOf(renews)} go on`;
-  note(site, `The monitor of ${cityOf(me)} asks for votes ${aim} in epoch ${epoch}.`);
+  const aim = renews === null ? "to lead the failover" : `to keep ${cityOf(renews)} as primary`;
+  note(site, `${cityOf(me)}'s monitor requested votes ${aim} in epoch ${epoch}.`);
   whenDurable(site, () => {
     onVote(monitor, me, epoch);
     sendDownQueries(monitor);
@@ -108,7 +108,7 @@ export function onVote(monitor: Monitor, from: SiteId, epoch: number): void {
   if (votes.size < votesNeeded(view.cluster, count)) return;
   if (renews === null) lead(monitor, view.cluster, epoch, `${votes.size} of ${count} monitors`);
   else {
-    const reason = `${cityOf(renews)} goes on, by ${votes.size} of ${count} monitors in epoch ${epoch}.`;
+    const reason = `${cityOf(renews)} stays primary in epoch ${epoch}, confirmed by ${votes.size} of ${count} monitors.`;
     promote(monitor, renews, epoch, reason);
   }
 }
@@ -125,15 +125,15 @@ function lead(monitor: Monitor, cluster: Cluster, epoch: number, voters: string)
   const { site } = monitor.shell;
   const me = cityOf(site.identity.site);
   const winner = chooseReplica(monitor);
-  const won = `The monitor of ${me} was elected by ${voters} in epoch ${epoch}`;
+  const won = `${me}'s monitor was elected by ${voters} in epoch ${epoch}.`;
   if (winner === null) {
-    giveUp(monitor, cluster, `${won}, but finds no replica that could be promoted`);
+    giveUp(monitor, cluster, `${won} It found no replica to promote.`);
     return;
   }
   const city = cityOf(winner.site);
-  note(site, `${won} and chooses ${city}.`);
+  note(site, `${won} It is promoting ${city}.`);
   const reach = describeLogPosition(reportedPositionOf(winner));
-  const reason = `${city} was elected by ${voters} in epoch ${epoch}: of the sites that ${me} reaches its log reaches furthest (${reach}).`;
+  const reason = `${city} was elected by ${voters} in epoch ${epoch}. It had the newest reachable log (${reach}).`;
   promote(monitor, winner.site, epoch, reason);
 }
 
@@ -174,7 +174,7 @@ function giveUp(monitor: Monitor, cluster: Cluster, why: string): void {
   const { electionMs, failoverMs } = failoverTimingsOf(cluster);
   const isRenewal = monitor.attempt?.phase === "election" && monitor.attempt.renews !== null;
   const waitMs = isRenewal ? electionMs : 2 * failoverMs;
-  note(site, `${why}: it gives up, and waits ${seconds(waitMs)} before it tries again.`);
+  note(site, `${why} The next attempt is in ${seconds(waitMs)}.`);
   monitor.attempt = null;
   monitor.triedMono = site.now.mono;
 }

@@ -167,7 +167,7 @@ export function isAgreedDown(monitor: Monitor, primary: SiteId): boolean {
   const isAgreed = count > 0 && count >= quorum;
   if (isAgreed && !monitor.isAgreed) {
     const total = monitorsOf(monitor.shell).length;
-    const evidence = `${count} of ${total} monitors do not reach it as primary, the quorum is ${quorum}: objectively down.`;
+    const evidence = `It is objectively down: ${count} of ${total} monitors cannot reach it, and the quorum is ${quorum}.`;
     record(site, { kind: "detect", target: primary, state: "dead", evidence });
   }
   monitor.isAgreed = isAgreed;

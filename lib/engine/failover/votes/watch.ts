@@ -81,7 +81,7 @@ export function createWatch(shell: Shell, pauseGuard: PauseGuard): Watch {
     },
     onPong(from, report) {
       const watched = of(from);
-      setDown(watched, false, `It answers the monitor of ${cityOf(site.identity.site)} again.`);
+      setDown(watched, false, `${cityOf(site.identity.site)}'s monitor can reach it again.`);
       watched.lastContactMono = site.now.mono;
       watched.report = report;
     },
@@ -91,7 +91,7 @@ export function createWatch(shell: Shell, pauseGuard: PauseGuard): Watch {
         const silent = silentMs(watched);
         if (silent < limitMs) continue;
         const city = cityOf(site.identity.site);
-        const evidence = `The monitor of ${city} has had no answer for ${seconds(silent)}, its limit is ${seconds(limitMs)}: subjectively down.`;
+        const evidence = `It is subjectively down: ${city}'s monitor has had no response for ${seconds(silent)}. The timeout is ${seconds(limitMs)}.`;
         setDown(watched, true, evidence);
         watched.strayMono = null;
       }

@@ -230,7 +230,7 @@ test("a client's error explains a stale DNS record or a write sent to a replica"
     const asks = act({ task: { ...vote, by: "route" } });
     return feedbackLines(siteSeat("tokyo", healthy, { act: asks, ops }), contextOf(healthy))[0];
   };
-  const why = "The name still points to Mumbai, and nothing listens there.";
+  const why = "The address still points to Mumbai, which is down.";
   expect(messageFor({ error: "SITE_DOWN", why })).toMatchObject({
     text: "Failed: the data centre is down",
     detail: why,

@@ -181,9 +181,8 @@ test("the headline warns when a partitioned primary accepts writes that it canno
 });
 
 test("a side shows its acknowledged writes, or its replica count if it cannot write", () => {
-  const pod = aPod([aSite(london), aSite(lagos)]);
-  const why = "1 of the 2 replicas needed";
-  expect(sideFigure(aSide("North", [london], { canWrite: false, why }), "vote", pod)).toEqual({
+  const pod = aPod([aSite(london), aSite(lagos)], {}, "riak");
+  expect(sideFigure(aSide("North", [london], { canWrite: false }), "vote", pod)).toEqual({
     value: "1",
     unit: "of the 2 replicas needed",
   });

@@ -1,0 +1,64 @@
+import { expect, test } from "vitest";
+import { connectedHeadline } from "@/app/screen/_components/live-map";
+import { lastPrimaryOf } from "@/app/screen/_components/outage";
+import { describeAbsences } from "@/app/screen/_components/rejoin";
+import { sceneOf } from "@/app/screen/_components/scene";
+import { must } from "@/lib/kernel/assert";
+import type { SiteId } from "@/lib/protocol/ids";
+import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Script } from "@/lib/solo/scripts";
+import { createSoloRun } from "@/lib/solo/solo";
+import { aLab, aLesson, aPod, aSite } from "../../../pictures/lab-builders";
+
+const [mumbai, london] = ["mumbai", "london"] as [SiteId, SiteId];
+const labOf = (pod: PodSnapshot) => aLab({ lesson: aLesson(1), pods: [pod] });
+const noticeOf = (pod: PodSnapshot) => describeAbsences(labOf(pod), sceneOf(labOf(pod)));
+
+function podAt(atMs: number, preset: string, timeline: NonNullable<Script["timeline"]>): PodSnapshot {
+  const traffic = [{ session: "edge-1", site: "route", everyMs: 200, mix: { increment: 1 }, keys: ["v"] }];
+  const network = { delayMs: 200 };
+  const script = {
+    name: "Absence",
+    seed: 1,
+    durationMs: atMs,
+    sites: [mumbai, london],
+    network,
+    traffic,
+    timeline,
+  };
+  return must(
+    createSoloRun({ ...script, cluster: { preset } }, atMs)
+      .moments()
+      .at(-1),
+    "a moment",
+  ).snapshot;
+}
+
+test("an absent city is named in the headline or the bar, but not in both", () => {
+  const replicaAway = aPod([aSite(mumbai, { role: "primary" }), aSite(london, { isUnreachable: true })]);
+  expect(noticeOf(replicaAway)).toBe("London is unreachable");
+  const primaryAway = aPod([aSite(mumbai, { role: "primary", isUnreachable: true }), aSite(london)]);
+  expect(connectedHeadline(primaryAway)).toBe("Mumbai is unreachable.");
+  expect(noticeOf(primaryAway)).toBe("Closed your tab?");
+});
+
+test("a replica is not called the primary before it takes up the role", () => {
+  const pod = aPod([aSite(mumbai, { status: "dead" }), aSite(london)]);
+  expect(connectedHeadline({ ...pod, view: { ...pod.view, primary: london } })).toBe(
+    "Waiting for a primary.",
+  );
+});
+
+test("an outage first seen after the promotion does not blame the new primary", () => {
+  const pod = podAt(12_000, "postgres-async", [{ atMs: 3000, do: "crash", site: mumbai, disk: "kept" }]);
+  expect([lastPrimaryOf(pod), pod.view.primary]).toEqual([mumbai, london]);
+});
+
+test("a site that has reconnected is not called down before its first heartbeat", () => {
+  const pod = podAt(9500, "yjs", [
+    { atMs: 2000, do: "isolate", site: mumbai },
+    { atMs: 9499, do: "heal" },
+  ]);
+  expect(pod.sites[0]?.status).toBe("dead");
+  expect(connectedHeadline(pod)).toBe("Every city takes writes.");
+});
