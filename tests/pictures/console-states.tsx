@@ -1,18 +1,20 @@
 import { type ReactNode, useEffect } from "react";
-import type { CostRequest, CostResponse } from "@/app/console/_components/cluster-editor/cost-worker";
+import type { FromWorker, ToWorker } from "@/app/_shared/worker/serve";
+import type { CostRequest } from "@/app/console/_components/cluster-editor/cost-worker";
 import { ConsoleLayout } from "@/app/console/_components/console-layout";
+import { ok } from "@/lib/kernel/result";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { LabClient } from "@/lib/session/view-model";
-import { costOf } from "@/lib/solo/cost";
+import { type Cost, costOf } from "@/lib/solo/cost";
 import { aLab, aLesson, aPod, aResult, aSide, aSite, fourteenSites } from "./lab-builders";
 import type { PageState } from "./page-state";
 
 /** Replaces the Worker, which the gallery does not bundle, by simulating on the main thread. */
 class PageWorker {
-  onmessage: ((event: { data: CostResponse }) => void) | null = null;
-  postMessage({ name, cluster, sites }: CostRequest): void {
-    setTimeout(() => this.onmessage?.({ data: { name, cost: costOf(cluster, sites) } }));
+  onmessage: ((event: { data: FromWorker<Cost | null, never> }) => void) | null = null;
+  postMessage({ id, request: { cluster, sites } }: ToWorker<CostRequest>): void {
+    setTimeout(() => this.onmessage?.({ data: { id, result: ok(costOf(cluster, sites)) } }));
   }
   terminate(): void {
     this.onmessage = null;

@@ -1,6 +1,7 @@
-import { Component, type ReactNode, StrictMode } from "react";
+import { type ReactNode, StrictMode } from "react";
 import { createRoot } from "react-dom/client";
 import { installTranslationSupport } from "@/app/_shared/translation/install";
+import { ErrorBoundary } from "@/app/_shared/ui/error-boundary";
 import { isEmbed, isSingleFile } from "@/app/_shared/ui/page-links";
 import { SiteNav } from "@/app/_shared/ui/site-nav";
 import ErrorPage from "@/app/error";
@@ -14,20 +15,7 @@ export function mountPage(section: string, page: ReactNode): void {
   createRoot(container).render(
     <StrictMode>
       {hasNav && <SiteNav section={section} />}
-      <ErrorBoundary>{page}</ErrorBoundary>
+      <ErrorBoundary fallback={(error) => <ErrorPage error={error} />}>{page}</ErrorBoundary>
     </StrictMode>,
   );
-}
-
-class ErrorBoundary extends Component<{ readonly children: ReactNode }, { readonly error: Error | null }> {
-  override state = { error: null };
-
-  static getDerivedStateFromError(error: Error) {
-    return { error };
-  }
-
-  override render() {
-    const { error } = this.state;
-    return error === null ? this.props.children : <ErrorPage error={error} />;
-  }
 }

@@ -155,12 +155,14 @@ export function ExerciseWorkspace({
       </div>
       <footer className="mt-auto flex items-end gap-x-8 gap-y-3 max-lg:sticky max-lg:bottom-0 max-lg:flex-col max-lg:items-stretch max-lg:bg-canvas max-lg:py-3">
         <p className="min-w-0 flex-1 text-lead max-lg:text-words" aria-live="polite">
-          <Verdict
-            exercise={exercise}
-            testResults={testResults}
-            isFixApplied={isFixApplied}
-            isOpen={seed !== null}
-          />
+          {judging.error ?? (
+            <Verdict
+              exercise={exercise}
+              testResults={testResults}
+              isFixApplied={isFixApplied}
+              isOpen={seed !== null}
+            />
+          )}
         </p>
         <div className="flex gap-3 max-lg:flex-col">
           {isWide && aside}

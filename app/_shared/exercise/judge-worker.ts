@@ -1,5 +1,7 @@
+import { serve } from "@/app/_shared/worker/serve";
 import { generateTestCase, type MergeTestCase } from "@/lib/exercise/test-cases";
 import { type ExerciseWorkload, exerciseWorkloads } from "@/lib/exercise/workloads";
+import { must } from "@/lib/kernel/assert";
 import { canonicalJson } from "@/lib/kernel/json";
 import { hash32 } from "@/lib/kernel/random";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
@@ -36,21 +38,24 @@ export type JudgeResponse =
 
 /** Results are batched and posted at most this often. */
 const postIntervalMs = 100;
-const post = (answer: JudgeResponse) => self.postMessage(answer);
 
-self.onmessage = async ({ data }: MessageEvent<JudgeRequest>) => {
-  const workload = exerciseWorkloads[data.exercise];
-  if (workload === undefined) return;
+serve<JudgeRequest, void, JudgeResponse>(async (data, post) => {
+  const workload = must(exerciseWorkloads[data.exercise], "the exercise's workload");
   await loadSandboxIfNeeded(data.cluster.app?.rules ?? []);
-  if (data.type === "suite") return judge(workload, data.cluster, data.seeds);
+  if (data.type === "suite") return judge(workload, data.cluster, data.seeds, post);
   const story =
     data.type === "replay"
       ? data.story
       : shrinkMergeTest(workload, generateTestCase(data.seed), data.cluster);
   post({ story, played: replayMergeTest(workload, story, data.cluster) });
-};
+});
 
-function judge(workload: ExerciseWorkload, cluster: ClusterPatch, seeds: readonly number[]): void {
+function judge(
+  workload: ExerciseWorkload,
+  cluster: ClusterPatch,
+  seeds: readonly number[],
+  post: (answer: JudgeResponse) => void,
+): void {
   let testResults: TestCaseResult[] = [];
   let postedAt = Number.NEGATIVE_INFINITY;
   for (const seed of seeds) {

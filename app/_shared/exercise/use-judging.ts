@@ -1,20 +1,17 @@
 import { useCallback, useEffect, useRef, useState } from "react";
 import type { MergeTestCase } from "@/lib/exercise/test-cases";
 import { hash32 } from "@/lib/kernel/random";
+import type { Result } from "@/lib/kernel/result";
 import type { ClusterPatch } from "@/lib/protocol/cluster";
 import { mergeTestCount } from "@/lib/protocol/lab/lesson";
 import type { MergeTestReplay } from "@/lib/solo/exercise-judge";
-import { createLatestOnlyWorker, workerPoolSize } from "../ui/worker-requests";
+import { createWorkerClient, workerPoolSize } from "../worker/client";
 import type { JudgeRequest, JudgeResponse, TestCaseResult } from "./judge-worker";
 
-const createWorker = () => new Worker(new URL("./judge-worker.ts", import.meta.url), { type: "module" });
-
-/** A Worker that runs test cases. A new request replaces the one in progress. */
-const createJudge = () => createLatestOnlyWorker<JudgeRequest, JudgeResponse>(createWorker);
-type Judge = ReturnType<typeof createJudge>;
-
-const always = () => true;
-
+const createJudge = () =>
+  createWorkerClient<JudgeRequest, void, JudgeResponse>(
+    () => new Worker(new URL("./judge-worker.ts", import.meta.url), { type: "module" }),
+  );
 const createPool = () => Array.from({ length: workerPoolSize() }, createJudge);
 
 /** A test case (`story`) and its outcome (`played`), in the format of the precomputed initial examples. */
@@ -29,8 +26,9 @@ export function behaviourHashOf(testResults: ReadonlyMap<number, TestCaseResult>
 
 /** Runs an exercise's tests in Workers. One Worker runs the displayed example; a pool shares the test suite. */
 export function useJudging(exercise: string, first: DisplayedExample) {
-  const judges = useRef<{ readonly all: readonly Judge[]; readonly one: Judge } | null>(null);
-  judges.current ??= { all: createPool(), one: createJudge() };
+  const [pool] = useState(createPool);
+  const [exampleJudge] = useState(createJudge);
+  const [error, setError] = useState<string | null>(null);
   const [testResults, setTestResults] = useState<ReadonlyMap<number, TestCaseResult>>(new Map());
   const [shown, setShown] = useState<DisplayedExample>(first);
   const [seed, setSeed] = useState<number | null>(null);
@@ -38,41 +36,52 @@ export function useJudging(exercise: string, first: DisplayedExample) {
   const story = useRef(first.story);
   useEffect(
     () => () => {
-      for (const judge of judges.current?.all ?? []) judge.terminate();
-      judges.current?.one.terminate();
+      for (const judge of [exampleJudge, ...pool]) judge.close();
     },
-    [],
+    [exampleJudge, pool],
   );
 
-  const show = useCallback((answer: object) => {
-    if (!("played" in answer)) return;
-    const next = answer as DisplayedExample;
-    story.current = next.story;
-    setShown(next);
-    setPlaying(false);
-  }, []);
+  const showError = useCallback((result: Result<void, string>) => result.ok || setError(result.error), []);
+  const show = useCallback(
+    (request: JudgeRequest) => {
+      exampleJudge.cancel();
+      const onAnswer = (answer: JudgeResponse) => {
+        if (!("played" in answer)) return;
+        story.current = answer.story;
+        setShown(answer);
+        setPlaying(false);
+      };
+      void exampleJudge.request(request, onAnswer).then(showError);
+    },
+    [exampleJudge, showError],
+  );
+  /** Cancels the test run and clears its results. Call when the code changes. */
+  const clearResults = useCallback(() => {
+    for (const judge of pool) judge.cancel();
+    setTestResults(new Map());
+    setSeed(null);
+    setError(null);
+  }, [pool]);
 
   /** Reruns the displayed example with another function. */
   const replay = useCallback(
     (cluster: ClusterPatch) => {
       setPlaying(true);
-      judges.current?.one.send({ type: "replay", exercise, cluster, story: story.current }, show, always);
+      show({ type: "replay", exercise, cluster, story: story.current });
     },
     [exercise, show],
   );
   const open = useCallback(
     (wanted: number, cluster: ClusterPatch) => {
       setSeed(wanted);
-      judges.current?.one.send({ type: "shrink", exercise, cluster, seed: wanted }, show, always);
+      show({ type: "shrink", exercise, cluster, seed: wanted });
     },
     [exercise, show],
   );
   const runSuite = useCallback(
     (cluster: ClusterPatch) => {
       const results = new Map<number, TestCaseResult>();
-      setTestResults(results);
-      setSeed(null);
-      const pool = judges.current?.all ?? [];
+      clearResults();
       const onAnswer = (answer: JudgeResponse) => {
         if (!("testResults" in answer)) return;
         const isFirstFailure = ![...results.values()].some(({ hasFailed }) => hasFailed);
@@ -85,18 +94,12 @@ export function useJudging(exercise: string, first: DisplayedExample) {
       };
       for (const [at, judge] of pool.entries()) {
         const assignedSeeds = seeds.filter((one) => one % pool.length === at);
-        judge.send({ type: "suite", exercise, cluster, seeds: assignedSeeds }, onAnswer, () =>
-          assignedSeeds.every((one) => results.has(one)),
-        );
+        void judge
+          .request({ type: "suite", exercise, cluster, seeds: assignedSeeds }, onAnswer)
+          .then(showError);
       }
     },
-    [exercise, open],
+    [exercise, pool, open, clearResults, showError],
   );
-  /** Cancels the test run and clears its results. Call when the code changes. */
-  const clearResults = useCallback(() => {
-    for (const judge of judges.current?.all ?? []) judge.cancel();
-    setTestResults(new Map());
-    setSeed(null);
-  }, []);
-  return { testResults, shown, isPlaying, seed, replay, open, runSuite, clearResults };
+  return { testResults, shown, isPlaying, seed, error, replay, open, runSuite, clearResults };
 }

@@ -26,10 +26,10 @@ export function ScenarioNarration({
   // biome-ignore lint/correctness/useExhaustiveDependencies: city names are constant within a scenario.
   useEffect(() => {
     const lookahead = openSoloClient({ scenario: script, atMs: script.durationMs });
-    void Promise.all([lookahead.stops(), lookahead.report()]).then(([stops, report]) => {
-      setNarration(narrateRun(script, stops, report, nameOf));
-      lookahead.close();
-    });
+    void Promise.all([lookahead.stops(), lookahead.report()])
+      .then(([stops, report]) => setNarration(narrateRun(script, stops, report, nameOf)))
+      .catch(({ message }: Error) => setNarration([{ atMs: 0, text: message }]))
+      .finally(lookahead.close);
     return lookahead.close;
   }, [script]);
   const isOver = atMs >= script.durationMs;

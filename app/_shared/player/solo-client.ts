@@ -2,15 +2,16 @@ import type { EngineSnapshot } from "@/lib/engine/types";
 import type { FormatName } from "@/lib/formats/export/names";
 import type { Stops } from "@/lib/history/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
+import { err, type Result } from "@/lib/kernel/result";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { Report } from "@/lib/protocol/report";
 import type { Store } from "@/lib/session/view-model";
 import type { SoloCommand, SoloState } from "@/lib/solo/controller";
 import type { CheckedRun } from "@/lib/solo/recorded-run";
 import type { Script } from "@/lib/solo/scripts";
-import { createRequestTracker } from "../ui/worker-requests";
+import { createWorkerClient } from "../worker/client";
 import { encodeRunLink, type SharedMoment, sharedWriteCountsOf } from "./run-link";
-import type { FromSoloWorker, SoloQuery, ToSoloWorker } from "./solo-worker";
+import type { SoloQuery, SoloUpdate, ToSoloWorker } from "./solo-worker";
 
 /** The page's view of the run. Null until the first snapshot. */
 export type SoloView = {
@@ -48,16 +49,17 @@ export type SoloClient = RunQueries & {
   readonly close: () => void;
 };
 
-const createWorker = () => new Worker(new URL("./solo-worker.ts", import.meta.url), { type: "module" });
+const createWorker = () =>
+  createWorkerClient<ToSoloWorker, unknown, SoloUpdate>(
+    () => new Worker(new URL("./solo-worker.ts", import.meta.url), { type: "module" }),
+  );
 
 /** Started early, so that it loads in parallel with the page. */
-let preloadedWorker: Worker | null = null;
+let preloadedWorker: ReturnType<typeof createWorker> | null = null;
 
 export function preloadSoloWorker(): void {
   preloadedWorker ??= createWorker();
-  preloadedWorker.onerror = () => {
-    preloadedWorker = null;
-  };
+  void preloadedWorker.request({ type: "inspect", site: null });
 }
 
 /** Starts a simulation in a Worker. `first` is a precomputed initial state to show until the Worker responds. */
@@ -65,7 +67,6 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
   const worker = preloadedWorker ?? createWorker();
   preloadedWorker = null;
   const listeners = new Set<() => void>();
-  const requests = createRequestTracker();
   let view: SoloView = first && { state: first, site: null, commandError: null };
   let workerError: string | null = null;
 
@@ -73,44 +74,44 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     listeners.add(listener);
     return () => listeners.delete(listener);
   }
-  const post = (message: ToSoloWorker) => worker.postMessage(message);
-  const sendCommand = (command: SoloCommand) => post({ type: "command", command });
-  function query<Answer>(question: SoloQuery): Promise<Answer> {
-    if (workerError !== null) return Promise.reject(new Error(workerError));
-    return requests.send((id) => post({ type: "query", question, id }));
+  function show(next: SoloView): void {
+    view = next;
+    for (const listener of listeners) listener();
   }
-
-  worker.onmessage = ({ data }: MessageEvent<FromSoloWorker>) => {
-    if (data.type === "answer") {
-      requests.resolve(data.id, data.value);
-      return;
+  function onUpdate({ state, site, snapshot: changed }: SoloUpdate): void {
+    const snapshot = changed ?? view?.state.snapshot;
+    if (snapshot !== undefined) show({ state: { ...state, snapshot }, site, commandError: null });
+  }
+  /** For requests without which the page cannot go on. */
+  async function request(message: ToSoloWorker): Promise<Result<unknown, string>> {
+    if (workerError !== null) return err(workerError);
+    const result = await worker.request(message, onUpdate);
+    if (!result.ok) {
+      workerError ??= result.error;
+      show(view);
     }
-    if (data.type === "state") {
-      const snapshot = data.snapshot ?? view?.state.snapshot;
-      if (snapshot !== undefined)
-        view = { state: { ...data.state, snapshot }, site: data.site, commandError: null };
-    } else {
-      requests.rejectAll(new Error(data.message));
-      if (view !== null) view = { ...view, commandError: data.message };
-    }
-    for (const listener of listeners) listener();
-  };
-  worker.onerror = () => {
-    worker.terminate();
-    workerError = "The simulation has stopped. Reload the page to try again.";
-    requests.rejectAll(new Error(workerError));
-    for (const listener of listeners) listener();
-  };
-  sendCommand({ do: "open", scenario, atMs });
+    return result;
+  }
+  async function post(message: ToSoloWorker): Promise<void> {
+    const result = await worker.request(message);
+    if (!result.ok) show(view && { ...view, commandError: result.error });
+  }
+  async function query<Answer>(question: SoloQuery): Promise<Answer> {
+    const result = await request({ type: "query", question });
+    if (!result.ok) throw new Error(result.error);
+    return result.value as Answer;
+  }
+  void request({ type: "watch" });
+  void request({ type: "command", command: { do: "open", scenario, atMs } });
 
   const script = () => query<Script>({ of: "scenario" });
   const report = () => query<Report>({ of: "report" });
   return {
     store: { get: () => view, subscribe },
     workerError: { get: () => workerError, subscribe },
-    do: sendCommand,
-    perform: (commands) => post({ type: "perform", commands }),
-    inspect: (site) => post({ type: "inspect", site }),
+    do: (command) => void post({ type: "command", command }),
+    perform: (commands) => void post({ type: "perform", commands }),
+    inspect: (site) => void post({ type: "inspect", site }),
     scenario: script,
     report,
     checked: report,
@@ -123,6 +124,6 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
       const { atMs, snapshot } = view.state;
       return encodeRunLink({ scenario, atMs, seen: sharedWriteCountsOf(snapshot.figures) });
     },
-    close: () => worker.terminate(),
+    close: worker.close,
   };
 }

@@ -1,9 +1,10 @@
+import { serve } from "@/app/_shared/worker/serve";
 import type { EngineSnapshot } from "@/lib/engine/types";
 import { exporters } from "@/lib/formats/export/formats";
 import type { FormatName } from "@/lib/formats/export/names";
 import type { Stops } from "@/lib/history/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
-import { unreachable } from "@/lib/kernel/assert";
+import { must, unreachable } from "@/lib/kernel/assert";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Report } from "@/lib/protocol/report";
@@ -20,12 +21,14 @@ import type { SoloRun } from "@/lib/solo/solo";
 
 /** Messages from the page to the Worker that runs the sandbox simulation. */
 export type ToSoloWorker =
+  /** Subscribes to the run's state. This request ends only if the Worker fails. */
+  | { readonly type: "watch" }
   | { readonly type: "command"; readonly command: SoloCommand }
   /** The map's controls are shared with the console. Commands that are not scenario verbs are ignored. */
   | { readonly type: "perform"; readonly commands: readonly Command[] }
   /** Selects the site to inspect, if any. */
   | { readonly type: "inspect"; readonly site: string | null }
-  | { readonly type: "query"; readonly question: SoloQuery; readonly id: number };
+  | { readonly type: "query"; readonly question: SoloQuery };
 
 /** On-demand queries, whose results are too large to send with every state update. */
 export type SoloQuery =
@@ -35,32 +38,25 @@ export type SoloQuery =
   /** Exports the run so far. */
   | { readonly of: "save"; readonly format: FormatName };
 type QueryResult = string | Script | Report | Stops | SpaceTimeWindow;
-export type FromSoloWorker =
-  | {
-      readonly type: "state";
-      readonly state: Omit<SoloState, "snapshot">;
-      /** Null if unchanged since the previous message. */
-      readonly snapshot: PodSnapshot | null;
-      readonly site: EngineSnapshot | null;
-    }
-  | { readonly type: "answer"; readonly id: number; readonly value: QueryResult }
-  | { readonly type: "failed"; readonly message: string };
+export type SoloUpdate = {
+  readonly state: Omit<SoloState, "snapshot">;
+  /** Null if unchanged since the previous update. */
+  readonly snapshot: PodSnapshot | null;
+  readonly site: EngineSnapshot | null;
+};
 
 const tickMs = 100;
 let controller: SoloController | null = null;
 let inspectedSite: string | null = null;
 let lastSentSnapshot: PodSnapshot | null = null;
 let lastTickAt = performance.now();
-
-function send(message: FromSoloWorker): void {
-  self.postMessage(message);
-}
+let postState: ((update: SoloUpdate) => void) | null = null;
 
 function publishState(): void {
   if (controller === null) return;
   const site = inspectedSite === null ? null : controller.run().site(inspectedSite);
   const { snapshot, ...state } = controller.state();
-  send({ type: "state", state, snapshot: snapshot === lastSentSnapshot ? null : snapshot, site });
+  postState?.({ state, snapshot: snapshot === lastSentSnapshot ? null : snapshot, site });
   lastSentSnapshot = snapshot;
 }
 
@@ -73,26 +69,28 @@ function tick(): void {
   if (wasPlaying) publishState();
 }
 
-function handleMessage(message: ToSoloWorker): void {
+async function handleMessage(message: ToSoloWorker): Promise<QueryResult | null> {
   switch (message.type) {
+    case "query":
+      return runQuery(message.question, must(controller, "an open run").run());
     case "command":
-      if (message.command.do === "open" && controller === null) {
-        controller = createSoloController(message.command.scenario, message.command.atMs);
-      } else controller?.perform(message.command);
-      publishState();
+      await perform(message.command);
       break;
     case "perform":
-      controller?.perform({ do: "perform", verbs: message.commands.flatMap(toVerb) });
-      publishState();
+      await perform({ do: "perform", verbs: message.commands.flatMap(toVerb) });
       break;
     case "inspect":
       inspectedSite = message.site;
-      publishState();
-      break;
-    case "query":
-      if (controller !== null)
-        send({ type: "answer", id: message.id, value: runQuery(message.question, controller.run()) });
   }
+  publishState();
+  return null;
+}
+
+async function perform(command: SoloCommand): Promise<void> {
+  if (command.do === "open") await loadSandboxIfNeeded(command.scenario.cluster?.app?.rules);
+  if (command.do === "open" && controller === null)
+    controller = createSoloController(command.scenario, command.atMs);
+  else controller?.perform(command);
 }
 
 function toVerb(command: Command): Verb | [] {
@@ -117,21 +115,14 @@ function runQuery(question: SoloQuery, run: SoloRun): QueryResult {
 }
 
 /** Serialises message handling, because `open` may have to wait for the merge function runtime. */
-let queue = Promise.resolve();
-self.onmessage = ({ data }: MessageEvent<ToSoloWorker>) => {
-  queue = queue
-    .then(() => loadRuntimeFor(data))
-    .then(handleMessage)
-    .catch(reportFailure);
-};
-
-async function loadRuntimeFor(message: ToSoloWorker): Promise<ToSoloWorker> {
-  if (message.type === "command" && message.command.do === "open")
-    await loadSandboxIfNeeded(message.command.scenario.cluster?.app?.rules);
-  return message;
-}
-
-function reportFailure(error: unknown): void {
-  send({ type: "failed", message: error instanceof Error ? error.message : String(error) });
-}
+let queue: Promise<unknown> = Promise.resolve();
+serve<ToSoloWorker, unknown, SoloUpdate>((message, postUpdate) => {
+  if (message.type === "watch") {
+    postState = postUpdate;
+    return new Promise(() => {});
+  }
+  const handle = () => handleMessage(message);
+  queue = queue.then(handle, handle);
+  return queue;
+});
 setInterval(tick, tickMs);

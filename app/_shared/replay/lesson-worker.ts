@@ -1,4 +1,6 @@
+import { serve } from "@/app/_shared/worker/serve";
 import { exporters } from "@/lib/formats/export/formats";
+import { ok } from "@/lib/kernel/result";
 import type { Lesson } from "@/lib/lesson/schema";
 import { playAct } from "@/lib/solo/rehearsal/play";
 import { loadRuntimeForAct } from "./act-runtime";
@@ -9,9 +11,8 @@ export type RehearseActRequest = { readonly lesson: Lesson; readonly act: number
 const students = 8;
 
 /** Simulates one act with bots and responds with its trace or an error. */
-self.onmessage = async ({ data: { lesson, act } }: MessageEvent<RehearseActRequest>) => {
+serve(async ({ lesson, act }: RehearseActRequest) => {
   await loadRuntimeForAct(lesson.acts[act]);
   const played = playAct(lesson, act, { seed: 1, students });
-  const response = played.ok ? { ok: true, value: new Blob([exporters.trace(played.value)]) } : played;
-  self.postMessage(response);
-};
+  return played.ok ? ok(new Blob([exporters.trace(played.value)])) : played;
+});

@@ -1,8 +1,8 @@
-import { err, type Result } from "@/lib/kernel/result";
+import type { Result } from "@/lib/kernel/result";
 import type { Script } from "@/lib/solo/scripts";
 import type { RunQueries } from "../player/solo-client";
-import { createRequestTracker } from "../ui/worker-requests";
-import type { FromReplay, ReplayQuery, ShownFile, ToReplay } from "./replay-worker";
+import { createWorkerClient } from "../worker/client";
+import type { ReplayQuery, ShownFile } from "./replay-worker";
 
 /** An open replay file. The recording stays in a Worker, which `run` queries. */
 export type OpenFile = {
@@ -14,23 +14,24 @@ export type OpenFile = {
   readonly close: () => void;
 };
 
-/** Parses the file in a Worker. Errors are user-facing messages. */
-export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> {
-  const worker = new Worker(new URL("./replay-worker.ts", import.meta.url), { type: "module" });
-  const requests = createRequestTracker();
-  worker.onmessage = ({ data }: MessageEvent<FromReplay>) => {
-    if ("failed" in data) requests.rejectAll(new Error(data.failed));
-    else requests.resolve(data.id, data.value);
-  };
-  worker.onerror = () => requests.rejectAll(new Error("the worker stopped"));
-  function request<Answer>(question: ReplayQuery): Promise<Answer> {
-    return requests.send((id) => worker.postMessage({ id, question } satisfies ToReplay));
-  }
-  const opened = await request<Result<ShownFile, string>>({ of: "file", file }).catch(() =>
-    err("The browser could not process this file. It may be too large."),
+/** Parses the file in a Worker. Errors are user-facing messages; `onError` receives those of later queries. */
+export async function openReplay(
+  file: Blob,
+  onError: (error: string) => void,
+): Promise<Result<OpenFile, string>> {
+  const worker = createWorkerClient<ReplayQuery, unknown>(
+    () => new Worker(new URL("./replay-worker.ts", import.meta.url), { type: "module" }),
   );
+  async function request<Answer>(question: ReplayQuery): Promise<Answer> {
+    const result = await worker.request(question);
+    if (result.ok) return result.value as Answer;
+    onError(result.error);
+    throw new Error(result.error);
+  }
+  const parsed = await worker.request({ of: "file", file });
+  const opened = parsed.ok ? (parsed.value as Result<ShownFile, string>) : parsed;
   if (!opened.ok) {
-    worker.terminate();
+    worker.close();
     return opened;
   }
   const run: OpenFile["run"] = {
@@ -40,5 +41,5 @@ export async function openReplay(file: Blob): Promise<Result<OpenFile, string>> 
     slice: (slice) => request({ of: "slice", slice }),
     save: (format) => request({ of: "save", format }),
   };
-  return { ok: true, value: { shown: opened.value, run, close: () => worker.terminate() } };
+  return { ok: true, value: { shown: opened.value, run, close: worker.close } };
 }

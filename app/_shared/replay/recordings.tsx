@@ -1,6 +1,6 @@
 "use client";
 import { useEffect, useState } from "react";
-import type { Result } from "@/lib/kernel/result";
+import { err, type Result } from "@/lib/kernel/result";
 import type { Act } from "@/lib/lesson/schema";
 import type { Script } from "@/lib/solo/scripts";
 import { SimulationLoading } from "../player/simulation-loading";
@@ -48,9 +48,8 @@ export function Recordings({
     let file: OpenFile | null = null;
     setOpened(null);
     async function open(): Promise<void> {
-      const read =
-        (await recordings[chosen]?.read()) ?? ({ ok: false, error: "The recording was not found." } as const);
-      const found = read.ok ? await openReplay(read.value) : read;
+      const read = (await recordings[chosen]?.read()) ?? err("The recording was not found.");
+      const found = read.ok ? await openReplay(read.value, (error) => setOpened(err(error))) : read;
       file = found.ok ? found.value : null;
       if (isCurrent) setOpened(found);
       else file?.close();

@@ -7,6 +7,7 @@ import { buttonClass } from "../ui/button";
 import { LessonLanguage } from "../ui/lesson-language";
 import { MessagePage } from "../ui/message-page";
 import { pageHref } from "../ui/page-links";
+import { createWorkerClient } from "../worker/client";
 import type { RehearseActRequest } from "./lesson-worker";
 import { Recordings } from "./recordings";
 
@@ -69,12 +70,10 @@ export function Rehearsal({
   );
 }
 
-function simulateAct(request: RehearseActRequest): Promise<Result<Blob, string>> {
-  const worker = new Worker(new URL("./lesson-worker.ts", import.meta.url), { type: "module" });
-  return new Promise<Result<Blob, string>>((resolve) => {
-    worker.onmessage = ({ data }: MessageEvent<Result<Blob, string>>) => resolve(data);
-    worker.onerror = () =>
-      resolve({ ok: false, error: "This act could not be simulated. Reload the page to try again." });
-    worker.postMessage(request);
-  }).finally(() => worker.terminate());
+async function simulateAct(request: RehearseActRequest): Promise<Result<Blob, string>> {
+  const worker = createWorkerClient<RehearseActRequest, Result<Blob, string>>(
+    () => new Worker(new URL("./lesson-worker.ts", import.meta.url), { type: "module" }),
+  );
+  const result = await worker.request(request).finally(worker.close);
+  return result.ok ? result.value : result;
 }

@@ -1,7 +1,8 @@
+import { serve } from "@/app/_shared/worker/serve";
 import { exporters } from "@/lib/formats/export/formats";
 import type { FormatName } from "@/lib/formats/export/names";
 import type { SpaceTimeQuery } from "@/lib/history/space-time/space-time";
-import { unreachable } from "@/lib/kernel/assert";
+import { must, unreachable } from "@/lib/kernel/assert";
 import type { Result } from "@/lib/kernel/result";
 import type { RecordedRun, Replay } from "@/lib/solo/recorded-run";
 import { type OpenedFile, openFile } from "@/lib/solo/replay";
@@ -19,8 +20,6 @@ export type ReplayQuery =
   | { readonly of: "stops" | "checked" | "scenario" }
   | { readonly of: "slice"; readonly slice: SpaceTimeQuery }
   | { readonly of: "save"; readonly format: FormatName };
-export type ToReplay = { readonly id: number; readonly question: ReplayQuery };
-export type FromReplay = { readonly id: number; readonly value: unknown } | { readonly failed: string };
 
 let run: RecordedRun | null = null;
 
@@ -57,15 +56,8 @@ function runQuery(question: Exclude<ReplayQuery, { of: "file" }>, recorded: Reco
   }
 }
 
-self.onmessage = async ({ data: { id, question } }: MessageEvent<ToReplay>) => {
-  const respond = (value: unknown) => self.postMessage({ id, value } satisfies FromReplay);
-  if (question.of !== "file") {
-    try {
-      if (run !== null) respond(runQuery(question, run));
-    } catch (error) {
-      self.postMessage({ failed: String(error) } satisfies FromReplay);
-    }
-    return;
-  }
-  respond(await open(question.file).catch(() => ({ ok: false, error: "This file cannot be read." })));
-};
+serve((question: ReplayQuery) =>
+  question.of === "file"
+    ? open(question.file).catch(() => ({ ok: false, error: "This file cannot be read." }))
+    : runQuery(question, must(run, "an open recording")),
+);

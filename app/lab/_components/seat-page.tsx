@@ -5,6 +5,7 @@ import { RefusedPage } from "@/app/_shared/lab/refused-page";
 import { MainLink } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { namesOfClass } from "@/app/_shared/site/names";
+import { ErrorBoundary } from "@/app/_shared/ui/error-boundary";
 import { keepAwake } from "@/app/_shared/ui/keep-awake";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { LessonLanguage } from "@/app/_shared/ui/lesson-language";
@@ -17,6 +18,7 @@ import { installSeatScript } from "@/lib/session/scripting";
 import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CurrentScene } from "./current-scene";
+import { DetailsError } from "./details/details-error";
 import { cancelLoadWatchdog } from "./load-watchdog";
 import { ShutDownScene } from "./prompt-scene";
 import { usePreload } from "./use-preload";
@@ -188,17 +190,19 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
   }, [request, hasDetails, close]);
   return (
     <>
-      {hasDetails && view.part === "site" && (
-        <Details
-          seat={seatTrackingCrashes}
-          view={view}
-          nameOf={nameOf}
-          comparedKey={details.comparedKey}
-          onClose={close}
-        />
-      )}
-      {hasDetails && view.part === "customer" && (
-        <ClientDetails view={view} nameOf={nameOf} onClose={close} />
+      {hasDetails && (
+        <ErrorBoundary fallback={(error) => <DetailsError error={error} onClose={close} />}>
+          {view.part === "site" && (
+            <Details
+              seat={seatTrackingCrashes}
+              view={view}
+              nameOf={nameOf}
+              comparedKey={details.comparedKey}
+              onClose={close}
+            />
+          )}
+          {view.part === "customer" && <ClientDetails view={view} nameOf={nameOf} onClose={close} />}
+        </ErrorBoundary>
       )}
       <div hidden={hasDetails}>
         <CurrentScene

@@ -1,4 +1,5 @@
 import { loadRuntimeForAct } from "@/app/_shared/replay/act-runtime";
+import { serve } from "@/app/_shared/worker/serve";
 import type { Lesson } from "@/lib/lesson/schema";
 import { type ActTrial, tryAct } from "@/lib/solo/rehearsal/play";
 import { type ActPreviewData, previewAct } from "@/lib/solo/rehearsal/trial";
@@ -19,10 +20,8 @@ export type TrialResponse =
 
 /** Results are posted at most this often: progress stays visible, without a message for each run. */
 const postIntervalMs = 100;
-const post = (answer: TrialResponse) => self.postMessage(answer);
 
-self.onmessage = async ({ data }: MessageEvent<TrialRequest>) => {
-  const { lesson, at, students, seeds, isShown } = data;
+serve<TrialRequest, void, TrialResponse>(async ({ lesson, at, students, seeds, isShown }, post) => {
   await loadRuntimeForAct(lesson.acts[at]);
   if (isShown) {
     const shown = previewAct(lesson, at, { seed: 1, students });
@@ -40,4 +39,4 @@ self.onmessage = async ({ data }: MessageEvent<TrialRequest>) => {
     post({ runs });
     runs = [];
   }
-};
+});

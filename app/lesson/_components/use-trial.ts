@@ -1,6 +1,6 @@
 "use client";
-import { useEffect, useRef, useState } from "react";
-import { createLatestOnlyWorker, workerPoolSize } from "@/app/_shared/ui/worker-requests";
+import { useEffect, useState } from "react";
+import { createWorkerClient, workerPoolSize } from "@/app/_shared/worker/client";
 import { must } from "@/lib/kernel/assert";
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Act, Lesson } from "@/lib/lesson/schema";
@@ -24,28 +24,25 @@ const emptyTrial: Trial = { shown: null, runs: [], problem: null };
 const createWorker = () => new Worker(new URL("./trial-worker.ts", import.meta.url), { type: "module" });
 const createPool = () =>
   Array.from({ length: workerPoolSize() }, () =>
-    createLatestOnlyWorker<TrialRequest, TrialResponse>(createWorker),
+    createWorkerClient<TrialRequest, void, TrialResponse>(createWorker),
   );
 
 /** Simulates the selected act in a Worker pool whenever a field that affects the outcome changes. */
 export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial {
   const act = must(lesson.acts[at], "an act of this lesson");
   const [trials, setTrials] = useState<Trials>(new Map());
-  const poolRef = useRef<ReturnType<typeof createPool> | null>(null);
+  const [pool] = useState(createPool);
   const cacheKey = cacheKeyOf(act);
   const isCached = trials.get(cacheKey)?.runs.length === runsPerTrial;
   useEffect(
     () => () => {
-      for (const worker of poolRef.current ?? []) worker.terminate();
-      poolRef.current = null;
+      for (const worker of pool) worker.close();
     },
-    [],
+    [pool],
   );
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cache key covers every input of a run.
   useEffect(() => {
     if (isCached || !isEnabled) return;
-    poolRef.current ??= createPool();
-    const pool = poolRef.current;
     function onAnswer(answer: TrialResponse): void {
       setTrials((cache) => withTrial(cache, cacheKey, withAnswer(cache.get(cacheKey) ?? emptyTrial, answer)));
     }
@@ -55,11 +52,10 @@ export function useTrial(lesson: Lesson, at: number, isEnabled: boolean): Trial 
         const seeds = Array.from({ length: runsPerTrial }, (_, i) => i + 1).filter(
           (seed) => seed % pool.length === n,
         );
-        let left = seeds.length;
-        worker.send({ lesson, at, students: botsFor(act), seeds, isShown: n === 0 }, onAnswer, (answer) => {
-          if ("runs" in answer) left -= answer.runs.length;
-          return left === 0 || "problem" in answer;
-        });
+        worker.cancel();
+        void worker
+          .request({ lesson, at, students: botsFor(act), seeds, isShown: n === 0 }, onAnswer)
+          .then((result) => result.ok || onAnswer({ problem: result.error }));
       }
     }, debounceMs);
     return () => clearTimeout(timer);
@@ -83,37 +79,8 @@ function withAnswer(trial: Trial, answer: TrialResponse): Trial {
   return { ...trial, runs: [...trial.runs, ...answer.runs] };
 }
 
-/** Covers only the fields that affect a run, so editing text or the question triggers no simulation. */
-function cacheKeyOf({
-  cluster,
-  cities,
-  leader,
-  task,
-  runs,
-  capacityPerStudent,
-  traffic,
-  break: lines,
-  seeMs,
-  heal,
-  expect,
-}: Act): string {
-  const { do: action, by } = task;
-  return canonicalJson(
-    JSON.parse(
-      JSON.stringify({
-        cluster,
-        cities,
-        leader,
-        action,
-        by,
-        runs,
-        capacityPerStudent,
-        traffic,
-        lines,
-        seeMs,
-        heal,
-        expect,
-      }),
-    ) as Json,
-  );
+/** Omits only what cannot affect a run, so editing text triggers no simulation and a new field is covered by default. */
+export function cacheKeyOf(act: Act): string {
+  const { id, title, minutes, say, predict, takeaway, result, task, ...inputs } = act;
+  return canonicalJson(JSON.parse(JSON.stringify({ ...inputs, task: { ...task, ask: "" } })) as Json);
 }

@@ -7,9 +7,13 @@ import type { VariantResult } from "./what-if-text";
 import type { Variant } from "./what-if-variants";
 
 export type Measured = Omit<WhatIfRow, "preset">;
-type Progress = { readonly rows: readonly VariantResult[]; readonly phase: "systems" | "controls" | "done" };
+type Progress = {
+  readonly rows: readonly VariantResult[];
+  readonly phase: "systems" | "controls" | "done";
+  readonly error: string | null;
+};
 
-const starting: Progress = { rows: [], phase: "systems" };
+const starting: Progress = { rows: [], phase: "systems", error: null };
 /** Rendering competes with the simulations for a core, so only the user's own row is shown the moment it arrives. */
 const renderEveryMs = 500;
 
@@ -40,6 +44,7 @@ function compare(
   const own = variants.find(({ isBaseline }) => isBaseline);
   if (own !== undefined && measured !== null) results.set(own.id, { ...measured, preset: own.id });
   let phase: Progress["phase"] = "systems";
+  let error: string | null = null;
   let published = 0;
 
   function publish(): void {
@@ -49,17 +54,19 @@ function compare(
       const lostWithoutFaults = results.get(controlId(variant))?.lostWrites ?? null;
       return row === undefined ? [] : { row, variant, lostWithoutFaults };
     });
-    onProgress({ rows: rows.sort(compareOutcomes), phase });
+    onProgress({ rows: rows.sort(compareOutcomes), phase, error });
   }
   function onRow(row: WhatIfRow): void {
     results.set(row.preset, row);
     if (row.preset === own?.id) publish();
   }
-  function runControls(): void {
+  function runControls(systemsError: string | null): void {
+    error = systemsError;
     phase = "controls";
     publish();
     const lossy = variants.filter((each) => each !== own && (results.get(each.id)?.lostWrites ?? 0) > 0);
-    cancel = simulateVariants(lossy.map(controlOf), onRow, () => {
+    cancel = simulateVariants(lossy.map(controlOf), onRow, (controlsError) => {
+      error ??= controlsError;
       phase = "done";
       publish();
     });

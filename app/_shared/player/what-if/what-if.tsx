@@ -56,7 +56,7 @@ export function WhatIf({
     () => changes.find((each) => each.title === title)?.variants ?? [],
     [changes, title],
   );
-  const { rows, phase } = useWhatIfRows(variants, owner === "class" ? measured : null);
+  const { rows, phase, error } = useWhatIfRows(variants, owner === "class" ? measured : null);
   const isSystems = title === allSystemsLabel;
   const hasSimilarSystems = systemsLike(baselinePreset).length > 0;
   const [filter, setFilter] = useState<SystemFilter>({
@@ -92,6 +92,7 @@ export function WhatIf({
         )}
       </div>
       <WorkloadNote scenario={scenario} isMeasured={owner === "class"} />
+      <MissingResults error={error} />
       <WhatIfTable
         groups={groups}
         spans={spans}
@@ -99,7 +100,9 @@ export function WhatIf({
         owner={owner}
         onOpen={({ script }) => onOpen(script)}
       />
-      {phase !== "systems" && !hasOthers && <p className="p-3 text-muted">No other system matches.</p>}
+      {phase !== "systems" && error === null && !hasOthers && (
+        <p className="p-3 text-muted">No other system matches.</p>
+      )}
       {phase !== "done" && (
         <p role="status" className="p-3 text-muted">
           {progressText[phase]}
@@ -164,11 +167,19 @@ function SettingChoice({
   );
 }
 
+const MissingResults = ({ error }: { readonly error: string | null }) =>
+  error !== null && (
+    <p role="alert" className="mt-2 font-city">
+      Some results are missing. {error}
+    </p>
+  );
+
 const repeatCount = 100;
 
 /** Repeats the run with different seeds and shows how many runs lost acknowledged writes. */
 function RepeatedRuns({ scenario, system }: { readonly scenario: Script; readonly system: string }) {
   const [lost, setLost] = useState<readonly number[] | null>(null);
+  const [error, setError] = useState<string | null>(null);
   const stop = useRef(() => {});
   useEffect(() => () => stop.current(), []);
   if (lost === null) {
@@ -178,8 +189,11 @@ function RepeatedRuns({ scenario, system }: { readonly scenario: Script; readonl
         className="mt-5 min-h-12 rounded-[1.125rem] bg-surface px-5 font-strong inset-ring-[1.5px] inset-ring-outline"
         onClick={() => {
           setLost([]);
-          stop.current = simulateSeeds(scenario, repeatCount, (row) =>
-            setLost((old) => [...(old ?? []), row.lostWrites]),
+          stop.current = simulateSeeds(
+            scenario,
+            repeatCount,
+            (row) => setLost((old) => [...(old ?? []), row.lostWrites]),
+            setError,
           );
         }}
       >
@@ -198,9 +212,10 @@ function RepeatedRuns({ scenario, system }: { readonly scenario: Script; readonl
         </b>{" "}
         <span className="text-muted">
           Each run has the same faults, with slightly different timing
-          {lost.length < repeatCount && `. ${repeatCount - lost.length} to go`}.
+          {error === null && lost.length < repeatCount && `. ${repeatCount - lost.length} to go`}.
         </span>
       </p>
+      <MissingResults error={error} />
       <div aria-hidden="true" className="mt-2 flex h-6.5 gap-px">
         {Array.from({ length: repeatCount }, (_, i) => {
           const count = [...lost].sort((a, b) => b - a)[i];

@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { createWorkerClient } from "@/app/_shared/worker/client";
 import type { DesignVerdict } from "@/lib/challenge/design/judge";
 import type { DesignRequest } from "./design-worker";
 
@@ -10,11 +11,13 @@ export function useVerdict(request: DesignRequest | null): Answer | null {
   const [answer, setAnswer] = useState<Answer | null>(null);
   useEffect(() => {
     if (request === null) return;
-    const worker = new Worker(new URL("./design-worker.ts", import.meta.url), { type: "module" });
-    worker.onmessage = ({ data }: MessageEvent<DesignVerdict>) => setAnswer({ request, verdict: data });
-    worker.onerror = () => setAnswer({ request, verdict: null });
-    worker.postMessage(request);
-    return () => worker.terminate();
+    const worker = createWorkerClient<DesignRequest, DesignVerdict>(
+      () => new Worker(new URL("./design-worker.ts", import.meta.url), { type: "module" }),
+    );
+    void worker
+      .request(request)
+      .then((result) => setAnswer({ request, verdict: result.ok ? result.value : null }));
+    return worker.close;
   }, [request]);
   return answer;
 }

@@ -1,3 +1,4 @@
+import { serve } from "@/app/_shared/worker/serve";
 import { type Attempt, moveAtMs, scenarioOf } from "@/lib/challenge/attempt";
 import { type FixVerdict, judgeFix } from "@/lib/challenge/fix";
 import { judgeAttempt, judgeHolds, type Verdict } from "@/lib/challenge/verdict";
@@ -16,13 +17,13 @@ export type Simulation = {
   readonly diagram: RepairedRun | null;
 };
 
-self.onmessage = ({ data: { id, attempt } }: MessageEvent<{ id: number; attempt: Attempt }>) => {
+serve((attempt: Attempt): Simulation => {
   const { challenge, fix } = attempt;
   const run = createSoloRun(scenarioOf(attempt), moveAtMs(challenge, 0));
   const frames = recordFrames(challenge, run);
   const fixVerdict = fix === null ? null : judgeFix(attempt);
   const verdict = fixVerdict?.verdict ?? judgeAttempt(attempt);
-  const simulation: Simulation = {
+  return {
     attempt,
     frames,
     verdict,
@@ -30,5 +31,4 @@ self.onmessage = ({ data: { id, attempt } }: MessageEvent<{ id: number; attempt:
     holdsReply: judgeHolds(challenge).text,
     diagram: fix === null ? repairedRunOf(attempt, run) : null,
   };
-  self.postMessage({ id, simulation });
-};
+});

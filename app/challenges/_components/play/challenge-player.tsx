@@ -36,10 +36,10 @@ export function ChallengePlayer({ id }: { readonly id: string }) {
 function LoadedPlayer({ challenge }: { readonly challenge: Challenge }) {
   const game = useGame(challenge);
   const [explained, explain] = useState<RepairedRun | null>(null);
-  if (game.hasFailed)
+  if (game.error !== null)
     return (
       <MessagePage title={challenge.title}>
-        <p role="alert">The simulation has stopped. Reload the page to try again.</p>
+        <p role="alert">{game.error}</p>
       </MessagePage>
     );
   if (explained !== null) return <AttemptDiagram {...explained} onClose={() => explain(null)} />;

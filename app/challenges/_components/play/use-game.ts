@@ -21,7 +21,7 @@ export function useGame(challenge: Challenge) {
     () => ({ challenge, moves: movesOf(challenge, moves), fix: null }),
     [challenge, moves],
   );
-  const { simulate, hasFailed } = useSimulator();
+  const { simulate, error } = useSimulator();
   const { latest, current } = useSimulation(simulate, attempt);
   const untilMs = answer === "run" ? scenarioOf(attempt).durationMs : moveAtMs(challenge, moves.length);
   const [atMs, seek] = usePlayhead(current, untilMs, untilMs);
@@ -40,7 +40,7 @@ export function useGame(challenge: Challenge) {
     state,
     progress,
     hasSaveFailed,
-    hasFailed,
+    error,
     hasPlayed: state !== loaded,
     simulate,
     playback: { simulation: latest, atMs, isOpen: answer === null },

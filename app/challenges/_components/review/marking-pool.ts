@@ -1,5 +1,6 @@
-import { workerPoolSize } from "@/app/_shared/ui/worker-requests";
+import { createWorkerClient, workerPoolSize } from "@/app/_shared/worker/client";
 import type { Answer, Mark } from "@/lib/challenge/homework/answer";
+import { err, type Result } from "@/lib/kernel/result";
 
 const createWorker = () => new Worker(new URL("./review-worker.ts", import.meta.url), { type: "module" });
 
@@ -14,35 +15,26 @@ export function markInWorkers(
   const queue = [...answers];
 
   function startLane(): () => void {
-    let worker: Worker | null = null;
+    const worker = createWorkerClient<Answer, Mark>(createWorker);
     let timer: ReturnType<typeof setTimeout> | undefined;
     function stop(): void {
       clearTimeout(timer);
-      worker?.terminate();
-      worker = null;
+      worker.close();
     }
-    function run(key: string, answer: Answer): void {
-      const finish = (mark: Mark) => {
-        clearTimeout(timer);
-        onMark(key, mark);
-        takeNext();
-      };
-      const giveUp = (detail: string) => {
-        stop();
-        finish({ outcome: "unchecked", detail });
-      };
-      worker ??= createWorker();
-      worker.onmessage = ({ data }: MessageEvent<Mark>) => finish(data);
-      worker.onerror = () => giveUp("The simulator failed to load or to run this answer.");
-      timer = setTimeout(() => giveUp("The replay took more than a minute."), timeoutMs);
-      worker.postMessage(answer);
-    }
-    function takeNext(): void {
+    async function takeNext(): Promise<void> {
       const next = queue.shift();
-      if (next === undefined) stop();
-      else run(...next);
+      if (next === undefined) return stop();
+      const [key, answer] = next;
+      const timeout = new Promise<Result<Mark, string>>((resolve) => {
+        timer = setTimeout(resolve, timeoutMs, err("The replay took more than a minute."));
+      });
+      const result = await Promise.race([worker.request(answer), timeout]);
+      clearTimeout(timer);
+      if (!result.ok) worker.close();
+      onMark(key, result.ok ? result.value : { outcome: "unchecked", detail: result.error });
+      return takeNext();
     }
-    takeNext();
+    void takeNext();
     return stop;
   }
 

@@ -5,7 +5,8 @@ import { ruleProblem } from "@/app/_shared/cluster-editor/rules-editor";
 import { isSameCluster, systemName } from "@/app/_shared/cluster-editor/systems";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
-import { CostPanel, CostTag, useCosts } from "./cost-panel";
+import { CostPanel, CostTag } from "./cost-panel";
+import { useCosts } from "./use-costs";
 
 /**
  * Edits a cluster's configuration as sentences with selectable phrases, simulating the cost of each visible option.
@@ -40,7 +41,7 @@ export function ClusterEditor({
           <ClusterForm
             {...menus}
             choose={setDraft}
-            renderTag={(cluster) => <CostTag cost={costOf(cluster)} />}
+            renderTag={(cluster) => <CostTag result={costOf(cluster)} />}
             renderHeading={(button) => (
               <h1 className="mb-3 pr-20 text-[1.875rem] leading-[1.1] font-strong tracking-display text-text lg:text-[3.125rem]">
                 {button}

@@ -1,14 +1,14 @@
 "use client";
 import { Check, Minus } from "lucide-react";
-import { type ReactNode, useEffect, useState, useSyncExternalStore } from "react";
+import type { ReactNode } from "react";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { guaranteesByCheck, preservesAckedWrites } from "@/lib/history/checks/guarantees";
-import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { everySiteWrites } from "@/lib/protocol/deciders";
-import type { City } from "@/lib/scenario/cities";
 import type { Cost } from "@/lib/solo/cost";
-import type { CostRequest, CostResponse } from "./cost-worker";
+import type { CostResult } from "./use-costs";
+
+const costIn = (result: CostResult) => result && (result.ok ? result.value : null);
 
 /** A metric formatted for display. */
 type FormattedMetric = { readonly value: string; readonly unit: string };
@@ -41,11 +41,14 @@ export function CostPanel({
 }: {
   readonly present: Cluster;
   readonly wanted: Cluster;
-  readonly costOf: CostOf;
+  readonly costOf: (cluster: Cluster) => CostResult;
   /** Action buttons. */
   readonly children: ReactNode;
 }) {
-  const [before, after] = [costOf(present), costOf(wanted)];
+  const result = costOf(wanted);
+  const [before, after] = [costOf(present), result].map(costIn);
+  const error =
+    result?.ok === false ? result.error : "This configuration could not be simulated on these cities.";
   return (
     <aside
       aria-label="Trade-offs and guarantees"
@@ -64,9 +67,7 @@ export function CostPanel({
           ))}
         </dl>
         <p className="mt-1 text-caption text-muted">
-          {after === null
-            ? "This configuration could not be simulated on these cities."
-            : "Simulated in your browser: the first city is isolated, then crashes."}
+          {after === null ? error : "Simulated in your browser: the first city is isolated, then crashes."}
           {after !== null && wanted.capacity !== undefined && " These figures assume unlimited capacity."}
         </p>
       </section>
@@ -122,7 +123,8 @@ function Change({
 }
 
 /** Write latency and lost writes for one menu option. */
-export function CostTag({ cost }: { readonly cost: Cost | null | undefined }) {
+export function CostTag({ result }: { readonly result: CostResult }) {
+  const cost = costIn(result);
   if (cost === undefined) return <span className="text-muted">…</span>;
   if (cost === null) return <span className="text-muted">unavailable</span>;
   const { value, unit } = formatLatency(cost);
@@ -186,88 +188,4 @@ function replicasAtAck({ mode, merge, quorum, ack, failover }: Cluster): number 
   if (mode === "consensus" || merge === "certify") return 2;
   if (mode === "quorum") return quorum.w;
   return mode === "active-passive" && !(failover === "none" && ack === "async") ? 2 : 1;
-}
-
-/** Looks up a configuration's simulated cost: null if the simulation failed, `undefined` while pending. */
-type CostOf = (cluster: Cluster) => Cost | null | undefined;
-
-type CostStore = {
-  readonly subscribe: (listener: () => void) => () => void;
-  /** The number of results, used as the store's snapshot. */
-  readonly count: () => number;
-  readonly costOf: CostOf;
-  /** Replaces the queue. A simulation in progress still completes. */
-  readonly setQueue: (clusters: readonly Cluster[]) => void;
-  readonly close: () => void;
-};
-
-const cacheKeyOf = (cluster: Cluster) => canonicalJson(cluster as unknown as Json);
-
-/** Simulates configurations one at a time in a Worker and caches the results. */
-export function createCostStore(sites: readonly City[]): CostStore {
-  const cache = new Map<string, Cost | null>();
-  const listeners = new Set<() => void>();
-  let queue: readonly Cluster[] = [];
-  let busy = false;
-  let hasFailed = false;
-  const worker = new Worker(new URL("./cost-worker.ts", import.meta.url), { type: "module" });
-  worker.onmessage = ({ data: { name, cost } }: MessageEvent<CostResponse>) => {
-    cache.set(name, cost);
-    busy = false;
-    next();
-    for (const listener of listeners) listener();
-  };
-
-  worker.onerror = () => {
-    hasFailed = true;
-    next();
-  };
-
-  function next(): void {
-    if (hasFailed) {
-      for (const key of queue.map(cacheKeyOf)) cache.set(key, cache.get(key) ?? null);
-      for (const listener of listeners) listener();
-      return;
-    }
-    if (busy) return;
-    const cluster = queue.find((each) => !cache.has(cacheKeyOf(each)));
-    if (cluster === undefined) return;
-    busy = true;
-    const trial: CostRequest = { name: cacheKeyOf(cluster), cluster, sites };
-    worker.postMessage(trial);
-  }
-
-  return {
-    subscribe(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
-    count: () => cache.size,
-    costOf: (cluster) => cache.get(cacheKeyOf(cluster)),
-    setQueue(clusters) {
-      queue = clusters;
-      next();
-    },
-    close: () => worker.terminate(),
-  };
-}
-
-const emptyStore = { subscribe: () => () => undefined, count: () => 0 };
-
-/** Simulates the given configurations in order while the component is mounted. */
-export function useCosts(sites: readonly City[], wanted: readonly Cluster[]): CostOf {
-  const [costs, setCosts] = useState<CostStore | null>(null);
-  const siteIds = sites.map(({ id }) => id).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: every snapshot has a new array, so compare by id.
-  useEffect(() => {
-    const store = createCostStore(sites);
-    setCosts(store);
-    return store.close;
-  }, [siteIds]);
-  const source = costs ?? emptyStore;
-  useSyncExternalStore(source.subscribe, source.count, source.count);
-  const names = wanted.map(cacheKeyOf).join();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: equal configurations need not be queued again.
-  useEffect(() => costs?.setQueue(wanted), [costs, names]);
-  return costs?.costOf ?? (() => undefined);
 }
