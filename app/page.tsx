@@ -11,7 +11,7 @@ const link = "text-base font-medium underline underline-offset-4 max-md:py-2";
 /** The home page, where students join a class and teachers start a lesson. */
 export default function FrontPage() {
   return (
-    <div className="relative flex min-h-page flex-col overflow-hidden bg-ice text-[clamp(1rem,1.318vw,1.75rem)]">
+    <div className="fitted relative flex min-h-page flex-col overflow-hidden bg-ice text-[clamp(1rem,1.318vw,1.75rem)] lg:text-[clamp(1rem,min(1.318vw,2.35dvh),1.75rem)]">
       <div className="absolute inset-0 max-md:hidden">
         <DesktopMap />
       </div>
@@ -36,7 +36,7 @@ export default function FrontPage() {
         <PhoneWorld />
         <section
           aria-labelledby="start"
-          className="px-10 pb-6 md:pt-[5.2em] max-md:flex-1 max-md:bg-sand max-md:px-6 max-md:pt-3 max-md:pb-4"
+          className="px-10 pb-6 md:pt-[4.4em] max-md:flex-1 max-md:bg-sand max-md:px-6 max-md:pt-3 max-md:pb-4"
         >
           <div className="mb-3.5 flex flex-wrap items-baseline gap-x-4.5 max-md:mb-2">
             <h2 id="start" className="font-strong text-title max-md:w-full">

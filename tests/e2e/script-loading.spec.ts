@@ -57,6 +57,34 @@ test("engine parts and Details load after repeated failures, without a reload", 
   expect(navigations).toEqual([lab.seatUrl]);
 });
 
+/** Makes the module with this export throw when it is evaluated. */
+async function breakModule(page: Page, exportName: string): Promise<void> {
+  await page.route("**/*.js", async (route) => {
+    const source = await (await route.fetch()).text();
+    const exported = new RegExp(`(?<=[[,])"${exportName}",(?=0,|\\(\\)=>)`, "g");
+    const body = source.replace(exported, '(() => { throw new Error("broken module"); })(),');
+    await route.fulfill({ body, contentType: "text/javascript" });
+  });
+}
+
+test("an exception in Details leaves the seat running", async ({ page, server }) => {
+  await breakModule(page, "ClientDetails");
+  await page.goto((await createLab(server, { sites: 1 })).seatUrl);
+  await page.getByRole("button", { name: "Details" }).click();
+  await expect(page.getByRole("heading", { name: "Details cannot be shown" })).toBeVisible();
+  await page.getByRole("button", { name: "Close" }).click();
+  await expect(page.getByRole("button", { name: "Details" })).toBeVisible();
+  await putUntilOk({ page, site: await siteOf(page) }, "x", 1);
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+});
+
+test("an exception in an engine part is shown instead of retried", async ({ page, server }) => {
+  await breakModule(page, "createConsensus");
+  await page.goto((await createLab(server, { preset: "etcd-raft", sites: 1 })).seatUrl);
+  await expect(page.getByText("broken module")).toBeVisible();
+  await page.unrouteAll({ behavior: "ignoreErrors" });
+});
+
 test("an offline seat opens and closes Details without navigating", async ({ page, context, server }) => {
   const lab = await createLab(server, { sites: 1 });
   const navigations = navigationsOf(page);

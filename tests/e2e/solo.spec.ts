@@ -34,6 +34,9 @@ test("a user breaks and heals a cluster, shares the run by link and compares sys
   await page.getByRole("button", { name: "Pause playback" }).click();
   await page.getByRole("button", { name: /^Frankfurt/ }).click();
   await page.getByRole("button", { name: "Isolate" }).click();
+  await expect(page.getByRole("region", { name: "Faults for Frankfurt" })).toHaveCount(0);
+  // The focus is back on the city.
+  await page.keyboard.press("Enter");
   await page.getByRole("button", { name: "Crash" }).click();
   await page.evaluate(async () => {
     const run = Reflect.get(window, "faultline") as unknown as SoloScript;

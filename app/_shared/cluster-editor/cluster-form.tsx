@@ -14,9 +14,9 @@ import { presetDocsAt } from "@/app/_shared/ui/page-links";
 import { leadingPunctuationOf, PhraseButton } from "@/app/_shared/ui/phrase";
 import type { Cluster } from "@/lib/protocol/cluster";
 import { presetOf } from "@/lib/scenario/preset-of";
-import { CustomAmount, clusterOptionsOf, PhraseMenu, type RenderTag } from "./phrase-menu";
+import { CustomAmount, clusterOptionsOf, type OptionTags, PhraseMenu } from "./phrase-menu";
 import { RulesEditor } from "./rules-editor";
-import { shortName, systemName, systemOptionGroups } from "./systems";
+import { presetTitleOf, rememberSystemName, shortName, systemName, systemOptionGroups } from "./systems";
 
 /** The open menu: the system picker, or a phrase identified by its sentence and title. */
 type OpenMenu = "system" | { readonly sentence: string; readonly title: string } | null;
@@ -38,7 +38,7 @@ export function useClusterMenus(context: ClusterContext) {
 }
 
 type PageState = ReturnType<typeof useClusterMenus> & {
-  readonly renderTag?: RenderTag;
+  readonly tags?: OptionTags;
   readonly choose: (cluster: Cluster) => void;
 };
 
@@ -55,6 +55,7 @@ export function ClusterForm({
   readonly children?: ReactNode;
 }) {
   const { main, advanced } = clusterSentencesOf(page.context, { isCapacityFixed });
+  const title = presetTitleOf(page.context.cluster);
   const preset = presetOf(page.context.cluster);
   return (
     <>
@@ -71,6 +72,7 @@ export function ClusterForm({
       )}
       {preset !== null && (
         <p className="text-base">
+          {title !== systemName(page.context.cluster) && `Other pages call these settings “${title}”. `}
           <a
             href={presetDocsAt(preset)}
             target="_blank"
@@ -89,7 +91,7 @@ function SystemPicker({
   renderHeading,
   ...page
 }: PageState & { readonly renderHeading: (button: ReactNode) => ReactNode }) {
-  const { context, open, setOpen, search, setSearch, systems, renderTag, choose } = page;
+  const { context, open, setOpen, search, setSearch, systems, tags, choose } = page;
   const id = useId();
   const name = shortName(systemName(context.cluster));
   const lastWord = name.lastIndexOf(" ") + 1;
@@ -115,8 +117,11 @@ function SystemPicker({
           id={id}
           title="Which system?"
           groups={systems}
-          renderTag={renderTag}
-          onChoose={choose}
+          tags={tags}
+          onChoose={(cluster, text) => {
+            rememberSystemName(text);
+            choose(cluster);
+          }}
           onClose={() => closeMenu(id, setOpen)}
           head={
             <div className="p-2">
@@ -202,7 +207,7 @@ function OpenPhrase({
   phrase,
   context,
   setOpen,
-  renderTag,
+  tags,
   choose,
 }: PageState & { readonly id: string; readonly phrase: Phrase }) {
   return (
@@ -211,8 +216,8 @@ function OpenPhrase({
       title={phrase.title}
       groups={[{ options: clusterOptionsOf(context, phrase) }]}
       isOneOf={phrase.kind !== "several"}
-      renderTag={renderTag}
-      onChoose={choose}
+      tags={tags}
+      onChoose={(cluster) => choose(cluster)}
       onClose={() => closeMenu(id, setOpen)}
     >
       {phrase.kind === "amount" && <CustomAmount context={context} phrase={phrase} onChoose={choose} />}

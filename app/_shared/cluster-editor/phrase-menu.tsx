@@ -10,8 +10,10 @@ import {
 import { PhraseMenuFrame } from "@/app/_shared/ui/phrase";
 import type { Cluster } from "@/lib/protocol/cluster";
 
-/** Renders a note beside an option, such as its simulated cost. */
-export type RenderTag = ((cluster: Cluster) => ReactNode) | undefined;
+/** Figures beside each option, such as its simulated cost, and their column headings. */
+export type OptionTags =
+  | { readonly headings: ReactNode; readonly render: (cluster: Cluster) => ReactNode }
+  | undefined;
 
 /** A menu option and the cluster that results from it, or the reason why that configuration is invalid. */
 export type ClusterOption = { readonly text: string; readonly isOn: boolean } & (
@@ -59,7 +61,7 @@ export function PhraseMenu({
   title,
   groups,
   isOneOf = true,
-  renderTag,
+  tags,
   onChoose,
   onClose,
   head,
@@ -70,8 +72,8 @@ export function PhraseMenu({
   readonly title: string;
   readonly groups: readonly { readonly label?: string; readonly options: readonly ClusterOption[] }[];
   readonly isOneOf?: boolean;
-  readonly renderTag: RenderTag;
-  readonly onChoose: (cluster: Cluster) => void;
+  readonly tags: OptionTags;
+  readonly onChoose: (cluster: Cluster, text: string) => void;
   readonly onClose: () => void;
   /** Rendered above the options. */
   readonly head?: ReactNode;
@@ -82,14 +84,19 @@ export function PhraseMenu({
       {head}
       {groups.map(({ label, options }) => (
         <div key={label ?? title}>
-          {label !== undefined && <p className="px-4 pt-3 pb-1 text-note text-muted">{label}</p>}
+          {options.length > 0 && (label ?? tags) !== undefined && (
+            <p className="flex flex-wrap justify-between gap-x-4 px-3 pt-3 pb-1 text-note text-muted lg:px-4">
+              <span className="max-lg:w-full">{label}</span>
+              {tags?.headings}
+            </p>
+          )}
           {options.map((option) => (
             <OptionRow
               key={option.text}
               name={id}
               option={option}
               isOneOf={isOneOf}
-              renderTag={renderTag}
+              tags={tags}
               onChoose={onChoose}
             />
           ))}
@@ -104,14 +111,14 @@ function OptionRow({
   name,
   option,
   isOneOf,
-  renderTag,
+  tags,
   onChoose,
 }: {
   readonly name: string;
   readonly option: ClusterOption;
   readonly isOneOf: boolean;
-  readonly renderTag: RenderTag;
-  readonly onChoose: (cluster: Cluster) => void;
+  readonly tags: OptionTags;
+  readonly onChoose: (cluster: Cluster, text: string) => void;
 }) {
   const { text, isOn, cluster } = option;
   return (
@@ -124,7 +131,7 @@ function OptionRow({
         className={isOneOf ? "sr-only" : "size-4.5 accent-[var(--text)]"}
         checked={isOn}
         disabled={cluster === null}
-        onChange={() => cluster !== null && onChoose(cluster)}
+        onChange={() => cluster !== null && onChoose(cluster, text)}
       />
       {/* On a phone the cost goes below the label, so that the label has the full width. */}
       <span className="flex min-w-0 flex-1 flex-col gap-1 lg:flex-row lg:items-center lg:gap-4">
@@ -132,7 +139,7 @@ function OptionRow({
         {cluster === null ? (
           <span className="text-note lg:max-w-[60%] lg:text-right">{option.why}</span>
         ) : (
-          renderTag?.(cluster)
+          tags?.render(cluster)
         )}
       </span>
     </label>

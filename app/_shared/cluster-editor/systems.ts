@@ -1,12 +1,6 @@
 import { type ClusterContext, tryClusterPatch } from "@/app/_shared/cluster-settings/phrase";
 import type { SystemFilter } from "@/app/_shared/presets/find-system";
-import {
-  groupsBy,
-  matchesSearch,
-  questions,
-  replicationModeLabels,
-  whoWrites,
-} from "@/app/_shared/presets/grouping";
+import { groupsBy, matchesSearch, questions, whoWrites } from "@/app/_shared/presets/grouping";
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Cluster, ClusterMode } from "@/lib/protocol/cluster";
 import { modeDefaults } from "@/lib/scenario/cluster";
@@ -14,19 +8,32 @@ import { presets } from "@/lib/scenario/presets/all";
 import { systemOf } from "@/lib/scenario/system-of";
 import type { ClusterOption } from "./phrase-menu";
 
-/** Names for each mode's default configuration, listed after that mode's presets. */
+/** Names for each mode's default configuration. */
 const genericNames: Readonly<Record<ClusterMode, string>> = {
   "active-passive": "Generic active-passive",
-  consensus: "Generic Raft",
   "active-active": "Generic active-active",
+  consensus: "Generic Raft",
   quorum: "Generic quorum",
   single: "Generic single server",
 };
 
-/** The matching preset's title, else the generic name, else "Custom system". */
+/** Some generic systems have exactly a preset's settings, so only the choice made in this page tells them apart. */
+let lastChosenName: string | null = null;
+
+export function rememberSystemName(name: string): void {
+  lastChosenName = name;
+}
+
+/** The generic name if the user chose it, else the matching preset's title, the generic name or "Custom system". */
 export function systemName(cluster: Cluster): string {
+  const generic = genericNameOf(cluster);
+  if (generic !== null && generic === lastChosenName) return generic;
+  return presetTitleOf(cluster) ?? generic ?? "Custom system";
+}
+
+export function presetTitleOf(cluster: Cluster): string | undefined {
   const preset = systemOf(cluster);
-  return presets.find(({ name }) => name === preset)?.title ?? genericNameOf(cluster) ?? "Custom system";
+  return presets.find(({ name }) => name === preset)?.title;
 }
 
 /** Drops the qualifier after a comma or bracket, for headings. */
@@ -53,18 +60,16 @@ export function systemOptionGroups(context: ClusterContext, { query, grouping }:
       : { text, isOn, cluster: null, why: result.error };
   };
   const question = questions.find((each) => each.title === grouping) ?? whoWrites;
-  const modes = Object.keys(genericNames) as ClusterMode[];
-  const groups = groupsBy(question).map(({ label, presets: members }) => {
-    const mode =
-      question === whoWrites ? modes.find((each) => replicationModeLabels[each] === label) : undefined;
-    const products = members
+  const generic = (Object.keys(genericNames) as ClusterMode[])
+    .filter((mode) => matchesSearch(query, genericNames[mode]))
+    .map((mode) => option(genericNames[mode], modeDefaults[mode]));
+  const products = groupsBy(question).map(({ label, presets: members }) => ({
+    label,
+    options: members
       .filter((preset) => matchesSearch(query, preset.title, preset.name))
-      .map(({ title, name: preset }) => option(title, { preset }));
-    const generic =
-      mode === undefined || !matchesSearch(query, genericNames[mode])
-        ? []
-        : [option(genericNames[mode], modeDefaults[mode])];
-    return { label, options: [...products, ...generic] };
-  });
-  return groups.filter(({ options }) => options.length > 0);
+      .map(({ title, name: preset }) => option(title, { preset })),
+  }));
+  return [{ label: "Generic systems", options: generic }, ...products].filter(
+    ({ options }) => options.length > 0,
+  );
 }

@@ -115,7 +115,7 @@ export function ExerciseWorkspace({
     <CodeEditor code={code} onChange={change} onRunTests={runTests} fault={current?.fault ?? null} />
   );
   return (
-    <main className="board mx-auto flex min-h-page max-w-[90rem] flex-col gap-5 px-6 py-6 lg:gap-3 lg:px-10 lg:py-4">
+    <main className="board fitted mx-auto flex min-h-page max-w-[90rem] flex-col gap-5 px-6 py-6 lg:gap-3 lg:px-10 lg:py-4">
       <header className="flex items-start gap-x-8 gap-y-1 max-lg:flex-col-reverse">
         <div className="min-w-0 flex-1">
           <h1 className="text-headline font-strong text-balance">{exercise.title}</h1>

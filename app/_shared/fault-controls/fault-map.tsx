@@ -27,8 +27,7 @@ export function FaultMap({
   cut,
   onCut,
   onDetails,
-  leftMargin = wideMargins.left,
-  topMargin = wideMargins.top,
+  margins,
 }: {
   readonly lab: Pick<LabSnapshot, "cities">;
   readonly pod: PodSnapshot | null;
@@ -38,10 +37,8 @@ export function FaultMap({
   readonly cut: CutLine | null;
   readonly onCut: (cut: CutLine | null) => void;
   readonly onDetails: () => void;
-  /** Left margin, in label heights. */
-  readonly leftMargin?: number;
-  /** Top margin, in label heights. */
-  readonly topMargin?: number;
+  /** Overrides the margins on a wide screen. */
+  readonly margins?: Partial<typeof wideMargins>;
 }) {
   const isWide = useWide();
   const { cities, links, sides } = mapModelOf(lab.cities, pod);
@@ -60,7 +57,7 @@ export function FaultMap({
       cities={cities}
       links={links}
       sides={sides}
-      margins={isWide ? { ...wideMargins, left: leftMargin, top: topMargin } : phoneMargins}
+      margins={isWide ? { ...wideMargins, ...margins } : phoneMargins}
       mark={0.68}
       chosen={chosen?.length === 1 ? chosen[0] : null}
       onChoose={(id) => onChoose(chosen?.length === 1 && chosen[0] === id ? null : [id])}

@@ -97,7 +97,8 @@ export function openSoloClient({ scenario, atMs }: SharedMoment, first: SoloStat
     if (!result.ok) show(view && { ...view, commandError: result.error });
   }
   async function query<Answer>(question: SoloQuery): Promise<Answer> {
-    const result = await request({ type: "query", question });
+    // The Save menu shows its own failures.
+    const result = await (question.of === "save" ? worker.request : request)({ type: "query", question });
     if (!result.ok) throw new Error(result.error);
     return result.value as Answer;
   }

@@ -23,7 +23,7 @@ import { Narrator } from "../ui/narrator";
 import { useStore } from "../ui/use-store";
 import { AvailabilityStrip } from "./availability-strip";
 import { LoadButton } from "./load-button";
-import { OutageCard } from "./outage-card";
+import { marginsBesideOutageCard, OutageCard } from "./outage-card";
 import { describeVersionMismatch, type SharedMoment } from "./run-link";
 import { titleOf } from "./scenario-title";
 import { installSoloScript } from "./scripting";
@@ -40,8 +40,6 @@ const loadDeferredChunk = () => import("./deferred-chunk");
 const ScenarioNarration = lazyComponent(async () => (await loadDeferredChunk()).ScenarioNarration);
 const WhatIf = lazyComponent(async () => (await loadDeferredChunk()).WhatIf, <SimulationLoading />);
 const Why = lazyComponent(async () => (await loadDeferredChunk()).Why, <SimulationLoading />);
-/** Space left of the map for the downtime timer, in city label heights. */
-const outageCardWidth = 15;
 
 /** The single-user sandbox: a simulated cluster on an interactive map, with a timeline below it. */
 export function SoloPage({
@@ -125,13 +123,18 @@ function SandboxView({
       <FaultMap
         lab={noLab}
         pod={snapshot}
-        run={(_, ...commands) => perform(...commands)}
+        run={(_, ...commands) => {
+          // The menu would hide what happens next. Its city keeps the keyboard focus.
+          document.querySelector<SVGElement>("g[aria-pressed=true]")?.focus();
+          setChosen(null);
+          return perform(...commands);
+        }}
         chosen={chosen}
         onChoose={setChosen}
         cut={line}
         onCut={setLine}
         onDetails={() => inspect(chosen?.[0] ?? null)}
-        leftMargin={outageCardWidth}
+        margins={marginsBesideOutageCard}
       />
     ),
     [snapshot, chosen, line, perform, inspect],
@@ -175,7 +178,7 @@ function SandboxView({
   // On a phone, the comparison with an earlier run would otherwise leave no room for the map.
   const phoneHeight = earlierRuns > 0 && !isEmbedded ? "max-sm:min-h-[60rem]" : "";
   return (
-    <main className={`board flex h-page min-h-[34rem] flex-col bg-canvas ${phoneHeight}`}>
+    <main className={`board fitted flex h-page min-h-[34rem] flex-col bg-canvas ${phoneHeight}`}>
       {!isEmbedded && (
         <SoloBar
           client={client}

@@ -4,6 +4,7 @@ import { useRef } from "react";
 import type { SoloState } from "@/lib/solo/controller";
 import { resample } from "@/lib/solo/resample";
 import { speeds, stripMs } from "@/lib/solo/time";
+import { textWidth } from "../map/labels";
 import { cx } from "../ui/cx";
 import { clockTime } from "../ui/format";
 import { useDrawnWidth } from "../ui/use-size";
@@ -13,8 +14,7 @@ import { timelineLabelOf } from "./timeline-label";
 
 /** The minimum span, so that a run that has just started does not fill the bar. */
 const minSpanMs = 30_000;
-/** A label closer than this to the previous one is omitted. Its marker stays. */
-const labelGapPx = 118;
+const labelSizePx = 14;
 const lossLabelGapPx = 80;
 
 /** The state that the timeline needs, from a live or recorded run. */
@@ -177,7 +177,7 @@ function Strip({
         }}
       />
       {onWhy !== null &&
-        withoutOverlaps(state.lossMarkers, x, lossLabelGapPx).map(({ atMs, lost }) => (
+        withoutOverlaps(state.lossMarkers, x, () => lossLabelGapPx).map(({ atMs, lost }) => (
           <button
             key={atMs}
             type="button"
@@ -210,16 +210,18 @@ function Marks({
       {actionMarks.map(({ atMs }) => (
         <path key={atMs} d={`M${x(atMs)} 24V92`} className="stroke-text" strokeWidth="2" />
       ))}
-      {withoutOverlaps(actionMarks, x).map(({ atMs, label }) => (
-        <text key={atMs} x={x(atMs) - 3} y="14" fontSize="14" className="fill-text font-city">
-          {label}
-        </text>
-      ))}
-      {withoutOverlaps(lost, x, lossLabelGapPx).map(({ atMs, label }) => (
+      {withoutOverlaps(actionMarks, x, ({ label }) => (textWidth(label) + 0.5) * labelSizePx).map(
+        ({ atMs, label }) => (
+          <text key={atMs} x={x(atMs) - 3} y="14" fontSize={labelSizePx} className="fill-text font-city">
+            {label}
+          </text>
+        ),
+      )}
+      {withoutOverlaps(lost, x, () => lossLabelGapPx).map(({ atMs, label }) => (
         <g key={atMs} transform={`translate(${x(atMs)} 111)`}>
           <path d="M0-8 8 0 0 8-8 0Z" className="fill-diverged" />
           <path d="M-3-1.4H3M-3 1.4H3M1.8-3.4-1.8 3.4" className="stroke-diverged-ink" strokeWidth="1.1" />
-          <text x="13" y="5" fontSize="14" className="fill-text font-city">
+          <text x="13" y="5" fontSize={labelSizePx} className="fill-text font-city">
             {label}
           </text>
         </g>
@@ -232,12 +234,12 @@ function Marks({
 function withoutOverlaps<Mark extends { readonly atMs: number }>(
   marks: readonly Mark[],
   x: (ms: number) => number,
-  minGapPx = labelGapPx,
+  widthOf: (mark: Mark) => number,
 ): readonly Mark[] {
-  let last = Number.NEGATIVE_INFINITY;
-  return marks.filter(({ atMs }) => {
-    if (x(atMs) - last < minGapPx) return false;
-    last = x(atMs);
+  let freeFrom = Number.NEGATIVE_INFINITY;
+  return marks.filter((mark) => {
+    if (x(mark.atMs) < freeFrom) return false;
+    freeFrom = x(mark.atMs) + widthOf(mark);
     return true;
   });
 }

@@ -25,7 +25,8 @@ export async function openReplay(
   async function request<Answer>(question: ReplayQuery): Promise<Answer> {
     const result = await worker.request(question);
     if (result.ok) return result.value as Answer;
-    onError(result.error);
+    // The Save menu shows its own failures.
+    if (question.of !== "save") onError(result.error);
     throw new Error(result.error);
   }
   const parsed = await worker.request({ of: "file", file });

@@ -8,7 +8,7 @@ import type { Script } from "@/lib/solo/scripts";
 import { mapModelOf } from "../map/map-model";
 import { ScreenReaderCities } from "../map/marks";
 import { WorldMap } from "../map/world-map";
-import { OutageCard } from "../player/outage-card";
+import { marginsBesideOutageCard, OutageCard } from "../player/outage-card";
 import { SaveMenu } from "../player/save-menu";
 import { TimeBar } from "../player/time-bar";
 import { WhatIf } from "../player/what-if/what-if";
@@ -20,8 +20,6 @@ import type { OpenFile } from "./open-replay";
 import { TruncationNote } from "./verdicts";
 
 const tickMs = 100;
-/** Leaves space for the text above the map and the downtime timer on its left. */
-const widePadding = { top: 6.5, right: 2.5, bottom: 5, left: 15 };
 const phonePadding = { top: 1.5, right: 2, bottom: 1.5, left: 2 };
 
 /** Plays back a recorded pod on the map, with a timeline and the same analysis views as a live run. */
@@ -115,7 +113,7 @@ export function Recording({
     "inline-flex min-h-11 items-center whitespace-nowrap rounded-[0.875rem] px-4 text-base font-city max-sm:px-2.5";
   const quiet = `${bar} bg-surface inset-ring-[1.5px] inset-ring-outline`;
   return (
-    <main className="board flex min-h-page flex-col bg-canvas">
+    <main className="board fitted flex min-h-page flex-col bg-canvas">
       <header className="relative flex flex-wrap items-center gap-x-5 gap-y-2 px-6 pt-4 lg:py-3 max-lg:px-4">
         <h1 className="font-strong">
           <AuthoredText>{title}</AuthoredText>
@@ -142,7 +140,7 @@ export function Recording({
       {takeaway !== undefined && <Takeaway term={takeaway.term} text={takeaway.text} />}
       <div className="relative min-h-60 flex-1 text-says max-sm:text-words">
         <div className="absolute inset-0">
-          <WorldMap {...facts} margins={isWide ? widePadding : phonePadding} mark={0.68} />
+          <WorldMap {...facts} margins={isWide ? marginsBesideOutageCard : phonePadding} mark={0.68} />
         </div>
         <OutageCard outage={snapshot.outage} atMs={atMs} />
       </div>

@@ -141,8 +141,10 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             cut={line}
             onCut={setLine}
             onDetails={() => setDetails(chosen?.length === 2 ? "network" : "cities")}
-            {...(isJoining && { leftMargin: joinPanelMargin })}
-            {...(lesson === null && { topMargin: titleMargin })}
+            margins={{
+              ...(isJoining && { left: joinPanelMargin }),
+              ...(lesson === null && { top: titleMargin }),
+            }}
           />
         </div>
         <header className="pointer-events-none relative flex flex-wrap items-start gap-x-4 gap-y-3 px-5 py-4.5 max-lg:contents lg:pl-6 max-lg:[&>*]:mx-5 [&>*]:pointer-events-auto">

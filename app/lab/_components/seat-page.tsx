@@ -15,6 +15,7 @@ import { Wordmark } from "@/app/_shared/ui/wordmark";
 import { unreachable } from "@/lib/kernel/assert";
 import type { ApiError } from "@/lib/protocol/lab/wire";
 import { installSeatScript } from "@/lib/session/scripting";
+import { partsFailure } from "@/lib/session/seat/engine-parts";
 import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CurrentScene } from "./current-scene";
@@ -43,10 +44,13 @@ const openSeat = openOnce((code): Seat => {
  */
 export function SeatEntry({ code }: { readonly code: string }) {
   const [seat, setSeat] = useState<Seat | null>(null);
+  const [failure, setFailure] = useState<unknown>(null);
   useEffect(() => {
     cancelLoadWatchdog();
     setSeat(openSeat(code));
+    void partsFailure.then(setFailure);
   }, [code]);
+  if (failure !== null) throw failure;
   return seat === null ? <Joining code={code} /> : <SeatPage seat={seat} code={code} />;
 }
 

@@ -94,7 +94,7 @@ export function LessonEditor({
       <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setRehearsing(false)} />
     );
   return (
-    <main className="board grid min-h-page grid-cols-[minmax(0,1fr)] lg:h-page lg:grid-cols-[minmax(0,1fr)_26.25rem]">
+    <main className="board fitted grid min-h-page grid-cols-[minmax(0,1fr)] lg:h-page lg:grid-cols-[minmax(0,1fr)_26.25rem]">
       <div className="flex min-h-0 flex-col px-6 pt-6 lg:overflow-y-auto lg:px-10">
         <header className="flex flex-wrap items-center gap-x-2.5 gap-y-3">
           <h1 className="min-w-0 flex-1 basis-80">

@@ -38,7 +38,7 @@ export function TrialPanel({
   return (
     <aside
       aria-label="Simulation results"
-      className="flex flex-col gap-7 border-line bg-surface px-6 pt-7 pb-6 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:px-8 lg:pt-9"
+      className="flex flex-col gap-7 border-line bg-surface px-6 pt-7 max-lg:border-t lg:min-h-0 lg:overflow-y-auto lg:border-l lg:gap-4 lg:px-8"
     >
       {problem !== null ? (
         <section role="alert">
@@ -74,7 +74,7 @@ export function TrialPanel({
           </div>
         </section>
       )}
-      <div className="sticky bottom-0 mt-auto bg-surface pt-2">{children}</div>
+      <div className="sticky bottom-0 mt-auto bg-surface pt-2 pb-6">{children}</div>
     </aside>
   );
 }

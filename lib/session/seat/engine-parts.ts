@@ -35,6 +35,12 @@ export function hasParts({ modes, deciders, hasFunctions }: PartsNeeded): boolea
   return modes.every((kind) => kind in loaded.modes) && deciders.every((kind) => kind in loaded.deciders);
 }
 
+let reportFailure: (error: unknown) => void;
+/** Resolves with the error if a module was downloaded but cannot run. The site cannot go on without it. */
+export const partsFailure = new Promise((resolve) => {
+  reportFailure = resolve;
+});
+
 /** Lazily loads the modules that a cluster needs, including Yjs, and retries until they arrive. */
 export async function loadParts({ modes, deciders, hasFunctions }: PartsNeeded): Promise<void> {
   await Promise.all([
@@ -45,5 +51,8 @@ export async function loadParts({ modes, deciders, hasFunctions }: PartsNeeded):
     ...deciders.map(async (kind) => {
       loaded.deciders[kind] ??= await untilLoaded(deciderLoaders[kind]);
     }),
-  ]);
+  ]).catch((error) => {
+    reportFailure(error);
+    throw error;
+  });
 }

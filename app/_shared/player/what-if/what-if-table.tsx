@@ -2,7 +2,7 @@ import type { ReactNode } from "react";
 import type { TermId } from "@/lib/glossary/glossary";
 import { seconds } from "@/lib/protocol/format";
 import { Term } from "../../glossary/term";
-import { SiteMark } from "../../site/site-mark";
+import { LossMark } from "../../site/site-mark";
 import { cx } from "../../ui/cx";
 import { AvailabilityStrip, availabilityLabel } from "../availability-strip";
 import type { LabelledFaultSpan } from "../fault-spans";
@@ -10,33 +10,63 @@ import type { RowGroup } from "./what-if-groups";
 import type { BaselineOwner, VariantResult } from "./what-if-text";
 import type { Variant } from "./what-if-variants";
 
-/** A phone shows the first three columns without scrolling. */
-const usualColumns: readonly { readonly head: string; readonly term?: TermId }[] = [
-  { head: "Writes\nlost" },
-  { head: "Lost with\nno fault" },
-  { head: "Longest\nwait" },
-  { head: "Downtime" },
-  { head: "Conflicts", term: "write-conflict" },
-  { head: "Stale\nreads", term: "stale-read" },
-  { head: "Timeouts" },
-  { head: "Write\nlatency" },
+type Column = {
+  readonly head: string;
+  readonly term?: TermId;
+  /** Zero and null are muted. */
+  readonly cell: (result: VariantResult) => ReactNode;
+};
+
+const rejectedColumn: Column = { head: "Rejected", cell: ({ row }) => row.rejections?.count ?? 0 };
+/** A phone shows the first three without scrolling. */
+const mainColumns: readonly Column[] = [
+  {
+    head: "Writes\nlost",
+    cell: ({ row }) =>
+      row.lostWrites && (
+        <>
+          <LossMark className="inline size-4 align-[-0.1em]" /> {row.lostWrites}
+        </>
+      ),
+  },
+  {
+    head: "Lost with\nno fault",
+    cell: ({ row, lostWithoutFaults }) => lostWithoutFaults ?? (row.lostWrites > 0 ? "…" : null),
+  },
+  { head: "Longest\nwait", cell: ({ row }) => row.worstMs && seconds(row.worstMs) },
+  { head: "Stale\nreads", term: "stale-read", cell: ({ row }) => row.staleReads },
+];
+const moreColumns: readonly Column[] = [
+  { head: "Downtime", cell: ({ row }) => row.downMs && seconds(row.downMs) },
+  { head: "Conflicts", term: "write-conflict", cell: ({ row }) => row.conflicts },
+  { head: "Timeouts", cell: ({ row }) => row.unknownOps },
+  {
+    head: "Write latency,\nfaults included",
+    cell: ({ row }) => (row.writeP50Ms === null ? null : `${Math.max(1, Math.round(row.writeP50Ms))} ms`),
+  },
 ];
 
 export function WhatIfTable({
   groups,
+  hasMoreColumns,
   spans,
   durationMs,
   owner,
   onOpen,
 }: {
   readonly groups: readonly RowGroup[];
+  readonly hasMoreColumns: boolean;
   readonly spans: readonly LabelledFaultSpan[];
   readonly durationMs: number;
   readonly owner: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
   const hasCapacity = groups.some(({ rows }) => rows.some(({ row }) => row.rejections !== undefined));
-  const columns: typeof usualColumns = hasCapacity ? [{ head: "Rejected" }, ...usualColumns] : usualColumns;
+  const columns = [
+    ...(hasCapacity ? [rejectedColumn] : []),
+    ...mainColumns,
+    ...(hasMoreColumns ? moreColumns : []),
+  ];
   return (
     <>
       <div className="relative -mx-4 overflow-x-auto px-4">
@@ -75,7 +105,7 @@ export function WhatIfTable({
                 <Row
                   key={result.variant.id}
                   result={result}
-                  hasCapacity={hasCapacity}
+                  columns={columns}
                   owner={owner}
                   onOpen={onOpen}
                 />
@@ -86,8 +116,10 @@ export function WhatIfTable({
       </div>
       <p className="mt-3 text-note text-muted">
         Lost writes were acknowledged but did not survive. Systems that lost any are simulated again with no
-        fault. Longest wait is the longest time for which one city’s clients could not write; downtime is the
-        longest time for which nobody could. Write latency is the median. Select a system to watch its run.
+        fault. Longest wait is the longest time for which one city’s clients could not write.{" "}
+        {hasMoreColumns &&
+          "Downtime is the longest time for which nobody could. Write latency is the median over the whole run. "}
+        Select a system to watch its run.
       </p>
     </>
   );
@@ -131,16 +163,17 @@ function FaultBrackets({
 }
 
 function Row({
-  result: { row, variant, lostWithoutFaults },
-  hasCapacity,
+  result,
+  columns,
   owner,
   onOpen,
 }: {
   readonly result: VariantResult;
-  readonly hasCapacity: boolean;
+  readonly columns: readonly Column[];
   readonly owner: BaselineOwner;
   readonly onOpen: (variant: Variant) => void;
 }) {
+  const { row, variant } = result;
   const { name, detail, isBaseline } = variant;
   return (
     <tr
@@ -163,33 +196,17 @@ function Row({
       <td className="w-[27rem] px-2.5 max-sm:hidden">
         <AvailabilityStrip served={row.served} className="h-5.5 w-full" />
       </td>
-      {hasCapacity && <MetricCell isNone={!row.rejections?.count}>{row.rejections?.count ?? 0}</MetricCell>}
-      <MetricCell isNone={row.lostWrites === 0}>
-        {row.lostWrites > 0 && (
-          <svg viewBox="-12 -12 24 24" aria-hidden="true" className="mr-1 inline size-4 align-[-0.1em]">
-            <SiteMark state="diverged" />
-          </svg>
-        )}
-        {row.lostWrites}
-      </MetricCell>
-      <MetricCell isNone={!lostWithoutFaults}>
-        {lostWithoutFaults ?? (row.lostWrites > 0 ? "…" : "–")}
-      </MetricCell>
-      <MetricCell isNone={row.worstMs === 0}>{row.worstMs === 0 ? 0 : seconds(row.worstMs)}</MetricCell>
-      <MetricCell isNone={row.downMs === 0}>{row.downMs === 0 ? 0 : seconds(row.downMs)}</MetricCell>
-      <MetricCell isNone={row.conflicts === 0}>{row.conflicts}</MetricCell>
-      <MetricCell isNone={row.staleReads === 0}>{row.staleReads}</MetricCell>
-      <MetricCell isNone={row.unknownOps === 0}>{row.unknownOps}</MetricCell>
-      <MetricCell isNone={row.writeP50Ms === null}>
-        {row.writeP50Ms === null ? "–" : Math.max(1, Math.round(row.writeP50Ms))}{" "}
-        <small className="text-note font-normal text-muted">ms</small>
-      </MetricCell>
+      {columns.map(({ head, cell }) => (
+        <td
+          key={head}
+          className={cx(
+            "px-1.5 text-words whitespace-nowrap sm:px-2.5",
+            cell(result) ? "font-strong" : "text-muted",
+          )}
+        >
+          {cell(result) ?? "–"}
+        </td>
+      ))}
     </tr>
   );
 }
-
-const MetricCell = ({ isNone, children }: { readonly isNone: boolean; readonly children: ReactNode }) => (
-  <td className={cx("px-1.5 text-words whitespace-nowrap sm:px-2.5", isNone ? "text-muted" : "font-strong")}>
-    {children}
-  </td>
-);

@@ -51,7 +51,7 @@ function describeWait(
   return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
 }
 
-/** Up to two sentences: the baseline's result, and that of a contrasting system. */
+/** Up to two sentences: the baseline's result, and that of a contrasting system once no later row can replace it. */
 export function headlineOf(
   rows: readonly VariantResult[],
   isDone: boolean,
@@ -61,9 +61,9 @@ export function headlineOf(
   const own = rows.find(({ variant }) => variant.isBaseline);
   if (own === undefined) return [isDone ? "The same run on every system." : "Simulating your run…"];
   const subject = owner === "class" ? "Your class" : "Your system";
-  if (rejectedBy(own) > 0) return overloadHeadline(subject, own, rows);
+  if (rejectedBy(own) > 0) return overloadHeadline(subject, own, isDone ? rows : []);
   const first = `${subject} lost ${describeLosses(own, "nothing")} and ${describeWait(own.row, nameOf)}.`;
-  const other = pickContrast(rows, own.row);
+  const other = pickContrast(rows, own.row, isDone);
   if (other === undefined) return [first];
   const { row, variant } = other;
   return [
@@ -103,8 +103,15 @@ function overloadHeadline(
  * Prefers etcd, the most familiar system, if it lost fewer writes. Otherwise the first that lost fewer, or else the
  * first that lost more.
  */
-function pickContrast(rows: readonly VariantResult[], own: WhatIfRow): VariantResult | undefined {
+function pickContrast(
+  rows: readonly VariantResult[],
+  own: WhatIfRow,
+  isDone: boolean,
+): VariantResult | undefined {
   const others = rows.filter(({ row, variant }) => !variant.isBaseline && row.lostWrites !== own.lostWrites);
   const better = others.filter(({ row }) => row.lostWrites < own.lostWrites);
-  return better.find(({ variant }) => variant.id === "etcd-raft") ?? better[0] ?? others[0];
+  return (
+    better.find(({ variant }) => variant.id === "etcd-raft") ??
+    (isDone ? (better[0] ?? others[0]) : undefined)
+  );
 }

@@ -47,6 +47,7 @@ export function WhatIf({
 }: Props) {
   useEscape(onClose);
   const [isKeyPerClient, setKeyPerClient] = useState(false);
+  const [hasMoreColumns, setMoreColumns] = useState(false);
   const rekeyed = useMemo(() => withKeyPerClient(original), [original]);
   const scenario = isKeyPerClient && rekeyed !== null ? rekeyed : original;
   const owner: BaselineOwner = measured === null || isKeyPerClient ? "mine" : "class";
@@ -68,8 +69,8 @@ export function WhatIf({
   const own = variants.find(({ isBaseline }) => isBaseline);
   const spans = useMemo(() => labelledFaultSpansOf(scenario, nameOf), [scenario, nameOf]);
   return (
-    <main className="board mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
-      <Header headline={headlineOf(rows, phase !== "systems", owner, nameOf)} onClose={onClose} />
+    <main className="board fitted mx-auto min-h-page w-full max-w-[86rem] px-6 pt-3 pb-7 max-lg:px-4">
+      <Header headline={headlineOf(rows, phase === "done", owner, nameOf)} onClose={onClose} />
       <div className="mt-2 flex flex-wrap items-center gap-2">
         <SettingChoice changes={changes} value={title} onChange={setTitle} />
         {isSystems && (
@@ -80,21 +81,15 @@ export function WhatIf({
           />
         )}
         {rekeyed !== null && (
-          <label className="flex min-h-11 items-center gap-2 px-2 text-base font-city">
-            <input
-              type="checkbox"
-              className="size-5 accent-text"
-              checked={isKeyPerClient}
-              onChange={({ target }) => setKeyPerClient(target.checked)}
-            />
-            One key per client
-          </label>
+          <Checkbox label="One key per client" isOn={isKeyPerClient} onChange={setKeyPerClient} />
         )}
+        <Checkbox label="More columns" isOn={hasMoreColumns} onChange={setMoreColumns} />
       </div>
       <WorkloadNote scenario={scenario} isMeasured={owner === "class"} />
       <MissingResults error={error} />
       <WhatIfTable
         groups={groups}
+        hasMoreColumns={hasMoreColumns}
         spans={spans}
         durationMs={scenario.durationMs}
         owner={owner}
@@ -142,6 +137,19 @@ function Header({
   );
 }
 
+type CheckboxProps = {
+  readonly label: string;
+  readonly isOn: boolean;
+  readonly onChange: (isOn: boolean) => void;
+};
+
+const Checkbox = ({ label, isOn, onChange }: CheckboxProps) => (
+  <label className="flex min-h-11 items-center gap-2 px-2 text-base font-city">
+    <input type="checkbox" className="size-5 accent-text" checked={isOn} onChange={() => onChange(!isOn)} />
+    {label}
+  </label>
+);
+
 function SettingChoice({
   changes,
   value,
@@ -155,7 +163,7 @@ function SettingChoice({
     <select
       aria-label="What to compare"
       value={value}
-      className={`${control} w-full text-base sm:w-96`}
+      className={`${control} w-full text-base sm:w-80`}
       onChange={({ target }) => onChange(target.value)}
     >
       {changes.map(({ title }) => (

@@ -16,7 +16,7 @@ export function WorkloadNote({
 }) {
   const workload = useMemo(() => workloadOf(scenario), [scenario]);
   return (
-    <p className="mt-2 text-note text-muted">
+    <div className="mt-2 text-note text-muted">
       <b className="font-strong text-text">Workload: {describeWorkload(workload)}</b>{" "}
       {isMeasured
         ? "Your class’s run was measured. All other figures are simulated from its operations and faults."
@@ -24,7 +24,8 @@ export function WorkloadNote({
       {scenario.cluster?.capacity &&
         `A site whose queue is full rejects requests, which the availability chart may not show. ${capacityDisclaimer} `}
       {workload.sharedKeys.size > 0 && (
-        <>
+        <details>
+          <summary className="w-fit py-1">Why do some systems lose writes with no fault?</summary>
           Concurrent writes can cause <Term id="lost-update">lost updates</Term> even with no fault:{" "}
           <Term id="lww">last-write-wins</Term> keeps only one of them
           {workload.operations.has("increment") && (
@@ -35,8 +36,8 @@ export function WorkloadNote({
             </>
           )}
           .
-        </>
+        </details>
       )}
-    </p>
+    </div>
   );
 }

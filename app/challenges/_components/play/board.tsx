@@ -34,7 +34,7 @@ function ignoreRepeatClick(event: MouseEvent): void {
 export function Board({ children }: { readonly children: ReactNode }) {
   return (
     <main
-      className="board min-h-page bg-surface lg:grid lg:grid-cols-[29.375rem_minmax(0,1fr)] lg:grid-rows-[auto_1fr]"
+      className="board fitted min-h-page bg-surface lg:grid lg:grid-cols-[29.375rem_minmax(0,1fr)] lg:grid-rows-[auto_1fr]"
       onClickCapture={ignoreRepeatClick}
     >
       {children}

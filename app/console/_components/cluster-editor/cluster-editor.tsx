@@ -5,7 +5,7 @@ import { ruleProblem } from "@/app/_shared/cluster-editor/rules-editor";
 import { isSameCluster, systemName } from "@/app/_shared/cluster-editor/systems";
 import type { Cluster } from "@/lib/protocol/cluster";
 import type { City } from "@/lib/scenario/cities";
-import { CostPanel, CostTag } from "./cost-panel";
+import { CostPanel, CostTag, costHeadings } from "./cost-panel";
 import { useCosts } from "./use-costs";
 
 /**
@@ -41,7 +41,7 @@ export function ClusterEditor({
           <ClusterForm
             {...menus}
             choose={setDraft}
-            renderTag={(cluster) => <CostTag result={costOf(cluster)} />}
+            tags={{ headings: costHeadings, render: (cluster) => <CostTag result={costOf(cluster)} /> }}
             renderHeading={(button) => (
               <h1 className="mb-3 pr-20 text-[1.875rem] leading-[1.1] font-strong tracking-display text-text lg:text-[3.125rem]">
                 {button}

@@ -122,6 +122,13 @@ function Change({
   );
 }
 
+export const costHeadings = (
+  <span className="flex gap-4 whitespace-nowrap *:min-w-24 lg:text-right">
+    <span>Write latency</span>
+    <span>Lost in a fault</span>
+  </span>
+);
+
 /** Write latency and lost writes for one menu option. */
 export function CostTag({ result }: { readonly result: CostResult }) {
   const cost = costIn(result);
@@ -130,8 +137,8 @@ export function CostTag({ result }: { readonly result: CostResult }) {
   const { value, unit } = formatLatency(cost);
   return (
     <span className="flex gap-4 whitespace-nowrap max-lg:text-note max-lg:text-muted">
-      <span className="min-w-16 lg:text-right">{`${value} ${unit}`}</span>
-      <span className="flex min-w-20 items-center gap-1.5 lg:justify-end">
+      <span className="min-w-16 max-lg:w-24 lg:text-right">{`${value} ${unit}`}</span>
+      <span className="flex min-w-24 items-center gap-1.5 lg:justify-end">
         {cost.lost > 0 && <LossMark className="size-5" />}
         {cost.lost} lost
       </span>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { systemName } from "@/app/_shared/cluster-editor/systems";
+import { rememberSystemName, systemName, systemOptionGroups } from "@/app/_shared/cluster-editor/systems";
 import {
   isChosen,
   type Phrase,
@@ -65,6 +65,15 @@ test("every cluster setting is editable in some sentence", () => {
   );
   // The mode is chosen with the system, in the title.
   expect(axes.filter((axis) => axis !== "mode" && !reached.has(axis))).toEqual([]);
+});
+
+test("the generic systems come first, and every system keeps the name under which it was chosen", () => {
+  const groups = systemOptionGroups({ cluster: modeDefaults.single, sites }, { query: "", grouping: "" });
+  expect(groups[0]?.options.map(({ text }) => text)).toContain("Generic active-active");
+  for (const { text, cluster } of groups.flatMap(({ options }) => options)) {
+    rememberSystemName(text);
+    if (cluster !== null) expect(systemName(cluster)).toBe(text);
+  }
 });
 
 test("every preset renders as full sentences, and each option gives a valid cluster or a reason", () => {

@@ -85,6 +85,18 @@ test("a run with a custom merge function gets its own row", () => {
   }
 });
 
+test("the headline names no system that a later row could replace", () => {
+  const early = (...rows: WhatIfRow[]) =>
+    headlineOf(
+      withVariants(allSystemsLabel, [row("postgres-async", 26, 2600), ...rows]),
+      false,
+      "mine",
+      String,
+    );
+  expect(early(row("yjs", 0, 0), row("riak", 30, 0))).toHaveLength(1);
+  expect(early(row("etcd-raft", 0, 4600))[1]).toMatch(/^etcd/);
+});
+
 test("the headline gives the run's cost, and names another system only if it loses less", () => {
   const nameOf = (site: string) => site.toUpperCase();
   const headline = (rows: readonly WhatIfRow[], owner: "mine" | "class") =>

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openSoloClient } from "@/app/_shared/player/solo-client";
 import { simulateVariants } from "@/app/_shared/player/what-if/what-if-pool";
-import { createCostStore } from "@/app/console/_components/cluster-editor/cost-panel";
-import { modeDefaults } from "@/lib/scenario/cluster";
+import { createWorkerClient } from "@/app/_shared/worker/client";
+import { ok } from "@/lib/kernel/result";
 import { firstRun } from "@/lib/solo/first-run";
 
 let workers: FakeWorker[] = [];
@@ -10,14 +10,14 @@ let workers: FakeWorker[] = [];
 class FakeWorker {
   onmessage: ((event: { data: unknown }) => void) | null = null;
   onerror: (() => void) | null = null;
-  postMessage = vi.fn<(request: { id: number; preset: string }) => void>();
+  postMessage = vi.fn<(message: { id: number; request: { preset: string } }) => void>();
   terminate = vi.fn();
   constructor() {
     workers.push(this);
   }
   respondWithRow(): void {
-    const request = this.postMessage.mock.lastCall?.[0];
-    this.onmessage?.({ data: { id: request?.id, row: { preset: request?.preset } } });
+    const message = this.postMessage.mock.lastCall?.[0];
+    this.onmessage?.({ data: { id: message?.id, result: ok({ preset: message?.request.preset }) } });
   }
 }
 
@@ -30,36 +30,38 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test("an idle Worker takes over the comparison of one that failed to load", () => {
+test("a comparison restarts a Worker that failed to load", async () => {
   const events: string[] = [];
   const variants = ["a", "b"].map((id) => ({ id, script: firstRun, isFirst: false }));
   simulateVariants(
     variants,
     ({ preset }) => events.push(preset),
-    () => events.push("end"),
+    (error) => events.push(error ?? "end"),
   );
   const [healthy, broken] = workers;
   healthy?.respondWithRow();
   broken?.onerror?.();
-  healthy?.respondWithRow();
-  expect(events).toEqual(["a", "b", "end"]);
+  await expect.poll(() => workers.length).toBe(3);
+  workers[2]?.respondWithRow();
+  await expect.poll(() => events).toEqual(["a", "b", "end"]);
 });
 
 test("the sandbox reports a failed Worker and rejects pending and later queries", async () => {
   const client = openSoloClient({ scenario: firstRun, atMs: 0 });
   const pending = client.report();
   workers[0]?.onerror?.();
-  expect(client.workerError.get()).toContain("Reload");
   await expect(pending).rejects.toThrow("stopped");
+  expect(client.workerError.get()).toContain("Reload");
   await expect(client.scenario()).rejects.toThrow("stopped");
 });
 
-test("costs stop being pending when their Worker fails", () => {
-  const store = createCostStore([]);
-  store.setQueue([modeDefaults.single]);
-  expect(store.costOf(modeDefaults.single)).toBeUndefined();
-  workers[0]?.onerror?.();
-  expect(store.costOf(modeDefaults.single)).toBeNull();
-  store.setQueue([modeDefaults.quorum]);
-  expect(store.costOf(modeDefaults.quorum)).toBeNull();
+test("cancelling ignores a late response, and keeps a Worker that is idle", async () => {
+  const client = createWorkerClient(() => new Worker(""));
+  const cancelled = client.request({ preset: "a" });
+  client.cancel();
+  const latest = client.request({ preset: "b" });
+  for (const worker of workers) worker.respondWithRow();
+  expect(await Promise.race([cancelled, latest])).toEqual(ok({ preset: "b" }));
+  client.cancel();
+  expect(workers.map(({ terminate }) => terminate.mock.calls.length)).toEqual([1, 0]);
 });
