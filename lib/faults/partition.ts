@@ -58,7 +58,10 @@ export const reconnect: Fault<"reconnect"> = {
 };
 
 /** Every direction between members of different groups. */
-function directionsBetween(groups: readonly (readonly NodeId[])[], sites: readonly SiteId[]): Direction[] {
+export function directionsBetween(
+  groups: readonly (readonly NodeId[])[],
+  sites: readonly SiteId[],
+): Direction[] {
   const named = new Set(groups.flat());
   const all = [...groups, sites.filter((site) => !named.has(site))];
   return all.flatMap((group, index) =>

@@ -1,6 +1,6 @@
 import { isServedAcross } from "../protocol/deciders";
 import { type FaultState, isSevered } from "../protocol/faults";
-import { listOf } from "../protocol/format";
+import { capitalise, listSides } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { SideSnapshot } from "../protocol/lab/lesson";
 import type { PodSnapshot } from "../protocol/lab/snapshot";
@@ -115,7 +115,7 @@ export function describeMendEffect(pod: PodSnapshot): string {
 /** "North can write. South and Lima cannot write. No primary is reachable." Null where there are no sides. */
 function describeSides({ sides }: PodSnapshot): string | null {
   if (sides.length < 2) return null;
-  const nameAll = (some: readonly SideSnapshot[]) => listOf(some.map(({ name: side }) => side));
+  const nameAll = (some: readonly SideSnapshot[]) => capitalise(listSides(some));
   const served = sides.filter(isServedAcross);
   const writing = sides.filter((side) => side.canWrite && !served.includes(side));
   const unavailable = sides.filter(({ canWrite }) => !canWrite);

@@ -1,6 +1,6 @@
 import type { SiteId } from "../protocol/ids";
 import type { CityLoss } from "../protocol/lab/seat";
-import type { Outage, PodMetrics } from "../protocol/lab/snapshot";
+import type { Outage, PodMetrics, PodSnapshot } from "../protocol/lab/snapshot";
 import type { TraceEvent, TraceKind, TraceTotals } from "../protocol/trace";
 import type { Role } from "../protocol/view";
 import type { City } from "../scenario/cities";
@@ -70,6 +70,7 @@ export type PodWatch = {
   readonly counted: (nowMs: number) => TraceTotals;
   /** The results of the pod's act so far. Without a plan, they cover the whole run and all its faults. */
   readonly act: (nowMs: number, plan?: ActPlan) => ActMetrics;
+  readonly latestResults: (nowMs: number) => NonNullable<PodSnapshot["latest"]>;
   /** True once two sides of a partition are known to have written. */
   readonly wroteApart: () => boolean;
   /** Write availability in each of `steps` equal intervals up to now. Every availability strip draws this. */
@@ -113,6 +114,7 @@ export function createPodWatch(cities: readonly City[]): PodWatch {
     pendingOps: () => run.pendingOps(),
     counted: (nowMs) => run.counted(nowMs),
     act: (nowMs, plan) => run.act(nowMs, plan),
+    latestResults: (nowMs) => run.latestResults(nowMs),
     wroteApart: () => run.wroteApart(),
     served: (steps, nowMs) => run.served(steps, nowMs),
   };
@@ -323,6 +325,14 @@ function watchRun(
     receipts: (nowMs) => receiptsOf(losses(nowMs), students.lostBy(), allClients.lostBy()),
     served: (steps, nowMs) => waits.served(steps, nowMs, outages.intervals(nowMs)),
     wroteApart: () => wroteApart(partitions.latest(), saved.entries, judge.write),
+    latestResults(nowMs) {
+      const { failover } = attribute(undefined, [], failoverTimer.all(tenures.changes().slice(-1)));
+      // The full analysis is too costly to run when there is nothing to compare.
+      const hasVotes =
+        partitionVotes.entries.size > 0 || [...saved.entries.values()].some(({ isVote }) => isVote);
+      const hasMerged = hasVotes && partitions.latest()?.healedMs != null;
+      return { ...(failover && { failover }), merges: hasMerged ? this.act(nowMs).result.merges : null };
+    },
     act(nowMs, plan) {
       const attribution = attribute(plan, absences(), failoverTimer.all(tenures.changes()));
       const winnerOver = createWinners(judge.write);

@@ -53,6 +53,12 @@ export function listOf(names: readonly string[]): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
 }
 
+/** Shortens a list to `max` items, unless that hides only one: "and 1 more" takes as much room as the item. */
+export function abridge<Item>(items: readonly Item[], max: number): { shown: readonly Item[]; more: number } {
+  const shown = items.length > max + 1 ? items.slice(0, max) : items;
+  return { shown, more: items.length - shown.length };
+}
+
 export function describeLogPosition({ epoch, lsn }: Position): string {
   return lsn === 0 ? "an empty log" : `epoch ${epoch}, write ${lsn}`;
 }
@@ -60,4 +66,10 @@ export function describeLogPosition({ epoch, lsn }: Position): string {
 /** A side's name for use mid-sentence: "the rest", but "North". */
 export function sideNameMidSentence(name: string): string {
   return name.replace(/^The /, "the ");
+}
+
+/** Lists the sides of a partition for use mid-sentence: "Virginia and the rest". */
+export function listSides(sides: readonly { readonly name: string }[]): string {
+  const names = sides.map(({ name }) => sideNameMidSentence(name));
+  return listOf(names.sort((a, b) => Number(a === "the rest") - Number(b === "the rest")));
 }

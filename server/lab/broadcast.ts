@@ -95,7 +95,7 @@ export function createBroadcast(options: {
 
   function updateOperators(): void {
     show([consoles, screens]);
-    sendTimeline("operators", () => [consoles, screens]);
+    sendTimeline("operators", () => [consoles]);
   }
 
   function updateSeats(): void {
@@ -116,6 +116,7 @@ export function createBroadcast(options: {
     const isSeat = typeof subscriber === "object";
     const room = isSeat ? seatsIn(subscriber.seatIn) : subscriber === "console" ? consoles : screens;
     room.enter(socket, options.snapshot);
+    if (room === screens) return;
     const isSubscribed = (pod: PodId) => !isSeat || subscriber.seatIn === null || subscriber.seatIn === pod;
     for (const { id, timeline } of options.pods().filter((pod) => isSubscribed(pod.id))) {
       const events = timeline.recent(isSeat ? "seats" : "operators");

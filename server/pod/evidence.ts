@@ -65,6 +65,7 @@ export type PodEvidence = {
   readonly savedBySeat: PodWatch["savedBySeat"];
   /** The act's results so far. */
   readonly act: (plan?: ActPlan) => ActMetrics;
+  readonly latestResults: () => ReturnType<PodWatch["latestResults"]>;
   readonly wroteApart: PodWatch["wroteApart"];
   /** Flushes the trace and abandons any replay in progress. */
   readonly close: () => Promise<void>;
@@ -139,6 +140,11 @@ export function createPodEvidence(
     }
   }
 
+  function restore(event: TraceEvent): void {
+    watch.add(event);
+    timeline.restore(event);
+  }
+
   function catchUp(): void {
     endInterrupted();
     for (const event of buffered ?? []) watch.add(event);
@@ -150,7 +156,7 @@ export function createPodEvidence(
   let isClosed = false;
   let replaying: Promise<void> | null = buffered === null ? Promise.resolve() : null;
   function loadStoredTrace(): Promise<void> {
-    replaying ??= replayStoredTrace(options, watch.add, () => isClosed)
+    replaying ??= replayStoredTrace(options, restore, () => isClosed)
       .catch(options.onError)
       .then(() => (isClosed ? undefined : catchUp()));
     return replaying;
@@ -191,6 +197,7 @@ export function createPodEvidence(
     savedByStudents: watch.savedByStudents,
     savedBySeat: watch.savedBySeat,
     act: (plan) => watch.act(trace.nowMs(), plan),
+    latestResults: withVerdictCache(() => watch.latestResults(trace.nowMs())),
     wroteApart: withVerdictCache(watch.wroteApart),
     async close() {
       isClosed = true;

@@ -269,7 +269,8 @@ export function createPod(options: PodOptions): Pod {
     snapshot() {
       const snapshot = podSnapshotOf({ ...sources(), ...evidence.read() });
       const old = hintsAboutOldTabs(connections.all());
-      return old.length === 0 ? snapshot : { ...snapshot, hints: [...old, ...snapshot.hints] };
+      const hints = [...old, ...snapshot.hints];
+      return { ...snapshot, hints, ...(act === undefined && { latest: evidence.latestResults() }) };
     },
     async close() {
       for (const part of [availability, reachability, faults, attendance, traffic, edge, relay, coordinator])

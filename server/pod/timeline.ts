@@ -1,103 +1,51 @@
-import { isOutsider } from "../../lib/protocol/ids";
-import type { TraceEvent, TraceKind } from "../../lib/protocol/trace";
+import { createEventLog, timelineKinds } from "../../lib/protocol/lab/timeline";
+import type { TraceEvent } from "../../lib/protocol/trace";
 
 /** Recipients of the timeline. Each group is updated at its own rate. */
 export type Audience = "operators" | "seats";
 
-/** The event feed shown on pages: key events, and a sample of client outcomes. */
+/** The key events shown on pages. */
 export type Timeline = {
   /** Returns whether any of them is a key event. */
   readonly add: (events: readonly TraceEvent[]) => boolean;
+  /** Adds an event from before a server restart, which the seats have already been sent. */
+  readonly restore: (event: TraceEvent) => void;
   /** Drains the events not yet sent to this audience, oldest first. */
   readonly take: (audience: Audience) => readonly TraceEvent[];
-  /** Recent key events, for a page that has just connected. */
+  /** The retained events, for a page that has just connected. */
   readonly recent: (audience: Audience) => readonly TraceEvent[];
 };
 
-const keyEventKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
-const completions: readonly TraceKind[] = ["ok", "fail", "unknown"];
-/** Retention is per source, so a flooding site displaces only its own events. */
-const maxServerEvents = 200;
-const maxSiteEvents = 30;
-const recentMax = 300;
 /** Longer events are not broadcast. They appear only in the trace. */
 const maxEventChars = 4_000;
-/** Maximum completed operations per broadcast. */
-const sampleMax = 5;
-
-/**
- * A seat records its own site's events. Of all others it is sent only the injected faults, since there may be forty
- * seats.
- */
-const isFor: Readonly<Record<Audience, (event: TraceEvent) => boolean>> = {
-  operators: () => true,
-  seats: ({ site, kind }) => site === "coordinator" && kind === "fault",
-};
-
-/** The latest events of each site. */
-type EventsBySite = Map<string, readonly TraceEvent[]>;
+const maxSeatEvents = 200;
 
 export function createTimeline(): Timeline {
-  const kept: EventsBySite = new Map();
-  const outboxes: Readonly<Record<Audience, Outbox>> = {
-    operators: createOutbox(isFor.operators),
-    seats: createOutbox(isFor.seats),
-  };
+  const kept = createEventLog();
+  const unsent = { operators: createEventLog(), seats: createEventLog() };
+
+  function addTo(logs: readonly (typeof kept)[], event: TraceEvent): void {
+    if (!timelineKinds.includes(event.kind) || JSON.stringify(event).length > maxEventChars) return;
+    for (const log of logs) log.add(event);
+  }
 
   return {
     add(events) {
-      for (const event of events) {
-        const isKeyEvent = keyEventKinds.includes(event.kind);
-        if (!isKeyEvent && !completions.includes(event.kind)) continue;
-        if (isKeyEvent && isLong(event)) continue;
-        if (isKeyEvent) retain(kept, event);
-        for (const each of Object.values(outboxes)) each.add(event, isKeyEvent);
-      }
-      return events.some(({ kind }) => keyEventKinds.includes(kind));
+      for (const event of events) addTo([kept, unsent.operators, unsent.seats], event);
+      return events.some(({ kind }) => timelineKinds.includes(kind));
     },
-    take: (audience) => outboxes[audience].take(),
-    recent: (audience) => mergeByTime(kept).filter(isFor[audience]),
+    restore: (event) => addTo([kept, unsent.operators], event),
+    take(audience) {
+      const events = unsent[audience].events();
+      unsent[audience].clear();
+      return selectFor(audience, events);
+    },
+    recent: (audience) => selectFor(audience, kept.events()),
   };
 }
 
-/** Events not yet sent to one audience. */
-type Outbox = {
-  readonly add: (event: TraceEvent, isKeyEvent: boolean) => void;
-  readonly take: () => readonly TraceEvent[];
-};
-
-function createOutbox(isRelevant: (event: TraceEvent) => boolean): Outbox {
-  const fresh: EventsBySite = new Map();
-  let sampled = 0;
-  return {
-    add(event, isKeyEvent) {
-      if (!isRelevant(event)) return;
-      if (!isKeyEvent && (sampled === sampleMax || isLong(event))) return;
-      if (!isKeyEvent) sampled += 1;
-      retain(fresh, event);
-    },
-    take() {
-      const taken = mergeByTime(fresh);
-      fresh.clear();
-      sampled = 0;
-      return taken;
-    },
-  };
-}
-
-function isLong(event: TraceEvent): boolean {
-  return JSON.stringify(event).length > maxEventChars;
-}
-
-function retain(bySite: EventsBySite, event: TraceEvent): void {
-  const { site } = event;
-  const max = isOutsider(site) ? maxServerEvents : maxSiteEvents;
-  bySite.set(site, [...(bySite.get(site) ?? []), event].slice(-max));
-}
-
-function mergeByTime(bySite: EventsBySite): readonly TraceEvent[] {
-  return [...bySite.values()]
-    .flat()
-    .sort((a, b) => a.atMs - b.atMs)
-    .slice(-recentMax);
+/** A seat records its own site's events. Of all others it is sent only the faults, since there may be forty seats. */
+function selectFor(audience: Audience, events: readonly TraceEvent[]): readonly TraceEvent[] {
+  if (audience === "operators") return events;
+  return events.filter(({ site, kind }) => site === "coordinator" && kind === "fault").slice(-maxSeatEvents);
 }

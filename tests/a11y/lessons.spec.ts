@@ -8,7 +8,8 @@ type MomentInfo = { readonly name: string; readonly students: readonly string[] 
 /** Which pages are checked at each screen size. */
 const pagesBySurface = [
   { surface: "wall", pagesOf: () => ["screen"] },
-  { surface: "laptop", pagesOf: ({ students }: MomentInfo) => ["console", ...students] },
+  { surface: "laptop", pagesOf: ({ students }: MomentInfo) => students },
+  { surface: "window", pagesOf: () => ["console", "screen"] },
   { surface: "phone", pagesOf: ({ students }: MomentInfo) => students },
 ] as const;
 
@@ -42,7 +43,12 @@ test("no labels or markers overlap in any act of any lesson, on a projector, lap
   const acts = await page.evaluate(() => Reflect.get(window, "actCount") as number);
   expect(acts).toBeGreaterThan(40);
   const found: Record<string, string> = {};
-  const known = { wall: new Set<string>(), laptop: new Set<string>(), phone: new Set<string>() };
+  const known = {
+    wall: new Set<string>(),
+    window: new Set<string>(),
+    laptop: new Set<string>(),
+    phone: new Set<string>(),
+  };
   for (let act = 0; act < acts; act += 1) {
     const moments = await page.evaluate((n) => Reflect.get(window, "play")(n) as MomentInfo[], act);
     for (const { surface, pagesOf } of pagesBySurface) {

@@ -5,7 +5,7 @@ import type { TeacherTexts } from "../pictures/projector-limits";
 
 const projectors = [
   { width: 1024, height: 768 },
-  { width: 1366, height: 768 },
+  { width: 1366, height: 650 },
   { width: 1920, height: 1080 },
 ];
 const phone = { width: 390, height: 844 };

@@ -1,7 +1,8 @@
 import { expect } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
 import { test } from "./fixtures";
 import { command, createLab, readLab } from "./lab-server";
-import { openClass, openSeat, primaryOf, putUntilOk, waitForMesh } from "./tabs";
+import { openClass, openSeat, primaryOf, putUntilOk, run, siteOf, waitForMesh } from "./tabs";
 
 test("without a lesson, the projector shows the join code until a fault, then the losses", async ({
   context,
@@ -51,10 +52,58 @@ test("without a lesson, the projector shows the join code until a fault, then th
 
   // A failover that the console sees after the click would replace the message.
   await expect(console.getByRole("button", { name: /, primary, epoch 2/ })).toBeVisible();
+  await expect(console.locator("footer")).toContainText(/\d m?sto fail over to/);
   const status = console.getByRole("status");
   await console.getByRole("button", { name: "Heal everything" }).click();
   await expect(status).toContainText("Mumbai is still unreachable: its tab is closed or offline.");
   // A state change replaces the message about the last action.
   await tabs.at(-1)?.page.close({ runBeforeUnload: false });
   await expect(status).toContainText("Virginia is unreachable.");
+});
+
+test("each student tab opened from the console is a new student, even after one has closed", async ({
+  context,
+  page,
+  server,
+}) => {
+  const lab = await createLab(server, { preset: "postgres-async", sites: 3 });
+  await page.goto(lab.consoleUrl);
+  for (const [i, site] of ["mumbai", "frankfurt", "virginia"].entries()) {
+    const [tab] = await Promise.all([
+      context.waitForEvent("page"),
+      page.getByRole("link", { name: "Open a student tab" }).click(),
+    ]);
+    expect(await siteOf(tab)).toBe(site);
+    await tab.reload();
+    expect(await siteOf(tab)).toBe(site);
+    if (i === 1) await tab.close();
+  }
+});
+
+test("a partition drawn from the heading keeps its colours, and its merge is compared", async ({
+  context,
+  page,
+  server,
+}) => {
+  const lab = await createLab(server, { preset: "dynamodb-global-tables", sites: 3 });
+  const tabs = await openClass(context, server, lab, 3);
+  await waitForMesh(tabs);
+  await page.goto(lab.consoleUrl);
+  const city = (name: string) => page.getByRole("button", { name: new RegExp(`^${name}, `) });
+  const { x } = must(await city("Frankfurt").boundingBox(), "Frankfurt's marker");
+  const { y } = must(await page.getByRole("heading", { level: 1 }).boundingBox(), "the heading");
+  await page.mouse.move(x - 100, y + 10);
+  await page.mouse.down();
+  await page.mouse.move(x - 110, 550, { steps: 8 });
+  await page.mouse.up();
+  // The first half is the western one, where Virginia is alone.
+  await expect(page.locator("[clip-path*=half0] use")).toHaveClass("fill-sand-land");
+  await page.getByRole("button", { name: "Partition", exact: true }).click();
+  await expect(page.getByRole("status")).toContainText("Virginia and the rest keep accepting writes");
+  await expect(page.locator(".rift-part", { has: city("Virginia") }).locator(".rift-land")).toHaveClass(
+    /fill-sand-land/,
+  );
+  for (const tab of tabs.slice(1)) await run(tab, "increment", "votes", 1);
+  await page.getByRole("button", { name: "Heal everything" }).click();
+  await expect(page.locator("footer")).toContainText("last-write-wins keeps 1 and a CRDT keeps 2.");
 });

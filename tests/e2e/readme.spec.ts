@@ -45,11 +45,12 @@ test("the README's first lesson works as described", { tag: "@long" }, async ({ 
   const opening = context.waitForEvent("page");
   await page.getByRole("link", { name: "Open the projector" }).click();
   const screen = await opening;
-  const code = /console\/(\w+)/.exec(page.url())?.[1];
   const tabs: Page[] = [];
   for (const _ of "four") {
-    const tab = await context.newPage();
-    await tab.goto(`${server.origin}/lab/${code}`);
+    const [tab] = await Promise.all([
+      context.waitForEvent("page"),
+      page.getByRole("link", { name: buttonNameIn(2) }).click(),
+    ]);
     await siteOf(tab);
     tabs.push(tab);
   }
@@ -68,9 +69,10 @@ test("the README's first lesson works as described", { tag: "@long" }, async ({ 
   await voteUntil(tabs, shows(/Close your tab now/));
   const primary = must(tabs.shift(), "the first tab");
   await expect(primary.getByRole("heading", { name: "Close this tab now." })).toBeVisible();
+  const joinUrl = primary.url().replace(/#.*/, "");
   await primary.close();
   await voteUntil(tabs, shows(/Come back now/));
-  const back = await openSeat(context, `${server.origin}/lab/${code}`);
+  const back = await openSeat(context, joinUrl);
   expect(back.site).toBe("mumbai");
   tabs.push(back.page);
   await expect(screen.getByLabel("Failover times")).toContainText("Mumbai shut down");

@@ -65,10 +65,12 @@ test("the partition line previews both sides, and one button heals links, clocks
   const line = console.getByRole("slider", { name: "Partition line" });
   await line.focus();
   await console.keyboard.press("ArrowUp");
-  // While the line has focus, this key tilts it instead of triggering Next.
+  await console.getByRole("button", { name: "Heal everything" }).click();
+  await expect(line).toHaveAttribute("aria-valuetext", "not drawn");
+  await line.press("ArrowUp");
   await console.keyboard.press("ArrowRight");
   await expect(line).toHaveAttribute("aria-valuetext", /1 city.*2 cities|2 cities.*1 city/);
-  await console.getByRole("button", { name: /^Next/ }).click();
+  await console.getByRole("button", { name: "Partition", exact: true }).click();
   for (const tab of tabs)
     await until(tab, "has lost a link", ({ links }) => links.some((link) => link.status === "cut"));
 

@@ -217,3 +217,24 @@ test("a write in flight when the server dies is counted once, as unknown", async
     await next.trace.close();
   }
 });
+
+test("the timeline keeps every role change through a flood of notes and a server restart", async () => {
+  const { start } = restartable(10_000);
+  const before = await start();
+  const roles = Array.from(
+    { length: 60 },
+    (_, n) => ({ ...note("mumbai", n + 1), kind: "role", role: "replica", epoch: n, reason: "" }) as const,
+  );
+  const notes = Array.from({ length: 600 }, (_, n) => note("mumbai", n + 61));
+  void before.trace.accept("mumbai" as SiteId, [...roles, ...notes]);
+  await before.close();
+  const after = await start();
+  for (const events of [
+    before.timeline.recent("operators"),
+    after.timeline.recent("operators"),
+    after.timeline.take("operators"),
+  ]) {
+    expect(events.filter(({ kind }) => kind === "role")).toHaveLength(60);
+    expect(events.length).toBeLessThan(100);
+  }
+});

@@ -141,11 +141,14 @@ test("a flooding seat does not evict others' events from the timeline", async ()
   }));
   await sendTrace(primary, notes);
   const updates: TimelineUpdate[] = [];
-  const screen = await connect(server, "control", { as: "screen", code: lab.code }, (socket) =>
-    socket.on("timeline", (update: TimelineUpdate) => updates.push(update)),
+  const teacher = await connect(
+    server,
+    "control",
+    { as: "console", code: lab.code, key: lab.key },
+    (socket) => socket.on("timeline", (update: TimelineUpdate) => updates.push(update)),
   );
   const late = await until("the recent timeline", () => updates[0]);
-  screen.close();
+  teacher.close();
   expect(late.events).toContainEqual(expect.objectContaining({ kind: "fault", verb: "cut" }));
 });
 
@@ -158,12 +161,15 @@ test("oversized events are stored but not broadcast", async () => {
     { kind: "note", text: "the last word" },
   ];
   const updates: string[] = [];
-  const screen = await connect(server, "control", { as: "screen", code: lab.code }, (socket) =>
-    socket.on("timeline", (update: TimelineUpdate) => updates.push(JSON.stringify(update))),
+  const teacher = await connect(
+    server,
+    "control",
+    { as: "console", code: lab.code, key: lab.key },
+    (socket) => socket.on("timeline", (update: TimelineUpdate) => updates.push(JSON.stringify(update))),
   );
   const batch = bodies.map((body, n) => ({ ...stamp("mumbai", from + n + 1), ...body }));
   expect(await sendTrace(primary, batch)).toBe(from + bodies.length);
   await until("its short text is broadcast", () => updates.some((story) => story.includes("the last word")));
   expect(updates.join()).not.toContain(junk);
-  screen.close();
+  teacher.close();
 });

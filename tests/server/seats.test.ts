@@ -237,7 +237,7 @@ test("an expired lab notifies its seats and is erased", async () => {
   await brief.close();
 });
 
-test("a seat's timeline has faults but no client operations", async () => {
+test("a seat's timeline has only faults, and no timeline has client operations", async () => {
   const lab = await createLab(server);
   const seat = await joinSeat(lab.code, { site: "mumbai" });
   seat.edge.on("request", ({ opId }, answer) =>
@@ -253,9 +253,10 @@ test("a seat's timeline has faults but no client operations", async () => {
   await until("mumbai is primary", () => seat.received.view?.primary === "mumbai");
   await command(server, lab, { do: "cut", from: "mumbai", to: "virginia" });
   await command(server, lab, { do: "op", session: "alice", site: "route", op: { f: "get", key: "x" } });
-  await until("the projector shows the result", () => onConsole.some((kind) => /ok|fail|unknown/.test(kind)));
   await command(server, lab, { do: "heal" });
   await until("the phone receives the heal event", () => onPhone.includes("heal"));
   expect(onPhone).toEqual(["cut", "heal"]);
+  await until("the console receives it too", () => onConsole.includes("heal"));
+  expect(onConsole.join()).not.toMatch(/ok|fail|unknown/);
   watch.socket.close();
 });

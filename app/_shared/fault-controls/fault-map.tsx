@@ -1,4 +1,8 @@
 "use client";
+import { withCut } from "@/lib/faults/link";
+import { directionsBetween } from "@/lib/faults/partition";
+import { sidesOf } from "@/lib/faults/sides";
+import { noFaults } from "@/lib/protocol/faults";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { CutLine } from "../map/cut-line";
@@ -66,7 +70,11 @@ export function FaultMap({
         cut,
         onCut: (line: CutLine | null) => {
           onChoose(null);
-          onCut(line);
+          onCut(line && { ...line, tones: tonesOf(line, pod) });
+        },
+        onPartition: (line: CutLine) => {
+          onCut(null);
+          void run("The network is partitioned", { do: "partition", groups: partitionGroupsOf(line, pod) });
         },
         card: card === null ? null : { at: selectedSites.map(({ id }) => id), content: card },
       })}
@@ -75,8 +83,25 @@ export function FaultMap({
 }
 
 /** The sites on each side of the line. Client-only seats are omitted: they follow the site that serves them. */
-export function partitionGroupsOf({ sides }: CutLine, pod: PodSnapshot): SiteId[][] {
+function partitionGroupsOf({ sides }: CutLine, pod: PodSnapshot): SiteId[][] {
   return sides
     .map((side) => pod.sites.map(({ id }) => id).filter((id) => side.includes(id)))
     .filter((group) => group.length > 0);
+}
+
+/** The index, and so the colour, that each side of the line will have. Undefined unless both sides have a site. */
+function tonesOf(line: CutLine, pod: PodSnapshot): CutLine["tones"] {
+  const groups = partitionGroupsOf(line, pod);
+  if (groups.length < 2) return undefined;
+  const faults = withCut(
+    noFaults,
+    directionsBetween(
+      groups,
+      pod.sites.map(({ id }) => id),
+    ),
+    true,
+  );
+  const order = sidesOf(faults, pod.sites).flatMap(({ sites }) => sites);
+  const [first = 0, second = 0] = groups.map((group) => order.findIndex((site) => group.includes(site)));
+  return first < second ? [0, 1] : [1, 0];
 }

@@ -1,6 +1,7 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import { sideNames } from "@/lib/faults/sides";
 import { cities as known } from "@/lib/scenario/cities";
+import { Button } from "../ui/button";
 import type { Layout } from "./layout";
 import type { Box, CitySpot, Point } from "./place";
 
@@ -8,6 +9,8 @@ import type { Box, CitySpot, Point } from "./place";
 export type CutLine = {
   readonly line: readonly Point[];
   readonly sides: readonly [first: readonly string[], second: readonly string[]];
+  /** The palette of each side. Absent while the line separates no sites. */
+  readonly tones?: readonly [first: number, second: number] | undefined;
 };
 
 type CutProps = Box & {
@@ -238,6 +241,28 @@ export function CutHandle({
       className="sr-only focus:not-sr-only focus:absolute focus:inset-x-0 focus:bottom-20 focus:mx-auto focus:w-fit focus:rounded-lg focus:bg-surface focus:px-3 focus:py-2 focus:text-note"
     >
       Use the arrow keys to draw a partition line. Escape removes it.
+    </div>
+  );
+}
+
+/** Buttons on the middle of the line, kept clear of the map's edges. */
+export function CutButtons({
+  cut,
+  onCut,
+  onPartition,
+}: Pick<CutProps, "onCut"> & { readonly cut: CutLine; readonly onPartition: (cut: CutLine) => void }) {
+  const middle = (axis: keyof Point) =>
+    (100 * cut.line.reduce((sum, point) => sum + point[axis], 0)) / cut.line.length;
+  const place = (axis: keyof Point) => `clamp(7rem, ${middle(axis)}%, 100% - 7rem)`;
+  return (
+    <div
+      className="absolute flex -translate-1/2 gap-1.5 rounded-xl bg-canvas p-1 text-base"
+      style={{ left: place("x"), top: place("y") }}
+    >
+      <Button tone="strong" disabled={cut.tones === undefined} onClick={() => onPartition(cut)}>
+        Partition
+      </Button>
+      <Button onClick={() => onCut(null)}>Cancel</Button>
     </div>
   );
 }

@@ -3,7 +3,7 @@ import { lazy, type ReactNode, Suspense, useId, useMemo, useRef } from "react";
 import { type Size, useSize } from "../ui/use-size";
 import { AnchoredCard, type Card } from "./anchored-card";
 import { orient } from "./axis";
-import { CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
+import { CutButtons, CutHandle, type CutLine, CutLineDrawing, halvesOf, useCutLine } from "./cut-line";
 import { type Layout, layOut, type MapLayoutInput, withoutCounts } from "./layout";
 import { LinkBadges } from "./link-badges";
 import { CityLights, CityMark, CityName, LinkLine, OutageMark } from "./marks";
@@ -54,6 +54,7 @@ type MapProps = {
   /** The partition line being drawn. It is controlled: the parent stores it and updates it from `onCut`. */
   readonly cut?: CutLine | null;
   readonly onCut?: (cut: CutLine | null) => void;
+  readonly onPartition?: (cut: CutLine) => void;
   /** Pop-up for the selected city or link. */
   readonly card?: Card | null;
 };
@@ -140,6 +141,7 @@ function Drawing(props: MapProps & Size) {
         {cut !== null && <CutLineDrawing cut={cut} width={width} height={height} em={em} />}
       </svg>
       {canDrawPartition && <CutHandle cut={cut} onKeyDown={line.onKeyDown} />}
+      {cut && props.onPartition && <CutButtons cut={cut} onCut={onCut} onPartition={props.onPartition} />}
       {props.card && <AnchoredCard card={props.card} layout={layout} size={props} />}
       <div className={`absolute inset-x-0 top-0 ${overlayClass(first)}`}>{head}</div>
       <div className={`absolute inset-x-0 bottom-0 ${overlayClass(last)}`}>{foot}</div>
@@ -178,7 +180,7 @@ function TextBands({
 function WholeLand({ id, cut, ...box }: Box & { readonly id: string; readonly cut: CutLine | null }) {
   if (cut === null) return <use href={`#${id}land`} className={defaultPalette.land} />;
   return halvesOf(cut, box).map((outline, i) => {
-    const { land } = sidePaletteOf(i, true);
+    const { land } = sidePaletteOf(cut.tones?.[i] ?? i, true);
     return (
       <g key={land}>
         <clipPath id={`${id}half${i}`}>

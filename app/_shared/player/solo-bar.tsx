@@ -6,7 +6,6 @@ import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeSeedWait } from "@/lib/snapshot/hints";
 import type { SoloState } from "@/lib/solo/controller";
 import type { Script } from "@/lib/solo/scripts";
-import { partitionGroupsOf } from "../fault-controls/fault-map";
 import type { CutLine } from "../map/cut-line";
 import { copyText } from "../ui/clipboard";
 import { cx } from "../ui/cx";
@@ -39,7 +38,6 @@ export function SoloBar({
   line,
   perform,
   onBack,
-  onCut,
   onWhy,
   onWhatIf,
 }: {
@@ -50,7 +48,6 @@ export function SoloBar({
   readonly line: CutLine | null;
   readonly perform: (...commands: readonly Command[]) => Promise<boolean>;
   readonly onBack: (() => void) | null;
-  readonly onCut: () => void;
   readonly onWhy: () => void;
   readonly onWhatIf: (scenario: Script) => void;
 }) {
@@ -86,7 +83,7 @@ export function SoloBar({
         role="status"
         className={cx(
           "min-w-0 flex-1 text-muted max-lg:order-last max-lg:basis-full max-sm:line-clamp-4 max-sm:h-[4lh] max-sm:text-note max-sm:leading-tight lg:-my-2 lg:line-clamp-3 lg:leading-[1.15]",
-          (line !== null || repairs.length > 0) && "max-sm:pr-26",
+          repairs.length > 0 && "max-sm:pr-26",
         )}
       >
         {commandError ?? hintOf(pod, line)}{" "}
@@ -97,27 +94,14 @@ export function SoloBar({
         )}
       </p>
       <div className="ml-auto flex flex-wrap justify-end gap-2.5 max-sm:gap-2">
-        {line !== null ? (
+        {line === null && repairs.length > 0 && (
           <button
             type="button"
-            className={`${button} ${transientButtonClass} bg-text font-strong text-canvas`}
-            onClick={() => {
-              onCut();
-              void perform({ do: "partition", groups: partitionGroupsOf(line, pod) });
-            }}
+            className={`${button} ${transientButtonClass} bg-surface font-strong inset-ring-3 inset-ring-text`}
+            onClick={() => void perform(...repairs)}
           >
-            Partition along the line
+            Heal everything
           </button>
-        ) : (
-          repairs.length > 0 && (
-            <button
-              type="button"
-              className={`${button} ${transientButtonClass} bg-surface font-strong inset-ring-3 inset-ring-text`}
-              onClick={() => void perform(...repairs)}
-            >
-              Heal everything
-            </button>
-          )
         )}
         <ShareButton client={client} className={`${plain} gap-2`} />
         <SaveMenu

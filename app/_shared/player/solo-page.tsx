@@ -187,7 +187,6 @@ function SandboxView({
           line={line}
           perform={perform}
           onBack={onBack}
-          onCut={() => setLine(null)}
           onWhy={() => openDiagram(state.atMs)}
           onWhatIf={setWhatIfScript}
         />

@@ -1,7 +1,9 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
 import { describeAsleep } from "@/app/_shared/results/disruption-text";
-import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
+import { type NameOf, namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
+import { everySiteWrites } from "@/lib/protocol/deciders";
+import { abridge, formatDuration, listOf } from "@/lib/protocol/format";
 import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -30,6 +32,7 @@ export function ConsoleFooter({
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
   // An act's result counts its losses, without the background traffic that this figure includes.
   const lost = lab.lesson === null ? (pod?.figures.lostWrites ?? 0) : 0;
+  const doneCount = Math.max(0, presentCount - pendingSites.length);
   return (
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
       <Count
@@ -37,7 +40,7 @@ export function ConsoleFooter({
         label={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`}
       />
       {asleep !== null && <p className="rounded-lg bg-sand px-2.5 py-1 font-strong">{asleep}</p>}
-      {done !== null && <Count value={Math.max(0, presentCount - pendingSites.length)} label={done} />}
+      {done !== null && <Count value={doneCount} label={`${doneCount === 1 ? "has" : "have"} ${done}`} />}
       {pendingSites.length > 0 && (
         <Count
           value={pendingSites.length}
@@ -51,7 +54,8 @@ export function ConsoleFooter({
           mark={lost > 0 && <LossMark className="mr-1.5 inline size-5 align-baseline" />}
         />
       )}
-      <div className="ml-auto flex gap-x-6">
+      {pod?.latest !== undefined && <LatestResults pod={pod} />}
+      <div className="ml-auto flex flex-wrap gap-x-6">
         {children}
         <button type="button" className="min-h-10 font-city" onClick={onDetails}>
           Details
@@ -61,14 +65,39 @@ export function ConsoleFooter({
   );
 }
 
+/** Stands in for an act's result in a lab without a lesson. */
+function LatestResults({ pod }: { readonly pod: PodSnapshot }) {
+  const { failover, merges } = pod.latest ?? {};
+  if (!everySiteWrites(pod.view.cluster.mode))
+    return (
+      failover && (
+        <Count
+          value={formatDuration(failover.tookMs)}
+          label={`to fail over to ${namesOf(pod)(failover.to)}`}
+        />
+      )
+    );
+  return (
+    merges && (
+      <p className="order-first basis-full text-lead">
+        Of {merges.cast} increments during the last partition, last-write-wins keeps <b>{merges.lww}</b> and a
+        CRDT keeps <b>{merges.crdt}</b>.
+      </p>
+    )
+  );
+}
+
 /** "Lima (3), Tokyo, Lagos and 4 more", given each pending student's city. The cities with the most come first. */
 function listPending(sites: readonly string[], nameOf: NameOf): string {
   const counts = new Map<string, number>();
   for (const site of sites) counts.set(site, (counts.get(site) ?? 0) + 1);
-  const listed = [...counts].sort(([, a], [, b]) => b - a).slice(0, maxListedNames);
+  const listed = abridge(
+    [...counts].sort(([, a], [, b]) => b - a),
+    maxListedNames,
+  ).shown;
   const more = listed.reduce((rest, [, count]) => rest - count, sites.length);
   const names = listed.map(([site, count]) => (count > 1 ? `${nameOf(site)} (${count})` : nameOf(site)));
-  return `${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
+  return listOf(more > 0 ? [...names, `${more} more`] : names);
 }
 
 function Count({
@@ -76,7 +105,7 @@ function Count({
   label,
   mark,
 }: {
-  readonly value: number;
+  readonly value: number | string;
   readonly label: string;
   readonly mark?: React.ReactNode;
 }) {
@@ -89,16 +118,16 @@ function Count({
   );
 }
 
-/** Label for the number of students who have done the current task; null if there is no task. */
+/** The current task as a past participle; null if there is no task. */
 function progressLabel({ step, question, task }: NonNullable<LessonSnapshot["act"]>): string | null {
-  return step === "predict" && question !== null ? "have answered" : progressLabels[task.do];
+  return step === "predict" && question !== null ? "answered" : progressLabels[task.do];
 }
 
 const progressLabels: Readonly<Record<ActTask["do"], string | null>> = {
-  vote: "have voted",
-  write: "have written",
-  book: "have booked",
-  cart: "have filled a cart",
-  merge: "have tested a function",
+  vote: "voted",
+  write: "written",
+  book: "booked",
+  cart: "filled a cart",
+  merge: "tested a function",
   none: null,
 };

@@ -1,9 +1,9 @@
 "use client";
 import { Pause, Play } from "lucide-react";
-import { useCallback, useMemo, useState } from "react";
+import { useCallback, useEffect, useMemo, useState } from "react";
 import { systemName } from "@/app/_shared/cluster-editor/systems";
 import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/commands";
-import { FaultMap, type MapSelection, partitionGroupsOf } from "@/app/_shared/fault-controls/fault-map";
+import { FaultMap, type MapSelection } from "@/app/_shared/fault-controls/fault-map";
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
 import type { CutLine } from "@/app/_shared/map/cut-line";
@@ -21,7 +21,7 @@ import type { LabClient } from "@/lib/session/view-model";
 import { ConsoleFooter } from "./console-footer";
 import { ConsoleStatus } from "./console-status";
 import { Details, type Section } from "./details/details";
-import { JoinPanel, useJoinAddress } from "./join-panel";
+import { JoinPanel, StudentTabLink, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
 import { LessonPlan } from "./lesson-plan";
 import { AutoAdvanceCountdown, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
@@ -62,23 +62,12 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   const address = useJoinAddress(lab.code);
   const close = useCallback(() => setDetails(null), []);
 
-  const partitionStep =
-    line === null || pod === null
-      ? null
-      : {
-          label: "Partition along the line",
-          cancel: () => setLine(null),
-          perform: () => {
-            setLine(null);
-            return runHere("The network is partitioned", {
-              do: "partition",
-              groups: partitionGroupsOf(line, pod),
-            });
-          },
-        };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a line divides the sites of one pod.
+  useEffect(() => setLine(null), [pod?.id]);
+
   const { lesson, teacher } = lab;
   const act = lesson?.act;
-  const { next, back, runLessonCommand, warning } = useLessonSteps(lab, run, partitionStep);
+  const { next, back, runLessonCommand, warning } = useLessonSteps(lab, run);
   usePresenterKeys(details === null ? next : null, details === null ? back : null);
 
   const events = pod === null ? [] : (timeline[pod.id] ?? []);
@@ -123,7 +112,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             back={back}
           />
           <NextButton step={next}>
-            {pod !== null && partitionStep === null && typeof act?.goesOnMs === "number" && (
+            {pod !== null && typeof act?.goesOnMs === "number" && (
               <AutoAdvanceCountdown pod={pod} atMs={act.goesOnMs} />
             )}
           </NextButton>
@@ -147,7 +136,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             }}
           />
         </div>
-        <header className="pointer-events-none relative flex flex-wrap items-start gap-x-4 gap-y-3 px-5 py-4.5 max-lg:contents lg:pl-6 max-lg:[&>*]:mx-5 [&>*]:pointer-events-auto">
+        <header className="pointer-events-none relative flex flex-wrap items-start gap-x-4 gap-y-3 px-5 py-4.5 max-lg:contents lg:pl-6 max-lg:[&>*]:mx-5 lg:select-none [&_:is(a,button,label,input)]:pointer-events-auto">
           <div
             className={`min-w-0 max-lg:order-1 max-lg:mt-4 lg:flex-1 ${lesson === null ? "lg:basis-112" : "lg:basis-64"}`}
           >
@@ -170,6 +159,10 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             lab={lab}
             screenUrl={`/screen/${lab.code}${address.isAutomatic ? "" : `?at=${encodeURIComponent(address.origin)}`}`}
             run={run}
+            onHeal={() => {
+              setLine(null);
+              void run("Everything is healed", { do: "repair" });
+            }}
           />
           {lab.pods.length > 1 && pod !== null && (
             <div className="max-lg:order-1 max-lg:mt-3">
@@ -199,16 +192,11 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
           </div>
         )}
         <div className="inset-x-0 bottom-0 px-5 py-4.5 max-lg:order-4 lg:absolute lg:pl-6">
-          {lesson === null && next !== null && (
-            <div className="mb-3 lg:w-[19rem]">
-              <button type="button" className="min-h-8 text-note text-muted" onClick={() => setLine(null)}>
-                Remove the line
-              </button>
-              <NextButton step={next} />
-            </div>
-          )}
           <div className={overlayClass}>
             <ConsoleFooter lab={lab} pod={pod} onDetails={() => setDetails("system")}>
+              {lesson === null && !isJoining && (
+                <StudentTabLink code={lab.code} address={address} className="content-center font-city" />
+              )}
               <StudentTextButton
                 code={lab.code}
                 labKey={labKey}
@@ -276,10 +264,12 @@ function Toolbar({
   lab,
   screenUrl,
   run,
+  onHeal,
 }: {
   readonly lab: LabSnapshot;
   readonly screenUrl: string;
   readonly run: RunCommands;
+  readonly onHeal: () => void;
 }) {
   return (
     <div className="flex flex-wrap items-center gap-2.5 max-lg:order-3 max-lg:mt-3">
@@ -311,7 +301,7 @@ function Toolbar({
       <button
         type="button"
         className={`${toolbarButtonClass} font-strong inset-ring-3 inset-ring-text ${lab.lesson === null ? "" : besideNextClass}`}
-        onClick={() => void run("Everything is healed", { do: "repair" })}
+        onClick={onHeal}
       >
         Heal everything
       </button>

@@ -2,8 +2,10 @@
 import { useState } from "react";
 import type { Action } from "@/app/_shared/fault-controls/commands";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
-import { primaryTerm } from "@/app/_shared/site/names";
+import { namesOf, primaryTerm } from "@/app/_shared/site/names";
 import { siteCondition } from "@/lib/protocol/faults";
+import { listOf } from "@/lib/protocol/format";
+import { type ActTask, type HandStep, type LessonSnapshot, pendingIn } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeSeedWaitWithRemedy } from "@/lib/snapshot/hints";
 
@@ -16,7 +18,7 @@ type ConsoleStatusProps = {
 
 /**
  * The status line above the map. Shows the outcome of the teacher's last action until a new primary takes over, and
- * otherwise the cluster's state or a usage hint.
+ * otherwise what is happening in the cluster or the act.
  */
 export function ConsoleStatus({ lab, pod, server, latest }: ConsoleStatusProps) {
   const primary = pod?.sites.find(({ id }) => id === pod.view.primary);
@@ -49,14 +51,52 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps): string {
   if (stuck !== null) return stuck;
   if (hasActionText) return [latest.follows ?? `${latest.text}.`, latest.note].filter(Boolean).join(" ");
   if (lab.lesson?.isOver === true) return "The class report is ready.";
-  if (lab.lesson?.act?.isReview) return "The class is looking at an earlier result.";
-  if (pod === null) return "Cities light up as students join.";
+  const act = lab.lesson?.act ?? null;
+  if (act?.isReview) return "The class is looking at an earlier result.";
+  if (pod === null) return act === null ? "Cities light up as students join." : describeStep(act);
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
   if (pod.outage !== null && pod.outage.firstOkMs === null) return "Nobody can write.";
+  const awaited = act?.byHand && describeHandStep(act.byHand, pod);
+  if (awaited) return awaited;
   if (pod.sides.length > 0) return partitionHeadline(pod.sides);
   // Sites that are still connecting are not down.
-  const isForming = lab.lesson?.act?.isForming === true;
-  return (isForming ? null : describeFaults(pod)) ?? "Drag across the map to partition it";
+  const faults = act?.isForming ? null : describeFaults(pod);
+  return faults ?? (act === null ? "Drag across the map to partition it" : describeStep(act));
+}
+
+const taskHeadlines: Readonly<Record<ActTask["do"], string>> = {
+  vote: "The class is voting.",
+  write: "The class is writing.",
+  book: "The class is making bookings.",
+  cart: "The class is filling the cart.",
+  merge: "The class is writing merge functions.",
+  none: "The class is watching the cluster.",
+};
+
+function describeStep({
+  step,
+  task,
+  question,
+  isForming,
+  showsTakeaway,
+}: NonNullable<LessonSnapshot["act"]>): string {
+  if (showsTakeaway) return "The projector shows the takeaway.";
+  if (task.do === "merge") return taskHeadlines.merge;
+  if (step === "explain") return "The projector shows the result.";
+  if (step === "predict" && question !== null) return "The class is predicting the outcome.";
+  return isForming ? "The cluster is starting." : taskHeadlines[task.do];
+}
+
+function describeHandStep(step: HandStep, pod: PodSnapshot): string | null {
+  const pending = pendingIn(step).map(namesOf(pod));
+  if (pending.length === 0) return null;
+  const who = pending.length > maxDescribedFaults ? `${pending.length} cities` : listOf(pending);
+  return {
+    crash: `Waiting for ${who} to shut down.`,
+    isolate: `Waiting for ${who} to go offline.`,
+    restart: `Waiting for ${who} to come back.`,
+    heal: `Waiting for ${who} to reconnect.`,
+  }[step.do];
 }
 
 /** Beyond this many faults, only the first is described and the rest are counted. */

@@ -3,6 +3,7 @@ import { useState } from "react";
 import { joinOrigin, useJoinOrigins } from "@/app/_shared/join/join-origins";
 import { displayUrl, isLoopback, originOf } from "@/app/_shared/join/join-url";
 import { Address, QrCode } from "@/app/_shared/join/qr-code";
+import { buttonClass } from "@/app/_shared/ui/button";
 import { copyText } from "@/app/_shared/ui/clipboard";
 import { SelectField, TextField } from "@/app/_shared/ui/field";
 
@@ -44,8 +45,10 @@ export function useJoinAddress(code: string): JoinAddress {
   };
 }
 
+type JoinProps = { readonly code: string; readonly address: JoinAddress };
+
 /** The lab code, join link and QR code, with an address picker. */
-export function JoinPanel({ code, address }: { readonly code: string; readonly address: JoinAddress }) {
+export function JoinPanel({ code, address }: JoinProps) {
   const joinUrl = `${address.origin}/lab/${code}`;
   return (
     <section aria-label="How to join" className="w-full max-w-[27rem]">
@@ -59,6 +62,7 @@ export function JoinPanel({ code, address }: { readonly code: string; readonly a
           <CopyButton key={joinUrl} text={joinUrl} />
         </div>
       </div>
+      <StudentTabLink code={code} address={address} className={`mt-3 ${buttonClass("plain", "normal")}`} />
       {isLoopback(address.origin) && (
         <p className="mt-3 text-note">
           This address only works on this computer. Choose one that students can reach.
@@ -95,6 +99,15 @@ export function JoinPanel({ code, address }: { readonly code: string; readonly a
         </div>
       </details>
     </section>
+  );
+}
+
+/** Uses the students' address: a browser stores seats by origin, and the join link must bring a closed tab back. */
+export function StudentTabLink({ code, address, className }: JoinProps & { readonly className: string }) {
+  return (
+    <a href={`${address.origin}/lab/${code}#new`} target="_blank" rel="noreferrer" className={className}>
+      Open a student tab
+    </a>
   );
 }
 

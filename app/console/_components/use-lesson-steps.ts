@@ -3,12 +3,8 @@ import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { type Step, useGuardedStep } from "./next";
 import { useRerunWarning } from "./rerun-warning";
 
-/** What Next and Back do now. A partition that is drawn on the map but not yet applied takes over both. */
-export function useLessonSteps(
-  { lesson, teacher }: LabSnapshot,
-  run: RunCommands,
-  partition: (Step & { readonly cancel: () => void }) | null,
-) {
+/** What Next and Back do now. */
+export function useLessonSteps({ lesson, teacher }: LabSnapshot, run: RunCommands) {
   const { runLessonCommand, warning } = useRerunWarning(lesson, run);
   const act = lesson?.act ?? null;
   const forward: Step = {
@@ -19,9 +15,9 @@ export function useLessonSteps(
   const backward = () =>
     void runLessonCommand("", act?.showsTakeaway ? { do: "takeaway", show: false } : { do: "back" });
   const next = useGuardedStep(
-    partition ?? (lesson === null || lesson.isOver ? null : forward),
+    lesson === null || lesson.isOver ? null : forward,
     `${act?.id} ${act?.step} ${teacher?.next}`,
   );
-  const back = partition?.cancel ?? (act !== null || lesson?.isOver ? backward : null);
+  const back = act !== null || lesson?.isOver ? backward : null;
   return { next, back, runLessonCommand, warning };
 }

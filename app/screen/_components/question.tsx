@@ -68,7 +68,9 @@ export function Question({
                 <strong className="block text-[17.5rem] leading-[0.86] font-strong tracking-[-0.06em]">
                   {answered}
                 </strong>
-                <span className="mt-5.5 block">of {here} have answered</span>
+                <span className="mt-5.5 block">
+                  of {here} {answered === 1 ? "has" : "have"} answered
+                </span>
                 <Tally
                   count={answered}
                   total={here}

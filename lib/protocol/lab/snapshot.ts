@@ -5,6 +5,7 @@ import { siteLoadSchema } from "../load";
 import { positionSchema } from "../position";
 import { roleSchema, statusSchema, viewSchema } from "../view";
 import {
+  actResultSchema,
   citySnapshotSchema,
   lessonSnapshotSchema,
   sideSnapshotSchema,
@@ -105,6 +106,8 @@ export const podSnapshotSchema = z.object({
   /** The outage under way or the last one; null before the first. */
   outage: z.nullable(outageSchema),
   figures: podMetricsSchema,
+  /** In a lab without a lesson: the last failover, and the votes of the last partition once it has healed. */
+  latest: z.optional(z.pick(actResultSchema, { failover: true, merges: true })),
   /** The last conflicts between writers, newest first, at most five. */
   conflicts: z.array(conflictSnapshotSchema),
   /** The sides of the current partition, or empty. `cutSinceMs` is when it started. */

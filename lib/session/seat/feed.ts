@@ -1,6 +1,7 @@
 import type { PrivateSeatState } from "../../protocol/lab/seat";
 import type { SeatSnapshot } from "../../protocol/lab/seat-snapshot";
-import type { TraceEvent, TraceKind } from "../../protocol/trace";
+import { timelineKinds } from "../../protocol/lab/timeline";
+import type { TraceEvent } from "../../protocol/trace";
 import type { ConnectionEvents } from "../server/connection";
 import type { SiteSeat } from "../view-model";
 
@@ -91,7 +92,6 @@ export function createSeatFeed(onChange: () => void): SeatFeed {
 }
 
 const maxEvents = 200;
-const timelineKinds: readonly TraceKind[] = ["role", "view", "detect", "fault", "discard", "note"];
 
 /** A site's notable events, newest first, without operations or messages. */
 type Timeline = {

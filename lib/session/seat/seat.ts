@@ -25,8 +25,8 @@ const joining = { phase: "joining", retryingAfter: null } as const;
 
 /**
  * Claims a seat for this tab, runs its site and leaves when the page closes. It prefers the seat in the URL fragment,
- * then an idle one held by this browser. A page restored from the back-forward cache claims again as a new
- * incarnation. Create one per page.
+ * then an idle one held by this browser, unless the fragment is `#new`. A page restored from the back-forward cache
+ * claims again as a new incarnation. Create one per page.
  */
 export function createSeat({ code, preference }: SeatOptions): Seat {
   const vault = createVault();
@@ -53,7 +53,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     const wanted = readSeatFragment();
     for (;;) {
       const old = wanted === null ? null : ((await vault.find(wanted)) ?? lastClaimed);
-      const isPlainLink = wanted === null && preference.site === undefined;
+      const isPlainLink = wanted === null && preference.site === undefined && window.location.hash !== "#new";
       const held = isPlainLink
         ? await withoutLiveTab((await vault.all()).filter((seat) => seat.code === code))
         : [];

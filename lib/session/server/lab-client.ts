@@ -3,6 +3,7 @@ import { createDeltaDecoder } from "../../kernel/changes";
 import { err } from "../../kernel/result";
 import { podIdSchema, siteIdSchema } from "../../protocol/ids";
 import { labSnapshotSchema } from "../../protocol/lab/snapshot";
+import { createEventLog } from "../../protocol/lab/timeline";
 import {
   type ApiError,
   type LabClientEvents,
@@ -18,13 +19,9 @@ import type { LabClient, LabView } from "../view-model";
 import { openManager, openPlane, refusalOf, withValidated } from "./plane";
 import { followUpgrade } from "./upgrade";
 
-const maxTimelineEvents = 500;
 /** The server normally replies within 2 s. */
 const commandTimeoutMs = 5_000;
-const timelineSchema = z.object({
-  pod: podIdSchema,
-  events: z.array(traceEventSchema).check(z.maxLength(500)),
-});
+const timelineSchema = z.object({ pod: podIdSchema, events: z.array(traceEventSchema) });
 const commandDoneSchema = z.discriminatedUnion("ok", [
   z.object({
     ok: z.literal(true),
@@ -123,7 +120,9 @@ function withEvents(old: readonly TraceEvent[], events: readonly TraceEvent[]): 
   const known = new Set(old.map(eventKey));
   const fresh = events.filter((event) => !known.has(eventKey(event)));
   if (fresh.length === 0) return old;
-  return [...old, ...fresh].sort((a, b) => a.atMs - b.atMs).slice(-maxTimelineEvents);
+  const log = createEventLog();
+  for (const event of [...old, ...fresh].sort((a, b) => a.atMs - b.atMs)) log.add(event);
+  return log.events();
 }
 
 function eventKey({ site, e, atMs }: TraceEvent): string {

@@ -1,17 +1,24 @@
 "use client";
-import { useRef } from "react";
+import { useRef, useState } from "react";
 import { type SiteState, siteStateOf, stateColours } from "@/app/_shared/site/site-state";
+import { Choice } from "@/app/_shared/ui/choice";
 import { clockTime } from "@/app/_shared/ui/format";
 import { useDrawnWidth } from "@/app/_shared/ui/use-size";
 import { faultIntervalsOf } from "@/lib/faults/intervals";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { isStateChange } from "@/lib/protocol/lab/timeline";
 import type { TraceEvent } from "@/lib/protocol/trace";
 import type { Role } from "@/lib/protocol/view";
 
 const nameWidth = 96;
 const rowHeight = 22;
-const windowMs = 120_000;
+const recentMs = 120_000;
+const periods = [
+  { value: "all", text: "Whole run" },
+  { value: "recent", text: "Last 2 minutes" },
+];
+const minTickGap = 80;
 const top = 20;
 const bottom = 18;
 const epochNameWidth = 54;
@@ -29,7 +36,7 @@ const barHeight: Record<SiteState, number> = {
 };
 
 /**
- * Swimlane chart of the last `windowMs`, with one row per site. Bars show each site's state, vertical rules mark new
+ * Swimlane chart of a pod's history, with one row per site. Bars show each site's state, vertical rules mark new
  * epochs, brackets mark cut links and a band marks the latest outage. Hidden from screen readers, which get the event
  * feed instead.
  */
@@ -44,15 +51,19 @@ export function Lanes({
   const width = useDrawnWidth(frame);
   const sites = pod.sites.filter((site) => site.status !== "empty");
   const height = top + sites.length * rowHeight + bottom;
-  const from = Math.max(0, pod.nowMs - windowMs);
+  const [period, setPeriod] = useState("all");
+  const from = period === "all" ? 0 : Math.max(0, pod.nowMs - recentMs);
   const span = Math.max(10_000, pod.nowMs - from);
   const x = (ms: number) => nameWidth + (Math.min(Math.max(ms - from, 0), span) / span) * (width - nameWidth);
   // The last tick would be cut off by the frame.
-  const ticks = tickTimes(from, from + span).filter((ms) => x(ms) < width - 20);
+  const ticks = tickTimes(from, from + span, width - nameWidth).filter((ms) => x(ms) < width - 20);
   if (width <= nameWidth) return <div ref={frame} />;
   return (
     <div ref={frame}>
-      <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true" className="block w-full">
+      {pod.nowMs > recentMs && (
+        <Choice label="Period" hideLabel options={periods} value={period} onChange={setPeriod} />
+      )}
+      <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true" className="mt-2 block w-full">
         <OutageBand pod={pod} x={x} height={height} />
         {ticks.map((ms) => (
           <text
@@ -212,8 +223,9 @@ function OutageBand({
   );
 }
 
-function tickTimes(from: number, to: number): number[] {
-  const step = to - from > 60_000 ? 20_000 : 10_000;
+function tickTimes(from: number, to: number, width: number): number[] {
+  const minStep = ((to - from) * minTickGap) / width;
+  const step = [10_000, 20_000, 30_000].find((ms) => ms >= minStep) ?? Math.ceil(minStep / 60_000) * 60_000;
   const ticks: number[] = [];
   for (let ms = Math.ceil(from / step) * step; ms <= to; ms += step) ticks.push(ms);
   return ticks;
@@ -249,7 +261,7 @@ export function stateIntervalsOf(
   const intervals: { state: SiteState; fromMs: number; toMs: number }[] = [];
   const hasRoleEvent = events.some((event) => event.kind === "role" && event.site === site.id);
   let known: TrackedState = { role: hasRoleEvent ? "replica" : site.role, status: "alive" };
-  for (const event of events) {
+  for (const event of events.filter(isStateChange)) {
     const next = applyEvent(event, site.id, known);
     if (next === null) continue;
     if (intervals.length === 0 && next.status !== "alive")

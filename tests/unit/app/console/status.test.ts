@@ -1,0 +1,37 @@
+import { createElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { expect, test } from "vitest";
+import { ConsoleFooter } from "@/app/console/_components/console-footer";
+import { ConsoleStatus } from "@/app/console/_components/console-status";
+import { aLab, aLesson, aPod, aSite } from "../../../pictures/lab-builders";
+import { site } from "../../../pictures/seat-fixtures";
+
+const sites = ["mumbai", "london", "tokyo", "lagos", "lima"].map(site);
+const pod = aPod(sites.map((id) => aSite(id)));
+
+test.each<[string, Parameters<typeof aLesson>[1]]>([
+  [
+    "The class is predicting the outcome.",
+    { step: "predict", question: { ask: "", answers: [], soon: null } },
+  ],
+  ["The cluster is starting.", { step: "break", isForming: true }],
+  ["The class is voting.", { step: "break" }],
+  [
+    "Waiting for Mumbai and London to go offline.",
+    { step: "break", byHand: { do: "isolate", sites, done: sites.slice(2) } },
+  ],
+  ["The projector shows the result.", { step: "explain" }],
+  ["The projector shows the takeaway.", { step: "explain", showsTakeaway: true }],
+])("the headline follows the act: %s", (headline, act) => {
+  const lab = aLab({ pods: [pod], lesson: aLesson(0, act) });
+  const status = createElement(ConsoleStatus, { lab, pod, server: "connected", latest: undefined });
+  expect(renderToStaticMarkup(status)).toContain(headline);
+});
+
+test("the footer uses the singular for one student, and names a fourth city rather than counting it", () => {
+  const teacher = { say: "", next: "", counts: [], quiet: sites.slice(1), isStopped: false };
+  const lab = aLab({ cities: [], pods: [pod], lesson: aLesson(0, { step: "break" }), teacher });
+  const footer = renderToStaticMarkup(ConsoleFooter({ lab, pod, onDetails: () => {}, children: null }));
+  expect(footer).toContain("1</b>has voted");
+  expect(footer).toContain("London, Tokyo, Lagos and Lima");
+});
