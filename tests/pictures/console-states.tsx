@@ -149,7 +149,7 @@ const plain = aLab({ cities: [], pods: [small] });
 export const consoleStates: readonly PageState[] = [
   {
     name: "console",
-    on: ["laptop", "phone"],
+    on: ["window", "phone"],
     draw: () => (
       <Console
         lab={inAct}
@@ -157,24 +157,29 @@ export const consoleStates: readonly PageState[] = [
       />
     ),
   },
-  { name: "console-leader-alone", on: ["laptop", "phone"], draw: () => <Console lab={isolatedPrimary} /> },
-  { name: "console-disrupted-blocked", on: ["laptop", "phone"], draw: () => <Console lab={blocked} /> },
-  { name: "console-disrupted-review", on: ["laptop"], draw: () => <Console lab={inconclusive} /> },
-  { name: "console-lobby", on: ["laptop", "phone"], draw: () => <Console lab={lobby} /> },
+  { name: "console-leader-alone", on: ["window", "phone"], draw: () => <Console lab={isolatedPrimary} /> },
+  { name: "console-disrupted-blocked", on: ["window", "phone"], draw: () => <Console lab={blocked} /> },
+  { name: "console-disrupted-review", on: ["window"], draw: () => <Console lab={inconclusive} /> },
+  { name: "console-lobby", on: ["window", "phone"], draw: () => <Console lab={lobby} /> },
   {
     name: "console-plain-cut",
-    on: ["laptop", "phone"],
+    on: ["window", "phone"],
     draw: () => <Console lab={{ ...isolatedPrimary, lesson: null, teacher: null }} />,
   },
-  { name: "console-plain", on: ["laptop", "phone"], draw: () => <Console lab={plain} /> },
+  { name: "console-plain", on: ["window", "phone"], draw: () => <Console lab={plain} /> },
+  {
+    name: "console-plain-empty",
+    on: ["window"],
+    draw: () => <Console lab={{ ...plain, pods: [{ ...small, sites: [] }] }} />,
+  },
   {
     name: "console-link",
-    on: ["laptop"],
+    on: ["window"],
     draw: () => <Console lab={plain} setup={[{ press: "Lagos to" }]} />,
   },
   {
     name: "workbench",
-    on: ["laptop", "phone"],
+    on: ["window", "phone"],
     draw: () => (
       <Console
         lab={plain}
@@ -189,7 +194,7 @@ export const consoleStates: readonly PageState[] = [
   ...["Cities", "Network", "Traffic", "Timeline", "This lab"].map(
     (section): PageState => ({
       name: `details-${section.toLowerCase().replaceAll(" ", "-")}`,
-      on: ["laptop"],
+      on: ["window"],
       draw: () => <Console lab={plain} setup={[{ press: "Details" }, { press: section }]} />,
     }),
   ),

@@ -137,7 +137,7 @@ export function SoloBar({
 }
 
 function hintOf(pod: PodSnapshot, line: CutLine | null): string {
-  if (line !== null) return "The line shows the two sides of the partition. Press Escape to cancel.";
+  if (line !== null) return "The line shows the two sides of the partition.";
   return (
     describeSeedWait(pod) ??
     pod.hints[0] ??

@@ -92,7 +92,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   const isJoining = isLobby || (lesson === null && isEmpty(pod));
   return (
     <main
-      className={`board min-h-dvh bg-canvas max-lg:pb-26 lg:grid lg:h-dvh ${lesson === null ? "" : "lg:grid-cols-[22rem_minmax(0,1fr)]"}`}
+      className={`board fitted min-h-dvh bg-canvas max-lg:pb-26 lg:grid lg:h-dvh ${lesson === null ? "" : "lg:grid-cols-[22rem_minmax(0,1fr)]"}`}
     >
       {lesson !== null && (
         <aside
@@ -177,7 +177,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
           )}
         </header>
         {isJoining && (
-          <div className="relative mx-5 w-fit max-w-[22rem] rounded-3xl border border-line bg-surface p-5 shadow-[0_10px_30px_rgb(20_24_31/0.1)] max-lg:order-2 lg:ml-6">
+          <div className="relative mx-5 w-fit max-w-[22rem] rounded-3xl border border-line bg-surface p-5 shadow-[0_10px_30px_rgb(20_24_31/0.1)] max-lg:order-2 lg:ml-6 lg:max-h-[calc(100dvh-14rem)] lg:overflow-y-auto">
             <JoinPanel code={lab.code} address={address} />
             {lesson !== null && !hasSharedCities(lab) && (
               <Button

@@ -46,7 +46,7 @@ export function LessonPlan({
   const langProps = useLessonTextAttributes();
   const onJump: Jump = ({ id }) => void runLessonCommand("", { do: "act", id });
   const currentIndex = lesson.isOver ? acts.length : (act?.index ?? -1);
-  const current = useScrollToAct(currentIndex);
+  const current = useScrollToAct(currentIndex, act?.step);
   const title = act === null ? lesson.name : (acts[act.index]?.title ?? "");
   return (
     <div className="-mx-2 mt-4.5 flex min-h-0 flex-1 flex-col px-2 wrap-anywhere lg:overflow-y-auto">
@@ -133,11 +133,12 @@ export function LessonPlan({
 }
 
 /** In a long lesson the list of finished acts would push the current one out of the sidebar. */
-function useScrollToAct(index: number) {
+function useScrollToAct(index: number, step: string | undefined) {
   const section = useRef<HTMLElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the section grows from step to step.
   useEffect(() => {
     if (index >= 0) section.current?.scrollIntoView({ block: "nearest" });
-  }, [index]);
+  }, [index, step]);
   return section;
 }
 

@@ -62,7 +62,7 @@ export function Details(props: DetailsProps) {
   }, [section]);
   const menu = <SectionMenu section={section} onSection={onSection} />;
   return (
-    <main className="board relative flex min-h-dvh flex-col bg-canvas lg:h-dvh">
+    <main className="board fitted relative flex min-h-dvh flex-col bg-canvas lg:h-dvh">
       <button
         type="button"
         className={`absolute top-8 right-6 z-10 min-h-10 text-base font-city lg:top-11 ${section === "system" ? "lg:right-[28.75rem]" : "lg:right-10"}`}
