@@ -253,7 +253,6 @@ function watchRun(
       saved: writes,
       diskLostMs,
       winnerOver,
-      cut: partitions.latest(),
       primaryAfter: tenures.after,
       knownAtMs: (op) => knownAt.get(op) ?? nowMs,
     });
@@ -265,10 +264,13 @@ function watchRun(
       .map(
         ([op, write]) => [op, { ...write, by: sites.find((id) => id === write.servedBy) ?? null }] as const,
       );
-    return explain(new Map(placed), nowMs, createWinners(judge.write));
+    return explain(new Map(placed), nowMs, createWinners(judge, partitions.latest()));
   }
 
-  function losses(nowMs: number, winnerOver = createWinners(judge.write)): readonly CityLoss[] {
+  function losses(
+    nowMs: number,
+    winnerOver = createWinners(judge, partitions.latest()),
+  ): readonly CityLoss[] {
     const found = explain(saved.entries, nowMs, winnerOver);
     const known = new Set<string>(found.map(({ op }) => op));
     const isStillLost = (op: string) => isLoss(judge.writeOutcomeOf(op) ?? "erased");
@@ -335,7 +337,7 @@ function watchRun(
     },
     act(nowMs, plan) {
       const attribution = attribute(plan, absences(), failoverTimer.all(tenures.changes()));
-      const winnerOver = createWinners(judge.write);
+      const winnerOver = createWinners(judge, partitions.latest());
       return actMetricsOf(
         {
           ...merging,

@@ -1,7 +1,7 @@
 import { listOf, sideNameMidSentence } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { CityLoss } from "../../protocol/lab/seat";
-import { areAcrossPartition, type PartitionPeriod, sideOf } from "../outages/partitions";
+import type { PartitionPeriod } from "../outages/partitions";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
 import { copiesOf } from "./losses";
@@ -63,11 +63,9 @@ function describeOverwrite(context: LossContext): string {
   }
   const pairs = lost.flatMap((write) => {
     const winner = winnerOver(write);
-    return winner === undefined ? [] : [{ write, winner }];
+    return winner === undefined ? [] : [{ write, winner: winner.write, keptSide: winner.keptSide }];
   });
-  const winners = pairs.flatMap(({ write, winner }) =>
-    areAcrossPartition(cut, write, winner) ? (sideOf(cut, winner.author ?? "")?.name ?? []) : [],
-  );
+  const winners = pairs.flatMap(({ keptSide }) => keptSide?.name ?? []);
   const late = pairs.filter(({ write, winner }) => winner.atMs - write.atMs > instantMs);
   if (winners.length === 0 && 2 * late.length > lost.length) {
     const unaware = mostCommon(late.map(({ winner }) => winner.author ?? ""));

@@ -1,7 +1,6 @@
 import { opIdSchema, type SiteId, siteIdSchema } from "../../protocol/ids";
 import type { CityLoss, LossReason } from "../../protocol/lab/seat";
 import { recordedOperation } from "../operations";
-import { areAcrossPartition, type PartitionPeriod, sideOf } from "../outages/partitions";
 import type { JudgedLoss } from "../writes/judge";
 import type { WinnerOver } from "../writes/winners";
 import type { AckedWrite } from "./by-side";
@@ -10,8 +9,6 @@ type LossSources = {
   readonly lost: readonly JudgedLoss[];
   readonly winnerOver: WinnerOver;
   readonly saved: ReadonlyMap<string, AckedWrite>;
-  /** The act's latest network partition, if any. */
-  readonly cut: PartitionPeriod | null;
   /** The merge rule. */
   readonly rule: string;
   /** Last-write-wins compares update counts before timestamps. */
@@ -56,7 +53,7 @@ export function lossesOf(sources: LossSources): readonly CityLoss[] {
 
 /** `savedBy` acknowledged the lost write at `mineMs`. `theirsMs` is the time of the write that won. */
 function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: LossSources): LossReason {
-  const { cut, primaryAfter, rule, isByUpdates, diskLostMs } = sources;
+  const { primaryAfter, rule, isByUpdates, diskLostMs } = sources;
   if (write.isStranded) return { kind: "stranded" };
   if (write.outcome === "erased") {
     const copies = copiesOf(write, savedBy).length;
@@ -69,7 +66,7 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
     if (site !== undefined) return { kind: "disk-lost", site, ...copied };
     return { kind: "not-copied", leader: savedBy, by: primaryAfter(savedBy, mineMs), ...copied };
   }
-  const winner = sources.winnerOver(write);
+  const { write: winner, keptSide } = sources.winnerOver(write) ?? {};
   const by = siteIdSchema.safeParse(winner?.author);
   if (!by.success || winner === undefined) return { kind: "rule", by: null, rule };
   // Some vendors let a deletion beat whatever was written meanwhile.
@@ -78,9 +75,10 @@ function reasonOf(write: JudgedLoss, savedBy: SiteId, mineMs: number, sources: L
   if (!isByClock) return { kind: "rule", by: by.data, rule };
   const theirsMs = winner.atMs;
   // If an older write won, the reason is clock skew, even during a partition.
-  const side =
-    areAcrossPartition(cut, write, winner) && theirsMs >= write.atMs ? sideOf(cut, by.data) : undefined;
-  if (side !== undefined) return { kind: "other-side", by: by.data, side: side.name, mineMs, theirsMs };
+  if (keptSide !== undefined && theirsMs >= write.atMs) {
+    const site = siteIdSchema.safeParse(keptSide.site).data ?? by.data;
+    return { kind: "other-side", by: site, side: keptSide.name, mineMs, theirsMs };
+  }
   // How much further the winner's clock was ahead than the loser's, each measured against the observer's time.
   const aheadMs = winner.wallMs - theirsMs - (write.wallMs - write.atMs);
   return { kind: "overwritten", by: by.data, mineMs, theirsMs, aheadMs };
