@@ -27,16 +27,34 @@ export const applyEdit = (text: string, { at, remove, insert }: TextEdit): strin
 
 /** Repeats edits to `source`, given in ascending order, at the corresponding places of a copy that may have diverged. */
 export function mirrorEdits(source: string, edits: readonly TextEdit[], copy: string): string {
-  const difference = editBetween(source, copy);
   return edits.reduceRight((text, { at, remove, insert }) => {
-    const from = mapOffset(at, difference);
-    const length = Math.min(remove, mapOffset(at + remove, difference) - from);
-    return applyEdit(text, { at: from, remove: length, insert });
+    const from = mapOffset(source, at, copy);
+    if (copy.startsWith(source.slice(at, at + remove), from))
+      return applyEdit(text, { at: from, remove, insert });
+    // The copy has only part of the removed text, or none of it.
+    const length = mapOffset(source, at + remove, copy) - from;
+    return applyEdit(text, { at: from, remove: length > 0 && length <= remove ? length : 0, insert });
   }, copy);
 }
 
-function mapOffset(offset: number, edit: TextEdit | null): number {
-  if (edit === null) return offset;
-  if (offset >= edit.at + edit.remove) return offset + edit.insert.length - edit.remove;
-  return Math.min(offset, edit.at + edit.insert.length);
+/** Bounds the work per keystroke in repetitive text. */
+const contextChars = 64;
+
+const splitsWord = (text: string, at: number) => /^[\p{LC}\d]{2}$/u.test(text.slice(at - 1, at + 1));
+
+/** The place in `copy` whose surrounding text best matches that of `offset` in `source`; the nearest if several do. */
+function mapOffset(source: string, offset: number, copy: string): number {
+  function matching(from: number, at: number, step: 1 | -1): number {
+    let n = 0;
+    for (; n < contextChars && source[from + n * step] === copy[at + n * step]; n += 1)
+      if (copy[at + n * step] === undefined) return n + 1;
+    return n;
+  }
+  let best = { at: 0, score: -1 };
+  for (let at = 0; at <= copy.length; at += 1) {
+    const score = matching(offset - 1, at - 1, -1) + matching(offset, at, 1);
+    const isBetter = (score - best.score || Math.abs(best.at - offset) - Math.abs(at - offset)) > 0;
+    if (isBetter && (!splitsWord(copy, at) || splitsWord(source, offset))) best = { at, score };
+  }
+  return best.at;
 }

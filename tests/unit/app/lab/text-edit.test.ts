@@ -50,3 +50,25 @@ test("several edits are mirrored at their original offsets", () => {
   ];
   expect(mirrorEdits("abc", edits, "> abc")).toBe("> bac");
 });
+
+test.each([
+  ["Hi. East text. |West text. ", "East text. |"],
+  ["West text. East text. |", "East text. |"],
+  ["East text. |West text. ", "|West text. "],
+  ["A. East text. |West text. ", "Bee. East text. |North text. "],
+  ["一。東の文|西の文", "東の文|北"],
+  [`${"a".repeat(99)}|${"a".repeat(99)}`, `${"a".repeat(99)}|${"a".repeat(99)}`],
+])("typing at the bar in %j lands at the bar in %j", (source, copy) => {
+  let mirrored = copy.replace("|", "");
+  for (const [i, insert] of [..."EEE "].entries()) {
+    const edit = { at: source.indexOf("|") + i, remove: 0, insert };
+    mirrored = mirrorEdits(source.replace("|", "EEE ".slice(0, i)), [edit], mirrored);
+  }
+  expect(mirrored).toBe(copy.replace("|", "EEE "));
+});
+
+test("deleting words that the copy lacks leaves it alone", () => {
+  expect(mirrorEdits("One. Two. Three.", [{ at: 5, remove: 5, insert: "" }], "One. Three.")).toBe(
+    "One. Three.",
+  );
+});
