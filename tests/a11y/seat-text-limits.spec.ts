@@ -4,7 +4,8 @@ import { findOverlaps } from "../pictures/overlaps";
 import type { PageState } from "../pictures/page-state";
 
 const phone = { width: 390, height: 664 };
-const viewports = [phone, { width: 320, height: 568 }, { width: 1366, height: 650 }];
+const laptop = { width: 1366, height: 650 };
+const viewports = [phone, { width: 320, height: 568 }, laptop];
 
 /** Runs in the page. Finds text that is tiny, clipped or outside its button, and blocks that cover each other. */
 function unreadable(): string[] {
@@ -66,3 +67,34 @@ test("an exam question with four full-sentence answers fits a phone without scro
   await expect(page.getByRole("button", { name: /^D: / })).toBeInViewport({ ratio: 1 });
   expect(await page.evaluate(unreadable)).toEqual([]);
 });
+
+/** Runs in the page. Finds text and controls that run under the footer or below the window. */
+function cutOff(): string[] {
+  const limit = document.querySelector(".board > footer")?.getBoundingClientRect().top ?? 0;
+  return [...document.querySelectorAll(".board :is(h1, p, button, input)")]
+    .filter(
+      (block) =>
+        block.getBoundingClientRect().bottom >
+        1 + (block.closest("footer") ? innerHeight : Math.min(limit, innerHeight)),
+    )
+    .map((block) => block.textContent.slice(0, 30));
+}
+
+for (const viewport of [laptop, { width: 390, height: 844 }]) {
+  test(`every scene of a seat fits ${viewport.width}×${viewport.height} without scrolling`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(viewport);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto(gallery.origin);
+    const states = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name">[]);
+    const names = states.map(({ name }) => name).filter((name) => /^seat-(?!.*details)/.test(name));
+    expect(names.length).toBeGreaterThan(30);
+    for (const name of names) {
+      await page.evaluate((state) => Reflect.get(window, "show")(state), name);
+      await expect(page.getByRole("heading", { level: 1 }), name).toBeVisible();
+      await page.evaluate(() => document.fonts.ready);
+      expect.soft(await page.evaluate(cutOff), name).toEqual([]);
+    }
+  });
+}

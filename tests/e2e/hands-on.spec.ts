@@ -72,7 +72,7 @@ test("students play the hands-on lesson by closing tabs and taking phones offlin
       await expect.poll(async () => (await stateOf(real)).links.map(({ via }) => via)).toContain("direct");
       real.goOffline();
       await expect(projector.getByText("1 of 2")).toBeVisible();
-      await helped.page().getByRole("button", { name: "Disconnect me instead" }).click();
+      await helped.page().getByRole("button", { name: "Disconnect me" }).click();
       // However slow the machine, nobody is asked to reconnect before all have voted.
       await command(server, lab, { do: "stop" });
       for (const [phone, times] of [

@@ -1,6 +1,6 @@
 import { useEffect, useState } from "react";
 import { takeawayFor } from "@/lib/glossary/glossary";
-import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
+import type { ActSnapshot, SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LossReason } from "@/lib/protocol/lab/seat";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
 import { aResult } from "./lab-builders";
@@ -23,6 +23,7 @@ import {
   waitingSeat,
 } from "./seat-fixtures";
 import { seatHabitStates } from "./seat-habit-states";
+import { askedToReconnect, handsOnSeat, offlineWith } from "./seat-habits";
 import { seatHallStates } from "./seat-hall-states";
 import { seatLimitStates } from "./seat-limit-states";
 import { phoneAndLaptop, seatState } from "./seat-state";
@@ -99,6 +100,42 @@ function lostSeat(name: string, ...reasons: readonly LossReason[]): PageState {
   return seatState(`lost-${name}`, view);
 }
 
+/** The longest receipt: several votes, followed by the class's result. */
+function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
+  const why = {
+    kind: "other-side",
+    by: site("lima"),
+    side: "South",
+    mineMs: 7_000,
+    theirsMs: 9_000,
+  } as const;
+  const bySide = [
+    { name: "North", cast: 3, kept: 0 },
+    { name: "South", cast: 5, kept: 5 },
+  ];
+  const result = aResult({ lostWrites: 3, merges: { cast: 8, lww: 5, crdt: 8, siblings: [3, 5], bySide } });
+  const merged: ActSnapshot = {
+    id: "a",
+    title: "Half the class goes offline",
+    minutes: 8,
+    system: "DynamoDB",
+    does: "vote",
+    asks: "lostShare",
+    shows: "merge",
+    expected: [],
+    result,
+    ...more,
+  };
+  const snapshot = showingTakeaway(merged);
+  const view = siteSeat("tokyo", activeActive, {
+    act: act(),
+    snapshot,
+    engine: { merges: { lww: { pizza: 5 }, crdt: { pizza: 8 } } },
+    lost: [1, 2, 3].map((n) => lost(n, why)),
+  });
+  return seatState(`lost-${name}`, view);
+}
+
 const lines = [
   "Two big tents",
   "Water, 20 litres",
@@ -150,6 +187,7 @@ export const seatStates: readonly PageState[] = [
       }),
     ),
   ),
+  seatState("hands-on-reconnect-unvoted", handsOnSeat({}, { ...offlineWith(0), ...askedToReconnect })),
   seatState("learner", siteSeat("nairobi", lab([fiveVoters]), { act: act(), ops: [op(1, aVote, "mumbai")] })),
   seatState("predict", siteSeat("nairobi", healthy, { act: act({ step: "predict", question, answer: 1 }) })),
   seatState(
@@ -292,13 +330,8 @@ export const seatStates: readonly PageState[] = [
     by: site("london"),
     copies: 2,
   }),
-  lostSeat("to-the-other-side", {
-    kind: "other-side",
-    by: site("lima"),
-    side: "South",
-    mineMs: 7_000,
-    theirsMs: 9_000,
-  }),
+  lostInMerge("to-the-other-side"),
+  lostInMerge("before-the-crdt-act", { withholdsCrdt: true }),
   lostSeat("to-a-rule", { kind: "rule", by: site("lima"), rule: "app" }),
   lostSeat("with-the-disk", { kind: "disk-lost", site: site("mumbai") }),
   healedState("booked-twice", "lima", {

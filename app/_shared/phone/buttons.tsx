@@ -5,7 +5,7 @@ import { useSettled } from "../ui/use-settled";
 const sizes = {
   /** The task's large tap target. Shrinks to 92 px on a small phone. */
   thumb:
-    "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:flex-none wide:h-[min(21rem,46dvh)]",
+    "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:max-h-[min(21rem,46dvh)] wide:grow-100 wide:basis-23",
   /** For navigation, such as Continue. */
   plain: "min-h-23 shrink-0 rounded-[2rem] px-4 text-action tracking-[-0.03em]",
 } as const;
@@ -61,25 +61,25 @@ export function FooterButton({
 }
 
 /** A student who is still tapping Vote needs this long to notice that the page has changed. */
-export const noticePromptMs = 1_500;
+const noticePromptMs = 1_500;
 
-/** The alternative for a student who cannot do a step by hand. */
+/** Asks the lab to do a step for the student. `isMain` if they have no better way to do it. */
 export function AssistButton({
-  children,
-  onClick,
+  isMain = false,
+  ...props
 }: {
+  readonly isMain?: boolean;
   readonly children: string;
   readonly onClick: () => void;
 }) {
-  const isReady = useSettled(children, noticePromptMs);
+  const isReady = useSettled(props.children, noticePromptMs);
+  if (isMain) return <MainButton size="plain" disabled={!isReady} {...props} />;
   return (
     <button
       type="button"
       disabled={!isReady}
-      onClick={onClick}
+      {...props}
       className="mt-3 min-h-16 w-full shrink-0 rounded-[1.375rem] border-2 border-text px-4 text-aside font-semibold disabled:opacity-45 short:min-h-13"
-    >
-      {children}
-    </button>
+    />
   );
 }

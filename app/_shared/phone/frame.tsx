@@ -45,19 +45,14 @@ export function Frame({
             : "wide:w-100 wide:px-8 wide:pt-6",
         )}
       >
-        {banner}
-        <header className="flex shrink-0 items-center gap-2.5 text-words font-medium wide:col-span-2">
-          {header}
-        </header>
+        <div className="shrink-0 wide:col-span-2">
+          {banner}
+          <header className="flex items-center gap-2.5 text-words font-medium">{header}</header>
+        </div>
         <div aria-live="polite" className="flex shrink-0 flex-col">
           {top}
         </div>
-        <div
-          className={cx(
-            "contents wide:flex wide:flex-1 wide:flex-col",
-            beside === undefined && "wide:min-h-0",
-          )}
-        >
+        <div className="contents wide:flex wide:flex-1 wide:flex-col">
           {middle ?? <div className="min-h-3 flex-1" />}
           {children}
         </div>
@@ -89,7 +84,7 @@ export function Headline({
   /** The same text with inline elements. The plain text still sets the size. */
   readonly markup?: ReactNode;
   /** Use `column` when other content shares the space. */
-  readonly size?: "auto" | "huge" | "column" | "lines";
+  readonly size?: "auto" | "huge" | "column" | "lines" | "small";
   readonly className?: string;
 }) {
   const langProps = useLessonTextAttributes();

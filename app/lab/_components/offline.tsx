@@ -1,6 +1,4 @@
 import { type ReactNode, useState } from "react";
-import { AssistButton } from "@/app/_shared/phone/buttons";
-import { Headline, Subtext } from "@/app/_shared/phone/frame";
 import { unitOfTask } from "@/app/_shared/results/result-text";
 import { cx } from "@/app/_shared/ui/cx";
 import { clockTime } from "@/app/_shared/ui/format";
@@ -24,29 +22,6 @@ export function acceptsWritesOffline(view: RunningSeat, task: ActTask): boolean 
 export function OfflineFor({ sinceMs }: Pick<Offline, "sinceMs">) {
   const [shownAtMs] = useState(() => performance.now());
   return `Offline for ${clockTime(useTicking(shownAtMs, true) - sinceMs)}`;
-}
-
-/** Replaces the task's headline while the phone is offline. */
-export function OfflineHeadline({
-  view,
-  task,
-  onAssist,
-}: {
-  readonly view: RunningSeat;
-  readonly task: ActTask;
-  readonly onAssist: () => void;
-}) {
-  const { headline, text } = offlineAdvice(view, task);
-  return (
-    <>
-      <Headline size="lines">{headline}</Headline>
-      {text === null ? (
-        <AssistButton onClick={onAssist}>Reconnect me</AssistButton>
-      ) : (
-        <Subtext>{text}</Subtext>
-      )}
-    </>
-  );
 }
 
 /** `text` is null if the student has to ask the lab to reconnect the site. */
@@ -89,7 +64,7 @@ export function offlineAdvice(
 }
 
 /** The lab cannot tell an offline phone that its side has not written, so the phone has to notice. */
-function hasNothingToMerge({ offline, podSnapshot }: RunningSeat, task: ActTask): boolean {
+export function hasNothingToMerge({ offline, podSnapshot }: RunningSeat, task: ActTask): boolean {
   return (
     offline?.saved === 0 &&
     task.do !== "none" &&

@@ -1,9 +1,8 @@
 import type { ReactNode } from "react";
-import { AssistButton, MainButton, noticePromptMs } from "@/app/_shared/phone/buttons";
+import { AssistButton } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { unitOfTask } from "@/app/_shared/results/result-text";
 import { primaryTerm } from "@/app/_shared/site/names";
-import { useSettled } from "@/app/_shared/ui/use-settled";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader } from "./city-header";
 
@@ -25,7 +24,6 @@ export function PromptScene({
   const isPrimary = view.podSnapshot?.view.primary === view.site;
   const unit = unitOfTask(view.act?.task.do);
   const shutsDownFirst = prompt === "close-tab" && seat.isTouchDevice;
-  const isNoticed = useSettled(prompt, noticePromptMs);
   return (
     <Frame
       tone={isPrimary ? "primary" : "sand"}
@@ -52,25 +50,32 @@ export function PromptScene({
             <Subtext>
               {isPrimary && `Every ${unit} goes through you. `}Close the tab, then watch the projector.
             </Subtext>
-            <Subtext>To come back, scan the code again. You will still be {view.city}.</Subtext>
+            <Subtext>
+              To come back, open the join address in a new tab. You will still be {view.city}.
+            </Subtext>
           </>
         ) : (
           <>
             <Headline size="huge">Go offline now.</Headline>
-            <Subtext>Turn off Wi-Fi and mobile data. Keep this page open, and do not reload it.</Subtext>
+            <Subtext>
+              {seat.isTouchDevice
+                ? "Turn off Wi-Fi and mobile data."
+                : "Press “Disconnect me” to cut off this tab."}{" "}
+              Keep this page open, and do not reload it.
+            </Subtext>
             <Subtext>The projector will tell you when to reconnect.</Subtext>
           </>
         )
       }
       footer={footer}
     >
-      {shutsDownFirst ? (
-        <MainButton size="plain" disabled={!isNoticed} onClick={seat.shutDown}>
-          Shut down my site
-        </MainButton>
+      {prompt === "go-offline" ? (
+        <AssistButton isMain={!seat.isTouchDevice} onClick={seat.assist}>
+          {seat.isTouchDevice ? "Disconnect me instead" : "Disconnect me"}
+        </AssistButton>
       ) : (
-        <AssistButton onClick={seat.assist}>
-          {prompt === "close-tab" ? "Crash it for me instead" : "Disconnect me instead"}
+        <AssistButton isMain={shutsDownFirst} onClick={shutsDownFirst ? seat.shutDown : seat.assist}>
+          {shutsDownFirst ? "Shut down my site" : "Crash it for me instead"}
         </AssistButton>
       )}
     </Frame>

@@ -34,7 +34,7 @@ export function SituationHeadline({
   readonly primary: string;
   /** A sentence about the previous primary, if one is known. */
   readonly before: string | null;
-  /** Omits the large hexagon, because the task's controls need the space. */
+  /** Omits the large hexagon, because the task's controls or a prediction's feedback need the space. */
   readonly isTight: boolean;
   readonly nameOf: NameOf;
 }) {
@@ -69,7 +69,7 @@ export function SituationHeadline({
             <svg
               viewBox="-14 -14 28 28"
               aria-hidden="true"
-              className="mx-auto mt-[min(2.125rem,3.5dvh)] h-[min(13rem,24dvh)] short:h-[17dvh] [--primary-ink:#00549a] [--primary:#ffffff] wide:mx-0 wide:h-[min(16rem,34dvh)]"
+              className="mx-auto mt-[min(2.125rem,3.5dvh)] h-[min(13rem,24dvh)] short:h-[17dvh] [--primary-ink:#00549a] [--primary:#ffffff] wide:mx-0 wide:h-[min(16rem,27dvh)]"
             >
               <SiteMark state="primary" />
             </svg>

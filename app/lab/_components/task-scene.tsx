@@ -1,16 +1,24 @@
 "use client";
 import { type ReactNode, useState } from "react";
-import { FooterButton, MainButton } from "@/app/_shared/phone/buttons";
+import { AssistButton, FooterButton, MainButton } from "@/app/_shared/phone/buttons";
 import { Feedback } from "@/app/_shared/phone/feedback";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { blockerLine } from "./blocker-line";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
-import { acceptsWritesOffline, comparisonOf, OfflineFor, OfflineHeadline, SavedHereOnly } from "./offline";
+import {
+  acceptsWritesOffline,
+  comparisonOf,
+  hasNothingToMerge,
+  OfflineFor,
+  offlineAdvice,
+  SavedHereOnly,
+} from "./offline";
 import { OwnLoad } from "./own-load";
 import { predictionFeedback } from "./prediction-feedback";
 import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
@@ -55,6 +63,8 @@ export function TaskScene({
   const notice = tapNotice ?? blockerLine(view);
   const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
+  const advice = offline && offlineAdvice(view, task);
+  const mustReconnect = advice?.text === null && !hasNothingToMerge(view, task);
   const comparison = comparisonOf(view, task.key, past.wasOffline);
   // Lets students on different sides of a partition compare their totals.
   const totalText =
@@ -79,8 +89,11 @@ export function TaskScene({
         />
       }
       top={
-        offline !== null ? (
-          <OfflineHeadline view={view} task={task} onAssist={seat.assist} />
+        advice !== null ? (
+          <>
+            <Headline size="lines">{advice.headline}</Headline>
+            {advice.text !== null && <Subtext>{advice.text}</Subtext>}
+          </>
         ) : situation.is === "plain" ? (
           <>
             <Headline isAuthored={task.ask !== ""} size={middle === undefined ? "auto" : "column"}>
@@ -102,7 +115,7 @@ export function TaskScene({
               nameOf={nameOf}
               primary={primaryTerm(view.podSnapshot)}
               before={describePreviousPrimary(past, view.podSnapshot, nameOf)}
-              isTight={task.do !== "vote"}
+              isTight={task.do !== "vote" || predictionText !== null}
             />
             {totalText !== null && <Subtext>{totalText}</Subtext>}
             {(predictionText !== null || needsPrompt(task, situation)) && (
@@ -125,11 +138,19 @@ export function TaskScene({
       ) : (
         <Feedback lines={notice === null ? lines : [notice, ...lines.slice(-1)]} />
       )}
-      <fieldset disabled={isStarting} className="contents">
+      <fieldset
+        disabled={isStarting}
+        className={cx("contents", mustReconnect && "[--do-ink:var(--text)] [--do:var(--surface)]")}
+      >
         {control ?? (
           <TaskControl view={view} task={task} nameOf={nameOf} value={shown.value} onAction={perform} />
         )}
       </fieldset>
+      {advice?.text === null && (
+        <AssistButton isMain={mustReconnect} onClick={seat.assist}>
+          Reconnect me
+        </AssistButton>
+      )}
     </Frame>
   );
 }

@@ -38,6 +38,13 @@ test("when one total overwrites another, the receipt and report explain how to k
   expect((await textOf("report")).match(/each vote in its own row/g)).toHaveLength(1);
 });
 
+test("a receipt does not give away a later act about CRDTs", async () => {
+  expect(await textOf("seat-lost-to-the-other-side")).toContain("See what a CRDT keeps");
+  const receipt = await textOf("seat-lost-before-the-crdt-act");
+  expect(receipt).toContain("8 votes");
+  expect(receipt).not.toContain("CRDT");
+});
+
 test("with no predictions, the projector shows the answer without a count", async () => {
   const projector = await textOf("screen-failover-unanswered");
   expect(projector).toContain("The answerNo, a few are lost");

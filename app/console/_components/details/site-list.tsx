@@ -12,6 +12,7 @@ import { isSevered } from "@/lib/protocol/faults";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { formatPosition } from "@/lib/protocol/position";
 
 /** Every site with its status and fault controls. Also serves as the accessible alternative to the map. */
 export function SiteList({
@@ -57,7 +58,7 @@ function SiteFacts({
 }) {
   if (site.status === "empty") return null;
   const facts = [
-    `log position ${site.position.epoch}:${site.position.lsn}`,
+    `log at ${formatPosition(site.position)}`,
     site.via !== null && transportLabels[site.via],
     clients > 0 && `${formatCount(clients, "client")} in this city`,
     site.hidden && "tab in the background",

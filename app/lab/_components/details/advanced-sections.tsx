@@ -6,7 +6,9 @@ import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { FoldedSection } from "@/app/_shared/ui/section";
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { LinkInfo } from "@/lib/net/link";
+import { everySiteWrites } from "@/lib/protocol/deciders";
 import { seconds } from "@/lib/protocol/format";
+import { formatPosition } from "@/lib/protocol/position";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { OperationForm } from "../keys/operation-form";
 import { OperationLog, OperationResult } from "../keys/operation-log";
@@ -37,7 +39,7 @@ export function AdvancedSections({
       <div className="min-w-0 wide:space-y-8">
         <FoldedSection title="Run an operation">
           <OperationForm onRun={(op) => void seat.run(op)} knownKeys={Object.keys(engine.keys)} />
-          <OperationResult line={view.ops[0]} nameOf={nameOf} />
+          <OperationResult view={view} nameOf={nameOf} />
           <p className="mt-3 text-label text-muted">
             To run operations from a script, use{" "}
             <a
@@ -51,7 +53,7 @@ export function AdvancedSections({
             </a>
           </p>
         </FoldedSection>
-        <OperationLog ops={view.ops} nameOf={nameOf} />
+        <OperationLog view={view} nameOf={nameOf} />
         <FoldedSection title="Event log">
           <Feed events={view.timeline} nameOf={nameOf} />
         </FoldedSection>
@@ -76,14 +78,17 @@ export function AdvancedSections({
 /** The engine's role, epoch, log position and other internal state. */
 function EngineStatus({ view, nameOf }: { readonly view: SiteSeat; readonly nameOf: NameOf }) {
   const { engine, clock } = view;
-  const role = engine.role === "primary" ? primaryTerm(view.podSnapshot) : engine.role;
+  const mode = engine.view?.cluster.mode;
+  const isLeaderless = mode !== undefined && everySiteWrites(mode);
+  const writer = isLeaderless ? "accepts writes" : primaryTerm(view.podSnapshot);
+  const role = engine.role === "primary" ? writer : engine.role;
   const facts: readonly (readonly [string, string])[] = [
     ["Role", view.state === "crashed" ? "down" : role],
     ["Epoch", String(engine.epoch)],
-    ["Log position", `${engine.position.epoch}:${engine.position.lsn}`],
+    ["Log position", formatPosition(engine.position)],
     [
-      engine.view?.cluster.mode === "consensus" ? "Leader" : "Primary",
-      engine.primary === null ? "none" : nameOf(engine.primary),
+      mode === "consensus" ? "Leader" : "Primary",
+      engine.primary === null ? (isLeaderless ? "not needed" : "none") : nameOf(engine.primary),
     ],
     ["Pending operations", String(engine.pendingOps)],
     ["Clock skew", describeClock(clock)],
@@ -97,7 +102,7 @@ function EngineStatus({ view, nameOf }: { readonly view: SiteSeat; readonly name
             <dt className="text-caption text-muted">
               <LazyTerms text={name} />
             </dt>
-            <dd className="truncate font-medium">{value}</dd>
+            <dd className="font-medium">{value}</dd>
           </div>
         ))}
       </dl>

@@ -14,7 +14,7 @@ export function ClientDetails({
   readonly nameOf: NameOf;
   readonly onClose: () => void;
 }) {
-  const { city, servedBy, podSnapshot, ops } = view;
+  const { city, servedBy, podSnapshot } = view;
   return (
     <main className={detailsPageClass}>
       <DetailsHead city={city} mark="customer" onClose={onClose} />
@@ -23,7 +23,7 @@ export function ClientDetails({
       </DetailsTitle>
       <VendorError view={view} />
       <div className="mt-6 space-y-4 wide:max-w-[35rem]">
-        <OperationLog ops={ops} nameOf={nameOf} />
+        <OperationLog view={view} nameOf={nameOf} />
         {podSnapshot !== null && <ClusterLine pod={podSnapshot} />}
       </div>
     </main>

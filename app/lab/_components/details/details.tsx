@@ -12,6 +12,7 @@ import { useSettled } from "@/app/_shared/ui/use-settled";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
 import { describeWrite } from "@/lib/protocol/format";
+import { formatPosition } from "@/lib/protocol/position";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { ConflictsCard } from "../conflicts/conflicts-card";
 import { LazyTerms } from "../lazy-terms";
@@ -237,7 +238,7 @@ function DiscardedWrites({ seat, view }: { readonly seat: Seat; readonly view: S
               {operationText(write.op)}
             </p>
             <p className="text-caption text-muted">
-              {describeWrite(write.opId)}, position {write.position.epoch}:{write.position.lsn},{" "}
+              {describeWrite(write.opId)}, {formatPosition(write.position)},{" "}
               {write.acknowledged ? "acknowledged" : "no acknowledgement recorded"}. {write.why}
             </p>
           </li>

@@ -79,8 +79,8 @@ export function RulesTable({
         <p className="flex flex-wrap items-center gap-x-5 gap-y-1 pt-1 text-label text-muted">
           {barsOf(merges, key, merges.crdt?.[key] ?? null).length > 1 && (
             <>
-              <LegendItem className="bg-sand-vote">kept by last-write-wins</LegendItem>
-              <LegendItem className="bg-ice-cliff">lost by last-write-wins</LegendItem>
+              <LegendItem className="bg-replica">kept by last-write-wins</LegendItem>
+              <LegendItem className="bg-diverged">lost by last-write-wins</LegendItem>
             </>
           )}
           {!isOpen && (
@@ -143,7 +143,7 @@ function RuleRow({
                   style={{ width: `${bar.share * 100}%` }}
                   className={cx(
                     "h-3 rounded-[3px] wide:h-4",
-                    bar.isLater ? "bg-sand-vote" : "bg-ice-cliff",
+                    bar.isKept ? "bg-replica" : "bg-diverged",
                     bar.apart && "ml-2",
                   )}
                 />
@@ -183,10 +183,10 @@ const shortNames: Partial<Readonly<Record<MergeRule, string>>> = {
   app: "Custom merge",
 };
 
-type Bar = { readonly share: number; readonly isLater: boolean; readonly apart: boolean };
+type Bar = { readonly share: number; readonly isKept: boolean; readonly apart: boolean };
 
 /**
- * Splits a count into bar segments: what last-write-wins keeps (`isLater`) and what it loses. Siblings are drawn with
+ * Splits a count into bar segments: what last-write-wins keeps (`isKept`) and what it loses. Siblings are drawn with
  * a gap between them (`apart`). Empty for non-numeric values.
  */
 function barsOf(merges: Merges, key: string, value: Json): readonly Bar[] {
@@ -202,7 +202,7 @@ function barsOf(merges: Merges, key: string, value: Json): readonly Bar[] {
       ? [
           {
             share: part / fullScale,
-            isLater: part === lwwTotal,
+            isKept: i === parts.lastIndexOf(lwwTotal),
             apart: i > 0 && siblingValuesOf(value) !== null,
           },
         ]

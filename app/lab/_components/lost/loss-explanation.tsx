@@ -63,10 +63,10 @@ export function explainLostWrite(
           <SidesDiagram
             lost={{ side: "your side", who: "You", colour: landColourOf(sides, savedBy) }}
             kept={{ side: why.side, who: by, colour: landColourOf(sides, why.by) }}
-            altText={`Both sides accepted writes. Those from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
+            altText={`The writes from ${sideNameMidSentence(why.side)} were kept, and yours were lost.`}
           />
         ),
-        text: `Both sides of the partition accepted writes. Last-write-wins kept the version from ${sideNameMidSentence(why.side)}.`,
+        text: `Each side of the partition had its own version. Last-write-wins kept the one from ${sideNameMidSentence(why.side)}.`,
       };
     }
     case "rule":
@@ -206,7 +206,7 @@ function SidesDiagram({
           {lost.side}, lost
         </text>
         <text x="16" y="130" className="fill-text font-semibold">
-          {kept.who}
+          {kept.who === kept.side ? "" : kept.who}
         </text>
         <text x="290" y="130" textAnchor="end" className="fill-text">
           {kept.side}, kept

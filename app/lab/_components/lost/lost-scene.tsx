@@ -12,6 +12,7 @@ import { CityHeader, ownMarkOf } from "../city-header";
 import { nameOfWrite } from "../feedback-lines";
 import { LazyTerms } from "../lazy-terms";
 import { comparisonOf } from "../offline";
+import { shownAct } from "../scene";
 import { ownSiteOf } from "../situation";
 import { explainLostWrite } from "./loss-explanation";
 import { describeMissedAct } from "./missed-act-text";
@@ -54,28 +55,29 @@ export function LostScene({
   // In an act the projector shows the total, so the phone does too, even if it has shown some of them before.
   const count = view.act === null ? losses.length : view.lostCount;
   const comparison = comparisonOf(view, newest.what.key, view.act === null);
-  const canCompare = onCompare !== undefined && view.part === "site" && view.engine.merges.crdt !== undefined;
+  const hasCrdt = view.part === "site" && view.engine.merges.crdt !== undefined;
+  const canCompare = onCompare !== undefined && hasCrdt && !shownAct(view)?.withholdsCrdt;
   return (
     <Frame
+      grows
       header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
       top={
-        <Headline className="mt-[min(1.875rem,3.4dvh)]">
-          {count === 1
-            ? `${isScriptedWrite ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, then lost.`
-            : `${formatCount(count, unitOfTask(view.act?.task.do))} were saved, then lost.`}
-        </Headline>
-      }
-      middle={
-        <Receipt title={title} diagram={diagram}>
-          {[
-            text,
-            others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
-            isSharedTotal && "Storing each vote in its own row would have kept them all.",
-          ]
-            .filter(Boolean)
-            .join(" ")}{" "}
-          {comparison}
-        </Receipt>
+        <>
+          <Headline size="small" className="mt-[min(1.875rem,3.4dvh)]">
+            {count === 1
+              ? `${isScriptedWrite ? "Your city’s write" : nameOfWrite(newest.what, view.act?.task ?? null)} was saved, then lost.`
+              : `${isScriptedWrite ? `${count} of your city’s writes` : formatCount(count, unitOfTask(view.act?.task.do))} were saved, then lost.`}
+          </Headline>
+          <Receipt title={title} diagram={diagram} comparison={comparison}>
+            {[
+              text,
+              others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
+              isSharedTotal && "Storing each vote in its own row would have kept them all.",
+            ]
+              .filter(Boolean)
+              .join(" ")}
+          </Receipt>
+        </>
       }
       footer={footer}
     >
@@ -105,21 +107,20 @@ export function MissedActScene({
   const { headline, detail } = describeMissedAct(act);
   return (
     <Frame
+      grows
       header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
       top={
         <>
-          <Headline>{headline}</Headline>
+          <Headline size="small">{headline}</Headline>
           <Subtext>
             “<AuthoredText>{act.title}</AuthoredText>” ended while you were away. {detail}
           </Subtext>
+          {why && (
+            <Receipt title={why.title} diagram={why.diagram}>
+              {why.text}
+            </Receipt>
+          )}
         </>
-      }
-      middle={
-        why === null ? undefined : (
-          <Receipt title={why.title} diagram={why.diagram}>
-            {why.text}
-          </Receipt>
-        )
       }
     >
       <MainButton size="plain" disabled={!settled} onClick={onContinue}>
@@ -133,42 +134,40 @@ export function MissedActScene({
 function Receipt({
   title,
   diagram,
+  comparison,
   children,
 }: {
   readonly title: string;
   readonly diagram: ReactNode;
-  readonly children: ReactNode;
+  readonly comparison?: ReactNode;
+  readonly children: string;
 }) {
   return (
-    <div
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls on small screens, so it must be focusable.
-      tabIndex={0}
-      className="-mx-6 min-h-32 flex-1 overflow-y-auto px-6 pb-7"
+    <section
+      aria-label="Why it was lost"
+      className="relative mx-[-0.25rem] mt-[min(1.625rem,2.6dvh)] mb-2 grid items-center rounded-t-md bg-surface px-5.5 pt-[min(1.5rem,2.6dvh)] pb-4 drop-shadow-receipt wide:mb-6 lg:wide:grid-cols-[auto_1fr]"
     >
-      <section
-        aria-label="Why it was lost"
-        className="relative mx-[-0.25rem] mt-[min(1.625rem,2.6dvh)] shrink-0 rounded-t-md bg-surface px-5.5 pt-[min(1.5rem,2.6dvh)] pb-4 drop-shadow-receipt wide:max-w-120"
+      <h2 className="col-span-full flex items-center gap-3 text-[min(1.375rem,5.6vw)] leading-tight font-[650] tracking-[-0.03em]">
+        <FeedbackIcon icon="lost" className="size-7 shrink-0" />
+        {title}
+      </h2>
+      <div className="*:max-h-[max(6rem,17dvh)] wide:*:max-h-48 lg:wide:*:mr-8 lg:wide:*:w-[24vw]">
+        {diagram}
+      </div>
+      <p className="mt-3.5 border-t border-line pt-3.5 text-base leading-[1.4] short:mt-2 short:pt-2 wide:border-0 wide:pt-0 wide:text-lg">
+        <LazyTerms text={children} /> {comparison}
+      </p>
+      <svg
+        viewBox="0 0 350 22"
+        preserveAspectRatio="none"
+        aria-hidden="true"
+        className="absolute top-full left-0 h-5.5 w-full"
       >
-        <h2 className="flex items-center gap-3 text-[min(1.375rem,5.6vw)] leading-tight font-[650] tracking-[-0.03em]">
-          <FeedbackIcon icon="lost" className="size-7 shrink-0" />
-          {title}
-        </h2>
-        <div className="short:mx-auto short:max-w-52">{diagram}</div>
-        <p className="mt-3.5 border-t border-line pt-3.5 text-lg short:mt-2 short:pt-2 short:text-base leading-[1.4]">
-          <LazyTerms text={children} />
-        </p>
-        <svg
-          viewBox="0 0 350 22"
-          preserveAspectRatio="none"
-          aria-hidden="true"
-          className="absolute top-full left-0 h-5.5 w-full"
-        >
-          <path
-            d="M0 0H350V9L322 8 314 17 304 10 290 14 252 12 244 4 236 12 205 16 168 14 160 20 149 11 132 15 92 12 84 5 74 13 40 17 12 14 0 18Z"
-            className="fill-surface"
-          />
-        </svg>
-      </section>
-    </div>
+        <path
+          d="M0 0H350V9L322 8 314 17 304 10 290 14 252 12 244 4 236 12 205 16 168 14 160 20 149 11 132 15 92 12 84 5 74 13 40 17 12 14 0 18Z"
+          className="fill-surface"
+        />
+      </svg>
+    </section>
   );
 }

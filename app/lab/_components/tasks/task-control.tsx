@@ -209,7 +209,7 @@ function CartTask({
   const inCart = new Set(itemsOf(value));
   const offered = new Set([...goods, ...(extraItem === null ? [] : [extraItem]), ...inCart]);
   return (
-    <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-2 gap-3 wide:flex-none wide:h-90">
+    <ul className="mt-5.5 grid shrink basis-85 auto-rows-fr grid-cols-2 gap-3 wide:flex-none wide:h-[min(22.5rem,46dvh)]">
       {[...offered].slice(0, 8).map((item) => (
         <li key={item} className="min-h-12">
           <button

@@ -20,7 +20,7 @@ type TaskParts = { readonly hint: string | null; readonly middle?: ReactNode; re
 function describeBookings(view: RunningSeat, key: string): string {
   const owners = bookableSeats.map((place) => bookedBy(view, `${key}-${place}`));
   const mine = owners.filter((owner) => owner === view.seatName).length;
-  if (owners.includes(null)) return mine === 0 ? "Tap a free seat. Be quick." : "Some seats are still free.";
+  if (owners.includes(null)) return mine === 0 ? "Pick a free seat. Be quick." : "Some seats are still free.";
   return mine === 0
     ? "All seats are taken. You were too late."
     : `All seats are taken, ${spellCount(mine).toLowerCase()} of them by you.`;
@@ -54,9 +54,9 @@ export function describeLocalTotal({ part, ops }: RunningSeat, value: Json): str
   if (part === "customer") {
     const total = ops.find(({ op, outcome }) => op.f === "increment" && outcome?.status === "ok")?.outcome
       ?.value;
-    return typeof total === "number" ? `Total after your last vote: ${total}.` : null;
+    return typeof total === "number" ? `Class total after your last vote: ${total}.` : null;
   }
-  return typeof value === "number" ? `Your city’s total: ${value}.` : null;
+  return typeof value === "number" ? `Class total, as your city sees it: ${value}.` : null;
 }
 
 export function taskParts(
@@ -79,7 +79,7 @@ export function taskParts(
     case "book":
       return { hint: describeBookings(view, task.key) };
     case "cart":
-      return { hint: "Tap an item to add or remove it." };
+      return { hint: "Select an item to add or remove it." };
     case "write": {
       const both = linesUnderBothRules(view, task.key);
       const shown = inOrder(both ?? [...linesOfOthers(view, task.key), ...linesOf(value)]);
@@ -115,7 +115,7 @@ function watchedKeys(view: RunningSeat, { key }: ActTask, value: Json): KeyValue
  */
 function LocalKeys({ held, nameOf }: { readonly held: KeyValues; readonly nameOf: NameOf }) {
   return (
-    <div className="flex min-h-0 flex-1 flex-col flex-wrap content-start justify-center gap-5 overflow-hidden py-4">
+    <div className="flex min-h-0 grow basis-0 flex-col flex-wrap content-start justify-center gap-5 overflow-hidden py-4">
       {held.map(([key, { value }]) => (
         <p key={key} className="w-full">
           <span className="block truncate text-aside text-muted">
