@@ -16,7 +16,10 @@ const inPlace = {
   name: "in-place",
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^(@[^/]|[a-z])/ }, ({ path, kind }) =>
-      kind === "entry-point" ? null : { path: import.meta.resolve(path), external: true },
+      // Node imports JSON only with an attribute, so that is bundled too.
+      kind === "entry-point" || path.endsWith(".json")
+        ? null
+        : { path: import.meta.resolve(path), external: true },
     );
     onLoad({ filter: /\.ts$/ }, async ({ path }) => {
       const source = readFileSync(path, "utf8");

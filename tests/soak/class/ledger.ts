@@ -30,6 +30,7 @@ export type Invariant =
   | "continues"
   | "awake-get-sites"
   | "counts-balance"
+  | "pages-agree"
   | "result-is-final"
   | "crdt-keeps-votes"
   | "experiment-took-place"

@@ -1,3 +1,4 @@
+import { checkPages } from "./pages";
 import { assert, must } from "@/lib/kernel/assert";
 import type { Lesson } from "@/lib/lesson/schema";
 import { every } from "@/lib/net/timing";
@@ -115,6 +116,8 @@ function createRoom({ lesson, seed, habits }: RoomOptions, around: Surroundings,
   async function press(button: Button): Promise<string | null> {
     await until(() => server.process() !== null, commandTimeoutMs);
     look();
+    const disagreement = checkPages(snapshot, report());
+    if (disagreement !== null) ledger.broke("pages-agree", disagreement);
     const [before, pressedMs, process] = [snapshot, time.now(), server.process()];
     ledger.tell(`teacher: ${Object.values(button).join(" ")}`);
     isPressing = true;

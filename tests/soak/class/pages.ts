@@ -1,0 +1,64 @@
+/** Renders the real pages from what each of them is sent, and compares what they say about a result. */
+import { createElement, type ReactElement } from "react";
+import { renderToStaticMarkup } from "react-dom/server";
+import { isPlayed } from "@/app/_shared/results/wording";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { ActNotices } from "@/app/console/_components/act-notices";
+import { ClassFigures, ClassHeadline } from "@/app/lab/_components/class-figures";
+import { csvOf } from "@/app/report/_components/report-csv";
+import { ActsTable } from "@/app/report/_components/tables";
+import { ScreenView } from "@/app/screen/_components/screen-view";
+import type { ClassReport } from "@/lib/protocol/lab/class-report";
+import { seatSnapshotOf } from "@/lib/protocol/lab/seat-snapshot";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+
+const plain = (html: string) =>
+  html
+    .replace(/<[^>]+>/g, " ")
+    .replace(/\s+/g, " ")
+    .trim();
+const textOf = (page: ReactElement) => plain(renderToStaticMarkup(page));
+
+/** Returns a disagreement, or null if there is none or no result is on screen. */
+export function checkPages(lab: LabSnapshot, report: ClassReport): string | null {
+  const { lesson, teacher } = lab;
+  const act = report.acts.find(({ id }) => id === lesson?.act?.id);
+  if (lesson?.act?.step !== "explain" || lesson.act.showsTakeaway || !isPlayed(act)) return null;
+  if (act.shows === "systems" || act.does === "merge") return null;
+  const projector = renderToStaticMarkup(
+    createElement(ScreenView, { lab, server: "connected", origin: "http://lab.test" }),
+  );
+  const headline = plain(/<h1.*?<\/h1>/s.exec(projector)?.[0] ?? "no headline");
+  const [nameOf, view, run] = [namesOfClass(lab), { snapshot: seatSnapshotOf(lab) }, async () => true];
+  const pages = {
+    phone: createElement(ClassHeadline, { view }),
+    console: createElement(ActNotices, { lesson, teacher, nameOf, here: 0, run, runLessonCommand: run }),
+    report: createElement(ActsTable, { acts: [act], nameOf }),
+  };
+  for (const [name, page] of Object.entries(pages))
+    if (!textOf(page).includes(headline))
+      return `the projector says "${headline}", but the ${name} "${textOf(page)}"`;
+
+  const takeaway = textOf(createElement(ClassFigures, { view }));
+  const time = /^(?:Failover took|Down for|Clients waited) ([\d.]+ m?s)/.exec(headline)?.[1];
+  if (time !== undefined && takeaway.includes("RTO") && !takeaway.includes(time))
+    return `the result says "${headline}", but the takeaway "${takeaway}"`;
+  const losses = [
+    /Every \w+ \w+ survived/.test(headline) ? "0" : /(\d+) saved \w+ (?:is|are) gone/.exec(headline)?.[1],
+    /(No|\d+) (?:vote|write|booking)s? lost/.exec(takeaway)?.[1]?.replace("No", "0"),
+    ...lossesInCsv({ ...report, acts: [act] }),
+  ].filter((count) => count !== undefined);
+  return new Set(losses).size === 1 ? null : `${act.id}: the pages count ${losses.join(", ")} lost writes`;
+}
+
+/** The act's row, and the sum of its cities' rows. */
+function lossesInCsv(report: ClassReport): readonly (string | undefined)[] {
+  const [header = [], act = [], , , ...cities] = csvOf(report)
+    .trim()
+    .replace(/"[^"]*"/g, "")
+    .split("\r\n")
+    .map((line) => line.split(","));
+  const students = cities.filter(([, who]) => who !== "background");
+  const lost = (students.length > 0 ? students : cities).reduce((sum, row) => sum + Number(row[4]), 0);
+  return [act[header.indexOf("writes lost")], String(lost)];
+}
