@@ -1,12 +1,12 @@
 import { isRead } from "../history/outcomes";
 import { unreachable } from "../kernel/assert";
 import { everySiteWrites } from "../protocol/deciders";
-import { capitalise, formatDuration, listOf, seconds } from "../protocol/format";
+import { capitalise, formatCount, formatDuration, listOf, seconds } from "../protocol/format";
 import { primaryTerm } from "../protocol/primary-term";
 import { downtimeOf, type Figure, periodFigure, untilRepaired } from "./figures";
 import { countMissedWrites, countNewerWrites, describeRequest } from "./requests";
 import { type AttemptRun, endedBefore, isAcknowledged } from "./run";
-import { counted, countedSubject, formatValue, nodeName, operationNoun, paragraph } from "./wording";
+import { countedSubject, formatValue, nodeName, operationNoun, paragraph } from "./wording";
 
 /** A run in terms of its goal: in sentences, and as a row of the cost table. */
 type Outcome = {
@@ -50,7 +50,7 @@ function downtimeOutcome(run: AttemptRun, targetMs: number): Outcome {
       !won && report.metrics.downMs > 0 ? `The goal is ${seconds(targetMs)}.` : null,
       describeFailover(run),
       won
-        ? `Only ${acknowledged.length} of ${counted(backgroundWrites.length, "write")} got through before the repair.`
+        ? `Only ${acknowledged.length} of ${formatCount(backgroundWrites.length, "write")} got through before the repair.`
         : `The slowest acknowledged write took ${formatDuration(slowestMs)}.`,
     ),
     label: downtimeLabel,
@@ -108,7 +108,7 @@ function lostWritesOutcome(run: AttemptRun): Outcome {
 
 function describeDurability(run: AttemptRun): string {
   const { lostWrites } = run.report.metrics;
-  const acknowledged = counted(run.report.ledger.ackedWrites, "acknowledged write");
+  const acknowledged = formatCount(run.report.ledger.ackedWrites, "acknowledged write");
   if (lostWrites > 0)
     return paragraph(describeFailover(run), `The surviving log lacks ${lostWrites} of the ${acknowledged}.`);
   const unacknowledged = run.backgroundWrites.filter((op) => !isAcknowledged(op)).length;

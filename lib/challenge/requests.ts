@@ -1,9 +1,9 @@
 import { isRead } from "../history/outcomes";
 import { errorCodes } from "../protocol/error-code";
-import { formatDuration } from "../protocol/format";
+import { formatCount, formatDuration } from "../protocol/format";
 import type { ReportOp } from "../protocol/report";
 import { type AttemptRun, endedBefore, isAcknowledged } from "./run";
-import { counted, formatValue, requestName } from "./wording";
+import { formatValue, requestName } from "./wording";
 
 export function latencyOf({ callMs, retMs }: ReportOp): number {
   return (retMs ?? callMs) - callMs;
@@ -38,6 +38,6 @@ export function describeRequest(run: AttemptRun, op: ReportOp): string {
   const isGenerated = run.backgroundWrites.some(({ key }) => key === op.key);
   const value = isGenerated ? "a value that" : `${formatValue(op.value)}, which`;
   const missed = countMissedWrites(run, op);
-  const age = missed === 0 ? "up to date" : `${counted(missed, "write")} out of date`;
+  const age = missed === 0 ? "up to date" : `${formatCount(missed, "write")} out of date`;
   return `${name} returned ${value} was ${age}.`;
 }

@@ -5,12 +5,12 @@ import { must } from "../kernel/assert";
 import { canonicalJson } from "../kernel/json";
 import { everySiteWrites } from "../protocol/deciders";
 import { isSevered, siteCondition } from "../protocol/faults";
-import { capitalise, formatDuration, listOf } from "../protocol/format";
+import { capitalise, formatCount, formatDuration, listOf } from "../protocol/format";
 import { primaryTerm } from "../protocol/primary-term";
 import type { Verb } from "../protocol/verb";
 import { countNewerWrites, describeRequest, latencyOf } from "./requests";
 import { type AttemptRun, type Checkpoint, endedBefore, isAcknowledged } from "./run";
-import { counted, countedSubject, formatValue, nodeName, paragraph, requestName } from "./wording";
+import { countedSubject, formatValue, nodeName, paragraph, requestName } from "./wording";
 
 type Turn = { readonly run: AttemptRun; readonly before: Checkpoint; readonly after: Checkpoint };
 
@@ -156,7 +156,7 @@ function describeLag({ run: { plan, backgroundWrites }, after }: Turn): string |
     const lag = written
       .map((key) => countNewerWrites(backgroundWrites, key, keys[key]?.version ?? null, after.atMs))
       .reduce((sum, count) => sum + count, 0);
-    return lag === 0 ? [] : [`${nodeName(site)} is ${counted(lag, "write")} behind`];
+    return lag === 0 ? [] : [`${nodeName(site)} is ${formatCount(lag, "write")} behind`];
   });
   return clauses.length === 0 ? null : `${listOf(clauses)}.`;
 }

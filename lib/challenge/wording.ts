@@ -1,16 +1,11 @@
 import { isRead } from "../history/outcomes";
-import { capitalise, cityOf } from "../protocol/format";
+import { capitalise, cityOf, formatCount } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { ReportOp } from "../protocol/report";
 
-/** "1 write", "4 writes". */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
-}
-
 /** "No write was", "1 write was", "4 writes were". */
 export function countedSubject(count: number, noun: string): string {
-  return count === 0 ? `No ${noun} was` : `${counted(count, noun)} ${count === 1 ? "was" : "were"}`;
+  return count === 0 ? `No ${noun} was` : `${formatCount(count, noun)} ${count === 1 ? "was" : "were"}`;
 }
 
 export function formatValue(value: unknown): string {

@@ -1,4 +1,4 @@
-import { formatDuration } from "../protocol/format";
+import { formatCount, formatDuration } from "../protocol/format";
 import { type ActResult, type ActSnapshot, timeToPromotionMs } from "../protocol/lab/lesson";
 import { outagesPerYear } from "./headline";
 
@@ -201,9 +201,9 @@ export function measuredClaims(
 const times = (count: number) => (count === 1 ? "once" : `${count} times`);
 
 function stale(count: number): string {
-  return count === 1 ? "1 stale read" : `${count} stale reads`;
+  return formatCount(count, "stale read");
 }
 
 function writes(count: number): string {
-  return count === 1 ? "1 saved write" : `${count} saved writes`;
+  return formatCount(count, "saved write");
 }

@@ -1,3 +1,4 @@
+import { formatCount } from "../protocol/format";
 import type { SeatId } from "../protocol/ids";
 import type { ActSnapshot, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
 import { expectedAnswers } from "./answers";
@@ -196,7 +197,7 @@ function describeGate(
   { saved, fromCities }: ReturnType<typeof writesSinceLastStep>,
 ): string | null {
   const more = gate.saved - saved;
-  if (more > 0) return more === 1 ? "Waiting for 1 more write." : `Waiting for ${more} more writes.`;
+  if (more > 0) return `Waiting for ${formatCount(more, "more write")}.`;
   const cities = gate.fromCities - fromCities;
   if (cities <= 0) return null;
   return cities === 1 ? "Waiting for 1 more city to write." : `Waiting for ${cities} more cities to write.`;

@@ -47,6 +47,11 @@ export function formatSetting(ms: number): string {
   return ms < 100 && ms > 0 ? `${ms} ms` : `${Number((ms / 1000).toFixed(2))} s`;
 }
 
+/** "1 vote", "3 votes". */
+export function formatCount(count: number, one: string, many = `${one}s`): string {
+  return `${count} ${count === 1 ? one : many}`;
+}
+
 /** "Pune", "Pune and Delhi", "Pune, Delhi and Lagos". */
 export function listOf(names: readonly string[]): string {
   const last = names.at(-1) ?? "nobody";

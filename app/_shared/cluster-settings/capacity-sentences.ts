@@ -1,4 +1,5 @@
 import { type Cluster, maxOpsPerSec, maxQueueMs } from "@/lib/protocol/cluster";
+import { formatCount } from "@/lib/protocol/format";
 import { durationPhrase, type Phrase, type Sentence } from "./phrase";
 
 export const capacityDisclaimer = "Capacities are the lab’s own and say nothing about any real product.";
@@ -11,8 +12,7 @@ export function capacitySentence({ capacity }: Cluster): Sentence {
     suggestions: [5, 10, 20, 50, Number.POSITIVE_INFINITY],
     range: [1, maxOpsPerSec],
     unit: "requests a second",
-    format: (rate) =>
-      Number.isFinite(rate) ? `${rate} ${rate === 1 ? "request" : "requests"} a second` : "unlimited",
+    format: (rate) => (Number.isFinite(rate) ? `${formatCount(rate, "request")} a second` : "unlimited"),
     patch: (opsPerSec) => ({ capacity: Number.isFinite(opsPerSec) ? { opsPerSec } : null }),
   };
   return ["Each site’s capacity is ", phrase, capacity === undefined ? "." : `. ${capacityDisclaimer}`];

@@ -1,7 +1,7 @@
 import { canonicalJson, type Json } from "@/lib/kernel/json";
 import { err, type Result } from "@/lib/kernel/result";
 import type { Cluster, ClusterPatch } from "@/lib/protocol/cluster";
-import { formatSetting } from "@/lib/protocol/format";
+import { formatCount, formatSetting } from "@/lib/protocol/format";
 import type { City } from "@/lib/scenario/cities";
 import { resolveCluster } from "@/lib/scenario/cluster";
 import { membershipProblem } from "@/lib/scenario/combinations";
@@ -82,7 +82,7 @@ export function selectedTextsOf(cluster: Cluster, phrase: Phrase): readonly stri
       return [phrase.format(phrase.value)];
     case "rules": {
       const { length } = cluster.app.rules;
-      return [length === 1 ? "1 merge rule" : `${length} merge rules`];
+      return [formatCount(length, "merge rule")];
     }
   }
 }

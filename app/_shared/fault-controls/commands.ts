@@ -1,8 +1,9 @@
 "use client";
 import { useCallback, useRef, useState } from "react";
+import { listOf } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { LabClient } from "@/lib/session/view-model";
-import { joinWithAnd, type NameOf } from "../site/names";
+import type { NameOf } from "../site/names";
 
 /** A teacher's action and its outcome. */
 export type Action = {
@@ -49,7 +50,7 @@ export function useCommands(
             ? rejection.error.message
             : unresponsive.length === 0
               ? null
-              : `${joinWithAnd(unresponsive)} did not respond.`,
+              : `${listOf(unresponsive)} did not respond.`,
       };
       setActions((old) => old.map((action) => (action.id === id ? { ...action, ...result } : action)));
       return rejection === undefined;

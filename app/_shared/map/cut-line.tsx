@@ -1,5 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useRef } from "react";
 import { sideNames } from "@/lib/faults/sides";
+import { formatCount } from "@/lib/protocol/format";
 import { cities as known } from "@/lib/scenario/cities";
 import { Button } from "../ui/button";
 import type { Layout } from "./layout";
@@ -85,7 +86,7 @@ function cutSideLabels({ sides }: CutLine): readonly string[] {
   const parts = sides.map((ids) => known.filter(({ id }) => ids.includes(id)));
   const names = sideNames(parts);
   return sides.map((ids, i) =>
-    ids.length === 0 ? "" : `${names[i]}, ${ids.length === 1 ? "1 city" : `${ids.length} cities`}`,
+    ids.length === 0 ? "" : `${names[i]}, ${formatCount(ids.length, "city", "cities")}`,
   );
 }
 

@@ -1,5 +1,6 @@
 import { nearest } from "@/lib/lesson/distance";
 import { everySiteWrites } from "@/lib/protocol/deciders";
+import { formatCount } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -128,7 +129,7 @@ function siteFacts(site: PodSiteSnapshot, pod: PodSnapshot, isBot: boolean, clie
 /** A city with a single seat has no count. */
 function describeClients(count: number | undefined): string {
   if (count === undefined) return "client";
-  return count === 1 ? "1 client" : `${count} clients`;
+  return formatCount(count, "client");
 }
 
 const isInhabited = ({ isHere, clients = 0 }: CitySnapshot) => isHere || clients > 0;

@@ -1,3 +1,4 @@
+import { formatCount } from "@/lib/protocol/format";
 import type { PodMetrics } from "@/lib/protocol/lab/snapshot";
 import type { Script } from "@/lib/solo/scripts";
 import { toFragment } from "../ui/fragment";
@@ -26,7 +27,7 @@ export function describeVersionMismatch(seen: SharedWriteCounts, metrics: PodMet
   const now = sharedWriteCountsOf(metrics);
   if (now.saved === seen.saved && now.lost === seen.lost) return null;
   const describeCounts = ({ saved, lost }: SharedWriteCounts) =>
-    `${saved} writes acknowledged and ${lost} lost`;
+    `${formatCount(saved, "write")} acknowledged and ${lost} lost`;
   return `This link was made by another version of Faultline. At this point that version had ${describeCounts(seen)}; this one has ${describeCounts(now)}.`;
 }
 

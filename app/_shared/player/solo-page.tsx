@@ -1,7 +1,7 @@
 "use client";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { EngineSnapshot } from "@/lib/engine/types";
-import { seconds } from "@/lib/protocol/format";
+import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SessionId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -276,7 +276,7 @@ function SiteInspector({
       <p className="text-muted">
         {describeSiteStatus(site)}
         {inside !== null &&
-          `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${inside.lagOps} ${inside.lagOps === 1 ? "write" : "writes"} behind`}`}
+          `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${formatCount(inside.lagOps, "write")} behind`}`}
       </p>
       {site.load !== undefined && <p>{describeSiteLoad(site.load)}</p>}
       {site.cannotWrite !== null && <p>{site.cannotWrite}</p>}
@@ -379,5 +379,5 @@ const systemOf = ({ system }: ArchivedRun) => system ?? "Custom settings";
 
 function describeResult({ lostWrites, downMs, rejections }: SoloResult): string {
   const load = rejections ? `, ${rejections.count} of ${rejections.requests} requests rejected` : "";
-  return `${lostWrites} ${lostWrites === 1 ? "write" : "writes"} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}${load}`;
+  return `${formatCount(lostWrites, "write")} lost, ${downMs === 0 ? "no downtime" : `down for ${seconds(downMs)}`}${load}`;
 }

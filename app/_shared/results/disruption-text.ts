@@ -1,6 +1,6 @@
+import { formatCount } from "@/lib/protocol/format";
 import type { Blocker } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
-import { formatCount } from "./result-text";
 
 /** The server cannot tell a locked phone from one that has left. Null once the lesson no longer needs them. */
 export function describeAsleep({ students, lesson }: LabSnapshot): string | null {

@@ -1,7 +1,7 @@
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
+import { formatCount } from "@/lib/protocol/format";
 import type { ActLoad, ActSiteLoad } from "@/lib/protocol/lab/act-load";
 import type { NameOf } from "../site/names";
-import { formatCount } from "./result-text";
 
 /** Never rounds something down to nothing. */
 export function formatShare(share: number): string {

@@ -1,17 +1,12 @@
 import { isServedAcross } from "@/lib/protocol/deciders";
+import { capitalise, listOf, listSides } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
-import { joinWithAnd } from "../site/names";
 
 const numberWords = ["No", "One", "Two", "Three", "Four", "Five"] as const;
 /** Spells out counts up to five, capitalised to start a sentence. */
 export const spellCount = (count: number) => numberWords[count] ?? String(count);
-
-/** "1 vote", "3 votes". */
-export function formatCount(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
-}
 
 /** The noun for a student's write. */
 export function unitOfTask(does: ActTask["do"] | undefined): "vote" | "booking" | "write" {
@@ -27,7 +22,7 @@ export function unitWithTraffic(lab: LabSnapshot): string {
 
 /** "Lima is unreachable", "5 cities are unreachable". */
 export function describeUnreachable(names: readonly string[]): string {
-  return `${names.length > 2 ? `${names.length} cities` : joinWithAnd(names)} ${names.length === 1 ? "is" : "are"} unreachable`;
+  return `${names.length > 2 ? `${names.length} cities` : listOf(names)} ${names.length === 1 ? "is" : "are"} unreachable`;
 }
 
 /** The headline of a partition: which sides accept writes. */
@@ -41,16 +36,13 @@ export function partitionHeadline(sides: readonly SeatSide[]): string {
   if (writing.length === 0) return "Nobody can write.";
   if (served.length > 0) {
     const leading = writing.filter((side) => !isServedAcross(side));
-    const names = (some: readonly SeatSide[]) => joinWithAnd(some.map(({ name }) => name));
     const isAlone = leading.every(({ cities }) => cities.length === 1);
     return isAlone
-      ? `${names(leading)} takes writes. Nothing replicates.`
-      : `${names(leading)} takes writes. None reach ${names(served)}.`;
+      ? `${capitalise(listSides(leading))} takes writes. Nothing replicates.`
+      : `${capitalise(listSides(leading))} takes writes. None reach ${listSides(served)}.`;
   }
-  if (unavailable.length > 0) {
-    const [one, other] = [writing.map(({ name }) => name), unavailable.map(({ name }) => name)];
-    return `${joinWithAnd(one)} can write. ${joinWithAnd(other)} cannot.`;
-  }
+  if (unavailable.length > 0)
+    return `${capitalise(listSides(writing))} can write. ${capitalise(listSides(unavailable))} cannot.`;
   if (writing.every(({ leaders }) => leaders.length === 1))
     return `${spellCount(sides.length)} primaries. ${all} accept writes.`;
   return `${spellCount(sides.length)} sides. ${all} accept writes.`;

@@ -4,11 +4,11 @@ import { totalOf } from "@/lib/history/act/class-result";
 import { type Finding, type Findings, findingsOf, type OutagePhase } from "@/lib/history/act/findings";
 import { loadTotalsOf } from "@/lib/history/act/load-totals";
 import { describeInconclusive } from "@/lib/lesson/inconclusive";
-import { formatDuration, formatSetting, sideNameMidSentence } from "@/lib/protocol/format";
+import { formatCount, formatDuration, formatSetting, listOf, listSides } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
-import { joinWithAnd, type NameOf } from "../site/names";
+import type { NameOf } from "../site/names";
 import { describeBusiest, describeRejections, formatProportion, formatShare } from "./load-text";
-import { formatCount, unitOfTask } from "./result-text";
+import { unitOfTask } from "./result-text";
 
 /** A finding as a sentence, and as a figure with its caption. */
 export type Statement = {
@@ -109,7 +109,7 @@ function statementOf(finding: Finding, unit: string, nameOf: NameOf): Statement 
     case "siblings": {
       const { values } = finding;
       return says(
-        `${joinWithAnd(values.map(String))} were kept as siblings.`,
+        `${listOf(values.map(String))} were kept as siblings.`,
         formatCount(values.length, "sibling"),
         "kept from concurrent writes",
       );
@@ -214,7 +214,7 @@ function describeShare({
 function describeSides({ names, of }: Finding & { kind: "writable-sides" }): string {
   if (names.length === of) return of === 2 ? "Both sides could write." : "All sides could write.";
   if (names.length === 0) return of === 2 ? "Neither side could write." : "No side could write.";
-  return `Only ${joinWithAnd(names.map(sideNameMidSentence))} could write.`;
+  return `Only ${listSides(names.map((name) => ({ name })))} could write.`;
 }
 
 export const phaseLabels: Readonly<Record<OutagePhase, string>> = {
@@ -249,13 +249,13 @@ const maxNamed = 3;
 
 function notesOn({ main, wait, result, includesBackground }: Findings, unit: string, nameOf: NameOf): string {
   const { inconclusive, unplannedFailovers: naps = [], undelivered, unknownWrites } = result;
-  const moves = joinWithAnd(
+  const moves = listOf(
     naps.slice(0, maxNamed).map(({ from, to }) => `from ${nameOf(from)} to ${nameOf(to)}`),
   );
   const cities =
     undelivered.length > maxNamed
       ? `${undelivered.length} cities`
-      : joinWithAnd(undelivered.map(({ site }) => nameOf(site)));
+      : listOf(undelivered.map(({ site }) => nameOf(site)));
   const notes = [
     inconclusive && describeInconclusive(inconclusive),
     naps.length === 1 && `There was 1 unplanned failover, ${moves}.`,

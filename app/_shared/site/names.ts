@@ -1,4 +1,5 @@
 import type { Json } from "@/lib/kernel/json";
+import { formatCount } from "@/lib/protocol/format";
 import type { SeatPod, SeatSnapshot } from "@/lib/protocol/lab/seat-snapshot";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
 import { shortValue } from "../ui/format";
@@ -40,12 +41,6 @@ export function primaryTerm(pod: Pick<SeatPod, "view"> | null): "leader" | "prim
   return pod?.view.cluster.mode === "consensus" ? "leader" : "primary";
 }
 
-/** "Mumbai, Pune and Delhi". */
-export function joinWithAnd(words: readonly string[]): string {
-  if (words.length < 2) return words[0] ?? "";
-  return `${words.slice(0, -1).join(", ")} and ${words.at(-1)}`;
-}
-
 /** Formats a value for students: a set as a list, a page as its line count and a site id as its city. */
 export function formatValueForDisplay(value: Json, nameOf: NameOf, chars = 240): string {
   const siblings = siblingValuesOf(value);
@@ -55,9 +50,7 @@ export function formatValueForDisplay(value: Json, nameOf: NameOf, chars = 240):
   if (!Array.isArray(value)) return shortValue(value, chars);
   if (value.length === 0) return "nothing";
   if (value.every((each) => typeof each === "string")) return shortValue(value.map(nameOf).join(", "), chars);
-  return value.every(isLine)
-    ? `${value.length} ${value.length === 1 ? "line" : "lines"}`
-    : shortValue(value, chars);
+  return value.every(isLine) ? formatCount(value.length, "line") : shortValue(value, chars);
 }
 
 function isLine(value: Json): boolean {

@@ -2,7 +2,7 @@ import type { TimePoint } from "@/lib/history/space-time/lifecycles";
 import { type Loss, lossAt, type Stops } from "@/lib/history/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import { unreachable } from "@/lib/kernel/assert";
-import { seconds } from "@/lib/protocol/format";
+import { formatCount, listSides, seconds } from "@/lib/protocol/format";
 import type { NameOf } from "../site/names";
 
 /**
@@ -128,7 +128,7 @@ export function diagramEventsOf(
     {
       node: null,
       atMs: cut.fromMs,
-      text: `Network partition: ${cut.sides.map(({ name }) => name).join(" and ")}`,
+      text: `Network partition: ${listSides(cut.sides)}`,
     },
     { node: null, atMs: cut.toMs, text: "The partition ends" },
   ]);
@@ -166,7 +166,7 @@ export function describeLostWrite(
 ): readonly [string, string] {
   const subject = `${nameOf(city)}’s ${nounOf(f)}`;
   const only = (copies?: number) =>
-    `Only ${nameOf(savedBy)}${copies ? ` and ${copies} more` : ""} had ${subject}.`;
+    `Only ${nameOf(savedBy)}${copies ? ` and ${formatCount(copies, "other site")}` : ""} had ${subject}.`;
   switch (why.kind) {
     case "not-copied": {
       const then = why.by === null ? "Then the other sites continued" : `Then ${nameOf(why.by)} took over`;

@@ -2,9 +2,9 @@ import { isDisruptive } from "@/lib/faults/all";
 import { unreachable } from "@/lib/kernel/assert";
 import type { Json } from "@/lib/kernel/json";
 import { presetLabel } from "@/lib/lesson/system-label";
-import { describeWrite } from "@/lib/protocol/format";
+import { describeWrite, formatCount, listOf } from "@/lib/protocol/format";
 import type { TraceEvent } from "@/lib/protocol/trace";
-import { joinWithAnd, type NameOf } from "../site/names";
+import type { NameOf } from "../site/names";
 import { clockTime } from "../ui/format";
 
 /** A timestamped list of events as sentences, in the order given. */
@@ -149,7 +149,7 @@ export function faultSentence(verb: string, raw: Json, nameOf: NameOf): string {
 function describeGroups(groups: Json | undefined, nameOf: NameOf): string {
   if (!Array.isArray(groups)) return "in groups";
   const sides = groups.map((group) =>
-    Array.isArray(group) ? joinWithAnd(group.map((node) => nameOf(String(node)))) : String(group),
+    Array.isArray(group) ? listOf(group.map((node) => nameOf(String(node)))) : String(group),
   );
   return sides.length === 1 ? `${sides[0]} | everybody else` : sides.join(" | ");
 }
@@ -181,15 +181,16 @@ function describeDisk(delayMs: Json | undefined): string {
 
 function describeApplyRate(opsPerSec: Json | undefined): string {
   return typeof opsPerSec === "number"
-    ? `applies at most ${opsPerSec} writes per second`
+    ? `applies at most ${formatCount(opsPerSec, "write")} per second`
     : "applies writes at full speed again";
 }
 
 /** Names the preset and any changed settings. The view event that follows describes the effect. */
 function describeReconfiguration({ preset, ...axes }: Fields): string {
-  const changed = joinWithAnd(Object.entries(axes).map(([axis, value]) => describeAxis(axis, value)));
-  if (typeof preset !== "string") return `The cluster is reconfigured: ${changed}`;
-  return `The cluster is reconfigured: ${presetLabel(preset)}${changed === "" ? "" : `, with changes to ${changed}`}`;
+  const hasChanges = Object.keys(axes).length > 0;
+  const changed = listOf(Object.entries(axes).map(([axis, value]) => describeAxis(axis, value)));
+  if (typeof preset !== "string") return `The cluster is reconfigured${hasChanges ? `: ${changed}` : ""}`;
+  return `The cluster is reconfigured: ${presetLabel(preset)}${hasChanges ? `, with changes to ${changed}` : ""}`;
 }
 
 /** `merge: siblings`, or just the name if the value is an object. */

@@ -6,6 +6,7 @@ import { MainLink } from "@/app/_shared/phone/buttons";
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import { Headline, Subtext } from "@/app/_shared/phone/frame";
 import { useStore } from "@/app/_shared/ui/use-store";
+import { formatCount } from "@/lib/protocol/format";
 import type { PathMeasurement, Room } from "@/lib/protocol/lab/room-check";
 import type { RoomCheck } from "@/lib/session/server/room-check";
 import { countMachines, verdictOf } from "./verdict";
@@ -74,9 +75,7 @@ function Header({ devices }: { readonly devices: number | null }) {
     <>
       <span className="font-strong">Room check</span>
       {devices !== null && (
-        <span className="ml-auto font-normal text-muted">
-          {devices} {devices === 1 ? "device" : "devices"}
-        </span>
+        <span className="ml-auto font-normal text-muted">{formatCount(devices, "device")}</span>
       )}
     </>
   );

@@ -1,10 +1,11 @@
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { blockerTexts } from "@/app/_shared/results/disruption-text";
-import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
+import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
+import { formatCount } from "@/lib/protocol/format";
 import type { LessonSnapshot, TeacherSnapshot } from "@/lib/protocol/lab/lesson";
 import type { RunLessonCommand } from "./rerun-warning";
 

@@ -1,4 +1,4 @@
-import { formatCount } from "@/app/_shared/results/result-text";
+import { formatCount } from "@/lib/protocol/format";
 import { type ClassFunction, mergeTestCount } from "@/lib/protocol/lab/lesson";
 import type { RunLessonCommand } from "./rerun-warning";
 

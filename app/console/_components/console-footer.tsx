@@ -3,7 +3,7 @@ import { describeAsleep } from "@/app/_shared/results/disruption-text";
 import { type NameOf, namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { everySiteWrites } from "@/lib/protocol/deciders";
-import { abridge, formatDuration, listOf } from "@/lib/protocol/format";
+import { abridge, formatCount, formatDuration, listOf } from "@/lib/protocol/format";
 import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -35,10 +35,7 @@ export function ConsoleFooter({
   const doneCount = Math.max(0, presentCount - pendingSites.length);
   return (
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
-      <Count
-        value={presentCount}
-        label={bots === 0 ? "here" : `here, and ${bots} ${bots === 1 ? "bot" : "bots"}`}
-      />
+      <Count value={presentCount} label={bots === 0 ? "here" : `here, and ${formatCount(bots, "bot")}`} />
       {asleep !== null && <p className="rounded-lg bg-sand px-2.5 py-1 font-strong">{asleep}</p>}
       {done !== null && <Count value={doneCount} label={`${doneCount === 1 ? "has" : "have"} ${done}`} />}
       {pendingSites.length > 0 && (

@@ -1,4 +1,4 @@
-import { formatCount } from "@/app/_shared/results/result-text";
+import { formatCount } from "@/lib/protocol/format";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { limits } from "@/lib/protocol/limits";
 

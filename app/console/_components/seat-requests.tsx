@@ -1,9 +1,9 @@
 "use client";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
-import { formatCount } from "@/app/_shared/results/result-text";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { useSettled } from "@/app/_shared/ui/use-settled";
+import { formatCount } from "@/lib/protocol/format";
 import type { SeatRequest } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 

@@ -1,3 +1,4 @@
+import { formatCount } from "@/lib/protocol/format";
 import {
   cities,
   type Expectation,
@@ -151,7 +152,7 @@ function measuredInLab(run: MeasuredRun): string {
 }
 
 function formatTimeouts(count: number): string {
-  return count === 1 ? "1 timeout" : `${count} timeouts`;
+  return formatCount(count, "timeout");
 }
 
 function describeRunFields({

@@ -1,9 +1,9 @@
 import type { FeedbackLine } from "@/app/_shared/phone/feedback";
-import { joinWithAnd, type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
 import { shortValue } from "@/app/_shared/ui/format";
 import { graphemeSpan } from "@/lib/kernel/characters";
 import type { ErrorCode } from "@/lib/protocol/error-code";
-import { formatDuration, sideNameMidSentence } from "@/lib/protocol/format";
+import { formatDuration, listSides } from "@/lib/protocol/format";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation, Outcome } from "@/lib/protocol/operation";
 import type { OpLine, RunningSeat } from "@/lib/session/view-model";
@@ -58,8 +58,7 @@ export function feedbackLines(
 function describeUnreachedSides({ outcome }: OpLine, { sides }: SeatPartition): string | null {
   if (outcome?.status !== "ok") return null;
   const servingSide = sideOf(sides, outcome.servedBy);
-  const names = sides.map(({ name }) => name).filter((name) => name !== servingSide);
-  return `Not yet replicated to ${joinWithAnd(names.map(sideNameMidSentence))}`;
+  return `Not yet replicated to ${listSides(sides.filter(({ name }) => name !== servingSide))}`;
 }
 
 const startingLine: FeedbackLine = {

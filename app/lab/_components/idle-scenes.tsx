@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { MainButton, MainLink } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
+import { formatCount } from "@/lib/protocol/format";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader } from "./city-header";
 import { singleServerOf } from "./situation";
@@ -116,7 +117,7 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
       <p className="text-xl leading-tight font-[550]">
         {presentCount === 1
           ? "You are the first one here."
-          : `${presentCount} cities have joined${bots === 0 ? "" : `, ${bots} of them bots`}.`}
+          : `${presentCount} cities have joined${bots === 0 ? "" : `, including ${formatCount(bots, "bot")}`}.`}
         <small className="block text-base font-normal text-muted">The lesson will start soon.</small>
       </p>
     </Frame>

@@ -1,10 +1,10 @@
 import { Headline, Subtext } from "@/app/_shared/phone/frame";
 import { SideBanner } from "@/app/_shared/phone/side-banner";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
-import { joinWithAnd, type NameOf } from "@/app/_shared/site/names";
+import type { NameOf } from "@/app/_shared/site/names";
 import { SiteMark } from "@/app/_shared/site/site-mark";
 import { isServedAcross } from "@/lib/protocol/deciders";
-import { sideNameMidSentence } from "@/lib/protocol/format";
+import { capitalise, formatCount, listSides, sideNameMidSentence } from "@/lib/protocol/format";
 import { type CitySituation, type SeatPartition, seatPartitionOf, toneOfSide } from "./situation";
 
 /** Banner naming the sides that this city cannot reach. */
@@ -15,8 +15,8 @@ export function PartitionBanner({ situation }: { readonly situation: CitySituati
   if (first === undefined) return null;
   const count = cut.others.reduce((sum, { cities }) => sum + cities.length, 0);
   return (
-    <SideBanner name={joinWithAnd(cut.others.map(({ name }) => name))} tone={toneOfSide(cut.sides, first)}>
-      {`${count} ${count === 1 ? "city" : "cities"} unreachable`}
+    <SideBanner name={capitalise(listSides(cut.others))} tone={toneOfSide(cut.sides, first)}>
+      {`${formatCount(count, "city", "cities")} unreachable`}
     </SideBanner>
   );
 }
@@ -88,7 +88,7 @@ export function SituationHeadline({
     case "cut": {
       const { sides, mine, others } = situation.cut;
       if (isServedAcross(mine)) return <Headline className="mt-4">{partitionHeadline(sides)}</Headline>;
-      const otherSides = joinWithAnd(others.map(({ name }) => sideNameMidSentence(name)));
+      const otherSides = listSides(others);
       return (
         <>
           <Headline className="mt-4">{`You are cut off from ${otherSides}.`}</Headline>

@@ -1,6 +1,6 @@
 import { commonFaults, faultPhraseOf } from "@/lib/lesson/labels";
 import { type Act, type BreakVerb, canBeByHand, type PlacedVerb } from "@/lib/lesson/schema";
-import { capitalise } from "@/lib/protocol/format";
+import { capitalise, formatCount } from "@/lib/protocol/format";
 import { type Control, customiseAct, type Option, type Phrase, type Sentence } from "./phrase";
 
 /**
@@ -152,5 +152,5 @@ function withoutCondition({ when: _, ...line }: BreakVerb): BreakVerb {
 
 function describeCondition(when: BreakVerb["when"]): string {
   const { saved = 1, fromCities = 1 } = when ?? {};
-  return `${saved} acknowledged ${saved === 1 ? "write" : "writes"} from ${fromCities} ${fromCities === 1 ? "city" : "cities"}`;
+  return `${saved} acknowledged ${saved === 1 ? "write" : "writes"} from ${formatCount(fromCities, "city", "cities")}`;
 }

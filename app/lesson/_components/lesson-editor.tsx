@@ -15,6 +15,7 @@ import { lessonToYaml } from "@/lib/formats/lesson/lesson-file";
 import { must } from "@/lib/kernel/assert";
 import type { RepairedLesson } from "@/lib/lesson/lesson-repair";
 import { type Act, languageOf } from "@/lib/lesson/schema";
+import { formatCount } from "@/lib/protocol/format";
 import { ActText } from "./act-text";
 import { ActButtons, ActList, AddAct } from "./acts";
 import { InvalidSource, Warnings } from "./draft-notices";
@@ -134,8 +135,8 @@ export function LessonEditor({
         </header>
         {from === "shared" && hasLesson && !isChanged && (
           <p className="mt-4 text-words text-muted">
-            Opened from a link or file: {lesson.acts.length === 1 ? "1 act" : `${lesson.acts.length} acts`},{" "}
-            {lesson.minutes} minutes. You can review and edit it before you start it with your class.
+            Opened from a link or file: {formatCount(lesson.acts.length, "act")}, {lesson.minutes} minutes.
+            You can review and edit it before you start it with your class.
           </p>
         )}
         <div role="status" className="grid gap-2 not-empty:mt-4">

@@ -1,5 +1,6 @@
 import { capacityDisclaimer } from "@/app/_shared/cluster-settings/capacity-sentences";
 import { type Act, maxCapacityPerStudent, maxTrafficLoad, maxTrafficPerSec } from "@/lib/lesson/schema";
+import { formatCount } from "@/lib/protocol/format";
 import { type Control, customiseAct, type Phrase, type Sentence } from "./phrase";
 
 const defaultOpsPerSec = 20;
@@ -107,4 +108,4 @@ function trafficPhrase(act: Act): Phrase {
 }
 
 const percent = (share: number) => Math.round(100 * share);
-const rateText = (perSec: number) => `${perSec} ${perSec === 1 ? "request" : "requests"} a second`;
+const rateText = (perSec: number) => `${formatCount(perSec, "request")} a second`;

@@ -1,4 +1,5 @@
 import { StartLesson } from "@/app/_shared/join/start-lesson";
+import { formatCount } from "@/lib/protocol/format";
 import type { CatalogueEntry } from "./entries";
 
 const heading = "mt-4.5 mb-1.5 text-label font-medium text-muted";
@@ -12,7 +13,7 @@ export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
   return (
     <>
       <p className="text-lg text-muted">
-        {minutes} minutes, {acts.length === 1 ? "1 act" : `${acts.length} acts`}
+        {minutes} minutes, {formatCount(acts.length, "act")}
       </p>
       <h4 className={heading}>Afterwards, students can</h4>
       <ul className="list-disc space-y-1 pl-5 text-words marker:text-outline">

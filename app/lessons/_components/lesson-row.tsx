@@ -2,6 +2,7 @@ import type { ReactNode } from "react";
 import { StartLesson } from "@/app/_shared/join/start-lesson";
 import { buttonClass } from "@/app/_shared/ui/button";
 import type { Lesson } from "@/lib/lesson/schema";
+import { formatCount } from "@/lib/protocol/format";
 
 /** One of the teacher's own lessons. `children` are its actions besides Start. */
 export function LessonRow({
@@ -29,7 +30,7 @@ export function LessonRow({
           <span className="line-clamp-2">{line}</span>
         </p>
         <p className="text-note">
-          {minutes} min, {acts === 1 ? "1 act" : `${acts} acts`}
+          {minutes} min, {formatCount(acts, "act")}
         </p>
       </div>
       <div>

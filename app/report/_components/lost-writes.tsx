@@ -1,6 +1,6 @@
-import { formatCount } from "@/app/_shared/results/result-text";
 import type { PlayedAct } from "@/app/_shared/results/wording";
 import { cx } from "@/app/_shared/ui/cx";
+import { formatCount } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult } from "@/lib/protocol/lab/lesson";

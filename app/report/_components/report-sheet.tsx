@@ -1,13 +1,13 @@
 import { Fragment, type ReactNode } from "react";
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import { RiftEdge } from "@/app/_shared/phone/side-banner";
-import { formatCount } from "@/app/_shared/results/result-text";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { Wordmark } from "@/app/_shared/ui/wordmark";
 import { cityWritesOf, classResultOf } from "@/lib/history/act/class-result";
 import { measuredClaims } from "@/lib/lesson/claims";
+import { formatCount } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { LostWritesByCity } from "./lost-writes";

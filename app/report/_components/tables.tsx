@@ -1,11 +1,12 @@
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import { comparisonOf } from "@/app/_shared/results/comparison";
-import { describeUnreachable, formatCount } from "@/app/_shared/results/result-text";
+import { describeUnreachable } from "@/app/_shared/results/result-text";
 import { Tally } from "@/app/_shared/results/tally";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
+import { formatCount } from "@/lib/protocol/format";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import { mergeTestCount } from "@/lib/protocol/lab/lesson";
 import { topPredictionOf } from "./report-csv";

@@ -16,7 +16,7 @@ import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
 import { votersOf } from "@/lib/protocol/deciders";
 import { linkCondition } from "@/lib/protocol/faults";
-import { seconds } from "@/lib/protocol/format";
+import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
@@ -79,7 +79,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
 /** Explains the counts beside city names, using one of them as the example. */
 function clientsKey(cities: readonly MapCity[]): string {
   const count = Math.max(0, ...cities.map(({ clients = 0 }) => clients));
-  return count === 0 ? "" : ` (+${count} means ${count} ${count === 1 ? "client" : "clients"})`;
+  return count === 0 ? "" : ` (+${count} means ${formatCount(count, "client")})`;
 }
 
 /** A running count of lost writes for labs without a lesson, which have no result screen. Otherwise null. */

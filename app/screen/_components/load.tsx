@@ -1,8 +1,8 @@
 import type { ReactNode } from "react";
 import { describeRejections, liveLoadHeadline } from "@/app/_shared/results/load-text";
-import { formatCount } from "@/app/_shared/results/result-text";
 import { accountOf, type PlayedAct } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
+import { formatCount } from "@/lib/protocol/format";
 import type { ActLoad } from "@/lib/protocol/lab/act-load";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";

@@ -1,10 +1,10 @@
 import { textWidth } from "@/app/_shared/map/labels";
-import { formatCount } from "@/app/_shared/results/result-text";
 import { accountOf, type PlayedAct, ruleNames } from "@/app/_shared/results/wording";
-import { joinWithAnd, namesOfClass } from "@/app/_shared/site/names";
+import { namesOfClass } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import { itemsInValue, lostUnder, mergedItemsOf } from "@/lib/history/act/merged";
+import { abridge, formatCount, listOf } from "@/lib/protocol/format";
 import type { ActResult, ActSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { Disruptions } from "./disruptions";
@@ -193,8 +193,7 @@ function describeResurrected(
 ): string | null {
   const resurrected = itemsInValue(merged[of]).filter((item) => takenOut.includes(item));
   if (resurrected.length === 0) return null;
-  const items =
-    resurrected.length > maxResurrected ? `${resurrected.length} items` : joinWithAnd(resurrected);
+  const items = resurrected.length > maxResurrected ? `${resurrected.length} items` : listOf(resurrected);
   return `Removed, but still there: ${items}.`;
 }
 
@@ -209,9 +208,10 @@ function ItemList({
   readonly lost: readonly string[];
 }) {
   if (all.length === 0) return <p className="text-wall-city text-muted">Empty</p>;
+  const { shown, more } = abridge(all, maxListedItems);
   return (
     <ul className="flex flex-wrap gap-3">
-      {all.slice(0, maxListedItems).map((item) => (
+      {shown.map((item) => (
         <li
           key={item}
           className={cx(
@@ -227,9 +227,7 @@ function ItemList({
           {item}
         </li>
       ))}
-      {all.length > maxListedItems && (
-        <li className="px-2 py-2 text-wall-city text-muted">and {all.length - maxListedItems} more</li>
-      )}
+      {more > 0 && <li className="px-2 py-2 text-wall-city text-muted">and {more} more</li>}
     </ul>
   );
 }

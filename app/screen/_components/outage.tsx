@@ -11,7 +11,7 @@ import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
 import type { Cluster } from "@/lib/protocol/cluster";
-import { seconds } from "@/lib/protocol/format";
+import { formatCount, seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeSeedWait } from "@/lib/snapshot/hints";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
@@ -173,12 +173,7 @@ export function SingleServerOutage(props: OutageProps) {
           mark={0.36}
           outageMark={{ city: server?.id ?? "", value, unit, label: "nobody can write" }}
           head={<Headline>{`Everything was in ${server?.city}.`}</Headline>}
-          foot={
-            <ActFooter
-              lab={lab}
-              right={`${clientCount === 1 ? "1 client" : `${clientCount} clients`}, no replica`}
-            />
-          }
+          foot={<ActFooter lab={lab} right={`${formatCount(clientCount, "client")}, no replica`} />}
         />
         <ScreenReaderCities cities={cities} />
       </main>

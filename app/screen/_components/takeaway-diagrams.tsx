@@ -1,7 +1,7 @@
-import { formatCount } from "@/app/_shared/results/result-text";
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import type { Findings } from "@/lib/history/act/findings";
+import { formatCount } from "@/lib/protocol/format";
 
 const maxLossMarks = 8;
 

@@ -1,9 +1,9 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
-import { formatCount } from "@/app/_shared/results/result-text";
 import { type ActAccount, accountOf, isPlayed, type Statement } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
+import { formatCount } from "@/lib/protocol/format";
 import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./projector-frame";

@@ -1,4 +1,4 @@
-import { cityOf, seconds } from "../../protocol/format";
+import { cityOf, formatCount, seconds } from "../../protocol/format";
 import { limits } from "../../protocol/limits";
 import { isNamedPrimary } from "../heartbeat";
 import { queueEntries } from "../log/apply-queue";
@@ -132,7 +132,7 @@ function whyPreparing(writer: PrimaryReplica): string | null {
   const { site, log, applying } = writer;
   const me = cityOf(site.identity.site);
   const left = endOf(log).lsn - log.appliedLsn;
-  const writes = left === 1 ? "1 write" : `${left} writes`;
+  const writes = formatCount(left, "write");
   if (applying.restoredMono !== null && site.now.mono < applying.restoredMono) {
     const took = seconds(coldStandby.restoreMs);
     return `${me} must restore its backup (${took}) and replay ${writes} before it takes over.`;

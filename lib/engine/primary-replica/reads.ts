@@ -1,7 +1,7 @@
 import { unreachable } from "../../kernel/assert";
 import type { Refusal } from "../../merge/typed-value";
 import type { Cluster } from "../../protocol/cluster";
-import { cityOf, describeLogPosition, seconds } from "../../protocol/format";
+import { cityOf, describeLogPosition, formatCount, seconds } from "../../protocol/format";
 import type { Position } from "../../protocol/position";
 import { fail, isOpen, succeed } from "../answer";
 import { takeTurn } from "../capacity";
@@ -156,7 +156,10 @@ function whyBehindToken({ site }: PrimaryReplica, position: Position | null): Re
 
 function whyBehind({ site }: PrimaryReplica, lag: number | null, maxLag: number): Refusal {
   const me = cityOf(site.identity.site);
-  const behind = lag === null ? `${me} does not know how far it is behind` : `${me} is ${lag} writes behind`;
+  const behind =
+    lag === null
+      ? `${me} does not know how far it is behind`
+      : `${me} is ${formatCount(lag, "write")} behind`;
   return { error: "STALE", why: `${behind}. The limit for reads is ${maxLag}.` };
 }
 

@@ -1,3 +1,4 @@
+import { formatCount } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
 import type { SessionMark, StampedVersion } from "../../protocol/operation";
 import type { Version } from "../../protocol/site/quorum";
@@ -168,6 +169,6 @@ function whyLate({ request, preferred, needed, answers, decided }: Read) {
     const why = `The replicas that responded have an older version of "${request.op.key}" than this session has seen.`;
     return { error: "STALE", why } as const;
   }
-  const why = `Only ${answers.size} ${answers.size === 1 ? "site" : "sites"} answered, and a read needs ${needed?.description}.`;
+  const why = `Only ${formatCount(answers.size, "site")} answered, and a read needs ${needed?.description}.`;
   return { error: "TIMEOUT", why } as const;
 }

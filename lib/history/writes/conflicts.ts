@@ -2,6 +2,7 @@ import { unreachable } from "../../kernel/assert";
 import { canonicalJson } from "../../kernel/json";
 import { isAdditive } from "../../merge/rules/revision-rule";
 import type { ErrorCode } from "../../protocol/error-code";
+import { listOf } from "../../protocol/format";
 import type { TraceEvent } from "../../protocol/trace";
 import { type Arrival, type EventOf, isArrival } from "../outcomes";
 import { createRecent } from "../recent";
@@ -191,9 +192,7 @@ function describePair({ shown, other }: Pair, cityOf: (site: string) => string):
 }
 
 function listCities(sites: readonly string[], cityOf: (site: string) => string): string {
-  const cities = sites.map(cityOf);
-  if (cities.length < 2) return cities[0] ?? "several sessions";
-  return `${cities.slice(0, -1).join(", ")} and ${cities.at(-1)}`;
+  return sites.length === 0 ? "several sessions" : listOf(sites.map(cityOf));
 }
 
 /** Writes to the shared counter, or to a student's own, are presented as votes. */

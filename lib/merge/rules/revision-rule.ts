@@ -1,5 +1,5 @@
 import { err, type Result } from "../../kernel/result";
-import { describeWrite } from "../../protocol/format";
+import { describeWrite, formatCount } from "../../protocol/format";
 import type { WriteOperation } from "../../protocol/operation";
 import type { Revision, TypedValue } from "../../protocol/site/replicated-op";
 import { leafOf } from "../agreed";
@@ -125,7 +125,7 @@ function describeLoss(winner: Leaf, loser: Leaf): string {
     return `It is a delete, so it loses to ${describeWrite(by)} on a live branch. ${tail}`;
   if (winner.edits > loser.edits)
     return `The branch of ${describeWrite(by)} has ${winner.edits} edits and this one has ${loser.edits}. The longer branch wins, regardless of time. ${tail}`;
-  const edits = winner.edits === 1 ? "1 edit" : `${winner.edits} edits`;
+  const edits = formatCount(winner.edits, "edit");
   return `Both branches have ${edits}, and ${describeWrite(by)} has the greater hash. ${tail}`;
 }
 

@@ -1,4 +1,5 @@
 import { lessonSnapshot } from "../../../lib/lesson/snapshot";
+import { formatCount } from "../../../lib/protocol/format";
 import type { SeatId } from "../../../lib/protocol/ids";
 import type { ActTask } from "../../../lib/protocol/lab/lesson";
 import type { Bots } from "../../bots/bots";
@@ -98,7 +99,9 @@ export function createLabBots(options: {
       for (let n = 0; n < count; n += 1) {
         const claimed = await seating.claim({}, true);
         if (!claimed.ok)
-          return n === 0 ? claimed.error.message : `${n} bots have joined; there are no more free cities.`;
+          return n === 0
+            ? claimed.error.message
+            : `${formatCount(n, "bot has", "bots have")} joined; there are no more free cities.`;
         awaySince.set(claimed.value.seatId, clock.now());
         join(claimed.value);
       }

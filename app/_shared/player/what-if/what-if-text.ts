@@ -1,4 +1,4 @@
-import { listOf, seconds } from "@/lib/protocol/format";
+import { formatCount, listOf, seconds } from "@/lib/protocol/format";
 import type { WhatIfRow } from "@/lib/solo/what-if";
 import type { Workload } from "@/lib/solo/workload";
 import type { Variant } from "./what-if-variants";
@@ -14,11 +14,9 @@ export type VariantResult = {
 /** Whose run is the baseline. */
 export type BaselineOwner = "mine" | "class";
 
-const count = (n: number, noun: string) => `${n} ${noun}${n === 1 ? "" : "s"}`;
-
 function describeLosses({ row, lostWithoutFaults }: VariantResult, nothing: string): string {
   if (row.lostWrites === 0) return nothing;
-  const writes = count(row.lostWrites, "write");
+  const writes = formatCount(row.lostWrites, "write");
   return lostWithoutFaults ? `${writes} (${lostWithoutFaults} with no fault)` : writes;
 }
 
@@ -30,7 +28,7 @@ export function describeWorkload({ clients, keys, operations, sharedKeys }: Work
   const isShared = sharedKeys.size > 0;
   const target = keys > 1 ? `${keys} keys` : `one ${isShared ? "shared key" : "key"}`;
   const pattern = verbs.has("increment") || verbs.has("update") ? " (read-modify-write)" : "";
-  const sentence = `${count(clients, "client")} ${action} ${target}${pattern}.`;
+  const sentence = `${formatCount(clients, "client")} ${action} ${target}${pattern}.`;
   return clients > 1 && !isShared ? `${sentence} No two clients write to the same key.` : sentence;
 }
 
@@ -46,7 +44,7 @@ function describeWait(
   { worstMs, worstCity, rejections }: WhatIfRow,
   nameOf: (site: string) => string,
 ): string {
-  if (rejections?.count) return `rejected ${count(rejections.count, "request")}`;
+  if (rejections?.count) return `rejected ${formatCount(rejections.count, "request")}`;
   if (worstMs === 0) return "kept nobody waiting";
   return `left ${worstCity === null ? "clients" : nameOf(worstCity)} waiting for ${seconds(worstMs)}`;
 }
@@ -80,7 +78,7 @@ function overloadHeadline(
   own: VariantResult,
   rows: readonly VariantResult[],
 ): readonly string[] {
-  const first = `${subject} rejected ${count(rejectedBy(own), "request")} and lost ${describeLosses(own, "nothing")}.`;
+  const first = `${subject} rejected ${formatCount(rejectedBy(own), "request")} and lost ${describeLosses(own, "nothing")}.`;
   // A system that is down for longer turns fewer requests away without serving them.
   const [best] = rows
     .filter((each) => rejectedBy(each) < rejectedBy(own) && each.row.downMs <= own.row.downMs)

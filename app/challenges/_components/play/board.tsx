@@ -1,6 +1,7 @@
 import type { MouseEvent, ReactNode } from "react";
 import { challenges } from "@/lib/challenge/bundled/all";
 import type { Challenge } from "@/lib/challenge/schema";
+import { formatCount } from "@/lib/protocol/format";
 import { useCourse } from "../progress/use-course";
 
 const control =
@@ -15,7 +16,7 @@ export const headline =
   "text-section leading-[1.06] font-strong tracking-[-0.04em] outline-none lg:text-[2.125rem]";
 export const subheading = "text-says font-strong tracking-[-0.025em] outline-none";
 
-export const countMoves = (count: number) => `${count} ${count === 1 ? "move" : "moves"}`;
+export const countMoves = (count: number) => formatCount(count, "move");
 
 /** A ref for a result. Screen readers then announce it, and a phone scrolls to it. */
 export function focusOnMount(element: HTMLElement | null): void {

@@ -8,7 +8,7 @@ import type { EngineSnapshot } from "@/lib/engine/types";
 import { must } from "@/lib/kernel/assert";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { isSevered, linkCondition, siteCondition } from "@/lib/protocol/faults";
-import { formatSetting } from "@/lib/protocol/format";
+import { formatCount, formatSetting } from "@/lib/protocol/format";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { Outage, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { type SoloRun, snapshotEveryMs } from "@/lib/solo/solo";
@@ -72,7 +72,7 @@ function roleNote(own: EngineSnapshot, { pod, engines }: Moment): string {
     (engine) => engine.role === "primary" && engine.position.epoch === position.epoch,
   );
   const behind = (primary?.position.lsn ?? 0) - position.lsn;
-  return behind > 0 ? `replica, ${behind} ${behind === 1 ? "write" : "writes"} behind` : "replica";
+  return behind > 0 ? `replica, ${formatCount(behind, "write")} behind` : "replica";
 }
 
 /** The site's values of the keys that the moves write. */

@@ -1,10 +1,11 @@
 "use client";
 import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
-import { joinWithAnd, type NameOf } from "@/app/_shared/site/names";
+import type { NameOf } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
 import { Choice } from "@/app/_shared/ui/choice";
 import { SelectField, TextField } from "@/app/_shared/ui/field";
+import { listOf } from "@/lib/protocol/format";
 import { outsiders } from "@/lib/protocol/ids";
 import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
@@ -139,7 +140,7 @@ export function PartitionForm({ pod, run, nameOf }: PodFormProps) {
     .filter((group) => group.length > 0);
 
   function partition(): void {
-    const description = groups.map((group) => joinWithAnd(group.map(nameOf))).join(" | ");
+    const description = groups.map((group) => listOf(group.map(nameOf))).join(" | ");
     void run(`Network partitioned: ${description}`, { do: "partition", groups });
   }
   return (

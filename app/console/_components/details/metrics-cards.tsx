@@ -6,7 +6,7 @@ import { Button } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { clockTime } from "@/app/_shared/ui/format";
 import { Card } from "@/app/_shared/ui/section";
-import { seconds } from "@/lib/protocol/format";
+import { formatCount, seconds } from "@/lib/protocol/format";
 import type { PodMetrics, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 
 /** A pod's metrics, its latest outage as clients saw it, and recent write conflicts. */
@@ -53,7 +53,7 @@ export function MetricsCard({ pod }: { readonly pod: PodSnapshot }) {
 
 function outageText(outage: OutageView | null): string {
   if (outage === null) return "so far";
-  const failed = `${outage.failed} unsuccessful ${outage.failed === 1 ? "write" : "writes"}`;
+  const failed = formatCount(outage.failed, "unsuccessful write");
   return outage.open
     ? `since the last acknowledged write; ${failed}`
     : `between acknowledged writes in the last outage; ${failed}`;
@@ -71,7 +71,7 @@ export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly 
       title="Background traffic"
       aside={
         <p className="text-caption text-muted">
-          {isRunning ? `${pod.trafficPerSec} operations per second` : "no traffic"}
+          {isRunning ? `${formatCount(pod.trafficPerSec, "operation")} per second` : "no traffic"}
         </p>
       }
     >
@@ -80,7 +80,7 @@ export function TrafficCard({ pod, run }: { readonly pod: PodSnapshot; readonly 
         onSubmit={(event) => {
           event.preventDefault();
           const put = Number(writes);
-          void run(`Background traffic: ${rate} operations per second`, {
+          void run(`Background traffic: ${formatCount(Number(rate), "operation")} per second`, {
             do: "traffic",
             ratePerSec: Number(rate),
             mix: { put, get: 100 - put },

@@ -1,7 +1,6 @@
 import { type ReactNode, useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultToggle, siteFaultActions } from "@/app/_shared/fault-controls/fault-menus";
-import { formatCount } from "@/app/_shared/results/result-text";
 import { transportLabels } from "@/app/_shared/site/display-text";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
 import { describeSiteStatus, siteStateOf } from "@/app/_shared/site/site-state";
@@ -9,6 +8,7 @@ import { Button } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { TextField } from "@/app/_shared/ui/field";
 import { isSevered } from "@/lib/protocol/faults";
+import { formatCount } from "@/lib/protocol/format";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -192,7 +192,8 @@ function ConditionForms({ pod, site, run }: ConditionProps) {
         range={[0, 100_000]}
         initial={condition?.applyPerSec ?? 0}
         onSubmit={(perSec) => {
-          const label = perSec === 0 ? "writes at full speed" : `at most ${perSec} writes per second`;
+          const label =
+            perSec === 0 ? "writes at full speed" : `at most ${formatCount(perSec, "write")} per second`;
           return run(`${city} applies ${label}`, {
             do: "apply",
             site: id,
@@ -289,7 +290,7 @@ function siteNotes(pod: PodSnapshot, site: PodSiteSnapshot): string[] {
     condition !== undefined && condition.diskDelayMs > 0 && `disk latency ${condition.diskDelayMs} ms`,
     condition !== undefined &&
       condition.applyPerSec !== null &&
-      `applies at most ${condition.applyPerSec} writes per second`,
+      `applies at most ${formatCount(condition.applyPerSec, "write")} per second`,
     site.lagOps !== null && site.lagOps >= minReportedLag && `${site.lagOps} writes behind`,
   ];
   return notes.filter((note) => typeof note === "string");

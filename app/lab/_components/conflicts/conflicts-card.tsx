@@ -9,7 +9,7 @@ import type { Receipt } from "@/lib/merge/receipts";
 import { describeAppRules, rulesForKey } from "@/lib/merge/rules/app";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
-import { describeWrite } from "@/lib/protocol/format";
+import { abridge, describeWrite } from "@/lib/protocol/format";
 import type { Seat } from "@/lib/session/view-model";
 import { LazyTerms } from "../lazy-terms";
 import { ResolveConflictForm } from "./resolve-form";
@@ -38,6 +38,7 @@ export function ConflictsCard({
     return values === null ? [] : [{ name, state, values }];
   });
   const byRule = conflictedKeys.filter(([, state]) => choicesOf(state, merge) === null);
+  const { shown, more } = abridge(unresolved, maxListedKeys);
   const decisions = decisionsOf(engine.receipts, merge);
   const keepsAll = keepsUnread(merge);
   if (!keepsAll && decisions.length === 0) return null;
@@ -56,7 +57,7 @@ export function ConflictsCard({
           {merge === "revision-tree" ? "" : ", or without reading it first"}.
         </p>
       )}
-      {unresolved.slice(0, maxListedKeys).map(({ name, state, values }) => (
+      {shown.map(({ name, state, values }) => (
         <ResolveConflictForm
           key={name}
           name={name}
@@ -66,9 +67,7 @@ export function ConflictsCard({
           run={run}
         />
       ))}
-      {unresolved.length > maxListedKeys && (
-        <p className="text-muted">and {unresolved.length - maxListedKeys} more keys</p>
-      )}
+      {more > 0 && <p className="text-muted">and {more} more keys</p>}
       {merge === "app" && <MergedByRules keys={byRule} cluster={cluster} />}
       {decisions.length > 0 && <RecentConflicts receipts={decisions} />}
     </Section>

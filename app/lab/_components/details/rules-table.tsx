@@ -8,7 +8,7 @@ import { canonicalJson, type Json } from "@/lib/kernel/json";
 import type { Receipt } from "@/lib/merge/receipts";
 import { ruleFacts } from "@/lib/merge/rules/facts";
 import { type MergeRule, mergeRules } from "@/lib/protocol/cluster";
-import { describeWrite } from "@/lib/protocol/format";
+import { abridge, describeWrite } from "@/lib/protocol/format";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
 import { LazyTerms } from "../lazy-terms";
 
@@ -211,14 +211,15 @@ function barsOf(merges: Merges, key: string, value: Json): readonly Bar[] {
 }
 
 function ReceiptList({ receipts }: { readonly receipts: readonly Receipt[] }) {
+  const { shown, more } = abridge(receipts, 6);
   return (
     <ul className="mt-1 space-y-1">
-      {receipts.slice(0, 6).map((receipt) => (
+      {shown.map((receipt) => (
         <li key={receipt.op}>
           <span className="text-text">{describeWrite(receipt.op)}</span>: {receipt.why}
         </li>
       ))}
-      {receipts.length > 6 && <li>and {receipts.length - 6} more</li>}
+      {more > 0 && <li>and {more} more</li>}
     </ul>
   );
 }

@@ -1,4 +1,5 @@
-import { formatCount, unitOfTask } from "@/app/_shared/results/result-text";
+import { unitOfTask } from "@/app/_shared/results/result-text";
+import { formatCount } from "@/lib/protocol/format";
 import type { MissedAct } from "@/lib/protocol/lab/seat";
 
 /** What became of a student's writes in a missed act. Undelivered writes neither survived nor were lost. */

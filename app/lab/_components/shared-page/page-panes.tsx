@@ -1,6 +1,6 @@
 "use client";
 import { type Ref, useEffect, useEffectEvent, useMemo, useRef, useState, useSyncExternalStore } from "react";
-import { joinWithAnd } from "@/app/_shared/site/names";
+import { listOf } from "@/lib/protocol/format";
 import { limits } from "@/lib/protocol/limits";
 import type { Seat, SharedPageView } from "@/lib/session/view-model";
 import { createLwwEditor, createMergedEditor, editorLabels } from "./editors";
@@ -104,5 +104,5 @@ function Pane({
 
 function presenceText({ ready, editors }: SharedPageView): string {
   if (!ready) return "Connecting…";
-  return editors.length === 0 ? "Nobody else is editing." : `Also editing: ${joinWithAnd(editors)}.`;
+  return editors.length === 0 ? "Nobody else is editing." : `Also editing: ${listOf(editors)}.`;
 }

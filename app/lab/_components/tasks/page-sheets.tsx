@@ -1,6 +1,7 @@
 import { FeedbackIcon } from "@/app/_shared/phone/feedback";
 import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
+import { formatCount } from "@/lib/protocol/format";
 import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import { cityOfSeat } from "@/lib/protocol/seat-name";
 import { findSide, sideOf, toneOfSide } from "../situation";
@@ -142,7 +143,7 @@ export function PageSheet({
         )}
       >
         <h2 className="font-[650] tracking-[-0.02em]">
-          {presentCount} {presentCount === 1 ? "line" : "lines"}
+          {formatCount(presentCount, "line")}
           {lost > 0 && <span className="font-normal">, {lost} lost under last-write-wins</span>}
           {presentCount < lines.length && (
             <span className="font-normal">, and {lines.length - presentCount} of yours missing</span>
