@@ -26,7 +26,7 @@ async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>):
   async function vote(tab: Page): Promise<void> {
     const button = tab
       .getByRole("button", { name: new RegExp(`^(Vote|${buttonNameIn(4)}|${buttonNameIn(5)})$`) })
-      .first();
+      .last();
     // Dispatch the event directly: a background page renders too rarely for Playwright's actionability checks.
     if (await button.isVisible()) await button.dispatchEvent("click", {}, { timeout: 1_000 }).catch(() => {});
   }

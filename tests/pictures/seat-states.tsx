@@ -113,7 +113,11 @@ function lostInMerge(name: string, more: Partial<ActSnapshot> = {}): PageState {
     { name: "North", cast: 3, kept: 0 },
     { name: "South", cast: 5, kept: 5 },
   ];
-  const result = aResult({ lostWrites: 3, merges: { cast: 8, lww: 5, crdt: 8, siblings: [3, 5], bySide } });
+  const result = aResult({
+    lostWrites: 3,
+    mergeRule: "lww",
+    merges: { cast: 8, lww: 5, crdt: 8, siblings: [3, 5], bySide },
+  });
   const merged: ActSnapshot = {
     id: "a",
     title: "Half the class goes offline",
