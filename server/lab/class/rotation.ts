@@ -41,7 +41,8 @@ export function classCities(lab: LabState, isPresent: IsPresent, incumbents: Run
       lon,
       isBot,
       runner: number,
-      ...(!isPresent(runner) && { isAsleep: true }),
+      // A bot that is not connected is still starting, and must be chosen before a sleeping phone.
+      ...(!isBot && !isPresent(runner) && { isAsleep: true }),
       ...(seats.length > 1 && { turns, students: seats.filter(isPresent).length }),
     };
   });
