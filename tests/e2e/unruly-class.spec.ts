@@ -17,14 +17,18 @@ type Student = {
   readonly city: string;
   is: "here" | "closed" | "asleep" | "offline";
   /** The test's own ledger: the elements acknowledged to this student in the current act. */
-  acknowledged: string[];
+  acknowledged: { readonly pod: string; readonly element: string }[];
 };
 
 const tabOf = ({ phone, city }: Student) => ({ page: phone.page(), site: city });
 
+const podOf = (phone: Phone) => phone.page().evaluate<string>("faultline.pod");
+
 async function write(student: Student, element: string): Promise<void> {
   if (student.is === "closed" || student.is === "asleep") return;
-  if ((await run(tabOf(student), "add", key, element)).status === "ok") student.acknowledged.push(element);
+  const pod = await podOf(student.phone);
+  const { status } = await run(tabOf(student), "add", key, element);
+  if (status === "ok") student.acknowledged.push({ pod, element });
 }
 
 async function comeBack(student: Student, code: string): Promise<void> {
@@ -69,7 +73,10 @@ async function audit(
   for (const replica of replicas) expect(replica).toEqual(data);
   expect(ledger.unaccounted).toBe(0);
   expect(acts.find(({ id }) => id === act)?.result).not.toHaveProperty("missing");
-  for (const { phone, city, acknowledged } of students) {
+  for (const { phone, city, acknowledged: all } of students) {
+    // An act that has too few sites awake before its first fault starts again, on a new pod with an empty database.
+    const pod = await podOf(phone);
+    const acknowledged = all.filter((each) => each.pod === pod).map(({ element }) => element);
     // It may have more than the ledger: an answer can be lost on its way to the phone.
     const saved = ops
       .filter((op) => op.status === "ok" && op.key === key && op.session.startsWith(`${city}.`))
