@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from "node:util";
 import { expectedAnswers } from "@/lib/lesson/answers";
 import { formationOf } from "@/lib/lesson/formation";
 import type { Act } from "@/lib/lesson/schema";
+import { modeOf } from "@/lib/lesson/submissions";
 import type { SiteId } from "@/lib/protocol/ids";
 import type { ClassReport } from "@/lib/protocol/lab/class-report";
 import type { ActResult } from "@/lib/protocol/lab/lesson";
@@ -133,7 +134,8 @@ const checkFault: Check = ({ result }, { act, pod, hasInjectedFault }, { ledger 
   const partitions = act.break.some((step) => step.do === "isolate" || step.do === "partition");
   const hasFault = partitions || act.break.some((step) => step.do === "crash");
   if (hasFault && !hasInjectedFault && failed.size === 0) return "an answer is marked, but nothing failed";
-  if (!partitions || act.result !== "merge") return null;
+  // Under consensus, the point is that only one side can write.
+  if (!partitions || act.result !== "merge" || modeOf(act.cluster) === "consensus") return null;
   const diverged = [...wroteWithout].some(([site, peers]) =>
     [...peers].some((peer) => wroteWithout.get(peer)?.has(site)),
   );
