@@ -17,18 +17,14 @@ type Student = {
   readonly city: string;
   is: "here" | "closed" | "asleep" | "offline";
   /** The test's own ledger: the elements acknowledged to this student in the current act. */
-  acknowledged: { readonly pod: string; readonly element: string }[];
+  acknowledged: string[];
 };
 
 const tabOf = ({ phone, city }: Student) => ({ page: phone.page(), site: city });
 
-const podOf = (phone: Phone) => phone.page().evaluate<string>("faultline.pod");
-
 async function write(student: Student, element: string): Promise<void> {
   if (student.is === "closed" || student.is === "asleep") return;
-  const pod = await podOf(student.phone);
-  const { status } = await run(tabOf(student), "add", key, element);
-  if (status === "ok") student.acknowledged.push({ pod, element });
+  if ((await run(tabOf(student), "add", key, element)).status === "ok") student.acknowledged.push(element);
 }
 
 async function comeBack(student: Student, code: string): Promise<void> {
@@ -73,10 +69,7 @@ async function audit(
   for (const replica of replicas) expect(replica).toEqual(data);
   expect(ledger.unaccounted).toBe(0);
   expect(acts.find(({ id }) => id === act)?.result).not.toHaveProperty("missing");
-  for (const { phone, city, acknowledged: all } of students) {
-    // An act that has too few sites awake before its first fault starts again, on a new pod with an empty database.
-    const pod = await podOf(phone);
-    const acknowledged = all.filter((each) => each.pod === pod).map(({ element }) => element);
+  for (const { phone, city, acknowledged } of students) {
     // It may have more than the ledger: an answer can be lost on its way to the phone.
     const saved = ops
       .filter((op) => op.status === "ok" && op.key === key && op.session.startsWith(`${city}.`))
@@ -123,6 +116,17 @@ for (const [lesson, acts] of Object.entries(lessons))
       for (const student of students)
         await until(tabOf(student), "in the act", (seat) => seat.act?.id === act);
       await command(server, lab, { do: "next" });
+      // The pod forms again for the latecomer, and is final once it has saved a write.
+      const { pods } = await readLab<{ pods: { id: string }[] }>(server, lab);
+      for (const student of students) {
+        await expect.poll(() => student.phone.page().evaluate("faultline.pod")).toBe(pods[0]?.id);
+        let attempt = 0;
+        await expect(async () => {
+          attempt += 1;
+          await write(student, `${student.city} attempt ${attempt}`);
+          expect(student.acknowledged).toHaveLength(1);
+        }).toPass();
+      }
 
       let turn = 0;
       async function takeTurn(): Promise<number> {

@@ -13,7 +13,7 @@ export function describeAsleep({ students, lesson }: LabSnapshot): string | null
 export const blockerTexts: Readonly<Record<Blocker, Record<"problem" | "remedy" | "request", string>>> = {
   "too-few-awake": {
     problem: "Too few phones are awake.",
-    remedy: "Ask everybody to unlock their phone. The act then continues by itself.",
+    remedy: "Ask everybody to unlock their phone, or press Restart act to use those that are awake.",
     request: "Too few phones are awake. Unlock yours now.",
   },
   "primary-asleep": {

@@ -128,10 +128,16 @@ export function createConductor(options: ConductorOptions): Conductor {
   function onTimer(): void {
     cancel = clock.after(tickMs, onTimer);
     if (storing !== null) return;
-    // After a restart everybody seems asleep until they have reconnected.
-    if (classState().lessonState.run?.blockedBy === "too-few-awake" && !options.isSettling())
-      for (const event of regrouping()) void dispatch(event);
+    if (needsOtherSites()) for (const event of regrouping()) void dispatch(event);
     void advance();
+  }
+
+  /** Once a student has saved a write, only the teacher may discard the pod. */
+  function needsOtherSites(): boolean {
+    // After a restart everybody seems asleep until they have reconnected.
+    if (classState().lessonState.run?.blockedBy !== "too-few-awake" || options.isSettling()) return false;
+    const pod = currentPod();
+    return pod?.isComplete() === true && Object.keys(pod.savedByStudents()).length === 0;
   }
 
   /** Carries out whatever the lesson's state calls for. */
