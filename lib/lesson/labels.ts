@@ -137,20 +137,24 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
     case "partition": {
       const [only, ...others] = verb.groups;
       const isOne = others.length === 0 && only?.length === 1 && only[0] !== "$few" && only[0] !== "$many";
-      return isOne ? phrase(only[0], "is cut off") : { subject: "the network", happens: "is partitioned" };
+      return isOne
+        ? phrase(only[0], "is cut off", "are cut off")
+        : { subject: "the network", happens: "is partitioned" };
     }
     case "isolate":
-      return phrase(verb.site, "goes offline");
+      return phrase(verb.site, "goes offline", "go offline");
     case "reconnect":
-      return phrase(verb.site, "reconnects");
+      return phrase(verb.site, "reconnects", "reconnect");
     case "crash":
-      return phrase(verb.site, verb.disk === "lost" ? "crashes with disk loss" : "crashes");
+      return verb.disk === "lost"
+        ? phrase(verb.site, "crashes with disk loss", "crash with disk loss")
+        : phrase(verb.site, "crashes", "crash");
     case "restart":
-      return phrase(verb.site, "restarts");
+      return phrase(verb.site, "restarts", "restart");
     case "pause":
-      return phrase(verb.site, "pauses");
+      return phrase(verb.site, "pauses", "pause");
     case "resume":
-      return phrase(verb.site, "resumes");
+      return phrase(verb.site, "resumes", "resume");
     case "cut":
     case "pull":
       return { subject: "a link", happens: "fails" };
@@ -164,15 +168,15 @@ export function faultPhraseOf(verb: PlacedVerb): FaultPhrase {
     case "link":
       return { subject: "the network", happens: "slows down" };
     case "clock":
-      return phrase(verb.site, describeClockFault(verb));
+      return phrase(verb.site, `gets ${describeClockFault(verb)}`, `get ${describeClockFault(verb)}`);
     case "disk":
     case "apply":
-      return phrase(verb.site, "slows down");
+      return phrase(verb.site, "slows down", "slow down");
     case "promote":
     case "failback":
-      return phrase(verb.site, "is promoted");
+      return phrase(verb.site, "is promoted", "are promoted");
     case "rejoin":
-      return phrase(verb.site, "rejoins");
+      return phrase(verb.site, "rejoins", "rejoin");
     case "op":
     case "resolve":
       return { subject: "a client", happens: "sends a request" };
@@ -189,22 +193,12 @@ function describeClockFault({
   driftPpm = 0,
 }: Extract<PlacedVerb, { do: "clock" }>): string {
   const seconds = Math.abs((skewMs ?? 0) + jumpMs) / 1000;
-  if (seconds === 0 && driftPpm !== 0) return "gets a drifting clock";
-  return skewMs === undefined && jumpMs !== 0
-    ? `gets a clock jump of ${seconds} s`
-    : `gets ${seconds} s of clock skew`;
+  if (seconds === 0 && driftPpm !== 0) return "a drifting clock";
+  return skewMs === undefined && jumpMs !== 0 ? `a clock jump of ${seconds} s` : `${seconds} s of clock skew`;
 }
 
-function phrase(place: string | undefined, happens: string): FaultPhrase {
-  return { subject: describePlaceholder(place), happens: place === "$replicas" ? plural(happens) : happens };
-}
-
-const plurals: Readonly<Record<string, string>> = { is: "are", crashes: "crash", goes: "go" };
-
-/** Makes a predicate plural: "is cut off" becomes "are cut off". */
-function plural(happens: string): string {
-  const [verb = "", ...rest] = happens.split(" ");
-  return [plurals[verb] ?? verb.replace(/s$/, ""), ...rest].join(" ");
+function phrase(place: string | undefined, singular: string, plural: string): FaultPhrase {
+  return { subject: describePlaceholder(place), happens: place === "$replicas" ? plural : singular };
 }
 
 /** The faults that the lesson editor offers. A lesson file can use any verb. */

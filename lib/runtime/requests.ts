@@ -1,4 +1,3 @@
-import type * as z from "zod/mini";
 import { err, ok, type Result } from "../kernel/result";
 import type { Timing } from "../net/timing";
 import type { ErrorCode } from "../protocol/error-code";
@@ -20,10 +19,12 @@ export function admitOperation(value: unknown): Result<Operation, Outcome> {
   return err(unserved("fail", codeOf(where, issue), why));
 }
 
-function codeOf(where: string, issue: z.core.$ZodIssue | undefined): ErrorCode {
+type Issue = { readonly code: string; readonly params?: Record<string, unknown> | undefined };
+
+function codeOf(where: string, issue: Issue | undefined): ErrorCode {
   if (where === "key" && issue?.code === "too_big") return "KEY_TOO_LONG";
   if (where === "text" && issue?.code === "too_big") return "VALUE_TOO_LARGE";
-  return issue?.code === "custom" && issue.params?.isTooLarge ? "VALUE_TOO_LARGE" : "BAD_OPERATION";
+  return issue?.params?.isTooLarge ? "VALUE_TOO_LARGE" : "BAD_OPERATION";
 }
 
 /** Time past the deadline before an unanswered operation is reported as unknown. */

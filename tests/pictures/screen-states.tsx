@@ -229,14 +229,6 @@ const labs: Readonly<Record<string, LabSnapshot>> = {
       ]),
     ],
   }),
-  "screen-hands-on-unreachable-outage": aLab({
-    lesson: aLesson(1),
-    pods: [
-      aPod([{ ...primarySite, isUnreachable: true }, ...replicas], {
-        outage: { lastOkMs: 57_000, firstOkMs: null, failed: 4 },
-      }),
-    ],
-  }),
   "screen-hands-on-provisional": aLab({
     lesson: aLesson(3, { step: "explain" }, [...results.slice(0, 3), { result: manySides }]),
     pods: [aPod([primarySite, ...replicas])],

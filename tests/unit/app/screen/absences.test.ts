@@ -16,7 +16,7 @@ const noticeOf = (pod: PodSnapshot) => describeAbsences(labOf(pod), sceneOf(labO
 
 function podAt(atMs: number, preset: string, timeline: NonNullable<Script["timeline"]>): PodSnapshot {
   const traffic = [{ session: "edge-1", site: "route", everyMs: 200, mix: { increment: 1 }, keys: ["v"] }];
-  const network = { delayMs: 200 };
+  const network = { delayMs: 50 };
   const script = {
     name: "Absence",
     seed: 1,
