@@ -131,7 +131,9 @@ export async function openLab(options: LabOptions): Promise<Lab> {
 
   async function closePod(pod: Pod): Promise<void> {
     pods.delete(pod.id);
-    const durable = log.commit({ type: "pod-closed", pod: pod.id, missing: [...pod.missing()] });
+    // A phone that has only just stalled also has a trace left to upload.
+    const missing = new Set([...pod.missing(), ...pod.runningSites().filter(pod.reachability.isOverdue)]);
+    const durable = log.commit({ type: "pod-closed", pod: pod.id, missing: [...missing] });
     // The tabs disconnect by themselves when they are told their new place. If the server closed a namespace while a
     // heartbeat for it is in flight, Socket.IO would take that for a protocol error and end the whole connection.
     closing = Promise.all([closing, pod.close().catch(onError)]);

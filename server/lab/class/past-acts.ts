@@ -169,12 +169,15 @@ function hasNewCounts({ result, tallies }: ActRun, metrics: ActMetrics, evidence
  * contradict the answer that was marked, it follows them only to an outcome that the act expects.
  */
 function correctResult(act: Act, before: ActResult, returned: SiteId, metrics: ActMetrics): ActResult {
-  const { missing = [], ...counted } = withCountsOf(metrics, before);
+  const { missing = [], unknownWrites: unreported = 0, ...counted } = withCountsOf(metrics, before);
+  // The writes that were in flight as the pod closed are not the late site's.
+  const unknownWrites = Math.min(unreported, before.unknownWrites ?? 0);
   const stillMissing = missing.filter((site) => site !== returned);
   const isAboutLoss = act.predict?.truth.metric === "lostShare" && before.truth !== null;
   const truth = isAboutLoss && act.predict ? correctAnswerOf(act.predict, metrics.measures) : null;
   return {
     ...counted,
+    ...(unknownWrites > 0 && { unknownWrites }),
     ...(stillMissing.length > 0 && { missing: stillMissing }),
     ...(truth !== null && expectedAnswers(act).includes(truth) && { truth }),
   };
