@@ -5,7 +5,7 @@ const failures = [
   {
     name: "fails to load",
     message: /failed to load|simulation failed\./,
-    inject() {
+    inject: () => {
       window.Worker = class extends Worker {
         constructor() {
           super("/missing.js");
@@ -16,7 +16,7 @@ const failures = [
   {
     name: "throws",
     message: /The simulation failed/,
-    inject() {
+    inject: () => {
       const post = Worker.prototype.postMessage;
       Worker.prototype.postMessage = function (message) {
         post.call(this, { ...message, request: null });

@@ -123,7 +123,7 @@ function OptionRow({
   const { text, isOn, cluster } = option;
   return (
     <label
-      className={`flex min-h-11.5 items-center gap-2 rounded-2xl px-3 py-1.5 lg:gap-4 lg:px-4 has-focus-visible:outline-2 has-focus-visible:outline-accent ${isOn ? "bg-sunken inset-ring-[2.5px] inset-ring-text" : ""} ${cluster === null ? "text-muted" : "hover:bg-sunken"}`}
+      className={`relative flex min-h-11.5 items-center gap-2 rounded-2xl px-3 py-1.5 lg:gap-4 lg:px-4 has-focus-visible:outline-2 has-focus-visible:outline-accent ${isOn ? "bg-sunken inset-ring-[2.5px] inset-ring-text" : ""} ${cluster === null ? "text-muted" : "hover:bg-sunken"}`}
     >
       <input
         type={isOneOf ? "radio" : "checkbox"}

@@ -2,7 +2,7 @@ import { seconds } from "@/lib/protocol/format";
 import type { Outage } from "@/lib/protocol/lab/snapshot";
 
 /** Margins for a map that has the card on its left, in label heights. */
-export const marginsBesideOutageCard = { top: 2, right: 2.5, bottom: 1.5, left: 13.5 };
+export const marginsBesideOutageCard = { top: 2, right: 2.5, bottom: 1.5, left: 14.5 };
 
 /** The "Nobody can write" timer, shown until a write is acknowledged again. */
 export function OutageCard({ outage, atMs }: { readonly outage: Outage | null; readonly atMs: number }) {

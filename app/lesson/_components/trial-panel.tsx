@@ -69,7 +69,7 @@ export function TrialPanel({
               Watch a run
             </button>
           </p>
-          <div className="mt-3 h-42 overflow-hidden rounded-2xl bg-canvas text-note">
+          <div className="mt-3 h-42 overflow-hidden rounded-2xl bg-canvas text-note lg:h-[clamp(6rem,100dvh-40rem,10.5rem)]">
             <WorldMap {...facts} margins={padding} mark={0.6} />
           </div>
         </section>
