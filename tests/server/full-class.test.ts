@@ -3,6 +3,7 @@ import { must } from "../../lib/kernel/assert";
 import type { PodId } from "../../lib/protocol/ids";
 import { seatNameOf } from "../../lib/protocol/seat-name";
 import type { ControlSocket } from "../../server/gateway/rooms";
+import { classCities } from "../../server/lab/class/rotation";
 import { createSeating } from "../../server/lab/seating";
 import { seatById } from "../../server/lab/seats";
 import { createLabLog, foldLab } from "../../server/lab/state";
@@ -38,6 +39,8 @@ test("a full class gives away a long-absent client's seat, but not their name or
   for (const { seatId } of seats) seating.enter(seatId, socket);
   const [runner, client] = [must(seats[0], "a runner"), must(seats[40], "a client")];
   for (const { seatId } of [runner, client]) seating.leave(seatId, socket.id, "transport close");
+  const here = classCities(log.state(), () => true);
+  await log.commit({ type: "lesson", event: { type: "next", atMs: 0, here } });
   const act = { id: "leader-dies", cluster, customers: [] };
   await log.commit({ type: "pod-opened", pod: "pod-1" as PodId, sites: [runner.site], atMs: 0, act });
   saved[seatNameOf(client)] = 1;

@@ -1,4 +1,3 @@
-import { checkPages } from "./pages";
 import { assert, must } from "@/lib/kernel/assert";
 import type { Lesson } from "@/lib/lesson/schema";
 import { every } from "@/lib/net/timing";
@@ -9,6 +8,7 @@ import { runCommand } from "@/server/lab/commands";
 import { checkSites, createAuditor } from "./invariants";
 import { createLedger } from "./ledger";
 import { createMesh } from "./mesh";
+import { checkPages } from "./pages";
 import { createPhone, type Phone } from "./phone";
 import { observe, type SeenRun } from "./runs";
 import { diskFull, startServer } from "./server";
