@@ -98,7 +98,7 @@ test("a primary that closes early is the only one to fail, and projector, phone 
     gone: ["mumbai"],
   });
   await projector.goto(`${server.origin}/report/${lab.code}#${reportToken(lab)}`);
-  await expect(headline(projector)).toContainText("You lost 3 votes.");
+  await expect(headline(projector)).toContainText("We lost 3 votes.");
 });
 
 test("the lesson editor hands a step to the students", async ({ page, server }) => {

@@ -75,7 +75,7 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
   await expect(now.getByRole("heading")).toHaveText("The lesson is over");
   await expect(projector.getByRole("row")).toHaveCount(1 + acts.length);
   await seats[0]?.getByRole("link", { name: "Open the report" }).click();
-  await expect(seats[0]?.getByRole("heading", { level: 1 }) ?? headline).toHaveText(/^You lost \d+ votes\./);
+  await expect(seats[0]?.getByRole("heading", { level: 1 }) ?? headline).toHaveText(/^We lost \d+ votes\./);
   await expect(seats[0]?.getByText("None of your votes was saved.") ?? headline).toBeVisible();
 });
 

@@ -116,7 +116,7 @@ function statementOf(finding: Finding, unit: string, nameOf: NameOf): Statement 
     }
     case "votes-cast": {
       const votes = formatCount(finding.count, "vote");
-      return says(`${votes} during the partition.`, votes, "saved during the partition");
+      return says(`${votes} during the partition.`, votes, "during the partition");
     }
     case "votes-kept": {
       const { rule, count, of, didRun } = finding;
@@ -262,7 +262,7 @@ function notesOn({ main, wait, result, includesBackground }: Findings, unit: str
     naps.length > 1 &&
       `There were ${naps.length} unplanned failovers, ${naps.length > maxNamed ? "including " : ""}${moves}.`,
     undelivered.length > 0 &&
-      `${formatCount(totalOf(undelivered), unit)} from ${cities} had not been delivered when the act ended.`,
+      `Not counted: ${formatCount(totalOf(undelivered), unit)} from ${cities} had not been delivered when the act ended.`,
     unknownWrites && `${formatCount(unknownWrites, "write is", "writes are")} unaccounted for.`,
     main.some((each) => each.kind === "failover" && each !== wait) &&
       "A failover ends with the promotion. Clients then still have to find the new primary.",

@@ -64,7 +64,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
     case "detect":
       return `${nameOf(event.target)} is ${detectionLabels[event.state]}. ${event.evidence}`;
     case "fault":
-      return `${faultSentence(event.verb, event.fields, nameOf)}${causeSuffixes[event.cause]}`;
+      return `${faultSentence(event.verb, event.fields, nameOf)}${event.cause === "reaction" ? " (powered off by fencing)" : ""}`;
     case "discard":
       return `${site} discarded ${describeWrite(event.op)} (key ${event.key}). ${event.why}`;
     case "note":
@@ -93,12 +93,6 @@ const roleLabels = {
   candidate: "a candidate",
   fenced: "fenced",
   rebuilding: "rebuilding",
-} as const;
-
-const causeSuffixes = {
-  planned: "",
-  accident: " (unplanned)",
-  reaction: " (powered off by fencing)",
 } as const;
 
 const detectionLabels = {

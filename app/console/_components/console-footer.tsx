@@ -1,7 +1,9 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
 import { describeAsleep } from "@/app/_shared/results/disruption-text";
+import { isPlayed } from "@/app/_shared/results/wording";
 import { type NameOf, namesOf, namesOfClass } from "@/app/_shared/site/names";
 import { LossMark } from "@/app/_shared/site/site-mark";
+import { findingsOf } from "@/lib/history/act/findings";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { abridge, formatCount, formatDuration, listOf } from "@/lib/protocol/format";
 import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
@@ -30,8 +32,7 @@ export function ConsoleFooter({
   const done = act === null || act.isReview ? null : progressLabel(act);
   const asleep = describeAsleep(lab);
   const pendingSites = lab.teacher === null || done === null ? [] : lab.teacher.quiet;
-  // An act's result counts its losses, without the background traffic that this figure includes.
-  const lost = lab.lesson === null ? (pod?.figures.lostWrites ?? 0) : 0;
+  const lost = lostWritesOf(lab, pod);
   const doneCount = Math.max(0, presentCount - pendingSites.length);
   return (
     <footer className="flex flex-wrap items-baseline gap-x-8.5 gap-y-1 text-base">
@@ -44,7 +45,7 @@ export function ConsoleFooter({
           label={`not yet: ${listPending(pendingSites, namesOfClass(lab))}`}
         />
       )}
-      {pod !== null && (
+      {lost !== undefined && (
         <Count
           value={lost}
           label={act !== null ? "lost in this act" : "lost"}
@@ -60,6 +61,13 @@ export function ConsoleFooter({
       </div>
     </footer>
   );
+}
+
+/** The pod's running count includes background traffic, so an act's losses are shown only with its result. */
+function lostWritesOf({ lesson }: LabSnapshot, pod: PodSnapshot | null): number | undefined {
+  if (lesson === null) return pod?.figures.lostWrites;
+  const act = lesson.acts[lesson.act?.index ?? -1];
+  return isPlayed(act) ? findingsOf(act).result.lostWrites : undefined;
 }
 
 /** Stands in for an act's result in a lab without a lesson. */

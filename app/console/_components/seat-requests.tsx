@@ -1,4 +1,5 @@
 "use client";
+import { useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { Button } from "@/app/_shared/ui/button";
@@ -26,7 +27,12 @@ function RequestCard({
   more,
 }: Props & { readonly request: SeatRequest; readonly more: number }) {
   // A double click must not decide the next request too.
-  const isReady = useSettled(id);
+  const [isDeciding, setDeciding] = useState(false);
+  const isReady = useSettled(id) && !isDeciding;
+  function decide(done: string, verb: "allowSeat" | "refuseSeat"): void {
+    setDeciding(true);
+    void run(done, { do: verb, id }).then(() => setDeciding(false));
+  }
   const nameOf = namesOfClass(lab);
   const city = nameOf(site);
   return (
@@ -42,11 +48,11 @@ function RequestCard({
         <Button
           tone="strong"
           disabled={!isReady}
-          onClick={() => void run(`The student has ${city} back`, { do: "allowSeat", id })}
+          onClick={() => decide(`The student has ${city} back`, "allowSeat")}
         >
           Allow
         </Button>
-        <Button disabled={!isReady} onClick={() => void run("Request refused", { do: "refuseSeat", id })}>
+        <Button disabled={!isReady} onClick={() => decide("Request refused", "refuseSeat")}>
           Refuse
         </Button>
         {more > 0 && (

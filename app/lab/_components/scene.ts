@@ -36,8 +36,8 @@ export function sceneOf(view: RunningSeat, seen: Seen): Scene {
   if (view.lab.frozen) return "frozen";
   const prompt = view.act?.prompt;
   if (prompt === "close-tab" || prompt === "go-offline") return prompt;
-  // During an act, it is offered in the footer instead.
-  if (view.missedAct !== null && view.act === null) return "missed-act";
+  // During an act it is offered in the footer instead. Afterwards, only bad news is worth a screen.
+  if ((view.missedAct?.lost || view.missedAct?.undelivered) && view.act === null) return "missed-act";
   if (view.snapshot?.lesson?.isOver === true) return "lesson-over";
   if (view.part === "waiting") return "lobby";
   const { act } = view;

@@ -11,6 +11,8 @@ export function topPredictionOf(counts: readonly number[] | null, answers: reado
   return maxCount === 0 ? null : (answers[(counts ?? []).indexOf(maxCount)] ?? null);
 }
 
+const inSeconds = (ms: number) => Math.round(ms) / 1000;
+
 const columns = [
   "act",
   "system",
@@ -41,7 +43,7 @@ const loadColumns = [
 function loadCellsOf({ load }: PlayedAct["result"]): readonly (number | null)[] {
   if (load === undefined) return loadColumns.map(() => null);
   const { peakLoad, requests, rejected, lagMs } = loadTotalsOf(load.sites);
-  return [Math.round(100 * peakLoad), requests, rejected, lagMs, load.forMs / 1000];
+  return [Math.round(100 * peakLoad), requests, rejected, lagMs, inSeconds(load.forMs)];
 }
 
 const laterColumns = ["failover s", "inconclusive", "unplanned failovers", "writes undelivered"];
@@ -52,7 +54,7 @@ export function csvOf({ acts, cities }: ClassReport): string {
   const rows = acts.filter(isPlayed).map((act) => {
     const { title, system, question, expected } = act;
     const { result, main } = findingsOf(act);
-    const [failoverSeconds] = main.flatMap((each) => (each.kind === "failover" ? each.ms / 1000 : []));
+    const [failoverSeconds] = main.flatMap((each) => (each.kind === "failover" ? inSeconds(each.ms) : []));
     const answers = question?.answers ?? [];
     const { truth } = result;
     return [
@@ -63,14 +65,14 @@ export function csvOf({ acts, cities }: ClassReport): string {
       truth === null ? null : answers[truth],
       truth === null ? null : expected?.[truth],
       expected?.reduce((sum, n) => sum + n, 0),
-      result.downMs / 1000,
+      inSeconds(result.downMs),
       result.saved,
       result.lostWrites,
       result.staleReads,
       result.conflicts,
       result.writeP50Ms,
       result.lostWrites > 0 ? result.cause : null,
-      (result.worstMs ?? result.downMs) / 1000,
+      inSeconds(result.worstMs ?? result.downMs),
       ...(hasLoad ? loadCellsOf(result) : []),
       failoverSeconds,
       result.inconclusive,

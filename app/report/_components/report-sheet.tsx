@@ -65,9 +65,9 @@ export function ReportSheet({
         {/* The headline's second line is short, which leaves space for the reader's city. */}
         <div className="paper:grid paper:*:col-start-1 paper:*:row-start-1">
           <h1 className="mt-5.5 text-[min(6.5rem,14vw)] leading-[0.94] font-strong tracking-[-0.055em] print:text-[6.5rem]">
-            {lost === 0 ? `You lost no ${unit}s.` : `You lost ${formatCount(lost, unit)}.`}
+            {lost === 0 ? `We lost no ${unit}s.` : `We lost ${formatCount(lost, unit)}.`}
             <br />
-            {lost === 0 ? "You tried." : "On purpose."}
+            {lost === 0 ? "We tried." : "On purpose."}
           </h1>
           <OwnCitySummary report={report} mine={mine} onSelectCity={onSelectCity} />
         </div>
@@ -78,10 +78,13 @@ export function ReportSheet({
       )}
       {acts.length > 0 && (
         <>
-          <ReportSection title="What you predicted, and what happened" aside="who was right">
+          <ReportSection title="What most predicted, and what happened" aside="who was right">
             <ActsTable acts={acts} nameOf={nameOf} />
           </ReportSection>
-          <ReportSection title="What each system cost" aside="over the whole act">
+          <ReportSection
+            title="What each system cost"
+            aside="recovery from the planned fault; losses over the whole act"
+          >
             <SystemsTable acts={acts} nameOf={nameOf} />
           </ReportSection>
         </>
@@ -234,7 +237,7 @@ function OwnCitySummary({
               )}
             </>
           )}
-          {undelivered > 0 && ` ${undelivered} had not been delivered when the act ended.`}
+          {undelivered > 0 && ` ${undelivered} had not been delivered in time.`}
         </span>
       </p>
     </div>

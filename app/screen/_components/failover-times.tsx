@@ -78,7 +78,8 @@ export function FailoverTimes({
         ))}
       </ol>
       <p className="mt-3 text-wall-foot text-muted">
-        Timed from failure to promotion. Downtime differs: it is the gap between writes.
+        Timed from failure to promotion.
+        {failovers.some(({ timedOut }) => timedOut) && " The timeout starts earlier, at the last heartbeat."}
       </p>
     </div>
   );

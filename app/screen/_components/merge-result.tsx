@@ -32,7 +32,7 @@ export function MergeResult({ lab, act }: Props) {
         {rules.map(({ rule }) => (
           <div
             key={rule}
-            className="grid flex-1 grid-cols-[max-content_minmax(0,1fr)_max-content] items-center gap-x-6 gap-y-2 text-wall-city leading-tight"
+            className="grid flex-1 grid-cols-[max-content_max-content_minmax(0,1fr)] items-center gap-x-6 gap-y-2 text-wall-city leading-tight"
           >
             <h2 className="col-span-full font-strong text-wall-says tracking-[-0.02em]">{ruleNames[rule]}</h2>
             {rows.map((side, i) => (
@@ -86,9 +86,8 @@ const maxRows = 3;
 
 /** One row per side. Each offline phone is a side, so with many of them all but the largest share a row. */
 function rowsOf({ bySide, cast, lww }: Merges): Merges["bySide"] {
-  const voting = bySide.filter((side) => side.cast > 0);
-  if (voting.length <= maxRows) return voting;
-  const largest = voting.reduce((a, b) => (b.cast > a.cast ? b : a));
+  if (bySide.length <= maxRows) return bySide;
+  const largest = bySide.reduce((a, b) => (b.cast > a.cast ? b : a));
   return [largest, { name: "The other sides", cast: cast - largest.cast, kept: lww - largest.kept }];
 }
 
@@ -98,10 +97,11 @@ function SideVotes(side: SideProps) {
   const { name, kept, cast } = side;
   return (
     <>
-      <span>{name}</span> <Votes {...side} />{" "}
+      <span>{name}</span>{" "}
       <span className="text-right">
-        <b className={cx("font-strong", kept < cast && "text-diverged")}>{kept}</b> of {cast}
+        <b className={cx("font-strong", kept < cast && "text-diverged")}>{kept}</b> of {cast} kept
       </span>
+      <Votes {...side} />
     </>
   );
 }

@@ -275,7 +275,12 @@ function capOf(result: ClassResult): Findings["cap"] {
   const wasDenied = refused > 0 && worstMs >= deniedMs;
   const hasRolledBack = lostWrites > 0 && conflicts === 0 && missing === undefined;
   return {
-    isAvailable: writingSides(result).length > 1 ? true : wasDenied ? false : null,
+    isAvailable:
+      writingSides(result).length > 1 || (result.merges !== null && refused === 0)
+        ? true
+        : wasDenied
+          ? false
+          : null,
     violation: staleReads > 0 ? "stale-reads" : hasRolledBack ? "lost-writes" : null,
   };
 }

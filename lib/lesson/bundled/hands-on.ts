@@ -37,7 +37,7 @@ const closeTab: ActInput = {
     ask: "The primary closes its tab. How long until a replica takes over?",
     whyNot: [
       "",
-      "It released its lease, so nobody had to wait for a timeout.",
+      "The primary released its lease, so nobody had to wait for a timeout.",
       "A replica is promoted automatically.",
     ],
   },
@@ -136,6 +136,7 @@ const offlineCrdt: ActInput = {
   },
   predict: {
     ...howMany,
+    ask: "The same partition, but with a CRDT. How many saved votes survive?",
     whyNot: ["", "The counts are added up, so none replaces another.", "Every site’s count is kept."],
   },
   takeaway: takeawayFor("crdt"),

@@ -4,7 +4,7 @@ import { countsOf, lessonSnapshot } from "../../../lib/lesson/snapshot";
 import { submissionsIn } from "../../../lib/lesson/submissions";
 import type { ClassReport } from "../../../lib/protocol/lab/class-report";
 import { cityOf } from "../../catalogue";
-import { seatsByCity } from "../seats";
+import { seatsByCity, seatsInCity } from "../seats";
 import type { ClassState, LabState } from "../state";
 
 /**
@@ -29,6 +29,9 @@ export function classReportOf(lab: LabState): ClassReport | null {
   const saved = new Map(
     acts.map(({ id }, index) => [id, finishedRunOf(classState.lessonState, index)?.tallies]),
   );
+  // A city keeps its row after its last seat has gone, so that the rows add up.
+  const writers = [...saved.values()].flatMap((tallies) => Object.keys(tallies?.savedBy ?? {}));
+  const sites = new Set([...seatsByCity(lab).keys(), ...lab.sites.filter((site) => writers.includes(site))]);
   return {
     code,
     title,
@@ -44,7 +47,8 @@ export function classReportOf(lab: LabState): ClassReport | null {
       return { ...act, expected: predictionsIn(classState, act.id), does: task?.do ?? "none", question };
     }),
     written: submissionsIn(classState.lesson, classState.lessonState),
-    cities: [...seatsByCity(lab)].map(([site, seats]) => {
+    cities: [...sites].map((site) => {
+      const seats = seatsInCity(lab, site);
       const students = seats.filter(({ isBot }) => !isBot).length;
       const { city, lat, lon } = cityOf(site);
       const deeds = played.map(({ id, result }) => {
@@ -57,7 +61,15 @@ export function classReportOf(lab: LabState): ClassReport | null {
           own: { saved: savedByStudents[site] ?? 0, lost: own },
         };
       });
-      return { site, city, lat, lon, isBot: students === 0, ...(seats.length > 1 && { students }), deeds };
+      return {
+        site,
+        city,
+        lat,
+        lon,
+        isBot: students === 0 && seats.length > 0,
+        ...(seats.length !== 1 && { students }),
+        deeds,
+      };
     }),
   };
 }

@@ -1,9 +1,11 @@
 /** Renders the real pages from what each of them is sent, and compares what they say about a result. */
+
 import { createElement, type ReactElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { ActNotices } from "@/app/console/_components/act-notices";
+import { ConsoleFooter } from "@/app/console/_components/console-footer";
 import { ClassFigures, ClassHeadline } from "@/app/lab/_components/class-figures";
 import { csvOf } from "@/app/report/_components/report-csv";
 import { ActsTable } from "@/app/report/_components/tables";
@@ -43,7 +45,9 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
   const time = /^(?:Failover took|Down for|Clients waited) ([\d.]+ m?s)/.exec(headline)?.[1];
   if (time !== undefined && takeaway.includes("RTO") && !takeaway.includes(time))
     return `the result says "${headline}", but the takeaway "${takeaway}"`;
+  const footer = ConsoleFooter({ lab, pod: lab.pods[0] ?? null, onDetails: run, children: null });
   const losses = [
+    /(\d+) lost in this act/.exec(textOf(footer))?.[1],
     /Every \w+ \w+ survived/.test(headline) ? "0" : /(\d+) saved \w+ (?:is|are) gone/.exec(headline)?.[1],
     /(No|\d+) (?:vote|write|booking)s? lost/.exec(takeaway)?.[1]?.replace("No", "0"),
     ...lossesInCsv({ ...report, acts: [act] }),

@@ -11,7 +11,7 @@ import { Notice } from "@/app/_shared/ui/notice";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import type { Cluster, MergeRule } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
-import { describeWrite } from "@/lib/protocol/format";
+import { describeWrite, formatCount } from "@/lib/protocol/format";
 import { formatPosition } from "@/lib/protocol/position";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { ConflictsCard } from "../conflicts/conflicts-card";
@@ -104,7 +104,7 @@ function describeRole({ engine, state, podSnapshot }: SiteSeat, nameOf: NameOf):
       const isNonVoting = engine.view !== null && isLearner(engine.site, engine.view);
       const role = `${isNonVoting ? "Non-voting replica" : "Replica"} of ${primary}`;
       if (engine.lagOps === null) return role;
-      return `${role}, ${engine.lagOps} behind`;
+      return `${role}, ${formatCount(engine.lagOps, "write")} behind`;
     }
   }
 }

@@ -72,7 +72,7 @@ export function LostScene({
           <Receipt title={title} diagram={diagram} comparison={comparison}>
             {[
               text,
-              others > 0 && `${others} more ${others === 1 ? "was" : "were"} lost the same way.`,
+              others > 0 && `That is how ${others + 1} of them were lost.`,
               isSharedTotal && "Storing each vote in its own row would have kept them all.",
             ]
               .filter(Boolean)
