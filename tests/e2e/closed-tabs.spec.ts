@@ -59,10 +59,10 @@ test("a single server is reported as down until its tab is reopened", async ({
   await command(server, lab, { do: "next" });
   await expect(headline(projector)).toContainText("Still down after");
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeVisible();
-  await expect(projector.getByText(/was back|is (now|still) the primary/)).toBeHidden();
+  await expect(projector.getByText(/writes resumed|is (now|still) the primary/)).toBeHidden();
 
   await openSeat(context, lab.seatUrl);
-  await expect(projector.getByText("until Mumbai was back")).toBeVisible();
+  await expect(projector.getByText("until writes resumed")).toBeVisible();
   await expect(projector.getByRole("heading", { name: "Provisional" })).toBeHidden();
 });
 
