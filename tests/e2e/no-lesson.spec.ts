@@ -88,6 +88,11 @@ test("a partition drawn from the heading keeps its colours, and its merge is com
   const lab = await createLab(server, { preset: "dynamodb-global-tables", sites: 3 });
   const tabs = await openClass(context, server, lab, 3);
   await waitForMesh(tabs);
+  // The console describes a side from its sites' reports, and a busy tab delays its first.
+  await expect(async () => {
+    const { pods } = await readLab<{ pods: { sites: { via: string | null }[] }[] }>(server, lab);
+    expect(pods[0]?.sites.filter(({ via }) => via !== null)).toHaveLength(3);
+  }).toPass();
   await page.goto(lab.consoleUrl);
   const city = (name: string) => page.getByRole("button", { name: new RegExp(`^${name}, `) });
   const { x } = must(await city("Frankfurt").boundingBox(), "Frankfurt's marker");
