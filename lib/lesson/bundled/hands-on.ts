@@ -37,7 +37,7 @@ const closeTab: ActInput = {
     ask: "The primary closes its tab. How long until a replica takes over?",
     whyNot: [
       "",
-      "The primary released its lease, so nobody had to wait for a timeout.",
+      "The primary released its lease, so nobody waited for a timeout.",
       "A replica is promoted automatically.",
     ],
   },
