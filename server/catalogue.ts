@@ -1,5 +1,6 @@
 import { must } from "../lib/kernel/assert";
 import { err, ok, type Result } from "../lib/kernel/result";
+import { withoutDeadlines } from "../lib/lesson/by-hand";
 import { spreadOut } from "../lib/lesson/distance";
 import { orderForRoles } from "../lib/lesson/formation";
 import { lessonOf } from "../lib/lesson/read";
@@ -42,6 +43,7 @@ type NewLabRequest = {
   readonly sites?: number | undefined;
   /** A bundled lesson's name, or a complete custom lesson. */
   readonly lesson?: unknown;
+  readonly deadlines?: boolean;
 };
 /** Looks up a bundled lesson by name. */
 export type LessonLookup = (name: string) => Lesson | null;
@@ -51,8 +53,8 @@ export function planLab(
   request: NewLabRequest,
   lessonNamed: LessonLookup = () => null,
 ): Result<NewLabPlan, string> {
-  const { preset, scenario, sites: count, lesson } = request;
-  if (lesson !== undefined) return planLessonLab(lesson, lessonNamed);
+  const { preset, scenario, sites: count, lesson, deadlines = true } = request;
+  if (lesson !== undefined) return planLessonLab(lesson, lessonNamed, deadlines);
   const base = scenario === undefined ? fromPreset(preset ?? defaultPreset) : fromScenario(scenario);
   const named = preset === undefined ? base : fromPreset(preset);
   if (!base.ok) return base;
@@ -72,13 +74,17 @@ export function planLab(
 /**
  * Plans a lab with a lesson. Each act forms its own cluster from the students present; cities are assigned far apart.
  */
-function planLessonLab(wanted: unknown, lessonNamed: LessonLookup): Result<NewLabPlan, string> {
+function planLessonLab(
+  wanted: unknown,
+  lessonNamed: LessonLookup,
+  hasDeadlines: boolean,
+): Result<NewLabPlan, string> {
   const lesson = typeof wanted === "string" ? namedLesson(wanted, lessonNamed) : parseCustomLesson(wanted);
   if (!lesson.ok) return lesson;
   const plain = fromPreset(defaultPreset);
   if (!plain.ok) return plain;
   const sites = spreadOut(cities, limits.sitesPerPod).map(({ id }) => id);
-  return ok({ ...plain.value, lesson: lesson.value, sites });
+  return ok({ ...plain.value, lesson: hasDeadlines ? lesson.value : withoutDeadlines(lesson.value), sites });
 }
 
 function namedLesson(name: string, lessonNamed: LessonLookup): Result<Lesson, string> {

@@ -5,7 +5,7 @@ const executablePath = findChromium();
 /** Full Chromium, which throttles background tabs. */
 const fullChromium = { ...(executablePath === null ? {} : { executablePath }), args: chromiumFlags };
 /** Specs that need full Chromium: several tabs in one window, or a plain-HTTP LAN origin. */
-const fullChromiumSpecs = ["e2e/lesson.spec.ts", "e2e/readme.spec.ts", "e2e/network.spec.ts"];
+const fullChromiumSpecs = ["e2e/lesson.spec.ts", "e2e/separate-tabs.spec.ts", "e2e/network.spec.ts"];
 /** Tests of whole acts, lessons or many presets run separately (`npm run e2e:long`). */
 const long = /@long/;
 

@@ -1,12 +1,8 @@
 "use client";
 import { useEffect, useState } from "react";
 import { findLab } from "@/app/_shared/lab/api";
-import {
-  consolePath,
-  forgetLab,
-  type RememberedLab,
-  rememberedLabs,
-} from "@/app/_shared/lab/remembered-labs";
+import { consolePath } from "@/app/_shared/lab/console-link";
+import { forgetLab, type RememberedLab, rememberedLabs } from "@/app/_shared/lab/remembered-labs";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { cx } from "@/app/_shared/ui/cx";
 

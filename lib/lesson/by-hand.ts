@@ -124,7 +124,7 @@ export function pollManualStep(step: BreakVerb, run: ActRun, atMs: number, progr
     ...(isMirrored ? [injection(step, site)] : []),
   ]);
   const rest = pending.filter((site) => !noticed.includes(site));
-  if (rest.length > 0 && !manualStep.isOverdue && atMs < deadlineOf(step, run)) {
+  if (rest.length > 0 && !manualStep.isOverdue && atMs < (deadlineOf(step, run) ?? Infinity)) {
     const done = [...manualStep.done, ...noticed];
     return { run: noticed.length === 0 ? run : { ...run, manualStep: { ...manualStep, done } }, commands };
   }
@@ -163,8 +163,15 @@ export function assistStudent(
   return { state: { ...state, run: { ...run, manualStep } }, commands: [injection(step, event.site)] };
 }
 
-export function deadlineOf({ byHand }: BreakVerb, { lastMs }: ActRun): number {
-  return lastMs + (byHand?.withinMs ?? 0);
+/** Null if the step waits for as long as it takes. */
+export function deadlineOf({ byHand }: BreakVerb, { lastMs }: ActRun): number | null {
+  return byHand?.withinMs === undefined ? null : lastMs + byHand.withinMs;
+}
+
+/** The same lesson for somebody who plays every student, and so cannot be hurried. */
+export function withoutDeadlines(lesson: Lesson): Lesson {
+  const untimed = (step: BreakVerb) => (step.byHand === undefined ? step : { ...step, byHand: {} });
+  return { ...lesson, acts: lesson.acts.map((act) => ({ ...act, break: act.break.map(untimed) })) };
 }
 
 function injection(step: BreakVerb, site: SiteId): LessonCommand {
@@ -179,7 +186,10 @@ function injection(step: BreakVerb, site: SiteId): LessonCommand {
   };
 }
 
-/** The longest time from asking students to go offline until the act wants them back; null if it never asks. */
+/**
+ * The longest time from asking students to go offline until the act wants them back; null if it never asks. A request
+ * without a deadline counts as met at once.
+ */
 export function offlineForMs({ break: lines, seeMs }: Act): number | null {
   const from = lines.findIndex((step) => step.do === "isolate" && step.byHand !== undefined);
   if (from === -1) return null;

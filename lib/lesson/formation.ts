@@ -4,7 +4,7 @@ import type { SiteId } from "../protocol/ids";
 import { resolveCluster } from "../scenario/cluster";
 import { membershipProblem } from "../scenario/combinations";
 import { type GlobePoint, nearest, spreadOut } from "./distance";
-import type { Act } from "./schema";
+import type { Act, Lesson } from "./schema";
 import { maxSitesFor, minSitesFor, resolveSizes } from "./sizes";
 
 /** A city that has joined when an act starts. */
@@ -80,6 +80,11 @@ const minCascadeSites = 3;
 export function sitesNeededFor({ cluster, cascade }: Pick<Act, "cluster" | "cascade">): number | null {
   const minSites = minSitesFor(cluster);
   return minSites !== null && cascade ? Math.max(minSites, minCascadeSites) : minSites;
+}
+
+/** The smallest class in which every act runs at the size that it was written for. */
+export function citiesWantedBy({ acts }: Lesson): number {
+  return Math.max(...acts.map((act) => Math.max(act.cities ?? 0, sitesNeededFor(act) ?? 0)));
 }
 
 function cascadeOf([, upstream, ...downstream]: readonly SiteId[]): Pick<Cluster, "upstream"> {

@@ -62,8 +62,8 @@ const gateSchema = z.strictObject({
 });
 export type Gate = z.infer<typeof gateSchema>;
 
-/** Asks the affected students to carry out the step. After `withinMs` the lab does it for those who have not. */
-const byHandSchema = z.strictObject({ withinMs: waitMs });
+/** Asks the affected students to carry out the step. After `withinMs`, if set, the lab does it for the rest. */
+const byHandSchema = z.strictObject({ withinMs: z.optional(waitMs) });
 
 export function canBeByHand(verb: string | undefined): verb is HandStep["do"] {
   return verb === "crash" || verb === "restart" || verb === "isolate" || verb === "heal";

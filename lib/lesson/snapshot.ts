@@ -3,7 +3,7 @@ import type { SeatId } from "../protocol/ids";
 import type { ActSnapshot, HandStep, LessonSnapshot, TeacherSnapshot } from "../protocol/lab/lesson";
 import { expectedAnswers } from "./answers";
 import { describeBlocker } from "./blockers";
-import { heldOffline, offlineForMs } from "./by-hand";
+import { deadlineOf, heldOffline, offlineForMs } from "./by-hand";
 import { citiesIn } from "./formation";
 import { headlineOf } from "./headline";
 import { describeUpcomingFault, nextButtonLabel, scriptBeforeFault } from "./labels";
@@ -56,21 +56,24 @@ export function lessonSnapshot(
             isForming: isForming(run, now.progress),
             waitingFor: waitingFor(act, run, now.progress),
             ...(run.blockedBy !== null && { blockedBy: run.blockedBy }),
-            ...handsOn(act, run, now.progress),
+            ...handsOn(act, run, now.progress, state.stoppedAtMs !== null),
           },
     isOver: state.isOver && run === null,
   };
 }
 
 /** The snapshot fields for faults that students cause themselves, by closing their tab or going offline. */
-function handsOn(act: Act, run: ActRun, progress: Progress | null) {
+function handsOn(act: Act, run: ActRun, progress: Progress | null, isStopped: boolean) {
   const { manualStep } = run;
+  const step = act.break[run.done];
+  const dueAtMs = manualStep === null || step === undefined || isStopped ? null : deadlineOf(step, run);
   const held = progress === null ? [] : heldOffline(run, progress);
   const forMs = offlineForMs(act);
   return {
     ...(manualStep !== null && {
       byHand: { do: manualStep.do, sites: manualStep.sites, done: manualStep.done },
     }),
+    ...(dueAtMs !== null && { byHandUntilMs: dueAtMs }),
     ...(held.length > 0 && { heldOffline: held }),
     ...(forMs !== null && { offlineForMs: forMs }),
   };

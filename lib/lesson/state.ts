@@ -47,7 +47,7 @@ const progressSchema = z.object({
   leader: z.nullable(siteIdSchema),
   /** True when every site has joined and the pod accepts writes. */
   isReady: z.boolean(),
-  /** Acknowledged writes since the pod started, by originating city. */
+  /** The acknowledged writes that count towards a gate, by originating city, since the pod started. */
   savedBy: z.record(z.string(), count),
   /** Absent in the simulator and in logs of format 2, where no student causes a fault. */
   failed: z.optional(

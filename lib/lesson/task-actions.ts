@@ -1,6 +1,7 @@
 import { unreachable } from "../kernel/assert";
 import type { SiteId } from "../protocol/ids";
-import type { ActTask } from "../protocol/lab/lesson";
+import type { ActQuestion, ActStep, ActTask } from "../protocol/lab/lesson";
+import type { SeatPod } from "../protocol/lab/seat-snapshot";
 import type { Operation } from "../protocol/operation";
 
 /** A student's action in an act's task. The task decides how it is routed. */
@@ -57,6 +58,23 @@ export function exclusiveItemOf(sides: readonly (readonly SiteId[])[], site: Sit
   const firstOf = (side: readonly SiteId[]) => side.toSorted()[0] ?? "";
   const inOrder = sides.toSorted((a, b) => (firstOf(a) < firstOf(b) ? -1 : 1));
   return exclusiveItems[inOrder.findIndex((side) => side.includes(site))] ?? null;
+}
+
+/** The same, for a page, whose sides also list cities without a site. */
+export function exclusiveItemIn(pod: Pick<SeatPod, "sides" | "sites"> | null, site: SiteId): string | null {
+  const isSite = (city: SiteId) => pod?.sites.some(({ id }) => id === city);
+  return exclusiveItemOf(pod?.sides.map(({ cities }) => cities.filter(isSite)) ?? [], site);
+}
+
+/** Bots idle during a prediction and while the result is shown. */
+export function isTaskOpen({
+  step,
+  question,
+}: {
+  readonly step: ActStep;
+  readonly question: ActQuestion | null;
+}): boolean {
+  return step !== "explain" && (step !== "predict" || question === null);
 }
 
 /** One in this many bot operations is a read. Booking inverts the ratio, so that free seats last for a while. */

@@ -1,5 +1,6 @@
 import type { EngineSnapshot, KeyState } from "../engine/types";
 import type { Json } from "../kernel/json";
+import { botOperation, exclusiveItemIn, isTaskOpen } from "../lesson/task-actions";
 import type { Receipt } from "../merge/receipts";
 import type { LinkInfo } from "../net/link";
 import type { Command } from "../protocol/lab/command";
@@ -8,7 +9,7 @@ import type { LabSnapshot } from "../protocol/lab/snapshot";
 import type { Operation, Outcome } from "../protocol/operation";
 import { origin } from "../protocol/position";
 import type { TraceEvent } from "../protocol/trace";
-import type { LabClient, OpLine, RunningSeat, Seat, SeatAct } from "./view-model";
+import type { LabClient, OpLine, RunningSeat, Seat, SeatAct, SeatView } from "./view-model";
 
 /** An operation's result in the scripting API. */
 export type ScriptResult = {
@@ -43,7 +44,7 @@ type ScriptEvents = {
 type EventName = keyof ScriptEvents;
 
 /** `window.faultline` on a seat. Every operation's promise resolves. */
-type SeatScript = {
+export type SeatScript = {
   readonly ready: Promise<void>;
   readonly site: string;
   /** Null in the lobby. */
@@ -62,7 +63,11 @@ type SeatScript = {
   /** Submits a prediction for the current act. False if no question is open. */
   readonly answer: (index: number) => Promise<boolean>;
   readonly state: () => ScriptState;
+  /** Makes one request of the act's task, as a bot would. Null if there is nothing to do now. */
+  readonly doTask: () => Promise<ScriptResult | null>;
   readonly crash: () => Promise<void>;
+  readonly shutDown: Seat["shutDown"];
+  readonly setConnected: Seat["setConnected"];
   readonly on: <Name extends EventName>(name: Name, f: (event: ScriptEvents[Name]) => void) => () => void;
 };
 
@@ -107,6 +112,7 @@ function install(script: SeatScript | ConsoleScript): () => void {
 
 function createSeatScript(seat: Seat): SeatScript {
   const run = async (op: Operation): Promise<ScriptResult> => resultOf(await seat.run(op));
+  let tasksDone = 0;
   return {
     ready: whenRunning(seat),
     get site() {
@@ -128,9 +134,24 @@ function createSeatScript(seat: Seat): SeatScript {
     reserve: (key, amount) => run({ f: "reserve", key, amount }),
     answer: seat.answer,
     state: () => stateOf(running(seat)),
+    async doTask() {
+      const op = taskOperation(seat.currentView(), tasksDone + 1);
+      if (op === null) return null;
+      tasksDone += 1;
+      return run(op);
+    },
     crash: () => seat.crash("kept"),
+    shutDown: seat.shutDown,
+    setConnected: seat.setConnected,
     on: (name, f) => listen(seat, name, f),
   };
+}
+
+function taskOperation(view: SeatView, n: number): Operation | null {
+  if (view.phase !== "running" || view.act === null || view.act.isForming || view.lab.frozen) return null;
+  if (!isTaskOpen(view.act) || (view.part === "site" && view.state !== "running")) return null;
+  const find = view.act.task.do === "cart" ? exclusiveItemIn(view.podSnapshot, view.site) : null;
+  return botOperation(view.act.task, view.seatName, { n, draw: Math.random, find });
 }
 
 function resultOf(outcome: Outcome & { readonly tookMs: number }): ScriptResult {

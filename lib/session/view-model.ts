@@ -153,12 +153,17 @@ export type Seat = {
   readonly tried: (tried: MergeAttempt) => Promise<boolean>;
   /** Asks the lab to do what `act.prompt` asks of the student. */
   readonly assist: () => void;
-  /** A tab closed on such a device often gets no `pagehide`, so its site has to shut down beforehand. */
-  readonly isTouchDevice: boolean;
+  /**
+   * Decides how the student closes the page or goes offline. A tab closed on a `touch` device often gets no `pagehide`,
+   * so its site has to shut down beforehand. A `frame` has controls for both on the practice page.
+   */
+  readonly device: "touch" | "laptop" | "frame";
   /** Does what closing the tab should: synchronously releases the lease and leaves the lab. */
   readonly shutDown: () => void;
   /** Takes the seat again after `shutDown`. */
   readonly comeBack: () => Promise<void>;
+  /** Drops or restores the server connection of a seat that runs no site, which has no other link to cut. */
+  readonly setConnected: (isConnected: boolean) => void;
   readonly dismissMissedAct: () => void;
   /** Crashes this site. `disk: "lost"` also wipes the journal. Resolves once the view reflects it. */
   readonly crash: (disk: "kept" | "lost") => Promise<void>;

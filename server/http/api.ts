@@ -55,6 +55,8 @@ const newLabSchema = z.strictObject({
   scenario: z.string().max(128).optional(),
   /** A bundled lesson's name, or a complete custom lesson. */
   lesson: z.union([z.string().max(64), z.looseObject({})]).optional(),
+  /** False: the lesson waits for students to cause their faults, however long they take. */
+  deadlines: z.boolean().default(true),
   sites: z.int().min(1).max(limits.sitesPerPod).optional(),
 });
 

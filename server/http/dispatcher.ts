@@ -81,10 +81,14 @@ export function createRequestDispatcher(options: {
   };
 }
 
-/** Only `/solo?embed` may be framed by other sites. It runs entirely in the browser and has no access to a lab. */
-function isEmbeddable(url = "/"): boolean {
-  const [path, query] = url.split("?", 2);
-  return path === "/solo" && new URLSearchParams(query).has("embed");
+/**
+ * Who may put a page in a frame. `/solo?embed` runs entirely in the browser and has no access to a lab, so any site
+ * may. Seats and the projector are framed by `/practice`.
+ */
+function frameAncestorsOf(url = "/"): "*" | "'self'" | "'none'" {
+  const [path = "", query] = url.split("?", 2);
+  if (path === "/solo" && new URLSearchParams(query).has("embed")) return "*";
+  return /^\/(lab|screen)\//.test(path) ? "'self'" : "'none'";
 }
 
 /**
@@ -98,7 +102,7 @@ function setSecurityHeaders(
 ): string {
   const nonce = randomBytes(16).toString("base64");
   const host = request.headers.host ?? "";
-  const isFramed = isEmbeddable(request.url);
+  const ancestors = frameAncestorsOf(request.url);
   const policy = [
     "default-src 'none'",
     // WebAssembly is for the sandbox of merge functions. `eval` stays forbidden.
@@ -113,13 +117,14 @@ function setSecurityHeaders(
     "manifest-src 'self'",
     "base-uri 'none'",
     "form-action 'self'",
-    `frame-ancestors ${isFramed ? "*" : "'none'"}`,
+    "frame-src 'self'",
+    `frame-ancestors ${ancestors}`,
     "object-src 'none'",
   ].join("; ");
   const headers = {
     "Content-Security-Policy": policy,
     "X-Content-Type-Options": "nosniff",
-    ...(isFramed ? {} : { "X-Frame-Options": "DENY" }),
+    ...(ancestors !== "*" && { "X-Frame-Options": ancestors === "'self'" ? "SAMEORIGIN" : "DENY" }),
     "Referrer-Policy": "no-referrer",
     "Cross-Origin-Resource-Policy": "same-origin",
     "Permissions-Policy": "camera=(), microphone=(), geolocation=(), payment=(), usb=()",

@@ -2,6 +2,7 @@ import { faultOf, isFault } from "../../lib/faults/all";
 import { nodesNamed } from "../../lib/faults/reducer";
 import { unreachable } from "../../lib/kernel/assert";
 import { ok, type Result } from "../../lib/kernel/result";
+import { citiesWantedBy } from "../../lib/lesson/formation";
 import { isOutsider, type SiteId } from "../../lib/protocol/ids";
 import { type CommandVerb, commandTargetSchema, commandVerbSchema } from "../../lib/protocol/lab/command";
 import type { PodSnapshot } from "../../lib/protocol/lab/snapshot";
@@ -13,8 +14,8 @@ import { pushFaults } from "../pod/connections";
 import type { Pod } from "../pod/pod";
 import type { Lab } from "./lab";
 import { classVerbs, type PodVerb, refuse, runForPod, type VerbAnswer } from "./pod-verbs";
-import { seatsInCity } from "./seats";
-import { podOf, seatAt } from "./state";
+import { seatsByCity, seatsInCity } from "./seats";
+import { type LabState, podOf, seatAt } from "./state";
 
 type Command =
   | { readonly verb: ClassVerb; readonly pods: null }
@@ -137,7 +138,9 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
       return isDecided ? ok({ unreached: [] }) : refuse("This request is no longer open.");
     }
     case "addBots": {
-      const refused = await lab.labBots.add(verb.count);
+      const count = verb.count ?? citiesLacking(lab.state());
+      if (count === null) return refuse("count: required in a lab without a lesson.");
+      const refused = await lab.labBots.add(count);
       return refused === null ? ok({ unreached: [] }) : refuse(refused);
     }
     case "next":
@@ -156,6 +159,10 @@ async function runForClass(lab: Lab, verb: ClassVerb): Promise<VerbAnswer> {
     default:
       return unreachable(verb);
   }
+}
+
+function citiesLacking(lab: LabState): number | null {
+  return lab.class && Math.max(0, citiesWantedBy(lab.class.lesson) - seatsByCity(lab).size);
 }
 
 async function kickSeat(lab: Lab, { site, seat: number }: SeatKick): Promise<VerbAnswer> {

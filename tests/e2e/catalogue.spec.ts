@@ -4,7 +4,7 @@ import { test } from "./fixtures";
 
 const { card, lesson } = consensus;
 
-test("a teacher finds the Raft lesson, reads its plan, rehearses it and starts it", async ({
+test("a teacher finds the Raft lesson, reads its plan, watches a simulation and starts it", async ({
   page,
   server,
 }) => {
@@ -26,7 +26,7 @@ test("a teacher finds the Raft lesson, reads its plan, rehearses it and starts i
   await page.goBack();
   await expect(page.getByRole("searchbox")).toHaveValue("raft");
 
-  await details.getByRole("link", { name: "Rehearse" }).click();
+  await details.getByRole("link", { name: "Watch a simulation" }).click();
   await expect(page.getByRole("button", { name: "What if?" })).toBeVisible({ timeout: 60_000 });
   await page.goBack();
   await details.getByRole("button", { name: "Start with my class" }).click();

@@ -34,7 +34,8 @@ async function weightOfSeat(context: BrowserContext, server: LabServer, preset: 
   return kilobytesOf(sizes);
 }
 
-test("a seat's first load is at most 360 KB in total, or 410 KB with Yjs", async ({ context, server }) => {
+test("a phone's first load is at most 360 KB in total, or 410 KB with Yjs", async ({ browser, server }) => {
+  const context = await browser.newContext({ viewport: { width: 390, height: 844 } });
   for (const [preset, budgetKb] of Object.entries(systems)) {
     const kilobytes = await weightOfSeat(context, server, preset);
     // The lower bound fails if downloads go uncounted.

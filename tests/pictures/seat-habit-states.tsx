@@ -24,7 +24,7 @@ const views = {
 /** Phones that sleep, return early or late, or close without warning. */
 export const seatHabitStates: readonly PageState[] = [
   ...Object.entries(views).map(([name, view]) =>
-    seatState(`habit-${name}`, view, { ...stubSeat, isTouchDevice: true }),
+    seatState(`habit-${name}`, view, { ...stubSeat, device: "touch" }),
   ),
   {
     name: "seat-habit-shut-down",

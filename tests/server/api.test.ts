@@ -187,6 +187,12 @@ test("pages have a strict CSP with a fresh nonce", async () => {
     false,
     false,
   ]);
+  for (const path of ["/lab/ABCDEF", "/screen/ABCDEF"]) {
+    const { headers } = await fetch(server.origin + path);
+    expect(headers.get("content-security-policy"), path).toContain("frame-ancestors 'self';");
+    expect(headers.get("x-frame-options"), path).toBe("SAMEORIGIN");
+  }
+  expect((await fetch(`${server.origin}/practice`)).headers.get("x-frame-options")).toBe("DENY");
   expect(policies[0]).not.toMatch(/script-src[^;]*'unsafe/);
   const nonces = policies.map((policy) => /'nonce-([^']+)'/.exec(policy)?.[1]);
   expect(nonces[0]).toBeTruthy();

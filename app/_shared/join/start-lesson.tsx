@@ -1,7 +1,8 @@
 "use client";
 import { type ReactNode, useEffect, useState } from "react";
 import type { Lesson } from "@/lib/lesson/schema";
-import { createLab, type NewLabRequest } from "../lab/api";
+import { type CreatedLab, createLab, type NewLabRequest } from "../lab/api";
+import { consolePath } from "../lab/console-link";
 import { Button } from "../ui/button";
 import { TextField } from "../ui/field";
 import { useHydrated } from "../ui/use-hydrated";
@@ -46,14 +47,18 @@ export function StartLesson({
   );
 }
 
-/** `create` opens the new lab's console, or sets `problem` to a user-facing error. */
+/** `create` passes the new lab to `open`, by default opening its console, or sets `problem` to a user-facing error. */
 type CreateLabState = {
   readonly isBusy: boolean;
-  readonly create: (request: NewLabRequest) => Promise<void>;
+  readonly create: (request: NewLabRequest, open?: (lab: CreatedLab) => void) => Promise<void>;
   readonly problem: string | null;
   /** The server key input, present once the server has demanded a key. */
   readonly keyField: ReactNode;
 };
+
+function openConsole({ code, key }: CreatedLab): void {
+  location.assign(consolePath(code, key));
+}
 
 export function useCreateLab(): CreateLabState {
   const [serverKey, setServerKey] = useState("");
@@ -68,13 +73,10 @@ export function useCreateLab(): CreateLabState {
     return () => removeEventListener("pageshow", onShow);
   }, []);
 
-  async function create(request: NewLabRequest): Promise<void> {
+  async function create(request: NewLabRequest, open = openConsole): Promise<void> {
     setBusy(true);
     const created = await createLab(request, serverKey);
-    if (created.ok) {
-      location.assign(`/console/${created.value.code}#key=${encodeURIComponent(created.value.key)}`);
-      return;
-    }
+    if (created.ok) return open(created.value);
     const { code, message } = created.error;
     if (code === "UNAUTHORIZED") setNeedsKey(true);
     setProblem(code === "UNAUTHORIZED" ? "Creating a lab on this server requires a key." : message);

@@ -14,7 +14,7 @@ const createdSchema = z.object({
   joinUrls: z.array(z.string()),
 });
 /** The response to creating a lab. Anyone who holds `key` has the teacher's rights. */
-type CreatedLab = z.infer<typeof createdSchema>;
+export type CreatedLab = z.infer<typeof createdSchema>;
 
 const errorResponseSchema = z.object({
   error: z.object({ code: z.enum(apiErrorCodes), message: z.string() }),
@@ -23,7 +23,7 @@ const unavailableError: ApiError = { code: "UNAVAILABLE", message: "The lab serv
 
 /** A lab runs either a lesson or a preset on its own. */
 export type NewLabRequest =
-  | { readonly lesson: string | Lesson }
+  | { readonly lesson: string | Lesson; readonly deadlines?: false }
   | { readonly title?: string; readonly preset: string; readonly sites: number };
 
 /** `serverKey` is needed only if the operator has restricted lab creation. */

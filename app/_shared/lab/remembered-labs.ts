@@ -9,8 +9,6 @@ export type RememberedLab = z.infer<typeof labSchema>;
 /** One item per lab, so that two consoles never overwrite each other's. */
 const prefix = "faultline:console:";
 
-export const consolePath = (code: string, key: string) => `/console/${code}#key=${encodeURIComponent(key)}`;
-
 export function rememberLab(lab: RememberedLab): void {
   writeItem(prefix + lab.code, lab);
 }

@@ -2,12 +2,20 @@ import { nearest } from "@/lib/lesson/distance";
 import { everySiteWrites } from "@/lib/protocol/deciders";
 import { formatCount } from "@/lib/protocol/format";
 import type { CitySnapshot } from "@/lib/protocol/lab/lesson";
+import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { primaryTerm } from "../site/names";
 import { describeSiteLoad, loadPctOf } from "../site/site-load";
 import { describeSite, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
+
+/** A seat's snapshot has no load readings and no faults, so its map shows neither gauges nor cut links. */
+type MapSite = SeatPod["sites"][number] & Pick<PodSiteSnapshot, "load">;
+type MapPod = Omit<SeatPod, "sites"> & {
+  readonly sites: readonly MapSite[];
+  readonly faults?: PodSnapshot["faults"];
+};
 
 type MapModel = {
   readonly cities: readonly MapCity[];
@@ -19,7 +27,7 @@ type MapModel = {
  * Builds the map's cities, links and sides from a lab snapshot. In the lobby there is no pod, so it shows everyone
  * connected. Without a lesson `cities` is empty, so it shows just the pod's sites.
  */
-export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | null): MapModel {
+export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null): MapModel {
   if (pod === null) return { cities: cities.filter(isInhabited).map(toLobbyCity), links: [], sides: [] };
   const clients = cities
     .filter((city) => city.part === "customer" && isInhabited(city))
@@ -34,7 +42,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
   const unwritable = pod.sides.flatMap((side) => (side.canWrite ? [] : side.cities));
   const isInOutage = pod.outage !== null && pod.outage.firstOkMs === null;
   const cutOff = undrawnSides(pod);
-  const hasPrimaryLabel = (site: PodSiteSnapshot) =>
+  const hasPrimaryLabel = (site: MapSite) =>
     hasSinglePrimary &&
     !isInOutage &&
     leaders.includes(site.id) &&
@@ -76,7 +84,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: PodSnapshot | n
  * The current primaries: those of each side during a partition, otherwise the one in the coordinator's view. The
  * sites' own roles are the last resort, because an isolated site may still believe that it is primary.
  */
-export function currentPrimariesOf(pod: PodSnapshot): readonly string[] {
+export function currentPrimariesOf(pod: MapPod): readonly string[] {
   const sides = pod.sides;
   if (sides.length > 0) return sides.flatMap(({ leaders }) => leaders);
   if (pod.view.primary !== null) return [pod.view.primary];
@@ -84,14 +92,14 @@ export function currentPrimariesOf(pod: PodSnapshot): readonly string[] {
 }
 
 /** With more sides than a rift can show, the cities outside the largest side are marked one by one. */
-function undrawnSides({ sides }: PodSnapshot): readonly string[] {
+function undrawnSides({ sides }: MapPod): readonly string[] {
   if (sides.length <= maxDrawnSides) return [];
   const [, ...smaller] = sides.toSorted((a, b) => b.cities.length - a.cities.length);
   return smaller.flatMap(({ cities }) => cities);
 }
 
 /** Moves a client whose site is down to the nearest live site that accepts writes, if there is one. */
-function rerouteClient(client: CitySnapshot, { sites, view }: PodSnapshot): CitySnapshot {
+function rerouteClient(client: CitySnapshot, { sites, view }: MapPod): CitySnapshot {
   const liveSites = sites.filter(isSiteRunning);
   if (liveSites.some(({ id }) => id === client.servedBy)) return client;
   const writableSites = liveSites.filter(
@@ -106,7 +114,7 @@ function toLobbyCity(city: CitySnapshot): MapCity {
   return { ...placeOf({ ...city, id: site }), state: "learner", description, isBot, ...headcountOf(clients) };
 }
 
-function siteFacts(site: PodSiteSnapshot, pod: PodSnapshot, isBot: boolean, clients: number | undefined) {
+function siteFacts(site: MapSite, pod: MapPod, isBot: boolean, clients: number | undefined) {
   if (!isMember(site, pod)) {
     const everyone = clients === undefined ? undefined : clients + 1;
     const description = `${site.city}, ${describeClients(everyone)}${botSuffix(isBot)}`;
@@ -114,7 +122,7 @@ function siteFacts(site: PodSiteSnapshot, pod: PodSnapshot, isBot: boolean, clie
   }
   const state = siteStateIn(site, pod.view);
   // A recording knows only its final configuration, so a reading is enough.
-  const hasGauge = (site.load ?? pod.view.cluster.capacity) !== undefined && state !== "dead";
+  const hasGauge = (site.load ?? (pod.faults && pod.view.cluster.capacity)) !== undefined && state !== "dead";
   const load = hasGauge && site.load ? `, ${describeSiteLoad(site.load)}` : "";
   const description = `${describeSite(site, pod.view)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
   return {
@@ -140,29 +148,22 @@ type Placed = { readonly id: string; readonly city: string; readonly lat: number
 const placeOf = ({ id, city, lat, lon }: Placed) => ({ id, name: city, lat, lon });
 
 /** With a single server, the other sites are its clients and not cluster members. */
-function isMember({ id }: PodSiteSnapshot, { view }: PodSnapshot): boolean {
+function isMember({ id }: MapSite, { view }: MapPod): boolean {
   return view.members.includes(id);
 }
 
-function servedBy(client: CitySnapshot, pod: PodSnapshot): string {
+function servedBy(client: CitySnapshot, pod: MapPod): string {
   const server = pod.sites.find(({ id }) => id === client.servedBy);
   return server === undefined ? "" : ` of ${server.city}`;
 }
 
 /** The site that a cascading replica follows in place of the primary, or null. */
-export function cascadeSourceOf(
-  site: PodSiteSnapshot["id"],
-  { cluster, primary }: PodSnapshot["view"],
-): string | null {
+export function cascadeSourceOf(site: MapSite["id"], { cluster, primary }: MapPod["view"]): string | null {
   return cluster.mode === "active-passive" && site !== primary ? (cluster.upstream[site] ?? null) : null;
 }
 
 /** One link from each replica to its upstream, usually its side's primary. A side without exactly one primary has none. */
-function replicationLinks(
-  sites: readonly PodSiteSnapshot[],
-  leaders: readonly string[],
-  pod: PodSnapshot,
-): MapLink[] {
+function replicationLinks(sites: readonly MapSite[], leaders: readonly string[], pod: MapPod): MapLink[] {
   const partitionSides = pod.sides;
   const sides = partitionSides.length > 0 ? partitionSides : [{ cities: sites.map(({ id }) => id), leaders }];
   const primaryBySite = new Map(
@@ -175,7 +176,7 @@ function replicationLinks(
     if (primary === undefined || primary.id === site.id || !isSiteRunning(site) || site.isUnreachable)
       return [];
     const upstream = sites.find(({ id }) => id === cascadeSourceOf(site.id, pod.view)) ?? primary;
-    const isCut = pod.faults.links.some(
+    const isCut = pod.faults?.links.some(
       ({ from, to, condition }) =>
         (condition.cut || condition.pulled) &&
         ((from === site.id && to === upstream.id) || (from === upstream.id && to === site.id)),
@@ -188,7 +189,7 @@ function replicationLinks(
   });
 }
 
-function clientLinks(clients: readonly CitySnapshot[], { view, sites }: PodSnapshot): MapLink[] {
+function clientLinks(clients: readonly CitySnapshot[], { view, sites }: MapPod): MapLink[] {
   // Round-robin clients use every site. With more than two, that many lines would hide the map.
   if (view.cluster.route === "round-robin" && view.members.length === 2)
     return clients.flatMap(({ site }) =>

@@ -5,7 +5,7 @@ import { useSettled } from "../ui/use-settled";
 const sizes = {
   /** The task's large tap target. Shrinks to 92 px on a small phone. */
   thumb:
-    "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:max-h-[min(21rem,46dvh)] wide:grow-100 wide:basis-23",
+    "min-h-23 shrink basis-85 rounded-[min(3.5rem,7dvh)] text-[min(5rem,20vw,11dvh)] leading-none tracking-[-0.035em] wide:max-h-[min(21rem,46dvh)] wide:grow-100 wide:basis-23 framed:text-4xl",
   /** For navigation, such as Continue. */
   plain: "min-h-23 shrink-0 rounded-[2rem] px-4 text-action tracking-[-0.03em]",
 } as const;
@@ -21,7 +21,7 @@ export function MainButton({
       type="button"
       {...rest}
       className={cx(
-        "mt-5.5 grid w-full place-items-center bg-(--do) font-[650] text-(--do-ink) select-none",
+        "mt-5.5 grid w-full place-items-center bg-(--do) font-[650] text-(--do-ink) select-none framed:mt-2 framed:min-h-14 framed:rounded-3xl",
         "transition-transform duration-75 active:scale-[0.98] disabled:opacity-45 motion-reduce:active:scale-100",
         sizes[size],
         className,

@@ -21,7 +21,7 @@ export function Feedback({ lines }: { readonly lines: readonly FeedbackLine[] })
           // biome-ignore lint/suspicious/noArrayIndexKey: lines are identified by position.
           key={i}
           className={cx(
-            "grid min-h-11 grid-cols-[2.25rem_1fr] items-center gap-3 text-[min(1.25rem,5.1vw)] leading-tight font-[550]",
+            "grid min-h-11 grid-cols-[2.25rem_1fr] items-center gap-3 text-[min(1.25rem,5.1vw)] leading-tight font-[550] framed:text-words",
             line.isEarlier === true && "short:hidden",
           )}
         >

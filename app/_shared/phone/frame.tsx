@@ -16,6 +16,7 @@ export function Frame({
   children,
   footer,
   beside,
+  map,
   grows = false,
 }: {
   readonly tone?: Tone;
@@ -30,6 +31,8 @@ export function Frame({
   readonly footer?: ReactNode;
   /** Larger content for the task: below it on a phone, beside it on a laptop. */
   readonly beside?: ReactNode;
+  /** Fills the space below the headline on a laptop. */
+  readonly map?: ReactNode;
   /** Lets a page of text, where nothing can shrink, grow taller than the viewport. */
   readonly grows?: boolean;
 }) {
@@ -38,7 +41,7 @@ export function Frame({
       <div aria-hidden="true" className="fixed inset-0 -z-10 bg-canvas transition-colors duration-180" />
       <div
         className={cx(
-          "board flex flex-col px-6 pt-5",
+          "board flex flex-col px-6 pt-5 framed:px-4 framed:pt-3",
           grows ? "min-h-dvh" : "h-dvh",
           beside === undefined
             ? "wide:grid wide:grid-cols-[minmax(0,1fr)_min(27rem,42vw)] wide:grid-rows-[auto_1fr_auto] wide:gap-x-16 wide:px-10 wide:pt-7"
@@ -47,16 +50,19 @@ export function Frame({
       >
         <div className="shrink-0 wide:col-span-2">
           {banner}
-          <header className="flex items-center gap-2.5 text-words font-medium">{header}</header>
+          <header className="flex items-center gap-2.5 text-words font-medium framed:hidden">{header}</header>
         </div>
-        <div aria-live="polite" className="flex shrink-0 flex-col">
-          {top}
+        <div className="flex shrink-0 flex-col">
+          <div aria-live="polite" className="flex flex-col">
+            {top}
+          </div>
+          {map}
         </div>
         <div className="contents wide:flex wide:flex-1 wide:flex-col">
           {middle ?? <div className="min-h-3 flex-1" />}
           {children}
         </div>
-        <footer className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2">
+        <footer className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2 framed:py-2">
           {footer}
         </footer>
       </div>
@@ -67,7 +73,8 @@ export function Frame({
 
 /** The previous scene may have been scrolled. Does nothing while the frame is hidden behind Details. */
 function scrollToTop(frame: HTMLElement | null): void {
-  frame?.scrollIntoView();
+  // Unlike `scrollIntoView`, this leaves the page around a framed seat where it is.
+  if (frame?.offsetParent != null) scrollTo(0, frame.offsetTop);
 }
 
 /** The page's heading. Its size adapts to the length of the text and to the viewport. */
@@ -92,7 +99,7 @@ export function Headline({
     <h1
       {...(isAuthored ? langProps : {})}
       className={cx(
-        "font-[650] text-balance",
+        "font-[650] text-balance framed:mt-0",
         sizes[size === "auto" ? sizeOf(children) : size === "column" ? columnSizeOf(children) : size],
         className ?? (children.length > longHeadlineChars ? "mt-[2dvh]" : "mt-[min(3.25rem,5dvh)]"),
       )}
@@ -105,13 +112,15 @@ export function Headline({
 const sizes = {
   /** Two short sentences, each on a line of its own. */
   lines:
-    "whitespace-pre-line text-[min(2.85rem,11.6vw,6.2dvh)] leading-[1.02] tracking-[-0.045em] wide:text-[min(5rem,6vw,13dvh)]",
-  column: "text-[min(3.5rem,14.4vw,7.4dvh)] leading-none tracking-[-0.045em]",
-  huge: "text-[min(4.75rem,19.5vw,10dvh)] leading-[0.95] tracking-[-0.045em] wide:text-[min(8rem,10vw,20dvh)]",
-  large: "text-[min(4rem,16.4vw,8.4dvh)] leading-none tracking-[-0.045em] wide:text-[min(7rem,8vw,17dvh)]",
-  normal: "text-[min(3rem,12.3vw,6.4dvh)] leading-[1.02] tracking-[-0.04em] wide:text-[min(5rem,6vw,13dvh)]",
+    "framed:text-[2rem] whitespace-pre-line text-[min(2.85rem,11.6vw,6.2dvh)] leading-[1.02] tracking-[-0.045em] wide:text-[min(5rem,6vw,13dvh)]",
+  column: "framed:text-[1.75rem] text-[min(3.5rem,14.4vw,7.4dvh)] leading-none tracking-[-0.045em]",
+  huge: "framed:text-[3.25rem] text-[min(4.75rem,19.5vw,10dvh)] leading-[0.95] tracking-[-0.045em] wide:text-[min(8rem,10vw,20dvh)]",
+  large:
+    "framed:text-[2.25rem] text-[min(4rem,16.4vw,8.4dvh)] leading-none tracking-[-0.045em] wide:text-[min(7rem,8vw,17dvh)]",
+  normal:
+    "framed:text-[1.75rem] text-[min(3rem,12.3vw,6.4dvh)] leading-[1.02] tracking-[-0.04em] wide:text-[min(5rem,6vw,13dvh)]",
   small:
-    "text-[min(2.125rem,8.7vw,4.6dvh)] leading-[1.08] tracking-[-0.035em] wide:text-[min(3.25rem,4vw,9dvh)]",
+    "framed:text-[1.375rem] text-[min(2.125rem,8.7vw,4.6dvh)] leading-[1.08] tracking-[-0.035em] wide:text-[min(3.25rem,4vw,9dvh)]",
   long: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em] wide:text-[clamp(1.125rem,min(2.8vw,5dvh),2.5rem)]",
   longInColumn: "text-[clamp(1.125rem,min(6.4vw,3dvh),1.75rem)] leading-[1.18] tracking-[-0.02em]",
 } as const;
@@ -140,7 +149,12 @@ export function Subtext({
   readonly className?: string;
 }) {
   return (
-    <p className={cx("mt-3 text-aside leading-[1.4] text-pretty text-muted wide:text-lead", className)}>
+    <p
+      className={cx(
+        "mt-3 text-aside leading-[1.4] text-pretty text-muted wide:text-lead framed:mt-1.5 framed:text-words framed:leading-tight",
+        className,
+      )}
+    >
       {children}
     </p>
   );

@@ -1,4 +1,5 @@
 import { isLearner } from "@/lib/protocol/deciders";
+import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
 import type { Role, Status, View } from "@/lib/protocol/view";
 
@@ -58,7 +59,7 @@ export function siteStateIn(
 }
 
 /** "Mumbai, primary, epoch 3", followed by the status unless the site is alive. */
-export function describeSite(site: PodSiteSnapshot, view: View): string {
+export function describeSite(site: SeatPod["sites"][number], view: View): string {
   const vote = isLearner(site.id, view) ? ", non-voting" : "";
   return `${site.city}, ${describeSiteStatus(site)}${vote}`;
 }

@@ -11,5 +11,5 @@ export function RouteNav() {
   const section = useSelectedLayoutSegment() ?? "";
   const query = useSearchParams();
   if (classPages.includes(section) || isEmbed(section, query)) return null;
-  return <SiteNav section={section === "lesson" ? "lessons" : section} />;
+  return <SiteNav section={["lesson", "practice"].includes(section) ? "lessons" : section} />;
 }

@@ -67,3 +67,8 @@ export function useWide(): boolean {
 export function useDesktop(): boolean {
   return useMedia("(width >= 40rem) and (pointer: fine)");
 }
+
+/** True in a window that is both wide and tall, which rules out a phone in landscape. */
+export function useLaptop(): boolean {
+  return useMedia("(width >= 64rem) and (height >= 36rem) and (orientation: landscape)");
+}

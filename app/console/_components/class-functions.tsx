@@ -1,6 +1,6 @@
+import type { RunLessonCommand } from "@/app/_shared/lesson-controls/rerun-warning";
 import { formatCount } from "@/lib/protocol/format";
 import { type ClassFunction, mergeTestCount } from "@/lib/protocol/lab/lesson";
-import type { RunLessonCommand } from "./rerun-warning";
 
 /** Functions further down the list are usually one student's each. */
 const maxListedFunctions = 5;

@@ -1,13 +1,13 @@
 "use client";
 import { useEffect, useState } from "react";
+import { type ConsoleKey, findConsoleKey } from "@/app/_shared/lab/console-key";
+import { keyInLink } from "@/app/_shared/lab/console-link";
 import { openOnce } from "@/app/_shared/lab/open-once";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { MessagePage } from "@/app/_shared/ui/message-page";
-import { tabMemory } from "@/lib/session/disk/tab-memory";
 import { installConsoleScript } from "@/lib/session/scripting";
 import { createLabClient } from "@/lib/session/server/lab-client";
 import type { LabClient } from "@/lib/session/view-model";
-import { keyInLink } from "./console-link";
 import { KeyPage } from "./key-page";
 
 const ConsolePage = lazyComponent(
@@ -54,22 +54,4 @@ function useReloadOnNewKey(current: string | undefined): void {
     addEventListener("hashchange", onHashChange);
     return () => removeEventListener("hashchange", onHashChange);
   }, [current]);
-}
-
-type ConsoleKey = {
-  readonly key: string;
-  /** False if the browser blocks storage, in which case only the full link reopens the console. */
-  readonly isKept: boolean;
-};
-
-/**
- * Reads the lab key from the URL fragment, which is never sent to the server. Falls back to tab storage, so that the
- * key survives in-page navigation.
- */
-function findConsoleKey(code: string): ConsoleKey | null {
-  const storageKey = `key:${code}`;
-  const linkKey = keyInLink(location.hash);
-  if (linkKey) return { key: linkKey, isKept: tabMemory.save(storageKey, linkKey) };
-  const storedKey = tabMemory.find(storageKey);
-  return storedKey === null ? null : { key: storedKey, isKept: true };
 }

@@ -6,6 +6,13 @@ import { type RunCommands, useCommands } from "@/app/_shared/fault-controls/comm
 import { FaultMap, type MapSelection } from "@/app/_shared/fault-controls/fault-map";
 import { hasSharedCities } from "@/app/_shared/lab/attendance";
 import { shownPods } from "@/app/_shared/lab/shown-pods";
+import {
+  AutoAdvanceCountdown,
+  ignoreRepeatedClick,
+  NextButton,
+  usePresenterKeys,
+} from "@/app/_shared/lesson-controls/next";
+import { useLessonSteps } from "@/app/_shared/lesson-controls/use-lesson-steps";
 import type { CutLine } from "@/app/_shared/map/cut-line";
 import { mapModelOf } from "@/app/_shared/map/map-model";
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
@@ -24,16 +31,14 @@ import { Details, type Section } from "./details/details";
 import { JoinPanel, StudentTabLink, useJoinAddress } from "./join-panel";
 import { LabFullNotice } from "./lab-full-notice";
 import { LessonPlan } from "./lesson-plan";
-import { AutoAdvanceCountdown, ignoreRepeatedClick, NextButton, usePresenterKeys } from "./next";
 import { SeatRequests } from "./seat-requests";
 import { StudentTextButton } from "./student-text";
-import { useLessonSteps } from "./use-lesson-steps";
 
 /** Map margin for the join panel, in label heights. */
 const joinPanelMargin = 26;
 /** Map margin for the lab code and system name in a lab without a lesson, in label heights. */
 const titleMargin = 11;
-const rehearsalBots = 10;
+const botsAtOnce = 10;
 
 type ConsoleLayoutProps = {
   readonly client: LabClient;
@@ -66,7 +71,6 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
   useEffect(() => setLine(null), [pod?.id]);
 
   const { lesson, teacher } = lab;
-  const act = lesson?.act;
   const { next, back, runLessonCommand, warning } = useLessonSteps(lab, run);
   usePresenterKeys(details === null ? next : null, details === null ? back : null);
 
@@ -111,10 +115,11 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             runLessonCommand={runLessonCommand}
             back={back}
           />
-          <NextButton step={next}>
-            {pod !== null && typeof act?.goesOnMs === "number" && (
-              <AutoAdvanceCountdown pod={pod} atMs={act.goesOnMs} />
-            )}
+          <NextButton
+            step={next}
+            className="max-lg:fixed max-lg:right-4 max-lg:bottom-4 max-lg:left-32 max-lg:z-20 lg:mt-3"
+          >
+            <AutoAdvanceCountdown lab={lab} />
           </NextButton>
           {warning}
         </aside>
@@ -182,11 +187,9 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
             {lesson !== null && !hasSharedCities(lab) && (
               <Button
                 className="mt-4"
-                onClick={() =>
-                  void run(`${rehearsalBots} bots added`, { do: "addBots", count: rehearsalBots })
-                }
+                onClick={() => void run(`${botsAtOnce} bots added`, { do: "addBots", count: botsAtOnce })}
               >
-                Add {rehearsalBots} bots to rehearse
+                Add {botsAtOnce} bots
               </Button>
             )}
           </div>
@@ -276,7 +279,8 @@ function Toolbar({
       <a
         href={screenUrl}
         target="_blank"
-        rel="noreferrer"
+        // The new window gets a copy of this tab's storage, and so the key that its clicker needs.
+        rel="noopener opener"
         className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline`}
       >
         Open the projector

@@ -1,11 +1,11 @@
 "use client";
 import { useState } from "react";
 import type { Action } from "@/app/_shared/fault-controls/commands";
+import { describeHandStep } from "@/app/_shared/lab/hand-step";
 import { partitionHeadline } from "@/app/_shared/results/result-text";
 import { namesOf, primaryTerm } from "@/app/_shared/site/names";
 import { siteCondition } from "@/lib/protocol/faults";
-import { listOf } from "@/lib/protocol/format";
-import { type ActTask, type HandStep, type LessonSnapshot, pendingIn } from "@/lib/protocol/lab/lesson";
+import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { describeSeedWaitWithRemedy } from "@/lib/snapshot/hints";
 
@@ -56,7 +56,7 @@ function statusText({ lab, pod, server, latest }: ConsoleStatusProps): string {
   if (pod === null) return act === null ? "Cities light up as students join." : describeStep(act);
   if (pod.sites.every(({ status }) => status === "empty")) return "Nobody is here yet.";
   if (pod.outage !== null && pod.outage.firstOkMs === null) return "Nobody can write.";
-  const awaited = act?.byHand && describeHandStep(act.byHand, pod);
+  const awaited = act?.byHand && describeHandStep(act.byHand, namesOf(pod));
   if (awaited) return awaited;
   if (pod.sides.length > 0) return partitionHeadline(pod.sides);
   // Sites that are still connecting are not down.
@@ -85,18 +85,6 @@ function describeStep({
   if (step === "explain") return "The projector shows the result.";
   if (step === "predict" && question !== null) return "The class is predicting the outcome.";
   return isForming ? "The cluster is starting." : taskHeadlines[task.do];
-}
-
-function describeHandStep(step: HandStep, pod: PodSnapshot): string | null {
-  const pending = pendingIn(step).map(namesOf(pod));
-  if (pending.length === 0) return null;
-  const who = pending.length > maxDescribedFaults ? `${pending.length} cities` : listOf(pending);
-  return {
-    crash: `Waiting for ${who} to shut down.`,
-    isolate: `Waiting for ${who} to go offline.`,
-    restart: `Waiting for ${who} to come back.`,
-    heal: `Waiting for ${who} to reconnect.`,
-  }[step.do];
 }
 
 /** Beyond this many faults, only the first is described and the rest are counted. */

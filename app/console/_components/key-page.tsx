@@ -1,10 +1,9 @@
 "use client";
 import { type FormEvent, useState } from "react";
-import { consolePath } from "@/app/_shared/lab/remembered-labs";
+import { consolePath, parseConsoleLink } from "@/app/_shared/lab/console-link";
 import { Button, buttonClass } from "@/app/_shared/ui/button";
 import { TextField } from "@/app/_shared/ui/field";
 import { MessagePage } from "@/app/_shared/ui/message-page";
-import { parseConsoleLink } from "./console-link";
 
 /** Asks for the console link when the address has no key, or one that the server has rejected. */
 export function KeyPage({ code, rejectedKey }: { readonly code: string; readonly rejectedKey?: string }) {

@@ -1,5 +1,7 @@
 import { useEffect, useRef } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
+import type { RunLessonCommand } from "@/app/_shared/lesson-controls/rerun-warning";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import type { NameOf } from "@/app/_shared/site/names";
 import { AuthoredText, quotable, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
@@ -10,9 +12,7 @@ import {
   type LessonSnapshot,
   type TeacherSnapshot,
 } from "@/lib/protocol/lab/lesson";
-import { ActNotices } from "./act-notices";
 import { MergeFunctionPicker } from "./class-functions";
-import type { RunLessonCommand } from "./rerun-warning";
 
 /** Longer texts get a smaller or wider layout, so that the predictions stay in view. */
 const longTitleChars = 40;

@@ -1,6 +1,7 @@
 "use client";
 import { useEffect, useState } from "react";
 import { readStudentText } from "@/app/_shared/lab/api";
+import { ignoreRepeatedClick } from "@/app/_shared/lesson-controls/next";
 import { Button } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { TextField } from "@/app/_shared/ui/field";
@@ -8,7 +9,6 @@ import { Modal } from "@/app/_shared/ui/modal";
 import type { Command } from "@/lib/protocol/lab/command";
 import type { StudentText, StudentTextEntry } from "@/lib/protocol/lab/student-text";
 import type { LabClient } from "@/lib/session/view-model";
-import { ignoreRepeatedClick } from "./next";
 
 type Props = {
   readonly code: string;

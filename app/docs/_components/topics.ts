@@ -1,6 +1,7 @@
 /** The manual's navigation: each reader's pages, as titles by path below /docs. */
 export const topicsByReader = {
   Teachers: {
+    practice: "Practising alone",
     teaching: "Running a class",
     lessons: "Bundled lessons",
     "hands-on": "Hands-on faults",

@@ -5,6 +5,7 @@ import { AuthoredText } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
 import type { RunningSeat } from "@/lib/session/view-model";
 import { CityHeader } from "./city-header";
+import { LaptopMap } from "./laptop-map";
 import { singleServerOf } from "./situation";
 
 /**
@@ -97,7 +98,7 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
           <svg
             viewBox="-14 -14 28 28"
             aria-hidden="true"
-            className="mt-[min(3rem,5dvh)] size-[min(11rem,22dvh)]"
+            className="mt-[min(3rem,5dvh)] size-[min(11rem,22dvh)] wide:hidden framed:hidden"
           >
             <circle r="12" className="pulse-once fill-replica" />
           </svg>
@@ -113,6 +114,7 @@ export function Lobby({ view }: { readonly view: RunningSeat }) {
           </Subtext>
         </>
       }
+      map={<LaptopMap view={view} />}
     >
       <p className="text-xl leading-tight font-[550]">
         {presentCount === 1

@@ -1,10 +1,17 @@
-import type { ReactNode } from "react";
+import type { ComponentProps, ReactNode } from "react";
 import { AssistButton } from "@/app/_shared/phone/buttons";
 import { Frame, Headline, Subtext } from "@/app/_shared/phone/frame";
 import { unitOfTask } from "@/app/_shared/results/result-text";
 import { primaryTerm } from "@/app/_shared/site/names";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CityHeader } from "./city-header";
+import { useSecondsLeft } from "./use-seconds-left";
+
+const howToGoOffline: Readonly<Record<Seat["device"], string>> = {
+  touch: "Turn off Wi-Fi and mobile data. Keep this page open, and do not reload it.",
+  laptop: "Press “Disconnect me” to cut off this tab. Keep this page open, and do not reload it.",
+  frame: "Turn off the Wi-Fi switch above.",
+};
 
 /**
  * Asks this student to cause a fault in a `byHand` step. Says how to return, and offers to simulate the fault
@@ -21,9 +28,35 @@ export function PromptScene({
   readonly footer: ReactNode;
   readonly seat: Seat;
 }) {
+  const { device } = seat;
   const isPrimary = view.podSnapshot?.view.primary === view.site;
-  const unit = unitOfTask(view.act?.task.do);
-  const shutsDownFirst = prompt === "close-tab" && seat.isTouchDevice;
+  const stakes = isPrimary && `Every ${unitOfTask(view.act?.task.do)} goes through you. `;
+  const secondsLeft = useSecondsLeft(view);
+  const top =
+    prompt === "go-offline" ? (
+      <>
+        <Headline size="huge">Go offline now.</Headline>
+        <Subtext>{howToGoOffline[device]}</Subtext>
+        <Subtext>The projector will tell you when to reconnect.</Subtext>
+      </>
+    ) : device === "touch" ? (
+      <>
+        <Headline>Shut down, then close this tab.</Headline>
+        <Subtext>{stakes}Shutting down tells the cluster that you are leaving.</Subtext>
+      </>
+    ) : device === "frame" ? (
+      <>
+        <Headline size="huge">Close this tab now.</Headline>
+        <Subtext>{stakes}Press ✕ above, then watch the projector.</Subtext>
+      </>
+    ) : (
+      <>
+        <BrowserTab title={view.city} />
+        <Headline size="huge">Close this tab now.</Headline>
+        <Subtext>{stakes}Close the tab, then watch the projector.</Subtext>
+        <Subtext>To come back, open the join address in a new tab. You will still be {view.city}.</Subtext>
+      </>
+    );
   return (
     <Frame
       tone={isPrimary ? "primary" : "sand"}
@@ -34,51 +67,29 @@ export function PromptScene({
           note={isPrimary ? <span className="capitalize">{primaryTerm(view.podSnapshot)}</span> : undefined}
         />
       }
-      top={
-        shutsDownFirst ? (
-          <>
-            <Headline>Shut down, then close this tab.</Headline>
-            <Subtext>
-              {isPrimary && `Every ${unit} goes through you. `}Shutting down tells the cluster that you are
-              leaving.
-            </Subtext>
-          </>
-        ) : prompt === "close-tab" ? (
-          <>
-            <BrowserTab title={view.city} />
-            <Headline size="huge">Close this tab now.</Headline>
-            <Subtext>
-              {isPrimary && `Every ${unit} goes through you. `}Close the tab, then watch the projector.
-            </Subtext>
-            <Subtext>
-              To come back, open the join address in a new tab. You will still be {view.city}.
-            </Subtext>
-          </>
-        ) : (
-          <>
-            <Headline size="huge">Go offline now.</Headline>
-            <Subtext>
-              {seat.isTouchDevice
-                ? "Turn off Wi-Fi and mobile data."
-                : "Press “Disconnect me” to cut off this tab."}{" "}
-              Keep this page open, and do not reload it.
-            </Subtext>
-            <Subtext>The projector will tell you when to reconnect.</Subtext>
-          </>
-        )
-      }
+      top={top}
       footer={footer}
     >
-      {prompt === "go-offline" ? (
-        <AssistButton isMain={!seat.isTouchDevice} onClick={seat.assist}>
-          {seat.isTouchDevice ? "Disconnect me instead" : "Disconnect me"}
-        </AssistButton>
-      ) : (
-        <AssistButton isMain={shutsDownFirst} onClick={shutsDownFirst ? seat.shutDown : seat.assist}>
-          {shutsDownFirst ? "Shut down my site" : "Crash it for me instead"}
-        </AssistButton>
+      {secondsLeft !== null && (
+        <p role="timer" className="text-xl leading-tight font-[550]">
+          {`The lab does it for you in ${secondsLeft} s.`}
+        </p>
       )}
+      {device !== "frame" && <PromptButton prompt={prompt} seat={seat} />}
     </Frame>
+  );
+}
+
+function PromptButton({ prompt, seat }: Pick<ComponentProps<typeof PromptScene>, "prompt" | "seat">) {
+  const isTouch = seat.device === "touch";
+  return prompt === "go-offline" ? (
+    <AssistButton isMain={!isTouch} onClick={seat.assist}>
+      {isTouch ? "Disconnect me instead" : "Disconnect me"}
+    </AssistButton>
+  ) : (
+    <AssistButton isMain={isTouch} onClick={isTouch ? seat.shutDown : seat.assist}>
+      {isTouch ? "Shut down my site" : "Crash it for me instead"}
+    </AssistButton>
   );
 }
 

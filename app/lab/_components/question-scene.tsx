@@ -17,7 +17,7 @@ export function QuestionHeadline({
   return (
     <>
       <Headline isAuthored>{question.ask}</Headline>
-      <Subtext className="short:mt-2 short:text-base short:leading-tight">
+      <Subtext className="short:mt-2 short:text-base short:leading-tight framed:hidden">
         {leader !== null && `${leader}. `}
         {question.soon}
       </Subtext>
@@ -58,13 +58,16 @@ export function Answers({
 
   return (
     <div className="flex shrink-0 grow-1000 flex-col justify-end gap-3 short:gap-2">
-      <p role="status" className="min-h-12 shrink-0 text-xl leading-tight font-[550]">
+      <p
+        role="status"
+        className="min-h-12 shrink-0 text-xl leading-tight font-[550] framed:min-h-0 framed:text-base"
+      >
         {isDelivered
           ? chosen === null
             ? `Choose one of ${question.answers.length} answers.`
             : `You predict ${letters[chosen]}.`
           : "Your answer was not received."}
-        <small className="block text-base font-normal text-muted">
+        <small className="block text-base font-normal text-muted framed:hidden">
           {isAway
             ? "No connection to the lab. Reconnecting…"
             : isDelivered
@@ -124,7 +127,7 @@ function AnswerButton({
           "grid shrink-0 place-items-center border-[2.5px] font-[650]",
           isLong
             ? "size-9 rounded-[0.625rem] text-xl"
-            : "size-13 rounded-[0.875rem] text-action short:size-10",
+            : "size-13 rounded-[0.875rem] text-action short:size-10 framed:size-8 framed:text-xl",
           isChosen ? "border-canvas bg-canvas text-text" : "border-text",
         )}
       >

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from "react";
-import type { NameOf } from "@/app/_shared/site/names";
-import type { SeatPod, SeatSide } from "@/lib/protocol/lab/seat-snapshot";
-import { isSiteRunning } from "@/lib/protocol/view";
+import { describeHandStep } from "@/app/_shared/lab/hand-step";
+import { type NameOf, primaryTerm } from "@/app/_shared/site/names";
+import type { SeatSide } from "@/lib/protocol/lab/seat-snapshot";
 import type { RunningSeat } from "@/lib/session/view-model";
 
 /** What a seat remembers about the current act, because server snapshots describe only the present. */
@@ -30,18 +30,23 @@ export function updateSeatHistory(
   return { of, leader, before: leader === known.leader ? known.before : known.leader, sides, wasOffline };
 }
 
-/**
- * Says what happened to the previous primary. It has not necessarily failed: with `failback: preempt`, a site takes
- * over from a healthy one.
- */
-export function describePreviousPrimary(
-  { before }: Pick<SeatHistory, "before">,
-  pod: Pick<SeatPod, "sites"> | null,
+/** What the other cities are doing: who has taken over as primary, and whom the class is waiting for. */
+export function describeOthers(
+  { leader, before }: SeatHistory,
+  view: RunningSeat,
   nameOf: NameOf,
 ): string | null {
-  if (before === null) return null;
-  const isAlive = pod?.sites.some((site) => site.id === before && isSiteRunning(site)) === true;
-  return isAlive ? `You took over from ${nameOf(before)}.` : `${nameOf(before)} stopped responding.`;
+  if (view.server !== "connected") return null;
+  const step = view.snapshot?.lesson?.act?.byHand;
+  const isOwnNews = view.part === "site" && leader === view.site;
+  const sentences = [
+    leader !== null &&
+      before !== null &&
+      !isOwnNews &&
+      `${nameOf(leader)} took over from ${nameOf(before)} as ${primaryTerm(view.podSnapshot)}.`,
+    step !== undefined && describeHandStep(step, nameOf),
+  ];
+  return sentences.filter(Boolean).join(" ") || null;
 }
 
 /** Accumulates the act's history across scene changes. */

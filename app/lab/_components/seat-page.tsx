@@ -16,6 +16,7 @@ import { unreachable } from "@/lib/kernel/assert";
 import type { ApiError } from "@/lib/protocol/lab/wire";
 import { installSeatScript } from "@/lib/session/scripting";
 import { partsFailure } from "@/lib/session/seat/engine-parts";
+import { isFramed } from "@/lib/session/seat/page-lifecycle";
 import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { CurrentScene } from "./current-scene";
@@ -24,6 +25,7 @@ import { cancelLoadWatchdog } from "./load-watchdog";
 import { ShutDownScene } from "./prompt-scene";
 import { usePreload } from "./use-preload";
 import { useRedacted } from "./use-redacted";
+import { useTabLabel } from "./use-tab-label";
 
 /** Takes the seat that the URL asks for. The fragment may name a seat to resume. */
 const openSeat = openOnce((code): Seat => {
@@ -57,15 +59,7 @@ export function SeatEntry({ code }: { readonly code: string }) {
 /** Renders the running seat, or a status page while it is joining, refused or over. */
 function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }) {
   const view = useRedacted(useStore(seat.store));
-  const title =
-    view.phase === "running"
-      ? `${view.city}, ${roleOf(view)}`
-      : view.phase === "shut-down"
-        ? `${view.city}, down`
-        : "Joining";
-  useEffect(() => {
-    document.title = `${title} · Faultline`;
-  }, [title]);
+  useTabLabel(view);
   switch (view.phase) {
     case "joining":
       return <Joining code={code} retryingAfter={view.retryingAfter} />;
@@ -84,11 +78,6 @@ function SeatPage({ seat, code }: { readonly seat: Seat; readonly code: string }
     default:
       return unreachable(view);
   }
-}
-
-function roleOf(view: RunningSeat): string {
-  if (view.part !== "site") return view.part === "customer" ? "client" : "waiting";
-  return view.state === "crashed" ? "down" : view.engine.role;
 }
 
 /** Shown while joining, including while the server is unreachable. */
@@ -235,7 +224,10 @@ type Details = {
   readonly close: () => void;
 };
 
-/** Opening Details pushes a history entry, so that a phone's Back button closes it instead of leaving the lab. */
+/**
+ * Opening Details pushes a history entry, so that a phone's Back button closes it instead of leaving the lab. Frames
+ * do not, because they all share one history.
+ */
 function useDetails(): Details {
   const [isOpen, setOpen] = useState(false);
   const [comparedKey, setAsked] = useState<string | null>(null);
@@ -249,10 +241,10 @@ function useDetails(): Details {
     comparedKey,
     open: useCallback((key) => {
       setAsked(key ?? null);
-      history.pushState(null, "");
+      if (!isFramed()) history.pushState(null, "");
       setOpen(true);
       scrollTo(0, 0);
     }, []),
-    close: useCallback(() => history.back(), []),
+    close: useCallback(() => (isFramed() ? setOpen(false) : history.back()), []),
   };
 }

@@ -64,12 +64,12 @@ export function SituationHeadline({
         );
       }
       return (
-        <div className="text-center wide:text-left">
+        <div className="text-center wide:text-left framed:text-left">
           {!isTight && (
             <svg
               viewBox="-14 -14 28 28"
               aria-hidden="true"
-              className="mx-auto mt-[min(2.125rem,3.5dvh)] h-[min(13rem,24dvh)] short:h-[17dvh] [--primary-ink:#00549a] [--primary:#ffffff] wide:mx-0 wide:h-[min(16rem,27dvh)]"
+              className="mx-auto mt-[min(2.125rem,3.5dvh)] h-[min(13rem,24dvh)] short:h-[17dvh] [--primary-ink:#00549a] [--primary:#ffffff] wide:hidden framed:hidden"
             >
               <SiteMark state="primary" />
             </svg>

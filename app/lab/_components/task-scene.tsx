@@ -11,6 +11,7 @@ import type { RunningSeat, Seat } from "@/lib/session/view-model";
 import { blockerLine } from "./blocker-line";
 import { CityHeader, ownMarkOf } from "./city-header";
 import { feedbackLines } from "./feedback-lines";
+import { LaptopMap } from "./laptop-map";
 import {
   acceptsWritesOffline,
   comparisonOf,
@@ -21,7 +22,12 @@ import {
 } from "./offline";
 import { OwnLoad } from "./own-load";
 import { predictionFeedback } from "./prediction-feedback";
-import { describePreviousPrimary, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
+import {
+  describeOthers,
+  type SeatHistory,
+  useSince,
+  useVibrateOnPromotion,
+} from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
@@ -64,13 +70,21 @@ export function TaskScene({
   const lines = feedbackLines(view, { nameOf, cut, cutSince });
   const { offline } = view;
   const advice = offline && offlineAdvice(view, task);
-  const mustReconnect = advice?.text === null && !hasNothingToMerge(view, task);
+  const offersReconnect = advice?.text === null && seat.device !== "frame";
+  const mustReconnect = offersReconnect && !hasNothingToMerge(view, task);
   const comparison = comparisonOf(view, task.key, past.wasOffline);
   // Lets students on different sides of a partition compare their totals.
   const totalText =
     situation.is === "cut" && cut?.mine.canWrite && task.do === "vote"
       ? describeLocalTotal(view, shown.value)
       : null;
+  // A result's feedback needs the space, and an outage has its own explanation.
+  const news = predictionText === null && situation.is !== "dark" ? describeOthers(past, view, nameOf) : null;
+  const newsLine = news !== null && (
+    <Subtext>
+      <b className="font-medium text-text">{news}</b>
+    </Subtext>
+  );
   return (
     <Frame
       tone={offline === null ? toneOf(situation) : "sand"}
@@ -92,7 +106,7 @@ export function TaskScene({
         advice !== null ? (
           <>
             <Headline size="lines">{advice.headline}</Headline>
-            {advice.text !== null && <Subtext>{advice.text}</Subtext>}
+            {advice.text !== null && <Subtext className="framed:hidden">{advice.text}</Subtext>}
           </>
         ) : situation.is === "plain" ? (
           <>
@@ -100,10 +114,12 @@ export function TaskScene({
               {task.ask || "Watch the projector."}
             </Headline>
             {predictionText === null ? (
-              hint !== null && !isStarting && <Subtext>{hint}</Subtext>
+              hint !== null &&
+              !isStarting && <Subtext className={news === null ? "" : "short:hidden"}>{hint}</Subtext>
             ) : (
               <Subtext>{predictionText}</Subtext>
             )}
+            {newsLine}
             {comparison !== null && (
               <Subtext className={predictionText === null ? "" : "short:hidden"}>{comparison}</Subtext>
             )}
@@ -114,12 +130,17 @@ export function TaskScene({
               situation={situation}
               nameOf={nameOf}
               primary={primaryTerm(view.podSnapshot)}
-              before={describePreviousPrimary(past, view.podSnapshot, nameOf)}
+              before={past.before && `You took over from ${nameOf(past.before)}.`}
               isTight={task.do !== "vote" || predictionText !== null}
             />
             {totalText !== null && <Subtext>{totalText}</Subtext>}
+            {newsLine}
             {(predictionText !== null || needsPrompt(task, situation)) && (
-              <Subtext className={seatPartitionOf(situation) === null ? "text-center wide:text-left" : ""}>
+              <Subtext
+                className={
+                  seatPartitionOf(situation) === null ? "text-center wide:text-left framed:text-left" : ""
+                }
+              >
                 {predictionText ?? <AuthoredText>{task.ask}</AuthoredText>}
               </Subtext>
             )}
@@ -127,6 +148,7 @@ export function TaskScene({
         )
       }
       middle={middle}
+      map={beside === undefined && offline === null && <LaptopMap view={view} />}
       beside={situation.is === "primary" ? undefined : beside}
       footer={footer}
     >
@@ -146,7 +168,7 @@ export function TaskScene({
           <TaskControl view={view} task={task} nameOf={nameOf} value={shown.value} onAction={perform} />
         )}
       </fieldset>
-      {advice?.text === null && (
+      {offersReconnect && (
         <AssistButton isMain={mustReconnect} onClick={seat.assist}>
           Reconnect me
         </AssistButton>

@@ -107,7 +107,7 @@ function byHandControls(
       { text: "The students, by hand", isOn: byHand !== undefined, act: within(byHand?.withinMs ?? 20_000) },
     ],
   };
-  if (byHand === undefined) return [who];
+  if (byHand?.withinMs === undefined) return [who];
   return [
     who,
     {

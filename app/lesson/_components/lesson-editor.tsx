@@ -49,7 +49,7 @@ export function LessonEditor({
   const [chosenView, setView] = useState<View>(hasLesson ? "act" : "file");
   const view = hasLesson ? chosenView : "file";
   const [open, setOpen] = useState<string | null>(null);
-  const [isRehearsing, setRehearsing] = useState(false);
+  const [isWatching, setWatching] = useState(false);
   const { lesson, source, invalidSource, at, problems, undoStack } = draft;
   const lang = languageOf(lesson) ?? "en";
   const act = must(lesson.acts[at], "the selected act");
@@ -73,6 +73,12 @@ export function LessonEditor({
     save();
     void create({ lesson });
   }
+  function rehearse(): void {
+    save();
+    void create({ lesson, deadlines: false }, ({ code, key }) =>
+      location.assign(`/practice?lab=${code}#key=${encodeURIComponent(key)}`),
+    );
+  }
   function changeAndCloseMenu(next: LessonChange): void {
     change(next);
     if (next.do !== "act") setOpen(null);
@@ -90,9 +96,9 @@ export function LessonEditor({
       <Warnings lesson={lesson} source={source} />
     </>
   );
-  if (isRehearsing)
+  if (isWatching)
     return (
-      <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setRehearsing(false)} />
+      <Rehearsal lesson={lesson} first={at} back="Back to the lesson" onClose={() => setWatching(false)} />
     );
   return (
     <main className="board fitted grid min-h-page grid-cols-[minmax(0,1fr)] lg:h-page lg:grid-cols-[minmax(0,1fr)_26.25rem]">
@@ -220,20 +226,30 @@ export function LessonEditor({
           trial={trial}
           lang={lang}
           onChange={changeAct}
-          onWatch={() => setRehearsing(true)}
+          onWatch={() => setWatching(true)}
         >
           {keyField && <div className="mb-3">{keyField}</div>}
           <p role="alert" className="mb-2 text-note empty:hidden">
             {problem}
           </p>
-          <button
-            type="button"
-            disabled={isBusy}
-            className="min-h-16 w-full rounded-[1.625rem] bg-text text-[1.75rem] font-strong tracking-[-0.03em] text-canvas disabled:opacity-60 lg:min-h-21"
-            onClick={start}
-          >
-            Start with my class
-          </button>
+          <div className="flex gap-2.5">
+            <button
+              type="button"
+              disabled={isBusy}
+              className="min-h-16 flex-1 rounded-[1.625rem] bg-text px-3 text-lead leading-tight font-strong tracking-[-0.03em] text-canvas disabled:opacity-60 lg:min-h-21"
+              onClick={start}
+            >
+              Start with my class
+            </button>
+            <button
+              type="button"
+              disabled={isBusy}
+              className={`${toolbarButton} disabled:opacity-60`}
+              onClick={rehearse}
+            >
+              Rehearse
+            </button>
+          </div>
         </TrialPanel>
       )}
     </main>

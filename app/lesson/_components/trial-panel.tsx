@@ -29,7 +29,7 @@ export function TrialPanel({
   readonly trial: Trial;
   readonly lang: string;
   readonly onChange: (act: Act) => void;
-  /** Opens a full rehearsal. */
+  /** Opens the simulation of the whole lesson. */
   readonly onWatch: () => void;
   /** Action buttons for the lesson. */
   readonly children: ReactNode;

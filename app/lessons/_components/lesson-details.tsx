@@ -37,7 +37,10 @@ export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
         ))}
       </ol>
       <h4 className={heading}>Topics</h4>
-      <p className="mb-3">{topics.join(", ")}</p>
+      <p>{topics.join(", ")}</p>
+      <a href={`/solo?lesson=${id}`} className="my-3 w-fit py-1 font-city underline underline-offset-4">
+        Watch a simulation
+      </a>
       <div className="sticky bottom-0 mt-auto flex flex-wrap items-start gap-2.5 border-t border-line bg-canvas py-4 lg:bg-surface lg:pb-6">
         <div className="grow-3 max-xl:w-full">
           <StartLesson
@@ -47,7 +50,7 @@ export function LessonDetails({ entry }: { readonly entry: CatalogueEntry }) {
             Start with my class
           </StartLesson>
         </div>
-        <a href={`/solo?lesson=${id}`} title="Watch bots play this lesson" className={link}>
+        <a href={`/practice?lesson=${id}`} title="Teach it to four students in one window" className={link}>
           Rehearse
         </a>
         <a href={`/lesson?from=${id}`} title="Edit your own copy" className={link}>

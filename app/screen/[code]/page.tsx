@@ -10,7 +10,7 @@ export async function generateMetadata({ params }: Params): Promise<Metadata> {
   return { title: `Projector, ${normaliseLabCode((await params).code)}` };
 }
 
-/** The projector: read-only, no controls, no secrets. */
+/** The projector. Its address holds no secret and gives no control. */
 export default async function Screen({ params }: Params) {
   const code = normaliseLabCode((await params).code);
   return (

@@ -1,12 +1,13 @@
 "use client";
 import { useEffect, useState } from "react";
 import { joinOrigin, useJoinOrigins } from "@/app/_shared/join/join-origins";
+import { findConsoleKey } from "@/app/_shared/lab/console-key";
 import { openOnce } from "@/app/_shared/lab/open-once";
 import { rememberTheme, screenThemeCookie } from "@/app/_shared/theme/theme";
 import { lazyComponent } from "@/app/_shared/ui/lazy-component";
 import { MessagePage } from "@/app/_shared/ui/message-page";
+import { isFramed } from "@/lib/session/seat/page-lifecycle";
 import { createLabClient } from "@/lib/session/server/lab-client";
-import type { LabClient } from "@/lib/session/view-model";
 import { chosenOrigin } from "./chosen-origin";
 
 const ScreenPage = lazyComponent(
@@ -16,21 +17,31 @@ const ScreenPage = lazyComponent(
   </MessagePage>,
 );
 
-const openScreen = openOnce((code) => createLabClient({ code }));
+const Clicker = lazyComponent(async () => (await import("./clicker")).Clicker);
+
+/** Only a window that the console opened has the key. The practice page has a Next button of its own. */
+const openScreen = openOnce((code) => {
+  const key = isFramed() ? undefined : findConsoleKey(code)?.key;
+  return {
+    client: createLabClient({ code }),
+    teacher: key === undefined ? null : createLabClient({ code, key }),
+    at: chosenOrigin(location.search),
+  };
+});
 
 /** The projector's page. `?at=` is the join address, if the teacher chose one in the console. */
 export function ScreenEntry({ code }: { readonly code: string }) {
   useThemeKey();
   const origins = useJoinOrigins(code);
-  const [opened, setOpened] = useState<{ readonly client: LabClient; readonly at: string | null } | null>(
-    null,
-  );
-  useEffect(() => {
-    const requestedOrigin = chosenOrigin(location.search);
-    setOpened({ client: openScreen(code), at: requestedOrigin });
-  }, [code]);
+  const [opened, setOpened] = useState<ReturnType<typeof openScreen> | null>(null);
+  useEffect(() => setOpened(openScreen(code)), [code]);
   if (opened !== null)
-    return <ScreenPage client={opened.client} code={code} joinOrigin={joinOrigin(origins, opened.at)} />;
+    return (
+      <>
+        <ScreenPage client={opened.client} code={code} joinOrigin={joinOrigin(origins, opened.at)} />
+        {opened.teacher !== null && <Clicker client={opened.teacher} />}
+      </>
+    );
   return (
     <MessagePage
       title={

@@ -42,8 +42,11 @@ const consoleVerbSchema = z.discriminatedUnion("do", [
   z.strictObject({ do: z.literal("restoreText"), id: z.string().check(z.maxLength(32)) }),
   /** "Heal everything": clears link, clock, disk and pause faults, and restarts crashed sites. */
   z.strictObject({ do: z.literal("repair") }),
-  /** Adds cities run by the server. */
-  z.strictObject({ do: z.literal("addBots"), count: z.int().check(z.gte(1), z.lte(limits.sitesPerPod)) }),
+  /** Adds cities run by the server. Without `count`, as many as the lesson's largest act lacks. */
+  z.strictObject({
+    do: z.literal("addBots"),
+    count: z.optional(z.int().check(z.gte(1), z.lte(limits.sitesPerPod))),
+  }),
   /** Lesson navigation. `skip` leaves out the rest of the act. */
   z.strictObject({ do: z.literal("next") }),
   z.strictObject({ do: z.literal("back") }),

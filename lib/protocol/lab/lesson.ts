@@ -280,6 +280,8 @@ export const lessonSnapshotSchema = z.object({
       waitingFor: z.nullable(text),
       blockedBy: z.optional(blockerSchema),
       byHand: z.optional(handStepSchema),
+      /** When the lab stops waiting for that step, on the server's wall clock. Absent if it has no deadline. */
+      byHandUntilMs: z.optional(z.number()),
       /** Sites whose phones went offline on request and are back online, but which the lab still keeps cut off. */
       heldOffline: z.optional(z.array(siteIdSchema)),
       /**

@@ -26,6 +26,7 @@ const picked = {
     isForming: true,
     blockedBy: true,
     byHand: true,
+    byHandUntilMs: true,
     heldOffline: true,
     offlineForMs: true,
   },

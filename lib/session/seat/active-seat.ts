@@ -20,7 +20,7 @@ import { seatViewOf, stateOf, whileStarting, whyNoWrite } from "./view";
 /** A claimed seat, active until it is revoked or the page closes. */
 export type ActiveSeat = Omit<
   Seat,
-  "store" | "currentView" | "isTouchDevice" | "shutDown" | "comeBack" | "close"
+  "store" | "currentView" | "device" | "shutDown" | "comeBack" | "close"
 > & {
   /** Null until the site has started for the first time. */
   readonly view: () => RunningSeat | null;
@@ -141,6 +141,10 @@ export function createActiveSeat(
     assist() {
       const step = feed.snapshot()?.lesson?.act?.byHand;
       if (step !== undefined) connection.assist(step.do);
+    },
+    setConnected(isConnected) {
+      if (isConnected) connection.open();
+      else if (assigned.site === null) connection.suspend();
     },
     dismissMissedAct: missedActs.dismiss,
     requestSeat: connection.requestSeat,

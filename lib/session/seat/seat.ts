@@ -9,7 +9,7 @@ import type { OverReason } from "../server/connection";
 import type { Seat, SeatOptions, SeatView } from "../view-model";
 import { type ActiveSeat, createActiveSeat } from "./active-seat";
 import { isInUse, withoutLiveTab } from "./live-tabs";
-import { watchPage } from "./page-lifecycle";
+import { isFramed, watchPage } from "./page-lifecycle";
 import { isSignificantChange } from "./view";
 
 /** Delay before retrying a claim after a transient error. */
@@ -136,20 +136,20 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     else await join();
   }
 
-  const isTouchDevice = matchMedia("(pointer: coarse)").matches;
+  const device = isFramed() ? "frame" : matchMedia("(pointer: coarse)").matches ? "touch" : "laptop";
   const unwatchPage = watchPage({
     onOpen: () => void join(),
     onClose: () => transitionTo(joining),
     onVisibility(hidden) {
       // Opening the tab switcher may be the last event that a phone's page gets.
-      if (hidden && isTouchDevice && activeSeat()?.view()?.act?.prompt === "close-tab") shutDown();
+      if (hidden && device === "touch" && activeSeat()?.view()?.act?.prompt === "close-tab") shutDown();
       else activeSeat()?.visibility(hidden);
     },
   });
 
   return {
     store,
-    isTouchDevice,
+    device,
     shutDown,
     comeBack,
     currentView: store.fresh,
@@ -159,6 +159,7 @@ export function createSeat({ code, preference }: SeatOptions): Seat {
     requestSeat: (site) => activeSeat()?.requestSeat(site),
     tried: async (tried) => (await activeSeat()?.tried(tried)) ?? false,
     assist: () => activeSeat()?.assist(),
+    setConnected: (isConnected) => activeSeat()?.setConnected(isConnected),
     dismissMissedAct: () => activeSeat()?.dismissMissedAct(),
     crash: async (disk) => {
       await activeSeat()?.crash(disk);

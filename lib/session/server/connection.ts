@@ -90,6 +90,8 @@ export type ConnectionEvents = {
  */
 export type Connection = {
   readonly open: () => void;
+  /** Disconnects the control plane until the next `open`. */
+  readonly suspend: () => void;
   /** Connects the coordination and edge planes. */
   readonly openSite: () => void;
   /** Disconnects them, leaving the control plane open. */
@@ -215,6 +217,7 @@ export function createConnection(auth: () => SocketAuth, events: ConnectionEvent
 
   return {
     open: () => void control.connect(),
+    suspend: () => void control.disconnect(),
     openSite: () => {
       coordination.connect();
       edge.connect();

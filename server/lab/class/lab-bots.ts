@@ -1,4 +1,5 @@
 import { lessonSnapshot } from "../../../lib/lesson/snapshot";
+import { isTaskOpen } from "../../../lib/lesson/task-actions";
 import { formatCount } from "../../../lib/protocol/format";
 import type { SeatId } from "../../../lib/protocol/ids";
 import type { ActTask } from "../../../lib/protocol/lab/lesson";
@@ -127,16 +128,12 @@ function isSameStep({ class: a }: LabState, { class: b }: LabState): boolean {
   return a?.lessonState.run === b?.lessonState.run && a?.lessonState.review === b?.lessonState.review;
 }
 
-/**
- * The bots' task. They idle while the lab is frozen, during a prediction, before booking opens and while the result
- * is shown.
- */
+/** The bots' task. They also idle while the lab is frozen and before booking opens. */
 function taskOf({ class: classState, frozen }: LabState): ActTask | null {
   if (classState === null || frozen) return null;
   const { act } = lessonSnapshot(classState.lesson, classState.lessonState, {
     progress: null,
   });
-  const isPredicting = act?.step === "predict" && act.question !== null;
   const isTooEarly = act?.isForming === true && act.task.do === "book";
-  return act === null || isPredicting || isTooEarly || act.step === "explain" ? null : act.task;
+  return act !== null && isTaskOpen(act) && !isTooEarly ? act.task : null;
 }

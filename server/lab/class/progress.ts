@@ -8,12 +8,14 @@ import { type LabState, podOf } from "../state";
 export function progressOf(pod: Pod, lab: LabState): Progress {
   const { view, sites } = pod.coordinator.snapshot();
   const run = lab.class?.lessonState.run;
-  const act = run?.isPlayed && run.step !== "explain" ? lab.class?.lesson.acts[run.index] : undefined;
+  const act = lab.class?.lesson.acts[run?.index ?? -1];
+  const isUnderWay = act !== undefined && run?.isPlayed === true && run.step !== "explain";
   const awake = [...pod.awake()];
   return {
     leader: view.primary,
     isReady: pod.isOperational(),
-    savedBy: pod.savedBy(),
+    // A fault that waits for the class's writes must not be set off by background traffic.
+    savedBy: act?.task.do === "none" ? pod.savedBy() : pod.savedByStudents(),
     failed: {
       unreachable: [...pod.reachability.unreachable()],
       crashed: [...pod.attendance.crashed()],
@@ -23,7 +25,7 @@ export function progressOf(pod: Pod, lab: LabState): Progress {
       awake,
       shutDown: sites.flatMap(({ site, hasLeft }) => (hasLeft ? site : [])),
       isPrimaryAwake: everySiteWrites(view.cluster.mode) || awake.some((site) => site === view.primary),
-      needsWrites: act !== undefined && mergesSides(act, view.cluster) && !pod.wroteApart(),
+      needsWrites: isUnderWay && mergesSides(act, view.cluster) && !pod.wroteApart(),
     },
   };
 }

@@ -2,9 +2,9 @@
 
 import { createElement, type ReactElement } from "react";
 import { renderToStaticMarkup } from "react-dom/server";
+import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
 import { isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
-import { ActNotices } from "@/app/console/_components/act-notices";
 import { ConsoleFooter } from "@/app/console/_components/console-footer";
 import { ClassFigures, ClassHeadline } from "@/app/lab/_components/class-figures";
 import { csvOf } from "@/app/report/_components/report-csv";

@@ -5,7 +5,7 @@ import type { NameOf } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { parseValue } from "@/app/_shared/ui/format";
 import type { Json } from "@/lib/kernel/json";
-import { bookableSeats, exclusiveItemOf, goods, type TaskAction } from "@/lib/lesson/task-actions";
+import { bookableSeats, exclusiveItemIn, goods, type TaskAction } from "@/lib/lesson/task-actions";
 import type { ActTask } from "@/lib/protocol/lab/lesson";
 import type { Operation } from "@/lib/protocol/operation";
 import { siblingValuesOf } from "@/lib/protocol/siblings";
@@ -50,7 +50,13 @@ export function TaskControl({
     case "book":
       return <BookTask view={view} taskKey={task.key} nameOf={nameOf} onAction={onAction} />;
     case "cart":
-      return <CartTask value={value} extraItem={extraItemFor(view)} onAction={onAction} />;
+      return (
+        <CartTask
+          value={value}
+          extraItem={exclusiveItemIn(view.podSnapshot, view.site)}
+          onAction={onAction}
+        />
+      );
   }
 }
 
@@ -231,15 +237,6 @@ function CartTask({
         </li>
       ))}
     </ul>
-  );
-}
-
-function extraItemFor({ podSnapshot, site }: RunningSeat): string | null {
-  const { sides = [], sites = [] } = podSnapshot ?? {};
-  const isSite = (city: string) => sites.some(({ id }) => id === city);
-  return exclusiveItemOf(
-    sides.map(({ cities }) => cities.filter(isSite)),
-    site,
   );
 }
 

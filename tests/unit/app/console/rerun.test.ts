@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { rerunBy } from "../../../../app/console/_components/rerun";
+import { rerunBy } from "../../../../app/_shared/lesson-controls/rerun";
 import type { Command } from "../../../../lib/protocol/lab/command";
 import type { ActStep } from "../../../../lib/protocol/lab/lesson";
 import { aLesson, aResult } from "../../../pictures/lab-builders";

@@ -1,19 +1,22 @@
 "use client";
 import { type ReactNode, type UIEvent, useEffect, useRef, useState } from "react";
+import { shownPods } from "@/app/_shared/lab/shown-pods";
 import { useTicking } from "@/app/_shared/ui/use-store";
-import type { PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 
-/** Advances the lesson. Pinned to the bottom of the screen on a phone. */
+/** Advances the lesson. */
 export function NextButton({
   step,
+  className,
   children,
 }: {
   readonly step: Step | null;
+  readonly className: string;
   /** Rendered below the step's label. */
   readonly children?: ReactNode;
 }) {
   return (
-    <div className="flex max-lg:fixed max-lg:right-4 max-lg:bottom-4 max-lg:left-32 max-lg:z-20 lg:mt-3">
+    <div className={`flex ${className}`}>
       <button
         type="button"
         disabled={step === null}
@@ -42,8 +45,10 @@ export function NextButton({
 }
 
 /** Time left until the lesson advances automatically. */
-export function AutoAdvanceCountdown({ pod, atMs }: { readonly pod: PodSnapshot; readonly atMs: number }) {
-  const leftMs = atMs - useTicking(pod.nowMs, true);
+export function AutoAdvanceCountdown({ lab }: { readonly lab: LabSnapshot }) {
+  const [pod] = shownPods(lab);
+  const atMs = (pod && lab.lesson?.act?.goesOnMs) ?? null;
+  const leftMs = (atMs ?? 0) - useTicking(pod?.nowMs ?? 0, atMs !== null);
   if (leftMs <= 0) return null;
   return (
     <span className="block font-normal opacity-70">{`automatically in ${Math.ceil(leftMs / 1000)} s`}</span>

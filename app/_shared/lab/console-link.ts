@@ -16,3 +16,5 @@ export function parseConsoleLink(
   if (key === undefined) return null;
   return { code: pasted.includes("/console/") ? normaliseLabCode(pasted) : code, key };
 }
+
+export const consolePath = (code: string, key: string) => `/console/${code}#key=${encodeURIComponent(key)}`;

@@ -4,9 +4,9 @@ import { must } from "../../lib/kernel/assert";
 import { test } from "./fixtures";
 import { openSeat, pressNext, showTakeaway, siteOf } from "./tabs";
 
-/** The numbered steps of the README's first lesson. */
+/** The manual's numbered steps for playing the first lesson in separate tabs. */
 const steps = (
-  /## A first lesson.*?\n\n(.*?)\n\n(?!\d)/s.exec(readFileSync("README.md", "utf8"))?.[1] ?? ""
+  /\n(1\. .*?)\n\n/s.exec(readFileSync("app/docs/practice.md", "utf8"))?.[1] ?? ""
 ).split("\n");
 
 /** The first bold text in a step, which must match a button's name. */
@@ -21,7 +21,7 @@ function pressStepButton(page: Page, step: number): Promise<void> {
     .click();
 }
 
-/** Everybody keeps voting, and presses the buttons that the README names, until `isSeen`. */
+/** Everybody keeps voting, and presses the buttons that the manual names, until `isSeen`. */
 async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>): Promise<void> {
   async function vote(tab: Page): Promise<void> {
     const button = tab
@@ -37,7 +37,7 @@ async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>):
   await expect.poll(voteAndCheck, { timeout: 90_000, intervals: [200] }).toBe(true);
 }
 
-test("the README's first lesson works as described", { tag: "@long" }, async ({ context, page, server }) => {
+test("the first lesson works in separate tabs, as the manual describes", { tag: "@long" }, async ({ context, page, server }) => {
   test.setTimeout(400_000);
   expect(steps).toHaveLength(6);
   await page.goto(server.origin);
@@ -69,9 +69,18 @@ test("the README's first lesson works as described", { tag: "@long" }, async ({ 
   await voteUntil(tabs, shows(/Close your tab now/));
   const primary = must(tabs.shift(), "the first tab");
   await expect(primary.getByRole("heading", { name: "Close this tab now." })).toBeVisible();
+  await expect(primary).toHaveTitle(/^Close this tab \(\d+ s\) · Mumbai, primary/);
+  await expect(primary.locator("link[rel=icon]")).toHaveAttribute("href", /^data:/);
+  await expect(primary.getByRole("timer")).toHaveText(/^The lab does it for you in \d+ s\.$/);
+  for (const tab of tabs) {
+    await expect(tab.getByText("Waiting for Mumbai to shut down.")).toBeVisible();
+    await expect(tab.locator("[data-seat-map]")).toContainText("(you)");
+  }
   const joinUrl = primary.url().replace(/#.*/, "");
   await primary.close();
   await voteUntil(tabs, shows(/Come back now/));
+  for (const tab of tabs)
+    await expect(tab.getByText(/took over from Mumbai|You are the primary/).first()).toBeVisible();
   const back = await openSeat(context, joinUrl);
   expect(back.site).toBe("mumbai");
   tabs.push(back.page);

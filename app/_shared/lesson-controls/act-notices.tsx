@@ -17,16 +17,26 @@ type Props = {
   readonly nameOf: NameOf;
   readonly run: RunCommands;
   readonly runLessonCommand: RunLessonCommand;
+  /** Leaves out the result, for a page that has the projector beside it. */
+  readonly isBrief?: boolean;
 };
 
 /** What the current act is waiting for or its result, and what the teacher can do about it. */
-export function ActNotices({ lesson: { act, acts }, teacher, here, nameOf, run, runLessonCommand }: Props) {
+export function ActNotices({
+  lesson: { act, acts },
+  teacher,
+  here,
+  nameOf,
+  run,
+  runLessonCommand,
+  isBrief = false,
+}: Props) {
   if (act === null) return null;
   const { meantFor, stalled } = teacher ?? {};
   const shown = acts[act.index];
   const { result, headline, notes } =
     act.step === "explain" && isPlayed(shown) ? accountOf(shown, nameOf) : {};
-  const status = act.blockedBy === undefined ? (act.waitingFor ?? notes) : null;
+  const status = act.blockedBy === undefined ? (act.waitingFor ?? (isBrief ? null : notes)) : null;
   const restart = { act: act.id, run, runLessonCommand };
   return (
     <>
@@ -36,7 +46,7 @@ export function ActNotices({ lesson: { act, acts }, teacher, here, nameOf, run, 
           {blockerTexts[act.blockedBy].remedy}
         </p>
       )}
-      {headline && (
+      {headline && !isBrief && (
         <p role="status" aria-label="Result" className="mt-3 text-lead leading-tight font-strong">
           {headline.join(" ")}
         </p>

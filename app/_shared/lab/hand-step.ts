@@ -1,0 +1,18 @@
+import { listOf } from "@/lib/protocol/format";
+import { type HandStep, pendingIn } from "@/lib/protocol/lab/lesson";
+import type { NameOf } from "../site/names";
+
+const maxNamed = 2;
+
+/** Says whose turn it is. Null once everybody has done the step. */
+export function describeHandStep(step: HandStep, nameOf: NameOf): string | null {
+  const pending = pendingIn(step).map(nameOf);
+  if (pending.length === 0) return null;
+  const who = pending.length > maxNamed ? `${pending.length} cities` : listOf(pending);
+  return {
+    crash: `Waiting for ${who} to shut down.`,
+    isolate: `Waiting for ${who} to go offline.`,
+    restart: `Waiting for ${who} to come back.`,
+    heal: `Waiting for ${who} to reconnect.`,
+  }[step.do];
+}

@@ -1,0 +1,42 @@
+import { useEffect, useState } from "react";
+import * as z from "zod/mini";
+import { seatIdSchema, siteIdSchema } from "@/lib/protocol/ids";
+import { tabMemory } from "@/lib/session/disk/tab-memory";
+import { isInUse } from "@/lib/session/seat/live-tabs";
+
+export const classSize = 4;
+
+export const studentSchema = z.object({ seatId: seatIdSchema, site: siteIdSchema, isClosed: z.boolean() });
+export type Student = z.infer<typeof studentSchema>;
+
+const rosterSchema = z.object({
+  /** Those who have a seat, in the order of their frames. */
+  students: z.array(studentSchema).check(z.maxLength(classSize)),
+  isAutomatic: z.boolean(),
+});
+type Roster = z.infer<typeof rosterSchema>;
+
+const slotOf = (code: string) => `practice:${code}`;
+
+function storedRoster(code: string): Roster {
+  const stored = rosterSchema.safeParse(JSON.parse(tabMemory.find(slotOf(code)) ?? "null"));
+  return stored.data ?? { students: [], isAutomatic: true };
+}
+
+/** The practice page's students, kept across a reload. */
+export function useRoster(code: string) {
+  const [roster, setRoster] = useState(() => storedRoster(code));
+  useEffect(() => void tabMemory.save(slotOf(code), JSON.stringify(roster)), [code, roster]);
+  return {
+    ...roster,
+    setStudent: (index: number, student: Student) =>
+      setRoster((old) => ({ ...old, students: old.students.toSpliced(index, 1, student) })),
+    setAutomatic: (isAutomatic: boolean) => setRoster((old) => ({ ...old, isAutomatic })),
+  };
+}
+
+/** A duplicated tab has a copy of the roster, but cannot have the seats. */
+export async function isOpenElsewhere(code: string): Promise<boolean> {
+  const inUse = await Promise.all(storedRoster(code).students.map(({ seatId }) => isInUse(seatId)));
+  return inUse.includes(true);
+}

@@ -1,0 +1,193 @@
+import { X } from "lucide-react";
+import { type MouseEvent, useEffect, useRef, useState } from "react";
+import type { RunCommands } from "@/app/_shared/fault-controls/commands";
+import { SiteIcon } from "@/app/_shared/site/site-mark";
+import { type SiteState, siteStateIn } from "@/app/_shared/site/site-state";
+import { cx } from "@/app/_shared/ui/cx";
+import { useSettled } from "@/app/_shared/ui/use-settled";
+import type { HandStep } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import type { Student } from "./roster";
+import { type FrameRef, SeatFrame, scriptIn } from "./seat-frame";
+
+/** How long a closed tab's frame is kept if the server never confirms that its seat has left. */
+const farewellMs = 1_000;
+
+type Props = {
+  readonly lab: LabSnapshot;
+  readonly frame: FrameRef;
+  /** Undefined until the frame has a seat. */
+  readonly student: Student | undefined;
+  /** What the lesson is asking this student to do. */
+  readonly request: HandStep["do"] | undefined;
+  readonly run: RunCommands;
+  readonly onChange: (student: Student) => void;
+};
+
+/** One student's browser tab: the seat in a frame, below a close button and a Wi-Fi switch. */
+export function StudentTab({ lab, frame, student, request, run, onChange }: Props) {
+  const city = lab.cities.find(({ site }) => site === student?.site);
+  const name = city?.city ?? "Joining…";
+  const isClosed = student?.isClosed === true;
+  // Destroying a frame drops what its sockets have not sent, and with it the release of the lease.
+  const isOverdue = useSettled(String(isClosed), farewellMs);
+  const [isLeaving, setLeaving] = useState(false);
+  if (isLeaving && (!isClosed || !city?.isHere || isOverdue)) setLeaving(false);
+  const [isUnplugged, setUnplugged] = useState(false);
+  const keyboard = useFocusHandOver(isClosed);
+
+  function setClosed(event: MouseEvent, shouldClose: boolean): void {
+    if (student === undefined) return;
+    keyboard.note(event);
+    if (shouldClose) scriptIn(frame)?.shutDown();
+    setLeaving(shouldClose);
+    setUnplugged(false);
+    onChange({ ...student, isClosed: shouldClose });
+  }
+
+  const isIsolated = lab.pods.some(({ faults }) => faults.isolated.some((site) => site === city?.site));
+  const isOnline = !isIsolated && !isUnplugged;
+  function toggleWifi(): void {
+    if (city === undefined) return;
+    // The fault layer lies between sites. A seat without one has only its connection to the server.
+    const needsFaultLayer = isOnline ? city.part === "site" : isIsolated;
+    if (needsFaultLayer) void run("", { do: isOnline ? "isolate" : "reconnect", site: city.site });
+    const shouldUnplug = isOnline && !needsFaultLayer;
+    scriptIn(frame)?.setConnected(!shouldUnplug);
+    setUnplugged(shouldUnplug);
+  }
+
+  return (
+    <section
+      aria-label={name}
+      className={cx(
+        "flex size-full min-h-0 flex-col overflow-hidden rounded-2xl border border-outline bg-surface",
+        request !== undefined && "ring-4 ring-text",
+      )}
+    >
+      <div className="flex h-11 shrink-0 items-center gap-1.5 bg-sunken pr-1.5 pl-2.5">
+        <SiteIcon state={isClosed ? "dead" : markOf(lab, student)} className="size-6 shrink-0" />
+        <h2 className="min-w-0 flex-1 truncate text-base font-strong">{name}</h2>
+        {city !== undefined && !isClosed && (
+          <>
+            <WifiSwitch
+              city={name}
+              isOn={isOnline}
+              isWanted={request === "isolate" || request === "heal"}
+              onToggle={toggleWifi}
+            />
+            <button
+              ref={keyboard.target}
+              type="button"
+              aria-label={`Close ${name}`}
+              title={`Close ${name}`}
+              className={cx(
+                controlClass,
+                "w-9 justify-center",
+                request === "crash" ? wantedClass : "hover:bg-line",
+              )}
+              onClick={(event) => setClosed(event, true)}
+            >
+              <X aria-hidden="true" className="size-4.5" />
+            </button>
+          </>
+        )}
+      </div>
+      {(!isClosed || isLeaving) && (
+        <div hidden={isClosed} className="min-h-0 flex-1">
+          <SeatFrame
+            frame={frame}
+            code={lab.code}
+            seatId={student?.seatId}
+            title={city === undefined ? "A student’s tab" : `${name}’s tab`}
+            onSeated={(seated) => onChange({ ...seated, isClosed })}
+          />
+        </div>
+      )}
+      {isClosed && (
+        <div className="flex flex-1 flex-col items-center justify-center gap-3 bg-sunken p-3 text-center">
+          <p className="text-base text-muted">This tab is closed. Its disk is kept.</p>
+          <button
+            ref={keyboard.target}
+            type="button"
+            className={cx(
+              "min-h-12 rounded-2xl border-2 border-text px-5 text-words font-strong",
+              request === "restart" || request === "heal" ? wantedClass : "bg-surface",
+            )}
+            onClick={(event) => !isLeaving && setClosed(event, false)}
+          >
+            Reopen {name}
+          </button>
+        </div>
+      )}
+    </section>
+  );
+}
+
+const controlClass = "flex h-9 shrink-0 items-center rounded-full";
+const wantedClass = "bg-text text-canvas";
+
+function WifiSwitch({
+  city,
+  isOn,
+  isWanted,
+  onToggle,
+}: {
+  readonly city: string;
+  readonly isOn: boolean;
+  readonly isWanted: boolean;
+  readonly onToggle: () => void;
+}) {
+  return (
+    <button
+      type="button"
+      role="switch"
+      aria-checked={isOn}
+      aria-label={`Wi-Fi ${city}`}
+      className={cx(controlClass, "gap-1.5 px-2 text-base", isWanted ? wantedClass : "hover:bg-line")}
+      onClick={onToggle}
+    >
+      Wi-Fi
+      <svg viewBox="0 0 30 18" aria-hidden="true" className="h-4.5 stroke-current" strokeWidth="2">
+        <rect
+          x="1"
+          y="1"
+          width="28"
+          height="16"
+          rx="8"
+          className={isOn ? "fill-replica stroke-replica" : "fill-none"}
+        />
+        <circle
+          cx={isOn ? 21 : 9}
+          cy="9"
+          r="5.5"
+          className={cx("stroke-none", isOn ? "fill-replica-ink" : "fill-current")}
+        />
+      </svg>
+    </button>
+  );
+}
+
+/** The same symbol as on the projector's map. */
+function markOf({ cities, pods: [pod] }: LabSnapshot, student: Student | undefined): SiteState {
+  const site = pod?.sites.find(({ id }) => id === student?.site);
+  if (pod !== undefined && site !== undefined) return siteStateIn(site, pod.view);
+  const city = cities.find((each) => each.site === student?.site);
+  return !city?.isHere ? "empty" : city.part === "customer" ? "customer" : "learner";
+}
+
+/** Close and Reopen replace each other, so the keyboard's focus has to be passed from one to the other. */
+function useFocusHandOver(isClosed: boolean) {
+  const target = useRef<HTMLButtonElement>(null);
+  const wasKeyboard = useRef(false);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `target` is the other button whenever this changes.
+  useEffect(() => {
+    if (wasKeyboard.current) target.current?.focus();
+  }, [isClosed]);
+  return {
+    target,
+    note(event: MouseEvent): void {
+      wasKeyboard.current = event.detail === 0;
+    },
+  };
+}

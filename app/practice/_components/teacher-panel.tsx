@@ -1,0 +1,141 @@
+import { useState } from "react";
+import type { Action, RunCommands } from "@/app/_shared/fault-controls/commands";
+import { joinOrigin, useJoinOrigins } from "@/app/_shared/join/join-origins";
+import { isLoopback } from "@/app/_shared/join/join-url";
+import { Address, QrCode } from "@/app/_shared/join/qr-code";
+import { consolePath } from "@/app/_shared/lab/console-link";
+import { ActNotices } from "@/app/_shared/lesson-controls/act-notices";
+import {
+  AutoAdvanceCountdown,
+  ignoreRepeatedClick,
+  NextButton,
+  usePresenterKeys,
+} from "@/app/_shared/lesson-controls/next";
+import { useLessonSteps } from "@/app/_shared/lesson-controls/use-lesson-steps";
+import { namesOfClass } from "@/app/_shared/site/names";
+import { Button } from "@/app/_shared/ui/button";
+import { AuthoredText, quotable } from "@/app/_shared/ui/lesson-language";
+import { Modal } from "@/app/_shared/ui/modal";
+import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
+import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
+import { instructionFor } from "./guidance";
+import type { useRoster } from "./roster";
+
+const controlClass =
+  "inline-flex min-h-11 items-center gap-2 rounded-[0.875rem] border border-outline bg-surface px-4 text-base font-city hover:bg-sunken disabled:opacity-50";
+
+/** The teacher's line with Next, and the few other controls that a rehearsal needs. */
+export function TeacherPanel({
+  lab,
+  lesson,
+  labKey,
+  roster,
+  isReady,
+  run,
+  latest,
+}: {
+  readonly lab: LabSnapshot;
+  readonly lesson: LessonSnapshot;
+  readonly labKey: string;
+  readonly roster: ReturnType<typeof useRoster>;
+  /** The class is complete, and the server can be reached. */
+  readonly isReady: boolean;
+  readonly run: RunCommands;
+  readonly latest: Action | undefined;
+}) {
+  const steps = useLessonSteps(lab, run);
+  const { back, runLessonCommand, warning } = steps;
+  const next = isReady ? steps.next : null;
+  usePresenterKeys(next, back);
+  const [showsCode, setShowsCode] = useState(false);
+  const { act, acts, isOver, reportToken } = lesson;
+  const instruction = instructionFor(lab, roster.students);
+  return (
+    <section aria-label="Teacher" onClickCapture={ignoreRepeatedClick} className="grid shrink-0 gap-3">
+      <div className="flex gap-x-5 gap-y-3 max-sm:flex-col">
+        <div className="min-w-0 flex-1 wrap-anywhere lg:h-36 lg:overflow-y-auto">
+          <h1 className="text-base text-muted">
+            <AuthoredText>{lesson.name}</AuthoredText>
+            {act !== null && ` · Act ${act.index + 1} of ${acts.length}`}
+          </h1>
+          <p aria-live="polite" className="text-says font-strong tracking-[-0.02em]">
+            {instruction ?? <AuthoredText>{`“${quotable(lab.teacher?.say ?? "")}”`}</AuthoredText>}
+          </p>
+          {latest?.state === "refused" && <p role="alert">That did not work. {latest.note}</p>}
+          {act === null && !isOver && (
+            <p className="mt-1 text-base text-muted">
+              Each of the four tabs is a real data centre, with its own engine and disk.
+            </p>
+          )}
+          {isOver && (
+            <p className="mt-2 flex flex-wrap gap-x-5 text-base font-city underline">
+              {reportToken !== undefined && (
+                <a href={`/report/${lab.code}#${reportToken}`} target="_blank" rel="noreferrer">
+                  Open the class report
+                </a>
+              )}
+              <a href="/lessons">Choose another lesson</a>
+            </p>
+          )}
+          <ActNotices
+            lesson={lesson}
+            teacher={lab.teacher}
+            here={lab.cities.filter(({ isHere }) => isHere).length}
+            nameOf={namesOfClass(lab)}
+            run={run}
+            runLessonCommand={runLessonCommand}
+            isBrief
+          />
+        </div>
+        <NextButton step={next} className="shrink-0 self-start max-sm:w-full sm:w-76">
+          <AutoAdvanceCountdown lab={lab} />
+        </NextButton>
+      </div>
+      <div className="flex flex-wrap gap-2.5">
+        <button type="button" disabled={back === null} className={controlClass} onClick={back ?? undefined}>
+          Back
+        </button>
+        <label className={controlClass}>
+          <input
+            type="checkbox"
+            className="size-4 accent-text"
+            checked={roster.isAutomatic}
+            onChange={({ target }) => roster.setAutomatic(target.checked)}
+          />
+          Students {(act?.task.do ?? "vote") === "vote" ? "vote" : "work"} by themselves
+        </label>
+        <button type="button" className={controlClass} onClick={() => setShowsCode(true)}>
+          Add your phone
+        </button>
+        <a href={consolePath(lab.code, labKey)} target="_blank" rel="noreferrer" className={controlClass}>
+          Open the console
+        </a>
+      </div>
+      {warning}
+      {showsCode && <PhoneCode code={lab.code} onClose={() => setShowsCode(false)} />}
+    </section>
+  );
+}
+
+function PhoneCode({ code, onClose }: { readonly code: string; readonly onClose: () => void }) {
+  const origin = joinOrigin(useJoinOrigins(code), null);
+  const url = `${origin}/lab/${code}`;
+  return (
+    <Modal title="Add your phone" onClose={onClose}>
+      <div className="mt-3 flex flex-wrap items-center gap-5">
+        <QrCode text={url} className="size-52 rounded-xl" />
+        <div className="min-w-48 flex-1">
+          <p>
+            {isLoopback(origin)
+              ? "This address only works on this computer. Connect it to a network that your phone can reach."
+              : "Scan this on the same Wi-Fi. Your phone joins the class as one more city."}
+          </p>
+          <Address url={url} className="mt-2 text-muted" />
+        </div>
+      </div>
+      <form method="dialog" className="mt-4 text-right">
+        <Button type="submit">Done</Button>
+      </form>
+    </Modal>
+  );
+}

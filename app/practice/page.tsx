@@ -1,0 +1,9 @@
+import type { Metadata } from "next";
+import { PracticeEntry } from "./_components/practice-entry";
+
+export const metadata: Metadata = { title: "Practice" };
+
+/** A whole class in one window: the projector, the teacher's Next button and four students. */
+export default function PracticePage() {
+  return <PracticeEntry />;
+}

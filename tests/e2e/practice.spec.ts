@@ -1,0 +1,191 @@
+import { expect, type Page } from "@playwright/test";
+import { must } from "../../lib/kernel/assert";
+import { axeViolations } from "../a11y/axe-violations";
+import { test } from "./fixtures";
+import { createLab, type LabServer, startLabServer } from "./lab-server";
+import { nextButton, openSeat, pressNext, showTakeaway } from "./tabs";
+
+const projector = (page: Page) => page.frameLocator("[title=Projector]");
+const seat = (page: Page, city: string) => page.frameLocator(`[title="${city}’s tab"]`);
+const teacher = (page: Page) => page.getByRole("region", { name: "Teacher" });
+const wifi = (page: Page, city: string) => page.getByRole("switch", { name: `Wi-Fi ${city}` });
+const codeOf = (page: Page) => must(new URL(page.url()).searchParams.get("lab"), "a lab code");
+
+/** Evaluates an expression in a student's frame, once its seat is running. */
+async function inSeat<T>(page: Page, city: string, expression: string): Promise<T> {
+  const element = await page.locator(`[title="${city}’s tab"]`).elementHandle();
+  const frame = must(await element?.contentFrame(), "a frame");
+  await frame.waitForFunction("window.faultline");
+  return frame.evaluate(`faultline.ready.then(() => ${expression})`);
+}
+
+async function openPractice(page: Page, server: Pick<LabServer, "origin">, query = ""): Promise<string[]> {
+  await page.goto(`${server.origin}/practice${query}`);
+  await expect(teacher(page)).toContainText("Press Next to start.");
+  return page.getByRole("heading", { level: 2 }).allTextContents();
+}
+
+async function startVoting(page: Page): Promise<void> {
+  await pressNext(page, "PageDown");
+  await expect(nextButton(page)).toContainText("Close predictions and start");
+  await pressNext(page, "PageDown");
+}
+
+/** Waits for an instruction about Wi-Fi, and flips the switches that it names. */
+async function obey(page: Page, instruction: string, cities: readonly string[]): Promise<string[]> {
+  const line = await teacher(page).getByText(instruction).innerText({ timeout: 60_000 });
+  const named = cities.filter((city) => line.includes(city));
+  for (const city of named) await wifi(page, city).click();
+  return named;
+}
+
+test("a newcomer sees a failover in four clicks, and finishes the lesson in one window", {
+  tag: "@long",
+}, async ({ page, context, server }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
+  await page.goto(server.origin);
+  await page.getByRole("link", { name: "Try it alone" }).click();
+  await nextButton(page).click();
+  await expect(nextButton(page)).toContainText("Close predictions and start");
+  await nextButton(page).click();
+  const cities = await page.getByRole("heading", { level: 2 }).allTextContents();
+  await expect(teacher(page)).toContainText("Press ✕ on Mumbai");
+  await expect(nextButton(page), "the request has no deadline").not.toContainText("automatically");
+  await page.getByRole("button", { name: "Close Mumbai" }).click();
+  await expect(page.locator("iframe")).toHaveCount(4);
+  await expect(teacher(page)).toContainText("Reopen Mumbai");
+  await page.getByRole("button", { name: "Reopen Mumbai" }).click();
+  await expect(projector(page).getByLabel("Failover times")).toContainText("Mumbai shut down");
+
+  await showTakeaway(page, "PageDown");
+  await startVoting(page);
+  expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(1);
+  await obey(page, "Turn Wi-Fi back on", cities);
+  await expect(projector(page).getByLabel("Failover times").getByRole("listitem")).toHaveText([
+    /shut down/,
+    /failure timeout/,
+  ]);
+
+  for (const result of [/Last-write-wins kept/, /^(\d+) votes during the partition\.\s*The CRDT kept \1\./]) {
+    await showTakeaway(page, "PageDown");
+    await startVoting(page);
+    expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(2);
+    await obey(page, "Turn Wi-Fi back on", cities);
+    await expect(projector(page).getByRole("heading", { name: result })).toBeVisible();
+  }
+  await showTakeaway(page, "PageDown");
+  await pressNext(page, "PageDown");
+  await expect(page.getByRole("link", { name: "Open the class report" })).toBeVisible();
+  expect(context.pages()).toHaveLength(1);
+});
+
+test("the frames are real sites, which keep their city and disk when closed or reloaded", async ({
+  page,
+  browser,
+  server,
+}) => {
+  const cities = await openPractice(page, server);
+  const code = codeOf(page);
+  const last = must(cities[3], "a fourth city");
+  await page.getByLabel("Students vote by themselves").uncheck();
+  await page.getByRole("button", { name: "Add your phone" }).click();
+  await expect(page.getByRole("img", { name: new RegExp(`QR code of .*/lab/${code}$`) })).toBeVisible();
+  await page.keyboard.press("Escape");
+  await openSeat(await browser.newContext(), `${server.origin}/lab/${code}`);
+  await expect(projector(page).getByText("5 cities are here")).toBeVisible();
+
+  // In the lobby there is no cluster, and so no fault layer.
+  await wifi(page, last).click();
+  await expect(projector(page).getByText("4 cities are here")).toBeVisible();
+  await wifi(page, last).click();
+  await expect(projector(page).getByText("5 cities are here")).toBeVisible();
+
+  await nextButton(page).click();
+  const directLinks = "faultline.state().links.filter(({ via }) => via === 'direct').length";
+  await expect.poll(() => inSeat(page, "Mumbai", directLinks)).toBe(4);
+  await expect.poll(() => inSeat(page, "Mumbai", "faultline.put('x', 7).then((r) => r.status)")).toBe("ok");
+  await expect.poll(() => inSeat(page, last, "faultline.state().keys.x")).toBe(7);
+
+  // Cut off, so that the value can only come from its disk.
+  await wifi(page, last).click();
+  await expect(wifi(page, last)).not.toBeChecked();
+  await page.getByRole("button", { name: `Close ${last}` }).press("Enter");
+  await expect(page.locator(`[title="${last}’s tab"]`)).toHaveCount(0);
+  await expect(page.getByRole("button", { name: `Reopen ${last}` })).toBeFocused();
+  await page.keyboard.press("Enter");
+  await expect.poll(() => inSeat(page, last, "faultline.state().keys.x")).toBe(7);
+  await expect(wifi(page, last)).not.toBeChecked();
+
+  await page.reload();
+  await expect(page.getByRole("heading", { level: 2 })).toHaveText(cities);
+  expect(codeOf(page)).toBe(code);
+  await expect(page.getByLabel("Students vote by themselves")).not.toBeChecked();
+  await expect.poll(() => inSeat(page, last, "faultline.state().keys.x")).toBe(7);
+
+  const stranger = await (await browser.newContext()).newPage();
+  await openPractice(stranger, server, new URL(page.url()).search);
+  expect(codeOf(stranger)).not.toBe(code);
+});
+
+test("a narrow window shows one student at a time, and bots fill a larger act", async ({ page, server }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await openPractice(page, server, "?lesson=consensus");
+  await expect(projector(page).getByText("5 cities are here")).toBeVisible();
+  await expect(page.getByRole("switch")).toHaveCount(1);
+  const other = page.getByRole("group", { name: "Student to show" }).getByRole("button").last();
+  const city = await other.innerText();
+  await other.click();
+  await expect(seat(page, city).getByRole("heading", { name: `You are ${city}.` })).toBeVisible();
+  await expect(page.getByRole("switch")).toHaveAccessibleName(`Wi-Fi ${city}`);
+  expect(await axeViolations(page)).toEqual([]);
+});
+
+test("a lesson from the editor can be rehearsed", async ({ page, server }) => {
+  await page.goto(`${server.origin}/lesson?from=hands-on`);
+  await page.getByLabel("Name of the lesson").fill("My own failover");
+  await page.getByRole("button", { name: "Rehearse" }).click();
+  await expect(teacher(page)).toContainText("Press Next to start.");
+  await expect(teacher(page)).toContainText("My own failover");
+  expect(page.url()).not.toContain("key");
+});
+
+test("practice asks for the server's key, and fetching the page creates no lab", async ({ page }) => {
+  const server = await startLabServer({ CREATE_KEY: "a-key-for-this-test" });
+  try {
+    await page.goto(`${server.origin}/practice`);
+    await page.getByLabel("Server key").fill("a-key-for-this-test");
+    await page.keyboard.press("Enter");
+    await expect(teacher(page)).toContainText("Press Next to start.");
+    await page.request.get(`${server.origin}/practice`);
+    const metrics = await (await page.request.get(`${server.origin}/metrics`)).text();
+    expect(metrics).toMatch(/^faultline_labs_created_total 1$/m);
+  } finally {
+    await server.close();
+  }
+});
+
+test("a clicker works only in the projector window that the teacher opened", async ({ page, context, server }) => {
+  const lab = await createLab(server, { lesson: "hands-on" });
+  await page.goto(lab.consoleUrl);
+  await page.getByRole("button", { name: "Add 10 bots" }).click();
+  const [own] = await Promise.all([
+    context.waitForEvent("page"),
+    page.getByRole("link", { name: "Open the projector" }).click(),
+  ]);
+  await expect(own.getByText("10 cities are here")).toBeVisible();
+  expect(own.url()).toBe(`${server.origin}/screen/${lab.code}`);
+  const copy = await context.newPage();
+  await copy.goto(own.url());
+  await expect(copy.getByText("10 cities are here")).toBeVisible();
+
+  const now = page.getByRole("region", { name: "Now" });
+  await expect(async () => {
+    await own.keyboard.press("PageDown");
+    await expect(now).toContainText("Close the primary’s tab", { timeout: 5_000 });
+  }).toPass();
+  await expect(nextButton(page)).toBeEnabled();
+  await copy.keyboard.press("PageDown");
+  // Had that started the vote, Back would ask before running the act again.
+  await own.keyboard.press("PageUp");
+  await expect(copy.getByText("10 cities are here")).toBeVisible();
+});
