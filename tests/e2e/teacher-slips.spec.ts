@@ -245,7 +245,7 @@ test("removed text disappears from the projector and the report", async ({ page,
   await expect(step(page)).toHaveText("See");
   await writer.page.getByLabel("Your line").fill("Rude word");
   await writer.page.getByLabel("Your line").press("Enter");
-  await expect(page.getByText("1have written")).toBeVisible();
+  await expect(page.getByText("1has written")).toBeVisible();
   await pressNext(page);
   const projector = await context.newPage();
   await projector.goto(`${server.origin}/screen/${lab.code}`);
