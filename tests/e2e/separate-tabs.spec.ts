@@ -5,9 +5,7 @@ import { test } from "./fixtures";
 import { openSeat, pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** The manual's numbered steps for playing the first lesson in separate tabs. */
-const steps = (
-  /\n(1\. .*?)\n\n/s.exec(readFileSync("app/docs/practice.md", "utf8"))?.[1] ?? ""
-).split("\n");
+const steps = (/\n(1\. .*?)\n\n/s.exec(readFileSync("app/docs/practice.md", "utf8"))?.[1] ?? "").split("\n");
 
 /** The first bold text in a step, which must match a button's name. */
 function buttonNameIn(step: number): string {
@@ -37,7 +35,11 @@ async function voteUntil(tabs: readonly Page[], isSeen: () => Promise<boolean>):
   await expect.poll(voteAndCheck, { timeout: 90_000, intervals: [200] }).toBe(true);
 }
 
-test("the first lesson works in separate tabs, as the manual describes", { tag: "@long" }, async ({ context, page, server }) => {
+test("the first lesson works in separate tabs, as the manual describes", { tag: "@long" }, async ({
+  context,
+  page,
+  server,
+}) => {
   test.setTimeout(400_000);
   expect(steps).toHaveLength(6);
   await page.goto(server.origin);

@@ -36,7 +36,10 @@ try {
   await pressNext(page);
   await page.getByText("Close predictions and start").waitFor();
   await pressNext(page);
-  await page.frameLocator("[title='Mumbai’s tab']").getByText(/^Saved here/).waitFor();
+  await page
+    .frameLocator("[title='Mumbai’s tab']")
+    .getByText(/^Saved here/)
+    .waitFor();
   await film(3);
   await page.getByText("Press ✕ on Mumbai").waitFor();
   await film(2.5);

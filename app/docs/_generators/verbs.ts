@@ -27,7 +27,8 @@ const commandDescriptions: Readonly<Record<Exclude<CommandVerb["do"], FaultName>
   removeText: "Masks text that a student typed. `GET /api/labs/CODE/student-text` lists the ids.",
   restoreText: "Shows removed text again.",
   repair: "Clears every link, clock and disk fault, resumes paused sites and restarts crashed ones.",
-  addBots: "Adds cities that are run by bots on the server. In a lesson, the default is as many as its largest act lacks.",
+  addBots:
+    "Adds cities that are run by bots on the server. In a lesson, the default is as many as its largest act lacks.",
   next: "Advances the lesson to its next step.",
   back: "From a prediction or the lesson's end, shows the previous act's result without changing it. Otherwise restarts the act.",
   takeaway: "Shows the act's takeaway in place of its result, or the result again.",
