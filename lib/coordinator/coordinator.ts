@@ -129,17 +129,20 @@ function onMessage(turn: Turn, member: Member, message: SiteToCoordinator): void
   }
 }
 
+/** Enough to cover a failover in the trace. */
+const maxBeatsKept = 32;
+
 function onHeartbeat(turn: Turn, member: Member, beat: Heartbeat): void {
   const { pod, now } = turn;
   if (!isCredible(pod, beat) || beat.beat <= (member.report?.beat ?? 0)) return;
   recordArrival(member, pod.view.cluster.detector, now);
   if (member.status !== "alive") {
-    const silence = `after ${seconds(now - (member.beatMono ?? member.countedFrom))} of silence`;
+    const silence = `after ${seconds(now - (member.beatsMono.at(-1) ?? member.countedFrom))} of silence`;
     recordFinding(turn, member, { state: "alive", evidence: `A heartbeat arrived ${silence}.` });
   }
   noteOnce(turn, `witnesses of ${member.site}`, null);
   member.report = beat;
-  member.beatMono = now;
+  if (member.beatsMono.push(now) > maxBeatsKept) member.beatsMono.shift();
   member.countedFrom = now;
   if (beat.viewNumber < pod.view.number) sendView(turn, member.site);
   answerBeat(turn, member, beat);
@@ -254,14 +257,14 @@ function snapshotOf(pod: PodState, mono: number): CoordinatorSnapshot {
   return {
     view: pod.view,
     syncSet: pod.syncSet.slice(),
-    sites: [...pod.sites.values()].map(({ site, status, incarnation, report, beatMono, left }) => ({
+    sites: [...pod.sites.values()].map(({ site, status, incarnation, report, beatsMono, left }) => ({
       site,
       status,
       role: report?.role ?? "replica",
       epoch: report?.epoch ?? 0,
       position: report?.position ?? origin,
       incarnation,
-      silentMs: beatMono === null ? null : mono - beatMono,
+      silentMs: beatsMono.length === 0 ? null : mono - Math.max(...beatsMono),
       hidden: report?.hidden ?? false,
       hasLeft: left,
       upstream: report?.upstream?.site ?? null,

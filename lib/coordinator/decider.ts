@@ -3,6 +3,7 @@ import type { Cluster } from "../protocol/cluster";
 import { cityOf, describeLogPosition, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { origin } from "../protocol/position";
+import type { Handover } from "../protocol/trace";
 import type { View } from "../protocol/view";
 import {
   compareLogs,
@@ -12,6 +13,7 @@ import {
   whyIneligible,
   whyNoCandidate,
 } from "./eligible";
+import { causeOfRemoval, handoverTo, oldBeatsTraced } from "./handover";
 import { fence, isLeaseOver, whyStoreDown, whyTooEarly, whyUnproven } from "./lease";
 import { hasAppliedView, type Member, memberOf, type PodState, type Turn, viewMembers } from "./pod";
 import { noteSkipped, treeUnder, whyFlapping, whyNotApplied } from "./topology";
@@ -36,7 +38,7 @@ export function decideFailover(turn: Turn): void {
     const isLeft = why === null && isGone(memberOf(pod, pod.view.primary));
     noteOnce(turn, "flapping", isLeft ? whyFlapping(pod, now) : null);
     if (why === null) return;
-    vacate(turn, why);
+    vacate(turn, why, {}, causeOfRemoval(pod, memberOf(pod, pod.view.primary)));
   }
   if (whyUnnoticed(pod, now) === null) fence(turn);
   if (whyPromotionBlocked(pod, now) !== null || !isPositionPollOver(pod, now)) return;
@@ -92,8 +94,15 @@ function whyUnnoticed({ view, incumbent, vacatedMono }: PodState, now: number): 
 }
 
 /** Issues a view without a primary, which prompts every site to report its position. `change` is merged into it. */
-export function vacate(turn: Turn, reason: string, change: Partial<View> = {}): void {
+export function vacate(
+  turn: Turn,
+  reason: string,
+  change: Partial<View> = {},
+  cause?: Handover["cause"],
+): void {
   const { pod, now } = turn;
+  const { primary: from } = pod.view;
+  pod.vacancy = from && { from, cause, beatsMono: memberOf(pod, from).beatsMono.slice(-oldBeatsTraced) };
   pod.vacatedNumber = pod.view.number + 1;
   pod.vacatedMono = now;
   pod.fenceRequestedMono = null;
@@ -107,13 +116,15 @@ function appoint(turn: Turn, member: Member, reason: string): void {
   const isRecovery =
     pod.incumbent !== null && pod.incumbent.primary !== member.site && pod.requestedPrimary === null;
   if (isRecovery) pod.recoveredMono = now;
+  const handover = handoverTo(member, turn);
+  pod.vacancy = null;
   const cluster = treeUnder(pod, member.site);
   pod.incumbent = { primary: member.site, incarnation: member.incarnation, diskLost: false };
   pod.syncSet = [];
   pod.requestedPrimary = null;
   const seed = view.seed === null ? null : member.site;
   const epoch = view.epoch + 1;
-  issueView(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason);
+  issueView(turn, { cluster, epoch, primary: member.site, seed, phase: "serving" }, reason, handover);
 }
 
 /** True once every live site has left the last primary and reported its position, or `positionPollMs` has passed. */

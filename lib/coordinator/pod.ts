@@ -4,6 +4,7 @@ import type { Heartbeat } from "../protocol/coordination/message";
 import { cityOf, listOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import type { Position } from "../protocol/position";
+import type { Handover } from "../protocol/trace";
 import type { View } from "../protocol/view";
 import type { DetectorState } from "./detector";
 import type { CoordinatorOutput, Incumbent } from "./types";
@@ -16,8 +17,8 @@ export type Member = DetectorState & {
   connected: boolean;
   /** This incarnation sent `release` and will never act again. */
   left: boolean;
-  /** When the last heartbeat of any incarnation arrived; null before the first. */
-  beatMono: number | null;
+  /** When the last few heartbeats of any incarnation arrived, oldest first. */
+  readonly beatsMono: number[];
   /** The newest heartbeat of this incarnation; null while its disk's contents are unknown. */
   report: Heartbeat | null;
   /** The lease granted here that may still run, by our clock; an older incarnation may be its holder. */
@@ -59,6 +60,8 @@ type CatchUpProgress = {
   readonly keptUpSince: number | null;
 };
 
+type Vacancy = Pick<Handover, "from" | "cause"> & { readonly beatsMono: readonly number[] };
+
 /** The whole state of one coordinator, changed in place by this folder's functions only. */
 export type PodState = {
   /** Every site of the pod in its fixed order; in mode `single` the view names only one of them. */
@@ -72,6 +75,8 @@ export type PodState = {
   /** Number of the view that removed the last primary and polled for positions. */
   vacatedNumber: number;
   vacatedMono: number;
+  /** How the last primary came to be removed, for the trace. Null once it has a successor. */
+  vacancy: Vacancy | null;
   /** True if the pod started without persisted state. */
   readonly isNew: boolean;
   /** End of the quiet period after a coordinator restart, during which no site is promoted. */

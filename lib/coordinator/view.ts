@@ -2,6 +2,7 @@ import { type Cluster, mergeName, ordersByUpdateCount } from "../protocol/cluste
 import { hasNoLog, isDecidedBySites } from "../protocol/deciders";
 import { cityOf } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
+import type { Handover } from "../protocol/trace";
 import type { View } from "../protocol/view";
 import { memberOf, type PodState, type Turn } from "./pod";
 import type { CoordinatorMemory } from "./types";
@@ -43,16 +44,17 @@ export function issueView(
   turn: Turn,
   change: Partial<Omit<View, "number" | "reason">>,
   reason: string,
+  handover?: Handover,
 ): void {
   const { pod } = turn;
   const former = pod.view.primary;
   pod.view = { ...pod.view, ...change, number: pod.view.number + 1, reason };
   if (former !== null && former !== pod.view.primary) memberOf(pod, former).demotedBy = pod.view.number;
-  announce(turn);
+  announce(turn, handover);
 }
 
 /** Persists and records the present view and sends it to everyone who is connected. */
-export function announce(turn: Turn): void {
+export function announce(turn: Turn, handover?: Handover): void {
   const { pod, outputs } = turn;
   persistMemory(turn);
   const { number, epoch, generation, seed, primary, members, cluster, phase, reason } = pod.view;
@@ -71,6 +73,7 @@ export function announce(turn: Turn): void {
       ...(ordersByUpdateCount(cluster) && { byUpdates: true }),
       phase,
       reason,
+      ...(handover && { handover }),
     },
   });
   for (const { site, connected } of pod.sites.values()) if (connected) sendView(turn, site);

@@ -319,6 +319,9 @@ function snapshotOf({ replica: { store, rule }, tombstoneGc, catchUp }: ActiveAc
     get receipts() {
       return store.receipts();
     },
+    get crdtEntries() {
+      return rule === "crdt" ? store.crdtEntries() : [];
+    },
     seen: store.seen(),
     cannotWrite: catchUp.refusal()?.why ?? null,
     tombstones: tombstoneGc.retainedCount(),

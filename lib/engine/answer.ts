@@ -90,8 +90,20 @@ export function completion({ opId: id, session, op }: InvokedOperation, outcome:
   const { f, key } = op;
   const arg = argOf(op);
   if (outcome.status === "ok") {
-    const { value, version, servedBy, epoch } = outcome;
-    return { kind: "ok", id, session, f, key, arg, value, version, servedBy, epoch };
+    const { value, version, servedBy, epoch, quorum } = outcome;
+    return {
+      kind: "ok",
+      id,
+      session,
+      f,
+      key,
+      arg,
+      value,
+      version,
+      servedBy,
+      epoch,
+      ...(quorum && { quorum }),
+    };
   }
   const { status: kind, error, why, value, servedBy, epoch } = outcome;
   return { kind, id, session, f, key, arg, error, why, value, servedBy, epoch };

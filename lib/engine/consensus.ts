@@ -59,6 +59,7 @@ import {
   endOf,
   flushTo,
   restartAt,
+  tailOf,
   truncate,
 } from "./log/log";
 import type { Mode, ModeSnapshot, RoleStatus } from "./mode";
@@ -252,7 +253,7 @@ function onPrimary(state: Consensus, from: SiteId, message: SiteMessageOf<"entri
 }
 
 function isOfThisEpoch(state: Consensus, from: SiteId, epoch: number): boolean {
-  if (epoch > state.ballot.epoch) adoptEpoch(state, epoch, `${cityOf(from)} is in a newer epoch, ${epoch}.`);
+  if (epoch > state.ballot.epoch) adoptEpoch(state, epoch, `${cityOf(from)} is in a newer term, ${epoch}.`);
   return epoch === state.ballot.epoch;
 }
 
@@ -331,6 +332,9 @@ function snapshotOf(state: Consensus, keys: ModeSnapshot["keys"]): ModeSnapshot 
     receipts: [],
     seen: state.site.shadow,
     cannotWrite: cannotWrite(state),
+    get entries() {
+      return tailOf(state.log);
+    },
   };
 }
 
@@ -351,7 +355,7 @@ function standing(state: Consensus): RoleStatus {
     case "campaign":
       return { role: "candidate", reason };
     case "primary":
-      return { role: "primary", reason };
+      return { role: "primary", reason, election: stage.election };
   }
 }
 

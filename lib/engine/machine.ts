@@ -286,6 +286,12 @@ function snapshotOf(shell: Shell, monitor: EngineSnapshot["monitor"]): EngineSna
     primary: site.leadership.primary,
     position: mode.position(),
     reigns: site.history,
+    get entries() {
+      return modeSnapshot.entries ?? [];
+    },
+    get crdtEntries() {
+      return modeSnapshot.crdtEntries ?? [];
+    },
     lagOps: modeSnapshot.lagOps,
     leaseUntilMono: role === "primary" || role === "fenced" ? site.beats.leaseUntil : null,
     syncSet: modeSnapshot.syncSet,

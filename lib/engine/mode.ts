@@ -3,6 +3,7 @@ import type { SiteId } from "../protocol/ids";
 import type { Position } from "../protocol/position";
 import type { StoredKey } from "../protocol/site/log-entry";
 import type { FullSync, SiteMessage } from "../protocol/site/message";
+import type { Election } from "../protocol/trace";
 import type { Vector } from "../protocol/vector";
 import type { Role, View } from "../protocol/view";
 import type { DiscardedWrite, EngineSnapshot, JournalRecord, Request } from "./types";
@@ -19,7 +20,7 @@ export type Portable = {
 };
 
 /** The current role, with a user-facing reason. */
-export type RoleStatus = { readonly role: Role; readonly reason: string };
+export type RoleStatus = { readonly role: Role; readonly reason: string; readonly election?: Election };
 
 /** The part of a heartbeat that only the mode knows. */
 type BeatFields = Pick<Heartbeat, "position" | "seenDigest" | "syncSet"> &
@@ -29,7 +30,12 @@ export type ModeSnapshot = Pick<
   EngineSnapshot,
   "lagOps" | "syncSet" | "keys" | "merges" | "receipts" | "seen" | "cannotWrite"
 > &
-  Partial<Pick<EngineSnapshot, "diverged" | "degraded" | "owed" | "tombstones" | "versions">>;
+  Partial<
+    Pick<
+      EngineSnapshot,
+      "diverged" | "degraded" | "owed" | "tombstones" | "versions" | "entries" | "crdtEntries"
+    >
+  >;
 
 /**
  * A replication strategy: primary-replica (`log`), active-active (`merge`), Raft (`consensus`) or leaderless

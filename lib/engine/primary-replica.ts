@@ -14,7 +14,7 @@ import {
   takeUnanswered,
 } from "./log/forwarding";
 import { memoizeVisibleKeys, storedKeys } from "./log/keys";
-import { applyThrough, assertAppliedWithinLog, endOf, flushTo, restartAt } from "./log/log";
+import { applyThrough, assertAppliedWithinLog, endOf, flushTo, restartAt, tailOf } from "./log/log";
 import type { Mode, ModeSnapshot } from "./mode";
 import { cannotWrite, standing, whyDetached } from "./primary-replica/accepting";
 import { applyFlushed, endPreparing, isDormant, prepareTenure, renewBase } from "./primary-replica/applying";
@@ -302,6 +302,9 @@ function snapshotOf(writer: PrimaryReplica, keys: ModeSnapshot["keys"]): ModeSna
     seen: site.shadow,
     cannotWrite: cannotWrite(writer),
     degraded: whyDegraded(writer),
+    get entries() {
+      return tailOf(writer.log);
+    },
   };
 }
 

@@ -33,7 +33,7 @@ export function roleStatusOf({ site, mode, rebuild }: Shell): RoleStatus {
 export function recordRoleChange(shell: Shell): boolean {
   const { site } = shell;
   if (site.view === null) return false;
-  const { role, reason } = roleStatusOf(shell);
+  const { role, reason, election } = roleStatusOf(shell);
   const { epoch } = site.leadership;
   const changed = untracedChange(site, role);
   if (site.role?.role === role && site.role.epoch === epoch && changed === null) return false;
@@ -41,7 +41,14 @@ export function recordRoleChange(shell: Shell): boolean {
   if (changed !== null) site.changeTraced = changed.above;
   const why = changed === null ? reason : `${changed.words}.`;
   const end = role === "primary" ? shell.mode.end() : null;
-  record(site, { kind: "role", role, epoch, reason: why, ...(end !== null && { end }) });
+  record(site, {
+    kind: "role",
+    role,
+    epoch,
+    reason: why,
+    ...(end !== null && { end }),
+    ...(election && { election }),
+  });
   return true;
 }
 

@@ -1,11 +1,12 @@
 import type { Json } from "../kernel/json";
 import type { Receipt } from "../merge/receipts";
+import type { CrdtEntry } from "../merge/store";
 import type { Refusal } from "../merge/typed-value";
 import type { MergeRule } from "../protocol/cluster";
 import type { CoordinatorToSite, SiteToCoordinator } from "../protocol/coordination/message";
 import type { OpId, SessionId, SiteId } from "../protocol/ids";
 import type { SiteLoad } from "../protocol/load";
-import type { Operation, Outcome } from "../protocol/operation";
+import type { AnsweringQuorum, Operation, Outcome } from "../protocol/operation";
 import type { Position, Tenure } from "../protocol/position";
 import type { SessionToken } from "../protocol/session-token";
 import type { ConsensusEntry } from "../protocol/site/consensus";
@@ -173,6 +174,8 @@ export type KeptVersions = {
   readonly lackedBy: readonly { readonly site: SiteId; readonly count: number }[];
 };
 
+/** A log entry. `op` is null for the empty entry with which a Raft leader begins its term. */
+export type ShownEntry = Position & { readonly op: Operation | null; readonly isApplied: boolean };
 export type EngineSnapshot = {
   readonly site: SiteId;
   readonly role: Role;
@@ -183,6 +186,10 @@ export type EngineSnapshot = {
   readonly position: Position;
   /** The primaries' tenures in the log, oldest first. Primary-replica only. */
   readonly reigns: readonly Tenure[];
+  /** The end of the log, oldest first. Empty in a mode without one. */
+  readonly entries: readonly ShownEntry[];
+  /** Under the `crdt` rule, what the Yjs document holds for each counter and set. Otherwise empty. */
+  readonly crdtEntries: readonly CrdtEntry[];
   /** Known distance to the primary's end of log, in entries; null where nothing is known or it means nothing. */
   readonly lagOps: number | null;
   /** When the lease ends, on the site's monotonic clock (primary of a leased mode), else null. */
@@ -236,6 +243,8 @@ export type Request = {
   wasQueued?: boolean;
   /** A more specific refusal to use on timeout. */
   timeoutRefusal?: Refusal;
+  /** Leaderless: the replicas that answered. */
+  quorum?: AnsweringQuorum;
   /** `certify`: the key's version when the write was executed. */
   basis?: string | null;
   /** The first and last epoch in which it was forwarded; null if it never was. */

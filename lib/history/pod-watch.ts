@@ -16,6 +16,7 @@ import { lossesToKeep, type PodReceipts, receiptsOf } from "./act/receipts";
 import { createService } from "./act/service";
 import { createTenures, type PrimaryChange, type Tenures } from "./act/tenures";
 import { createVotesUnderLww } from "./act/votes";
+import { createMechanisms } from "./mechanisms/mechanisms";
 import { type CompletedOp, createClientOps } from "./operations";
 import { type Absences, createAbsences } from "./outages/absences";
 import { createOutages } from "./outages/outages";
@@ -157,7 +158,16 @@ function watchRun(
   const staleReads = createStaleReads(judge.write, (op) => isLoss(judge.writeOutcomeOf(op)), service.sinceMs);
   const unreported = createUnreportedWrites();
   const loadMeter = createLoadMeter(sites, roles);
+  const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
+  const mechanisms = createMechanisms({
+    judge,
+    acked: saved.get,
+    partition: partitions.latest,
+    failovers: () => failoverTimer.all(tenures.changes()),
+    staleReads: staleReads.reads,
+  });
   const parts = [
+    mechanisms,
     loadMeter,
     siteLoads,
     unreported,
@@ -172,7 +182,6 @@ function watchRun(
     tenures,
     failoverTimer,
   ];
-  const saved = createRecent<string, AckedWrite>(maxTrackedWrites);
   /** Each session's city, for writes that `saved` has evicted before the judge. */
   const homes = createRecent<string, SiteId>(maxTrackedWrites);
   const allClients = createWriteCounts(lostWithCity, (_, city) => city);
@@ -333,7 +342,8 @@ function watchRun(
       const hasVotes =
         partitionVotes.entries.size > 0 || [...saved.entries.values()].some(({ isVote }) => isVote);
       const hasMerged = hasVotes && partitions.latest()?.healedMs != null;
-      return { ...(failover && { failover }), merges: hasMerged ? this.act(nowMs).result.merges : null };
+      const merges = hasMerged ? this.act(nowMs).result.merges : null;
+      return { ...(failover && { failover }), merges, mechanisms: [...mechanisms.latest(nowMs, merges)] };
     },
     act(nowMs, plan) {
       const attribution = attribute(plan, absences(), failoverTimer.all(tenures.changes()));
@@ -360,6 +370,7 @@ function watchRun(
           losses: losses(nowMs, winnerOver),
           savedByStudents: sumByCity(students.savedBy()),
           attribution,
+          mechanisms: (merges) => mechanisms.all(nowMs, merges, plan && attribution),
           failbackMs: failoverTimer.failbackMs(tenures.changes()),
           load: loadMeter.read(plan?.watched ?? { fromMs: 0, toMs: nowMs }),
         },

@@ -14,6 +14,7 @@ import { applyToRules, mayAgree, splitKey } from "./apply-to-rules";
 import type { LoggedOp } from "./op-log";
 import { createReceipts, type Receipt } from "./receipts";
 import type { ShownKey, ShownValue } from "./rule-view";
+import type { StoredEntry } from "./rules/crdt-content";
 import type { UpdateRefusal } from "./rules/crdt-guard";
 import { packValues } from "./rules/lww-value";
 import type { LwwSettings, Plan, ProposedWrite } from "./rules/rule";
@@ -44,6 +45,9 @@ type TransferRequest = Pick<WriteRequest, "session" | "wall"> & {
   readonly to: string;
   readonly amount: number;
 };
+
+/** What one site has put into a key of the Yjs document: its count in a counter, or an element of a set. */
+export type CrdtEntry = Omit<StoredEntry, "actor"> & { readonly key: string; readonly site: SiteId | null };
 
 /** `value` is returned to the client: a counter's new value, otherwise null. */
 type Accepted = LoggedOp & { readonly value: Json };
@@ -85,6 +89,7 @@ export type MergeStore = {
   readonly keys: (rule: MergeRule) => Readonly<Record<string, ShownKey>>;
   readonly values: (rule: MergeRule) => Readonly<Record<string, Json>>;
   readonly digest: (rule: MergeRule) => string;
+  readonly crdtEntries: () => readonly CrdtEntry[];
   readonly receipts: () => readonly Receipt[];
   /** The number of writes applied from each stream. */
   readonly seen: () => Vector;
@@ -158,6 +163,14 @@ export function createMergeStore(
     keys: (rule) => state.views[rule].keys(),
     values: (rule) => state.views[rule].values(),
     digest: (rule) => state.views[rule].digest(),
+    crdtEntries: () =>
+      [...state.known.keys()].flatMap((key) =>
+        (state.rules.by.crdt.stored?.(key) ?? []).map(({ actor, ...entry }) => ({
+          ...entry,
+          key,
+          site: state.owners.get(podIndexOf(actor)) ?? null,
+        })),
+      ),
     receipts: () => state.receipts?.list() ?? [],
     seen: () => state.seen,
     past: () => ({ ...state.past }),

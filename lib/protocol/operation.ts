@@ -128,6 +128,11 @@ export function argOf(op: Operation): Json {
 /** Primary-replica: the log position that the response reflects. It becomes the session token. */
 const position = z.optional(positionSchema);
 
+const sites = z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod));
+/** The sites whose answers made a quorum for a key with this many `replicas`, and the stand-ins among them. */
+export const quorumSchema = z.object({ sites, replicas: z.int(), standIns: z.optional(sites) });
+export type AnsweringQuorum = z.infer<typeof quorumSchema>;
+
 /** An operation's result. `version` is the id of the write made or read, or null for the initial state. */
 export const outcomeSchema = z.discriminatedUnion("status", [
   z.object({
@@ -144,6 +149,8 @@ export const outcomeSchema = z.discriminatedUnion("status", [
     context: z.optional(vectorSchema),
     /** Multi-writer modes with session guarantees: merged into the session token. */
     mark: z.optional(sessionMarkSchema),
+    /** Leaderless mode only. */
+    quorum: z.optional(quorumSchema),
   }),
   z.object({
     status: z.enum(["fail", "unknown"]),

@@ -3,7 +3,9 @@ import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
 import { cityLossSchema } from "./lab/seat";
 import { outageSchema, podMetricsSchema } from "./lab/snapshot";
+import { limits } from "./limits";
 import { loadSampleSchema } from "./load";
+import { quorumSchema } from "./operation";
 import { positionSchema } from "./position";
 import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";
@@ -35,6 +37,29 @@ const operationFields = {
   key: z.string(),
   arg: json,
 };
+
+const sites = z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod));
+
+/** What the coordinator knew when it replaced the primary `from`. Times are in ms before the event. */
+const handoverSchema = z.object({
+  from: siteIdSchema,
+  /** Absent if an operator, a restart or a lost disk ended its tenure. */
+  cause: z.optional(z.enum(["released", "silent"])),
+  removedMs: z.number(),
+  /** When the last heartbeats of the old and the new primary arrived, oldest first. */
+  oldBeatsMs: z.array(z.number()),
+  newBeatsMs: z.array(z.number()),
+  heartbeatMs: z.number(),
+  /** Absent for a detector that has no fixed timeout. */
+  timeoutMs: z.optional(z.number()),
+  /** The end of each candidate's log, including the winner's. */
+  logs: z.array(z.object({ site: siteIdSchema, lsn: z.int() })),
+});
+export type Handover = z.infer<typeof handoverSchema>;
+
+/** The sites that voted for a Raft leader, out of all `voters`, and the log index at which its term begins. */
+const electionSchema = z.object({ votedBy: sites, voters: sites, index: z.int() });
+export type Election = z.infer<typeof electionSchema>;
 
 /** A write entered this site's log or store (`append`: accepted here; `apply`: arrived from another site). */
 export const arrivalSchema = z.object({
@@ -79,6 +104,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     version: z.nullable(z.string()),
     servedBy: z.string(),
     epoch: z.int(),
+    quorum: z.optional(quorumSchema),
   }),
   z.object({
     ...stamp,
@@ -117,6 +143,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     reason: z.string(),
     /** The end of a new primary's log. Later entries are not in its history. */
     end: z.optional(positionSchema),
+    election: z.optional(electionSchema),
   }),
   z.object({
     ...stamp,
@@ -136,6 +163,7 @@ export const traceEventSchema = z.discriminatedUnion("kind", [
     byUpdates: z.optional(z.literal(true)),
     phase: z.string(),
     reason: z.string(),
+    handover: z.optional(handoverSchema),
   }),
   z.object({
     ...stamp,

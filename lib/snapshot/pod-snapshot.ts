@@ -6,7 +6,7 @@ import {
   type WriteConflict,
 } from "../history/writes/conflicts";
 import { runningBalancers } from "../protocol/balancers";
-import { everySiteWrites, isCertified, votersOf } from "../protocol/deciders";
+import { everySiteWrites, isCertified, isDecidedBySites, votersOf } from "../protocol/deciders";
 import { type FaultState, injectedLatencyMs, isSevered, siteCondition } from "../protocol/faults";
 import type { PodId, SiteId } from "../protocol/ids";
 import type { SideSnapshot } from "../protocol/lab/lesson";
@@ -110,9 +110,22 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
     conflicts: sources.conflicts.map((conflict) => conflictSnapshot(conflict, nameOf)),
     sides: sides.length === 0 ? [] : sideSnapshots(sides, sidesFrom(sources)),
     ...(isBalancerDown(sources) && { isBalancerDown: true }),
+    ...countdownOf(sources),
     cutSinceMs: sources.cut?.sinceMs ?? null,
     nowMs: sources.nowMs,
   };
+}
+
+/** Only where a fixed timeout at the coordinator is what decides. */
+function countdownOf({
+  coordinator: { view, sites },
+  nowMs,
+}: PodObservation): Pick<PodSnapshot, "countdown"> {
+  const { mode, detector } = view.cluster;
+  const primary = sites.find(({ site }) => site === view.primary);
+  const isTimed = mode === "active-passive" && detector.kind === "fixed" && !isDecidedBySites(view.cluster);
+  if (!isTimed || primary?.silentMs == null || primary.silentMs <= detector.heartbeatMs) return {};
+  return { countdown: { lastBeatMs: Math.round(nowMs - primary.silentMs), timeoutMs: detector.timeoutMs } };
 }
 
 function isBalancerDown({ coordinator, faults }: PodObservation): boolean {

@@ -11,7 +11,11 @@ export function redactSnapshot(snapshot: LabSnapshot, removedText: readonly stri
     ...snapshot,
     removedText: [...removedText],
     lesson: lesson && { ...lesson, acts: within(lesson.acts) },
-    pods: pods.map((pod) => ({ ...pod, conflicts: within(pod.conflicts) })),
+    pods: pods.map((pod) => ({
+      ...pod,
+      conflicts: within(pod.conflicts),
+      ...(pod.latest && { latest: within(pod.latest) }),
+    })),
   };
 }
 

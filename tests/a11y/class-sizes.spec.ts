@@ -9,12 +9,14 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => gallery.close());
 
-test("the report and the scenes without a map fit at 5, 40 and 300 students", async ({ page }) => {
+test("the report, the diagrams and the scenes without a map fit small and large classes", async ({
+  page,
+}) => {
   test.slow();
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto(`${gallery.origin}/?theme=projector`);
   const all = await page.evaluate(() => Reflect.get(window, "states") as Pick<PageState, "name" | "on">[]);
-  const states = all.filter(({ name }) => /^class-\d+-(?!map|lobby|console)/.test(name));
+  const states = all.filter(({ name }) => /^(class-\d+-(?!map|lobby|console)|mechanism-)/.test(name));
   expect(states.length).toBeGreaterThan(20);
   for (const { name, on } of states) {
     for (const surface of on) {

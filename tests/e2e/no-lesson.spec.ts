@@ -2,7 +2,7 @@ import { expect } from "@playwright/test";
 import { must } from "../../lib/kernel/assert";
 import { test } from "./fixtures";
 import { command, createLab, readLab } from "./lab-server";
-import { openClass, openSeat, primaryOf, putUntilOk, run, siteOf, waitForMesh } from "./tabs";
+import { openClass, openDetails, openSeat, primaryOf, putUntilOk, run, siteOf, waitForMesh } from "./tabs";
 
 test("without a lesson, the projector shows the join code until a fault, then the losses", async ({
   context,
@@ -111,4 +111,45 @@ test("a partition drawn from the heading keeps its colours, and its merge is com
   for (const tab of tabs.slice(1)) await run(tab, "increment", "votes", 1);
   await page.getByRole("button", { name: "Heal everything" }).click();
   await expect(page.locator("footer")).toContainText("last-write-wins keeps 1 and a CRDT keeps 2.");
+  await page.getByRole("button", { name: "Why?" }).click();
+  await expect(page.locator("[data-mechanism=lww] tfoot")).toHaveText("After the merge1");
+  await expect(page.locator("[data-mechanism=crdt] tfoot")).toContainText("= 2");
+});
+
+test("the projector shows the timeout running out and then its diagram, and Details shows the log", async ({
+  context,
+  page,
+  server,
+}) => {
+  const lab = await createLab(server, { preset: "postgres-async", sites: 2 });
+  await page.goto(`${server.origin}/screen/${lab.code}`);
+  const tabs = await openClass(context, server, lab, 2);
+  await waitForMesh(tabs);
+  const primary = await primaryOf(tabs);
+  await putUntilOk(primary, "seat", "A1");
+  await openDetails(primary);
+  await expect(primary.page.getByRole("row", { name: /^1 1, Mumbai .*seat.*A1/ })).toBeVisible();
+
+  await command(server, lab, { do: "configure", cluster: { detector: { timeoutMs: 8_000 } } });
+  await putUntilOk(primary, "seat", "B2");
+  await command(server, lab, { do: "crash", site: primary.site });
+  await expect(page.getByText(/^No heartbeat from Mumbai for/)).toBeVisible();
+  await expect(page.locator("[data-mechanism=heartbeats]")).toContainText(
+    /Mumbai went silent, and was declared dead after the .* timeout\. Frankfurt was promoted/,
+  );
+});
+
+test("the shared page is one tap away, and Details shows the CRDT's counts", async ({ context, server }) => {
+  const lab = await createLab(server, { preset: "yjs", sites: 2 });
+  const tabs = await openClass(context, server, lab, 2);
+  await waitForMesh(tabs);
+  for (const [i, tab] of tabs.entries()) await run(tab, "increment", "votes", i + 2);
+  const tab = must(tabs[0], "the first tab");
+  await tab.page.getByRole("button", { name: "Shared page" }).click();
+  await expect(tab.page.getByRole("textbox", { name: /^Merged(?!.*read-only)/ })).toBeEditable();
+  await tab.page.getByRole("button", { name: "Close" }).click();
+  await openDetails(tab);
+  const contents = tab.page.getByRole("region", { name: "Inside the CRDT" });
+  await expect(contents).toContainText("They add up to 5.");
+  await expect(contents).toContainText("Frankfurt 3");
 });

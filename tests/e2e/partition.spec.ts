@@ -53,7 +53,10 @@ test("the shared page diverges during a partition and Yjs merges both halves aft
   const [a, b, c, d] = tabs;
   if (a === undefined || b === undefined || c === undefined || d === undefined) throw new Error("four tabs");
   await openDetails(...tabs);
-  for (const tab of tabs) await tab.page.getByRole("checkbox", { name: "Type in both" }).uncheck();
+  for (const tab of tabs)
+    await tab.page
+      .getByRole("checkbox", { name: "Copy my typing from the first box to the second" })
+      .uncheck();
   await mergedEditor(a).fill("hello ");
   for (const tab of tabs) await expectText(mergedEditor(tab), "hello ");
   await command(server, lab, {

@@ -15,7 +15,7 @@ const codeOf = (page: Page) => must(new URL(page.url()).searchParams.get("lab"),
 async function inSeat<T>(page: Page, city: string, expression: string): Promise<T> {
   const element = await page.locator(`[title="${city}’s tab"]`).elementHandle();
   const frame = must(await element?.contentFrame(), "a frame");
-  await frame.waitForFunction("window.faultline");
+  await frame.waitForFunction(() => "faultline" in window);
   return frame.evaluate(`faultline.ready.then(() => ${expression})`);
 }
 
@@ -33,7 +33,7 @@ async function startVoting(page: Page): Promise<void> {
 
 /** Waits for an instruction about Wi-Fi, and flips the switches that it names. */
 async function obey(page: Page, instruction: string, cities: readonly string[]): Promise<string[]> {
-  const line = await teacher(page).getByText(instruction).innerText({ timeout: 60_000 });
+  const line = (await teacher(page).getByText(instruction).textContent({ timeout: 60_000 })) ?? "";
   const named = cities.filter((city) => line.includes(city));
   for (const city of named) await wifi(page, city).click();
   return named;
@@ -58,6 +58,8 @@ test("a newcomer sees a failover in four clicks, and finishes the lesson in one 
   await expect(projector(page).getByLabel("Failover times")).toContainText("Mumbai shut down");
 
   await showTakeaway(page, "PageDown");
+  await expect(projector(page).locator("[data-mechanism=heartbeats]")).toContainText("released its lease");
+  await expect(seat(page, "Mumbai").locator("[data-mechanism=heartbeats]")).toContainText("Mumbai you");
   await startVoting(page);
   expect(await obey(page, "Turn off Wi-Fi", cities)).toHaveLength(1);
   await obey(page, "Turn Wi-Fi back on", cities);
@@ -75,8 +77,10 @@ test("a newcomer sees a failover in four clicks, and finishes the lesson in one 
   }
   await showTakeaway(page, "PageDown");
   await pressNext(page, "PageDown");
-  await expect(page.getByRole("link", { name: "Open the class report" })).toBeVisible();
+  const report = await page.getByRole("link", { name: "Open the class report" }).getAttribute("href");
   expect(context.pages()).toHaveLength(1);
+  await page.goto(new URL(must(report, "the report's address"), server.origin).href);
+  await expect(page.locator("[data-mechanism]")).toHaveCount(4);
 });
 
 test("the frames are real sites, which keep their city and disk when closed or reloaded", async ({
@@ -133,7 +137,7 @@ test("a narrow window shows one student at a time, and bots fill a larger act", 
   await expect(projector(page).getByText("5 cities are here")).toBeVisible();
   await expect(page.getByRole("switch")).toHaveCount(1);
   const other = page.getByRole("group", { name: "Student to show" }).getByRole("button").last();
-  const city = await other.innerText();
+  const city = (await other.textContent()) ?? "";
   await other.click();
   await expect(seat(page, city).getByRole("heading", { name: `You are ${city}.` })).toBeVisible();
   await expect(page.getByRole("switch")).toHaveAccessibleName(`Wi-Fi ${city}`);
@@ -164,7 +168,11 @@ test("practice asks for the server's key, and fetching the page creates no lab",
   }
 });
 
-test("a clicker works only in the projector window that the teacher opened", async ({ page, context, server }) => {
+test("a clicker works only in the projector window that the teacher opened", async ({
+  page,
+  context,
+  server,
+}) => {
   const lab = await createLab(server, { lesson: "hands-on" });
   await page.goto(lab.consoleUrl);
   await page.getByRole("button", { name: "Add 10 bots" }).click();

@@ -78,7 +78,7 @@ async function switchPreset({ console, tabs }: RunningClass, from: string, to: P
     await expect(tab.page.getByText(`This cluster models ${presetLabel(to.name)}.`)).toBeVisible();
     await expect(tab.page.getByText(`reconfigured: ${presetLabel(to.name)}`).first()).toBeVisible();
     const pattern = new RegExp(
-      `^${cityOf(tab)} is .* in epoch (\\d+)\\. Switched from “?${presetLabel(from)}”? to “${presetLabel(to.name)}”\\.`,
+      `^${cityOf(tab)} is .* in (?:epoch|term) (\\d+)\\. Switched from “?${presetLabel(from)}”? to “${presetLabel(to.name)}”\\.`,
     );
     const sentence = tab.page.getByText(pattern).first();
     await expect(sentence).toBeVisible();
@@ -185,7 +185,7 @@ test("under three deciders, closing the primary's tab causes a failover, writes 
       await primary.page.close();
       const successor = await agreedPrimary(others);
       expect((await state(successor)).epoch).toBeGreaterThan(epoch);
-      const pattern = new RegExp(`${cityOf(successor)} is primary in epoch`);
+      const pattern = new RegExp(`${cityOf(successor)} is (primary in epoch|(the )?leader in term)`);
       await expect(successor.page.getByText(pattern).first()).toBeVisible();
       await writeFromEdge(scene, `after ${name}`);
       const reopened = await openSeat(context, seat);

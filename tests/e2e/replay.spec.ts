@@ -24,6 +24,7 @@ test("a class's replay link opens the recording, its consistency checks and What
   await page.goto(`${server.origin}/replay/${lab.code}#${lab.replayToken}`);
   await expect(page.getByRole("heading", { level: 1 })).toHaveText("Monday’s class");
   await page.getByRole("button", { name: "Why?", exact: true }).click();
+  await expect(page.locator("[data-mechanism=heartbeats]")).toContainText("went silent");
   await page.getByRole("button", { name: "Check consistency guarantees" }).click();
   await expect(page.getByRole("heading", { name: "Consistency guarantees" })).toBeVisible();
   await page.getByRole("button", { name: "Back to the run" }).click();

@@ -96,7 +96,7 @@ test("an act with too few cities says so and offers to add bots", async ({ page,
   await expect(now).toContainText("designed for 5 cities.");
   await now.getByRole("button", { name: "Add 2 bots" }).click();
   await expect(now).not.toContainText("designed for");
-  await expect(page.getByRole("button", { name: /, (primary|replica), epoch/ })).toHaveCount(5, {
+  await expect(page.getByRole("button", { name: /, (leader|follower), term/ })).toHaveCount(5, {
     timeout: 60_000,
   });
 });

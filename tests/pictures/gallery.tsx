@@ -9,6 +9,7 @@ import { homeStates } from "./home-states";
 import { actCount, drawMoment, type PageOf, play } from "./lesson-pages";
 import { loadStates } from "./load-states";
 import { mapStates } from "./map-states";
+import { mechanismStates } from "./mechanism-states";
 import type { PageState } from "./page-state";
 import { pagesWith, type TeacherTexts } from "./projector-limits";
 import { reportStates } from "./report-states";
@@ -23,6 +24,7 @@ const states: readonly PageState[] = [
   ...mapStates,
   ...screenStates,
   ...takeawayStates,
+  ...mechanismStates,
   ...loadStates,
   ...seatStates,
   ...reportStates,

@@ -28,7 +28,19 @@ export const acts = bundledLessons
 export function momentsOf({ id, index }: (typeof acts)[number]): readonly Moment[] {
   const lesson = lessonNamed(id);
   if (lesson === null) throw new Error(`no lesson ${id}`);
-  return simulateMoments(lesson, index).map((lab, n) => ({ name: `${id} ${index + 1}.${n + 1}`, lab }));
+  const labs = simulateMoments(lesson, index);
+  return [...labs, ...labs.slice(-1).map(atTakeaway)].map((lab, n) => ({
+    name: `${id} ${index + 1}.${n + 1}`,
+    lab,
+  }));
+}
+
+/** Moves on from an act's result to its takeaway. */
+export function atTakeaway({ lesson, ...lab }: LabSnapshot): LabSnapshot {
+  return {
+    ...lab,
+    lesson: lesson && { ...lesson, act: lesson.act && { ...lesson.act, showsTakeaway: true } },
+  };
 }
 
 /** The same for any lesson, with one student in each of the cities `from`. */

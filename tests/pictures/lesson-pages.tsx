@@ -31,7 +31,10 @@ export function play(index: number): { readonly name: string; readonly students:
 /** Renders a page at the n-th moment of the last simulated act. */
 export function drawMoment(n: number, of: PageOf): ReactNode {
   const lab = moments[n]?.lab;
-  if (lab === undefined) return null;
+  return lab && drawPage(lab, of);
+}
+
+export function drawPage(lab: LabSnapshot, of: PageOf): ReactNode {
   if (of === "screen") return <ScreenView lab={lab} server="connected" origin="http://lab.example.edu" />;
   if (of === "console") return <Console lab={lab} />;
   return (

@@ -207,6 +207,16 @@ function engineOf(id: SiteId, snapshot: PodSnapshot): EngineSnapshot {
       { epoch: 2, by: site("london"), beginLsn: 900 },
       { epoch: 3, by: site("mumbai"), beginLsn: 1196 },
     ],
+    entries: [1195, 1196, 1197, 1198].map((lsn) => ({
+      lsn,
+      epoch: lsn < 1196 ? 2 : 3,
+      op: { f: "increment", key: "pizza", by: 1 },
+      isApplied: lsn < 1198,
+    })),
+    crdtEntries: [
+      { key: "pizza", type: "counter", site: site("mumbai"), value: 14 },
+      { key: "pizza", type: "counter", site: site("nairobi"), value: 9 },
+    ],
     lagOps: isPrimary ? 0 : 2,
     leaseUntilMono: null,
     syncSet: [],

@@ -7,7 +7,7 @@ import type { PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { primaryTerm } from "../site/names";
 import { describeSiteLoad, loadPctOf } from "../site/site-load";
-import { describeSite, siteStateIn } from "../site/site-state";
+import { describeSite, markVariantOf, siteStateIn } from "../site/site-state";
 import { type MapCity, type MapLink, type MapSide, maxDrawnSides } from "./types";
 
 /** A seat's snapshot has no load readings and no faults, so its map shows neither gauges nor cut links. */
@@ -33,6 +33,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
     .filter((city) => city.part === "customer" && isInhabited(city))
     .map((city) => rerouteClient(city, pod));
   const sites = pod.sites.filter(({ status }) => status !== "empty");
+  const members = sites.filter((site) => isMember(site, pod));
   const bots = new Set(cities.flatMap(({ site, isBot }) => (isBot ? site : [])));
   const clientsIn = new Map(cities.map((city) => [city.site, city.clients]));
   const leaders = currentPrimariesOf(pod);
@@ -69,11 +70,7 @@ export function mapModelOf(cities: readonly CitySnapshot[], pod: MapPod | null):
       })),
     ],
     links: [
-      ...replicationLinks(
-        sites.filter((site) => isMember(site, pod)),
-        leaders,
-        pod,
-      ),
+      ...(hasSinglePrimary ? replicationLinks(members, leaders, pod) : peerLinks(members, pod)),
       ...clientLinks(clients, pod),
     ],
     sides: pod.sides,
@@ -98,9 +95,11 @@ function undrawnSides({ sides }: MapPod): readonly string[] {
   return smaller.flatMap(({ cities }) => cities);
 }
 
-/** Moves a client whose site is down to the nearest live site that accepts writes, if there is one. */
+/** Moves a client whose site is down, or is a standby that serves nobody, to the nearest live site that accepts writes. */
 function rerouteClient(client: CitySnapshot, { sites, view }: MapPod): CitySnapshot {
   const liveSites = sites.filter(isSiteRunning);
+  const { mode, standby } = view.cluster;
+  if (mode === "active-passive" && standby !== "hot") return { ...client, servedBy: view.primary };
   if (liveSites.some(({ id }) => id === client.servedBy)) return client;
   const writableSites = liveSites.filter(
     ({ id }) => everySiteWrites(view.cluster.mode) || id === view.primary,
@@ -127,6 +126,7 @@ function siteFacts(site: MapSite, pod: MapPod, isBot: boolean, clients: number |
   const description = `${describeSite(site, pod.view)}${load}${botSuffix(isBot)}${clients ? `, ${describeClients(clients)}` : ""}`;
   return {
     state,
+    variant: markVariantOf(pod.view),
     description,
     isBot,
     ...(clients !== undefined && { clients }),
@@ -176,17 +176,39 @@ function replicationLinks(sites: readonly MapSite[], leaders: readonly string[],
     if (primary === undefined || primary.id === site.id || !isSiteRunning(site) || site.isUnreachable)
       return [];
     const upstream = sites.find(({ id }) => id === cascadeSourceOf(site.id, pod.view)) ?? primary;
-    const isCut = pod.faults?.links.some(
-      ({ from, to, condition }) =>
-        (condition.cut || condition.pulled) &&
-        ((from === site.id && to === upstream.id) || (from === upstream.id && to === site.id)),
-    );
     return {
       from: site.id,
       to: upstream.id,
-      kind: !isSiteRunning(upstream) ? "waiting" : isCut ? "cut" : "replication",
+      kind: !isSiteRunning(upstream) ? "waiting" : kindOfLink(site, upstream, pod),
     };
   });
+}
+
+function kindOfLink(a: MapSite, b: MapSite, { faults }: MapPod): MapLink["kind"] {
+  const isCut = faults?.links.some(
+    ({ from, to, condition }) =>
+      (condition.cut || condition.pulled) &&
+      ((from === a.id && to === b.id) || (from === b.id && to === a.id)),
+  );
+  return isCut ? "cut" : "replication";
+}
+
+const maxMeshSites = 5;
+
+/** Peers replicate to each other. So many lines would hide a larger map, which links each only to its nearest predecessor. */
+function peerLinks(sites: readonly MapSite[], pod: MapPod): MapLink[] {
+  const running = sites.filter((site) => isSiteRunning(site) && !site.isUnreachable);
+  const sides =
+    pod.sides.length === 0
+      ? [running]
+      : pod.sides.map(({ cities }) => running.filter(({ id }) => cities.includes(id)));
+  return sides.flatMap((side) =>
+    side.flatMap((site, i) => {
+      const earlier = side.slice(0, i);
+      const peers = side.length <= maxMeshSites ? earlier : [nearest(earlier, site) ?? []].flat();
+      return peers.map((peer) => ({ from: site.id, to: peer.id, kind: kindOfLink(site, peer, pod) }));
+    }),
+  );
 }
 
 function clientLinks(clients: readonly CitySnapshot[], { view, sites }: MapPod): MapLink[] {

@@ -27,7 +27,7 @@ export function CityMark({
       <HeadcountMark city={city} r={spot.r} />
     ) : (
       <g transform={`scale(${round(spot.r / markRadius[city.state])})`}>
-        <SiteMark state={city.state} />
+        <SiteMark state={city.state} variant={city.variant} />
       </g>
     );
   if (onChoose === undefined) return <g transform={at}>{mark}</g>;
@@ -222,7 +222,7 @@ function Line({ kind, from, to, em, equator, colour }: LinkProps) {
         <path d={arcPath(from, to, equator)} strokeWidth={em * 0.105} className={`fill-none ${colour}`} />
       );
     case "client":
-      return <path d={straightPath(from, to, 0, 0)} strokeWidth={em * 0.18} className="stroke-outage" />;
+      return <path d={straightPath(from, to, 0, 0)} strokeWidth={em * 0.06} className="stroke-outage" />;
     case "waiting":
       return (
         <path

@@ -1,4 +1,4 @@
-import type { SiteState } from "../site/site-state";
+import type { MarkVariant, SiteState } from "../site/site-state";
 
 /** A city as the map draws it. The map knows nothing about labs, pods or lessons. */
 export type MapCity = {
@@ -7,6 +7,7 @@ export type MapCity = {
   readonly lat: number;
   readonly lon: number;
   readonly state: SiteState;
+  readonly variant?: MarkVariant | undefined;
   /** Screen-reader description, such as "Mumbai, primary, epoch 3". */
   readonly description: string;
   /** Shown instead of the name, such as "London (primary)". */
@@ -36,7 +37,7 @@ export type MapLink = {
   readonly from: string;
   readonly to: string;
   /**
-   * `replication`: replica to primary.
+   * `replication`: replica to primary, or between two sites that both accept writes.
    * `waiting`: replica to a primary that is down.
    * `client`: client to its site.
    * `cut`: a replication link that has been cut.

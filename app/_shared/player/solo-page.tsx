@@ -1,6 +1,7 @@
 "use client";
 import { useCallback, useEffect, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { EngineSnapshot } from "@/lib/engine/types";
+import type { ClusterMode } from "@/lib/protocol/cluster";
 import { formatCount, seconds } from "@/lib/protocol/format";
 import type { SessionId } from "@/lib/protocol/ids";
 import type { Command } from "@/lib/protocol/lab/command";
@@ -209,7 +210,13 @@ function SandboxView({
         {!isEmbedded && <LoadButton client={client} capacity={pod.view.cluster.capacity} />}
         <OutageCard outage={pod.outage} atMs={state.atMs} />
         {inspectedSite !== undefined && (
-          <SiteInspector client={client} site={inspectedSite} inside={site} onClose={() => inspect(null)} />
+          <SiteInspector
+            client={client}
+            mode={pod.view.cluster.mode}
+            site={inspectedSite}
+            inside={site}
+            onClose={() => inspect(null)}
+          />
         )}
       </div>
       {!isEmbedded && <PreviousRuns client={client} state={state} />}
@@ -253,9 +260,11 @@ function SiteInspector({
   client,
   site,
   inside,
+  mode,
   onClose,
 }: {
   readonly client: SoloClient;
+  readonly mode: ClusterMode;
   readonly site: PodSiteSnapshot;
   readonly inside: EngineSnapshot | null;
   readonly onClose: () => void;
@@ -274,7 +283,7 @@ function SiteInspector({
         </button>
       </div>
       <p className="text-muted">
-        {describeSiteStatus(site)}
+        {describeSiteStatus(site, mode)}
         {inside !== null &&
           `, ${inside.lagOps === null || inside.lagOps === 0 ? "up to date" : `${formatCount(inside.lagOps, "write")} behind`}`}
       </p>

@@ -4,8 +4,10 @@ import { useEffect, useMemo, useRef, useState } from "react";
 import type { Loss, Stops } from "@/lib/history/space-time/losses";
 import type { SpaceTimeQuery, SpaceTimeWindow } from "@/lib/history/space-time/space-time";
 import { everySiteWrites } from "@/lib/protocol/deciders";
+import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import { primaryTerm } from "@/lib/protocol/primary-term";
 import type { CheckedRun } from "@/lib/solo/recorded-run";
+import { MechanismDiagrams } from "../mechanisms/mechanism-diagram";
 import { SpaceTimeDiagram } from "../space-time/space-time-diagram";
 import {
   groupStopsByKind,
@@ -28,7 +30,7 @@ import type { TimeState } from "./time-bar";
 const minSpanMs = 100;
 /** The span shown when the run has no stops. */
 const defaultSpanMs = 4000;
-const noStops: Stops = { losses: [], staleReads: [], primaryChanges: [] };
+const noStops: Stops = { losses: [], staleReads: [], primaryChanges: [], mechanisms: [] };
 
 /** What the diagram shows: a stop, or a point that the user selected (`index` is then null). */
 type DiagramFocus = Pick<Stop, "query" | "caption"> & {
@@ -36,7 +38,7 @@ type DiagramFocus = Pick<Stop, "query" | "caption"> & {
   readonly index: number | null;
 };
 
-/** The "Why?" page: explains lost writes, stale reads, failovers and violations on a space-time diagram. */
+/** The "Why?" page: explains lost writes, stale reads, failovers and violations, with their mechanisms and a space-time diagram. */
 export function Why({
   run,
   state,
@@ -143,6 +145,11 @@ export function Why({
           {loss.count} writes were lost together, including this one.
         </p>
       )}
+      <MechanismDiagrams
+        all={nearestOfEachKind(found.mechanisms, query.toMs)}
+        nameOf={nameOf}
+        className="mt-4 max-w-[100em] rounded-3xl bg-surface p-5 text-label lg:text-words"
+      />
       <div className="mt-3 h-[min(46rem,55dvh)] min-h-80">
         {slice !== null && (
           <SpaceTimeDiagram
@@ -186,6 +193,13 @@ export function Why({
       />
     </main>
   );
+}
+
+/** A run may have several failovers, and the page explains one at a time. */
+function nearestOfEachKind(all: readonly Mechanism[], atMs: number): readonly Mechanism[] {
+  const distance = (each: Mechanism) => Math.abs(each.atMs - atMs);
+  const byDistance = all.toSorted((a, b) => distance(a) - distance(b));
+  return all.filter((each) => byDistance.find(({ kind }) => kind === each.kind) === each);
 }
 
 /** Fetches a slice of the diagram. One request is in flight at a time, and only the latest is queued. */

@@ -182,7 +182,7 @@ function describeLoss({ lost, unknown, of }: Finding & { kind: "loss" }, unit: s
   if (lost > 0)
     return says(`${formatCount(lost, `saved ${unit} is`, `saved ${unit}s are`)} gone.`, value, caption, true);
   if (of === "none") return says(`No ${unit} was saved.`, `No ${unit}s to lose`, "in this act");
-  if (unknown > 0 || of === "known") return says(`No ${unit} is lost so far.`, "No known loss", caption);
+  if (unknown > 0 || of === "known") return says(`No ${unit}s lost so far.`, "No known loss", caption);
   return says(`Every ${of} ${unit} survived.`, value, caption);
 }
 
@@ -220,6 +220,7 @@ function describeSides({ names, of }: Finding & { kind: "writable-sides" }): str
 export const phaseLabels: Readonly<Record<OutagePhase, string>> = {
   detection: "detection",
   promotion: "promotion",
+  election: "election",
   "first-write": "first write saved",
   rerouting: "rerouting clients",
   repair: "until writes resumed",
@@ -228,7 +229,7 @@ export const phaseLabels: Readonly<Record<OutagePhase, string>> = {
 
 function describeCap({ cap: { isAvailable, violation }, result }: Findings): string {
   const theorem =
-    "CAP: during a partition, a system cannot be both available on every side and consistent (linearizable).";
+    "CAP: during a partition, a system cannot be both available on every side and consistent, meaning linearizable.";
   if (violation === null) {
     if (isAvailable === null) return theorem;
     return isAvailable

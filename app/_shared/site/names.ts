@@ -56,3 +56,9 @@ export function formatValueForDisplay(value: Json, nameOf: NameOf, chars = 240):
 function isLine(value: Json): boolean {
   return value !== null && typeof value === "object" && !Array.isArray(value) && "line" in value;
 }
+
+/** An element of a set: an item in a cart, or the text of a line. */
+export function describeElement(value: Json): string {
+  const text = value !== null && typeof value === "object" && "line" in value ? value.line : value;
+  return typeof text === "string" && text.length <= 40 ? text : shortValue(text, 40);
+}

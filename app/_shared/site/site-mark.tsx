@@ -1,14 +1,16 @@
-import { type SiteState, stateColours } from "./site-state";
+import { type MarkVariant, type SiteState, stateColours } from "./site-state";
 
 /** A pointy-topped hexagon of radius 10. */
 const hexagon = "M0-10 8.66-5V5L0 10-8.66 5V-5Z";
 const outerHexagon = "M0-13.2 11.43-6.6V6.6L0 13.2-11.43 6.6V-6.6Z";
 
+type MarkProps = { readonly state: SiteState; readonly variant?: MarkVariant | undefined };
+
 /**
  * A site's symbol as an SVG fragment, centred on the origin with a radius of about 10. States differ in shape and
  * glyph, not just colour. It has no accessible name.
  */
-export function SiteMark({ state }: { readonly state: SiteState }) {
+export function SiteMark({ state, variant }: MarkProps) {
   const { fill, stroke, ink } = stateColours[state];
   switch (state) {
     case "primary":
@@ -16,14 +18,29 @@ export function SiteMark({ state }: { readonly state: SiteState }) {
         <g key={state} className="crown-once">
           <path d={outerHexagon} className={`fill-none ${stroke}`} strokeWidth="1.4" />
           <path d={hexagon} className={fill} />
-          <Glyph text="P" ink={ink} />
+          <Glyph text={variant === "raft" ? "L" : "P"} ink={ink} />
         </g>
       );
     case "replica":
+      if (variant === "cold")
+        return (
+          <g key={variant} className="pulse-once">
+            <rect
+              x="-8"
+              y="-8"
+              width="16"
+              height="16"
+              rx="2.5"
+              className={`fill-surface ${stroke}`}
+              strokeWidth="2"
+            />
+            <Glyph text="C" ink="fill-text" />
+          </g>
+        );
       return (
         <g key={state} className="pulse-once">
           <circle r="9" className={fill} />
-          <Glyph text="R" ink={ink} />
+          <Glyph text={variant === "raft" ? "F" : "R"} ink={ink} />
         </g>
       );
     case "syncing":
@@ -89,10 +106,10 @@ function Glyph({ text, ink }: { readonly text: string; readonly ink: string }) {
 }
 
 /** A standalone, decorative `SiteMark` for lists and legends. */
-export function SiteIcon({ state, className }: { readonly state: SiteState; readonly className?: string }) {
+export function SiteIcon({ className, ...mark }: MarkProps & { readonly className?: string }) {
   return (
     <svg viewBox="-14 -14 28 28" aria-hidden="true" className={className ?? "size-7 shrink-0"}>
-      <SiteMark state={state} />
+      <SiteMark {...mark} />
     </svg>
   );
 }

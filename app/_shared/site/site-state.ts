@@ -1,6 +1,8 @@
+import type { ClusterMode } from "@/lib/protocol/cluster";
 import { isLearner } from "@/lib/protocol/deciders";
 import type { SeatPod } from "@/lib/protocol/lab/seat-snapshot";
 import type { PodSiteSnapshot } from "@/lib/protocol/lab/snapshot";
+import { epochTerm, roleTerm } from "@/lib/protocol/primary-term";
 import type { Role, Status, View } from "@/lib/protocol/view";
 
 /** A site's role and status, reduced to the one symbol that represents it. */
@@ -16,6 +18,16 @@ export type SiteState =
   | "diverged"
   | "dead"
   | "empty";
+
+/** Raft has a leader and followers, and a cold standby only stores backups. */
+export type MarkVariant = "raft" | "cold";
+
+export function markVariantOf({
+  cluster: { mode, standby },
+}: Pick<View, "cluster">): MarkVariant | undefined {
+  if (mode === "consensus") return "raft";
+  return mode === "active-passive" && standby === "cold" ? "cold" : undefined;
+}
 
 const byRole: Record<Role, SiteState> = {
   primary: "primary",
@@ -61,16 +73,17 @@ export function siteStateIn(
 /** "Mumbai, primary, epoch 3", followed by the status unless the site is alive. */
 export function describeSite(site: SeatPod["sites"][number], view: View): string {
   const vote = isLearner(site.id, view) ? ", non-voting" : "";
-  return `${site.city}, ${describeSiteStatus(site)}${vote}`;
+  return `${site.city}, ${describeSiteStatus(site, view.cluster.mode)}${vote}`;
 }
 
 /** Role, epoch and status, without the city's name. */
 export function describeSiteStatus(
   site: Pick<PodSiteSnapshot, "role" | "status" | "epoch" | "isUnreachable">,
+  mode: ClusterMode,
 ): string {
   if (site.status === "empty") return "nobody here yet";
   const statusSuffix = site.status === "alive" ? "" : `, ${site.status}`;
-  return `${site.role}, epoch ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
+  return `${roleTerm(site.role, mode)}, ${epochTerm(mode)} ${site.epoch}${site.isUnreachable ? ", unreachable" : statusSuffix}`;
 }
 
 /** CSS classes for each state; `ink` is for the glyph. */

@@ -121,7 +121,13 @@ export function diagramEventsOf(
   const { fromMs, toMs, roleSpans, partitions, lifecycles, strokes } = slice;
   const roles = roleSpans.flatMap(({ node, role, epoch, fromMs: atMs }) => {
     if (role === "primary")
-      return [{ node, atMs, text: `${nameOf(node)} becomes ${primary}, epoch ${epoch}` }];
+      return [
+        {
+          node,
+          atMs,
+          text: `${nameOf(node)} becomes ${primary}, ${primary === "leader" ? "term" : "epoch"} ${epoch}`,
+        },
+      ];
     return role === "dead" ? [{ node, atMs, text: `${nameOf(node)} crashes` }] : [];
   });
   const partitionEvents = partitions.flatMap((cut) => [

@@ -2,8 +2,11 @@ import { isDisruptive } from "@/lib/faults/all";
 import { unreachable } from "@/lib/kernel/assert";
 import type { Json } from "@/lib/kernel/json";
 import { presetLabel } from "@/lib/lesson/system-label";
+import type { ClusterMode } from "@/lib/protocol/cluster";
 import { describeWrite, formatCount, listOf } from "@/lib/protocol/format";
+import { epochTerm } from "@/lib/protocol/primary-term";
 import type { TraceEvent } from "@/lib/protocol/trace";
+import type { Role } from "@/lib/protocol/view";
 import type { NameOf } from "../site/names";
 import { clockTime } from "../ui/format";
 
@@ -11,13 +14,15 @@ import { clockTime } from "../ui/format";
 export function Feed({
   events,
   nameOf,
+  mode,
   count = 40,
 }: {
   readonly events: readonly TraceEvent[];
   readonly nameOf: NameOf;
+  readonly mode: ClusterMode | undefined;
   readonly count?: number;
 }) {
-  const entries = describedEvents(events, nameOf, count);
+  const entries = describedEvents(events, nameOf, count, mode);
   if (entries.length === 0) return <p className="text-muted">No events yet.</p>;
   return (
     <ol
@@ -43,22 +48,23 @@ export function describedEvents(
   events: readonly TraceEvent[],
   nameOf: NameOf,
   count: number,
+  mode?: ClusterMode,
 ): { readonly event: TraceEvent; readonly sentence: string }[] {
   const entries: { event: TraceEvent; sentence: string }[] = [];
   for (const event of events) {
     if (entries.length === count) break;
-    const sentence = describeEvent(event, nameOf);
+    const sentence = describeEvent(event, nameOf, mode);
     if (sentence !== null && sentence !== entries.at(-1)?.sentence) entries.push({ event, sentence });
   }
   return entries;
 }
 
 /** Describes cluster-level events. Operations, messages and storage events return null. */
-function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
+function describeEvent(event: TraceEvent, nameOf: NameOf, mode: ClusterMode | undefined): string | null {
   const site = nameOf(event.site);
   switch (event.kind) {
     case "role":
-      return `${site} is ${roleLabels[event.role]} in epoch ${event.epoch}. ${event.reason}`;
+      return `${site} is ${(mode === "consensus" && raftRoleLabels[event.role]) || roleLabels[event.role]} in ${epochTerm(mode)} ${event.epoch}. ${event.reason}`;
     case "view":
       return event.reason === "" ? null : event.reason;
     case "detect":
@@ -87,6 +93,7 @@ function describeEvent(event: TraceEvent, nameOf: NameOf): string | null {
   }
 }
 
+const raftRoleLabels: Partial<Record<Role, string>> = { primary: "the leader", replica: "a follower" };
 const roleLabels = {
   primary: "primary",
   replica: "a replica",

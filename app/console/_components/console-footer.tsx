@@ -9,6 +9,7 @@ import { abridge, formatCount, formatDuration, listOf } from "@/lib/protocol/for
 import type { ActTask, LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
+import { MechanismsButton } from "./mechanisms-button";
 
 const maxListedNames = 3;
 
@@ -55,6 +56,7 @@ export function ConsoleFooter({
       {pod?.latest !== undefined && <LatestResults pod={pod} />}
       <div className="ml-auto flex flex-wrap gap-x-6">
         {children}
+        {pod !== null && <MechanismsButton pod={pod} />}
         <button type="button" className="min-h-10 font-city" onClick={onDetails}>
           Details
         </button>

@@ -213,7 +213,7 @@ export function ConsoleLayout({ client, lab, labKey, isKeyKept, server, timeline
       <ScreenReaderCities cities={mapModelOf(lab.cities, pod).cities} />
       <Narrator
         sentences={[
-          describedEvents([...events].reverse(), nameOf, 1)[0]?.sentence ?? null,
+          describedEvents([...events].reverse(), nameOf, 1, pod?.view.cluster.mode)[0]?.sentence ?? null,
           pod?.conflicts[0]?.text ?? null,
         ]}
       />
@@ -278,9 +278,9 @@ function Toolbar({
     <div className="flex flex-wrap items-center gap-2.5 max-lg:order-3 max-lg:mt-3">
       <a
         href={screenUrl}
+        // biome-ignore lint/security/noBlankTarget: our own page needs a copy of this tab's storage, which has its clicker's key.
         target="_blank"
-        // The new window gets a copy of this tab's storage, and so the key that its clicker needs.
-        rel="noopener opener"
+        rel="opener"
         className={`${toolbarButtonClass} inset-ring-[1.5px] inset-ring-outline`}
       >
         Open the projector

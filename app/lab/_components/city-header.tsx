@@ -1,6 +1,6 @@
 import type { ReactNode } from "react";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
-import type { SiteState } from "@/app/_shared/site/site-state";
+import { markVariantOf, type SiteState } from "@/app/_shared/site/site-state";
 import { isLearner } from "@/lib/protocol/deciders";
 import type { RunningSeat } from "@/lib/session/view-model";
 
@@ -8,16 +8,25 @@ import type { RunningSeat } from "@/lib/session/view-model";
 export function CityHeader({
   city,
   mark,
+  pod,
   note,
 }: {
   readonly city: ReactNode;
   /** Null hides the icon, for example when the page's colour already shows the role. */
   readonly mark: SiteState | null;
+  /** The cluster, whose kind decides the letter on the icon. */
+  readonly pod?: RunningSeat["podSnapshot"];
   readonly note?: ReactNode;
 }) {
   return (
     <>
-      {mark !== null && <SiteIcon state={mark} className="size-8.5 shrink-0" />}
+      {mark !== null && (
+        <SiteIcon
+          state={mark}
+          variant={pod ? markVariantOf(pod.view) : undefined}
+          className="size-8.5 shrink-0"
+        />
+      )}
       <span className="flex min-w-0 flex-wrap items-baseline gap-x-1.5">
         {mark === "customer" && <span className="font-normal text-muted">Client in </span>}
         <b className="min-w-0 text-lead font-[650] tracking-[-0.02em]">{city}</b>

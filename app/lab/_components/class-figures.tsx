@@ -1,4 +1,5 @@
 import { WithTerms } from "@/app/_shared/glossary/term";
+import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
 import { accountOf, isPlayed } from "@/app/_shared/results/wording";
 import { namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
@@ -17,13 +18,19 @@ export function ClassHeadline({ view }: Props) {
   return account && `${account.headline.join(" ")}${account.result.missing ? " This is provisional." : ""}`;
 }
 
-export function ClassFigures({ view }: Props) {
+/** `own` is the student's city, which the diagram marks. */
+export function ClassFigures({ view, own }: Props & { readonly own?: string }) {
   const account = accountIn(view);
   if (account === null) return null;
-  const { figures, conclusion, notes, result } = account;
+  const { figures, conclusion, notes, result, mechanism } = account;
   return (
     <section className="mt-5 grow space-y-3 border-t border-line pt-3 text-base leading-snug wide:mt-9 wide:space-y-5 wide:text-aside">
       <h2 className="font-medium text-muted">Your class’s results</h2>
+      {mechanism !== null && (
+        <div className="text-label wide:text-words">
+          <MechanismDiagram data={mechanism} nameOf={namesOfClass(view.snapshot)} own={own} />
+        </div>
+      )}
       {figures.map(({ value, caption, term = "", isLoss }) => (
         <p key={caption}>
           <b className={cx("block text-title font-strong wide:text-[2.5rem]", isLoss && "text-diverged")}>

@@ -28,6 +28,9 @@ const ReviewScene = lazyComponent(async () => (await import("./takeaway-scene"))
 const MergeScene = lazyComponent(async () => (await import("./merge-scene")).MergeScene);
 const SeatOffer = lazyComponent(async () => (await import("./seat-offer")).SeatOffer);
 
+/** What Details opens on instead of its overview: the shared page, or one key under every merge rule. */
+export type DetailsTopic = "shared-page" | { readonly comparedKey: string | undefined };
+
 /** Renders the student's current scene and tracks which losses they have dismissed. */
 export function CurrentScene({
   seat,
@@ -40,8 +43,7 @@ export function CurrentScene({
   readonly seat: Seat;
   readonly view: RunningSeat;
   readonly nameOf: NameOf;
-  /** Opens Details. With a key, compares that key across merge rules. */
-  readonly onDetails: (key?: string) => void;
+  readonly onDetails: (topic?: DetailsTopic) => void;
 }) {
   const [seen, setSeen] = useScopedState<Seen>(view.pod, new Set());
   const current = sceneOf(view, seen);
@@ -118,7 +120,9 @@ export function CurrentScene({
         <Frame
           grows
           tone={isPrimary ? "primary" : "plain"}
-          header={<CityHeader city={view.city} mark={isPrimary ? null : ownMarkOf(view)} />}
+          header={
+            <CityHeader city={view.city} pod={view.podSnapshot} mark={isPrimary ? null : ownMarkOf(view)} />
+          }
           top={<QuestionHeadline question={question} leader={primaryText} />}
           footer={footer}
         >
@@ -137,7 +141,7 @@ export function CurrentScene({
       const other = nameOf(booking.other);
       return (
         <Frame
-          header={<CityHeader city={view.city} mark={ownMarkOf(view)} />}
+          header={<CityHeader city={view.city} pod={view.podSnapshot} mark={ownMarkOf(view)} />}
           top={
             <Headline size="lines" className="mt-[min(2.125rem,4dvh)]">
               {`Seat ${booking.place} is yours.\nAnd ${other}’s.`}
@@ -180,7 +184,7 @@ export function CurrentScene({
           onContinue={dismissLosses}
           onCompare={() => {
             dismissLosses();
-            onDetails(losses[0]?.what.key);
+            onDetails({ comparedKey: losses[0]?.what.key });
           }}
         />
       );
@@ -192,6 +196,9 @@ export function CurrentScene({
         <>
           {footer}
           {lossesButton}
+          {view.part === "site" && view.act === null && (
+            <FooterButton onClick={() => onDetails("shared-page")}>Shared page</FooterButton>
+          )}
         </>
       );
       const { act } = view;

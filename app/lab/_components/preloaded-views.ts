@@ -3,4 +3,5 @@
 // the code they share.
 export { ClientDetails } from "./details/client-details";
 export { Details } from "./details/details";
+export { SharedPageView } from "./details/shared-page-view";
 export { LostScene, MissedActScene } from "./lost/lost-scene";

@@ -6,7 +6,7 @@ import type { RunningSeat } from "@/lib/session/view-model";
 
 /** What a seat remembers about the current act, because server snapshots describe only the present. */
 export type SeatHistory = {
-  /** The act and pod ids. The history resets when they change. */
+  /** The act, the pod and its mode. The history resets when they change. */
   readonly of: string;
   readonly leader: string | null;
   /** The previous primary, if known. */
@@ -21,7 +21,7 @@ export function updateSeatHistory(
   past: SeatHistory | null,
   { act, podSnapshot, offline }: RunningSeat,
 ): SeatHistory {
-  const of = `${act?.id} ${podSnapshot?.id}`;
+  const of = `${act?.id} ${podSnapshot?.id} ${podSnapshot?.view.cluster.mode}`;
   const known = past?.of === of ? past : { of, leader: null, before: null, sides: [], wasOffline: false };
   const wasOffline = known.wasOffline || offline !== null;
   const leader = podSnapshot?.view.primary ?? known.leader;

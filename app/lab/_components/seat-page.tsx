@@ -19,7 +19,7 @@ import { partsFailure } from "@/lib/session/seat/engine-parts";
 import { isFramed } from "@/lib/session/seat/page-lifecycle";
 import { createSeat } from "@/lib/session/seat/seat";
 import type { RunningSeat, Seat } from "@/lib/session/view-model";
-import { CurrentScene } from "./current-scene";
+import { CurrentScene, type DetailsTopic } from "./current-scene";
 import { DetailsError } from "./details/details-error";
 import { cancelLoadWatchdog } from "./load-watchdog";
 import { ShutDownScene } from "./prompt-scene";
@@ -148,6 +148,7 @@ function OverPage({ why, code }: { readonly why: keyof typeof endMessages; reado
 }
 
 const Details = lazyComponent(async () => (await import("./preloaded-views")).Details);
+const SharedPageView = lazyComponent(async () => (await import("./preloaded-views")).SharedPageView);
 const ClientDetails = lazyComponent(async () => (await import("./preloaded-views")).ClientDetails);
 
 /** A running seat. The current scene stays mounted but hidden while Details is open. */
@@ -185,12 +186,15 @@ function SeatView({ seat, view }: { readonly seat: Seat; readonly view: RunningS
     <>
       {hasDetails && (
         <ErrorBoundary fallback={(error) => <DetailsError error={error} onClose={close} />}>
-          {view.part === "site" && (
+          {view.part === "site" && details.topic === "shared-page" && (
+            <SharedPageView seat={seat} view={view} onClose={close} />
+          )}
+          {view.part === "site" && details.topic !== "shared-page" && (
             <Details
               seat={seatTrackingCrashes}
               view={view}
               nameOf={nameOf}
-              comparedKey={details.comparedKey}
+              comparedKey={details.topic?.comparedKey ?? null}
               onClose={close}
             />
           )}
@@ -218,9 +222,8 @@ function requestOf({ act, snapshot }: RunningSeat): string | null {
 
 type Details = {
   readonly isOpen: boolean;
-  /** The key that Details was opened to compare, if any. */
-  readonly comparedKey: string | null;
-  readonly open: (key?: string) => void;
+  readonly topic: DetailsTopic | undefined;
+  readonly open: (topic?: DetailsTopic) => void;
   readonly close: () => void;
 };
 
@@ -230,7 +233,7 @@ type Details = {
  */
 function useDetails(): Details {
   const [isOpen, setOpen] = useState(false);
-  const [comparedKey, setAsked] = useState<string | null>(null);
+  const [topic, setTopic] = useState<DetailsTopic>();
   useEffect(() => {
     const onBack = () => setOpen(false);
     window.addEventListener("popstate", onBack);
@@ -238,9 +241,9 @@ function useDetails(): Details {
   }, []);
   return {
     isOpen,
-    comparedKey,
-    open: useCallback((key) => {
-      setAsked(key ?? null);
+    topic,
+    open: useCallback((next) => {
+      setTopic(next);
       if (!isFramed()) history.pushState(null, "");
       setOpen(true);
       scrollTo(0, 0);

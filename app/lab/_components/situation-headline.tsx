@@ -49,9 +49,7 @@ export function SituationHeadline({
         return (
           <>
             <Headline className="mt-4">
-              {isAlone
-                ? `You are an isolated ${primary}.`
-                : `You are ${primary} for ${sideNameMidSentence(name)}.`}
+              {isAlone ? `You are an isolated ${primary}.` : `You are the ${primary} on your side.`}
             </Headline>
             {isAlone && (
               <Subtext>
@@ -71,7 +69,7 @@ export function SituationHeadline({
               aria-hidden="true"
               className="mx-auto mt-[min(2.125rem,3.5dvh)] h-[min(13rem,24dvh)] short:h-[17dvh] [--primary-ink:#00549a] [--primary:#ffffff] wide:hidden framed:hidden"
             >
-              <SiteMark state="primary" />
+              <SiteMark state="primary" variant={primary === "leader" ? "raft" : undefined} />
             </svg>
           )}
           <Headline className="mt-[min(1.625rem,2.6dvh)]">

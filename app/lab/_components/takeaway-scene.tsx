@@ -51,6 +51,7 @@ export function TakeawayScene({
       header={
         <CityHeader
           city={view.city}
+          pod={view.podSnapshot}
           mark={isReview(view) ? null : isDown ? "dead" : ownMarkOf(view)}
           note="Takeaway"
         />
@@ -75,7 +76,7 @@ export function TakeawayScene({
           )}
         </>
       }
-      middle={<ClassFigures view={view} />}
+      middle={<ClassFigures view={view} own={view.site} />}
       footer={footer}
     />
   );
@@ -97,7 +98,7 @@ export function ReviewScene({ view, footer }: { readonly view: RunningSeat; read
           <Subtext>The class is looking back at this act.</Subtext>
         </>
       }
-      middle={<ClassFigures view={view} />}
+      middle={<ClassFigures view={view} own={view.site} />}
       footer={footer}
     />
   );

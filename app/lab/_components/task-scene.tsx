@@ -22,12 +22,7 @@ import {
 } from "./offline";
 import { OwnLoad } from "./own-load";
 import { predictionFeedback } from "./prediction-feedback";
-import {
-  describeOthers,
-  type SeatHistory,
-  useSince,
-  useVibrateOnPromotion,
-} from "./seat-history";
+import { describeOthers, type SeatHistory, useSince, useVibrateOnPromotion } from "./seat-history";
 import { type CitySituation, seatPartitionOf, situationOf, toneOf } from "./situation";
 import { PartitionBanner, SituationHeadline } from "./situation-headline";
 import { KeyValueForm, TaskControl } from "./tasks/task-control";
@@ -92,6 +87,7 @@ export function TaskScene({
       header={
         <CityHeader
           city={view.city}
+          pod={view.podSnapshot}
           mark={situation.is === "primary" || offline !== null ? null : ownMarkOf(view)}
           note={
             offline === null ? (

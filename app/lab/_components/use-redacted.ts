@@ -34,5 +34,7 @@ function redactEngine(engine: EngineSnapshot, { text, value, within }: Redactor)
     merges: Object.fromEntries(Object.entries(engine.merges).map(([rule, keys]) => [rule, value(keys)])),
     receipts: within(engine.receipts),
     discarded: within(engine.discarded),
+    entries: within(engine.entries),
+    crdtEntries: within(engine.crdtEntries),
   };
 }

@@ -1,5 +1,6 @@
 import { useEffect } from "react";
 import { everySiteWrites } from "@/lib/protocol/deciders";
+import { roleTerm } from "@/lib/protocol/primary-term";
 import type { RunningSeat, SeatView } from "@/lib/session/view-model";
 import { useSecondsLeft } from "./use-seconds-left";
 
@@ -48,5 +49,7 @@ function statusOf(view: RunningSeat): string {
   if (view.offline !== null) return "offline";
   if (view.part !== "site") return view.part === "customer" ? "client" : "waiting";
   const { role, view: current } = view.engine;
-  return role === "primary" && current !== null && everySiteWrites(current.cluster.mode) ? "active" : role;
+  if (current === null) return role;
+  const { mode } = current.cluster;
+  return role === "primary" && everySiteWrites(mode) ? "active" : roleTerm(role, mode);
 }

@@ -2,7 +2,7 @@ import { X } from "lucide-react";
 import { type MouseEvent, useEffect, useRef, useState } from "react";
 import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
-import { type SiteState, siteStateIn } from "@/app/_shared/site/site-state";
+import { markVariantOf, type SiteState, siteStateIn } from "@/app/_shared/site/site-state";
 import { cx } from "@/app/_shared/ui/cx";
 import { useSettled } from "@/app/_shared/ui/use-settled";
 import type { HandStep } from "@/lib/protocol/lab/lesson";
@@ -65,9 +65,13 @@ export function StudentTab({ lab, frame, student, request, run, onChange }: Prop
         request !== undefined && "ring-4 ring-text",
       )}
     >
-      <div className="flex h-11 shrink-0 items-center gap-1.5 bg-sunken pr-1.5 pl-2.5">
-        <SiteIcon state={isClosed ? "dead" : markOf(lab, student)} className="size-6 shrink-0" />
-        <h2 className="min-w-0 flex-1 truncate text-base font-strong">{name}</h2>
+      <div className="flex h-11 shrink-0 items-center bg-sunken pr-1 pl-2">
+        <SiteIcon
+          state={isClosed ? "dead" : markOf(lab, student)}
+          variant={lab.pods[0] && markVariantOf(lab.pods[0].view)}
+          className="size-6 shrink-0"
+        />
+        <h2 className="ml-1.5 min-w-0 flex-1 truncate text-base font-strong">{name}</h2>
         {city !== undefined && !isClosed && (
           <>
             <WifiSwitch
@@ -144,7 +148,7 @@ function WifiSwitch({
       role="switch"
       aria-checked={isOn}
       aria-label={`Wi-Fi ${city}`}
-      className={cx(controlClass, "gap-1.5 px-2 text-base", isWanted ? wantedClass : "hover:bg-line")}
+      className={cx(controlClass, "gap-1 px-1.5 text-base", isWanted ? wantedClass : "hover:bg-line")}
       onClick={onToggle}
     >
       Wi-Fi

@@ -53,7 +53,7 @@ export function TeacherPanel({
   return (
     <section aria-label="Teacher" onClickCapture={ignoreRepeatedClick} className="grid shrink-0 gap-3">
       <div className="flex gap-x-5 gap-y-3 max-sm:flex-col">
-        <div className="min-w-0 flex-1 wrap-anywhere lg:h-36 lg:overflow-y-auto">
+        <div className="min-w-0 flex-1 wrap-anywhere lg:max-h-56 lg:min-h-36 lg:overflow-y-auto">
           <h1 className="text-base text-muted">
             <AuthoredText>{lesson.name}</AuthoredText>
             {act !== null && ` · Act ${act.index + 1} of ${acts.length}`}

@@ -91,7 +91,7 @@ export function ReportSheet({
       )}
       {acts.some(hasTakeaway) && (
         <ReportSection title="Takeaways">
-          <Takeaways acts={acts} nameOf={nameOf} />
+          <Takeaways acts={acts} nameOf={nameOf} own={mine ?? undefined} />
         </ReportSection>
       )}
       {lost > 0 && (

@@ -2,6 +2,7 @@ import { cascadeSourceOf, currentPrimariesOf, mapModelOf } from "@/app/_shared/m
 import { ScreenReaderCities } from "@/app/_shared/map/marks";
 import type { MapCity } from "@/app/_shared/map/types";
 import { WorldMap } from "@/app/_shared/map/world-map";
+import { MechanismDiagrams } from "@/app/_shared/mechanisms/mechanism-diagram";
 import {
   describeUnreachable,
   partitionHeadline,
@@ -16,13 +17,15 @@ import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
 import { votersOf } from "@/lib/protocol/deciders";
 import { linkCondition } from "@/lib/protocol/faults";
-import { formatCount, seconds } from "@/lib/protocol/format";
+import { formatCount, formatSetting, seconds } from "@/lib/protocol/format";
 import type { SideSnapshot } from "@/lib/protocol/lab/lesson";
+import type { Mechanism } from "@/lib/protocol/lab/mechanism";
 import type { LabSnapshot, PodSiteSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
 import { isSiteRunning } from "@/lib/protocol/view";
 import { HowToJoin } from "./joining";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 import { isAwaitingStudents } from "./scene";
+import { ShrinkToFit } from "./shrink-to-fit";
 
 const mapMargins = { top: 5.6, right: 2.6, bottom: 3, left: 2.6 };
 /** Left margin that makes space for the QR code, in label heights. */
@@ -43,7 +46,28 @@ export function LiveMap({ lab, pod }: LiveProps) {
   const durationText =
     isPartitioned && pod.cutSinceMs !== null ? `, partitioned for ${clockTime(now - pod.cutSinceMs)}` : "";
   const showsJoinPanel = useLandscape() && isAwaitingStudents(lab);
-  const footerNote = describeLiveLosses(lab, pod) ?? (isPartitioned || showsJoinPanel ? "" : undefined);
+  const footerNote =
+    describeSilence(pod) ??
+    describeLiveLosses(lab, pod) ??
+    (isPartitioned || showsJoinPanel ? "" : undefined);
+  const diagrams = isPartitioned ? [] : recentMechanisms(pod);
+  if (diagrams.length > 0)
+    return (
+      <ProjectorFrame isLong>
+        <main className="flex min-h-0 flex-1 flex-col">
+          <Headline>{connectedHeadline(pod, lab.cities)}</Headline>
+          <ShrinkToFit className="flex flex-col justify-center px-24 py-10 portrait:px-10">
+            <MechanismDiagrams
+              all={diagrams}
+              nameOf={namesOf(pod)}
+              className={diagrams.length > 1 ? "text-[2.1rem]" : "text-[2.75rem]"}
+            />
+          </ShrinkToFit>
+          <ScreenReaderCities cities={cities} />
+        </main>
+        <ActFooter lab={lab} right={describeLiveLosses(lab, pod) ?? undefined} />
+      </ProjectorFrame>
+    );
   return (
     <ProjectorFrame>
       <main className="min-h-0 flex-1 text-wall-city">
@@ -74,6 +98,29 @@ export function LiveMap({ lab, pod }: LiveProps) {
       </main>
     </ProjectorFrame>
   );
+}
+
+/** Without a lesson there is no takeaway, so a diagram replaces the map for a while. It comes after a look at the map. */
+const diagramShownMs = { from: 3_000, to: 25_000 };
+
+function recentMechanisms({ latest, nowMs }: PodSnapshot): readonly Mechanism[] {
+  return (latest?.mechanisms ?? []).filter(
+    (each) =>
+      nowMs - each.atMs >= diagramShownMs.from &&
+      nowMs - each.atMs < diagramShownMs.to &&
+      (each.kind !== "logs" || each.missed > 0),
+  );
+}
+
+/** While nobody is writing there is no outage to show, but the timeout runs all the same. */
+function describeSilence({ countdown, view, nowMs, sites }: PodSnapshot): string | undefined {
+  const primary = sites.find(({ id }) => id === view.primary);
+  if (countdown === undefined || primary === undefined) return undefined;
+  const { lastBeatMs, timeoutMs } = countdown;
+  const silentMs = Math.min(timeoutMs, nowMs - lastBeatMs);
+  // A heartbeat that is only a little late is no news.
+  if (silentMs < 1.5 * view.cluster.detector.heartbeatMs) return undefined;
+  return `No heartbeat from ${primary.city} for ${seconds(silentMs)} (timeout: ${formatSetting(timeoutMs)})`;
 }
 
 /** Explains the counts beside city names, using one of them as the example. */

@@ -11,8 +11,9 @@ import { clockTime } from "@/app/_shared/ui/format";
 import { useTicking } from "@/app/_shared/ui/use-store";
 import { describeBalancers } from "@/lib/faults/balancer";
 import type { Cluster } from "@/lib/protocol/cluster";
-import { formatCount, seconds } from "@/lib/protocol/format";
+import { formatCount, formatSetting, seconds } from "@/lib/protocol/format";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
+import { isSiteRunning } from "@/lib/protocol/view";
 import { describeSeedWait } from "@/lib/snapshot/hints";
 import { ActFooter, Headline, ProjectorFrame } from "./projector-frame";
 
@@ -68,9 +69,13 @@ export function Outage(props: OutageProps) {
   const noMajority = describeNoMajority(pod);
   // If a partition leaves no majority, the leader has not failed: its own side can still reach it.
   const isSplitWithoutMajority = noMajority !== null && pod.sides.length > 0;
+  // A primary that is only cut off is still running, and the partition is the cause to show.
+  const isCutOff =
+    pod.sides.some(({ cities: side }) => side.some((id) => id === oldPrimaryId)) && failed?.status !== "dead";
   const shown = cities.map(({ label: _, ...city }): MapCity => {
     if (city.id === newPrimary?.id) return { ...city, label: `${city.name} (${term})`, isHighlighted: true };
     if (city.id !== oldPrimary?.id || newPrimary !== undefined || isSplitWithoutMajority) return city;
+    if (isCutOff) return { ...city, label: `${city.name} is cut off`, isHighlighted: true };
     return {
       ...city,
       state: "dead",
@@ -81,16 +86,23 @@ export function Outage(props: OutageProps) {
   const links = cities.flatMap(({ id, state }): MapLink | [] =>
     oldPrimary === undefined ||
     newPrimary !== undefined ||
-    isSplitWithoutMajority ||
+    pod.sides.length > 0 ||
     id === oldPrimary.id ||
     state === "dead"
       ? []
       : { from: id, to: oldPrimary.id, kind: "waiting" },
   );
+  const promoting = pod.sites.some((site) => site.id !== oldPrimaryId && isSiteRunning(site))
+    ? "Promoting a replica."
+    : "No replica is left to promote.";
   const failoverText =
     noAutoFailoverText[pod.view.cluster.failover] ??
-    (term === "leader" ? "Electing a new leader." : "Promoting a replica.");
-  const waiting = isGone ? `${detectionText}${failoverText}` : "No failure detected yet.";
+    (term === "leader" ? "Electing a new leader." : promoting);
+  const waiting = isGone
+    ? `${detectionText}${failoverText}`
+    : term === "leader"
+      ? "Followers wait for their election timeout."
+      : "No failure detected yet.";
   const statusText =
     newPrimary === undefined
       ? (noMajority ?? waiting)
@@ -117,10 +129,14 @@ export function Outage(props: OutageProps) {
             <small className="ml-[0.1em] text-[0.46em] tracking-normal">{unit}</small>
           </strong>
         </div>
+        {failed !== undefined && pod.countdown !== undefined && !isOver && (
+          <Countdown city={failed.city} nowMs={pod.nowMs} {...pod.countdown} />
+        )}
         <div className="min-h-0 flex-1 text-wall-foot">
           <WorldMap
             cities={shown}
             links={links}
+            sides={pod.sides.map((side) => ({ ...side, canWrite: true }))}
             margins={{ top: 1.2, right: 2.7, bottom: 3.2, left: 2.7 }}
             foot={
               <ActFooter
@@ -138,6 +154,25 @@ export function Outage(props: OutageProps) {
         </div>
       </main>
     </ProjectorFrame>
+  );
+}
+
+/** The failure timeout running out. */
+function Countdown({
+  city,
+  nowMs,
+  lastBeatMs,
+  timeoutMs,
+}: NonNullable<PodSnapshot["countdown"]> & { readonly city: string; readonly nowMs: number }) {
+  const silentMs = Math.min(timeoutMs, useTicking(nowMs, true) - lastBeatMs);
+  return (
+    <p className="flex shrink-0 items-center gap-8 bg-canvas px-24 py-3 text-wall-foot portrait:flex-wrap portrait:px-10">
+      <span className="shrink-0">{`No heartbeat from ${city} for ${seconds(silentMs)}`}</span>
+      <span aria-hidden="true" className="h-8 min-w-40 flex-1 overflow-hidden rounded-full bg-line">
+        <span style={{ width: `${(100 * silentMs) / timeoutMs}%` }} className="block h-full bg-suspect" />
+      </span>
+      <span className="shrink-0">{`timeout: ${formatSetting(timeoutMs)}`}</span>
+    </p>
   );
 }
 

@@ -3,6 +3,7 @@ import { currentPrimariesOf } from "@/app/_shared/map/map-model";
 import { Tally } from "@/app/_shared/results/tally";
 import { primaryTerm } from "@/app/_shared/site/names";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
+import { markVariantOf } from "@/app/_shared/site/site-state";
 import { hasTallScript, useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import type { LessonSnapshot } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot, PodSnapshot } from "@/lib/protocol/lab/snapshot";
@@ -33,7 +34,13 @@ export function Question({
       <main className="flex min-h-0 flex-1 flex-col px-24 pt-19 pb-10 portrait:px-10">
         <ShrinkToFit className="flex flex-col">
           <p className="flex items-center gap-5 text-[3.25rem] leading-none">
-            {primary !== undefined && <SiteIcon state="primary" className="size-21 shrink-0" />}
+            {primary !== undefined && (
+              <SiteIcon
+                state="primary"
+                variant={pod === null ? undefined : markVariantOf(pod.view)}
+                className="size-21 shrink-0"
+              />
+            )}
             {pod === null || primary === undefined
               ? `${lab.lesson?.acts[act.index]?.system}.`
               : `${primary.city} is the ${primaryTerm(pod)}.`}{" "}

@@ -37,7 +37,7 @@ export function describeAbsences(lab: LabSnapshot, scene: Scene): string | null 
   const named = citiesNamedIn(scene);
   const unnamed = names.filter((name) => !named.includes(name));
   if (unnamed.length > 0) return describeUnreachable(unnamed);
-  return showsAddress(lab, scene) ? null : "Closed your tab?";
+  return showsAddress(lab, scene) ? null : "Need to rejoin?";
 }
 
 function citiesNamedIn(scene: Scene): readonly string[] {

@@ -1,14 +1,15 @@
 import { studentsHere } from "@/app/_shared/lab/attendance";
-import { type ActAccount, accountOf, isPlayed, type Statement } from "@/app/_shared/results/wording";
-import { namesOfClass } from "@/app/_shared/site/names";
+import { MechanismDiagram } from "@/app/_shared/mechanisms/mechanism-diagram";
+import { accountOf, isPlayed, type PlayedAct, type Statement } from "@/app/_shared/results/wording";
+import { type NameOf, namesOfClass } from "@/app/_shared/site/names";
 import { cx } from "@/app/_shared/ui/cx";
 import { useLessonTextAttributes } from "@/app/_shared/ui/lesson-language";
 import { formatCount } from "@/lib/protocol/format";
 import type { ActSnapshot, Takeaway } from "@/lib/protocol/lab/lesson";
 import type { LabSnapshot } from "@/lib/protocol/lab/snapshot";
 import { ActFooter, fitFontSize, ProjectorFrame, staggerDelay } from "./projector-frame";
+import { RecoveryTimeline } from "./recovery-timeline";
 import { ShrinkToFit } from "./shrink-to-fit";
-import { PartitionSides, RecoveryTimeline } from "./takeaway-diagrams";
 
 /** The last screen of an act: the concept's name and definition over the class's own figures. */
 export function TakeawayScreen({
@@ -42,7 +43,7 @@ export function TakeawayScreen({
             {act.does === "merge" ? (
               <SolvedCount lab={lab} />
             ) : (
-              isPlayed(act) && <Measurements account={accountOf(act, namesOfClass(lab))} />
+              isPlayed(act) && <Measurements act={act} nameOf={namesOfClass(lab)} />
             )}
           </div>
         </ShrinkToFit>
@@ -52,26 +53,38 @@ export function TakeawayScreen({
   );
 }
 
-const figureLayouts = {
-  // Lines the figures up with the timeline above them.
-  recovery: "flex-1 grid-cols-[44fr_50fr] landscape:pl-[6%]",
-  partition: "shrink-0",
-  other: "flex-1 grid-cols-2 gap-x-12",
-} as const;
-
-function Measurements({ account }: { readonly account: ActAccount }) {
-  const { view, topic, figures, conclusion, notes } = account;
-  const kind = view === "none" ? "other" : topic;
+function Measurements({ act, nameOf }: { readonly act: PlayedAct; readonly nameOf: NameOf }) {
+  const account = accountOf(act, nameOf);
+  const { view, topic, figures, conclusion, notes, mechanism } = account;
+  if (mechanism !== null)
+    return (
+      <div className="text-[2.75rem]">
+        <MechanismDiagram data={mechanism} nameOf={nameOf} />
+        <p className="mt-5 text-[2.25rem] text-pretty text-muted">
+          {figures.map(({ value, caption, term = "", isLoss }) => (
+            <span key={caption}>
+              <b className={cx("font-strong", isLoss ? "text-diverged" : "text-text")}>{value}</b>
+              {topic === "recovery" ? `. ${caption} ${term}.` : ` (${`${caption} ${term}`.trim()}).`}{" "}
+            </span>
+          ))}
+          {act.asks === "sidesThatSaved" && conclusion} {notes}
+        </p>
+      </div>
+    );
+  const isRecovery = view !== "none" && topic === "recovery";
   return (
     <>
-      {kind === "recovery" && <RecoveryTimeline {...account} />}
-      <div className="flex gap-x-16 gap-y-8 portrait:flex-col">
-        {kind === "partition" && <PartitionSides {...account} />}
-        <div className={cx("grid gap-y-6 portrait:grid-cols-1", figureLayouts[kind])}>
-          {figures.map((figure) => (
-            <BigFigure key={figure.caption} figure={figure} hasRule={kind === "other"} />
-          ))}
-        </div>
+      {isRecovery && <RecoveryTimeline {...account} />}
+      {/* The first layout lines the figures up with the timeline above them. */}
+      <div
+        className={cx(
+          "grid gap-y-6 portrait:grid-cols-1",
+          isRecovery ? "grid-cols-[44fr_50fr] landscape:pl-[6%]" : "grid-cols-2 gap-x-12",
+        )}
+      >
+        {figures.map((figure) => (
+          <BigFigure key={figure.caption} figure={figure} hasRule={!isRecovery} />
+        ))}
       </div>
       <p className="mt-10 text-[2.5rem] text-pretty">
         {conclusion} <span className="text-muted">{notes}</span>

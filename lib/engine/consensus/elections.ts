@@ -96,7 +96,7 @@ export function onVoteRequest(state: Consensus, from: SiteId, message: SiteMessa
     (site.view?.cluster.raft.checkQuorum ?? true) && hasPrimary(state) && !isFromLeader;
   if (epoch > state.ballot.epoch) {
     if (ignoresCandidate) return;
-    adoptEpoch(state, epoch, `${cityOf(from)} started an election for epoch ${epoch}.`);
+    adoptEpoch(state, epoch, `${cityOf(from)} started an election for term ${epoch}.`);
   }
   const { stage, ballot } = state;
   const isFree = stage.kind === "replica" && stage.primary === null;
@@ -124,7 +124,7 @@ export function onVote(state: Consensus, from: SiteId, message: SiteMessageOf<"v
   const { stage } = state;
   const { epoch, trial, granted } = message;
   if (!(trial && granted) && epoch > state.ballot.epoch) {
-    adoptEpoch(state, epoch, `${cityOf(from)} is in a newer epoch, ${epoch}.`);
+    adoptEpoch(state, epoch, `${cityOf(from)} is in a newer term, ${epoch}.`);
     return;
   }
   if (stage.kind !== (trial ? "trial" : "campaign") || epoch !== stage.epoch || !granted) return;
@@ -181,7 +181,7 @@ function campaign(state: Consensus): void {
   const epoch = state.ballot.epoch + 1;
   persistBallot(state, { epoch, votedFor: me });
   const stage: Stage = { kind: "campaign", epoch, granted: new Set() };
-  enterStage(state, stage, `${cityOf(me)} started an election for epoch ${epoch}.`);
+  enterStage(state, stage, `${cityOf(me)} started an election for term ${epoch}.`);
   whenDurable(site, () => {
     if (state.stage !== stage) return;
     stage.granted.add(me);
@@ -198,8 +198,8 @@ function tallyVotes(state: Consensus): void {
     return;
   }
   const votes = `${stage.granted.size} of ${voters(state).length}`;
-  const reason = `${cityOf(site.identity.site)} won the election for epoch ${stage.epoch} with ${votes} votes.`;
-  becomeLeader(state, (tenure) => enterStage(state, tenure, reason));
+  const reason = `${cityOf(site.identity.site)} won the election for term ${stage.epoch} with ${votes} votes.`;
+  becomeLeader(state, [...stage.granted], (tenure) => enterStage(state, tenure, reason));
   watchQuorum(state);
   atEnd(site, state.calls.serveUnanswered);
 }
@@ -231,7 +231,7 @@ function answerVote(
 }
 
 function whyTrial(state: Consensus, epoch: number): string {
-  return `${silence(state)} It started a pre-vote for epoch ${epoch}.`;
+  return `${silence(state)} It started a pre-vote for term ${epoch}.`;
 }
 
 function silence({ upstream: { lastContactMono }, site }: Consensus): string {

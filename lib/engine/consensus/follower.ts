@@ -23,7 +23,7 @@ export function follow(state: Consensus, from: SiteId): boolean {
     enterStage(
       state,
       { ...leaderlessFollower, primary: from },
-      `${cityOf(from)} is the leader in epoch ${ballot.epoch}.`,
+      `${cityOf(from)} is the leader in term ${ballot.epoch}.`,
     );
     state.upstream = { site: from, sinceMono: site.now.mono, lastContactMono: site.now.mono };
     forwardAgain(state, from);
@@ -118,7 +118,7 @@ function appendNew(state: Consensus, from: SiteId, entries: readonly ConsensusEn
 /** Truncates after `lsn` and reports the discarded writes. */
 function truncateConflicts(state: Consensus, lsn: number, from: SiteId): void {
   const { site, log, ballot } = state;
-  const why = `It had not reached a majority when ${cityOf(from)} became the leader in epoch ${ballot.epoch}.`;
+  const why = `It had not reached a majority when ${cityOf(from)} became the leader in term ${ballot.epoch}.`;
   const lost = discardedOf(state, log.entries.slice(lsn - log.base.lsn), why);
   abandonWaitersAfter(state, lsn, from);
   truncate(log, lsn);

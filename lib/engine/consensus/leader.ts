@@ -1,6 +1,7 @@
 import { tickVector } from "../../clock/vector";
 import { err } from "../../kernel/result";
 import type { Refusal } from "../../merge/typed-value";
+import type { SiteId } from "../../protocol/ids";
 import { argOf, type Outcome, type WriteOperation } from "../../protocol/operation";
 import type { ConsensusEntry } from "../../protocol/site/consensus";
 import type { TraceBody } from "../../protocol/trace";
@@ -23,7 +24,11 @@ import {
 } from "./state";
 
 /** Becomes leader and appends the term's no-op entry. `enter` installs the new stage. */
-export function becomeLeader(state: Consensus, enter: (leader: PrimaryStage) => void): void {
+export function becomeLeader(
+  state: Consensus,
+  votedBy: readonly SiteId[],
+  enter: (leader: PrimaryStage) => void,
+): void {
   const { site, log } = state;
   const now = site.now.mono;
   const begin = { epoch: state.ballot.epoch, lsn: endOf(log).lsn + 1 };
@@ -32,6 +37,7 @@ export function becomeLeader(state: Consensus, enter: (leader: PrimaryStage) => 
     progress: new Map(
       peersOf(site).map((peer) => [peer, newProgress(voters(state).includes(peer), begin.lsn, now)]),
     ),
+    election: { votedBy: [...votedBy], voters: [...voters(state)], index: begin.lsn },
     beginLsn: begin.lsn,
     round: 0,
     sentMono: new Map(),

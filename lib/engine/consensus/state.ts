@@ -4,6 +4,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { Outcome } from "../../protocol/operation";
 import type { Position } from "../../protocol/position";
 import type { ConsensusEntry, ConsensusFullSync } from "../../protocol/site/consensus";
+import type { Election } from "../../protocol/trace";
 import type { ApplyQueue } from "../log/apply-queue";
 import type { Forwarded, Forwarder } from "../log/forwarding";
 import { type Keys, storedKeys } from "../log/keys";
@@ -90,6 +91,7 @@ export type Stage =
   | {
       readonly kind: "primary";
       readonly progress: Map<SiteId, Progress>;
+      readonly election: Election;
       /** LSN of this term's no-op entry. */
       readonly beginLsn: number;
       round: number;

@@ -7,6 +7,7 @@ import { origin, type Position } from "../../protocol/position";
 import type { LogEntry, StoredKey } from "../../protocol/site/log-entry";
 import { siteRules } from "../invariants";
 import type { Site } from "../site";
+import type { ShownEntry } from "../types";
 import { applyEntry, cloneKeys, emptyKeys, type Keys, keysFrom } from "./keys";
 
 /** A logged write's position and result. */
@@ -196,4 +197,14 @@ function unlog<Entry extends Position>({ logged, writeOf }: Log<Entry>, entry: E
 
 function positionOf({ epoch, lsn }: Position): Position {
   return { epoch, lsn };
+}
+
+const entriesShown = 8;
+
+/** The last few entries, for display. */
+export function tailOf<Entry extends Position>(log: Log<Entry>): readonly ShownEntry[] {
+  return log.entries.slice(-entriesShown).map((entry) => {
+    const { epoch, lsn } = entry;
+    return { epoch, lsn, op: log.writeOf(entry)?.op ?? null, isApplied: lsn <= log.appliedLsn };
+  });
 }

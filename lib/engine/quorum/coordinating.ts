@@ -9,12 +9,13 @@ import { returnsCount, type WriteOperation } from "../../protocol/operation";
 import type { Version } from "../../protocol/site/quorum";
 import type { TypedValue } from "../../protocol/site/replicated-op";
 import type { Vector } from "../../protocol/vector";
-import { fail, finish } from "../answer";
+import { fail, finish, isOpen } from "../answer";
 import { takeTurn } from "../capacity";
 import { siteRules } from "../invariants";
 import { whenDurable } from "../site";
 import type { Request } from "../types";
 import {
+  answeringQuorumOf,
   failIfUnavailable,
   type PreferenceList,
   preferenceListOf,
@@ -59,6 +60,7 @@ function answer(
     version,
     servedBy: site.identity.site,
     epoch,
+    ...(request.quorum && { quorum: request.quorum }),
     ...sessionFields,
   });
 }
@@ -174,6 +176,8 @@ function write(by: RequestCoordinator, request: Request, preferred: PreferenceLi
     const places = replicaSlotsOf(preferred, ackedBy);
     if (!needed?.isMet(places)) return;
     assert(places.length >= least, siteRules.quorum);
+    if (!isOpen(state.site, request)) return;
+    request.quorum = answeringQuorumOf(preferred, ackedBy);
     answer(state, request, value, version.opId, markOf(state, version));
   };
   const others = owners.filter((owner) => owner !== me);

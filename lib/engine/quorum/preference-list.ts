@@ -2,6 +2,7 @@ import { unreachable } from "../../kernel/assert";
 import type { Refusal } from "../../merge/typed-value";
 import { cityOf, listOf } from "../../protocol/format";
 import type { SiteId } from "../../protocol/ids";
+import type { AnsweringQuorum } from "../../protocol/operation";
 import { regionOf } from "../../protocol/ring";
 import type { View } from "../../protocol/view";
 import { fail, giveUp, isOpen } from "../answer";
@@ -125,6 +126,12 @@ export function replicaSlotsOf(
     ...(owners.includes(site) ? [site] : []),
     ...(standIns.get(site) ?? []).map(() => site),
   ]);
+}
+
+export function answeringQuorumOf({ owners }: PreferenceList, answered: Iterable<SiteId>): AnsweringQuorum {
+  const sites = [...answered];
+  const standIns = sites.filter((site) => !owners.includes(site));
+  return { sites, replicas: owners.length, ...(standIns.length > 0 && { standIns }) };
 }
 
 /** The answers that a read (`r`) or a write (`w`) needs; null before the first view. */

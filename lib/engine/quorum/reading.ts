@@ -7,6 +7,7 @@ import { isOpen } from "../answer";
 import { whenDurable } from "../site";
 import type { Request } from "../types";
 import {
+  answeringQuorumOf,
   type PreferenceList,
   type RequestCoordinator,
   replicaSlotsOf,
@@ -127,6 +128,8 @@ function decide(reading: Read): void {
   )
     return;
   for (const version of found) observeVersion(state, version);
+  const others = [...reading.beyond].flatMap(([site, versions]) => (versions === null ? [] : site));
+  reading.request.quorum = answeringQuorumOf(preferred, [...answers.keys(), ...others]);
   reading.decided = { found, holders: new Set() };
   for (const [each, theirs] of answers) countOrRepair(reading, each, theirs);
 }

@@ -2,6 +2,7 @@ import type { SiteId } from "../../protocol/ids";
 import type { ActLoad } from "../../protocol/lab/act-load";
 import type { ActResult } from "../../protocol/lab/lesson";
 import type { Measures } from "../../protocol/lab/measures";
+import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { CityLoss } from "../../protocol/lab/seat";
 import type { Outage } from "../../protocol/lab/snapshot";
 import type { City } from "../../scenario/cities";
@@ -45,6 +46,8 @@ export type ActMetrics = {
   /** Some site has received concurrent writes from two sides of the partition. */
   readonly hasMerged: boolean;
   readonly hadAccident: boolean;
+  /** The diagrams of how it happened. Computed on demand, and only valid until the trace grows. */
+  readonly mechanisms: () => readonly Mechanism[];
 };
 
 /** Everything tracked during the act. */
@@ -68,6 +71,7 @@ type ActEvidence = {
   readonly lostByStudents: CityCounts;
   readonly savedByStudents: CityCounts;
   readonly attribution: Attribution;
+  readonly mechanisms: (merges: ActResult["merges"]) => readonly Mechanism[];
   readonly failbackMs: number | null;
   readonly load: ActLoad | null;
   readonly losses: readonly CityLoss[];
@@ -120,6 +124,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     concurrentWritesOf([...saved.keys()].flatMap((op) => judge.write(op) ?? []));
   const ackSiteOf = (op: string) => (saved.get(op) ?? partitionVotes.get(op))?.servedBy ?? "";
   const nameOf = (site: string) => cities.find(({ id }) => id === site)?.city ?? site;
+  const merges = mergesOf(cut, { saved: acked, gone, rule, keptUnderLww: () => votes.kept(apart) });
   return {
     result: {
       downMs,
@@ -151,7 +156,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
       ...(concurrent && { concurrent }),
       ...(evidence.load !== null && { load: evidence.load }),
       ...(cut !== null && { mergeRule: rule }),
-      merges: mergesOf(cut, { saved: acked, gone, rule, keptUnderLww: () => votes.kept(apart) }),
+      merges,
     },
     measures: {
       downMs,
@@ -176,6 +181,7 @@ export function actMetricsOf(evidence: ActEvidence, nowMs: number): ActMetrics {
     undelivered,
     hasMerged: wroteApart(cut, saved, judge.write, haveMet),
     hadAccident,
+    mechanisms: () => evidence.mechanisms(merges),
   };
 }
 

@@ -35,12 +35,13 @@ export function causeOf(context: LossContext): string | null {
 /** Explains writes that were under-replicated when their site failed or was deposed. */
 function describeErasure({ lost, ackSiteOf, nameOf }: LossContext): string {
   const author = mostCommon(lost.map(({ op }) => ackSiteOf(op)));
+  const them = lost.length === 1 ? "it" : "them";
   const others = lost.map((write) => copiesOf(write, ackSiteOf(write.op)));
   if (2 * others.filter((sites) => sites.length === 0).length >= lost.length)
-    return `${nameOf(author)} had not replicated them yet`;
+    return `${nameOf(author)} had not replicated ${them} yet`;
   const few = others.reduce((a, b) => (b.length > a.length ? b : a));
   const whom = few.length > 2 ? `${few.length} cities` : listOf(few.map(nameOf));
-  return `${nameOf(author)} had replicated them only to ${whom}`;
+  return `${nameOf(author)} had replicated ${them} only to ${whom}`;
 }
 
 /** A conflicting write this much later is no coincidence: its site was paused or lagging. */

@@ -3,6 +3,7 @@
 import type { SiteId } from "../../protocol/ids";
 import type { ActLoad } from "../../protocol/lab/act-load";
 import { type ActResult, type ActSnapshot, timeToPromotionMs } from "../../protocol/lab/lesson";
+import type { Mechanism } from "../../protocol/lab/mechanism";
 import { type ClassResult, classResultOf } from "./class-result";
 import { loadTotalsOf } from "./load-totals";
 import { itemsInValue, lostUnder } from "./merged";
@@ -58,6 +59,8 @@ export type Findings = {
   readonly loss: Finding;
   /** Consecutive parts of the downtime, if that is what the act reports. */
   readonly phases: readonly { readonly phase: OutagePhase; readonly ms: number }[];
+  /** The diagram of how it happened, unless the experiment did not take place. */
+  readonly mechanism: Mechanism | null;
   /** The concept that the takeaway illustrates. */
   readonly topic: "recovery" | "partition" | "other";
   /** During a partition: whether several sides accepted writes, and what refutes linearizability. */
@@ -70,7 +73,14 @@ export type Findings = {
   readonly result: ClassResult;
 };
 
-export type OutagePhase = "detection" | "promotion" | "first-write" | "rerouting" | "repair" | "ongoing";
+export type OutagePhase =
+  | "detection"
+  | "promotion"
+  | "election"
+  | "first-write"
+  | "rerouting"
+  | "repair"
+  | "ongoing";
 
 export type MeasuredAct = Pick<ActSnapshot, "asks" | "does" | "shows" | "compareWith" | "withholdsCrdt"> & {
   readonly result: ActResult;
@@ -102,6 +112,7 @@ export function findingsOf(act: MeasuredAct): Findings {
     wait,
     loss,
     phases: isAboutLatency ? [] : phasesOf(result, wait),
+    mechanism: view === "none" ? null : (result.mechanism ?? null),
     topic: view === "load" ? "other" : topicOf(act),
     cap: capOf(result),
     includesBackground:
@@ -237,13 +248,13 @@ function waitOf({ asks, compareWith, result }: MeasuredAct): Wait {
     : { kind: "downtime", ms: downMs };
 }
 
-function phasesOf({ phases, downMs }: ActResult, { kind, ms }: Wait): Findings["phases"] {
+function phasesOf({ phases, downMs, mechanism }: ActResult, { kind, ms }: Wait): Findings["phases"] {
   if (kind === "still-down") return [{ phase: "ongoing", ms }];
   if (kind !== "downtime" && kind !== "clients-wait") return [];
   if (phases === null) return [{ phase: "repair", ms }];
   return [
     { phase: "detection", ms: phases.noticedMs },
-    { phase: "promotion", ms: phases.decidedMs },
+    { phase: mechanism?.kind === "raft" ? "election" : "promotion", ms: phases.decidedMs },
     { phase: "first-write", ms: phases.savedMs },
     ...(kind === "clients-wait" ? [{ phase: "rerouting", ms: ms - downMs } as const] : []),
   ];

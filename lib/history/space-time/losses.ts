@@ -1,4 +1,5 @@
 import type { SiteId } from "../../protocol/ids";
+import type { Mechanism } from "../../protocol/lab/mechanism";
 import type { LostWrite } from "../../protocol/lab/seat";
 import type { PrimaryChange } from "../act/tenures";
 import type { PodWatch } from "../pod-watch";
@@ -62,9 +63,11 @@ export type Stops = {
   readonly losses: readonly Loss[];
   readonly staleReads: readonly StaleRead[];
   readonly primaryChanges: readonly PrimaryChange[];
+  readonly mechanisms: readonly Mechanism[];
 };
 
 export function stopsOf(watch: PodWatch, nowMs: number, { life }: SpaceTime): Stops {
   const losses = groupLosses([...watch.losses(nowMs), ...watch.unlocatedLosses(nowMs)], life);
-  return { losses, staleReads: watch.staleReads(), primaryChanges: watch.primaryChanges() };
+  const mechanisms = watch.act(nowMs).mechanisms();
+  return { losses, staleReads: watch.staleReads(), primaryChanges: watch.primaryChanges(), mechanisms };
 }

@@ -95,6 +95,27 @@ export function readAuthor({ registers, record }: Content, key: string, field: s
   return entryOf(field === null ? registers.get(key) : record(key).get(field)).opId;
 }
 
+/** A counter's slot, with the sign and the part that no reset has cancelled, or an element that an actor added. */
+export type StoredEntry = { readonly actor: number; readonly type: "counter" | "set"; readonly value: Json };
+
+export function storedEntries({ counter, set }: Content, key: string): readonly StoredEntry[] {
+  const slots = counter(key);
+  const counts = slots
+    .keys()
+    .filter(isSlot)
+    .map((name): StoredEntry => {
+      const left = totalOf(slots, name) - Math.max(0, clearedOf(slots, name));
+      return { actor: Number(name.slice(1)), type: "counter", value: name.startsWith("-") ? -left : left };
+    });
+  const elements = set(key)
+    .keys()
+    .flatMap((name): StoredEntry | [] => {
+      const value = elementOf(name);
+      return value === undefined ? [] : { actor: Number(/\d+$/.exec(name)?.[0]), type: "set", value };
+    });
+  return [...counts.filter(({ value }) => value !== 0), ...elements];
+}
+
 /** Applies a write inside a transaction of `actor`. Text positions are clamped to the end. */
 export function applyToDocument(content: Content, op: WriteOperation, opId: OpId, actor: number): void {
   switch (op.f) {

@@ -97,6 +97,7 @@ export function createCrdtRule(site: RuleHost, observer: CrdtObserver): Rule {
       const { type, value } = crdt.typed(key) ?? absent;
       return { type, value, version: version(key) };
     },
+    stored: crdt.stored,
     version,
     versionOfField: ({ key, field }) => crdt.author(key, field),
     isPlain: () => !crdt.isWaiting(),

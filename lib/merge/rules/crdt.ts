@@ -12,6 +12,8 @@ import {
   contentIn,
   readAuthor,
   readTyped,
+  type StoredEntry,
+  storedEntries,
   textShape,
   writesFor,
 } from "./crdt-content";
@@ -28,6 +30,7 @@ export type Crdt = {
   readonly isFull: () => boolean;
   /** The key's visible value and type, or null if it is absent. */
   readonly typed: (key: string) => TypedValue | null;
+  readonly stored: (key: string) => readonly StoredEntry[];
   /** Id of the write visible in a register or record field, or null. */
   readonly author: (key: string, field: string | null) => OpId | null;
   /** Applies a local write as `actor`. Returns the base64 update, empty if nothing changed. */
@@ -152,6 +155,7 @@ export function createCrdt(): Crdt {
     plan,
     isFull,
     typed: (key) => readTyped(contentOf(key), key),
+    stored: (key) => storedEntries(contentOf(key), key),
     author: (key, field) => readAuthor(contentOf(key), key, field),
     write(op, opId, actor) {
       const current = contentOf(op.key);

@@ -9,6 +9,7 @@ import type { Receipts } from "../receipts";
 import type { ShownValue } from "../rule-view";
 import type { Refusal } from "../typed-value";
 import type { Knowledge, TombstoneStamp } from "../write";
+import type { StoredEntry } from "./crdt-content";
 import type { UpdateRefusal } from "./crdt-guard";
 import type { Context, LiveSibling } from "./siblings";
 
@@ -41,6 +42,8 @@ export type Rule = {
   readonly version?: (key: string) => string | null;
   /** The version that a patch overwrites. Undefined if versions are per key. */
   readonly versionOfField?: (op: PatchOperation) => string | null | undefined;
+  /** The parts from which the rule computes that value, for display. */
+  readonly stored?: (key: string) => readonly StoredEntry[];
   /** The causal context for a read of the key. */
   readonly read?: (key: string) => Vector;
   /** Writes announced to peers, which every writer is assumed to have read whatever its session's context. */

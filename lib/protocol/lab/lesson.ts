@@ -4,6 +4,7 @@ import { limits } from "../limits";
 import { actLoadSchema } from "./act-load";
 import { concurrentWritesSchema } from "./concurrent-writes";
 import { measureNames } from "./measures";
+import { mechanismSchema } from "./mechanism";
 
 /** The steps of every act, in order. */
 export const actSteps = ["predict", "break", "see", "explain"] as const;
@@ -195,6 +196,8 @@ export const actResultSchema = z.object({
       takenOut: z.optional(z.array(z.string())),
     }),
   ),
+  /** The diagram that explains this run. Absent if none fits the act, and in older results. */
+  mechanism: z.optional(mechanismSchema),
   /** Index of the correct answer, or null until it is known. */
   truth: z.nullable(count),
   /** Why no answer is marked. */

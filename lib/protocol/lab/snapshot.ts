@@ -11,6 +11,7 @@ import {
   sideSnapshotSchema,
   teacherSnapshotSchema,
 } from "./lesson";
+import { mechanismSchema } from "./mechanism";
 
 /** One direction of a link, as reported by its sender. */
 export const linkSnapshotSchema = z.object({
@@ -106,8 +107,14 @@ export const podSnapshotSchema = z.object({
   /** The outage under way or the last one; null before the first. */
   outage: z.nullable(outageSchema),
   figures: podMetricsSchema,
-  /** In a lab without a lesson: the last failover, and the votes of the last partition once it has healed. */
-  latest: z.optional(z.pick(actResultSchema, { failover: true, merges: true })),
+  /** In a lab without a lesson: the last failover, the votes of the last partition once it has healed, and their diagrams. */
+  latest: z.optional(
+    z.extend(z.pick(actResultSchema, { failover: true, merges: true }), {
+      mechanisms: z.optional(z.array(mechanismSchema)),
+    }),
+  ),
+  /** The coordinator's failure timeout for the primary, while its heartbeats are overdue. */
+  countdown: z.optional(z.object({ lastBeatMs: z.number(), timeoutMs: z.number() })),
   /** The last conflicts between writers, newest first, at most five. */
   conflicts: z.array(conflictSnapshotSchema),
   /** The sides of the current partition, or empty. `cutSinceMs` is when it started. */

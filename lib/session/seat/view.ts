@@ -143,7 +143,7 @@ const comparisonOverrides: ReadonlyMap<string, "never" | "by identity"> = new Ma
   // Gauges, which move with every heartbeat.
   ...["clock", "rttMs", "silentMs", "leaseUntilMono"].map((name) => [name, "never"] as const),
   // Computed lazily. They change only when `seen` does.
-  ...["merges", "receipts", "versions"].map((name) => [name, "never"] as const),
+  ...["merges", "receipts", "versions", "entries", "crdtEntries"].map((name) => [name, "never"] as const),
   // Large, and replaced whenever they change.
   ...["keys", "ops", "timeline"].map((name) => [name, "by identity"] as const),
 ]);

@@ -9,6 +9,7 @@ import { correctAnswerOf } from "../../lesson/answers";
 import { offlineForMs } from "../../lesson/by-hand";
 import { conduct } from "../../lesson/conductor";
 import type { Formation } from "../../lesson/formation";
+import { mechanismFor } from "../../lesson/mechanism";
 import { planOfRun } from "../../lesson/runs";
 import type { Act, Lesson, MeasureExpectation } from "../../lesson/schema";
 import {
@@ -75,6 +76,7 @@ export function playAct(
   const { result, measures } = figures;
   const truth = act.predict && correctAnswerOf(act.predict, measures);
   const checks = classOptions.isBrief === true ? checksIn(act) : undefined;
+  const mechanism = mechanismFor(act, figures.mechanisms());
   const report = reportOfRun(plan, world, checks);
   const merged =
     act.runs === undefined
@@ -88,7 +90,7 @@ export function playAct(
     act: act.id,
     title: act.title,
     measures,
-    result: { ...result, ...(merged && { merged: merged.value }), truth },
+    result: { ...result, ...mechanism, ...(merged && { merged: merged.value }), truth },
   };
   return ok({
     report: { ...report, ...actFields, expect: judgeAct(act, () => report, measures) },

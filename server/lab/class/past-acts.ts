@@ -3,6 +3,7 @@ import { awayAtEnd } from "../../../lib/history/act/attribution";
 import { noReceipts } from "../../../lib/history/act/receipts";
 import { canonicalJson } from "../../../lib/kernel/json";
 import { correctAnswerOf, expectedAnswers } from "../../../lib/lesson/answers";
+import { mechanismFor } from "../../../lib/lesson/mechanism";
 import { planOfRun, runWithPod } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import type { ActRun } from "../../../lib/lesson/state";
@@ -177,6 +178,8 @@ function correctResult(act: Act, before: ActResult, returned: SiteId, metrics: A
   const truth = isAboutLoss && act.predict ? correctAnswerOf(act.predict, metrics.measures) : null;
   return {
     ...counted,
+    // The late site's log may hold entries that the diagram lacked.
+    ...(before.mechanism?.kind === "logs" && mechanismFor(act, metrics.mechanisms())),
     ...(unknownWrites > 0 && { unknownWrites }),
     ...(stillMissing.length > 0 && { missing: stillMissing }),
     ...(truth !== null && expectedAnswers(act).includes(truth) && { truth }),

@@ -1,6 +1,7 @@
 import type { ActMetrics } from "../../../lib/history/act/act-metrics";
 import { mergedOf } from "../../../lib/history/act/merged";
 import { canonicalJson } from "../../../lib/kernel/json";
+import { mechanismFor } from "../../../lib/lesson/mechanism";
 import { planOfRun } from "../../../lib/lesson/runs";
 import type { Act } from "../../../lib/lesson/schema";
 import type { ActRun, LessonEventOf, Tallies } from "../../../lib/lesson/state";
@@ -166,6 +167,7 @@ function actResultOf(act: Act, run: ActRun, pod: Pod, metrics: ActMetrics): ActR
   const missing = [...pod.missing()];
   return {
     ...metrics.result,
+    ...mechanismFor(act, metrics.mechanisms()),
     ...(missing.length > 0 && { missing }),
     // An act's expectations apply only to its original system.
     ...verdictOf(switched ? { ...act, expect: [] } : act, run, {

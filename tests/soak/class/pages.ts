@@ -41,10 +41,16 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
     if (!textOf(page).includes(headline))
       return `the projector says "${headline}", but the ${name} "${textOf(page)}"`;
 
-  const takeaway = textOf(createElement(ClassFigures, { view }));
+  const figures = renderToStaticMarkup(createElement(ClassFigures, { view }));
+  const takeaway = plain(figures.replace(/<figure.*<\/figure>/s, ""));
   const time = /^(?:Failover took|Down for|Clients waited) ([\d.]+ m?s)/.exec(headline)?.[1];
   if (time !== undefined && takeaway.includes("RTO") && !takeaway.includes(time))
     return `the result says "${headline}", but the takeaway "${takeaway}"`;
+  const [, cast, kept] =
+    /(\d+) votes? during the partition\. Last-write-wins kept (\d+)/.exec(headline) ?? [];
+  const drawn = lossesInDiagram(figures);
+  if (drawn !== undefined && cast !== undefined && drawn !== Number(cast) - Number(kept))
+    return `the result says "${headline}", but the diagram loses ${drawn}`;
   const footer = ConsoleFooter({ lab, pod: lab.pods[0] ?? null, onDetails: run, children: null });
   const losses = [
     /(\d+) lost in this act/.exec(textOf(footer))?.[1],
@@ -53,6 +59,14 @@ export function checkPages(lab: LabSnapshot, report: ClassReport): string | null
     ...lossesInCsv({ ...report, acts: [act] }),
   ].filter((count) => count !== undefined);
   return new Set(losses).size === 1 ? null : `${act.id}: the pages count ${losses.join(", ")} lost writes`;
+}
+
+/** The sum of the losses in a last-write-wins diagram. */
+function lossesInDiagram(html: string): number | undefined {
+  const diagram = plain(/<figure data-mechanism="lww".*<\/figure>/s.exec(html)?.[0] ?? "");
+  const counts = [...diagram.matchAll(/(\d+) (?:votes?|more votes? \w+) lost/g)];
+  if (counts.length === 0) return undefined;
+  return counts.reduce((sum, [, count]) => sum + Number(count), 0);
 }
 
 /** The act's row, and the sum of its cities' rows. */

@@ -5,7 +5,7 @@ test("[E110] the first member campaigns at once and wins with a majority", () =>
   const world = consensus(three);
   expect(primaries(world).map(({ name }) => name)).toEqual(["mumbai"]);
   expect(world.snapshot("mumbai").epoch).toBe(2);
-  expect(reasons(world, "mumbai")).toContain("Mumbai won the election for epoch 2 with 2 of 3 votes.");
+  expect(reasons(world, "mumbai")).toContain("Mumbai won the election for term 2 with 2 of 3 votes.");
   world.advance(20_000);
   expect(world.snapshot("mumbai").epoch, "a healthy reign lasts").toBe(2);
 });
@@ -80,7 +80,7 @@ test("[E112] without preVote a rejoining site deposes a healthy leader", () => {
   expect(world.snapshot("mumbai").epoch).toBe(2);
   world.cuts.clear();
   world.advance(2000);
-  expect(reasons(world, "mumbai").at(-1)).toMatch(/^Delhi is in a newer epoch, \d+\.$/);
+  expect(reasons(world, "mumbai").at(-1)).toMatch(/^Delhi is in a newer term, \d+\.$/);
   world.advance(10_000);
   expect(primaries(world)).toHaveLength(1);
   expect(world.snapshot("mumbai").epoch).toBeGreaterThanOrEqual(inflated);

@@ -142,7 +142,12 @@ function Page({ menu, ...props }: DetailsProps & { readonly menu: ReactNode }) {
               <div className="min-w-0">
                 <Lanes pod={pod} events={events} />
                 <div className="mt-4">
-                  <Feed events={[...events].reverse()} nameOf={nameOf} count={200} />
+                  <Feed
+                    events={[...events].reverse()}
+                    nameOf={nameOf}
+                    mode={pod?.view.cluster.mode}
+                    count={200}
+                  />
                 </div>
               </div>
             </div>

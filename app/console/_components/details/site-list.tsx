@@ -3,7 +3,7 @@ import type { RunCommands } from "@/app/_shared/fault-controls/commands";
 import { FaultToggle, siteFaultActions } from "@/app/_shared/fault-controls/fault-menus";
 import { transportLabels } from "@/app/_shared/site/display-text";
 import { SiteIcon } from "@/app/_shared/site/site-mark";
-import { describeSiteStatus, siteStateOf } from "@/app/_shared/site/site-state";
+import { describeSiteStatus, markVariantOf, siteStateOf } from "@/app/_shared/site/site-state";
 import { Button } from "@/app/_shared/ui/button";
 import { ConfirmButton } from "@/app/_shared/ui/confirm";
 import { TextField } from "@/app/_shared/ui/field";
@@ -31,6 +31,7 @@ export function SiteList({
     <div className="grid items-start gap-3 md:grid-cols-2 2xl:grid-cols-3">
       {ordered.map((site) => (
         <SiteGroup
+          view={pod.view}
           key={site.id}
           site={site}
           className={`min-w-0 rounded-2xl border bg-surface p-4 ${site.id === chosen ? "border-text" : "border-line"}`}
@@ -246,9 +247,11 @@ function NumberForm({
 /** An ARIA group named after the city and headed by the site's role and status. */
 function SiteGroup({
   site,
+  view,
   children,
   className,
 }: {
+  readonly view: PodSnapshot["view"];
   readonly site: PodSiteSnapshot;
   readonly children?: ReactNode;
   readonly className?: string;
@@ -257,10 +260,10 @@ function SiteGroup({
     // biome-ignore lint/a11y/useSemanticElements: the group describes a site, not a set of form fields.
     <div role="group" aria-label={site.city} className={className}>
       <div className="flex min-w-0 items-center gap-2">
-        <SiteIcon state={siteStateOf(site)} />
+        <SiteIcon state={siteStateOf(site)} variant={markVariantOf(view)} />
         <p className="min-w-0 leading-tight">
           <span className="font-medium">{site.city}</span>
-          <span className="text-caption text-muted">, {describeSiteStatus(site)}</span>
+          <span className="text-caption text-muted">, {describeSiteStatus(site, view.cluster.mode)}</span>
         </p>
       </div>
       {children}

@@ -7,8 +7,9 @@ import { FoldedSection } from "@/app/_shared/ui/section";
 import type { EngineSnapshot } from "@/lib/engine/types";
 import type { LinkInfo } from "@/lib/net/link";
 import { everySiteWrites } from "@/lib/protocol/deciders";
-import { seconds } from "@/lib/protocol/format";
+import { capitalise, seconds } from "@/lib/protocol/format";
 import { formatPosition } from "@/lib/protocol/position";
+import { epochTerm } from "@/lib/protocol/primary-term";
 import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { OperationForm } from "../keys/operation-form";
 import { OperationLog, OperationResult } from "../keys/operation-log";
@@ -55,7 +56,7 @@ export function AdvancedSections({
         </FoldedSection>
         <OperationLog view={view} nameOf={nameOf} />
         <FoldedSection title="Event log">
-          <Feed events={view.timeline} nameOf={nameOf} />
+          <Feed events={view.timeline} nameOf={nameOf} mode={engine.view?.cluster.mode} />
         </FoldedSection>
       </div>
       <div className="min-w-0 wide:space-y-8">
@@ -84,7 +85,7 @@ function EngineStatus({ view, nameOf }: { readonly view: SiteSeat; readonly name
   const role = engine.role === "primary" ? writer : engine.role;
   const facts: readonly (readonly [string, string])[] = [
     ["Role", view.state === "crashed" ? "down" : role],
-    ["Epoch", String(engine.epoch)],
+    [capitalise(epochTerm(mode)), String(engine.epoch)],
     ["Log position", formatPosition(engine.position)],
     [
       mode === "consensus" ? "Leader" : "Primary",

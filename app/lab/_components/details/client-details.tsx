@@ -14,10 +14,10 @@ export function ClientDetails({
   readonly nameOf: NameOf;
   readonly onClose: () => void;
 }) {
-  const { city, servedBy, podSnapshot } = view;
+  const { servedBy, podSnapshot } = view;
   return (
     <main className={detailsPageClass}>
-      <DetailsHead city={city} mark="customer" onClose={onClose} />
+      <DetailsHead view={view} mark="customer" onClose={onClose} />
       <DetailsTitle>
         {servedBy === null ? "Client, stores no data" : `Client of ${nameOf(servedBy)}, stores no data`}
       </DetailsTitle>

@@ -11,17 +11,17 @@ import { LazyTerms } from "../lazy-terms";
 
 /** The city's name and a Close button. */
 export function DetailsHead({
-  city,
+  view,
   mark,
   onClose,
 }: {
-  readonly city: string;
+  readonly view: RunningSeat;
   readonly mark: SiteState;
   readonly onClose: () => void;
 }) {
   return (
     <header className="flex items-center gap-2.5">
-      <CityHeader city={city} mark={mark} />
+      <CityHeader city={view.city} pod={view.podSnapshot} mark={mark} />
       <button
         type="button"
         // biome-ignore lint/a11y/noAutofocus: focus must move into the page that has just opened.

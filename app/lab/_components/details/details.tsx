@@ -17,13 +17,13 @@ import type { Seat, SiteSeat } from "@/lib/session/view-model";
 import { ConflictsCard } from "../conflicts/conflicts-card";
 import { LazyTerms } from "../lazy-terms";
 import { AdvancedSections } from "./advanced-sections";
+import { CrdtContents } from "./crdt-contents";
 import { DetailsHead, DetailsTitle, detailsPageClass, VendorError } from "./details-frame";
-import { Dial } from "./dial";
 import { KeysTable } from "./keys-table";
 import { LogTail } from "./log-tail";
 import { RulesTable } from "./rules-table";
 
-/** A student's technical view of their site: link latencies, log, keys, conflicts and crash controls. */
+/** A student's technical view of their site: log or CRDT, keys, conflicts and crash controls. */
 export function Details({
   seat,
   view,
@@ -47,17 +47,21 @@ export function Details({
   const mark = isDown ? "dead" : engine.view === null ? siteStateOf(shown) : siteStateIn(shown, engine.view);
   return (
     <main className={detailsPageClass}>
-      <DetailsHead city={view.city} mark={mark} onClose={onClose} />
+      <DetailsHead view={view} mark={mark} onClose={onClose} />
       <div className="grid gap-x-12 gap-y-3 wide:grid-cols-[minmax(0,1fr)_35rem]">
         <div className="min-w-0">
           <DetailsTitle>{describeRole(view, nameOf)}</DetailsTitle>
           <VendorError view={view} />
           <Notices seat={view} onRejoin={seat.rejoin} />
-          <Dial view={view} mark={mark} nameOf={nameOf} />
+          <div className="mt-4 space-y-4 wide:space-y-6">
+            {hasLog && <LogTail engine={engine} nameOf={nameOf} />}
+            {cluster?.mode === "active-active" && cluster.merge === "crdt" && (
+              <CrdtContents entries={engine.crdtEntries} nameOf={nameOf} />
+            )}
+            <KeysTable keys={engine.keys} nameOf={nameOf} />
+          </div>
         </div>
         <div className="min-w-0 space-y-4 wide:space-y-6 wide:pt-6">
-          {hasLog && <LogTail engine={engine} clockErrMs={view.clock.errMs} nameOf={nameOf} />}
-          <KeysTable keys={engine.keys} nameOf={nameOf} />
           {cluster?.mode === "active-active" && cluster.merge !== "certify" && (
             <RulesTable engine={engine} comparedKey={comparedKey} nameOf={nameOf} />
           )}
@@ -102,7 +106,7 @@ function describeRole({ engine, state, podSnapshot }: SiteSeat, nameOf: NameOf):
       const primary = nameOf(engine.primary);
       if (mode === "single") return `Client of ${primary}`;
       const isNonVoting = engine.view !== null && isLearner(engine.site, engine.view);
-      const role = `${isNonVoting ? "Non-voting replica" : "Replica"} of ${primary}`;
+      const role = `${isNonVoting ? "Non-voting replica" : mode === "consensus" ? "Follower" : "Replica"} of ${primary}`;
       if (engine.lagOps === null) return role;
       return `${role}, ${formatCount(engine.lagOps, "write")} behind`;
     }

@@ -48,9 +48,9 @@ export function PagePanes({
           type="checkbox"
           checked={typesInBoth}
           onChange={(event) => setTypesInBoth(event.target.checked)}
-          className="size-4 accent-accent"
+          className="size-4 shrink-0 accent-accent"
         />
-        Type in both
+        Copy my typing from the first box to the second
       </label>
       <div className="grid gap-4 md:grid-cols-2">
         <Pane ref={mergedBox} label={editorLabels.merged} readOnlyText={shared === null ? page.text : null}>

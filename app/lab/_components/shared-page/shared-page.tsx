@@ -5,7 +5,7 @@ import { FoldedSection } from "@/app/_shared/ui/section";
 import { useWide } from "@/app/_shared/ui/use-size";
 import type { Seat, SharedPageView } from "@/lib/session/view-model";
 
-const PagePanes = lazyComponent(
+export const LazyPagePanes = lazyComponent(
   async () => (await import("./page-panes")).PagePanes,
   <p className="text-muted">Loading the editor…</p>,
 );
@@ -24,7 +24,7 @@ export function SharedPage({
   const [wasUnfolded, setUnfolded] = useState(false);
   return (
     <FoldedSection title="Shared page" onUnfold={() => setUnfolded(true)}>
-      {(isWide || wasUnfolded) && <PagePanes seat={seat} page={page} isFrozen={isFrozen} />}
+      {(isWide || wasUnfolded) && <LazyPagePanes seat={seat} page={page} isFrozen={isFrozen} />}
     </FoldedSection>
   );
 }

@@ -39,7 +39,7 @@ test("an absent city is named in the headline or the bar, but not in both", () =
   expect(noticeOf(replicaAway)).toBe("London is unreachable");
   const primaryAway = aPod([aSite(mumbai, { role: "primary", isUnreachable: true }), aSite(london)]);
   expect(connectedHeadline(primaryAway)).toBe("Mumbai is unreachable.");
-  expect(noticeOf(primaryAway)).toBe("Closed your tab?");
+  expect(noticeOf(primaryAway)).toBe("Need to rejoin?");
 });
 
 test("a replica is not called the primary before it takes up the role", () => {

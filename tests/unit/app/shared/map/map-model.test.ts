@@ -51,7 +51,7 @@ test("voters and learners have different markers", () => {
   const twoVote = { ...view, cluster: { ...cluster, raft: { ...cluster.raft, voters: 2 } } };
   const { cities } = mapModelOf([], { ...pod, view: twoVote });
   expect(cities.map(({ state }) => state)).toEqual(["primary", "replica", "learner"]);
-  expect(cities[2]?.description).toBe("Lima, replica, epoch 1, non-voting");
+  expect(cities[2]?.description).toBe("Lima, follower, term 1, non-voting");
 });
 
 test("a client's link leaves a dead primary only after failover", () => {

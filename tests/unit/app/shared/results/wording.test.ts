@@ -39,7 +39,7 @@ test.each<[ActSnapshot["asks"], Partial<ActResult>, string]>([
   [
     "downMs",
     { downMs: 4200, isStillDown: true, missing: [lima] },
-    "Still down after 4.2 s. No vote is lost so far.",
+    "Still down after 4.2 s. No votes lost so far.",
   ],
   [null, { worstMs: 13_900, lostWrites: 1 }, "One city waited 13.9 s. 1 saved vote is gone."],
   [

@@ -1,7 +1,6 @@
 import { LossMark } from "@/app/_shared/site/site-mark";
 import { cx } from "@/app/_shared/ui/cx";
 import type { Findings } from "@/lib/history/act/findings";
-import { formatCount } from "@/lib/protocol/format";
 
 const maxLossMarks = 8;
 
@@ -50,33 +49,4 @@ export function RecoveryTimeline({ result, wait }: Findings) {
 
 function Tick() {
   return <i className="absolute -top-13 -bottom-5 left-0 w-1.25 bg-text" />;
-}
-
-const sideColours = ["bg-ice", "bg-sand", "bg-heath"] as const;
-
-/** The sides of the partition. Each offline phone is a side, so there may be too many to draw. */
-export function PartitionSides({ result, cap }: Findings) {
-  const { sides = [] } = result;
-  if (sides.length > sideColours.length) return null;
-  // Otherwise a side without writes may only have been idle.
-  const isKnown = sides.every(({ canSave }) => canSave) || cap.isAvailable === false;
-  return (
-    <ul className="flex min-w-0 flex-1 gap-6">
-      {sides.map(({ name, sites, canSave }, i) => (
-        <li
-          key={name}
-          className={cx(
-            "flex min-w-0 flex-1 flex-col p-7 text-[2.5rem]",
-            isKnown && !canSave ? "bg-outage text-outage-ink" : sideColours[i],
-          )}
-        >
-          <b className="font-strong text-wall-says tracking-[-0.03em]">{name}</b>{" "}
-          {formatCount(sites.length, "city", "cities")}
-          {isKnown && (
-            <span className="mt-auto pt-4"> {canSave ? "accepted writes" : "stopped writing"}</span>
-          )}
-        </li>
-      ))}
-    </ul>
-  );
 }

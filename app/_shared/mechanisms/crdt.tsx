@@ -1,0 +1,138 @@
+import { formatCount } from "@/lib/protocol/format";
+import { describeElement } from "../site/names";
+import {
+  cellClass,
+  type DiagramProps,
+  describeTotals,
+  Figure,
+  footClass,
+  GroupLabel,
+  headClass,
+  rowHeadClass,
+  tableClass,
+} from "./parts";
+
+/** What Yjs held at each side, and the merge of those copies. */
+export function CrdtDiagram(props: DiagramProps<"crdt">) {
+  return props.data.counts.length > 0 ? <CounterMerge {...props} /> : <SetMerge {...props} />;
+}
+
+const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
+
+function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, own }: DiagramProps<"crdt">) {
+  return (
+    <Figure
+      kind="crdt"
+      caption={[
+        didRun
+          ? "Each copy holds a count for every city."
+          : "With a CRDT, each copy would hold a count for every city.",
+        "Merging keeps each city’s highest count, and adds them up.",
+        describeTotals(omitsEarlier),
+        counts.some(({ sites, byCopy, merged }) =>
+          copies.some(
+            (copy, row) =>
+              copy.sides === 1 && sites.every((site) => copy.sites.includes(site)) && byCopy[row] !== merged,
+          ),
+        ) && "Some cities reconnected earlier than others, and kept writing.",
+        counts.some(({ sites }) => sites.length > 1) && "Cities that share a column are added up here.",
+      ]}
+    >
+      <table className={`${tableClass} border-spacing-x-[0.2em]`}>
+        <thead>
+          <tr>
+            <th className={`${headClass} pl-0 text-left`}>Copy at</th>
+            {counts.map((column) => (
+              <th
+                key={column.sites.join()}
+                className={`${headClass} @max-[36em]:mx-auto @max-[36em]:rotate-180 @max-[36em]:text-left @max-[36em]:align-middle @max-[36em]:[writing-mode:vertical-rl]`}
+              >
+                <GroupLabel group={column} nameOf={nameOf} />
+              </th>
+            ))}
+            <th className={`${headClass} text-right`}>Total</th>
+          </tr>
+        </thead>
+        <tbody>
+          {copies.map((copy, row) => (
+            <tr key={copy.sites.join()}>
+              <th scope="row" className={rowHeadClass}>
+                <GroupLabel group={copy} nameOf={nameOf} own={own} />
+              </th>
+              {counts.map(({ sites, byCopy, merged }) => (
+                <td key={sites.join()} className={cellClass(byCopy[row] === merged)}>
+                  {byCopy[row]}
+                </td>
+              ))}
+              <td className="text-right">{sum(counts.map(({ byCopy }) => byCopy[row] ?? 0))}</td>
+            </tr>
+          ))}
+        </tbody>
+        <tfoot>
+          <tr className={`${footClass} @[36em]:[&>td]:text-[1.6em]`}>
+            <th scope="row" className={rowHeadClass}>
+              After the merge
+            </th>
+            {counts.map(({ sites, merged }, i) => (
+              <td key={sites.join()} className="whitespace-nowrap">
+                {i > 0 && <span className="font-normal text-muted">+ </span>}
+                {merged}
+              </td>
+            ))}
+            <td className="text-right whitespace-nowrap">
+              <span className="font-normal text-muted">= </span>
+              {sum(counts.map(({ merged }) => merged))}
+            </td>
+          </tr>
+        </tfoot>
+      </table>
+    </Figure>
+  );
+}
+
+const changes = { added: "added", removed: "removed", present: "unchanged", absent: "–" } as const;
+
+function SetMerge({ data: { copies, elements, moreElements, didRun }, nameOf, own }: DiagramProps<"crdt">) {
+  return (
+    <Figure
+      kind="crdt"
+      caption={[
+        didRun ? "The set records every addition." : "A CRDT set would record every addition.",
+        "A removal cancels only the additions that its side had seen.",
+        moreElements > 0 && `${formatCount(moreElements, "more element is", "more elements are")} not shown.`,
+      ]}
+    >
+      <table className={`${tableClass} border-spacing-x-[0.2em]`}>
+        <thead>
+          <tr>
+            <th className={`${headClass} pl-0 text-left`}>Element</th>
+            {copies.map((copy) => (
+              <th key={copy.sites.join()} className={headClass}>
+                <GroupLabel group={copy} nameOf={nameOf} own={own} />
+              </th>
+            ))}
+            <th className={`${headClass} text-right`}>After the merge</th>
+          </tr>
+        </thead>
+        <tbody>
+          {elements.map(({ value, byCopy, isKept }) => (
+            <tr key={JSON.stringify(value)}>
+              <th scope="row" className={`${rowHeadClass} wrap-anywhere`}>
+                {describeElement(value)}
+              </th>
+              {byCopy.map((change, i) => (
+                <td
+                  key={copies[i]?.sites.join()}
+                  className={cellClass(change === (isKept ? "added" : "removed"))}
+                >
+                  {changes[change]}
+                </td>
+              ))}
+              <td className="text-right font-strong">{isKept ? "in the set" : "gone"}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Figure>
+  );
+}

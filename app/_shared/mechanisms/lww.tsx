@@ -1,0 +1,112 @@
+import { formatCount, seconds } from "@/lib/protocol/format";
+import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
+import { formatValueForDisplay } from "../site/names";
+import {
+  cellClass,
+  type DiagramProps,
+  describeTotals,
+  Figure,
+  footClass,
+  GroupLabel,
+  headClass,
+  Lost,
+  rowHeadClass,
+  tableClass,
+} from "./parts";
+
+type Copy = MechanismOf<"lww">["copies"][number];
+
+const maxValueChars = 60;
+
+/** Each side's value and timestamp. The latest timestamp replaces the others. */
+export function LwwDiagram({
+  data: { copies, didRun, otherLostVotes, omitsEarlier },
+  nameOf,
+  own,
+}: DiagramProps<"lww">) {
+  const winner = copies.at(-1);
+  if (winner === undefined) return null;
+  const show = ({ value }: Copy) =>
+    value === null ? "nothing" : formatValueForDisplay(value, nameOf, maxValueChars);
+  const isTotal = typeof winner.value === "number";
+  const realMs = ({ stampMs, skewMs = 0 }: Copy) => stampMs - skewMs;
+  const wasOlder = copies.some((copy) => realMs(copy) > realMs(winner));
+  return (
+    <Figure
+      kind="lww"
+      caption={[
+        didRun
+          ? "Last-write-wins keeps the copy with the latest timestamp."
+          : "Last-write-wins would keep only the copy with the latest timestamp.",
+        isTotal &&
+          (omitsEarlier || copies.some(({ lostVotes }) => lostVotes)) &&
+          describeTotals(omitsEarlier),
+        wasOlder && "Because a clock was wrong, that was not the latest write.",
+        copies.some(({ sides }) => sides > 1) && "The first row shows the latest of the other sides.",
+        otherLostVotes !== undefined &&
+          `${formatCount(otherLostVotes, "more vote was", "more votes were")} lost in other conflicts.`,
+      ]}
+    >
+      <table className={tableClass}>
+        <thead>
+          <tr>
+            <th className={`${headClass} pl-0 text-left`}>Copy at</th>
+            <th className={headClass}>{isTotal ? "Total" : "Value"}</th>
+            <th className={headClass}>Timestamp</th>
+            <th className={headClass}>
+              <span className="sr-only">Outcome</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {copies.map((copy) => (
+            <tr key={copy.sites.join()}>
+              <th scope="row" className={rowHeadClass}>
+                <GroupLabel group={copy} nameOf={nameOf} own={own} />
+              </th>
+              <td
+                className={`${cellClass(copy === winner)} rounded-r-none ${isTotal ? "whitespace-nowrap" : "wrap-anywhere"}`}
+              >
+                {show(copy)}
+              </td>
+              <td className={`${cellClass(copy === winner)} rounded-l-none`}>
+                <span className="font-medium">{timestampOf(copy.stampMs)}</span>
+                {copy.skewMs !== undefined && (
+                  <span className="block text-[0.9em]">{` clock ${seconds(Math.abs(copy.skewMs))} ${copy.skewMs > 0 ? "fast" : "slow"}`}</span>
+                )}
+              </td>
+              <td className="pl-[0.6em] text-left">
+                {copy === winner ? (
+                  <b className="font-strong">latest, so it is kept</b>
+                ) : (
+                  <Outcome copy={copy} />
+                )}
+              </td>
+            </tr>
+          ))}
+        </tbody>
+        <tfoot>
+          <tr className={footClass}>
+            <th scope="row" className={rowHeadClass}>
+              After the merge
+            </th>
+            <td colSpan={3} className={`text-left wrap-anywhere ${isTotal ? "text-[1.6em]" : ""}`}>
+              {show(winner)}
+            </td>
+          </tr>
+        </tfoot>
+      </table>
+    </Figure>
+  );
+}
+
+function Outcome({ copy: { lostVotes, isIncluded } }: { readonly copy: Copy }) {
+  if (lostVotes) return <Lost>{`${formatCount(lostVotes, "vote")} lost`}</Lost>;
+  return isIncluded ? "merged earlier" : <Lost>discarded</Lost>;
+}
+
+/** Minutes and seconds since the cluster started, to the millisecond, since timestamps can be that close. */
+function timestampOf(ms: number): string {
+  const whole = Math.round(Math.abs(ms));
+  return `${ms < 0 ? "−" : ""}${Math.floor(whole / 60_000)}:${((whole % 60_000) / 1000).toFixed(3).padStart(6, "0")}`;
+}

@@ -1,0 +1,50 @@
+import { unreachable } from "@/lib/kernel/assert";
+import type { Mechanism } from "@/lib/protocol/lab/mechanism";
+import { CrdtDiagram } from "./crdt";
+import { HeartbeatsDiagram } from "./heartbeats";
+import { LogsDiagram } from "./logs";
+import { LwwDiagram } from "./lww";
+import type { DiagramProps } from "./parts";
+import { QuorumDiagram } from "./quorum";
+import { RaftDiagram } from "./raft";
+
+type Props = DiagramProps<Mechanism["kind"]>;
+
+/** Draws a mechanism in the inherited font size. */
+export function MechanismDiagram({ data, ...rest }: Props) {
+  switch (data.kind) {
+    case "heartbeats":
+      return <HeartbeatsDiagram data={data} {...rest} />;
+    case "logs":
+      return <LogsDiagram data={data} {...rest} />;
+    case "lww":
+      return <LwwDiagram data={data} {...rest} />;
+    case "crdt":
+      return <CrdtDiagram data={data} {...rest} />;
+    case "raft":
+      return <RaftDiagram data={data} {...rest} />;
+    case "quorum":
+      return <QuorumDiagram data={data} {...rest} />;
+    default:
+      return unreachable(data);
+  }
+}
+
+/** Several diagrams, side by side where there is room. */
+export function MechanismDiagrams({
+  all,
+  className,
+  ...rest
+}: Omit<Props, "data"> & { readonly all: readonly Mechanism[]; readonly className: string }) {
+  if (all.length === 0) return null;
+  return (
+    <section
+      aria-label="How it happened"
+      className={`grid grid-cols-[repeat(auto-fit,minmax(min(24em,100%),1fr))] gap-x-[2.5em] gap-y-[1.5em] ${className}`}
+    >
+      {all.map((data) => (
+        <MechanismDiagram key={`${data.kind} ${data.atMs}`} data={data} {...rest} />
+      ))}
+    </section>
+  );
+}

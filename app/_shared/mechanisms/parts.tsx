@@ -1,0 +1,155 @@
+/** What the six diagrams share. Everything is sized in em, so one component serves a phone and the projector. */
+
+import type { ReactNode } from "react";
+import { formatCount } from "@/lib/protocol/format";
+import type { Mechanism, MechanismOf } from "@/lib/protocol/lab/mechanism";
+import type { NameOf } from "../site/names";
+import { LossMark } from "../site/site-mark";
+import { cx } from "../ui/cx";
+
+export type DiagramProps<Kind extends Mechanism["kind"]> = {
+  readonly data: MechanismOf<Kind>;
+  readonly nameOf: NameOf;
+  /** The reader's own city, which is marked. */
+  readonly own?: string | undefined;
+};
+
+export function Figure({
+  kind,
+  caption,
+  children,
+}: {
+  readonly kind: Mechanism["kind"];
+  readonly caption: readonly (string | false | undefined)[];
+  readonly children: ReactNode;
+}) {
+  return (
+    <figure data-mechanism={kind} className="@container min-w-0 leading-tight print-exact">
+      {children}
+      <figcaption className="mt-[0.7em] leading-snug text-pretty">
+        {caption.filter(Boolean).join(" ")}
+      </figcaption>
+    </figure>
+  );
+}
+
+/** Says what a counter's totals cover, since the figures beside them count only the partition's writes. */
+export function describeTotals(omitsEarlier: boolean | undefined): string {
+  return omitsEarlier ? "Totals count from the last change of system." : "Totals include earlier writes.";
+}
+
+/** The name of a row or column, followed by "you" if it includes the reader's city. */
+export function Label({ text, isOwn }: { readonly text: string; readonly isOwn: boolean }) {
+  return (
+    <span>
+      {text}
+      {isOwn && (
+        <>
+          {" "}
+          <b className="rounded-[0.4em] bg-text px-[0.35em] text-[0.85em] font-strong text-canvas">you</b>
+        </>
+      )}
+    </span>
+  );
+}
+
+type Group = Pick<MechanismOf<"lww">["copies"][number], "name" | "sites" | "sides">;
+
+export function GroupLabel({
+  group,
+  nameOf,
+  own,
+}: Omit<DiagramProps<"lww">, "data"> & { readonly group: Group }) {
+  const { name, sites, sides } = group;
+  const [only = ""] = sites;
+  const others =
+    sides > 1 ? formatCount(sides, "other side") : formatCount(sites.length, "other city", "other cities");
+  return (
+    <Label text={name ?? (sites.length === 1 ? nameOf(only) : others)} isOwn={sites.includes(own ?? "")} />
+  );
+}
+
+export function Lost({ children }: { readonly children: string }) {
+  return (
+    <b className="inline-flex items-center gap-[0.3em] font-strong text-diverged">
+      <LossMark className="size-[1.3em] shrink-0" />
+      {children}
+    </b>
+  );
+}
+
+const looks = {
+  held: "border-transparent bg-replica text-replica-ink",
+  newer: "border-transparent bg-primary text-primary-ink",
+  wrong: "border-transparent bg-diverged text-diverged-ink",
+  pending: "border-dashed border-text bg-surface",
+  empty: "border-dashed border-outline",
+} as const;
+
+/** One entry of a log. `meaning` is for screen readers, which cannot see its colour. */
+export function Entry({
+  look,
+  meaning,
+  children,
+}: {
+  readonly look: keyof typeof looks;
+  readonly meaning?: string | undefined;
+  readonly children?: ReactNode;
+}) {
+  return (
+    <span
+      className={cx(
+        "relative grid h-[2em] min-w-0 place-items-center rounded-[0.35em] border-[0.07em] font-strong",
+        looks[look],
+      )}
+    >
+      {children}
+      {meaning !== undefined && <span className="sr-only"> {meaning}, </span>}
+    </span>
+  );
+}
+
+/** The entries that do not fit. */
+export function More({ count }: { readonly count: number }) {
+  return (
+    count > 0 && <span className="self-center text-center text-[0.85em] whitespace-nowrap">+{count}</span>
+  );
+}
+
+/** A site's log between its name and a note. In a narrow figure, the entries get a line of their own. */
+export function LogRow({
+  label,
+  columns,
+  note,
+  children,
+}: {
+  readonly label: ReactNode;
+  readonly columns: number;
+  readonly note: ReactNode;
+  readonly children: ReactNode;
+}) {
+  return (
+    <li className="grid grid-cols-[auto_1fr] items-center gap-x-[0.7em] gap-y-[0.2em] @[36em]:grid-cols-[8.5em_minmax(0,1fr)_12em]">
+      <b className="flex items-center gap-[0.35em] font-strong">{label}</b>
+      <span
+        style={{ gridTemplateColumns: `repeat(${columns}, minmax(0, 1fr))` }}
+        className="grid gap-[0.2em] @max-[36em]:order-last @max-[36em]:col-span-2"
+      >
+        {children}
+      </span>
+      <span className="text-[0.9em] @max-[36em]:text-right">{note}</span>
+    </li>
+  );
+}
+
+export const tableClass = "w-full border-separate border-spacing-y-[0.2em] text-center";
+export const headClass = "px-[0.2em] align-bottom text-[0.9em] font-normal text-muted";
+export const rowHeadClass = "pr-[0.5em] text-left font-strong";
+export const footClass = "font-strong *:border-t-[0.1em] *:border-text *:pt-[0.4em]";
+
+export function cellClass(isChosen: boolean): string {
+  return cx(
+    "rounded-[0.35em] px-[0.3em] py-[0.35em] font-strong",
+    isChosen ? "bg-text text-canvas" : "bg-line",
+  );
+}

@@ -1,0 +1,115 @@
+import { formatCount, listOf } from "@/lib/protocol/format";
+import {
+  cellClass,
+  type DiagramProps,
+  Figure,
+  headClass,
+  Label,
+  Lost,
+  rowHeadClass,
+  tableClass,
+} from "./parts";
+
+/** With more replicas than this, those that played the same part share a column. */
+const maxColumns = 5;
+const maxNamed = 2;
+
+type Column = {
+  readonly sites: readonly string[];
+  readonly count: number;
+  readonly wrote: boolean;
+  readonly read: boolean;
+};
+
+/** The replicas that acknowledged one write and those that answered a later read, arranged so that any overlap lines up. */
+export function QuorumDiagram({ data, nameOf, own }: DiagramProps<"quorum">) {
+  const { write, read, replicas, standIns, isStale } = data;
+  const both = write.sites.filter((site) => read.sites.includes(site));
+  const only = (sites: readonly string[]) => sites.filter((site) => !both.includes(site));
+  const involved = [...new Set([...write.sites, ...read.sites])];
+  const idle = replicas - involved.filter((site) => !standIns.includes(site)).length;
+  const columnsOf = (sites: readonly string[], wrote: boolean, read: boolean): Column[] =>
+    (involved.length > maxColumns ? [sites] : sites.map((site) => [site])).map((group) => ({
+      sites: group,
+      count: group.length,
+      wrote,
+      read,
+    }));
+  const columns = [
+    ...columnsOf(only(write.sites), true, false),
+    ...columnsOf(both, true, true),
+    ...columnsOf(only(read.sites), false, true),
+    { sites: [], count: idle, wrote: false, read: false },
+  ].filter(({ count }) => count > 0);
+  const titleOf = ({ sites: [first, second], count }: Column) =>
+    first === undefined
+      ? formatCount(count, "other")
+      : second === undefined
+        ? `${nameOf(first)}${standIns.includes(first) ? " (stand-in)" : ""}`
+        : `${count} sites`;
+  const rows = [
+    { title: "Write", letter: "W", access: write, part: "wrote", verb: "acknowledged" },
+    { title: "Later read", letter: "R", access: read, part: "read", verb: "answered" },
+  ] as const;
+  const shared = both.length > maxNamed ? `${both.length} replicas` : listOf(both.map(nameOf));
+  return (
+    <Figure
+      kind="quorum"
+      caption={[
+        `${write.sites.length} + ${read.sites.length} answers, for a key with ${formatCount(replicas, "replica")}.`,
+        both.length === 0 ? "No site answered both." : `They overlap at ${shared}.`,
+        isStale
+          ? "The read missed the write, which had been acknowledged before it began."
+          : "The read returned the write.",
+        standIns.length > 0 && "A stand-in answers for a replica that cannot be reached.",
+      ]}
+    >
+      <table className={`${tableClass} border-spacing-x-[0.2em]`}>
+        <thead>
+          <tr>
+            <td />
+            {columns.map((column) => (
+              <th key={column.sites.join()} className={headClass}>
+                <Label text={titleOf(column)} isOwn={column.sites.includes(own ?? "")} />
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ title, letter, access, part, verb }) => (
+            <tr key={part}>
+              <th scope="row" className={rowHeadClass}>
+                {title}{" "}
+                <span className="block text-[0.9em] font-normal text-muted">
+                  at {nameOf(access.coordinator)}
+                </span>
+              </th>
+              {columns.map((column) => (
+                <td
+                  key={column.sites.join()}
+                  className={
+                    column[part]
+                      ? cellClass(column.wrote && column.read)
+                      : "rounded-[0.35em] border-[0.07em] border-dashed border-outline"
+                  }
+                >
+                  {column[part] && (
+                    <>
+                      <span className="@max-[36em]:sr-only">{verb}</span>
+                      <span aria-hidden="true" className="@[36em]:hidden">
+                        {letter}
+                      </span>
+                    </>
+                  )}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <p className="mt-[0.3em] text-right font-strong">
+        {isStale ? <Lost>stale read</Lost> : `overlap: ${both.length}`}
+      </p>
+    </Figure>
+  );
+}

@@ -1,0 +1,104 @@
+import type { MechanismOf } from "@/lib/protocol/lab/mechanism";
+import type { NameOf } from "../site/names";
+import { SiteIcon } from "../site/site-mark";
+import { cx } from "../ui/cx";
+import { type DiagramProps, Entry, Figure, Label, LogRow, More } from "./parts";
+
+type Raft = MechanismOf<"raft">;
+type Voter = Raft["voters"][number];
+
+const tints = ["bg-ice", "bg-sand", "bg-heath"];
+
+/** The voters' logs at the end of a fault, by side of the partition. Each entry shows its term. */
+export function RaftDiagram({ data, nameOf, own }: DiagramProps<"raft">) {
+  const { voters, oldLeader, newLeader } = data;
+  const leader = (newLeader ?? oldLeader).site;
+  const rank = ({ site }: Voter) => (site === leader ? 0 : site === oldLeader.site ? 1 : 2);
+  const ordered = voters.toSorted((a, b) => rank(a) - rank(b));
+  const sides = [...new Set(ordered.map(({ side }) => side))];
+  const columns = Math.max(5, ...voters.map(({ entries, more }) => entries.length + Number(more > 0)));
+  return (
+    <Figure kind="raft" caption={captionOf(data, nameOf)}>
+      <div className="grid gap-y-[0.3em]">
+        {sides.map((side) => (
+          <ul
+            key={side ?? "all"}
+            className={cx(
+              "grid gap-y-[0.2em]",
+              side !== undefined && `rounded-[0.4em] p-[0.3em] ${tints[side % tints.length]}`,
+            )}
+          >
+            {ordered
+              .filter((voter) => voter.side === side)
+              .map((voter) => (
+                <LogRow
+                  key={voter.site}
+                  columns={columns}
+                  label={
+                    <>
+                      <SiteIcon
+                        state={voter.isDown ? "dead" : voter.site === leader ? "primary" : "replica"}
+                        variant="raft"
+                        className="size-[1.5em] shrink-0"
+                      />
+                      <Label text={nameOf(voter.site)} isOwn={voter.site === own} />
+                    </>
+                  }
+                  note={noteOn(voter, data, nameOf)}
+                >
+                  {voter.entries.map(({ term, state }, i) => (
+                    <Entry
+                      // biome-ignore lint/suspicious/noArrayIndexKey: an entry is identified by its place in the log.
+                      key={i}
+                      look={state !== "committed" ? "pending" : term > oldLeader.term ? "newer" : "held"}
+                      meaning={state}
+                    >
+                      {term}
+                      {state === "replaced" && (
+                        <i className="absolute h-[0.1em] w-[1.6em] -rotate-30 bg-text" />
+                      )}
+                    </Entry>
+                  ))}
+                  <More count={voter.more} />
+                </LogRow>
+              ))}
+          </ul>
+        ))}
+      </div>
+    </Figure>
+  );
+}
+
+/** The voters that are up, on the same side as `voter`. */
+function reachOf(voter: Voter, { voters }: Raft): number {
+  return voters.filter(({ side, isDown }) => side === voter.side && !isDown).length;
+}
+
+function noteOn(voter: Voter, data: Raft, nameOf: NameOf) {
+  const { voters, oldLeader, newLeader } = data;
+  if (voter.site === newLeader?.site)
+    return (
+      <b className="font-strong">{`won term ${newLeader.term} with ${newLeader.votedBy.length} of ${voters.length}`}</b>
+    );
+  if (voter.site === oldLeader.site)
+    return `led term ${oldLeader.term}, ${voter.isDown ? "then stopped" : `on a side of ${reachOf(voter, data)}`}`;
+  if (newLeader?.votedBy.includes(voter.site)) return `voted for ${nameOf(newLeader.site)}`;
+  return voter.isDown ? "stopped" : "";
+}
+
+function captionOf(data: Raft, nameOf: NameOf) {
+  const { voters, oldLeader, newLeader } = data;
+  const states = voters.flatMap(({ entries }) => entries.map(({ state }) => state));
+  const majority = Math.floor(voters.length / 2) + 1;
+  const hasMajority = voters.some((voter) => reachOf(voter, data) >= majority);
+  return [
+    `Each entry shows its term, and a majority is ${majority} of ${voters.length}.`,
+    newLeader === null &&
+      (hasMajority
+        ? `No leader replaced ${nameOf(oldLeader.site)}.`
+        : "No majority was left to elect a leader or commit an entry."),
+    voters.some(({ entries }) => entries.length === 0) && "A site without entries held no recent writes.",
+    states.some((state) => state !== "committed") && "Dashed entries were not committed.",
+    states.includes("replaced") && "Those struck out were replaced by a later leader’s.",
+  ];
+}

@@ -1,0 +1,171 @@
+/** Derives the mechanism diagrams from a pod's trace. A trace that lacks the evidence for one yields none. */
+
+import type { ActResult } from "../../protocol/lab/lesson";
+import type { Mechanism } from "../../protocol/lab/mechanism";
+import type { TraceEvent } from "../../protocol/trace";
+import type { Attribution } from "../act/attribution";
+import { isStudentWrite } from "../act/by-city";
+import type { AckedWrite } from "../act/by-side";
+import type { ObservedFailover } from "../act/failover-time";
+import { type PartitionPeriod, sideOf } from "../outages/partitions";
+import type { StaleRead } from "../reads/stale-reads";
+import type { Judge } from "../writes/judge";
+import { createCopyTracker } from "./copies";
+import { versionsApart, versionsInConflict } from "./divergence";
+import { crdtOf, lwwOf } from "./merges";
+import {
+  createPrimaryReplicaTracker,
+  heartbeatsOf,
+  type Promotion,
+  type WriteFacts,
+} from "./primary-replica";
+import { createQuorumTracker } from "./quorum";
+import { createRaftTracker } from "./raft";
+
+/** The pod's other trackers. */
+type Sources = {
+  readonly judge: Judge;
+  readonly acked: (op: string) => AckedWrite | undefined;
+  readonly partition: () => PartitionPeriod | null;
+  readonly failovers: () => readonly ObservedFailover[];
+  readonly staleReads: () => readonly StaleRead[];
+};
+
+export type Mechanisms = {
+  readonly add: (event: TraceEvent) => void;
+  /** Every diagram of the run or, given an `attribution`, only those of the faults that its act planned. */
+  readonly all: (
+    nowMs: number,
+    merges: ActResult["merges"],
+    attribution?: Attribution,
+  ) => readonly Mechanism[];
+  /** Those of the last failover or healed partition. They change rarely, unlike those of reads. */
+  readonly latest: (nowMs: number, merges: ActResult["merges"]) => readonly Mechanism[];
+};
+
+/** A promotion and the new primary's own record of it are at most this far apart, unless it has a backup to restore. */
+const sameFailoverMs = 60_000;
+/** By this long after a heal the sides have merged and reported. */
+const settledMs = 15_000;
+
+export function createMechanisms({ judge, acked, partition, failovers, staleReads }: Sources): Mechanisms {
+  const primaryReplica = createPrimaryReplicaTracker();
+  const raft = createRaftTracker();
+  const quorum = createQuorumTracker();
+  const copies = createCopyTracker(judge.write);
+  const parts = [primaryReplica, raft, quorum, copies];
+  let view = { mode: "", rule: "", originMs: 0 };
+  let settled: { readonly healedMs: number; readonly diagrams: readonly Mechanism[] } | null = null;
+
+  function writeFacts(): WriteFacts {
+    const lost = new Set(judge.lost().map(({ op }) => op));
+    return {
+      isLost: (op) => lost.has(op),
+      isBackground(op) {
+        const city = acked(op)?.by;
+        return city == null || !isStudentWrite(op, city);
+      },
+    };
+  }
+
+  function failoverOf({ from, to, atMs }: Promotion): ObservedFailover | undefined {
+    const distance = (each: ObservedFailover) => Math.abs(each.atMs - atMs);
+    const [nearest] = failovers()
+      .filter((each) => each.from === from && each.to === to && distance(each) < sameFailoverMs)
+      .sort((a, b) => distance(a) - distance(b));
+    return nearest !== undefined && nearest.atMs - nearest.tookMs <= atMs && nearest.atMs >= atMs - 1000
+      ? nearest
+      : undefined;
+  }
+
+  function ofPromotions(promotions: readonly Promotion[]): readonly (Mechanism | null)[] {
+    if (promotions.length === 0) return [];
+    const facts = writeFacts();
+    return promotions.flatMap((each) => [
+      heartbeatsOf(each, failoverOf(each)),
+      primaryReplica.failoverLogs(each, facts),
+    ]);
+  }
+
+  /** The failover that the act timed or, if it timed none, the first that was no accident. */
+  function plannedPromotions({ failover, unplannedFailovers }: Attribution): readonly Promotion[] {
+    const isSame = (promotion: Promotion, timed: Attribution["failover"]) =>
+      timed !== null && failoverOf(promotion)?.tookMs === timed.tookMs && promotion.from === timed.from;
+    const planned = primaryReplica
+      .promotions()
+      .find((each) =>
+        failover === null ? !unplannedFailovers.some((nap) => isSame(each, nap)) : isSame(each, failover),
+      );
+    return planned === undefined ? [] : [planned];
+  }
+
+  function ofMerges(merges: ActResult["merges"], cut: PartitionPeriod | null): readonly Mechanism[] {
+    const { rule, originMs } = view;
+    if (rule !== "lww" && rule !== "crdt") return [];
+    const lost = () => judge.lost().filter(({ outcome }) => outcome === "silentlyLost");
+    const versions =
+      cut === null ? versionsInConflict(lost(), judge.write) : versionsApart(cut, copies.all());
+    const history = versions[0] && copies.historyOf(versions[0].write.key);
+    if (!history || versions.some(({ write }) => !history.writes.includes(write))) return [];
+    // A counter can be drawn without its earlier count, and a put replaces whatever was there.
+    const isOnly = (f: string) => history.writes.every((write) => write.f === f);
+    if (history.hasEarlierData && !isOnly("increment") && !isOnly("put")) return [];
+    const partial = history.hasEarlierData && isOnly("increment") && { omitsEarlier: true as const };
+    const atMs = cut?.healedMs ?? Math.max(...versions.map(({ write }) => write.atMs));
+    const sides = versions[0]?.write.f === "increment" ? (merges?.bySide ?? []) : [];
+    const lostVotes = sides.reduce((sum, { cast, kept }) => sum + cast - kept, 0);
+    function lostVotesAt(site: string): number | undefined {
+      const side = sides.find(({ name }) => name === sideOf(cut, site)?.name);
+      return side && side.cast - side.kept;
+    }
+    return [
+      lwwOf(versions, history, {
+        ...partial,
+        atMs,
+        didRun: rule === "lww",
+        originMs,
+        lostVotes,
+        lostVotesAt,
+      }),
+      cut && crdtOf(versions, history, { ...partial, atMs, didRun: rule === "crdt" }),
+    ].filter(isDrawn);
+  }
+
+  function ofHeal(nowMs: number, merges: ActResult["merges"]): readonly Mechanism[] {
+    const cut = partition();
+    const healedMs = cut?.healedMs ?? null;
+    if (healedMs === null) return [];
+    if (settled?.healedMs === healedMs) return settled.diagrams;
+    const diagrams = ofMerges(merges, cut);
+    if (nowMs - healedMs > settledMs) settled = { healedMs, diagrams };
+    return diagrams;
+  }
+
+  return {
+    add(event) {
+      if (event.kind === "view") {
+        // Ordering by update count is not what the diagram of timestamps shows.
+        const rule = event.mode === "active-active" && !event.byUpdates ? event.merge : "";
+        view = { mode: event.mode, rule, originMs: event.wallMs - event.atMs };
+      }
+      for (const part of parts) part.add(event);
+    },
+    all: (nowMs, merges, attribution) =>
+      [
+        ...ofPromotions(attribution ? plannedPromotions(attribution) : primaryReplica.promotions()),
+        view.mode === "active-passive" ? primaryReplica.staleReadLogs(staleReads(), writeFacts()) : null,
+        ...ofMerges(merges, partition()),
+        raft.diagram(partition(), nowMs, attribution !== undefined),
+        quorum.diagram(staleReads()),
+      ].filter(isDrawn),
+    latest(nowMs, merges) {
+      if (view.mode === "active-active") return ofHeal(nowMs, merges);
+      if (view.mode === "active-passive")
+        return ofPromotions(primaryReplica.promotions().slice(-1)).filter(isDrawn);
+      const election = raft.diagram(partition(), nowMs, false);
+      return election?.newLeader ? [election] : [];
+    },
+  };
+}
+
+const isDrawn = <Diagram>(diagram: Diagram | null): diagram is Diagram => diagram !== null;

@@ -1,0 +1,144 @@
+/** The heartbeats and logs behind a failover or a stale read, in a cluster whose coordinator chooses the primary. */
+
+import type { MechanismOf } from "../../protocol/lab/mechanism";
+import type { Handover, TraceEvent } from "../../protocol/trace";
+import type { ObservedFailover } from "../act/failover-time";
+import { isRead } from "../outcomes";
+import type { StaleRead } from "../reads/stale-reads";
+import { createRecent } from "../recent";
+import { maxTrackedWrites } from "../writes/judge";
+
+export type Promotion = Handover & { readonly to: string; readonly epoch: number; readonly atMs: number };
+
+/** What became of a write, as the pod's other trackers know it. */
+export type WriteFacts = {
+  readonly isLost: (op: string) => boolean;
+  readonly isBackground: (op: string) => boolean;
+};
+
+type Appended = { readonly op: string; readonly site: string; readonly epoch: number; readonly lsn: number };
+
+const maxPromotions = 20;
+const maxReads = 2_000;
+const entriesBefore = 4;
+const entriesAfter = 4;
+const maxLogs = 4;
+
+export function createPrimaryReplicaTracker() {
+  const promotions: Promotion[] = [];
+  const appended = createRecent<string, Appended>(maxTrackedWrites);
+  /** Each replica's last applied entry. Unknown after a full sync or a change of role, until it applies another. */
+  const appliedLsn = new Map<string, number>();
+  const reads = createRecent<string, { readonly site: string; readonly lsn: number }>(maxReads);
+  let isActive = false;
+
+  function add(event: TraceEvent): void {
+    const { site } = event;
+    if (event.kind === "view") {
+      const { handover, primary, epoch, atMs, mode } = event;
+      isActive = mode === "active-passive";
+      if (isActive && handover && primary) promotions.push({ ...handover, to: primary, epoch, atMs });
+      if (promotions.length > maxPromotions) promotions.shift();
+    }
+    if (!isActive) return;
+    if (event.kind === "append")
+      appended.set(`${event.epoch} ${event.op}`, { op: event.op, site, ...event.position });
+    else if (event.kind === "apply") appliedLsn.set(site, event.position.lsn);
+    else if (event.kind === "role" || (event.kind === "note" && event.holds)) appliedLsn.delete(site);
+    else if (event.kind === "ok" && isRead(event.f) && event.servedBy === site) {
+      const lsn = appliedLsn.get(site);
+      if (lsn !== undefined) reads.set(event.id, { site, lsn });
+    }
+  }
+
+  function failoverLogs(
+    { from, to, epoch, atMs, logs }: Promotion,
+    facts: WriteFacts,
+  ): MechanismOf<"logs"> | null {
+    const winner = logs.find(({ site }) => site === to);
+    const own = [...appended.entries.values()].filter(
+      (each) => each.site === from && each.epoch === epoch - 1,
+    );
+    if (winner === undefined || own.length === 0) return null;
+    const rivals = logs.filter((log) => log !== winner).sort((a, b) => b.lsn - a.lsn);
+    // A primary whose last reports never arrived still held whatever its replicas had.
+    const end = own.reduce((max, { lsn }) => Math.max(max, lsn), Math.max(...logs.map(({ lsn }) => lsn)));
+    const lost = own.filter(({ op, lsn }) => lsn > winner.lsn && facts.isLost(op));
+    return logsOf({ atMs, about: "failover" }, [{ site: from, lsn: end }, winner, ...rivals], lost, facts);
+  }
+
+  /** The primary's log is drawn up to the write that the read missed. */
+  function staleReadLogs(stale: readonly StaleRead[], facts: WriteFacts): MechanismOf<"logs"> | null {
+    const byOp = new Map([...appended.entries.values()].map((each) => [each.op, each]));
+    const known = stale.flatMap(({ op, missed, atMs }) => {
+      const [reader, write] = [reads.get(op), byOp.get(missed)];
+      return reader && write && write.site !== reader.site && write.lsn > reader.lsn
+        ? { atMs, reader, write }
+        : [];
+    });
+    const chosen = known.findLast(({ write }) => !facts.isBackground(write.op)) ?? known.at(-1);
+    if (chosen === undefined) return null;
+    const { atMs, reader, write } = chosen;
+    return logsOf(
+      { atMs, about: "stale-read" },
+      [{ site: write.site, lsn: write.lsn }, reader],
+      [write],
+      facts,
+    );
+  }
+
+  return { add, promotions: (): readonly Promotion[] => promotions, failoverLogs, staleReadLogs };
+}
+
+type Log = MechanismOf<"logs">["logs"][number];
+
+function logsOf(
+  moment: Pick<MechanismOf<"logs">, "atMs" | "about">,
+  logs: readonly [primary: Log, second: Log, ...others: Log[]],
+  missed: readonly Appended[],
+  { isBackground }: WriteFacts,
+): MechanismOf<"logs"> {
+  const [primary, second] = logs;
+  const last = Math.min(primary.lsn, second.lsn + entriesAfter);
+  const first = Math.max(
+    1,
+    Math.min(second.lsn - entriesBefore + 1, last - entriesBefore - entriesAfter + 1),
+  );
+  const entries = Array.from({ length: Math.max(0, last - first + 1) }, (_, i) => ({
+    lsn: first + i,
+    isMissed: missed.some(({ lsn }) => lsn === first + i),
+  }));
+  return {
+    kind: "logs",
+    ...moment,
+    logs: logs.slice(0, maxLogs),
+    more: Math.max(0, logs.length - maxLogs),
+    entries,
+    missed: missed.length,
+    missedBackground: missed.filter(({ op }) => isBackground(op)).length,
+  };
+}
+
+/** Null unless the coordinator noticed the failure itself. */
+export function heartbeatsOf(
+  promotion: Promotion,
+  failover: ObservedFailover | undefined,
+): MechanismOf<"heartbeats"> | null {
+  const { from, to, atMs, cause, heartbeatMs, timeoutMs } = promotion;
+  if (cause === undefined || promotion.oldBeatsMs.length === 0) return null;
+  const at = (agoMs: number) => atMs - agoMs;
+  return {
+    kind: "heartbeats",
+    // A failover is timed until the new primary learns of its promotion.
+    atMs: Math.max(atMs, failover?.atMs ?? atMs),
+    from,
+    to,
+    cause,
+    removedMs: at(promotion.removedMs),
+    ...(failover && { failedMs: failover.atMs - failover.tookMs }),
+    oldBeatsMs: promotion.oldBeatsMs.map(at),
+    newBeatsMs: promotion.newBeatsMs.map(at),
+    heartbeatMs,
+    ...(timeoutMs !== undefined && { timeoutMs }),
+  };
+}

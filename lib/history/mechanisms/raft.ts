@@ -1,0 +1,173 @@
+/** The voters' logs at the end of a fault, with the election that it caused. */
+
+import type { MechanismOf } from "../../protocol/lab/mechanism";
+import type { Election, TraceEvent } from "../../protocol/trace";
+import type { PartitionPeriod } from "../outages/partitions";
+import { type EventOf, siteOf } from "../outcomes";
+
+type Raft = MechanismOf<"raft">;
+type Term = Election & {
+  readonly site: string;
+  readonly term: number;
+  readonly atMs: number;
+};
+/** A site's report of one entry. Only a leader reports an entry when it gets it, and followers when it is committed. */
+type Sighting = {
+  readonly kind: "append" | "apply" | "discard";
+  readonly index: number;
+  readonly term: number;
+  readonly atMs: number;
+};
+/** From a fault until the first repair. */
+type Incident = { readonly fromMs: number; toMs: number | null; readonly down: string[]; isPlanned: boolean };
+
+const maxSightings = 10_000;
+const maxKept = 100;
+const entriesBefore = 3;
+const entriesShown = 7;
+const stops = ["crash", "pause"];
+const cuts = ["partition", "isolate"];
+const repairs = ["heal", "reconnect", "restart", "resume"];
+
+export function createRaftTracker() {
+  const terms: Term[] = [];
+  const incidents: Incident[] = [];
+  const sightings = new Map<string, Sighting[]>();
+  let isActive = false;
+
+  function onFault({ verb, fields, atMs, cause }: EventOf<"fault">): void {
+    const open = incidents.findLast(({ toMs }) => toMs === null);
+    const isPlanned = cause === "planned";
+    // A phone that wakes up does not end the teacher's fault.
+    if (repairs.includes(verb) && open !== undefined && (isPlanned || !open.isPlanned)) open.toMs = atMs;
+    if (!stops.includes(verb) && !cuts.includes(verb)) return;
+    if (open !== undefined && isPlanned && !open.isPlanned) open.toMs = atMs;
+    const incident = open?.toMs === null ? open : { fromMs: atMs, toMs: null, down: [], isPlanned };
+    if (incident !== open && incidents.push(incident) > maxKept) incidents.shift();
+    if (stops.includes(verb) && isPlanned === incident.isPlanned) incident.down.push(siteOf(fields) ?? "");
+  }
+
+  function add(event: TraceEvent): void {
+    const { site, atMs } = event;
+    if (event.kind === "view") isActive = event.mode === "consensus";
+    if (!isActive) return;
+    if (event.kind === "fault") onFault(event);
+    else if (event.kind === "role" && event.election) {
+      if (terms.some(({ term }) => term === event.epoch)) return;
+      terms.push({ ...event.election, site, term: event.epoch, atMs });
+      if (terms.length > maxKept) terms.shift();
+    } else if (event.kind === "append" || event.kind === "apply" || event.kind === "discard") {
+      if (terms.at(-1)?.voters.some((voter) => voter === site) === false) return;
+      const own = sightings.get(site) ?? [];
+      sightings.set(site, own);
+      own.push({ kind: event.kind, index: event.position.lsn, term: event.position.epoch, atMs });
+      if (own.length > maxSightings) own.splice(0, maxSightings / 2);
+    }
+  }
+
+  function diagram(partition: PartitionPeriod | null, nowMs: number, prefersPlanned: boolean): Raft | null {
+    const incident = incidents.findLast(({ isPlanned }) => isPlanned || !prefersPlanned) ?? incidents.at(-1);
+    if (!isActive || incident === undefined) return null;
+    const untilMs = incident.toMs ?? nowMs;
+    const held = terms.filter(({ atMs }) => atMs <= untilMs).sort((a, b) => a.term - b.term);
+    const before = held.findLast(({ atMs }) => atMs <= incident.fromMs);
+    const latest = held.at(-1);
+    if (before === undefined || latest === undefined) return null;
+    const elected = latest === before ? null : latest;
+    const log = createCommittedLog(sightings, terms, untilMs);
+    const pivot = elected?.index ?? log.committedIndex + 1;
+    const firstIndex = Math.max(1, pivot - entriesBefore, log.committedIndex === 0 ? before.index + 1 : 0);
+    const sides =
+      partition !== null && (partition.healedMs ?? nowMs) >= incident.fromMs && partition.sinceMs <= untilMs
+        ? partition.sides
+        : [];
+    const voters = latest.voters.flatMap((site) => {
+      const entries = log.heldBy(site, firstIndex);
+      const side = sides.findIndex(({ sites }) => sites.includes(site));
+      const marks = {
+        ...(side !== -1 && { side }),
+        ...(incident.down.includes(site) && { isDown: true as const }),
+      };
+      return entries === null ? [] : { site, ...marks, ...entries };
+    });
+    if (voters.length < latest.voters.length) return null;
+    return {
+      kind: "raft",
+      atMs: elected?.atMs ?? incident.fromMs,
+      oldLeader: { site: before.site, term: before.term },
+      newLeader: elected && { site: elected.site, term: elected.term, votedBy: elected.votedBy },
+      firstIndex,
+      voters,
+    };
+  }
+
+  return { add, diagram };
+}
+
+/** The log on which the cluster agreed in the end, and how much of it was committed by `untilMs`. */
+function createCommittedLog(
+  sightings: ReadonlyMap<string, readonly Sighting[]>,
+  terms: readonly Term[],
+  untilMs: number,
+) {
+  const applied = [...sightings.values()].flat().filter(({ kind }) => kind === "apply");
+  const termAt = new Map(applied.map(({ index, term }) => [index, term]));
+  const committedIndex = applied.reduce(
+    (max, { index, atMs }) => (atMs <= untilMs ? Math.max(max, index) : max),
+    0,
+  );
+  // Nobody reports a leader's empty entry. It is known to be committed if a later entry of its term is.
+  const committedTerms = new Set(termAt.values());
+  for (const { index, term } of terms) if (committedTerms.has(term)) termAt.set(index, term);
+  const lastApplied = applied.reduce((max, { index }) => Math.max(max, index), 0);
+  for (const { index, term } of terms)
+    if (index < lastApplied && !termAt.has(index) && emptyEntryAt(index) === term) termAt.set(index, term);
+
+  /** The entries from `firstIndex` on that the site is known to have held at `untilMs`. Null if the record has a gap. */
+  function heldBy(site: string, firstIndex: number): Pick<Raft["voters"][number], "entries" | "more"> | null {
+    const own = (sightings.get(site) ?? []).filter(({ kind, atMs }) => kind === "discard" || atMs <= untilMs);
+    const ownTerms = terms.filter((each) => each.site === site && each.atMs <= untilMs);
+    // What it discarded afterwards, it held until then.
+    const known = [...own.filter(({ kind, atMs }) => kind !== "discard" || atMs > untilMs), ...ownTerms];
+    const goneEarlier = new Set(
+      own.filter(({ kind, atMs }) => kind === "discard" && atMs <= untilMs).map(nameOf),
+    );
+    const latestTerm = terms.reduce(
+      (max, { term, atMs }) => (atMs <= untilMs ? Math.max(max, term) : max),
+      0,
+    );
+    const held = known.filter((entry) => entry.term <= latestTerm && !goneEarlier.has(nameOf(entry)));
+    // Two logs that share an entry share everything before it.
+    const sharedIndex = held.reduce(
+      (max, { index, term }) => (termAt.get(index) === term ? Math.max(max, index) : max),
+      0,
+    );
+    const tail = new Map(
+      held.filter(({ index }) => index > sharedIndex).map(({ index, term }) => [index, term]),
+    );
+    // If no write followed a leader's empty entry, nothing says whether it was committed.
+    const isUnknown = (index: number) => !termAt.has(index) && ownTerms.some((each) => each.index === index);
+    const end = Math.max(sharedIndex, ...[...tail.keys()].filter((index) => !isUnknown(index)));
+    const entries: Raft["voters"][number]["entries"] = [];
+    for (let index = firstIndex; index <= Math.min(end, firstIndex + entriesShown - 1); index += 1) {
+      const term = index <= sharedIndex ? (termAt.get(index) ?? emptyEntryAt(index)) : tail.get(index);
+      if (term === undefined) return index <= sharedIndex ? null : { entries, more: 0 };
+      const isReplaced =
+        index > sharedIndex &&
+        (termAt.has(index) || own.some((each) => each.kind === "discard" && each.index === index));
+      const isCommitted = index <= Math.min(sharedIndex, committedIndex);
+      entries.push({ term, state: isReplaced ? "replaced" : isCommitted ? "committed" : "pending" });
+    }
+    return { entries, more: Math.max(0, end - (firstIndex + entriesShown - 1)) };
+  }
+
+  /** The empty entry of a term in which nothing else was written. Undefined if several leaders began there. */
+  function emptyEntryAt(index: number): number | undefined {
+    const [only, other] = terms.filter((each) => each.index === index);
+    return other === undefined ? only?.term : undefined;
+  }
+
+  return { committedIndex, heldBy };
+}
+
+const nameOf = ({ index, term }: Pick<Sighting, "index" | "term">) => `${term} ${index}`;

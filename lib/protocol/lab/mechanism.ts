@@ -1,0 +1,137 @@
+/**
+ * The data of the six mechanism diagrams. Times are on the pod's clock, and `atMs` is the moment that a diagram shows.
+ * Fields named `key` and `value` hold students' text, and are masked as such.
+ */
+
+import * as z from "zod/mini";
+import { json } from "../trace-stamp";
+
+const atMs = z.number();
+const site = z.string();
+const sites = z.array(site);
+const count = z.number();
+
+const heartbeatsSchema = z.object({
+  kind: z.literal("heartbeats"),
+  /** The promotion. */
+  atMs,
+  from: site,
+  to: site,
+  cause: z.enum(["released", "silent"]),
+  /** When the coordinator received the release, or gave up waiting. */
+  removedMs: z.number(),
+  /** When the old primary really failed, if the trace says. */
+  failedMs: z.optional(z.number()),
+  oldBeatsMs: z.array(z.number()),
+  newBeatsMs: z.array(z.number()),
+  heartbeatMs: z.number(),
+  timeoutMs: z.optional(z.number()),
+});
+
+const logsSchema = z.object({
+  kind: z.literal("logs"),
+  atMs,
+  about: z.enum(["failover", "stale-read"]),
+  /** The primary comes first, then the site that was promoted or read from. `lsn` is the end of a site's log. */
+  logs: z.array(z.object({ site, lsn: count })),
+  /** The candidates that are not listed. None is ahead of the last one that is. */
+  more: count,
+  /** The primary's entries around the end of the second log. `isMissed`: acknowledged, and then lost or not read. */
+  entries: z.array(z.object({ lsn: count, isMissed: z.boolean() })),
+  /** All missed entries, shown or not, and how many of them no student wrote. */
+  missed: count,
+  missedBackground: count,
+});
+
+/** The copy of a key at one side, or at several that are summed up. `name` is null for a single city or a summary. */
+const copyFields = { name: z.nullable(z.string()), sites, sides: count };
+
+/** The totals leave out what the counter held before the last change of system. */
+const omitsEarlier = z.optional(z.literal(true));
+
+const lwwSchema = z.object({
+  kind: z.literal("lww"),
+  atMs,
+  key: z.string(),
+  /** False if the cluster ran a CRDT, and this is what last-write-wins made of the same writes. */
+  didRun: z.boolean(),
+  omitsEarlier,
+  /** Oldest timestamp first, so the last one wins. A summary has the latest of its copies. */
+  copies: z.array(
+    z.object({
+      ...copyFields,
+      value: json,
+      stampMs: z.number(),
+      /** How far its author's clock was ahead, if noticeably. */
+      skewMs: z.optional(z.number()),
+      lostVotes: z.optional(count),
+      /** The winner had already merged this copy, and builds on it. */
+      isIncluded: z.optional(z.literal(true)),
+    }),
+  ),
+  /** Votes of the partition that were lost elsewhere, such as within the winning side. */
+  otherLostVotes: z.optional(count),
+});
+
+const crdtSchema = z.object({
+  kind: z.literal("crdt"),
+  atMs,
+  key: z.string(),
+  didRun: z.boolean(),
+  omitsEarlier,
+  copies: z.array(z.object(copyFields)),
+  /** For a counter: each city's or group's count in every copy, and after the merge. */
+  counts: z.array(z.object({ ...copyFields, byCopy: z.array(count), merged: count })),
+  /** For a set: what each copy did to an element while apart, and whether the merge keeps it. */
+  elements: z.array(
+    z.object({
+      value: json,
+      byCopy: z.array(z.enum(["added", "removed", "present", "absent"])),
+      isKept: z.boolean(),
+    }),
+  ),
+  moreElements: count,
+});
+
+const raftSchema = z.object({
+  kind: z.literal("raft"),
+  atMs,
+  /** The leader when the fault began, and the one that was elected during it. */
+  oldLeader: z.object({ site, term: count }),
+  newLeader: z.nullable(z.object({ site, term: count, votedBy: sites })),
+  /** The log index of each row's first entry. */
+  firstIndex: count,
+  voters: z.array(
+    z.object({
+      site,
+      /** The index of its side of the partition. */
+      side: z.optional(count),
+      isDown: z.optional(z.literal(true)),
+      entries: z.array(z.object({ term: count, state: z.enum(["committed", "pending", "replaced"]) })),
+      more: count,
+    }),
+  ),
+});
+
+const accessSchema = z.object({ coordinator: site, sites });
+const quorumSchema = z.object({
+  kind: z.literal("quorum"),
+  atMs,
+  replicas: count,
+  standIns: sites,
+  write: accessSchema,
+  read: accessSchema,
+  /** The read missed the write. Otherwise it returned exactly that write. */
+  isStale: z.boolean(),
+});
+
+export const mechanismSchema = z.discriminatedUnion("kind", [
+  heartbeatsSchema,
+  logsSchema,
+  lwwSchema,
+  crdtSchema,
+  raftSchema,
+  quorumSchema,
+]);
+export type Mechanism = z.infer<typeof mechanismSchema>;
+export type MechanismOf<Kind extends Mechanism["kind"]> = Extract<Mechanism, { kind: Kind }>;
