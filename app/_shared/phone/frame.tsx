@@ -62,7 +62,7 @@ export function Frame({
           {middle ?? <div className="min-h-3 flex-1" />}
           {children}
         </div>
-        <footer className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2 framed:py-2">
+        <footer className="flex shrink-0 items-center justify-between bg-canvas transition-colors duration-180 pt-5 pb-[max(1.375rem,env(safe-area-inset-bottom))] text-words font-medium wide:col-span-2 framed:pt-1 framed:pb-3">
           {footer}
         </footer>
       </div>
