@@ -100,7 +100,7 @@ test("an exported outage has its own page and preview image", async ({ page }) =
   await page.getByRole("link", { name: "Replay a real outage" }).click();
   await page.getByRole("link", { name: /PagerDuty/ }).click();
   await expect(page).toHaveURL(/news\/pagerduty-2013\.html$/);
-  await expect(page.getByRole("group", { name: "Dallas", exact: true })).toHaveText(/primary|replica/);
+  await expect(page.getByRole("group", { name: "Dallas", exact: true })).toHaveText(/leader|follower/);
   const image = page.locator('meta[property="og:image"]');
   await expect(image).toHaveAttribute("content", "pagerduty-2013.png");
   expect(existsSync(join(folder, "news", "pagerduty-2013.png"))).toBe(true);

@@ -2,6 +2,7 @@ import { formatCount } from "@/lib/protocol/format";
 import { describeElement } from "../site/names";
 import {
   cellClass,
+  cityHeadClass,
   type DiagramProps,
   describeTotals,
   Figure,
@@ -43,10 +44,7 @@ function CounterMerge({ data: { copies, counts, didRun, omitsEarlier }, nameOf, 
           <tr>
             <th className={`${headClass} pl-0 text-left`}>Copy at</th>
             {counts.map((column) => (
-              <th
-                key={column.sites.join()}
-                className={`${headClass} @max-[36em]:mx-auto @max-[36em]:rotate-180 @max-[36em]:text-left @max-[36em]:align-middle @max-[36em]:[writing-mode:vertical-rl]`}
-              >
+              <th key={column.sites.join()} className={cityHeadClass}>
                 <GroupLabel group={column} nameOf={nameOf} />
               </th>
             ))}

@@ -144,6 +144,8 @@ export function LogRow({
 
 export const tableClass = "w-full border-separate border-spacing-y-[0.2em] text-center";
 export const headClass = "px-[0.2em] align-bottom text-[0.9em] font-normal text-muted";
+/** In a narrow figure, the names of cities run upwards so that five columns fit. */
+export const cityHeadClass = `${headClass} @max-[36em]:mx-auto @max-[36em]:rotate-180 @max-[36em]:text-left @max-[36em]:align-middle @max-[36em]:[writing-mode:vertical-rl]`;
 export const rowHeadClass = "pr-[0.5em] text-left font-strong";
 export const footClass = "font-strong *:border-t-[0.1em] *:border-text *:pt-[0.4em]";
 

@@ -1,9 +1,9 @@
 import { formatCount, listOf } from "@/lib/protocol/format";
 import {
   cellClass,
+  cityHeadClass,
   type DiagramProps,
   Figure,
-  headClass,
   Label,
   Lost,
   rowHeadClass,
@@ -69,7 +69,7 @@ export function QuorumDiagram({ data, nameOf, own }: DiagramProps<"quorum">) {
           <tr>
             <td />
             {columns.map((column) => (
-              <th key={column.sites.join()} className={headClass}>
+              <th key={column.sites.join()} className={cityHeadClass}>
                 <Label text={titleOf(column)} isOwn={column.sites.includes(own ?? "")} />
               </th>
             ))}
