@@ -1,5 +1,6 @@
 "use client";
 import { lazy, type ReactNode, Suspense, useId, useMemo, useRef } from "react";
+import { untilLoaded } from "@/lib/session/until-loaded";
 import { type Size, useSize } from "../ui/use-size";
 import { AnchoredCard, type Card } from "./anchored-card";
 import { orient } from "./axis";
@@ -22,7 +23,7 @@ import {
 import type { MapCity, MapLink, MapMargins, MapSide } from "./types";
 import { useHealAnimation } from "./use-heal-animation";
 
-const Land = lazy(() => import("./land").then((file) => ({ default: file.Land })));
+const Land = lazy(async () => ({ default: (await untilLoaded(() => import("./land"))).Land }));
 const defaultMargins: MapMargins = { top: 2, right: 2, bottom: 2, left: 2 };
 
 type OutageMarkProps = {
