@@ -26,7 +26,8 @@ function verdictsOf(events: readonly TraceEvent[]) {
   const watch = createPodWatch(cities);
   for (const event of events) watch.add(event);
   const nowMs = 1_000_000;
-  return { figures: watch.figures(), act: watch.act(nowMs), losses: watch.losses(nowMs) };
+  const { mechanisms, ...act } = watch.act(nowMs);
+  return { figures: watch.figures(), act, mechanisms: mechanisms(), losses: watch.losses(nowMs) };
 }
 
 test.each(guaranteeRows)(
