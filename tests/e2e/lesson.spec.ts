@@ -56,12 +56,14 @@ test("the space bar drives the 50-minute lesson from lobby to report, with five 
       const prompted = await Promise.any(
         seats.map((seat) =>
           seat
-            .getByText("Close this tab now.")
+            .getByRole("heading", { name: /close this tab/i })
             .waitFor({ timeout: 5_000 })
             .then(() => seat),
         ),
       );
-      await prompted.getByRole("button", { name: "Crash it for me instead" }).click();
+      // A phone can only shut down and leave, so the teacher has the lab crash its site.
+      if (prompted === seats[0]) await pressNext(teacher);
+      else await prompted.getByRole("button", { name: "Crash it for me instead" }).click();
       if (i === 0) await prompted.getByRole("button", { name: "Restart my city" }).click();
     }
     await step("Explain");

@@ -90,9 +90,11 @@ async function sleepThroughNext(room: Room): Promise<void> {
   const sleepers = room.phones.slice(1);
   await showTakeaway(room.teacher);
   for (const phone of sleepers) await phone.lock();
-  await expectAsleep(room, "3 phones are");
+  // While the result is still settling, the projector calls it provisional instead.
+  await expect(room.teacher.getByText("3 phones are asleep or away")).toBeVisible();
   await pressNext(room.teacher);
   await expect(headline(room.projector)).toContainText("The primary goes offline without warning.");
+  await expectAsleep(room, "3 phones are");
   for (const phone of sleepers) await phone.unlock();
   await predict(room, "B");
   await expect(room.projector.getByText("asleep or away")).toBeHidden();
