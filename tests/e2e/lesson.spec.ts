@@ -5,7 +5,9 @@ import { pressNext, showTakeaway, siteOf } from "./tabs";
 
 /** Opens a seat in its own browser context. */
 async function openStudentPage(browser: Browser, address: string, isPhone: boolean): Promise<Page> {
-  const context = await browser.newContext(isPhone ? devices["iPhone 13"] : {});
+  // Too narrow for the live map: five more maps drawn without a GPU starve the sites of a small machine.
+  const narrowWindow = { viewport: { width: 600, height: 720 } };
+  const context = await browser.newContext(isPhone ? devices["iPhone 13"] : narrowWindow);
   const page = await context.newPage();
   await page.goto(address);
   // Cities are handed out in the order of joining.
