@@ -128,9 +128,13 @@ export function argOf(op: Operation): Json {
 /** Primary-replica: the log position that the response reflects. It becomes the session token. */
 const position = z.optional(positionSchema);
 
-const sites = z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod));
+export const podSitesSchema = z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod));
 /** The sites whose answers made a quorum for a key with this many `replicas`, and the stand-ins among them. */
-export const quorumSchema = z.object({ sites, replicas: z.int(), standIns: z.optional(sites) });
+export const quorumSchema = z.object({
+  sites: podSitesSchema,
+  replicas: z.int(),
+  standIns: z.optional(podSitesSchema),
+});
 export type AnsweringQuorum = z.infer<typeof quorumSchema>;
 
 /** An operation's result. `version` is the id of the write made or read, or null for the initial state. */

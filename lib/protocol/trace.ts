@@ -3,9 +3,8 @@ import { errorCodeNames } from "./error-code";
 import { nodeIdSchema, opIdSchema, siteIdSchema } from "./ids";
 import { cityLossSchema } from "./lab/seat";
 import { outageSchema, podMetricsSchema } from "./lab/snapshot";
-import { limits } from "./limits";
 import { loadSampleSchema } from "./load";
-import { quorumSchema } from "./operation";
+import { podSitesSchema, quorumSchema } from "./operation";
 import { positionSchema } from "./position";
 import { faultEventSchema, json, stamp } from "./trace-stamp";
 import { roleSchema } from "./view";
@@ -38,8 +37,6 @@ const operationFields = {
   arg: json,
 };
 
-const sites = z.array(siteIdSchema).check(z.maxLength(limits.sitesPerPod));
-
 /** What the coordinator knew when it replaced the primary `from`. Times are in ms before the event. */
 const handoverSchema = z.object({
   from: siteIdSchema,
@@ -58,7 +55,7 @@ const handoverSchema = z.object({
 export type Handover = z.infer<typeof handoverSchema>;
 
 /** The sites that voted for a Raft leader, out of all `voters`, and the log index at which its term begins. */
-const electionSchema = z.object({ votedBy: sites, voters: sites, index: z.int() });
+const electionSchema = z.object({ votedBy: podSitesSchema, voters: podSitesSchema, index: z.int() });
 export type Election = z.infer<typeof electionSchema>;
 
 /** A write entered this site's log or store (`append`: accepted here; `apply`: arrived from another site). */
