@@ -60,7 +60,7 @@ export function exclusiveItemOf(sides: readonly (readonly SiteId[])[], site: Sit
   return exclusiveItems[inOrder.findIndex((side) => side.includes(site))] ?? null;
 }
 
-/** The same, for a page, whose sides also list cities without a site. */
+/** `exclusiveItemOf` for a seat's snapshot, whose sides also list cities without a site. */
 export function exclusiveItemIn(pod: Pick<SeatPod, "sides" | "sites"> | null, site: SiteId): string | null {
   const isSite = (city: SiteId) => pod?.sites.some(({ id }) => id === city);
   return exclusiveItemOf(pod?.sides.map(({ cities }) => cities.filter(isSite)) ?? [], site);

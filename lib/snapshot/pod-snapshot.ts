@@ -116,7 +116,7 @@ export function podSnapshotOf(sources: SnapshotSources): PodSnapshot {
   };
 }
 
-/** Only where a fixed timeout at the coordinator is what decides. */
+/** The primary's failure timeout while its heartbeat is overdue, if the coordinator uses a fixed one. */
 function countdownOf({
   coordinator: { view, sites },
   nowMs,

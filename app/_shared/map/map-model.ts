@@ -195,7 +195,7 @@ function kindOfLink(a: MapSite, b: MapSite, { faults }: MapPod): MapLink["kind"]
 
 const maxMeshSites = 5;
 
-/** Peers replicate to each other. So many lines would hide a larger map, which links each only to its nearest predecessor. */
+/** Links every pair of peers on a side. A full mesh would hide a large side, so there each site gets one link. */
 function peerLinks(sites: readonly MapSite[], pod: MapPod): MapLink[] {
   const running = sites.filter((site) => isSiteRunning(site) && !site.isUnreachable);
   const sides =

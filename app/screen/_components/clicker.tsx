@@ -11,7 +11,7 @@ const refusalMs = 6_000;
 
 /**
  * Next and Back for the projector window that the teacher opened, since a clicker types into whichever window is in
- * front. `client` is a console's, and nothing that it receives is drawn.
+ * front. `client` has the teacher's rights, so its snapshots are never shown.
  */
 export function Clicker({ client }: { readonly client: LabClient }) {
   const view = useStore(client.store);

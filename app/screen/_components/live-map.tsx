@@ -100,7 +100,7 @@ export function LiveMap({ lab, pod }: LiveProps) {
   );
 }
 
-/** Without a lesson there is no takeaway, so a diagram replaces the map for a while. It comes after a look at the map. */
+/** Without a lesson there is no takeaway, so a diagram replaces the map during this period after the event. */
 const diagramShownMs = { from: 3_000, to: 25_000 };
 
 function recentMechanisms({ latest, nowMs }: PodSnapshot): readonly Mechanism[] {
@@ -118,7 +118,7 @@ function describeSilence({ countdown, view, nowMs, sites }: PodSnapshot): string
   if (countdown === undefined || primary === undefined) return undefined;
   const { lastBeatMs, timeoutMs } = countdown;
   const silentMs = Math.min(timeoutMs, nowMs - lastBeatMs);
-  // A heartbeat that is only a little late is no news.
+  // Ignore ordinary jitter, which would make the line flicker.
   if (silentMs < 1.5 * view.cluster.detector.heartbeatMs) return undefined;
   return `No heartbeat from ${primary.city} for ${seconds(silentMs)} (timeout: ${formatSetting(timeoutMs)})`;
 }
