@@ -95,10 +95,12 @@ export function createTraceValidator(options: TraceValidatorOptions): TraceValid
 
   /** A site may report operations of its own clients, and those that others are known to have sent to it. */
   function checkOperationOwner({ site, session, id, atMs }: OperationEvent): string | null {
+    const [client = ""] = session.split(".");
+    // One session can use the edge while its own site is down, and that site afterwards.
+    if (client === site) return null;
     const last = lastInvoked.get(session);
     if (last !== undefined) return numberOf(id) > last ? "no client requested that operation" : null;
-    const [client = ""] = session.split(".");
-    const isOfOther = client !== site && options.sites.some((other) => other === client);
+    const isOfOther = options.sites.some((other) => other === client);
     return isOfOther && atMs > options.startedAtMs ? "it reported another student's operation" : null;
   }
 
