@@ -66,6 +66,7 @@ export type Pod = {
   readonly downForMs: () => number;
   /** Sites whose record is incomplete: they are unreachable, or have only just returned. */
   readonly missing: () => readonly SiteId[];
+  readonly absences: PodEvidence["absences"];
   /** The running sites, including any declared dead while busy merging. */
   readonly runningSites: () => readonly SiteId[];
   /** Whether every running site has reported all writes up to this wall-clock time. */
@@ -264,6 +265,7 @@ export function createPod(options: PodOptions): Pod {
     reachability,
     downForMs: availability.downForMs,
     missing: () => [...new Set([...reachability.unreachable(), ...evidence.uploading()])],
+    absences: evidence.absences,
     runningSites,
     hasCaughtUp: (wallMs) => evidence.hasCaughtUp(runningSites(), wallMs - openedAtMs),
     snapshot() {

@@ -90,8 +90,7 @@ async function sleepThroughNext(room: Room): Promise<void> {
   const sleepers = room.phones.slice(1);
   await showTakeaway(room.teacher);
   for (const phone of sleepers) await phone.lock();
-  // While the result is still settling, the projector calls it provisional instead.
-  await expect(room.teacher.getByText("3 phones are asleep or away")).toBeVisible();
+  await expectAsleep(room, "3 phones are");
   await pressNext(room.teacher);
   await expect(headline(room.projector)).toContainText("The primary goes offline without warning.");
   await expectAsleep(room, "3 phones are");

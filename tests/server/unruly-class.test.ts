@@ -120,6 +120,20 @@ test("a phone that sleeps through Next with nothing left to report does not chan
     expect(room.report().acts).toEqual(acts);
   }));
 
+test("a phone that locks as soon as the result is up does not make it provisional", () =>
+  inAct("offline-lww", async (room) => {
+    await room.press({ do: "next" });
+    await room.until(() => room.result() !== null, 300_000);
+    room.phones[0]?.setLocked(true);
+    await room.time.sleep(15_000);
+    expect(room.result()).not.toHaveProperty("missing");
+  }));
+
+test("a phone's votes count at its own site after it has sent one through the edge", async () => {
+  const news = must(lessonNamed("they-made-the-news"), "a bundled lesson");
+  expect((await playClass({ lesson: news, seed: 27 })).violations).toEqual([]);
+});
+
 test("no answer is marked if the script's writes go to sleeping phones", () =>
   inAct("version-vectors", async (room) => {
     await room.press({ do: "next" });

@@ -1,4 +1,5 @@
 import type { ActMetrics } from "../../../lib/history/act/act-metrics";
+import { awayAtEnd } from "../../../lib/history/act/attribution";
 import { mergedOf } from "../../../lib/history/act/merged";
 import { canonicalJson } from "../../../lib/kernel/json";
 import { mechanismFor } from "../../../lib/lesson/mechanism";
@@ -9,6 +10,7 @@ import { taskOf } from "../../../lib/lesson/submissions";
 import { chosenSystem } from "../../../lib/lesson/system-label";
 import { verdictOf } from "../../../lib/lesson/verdict";
 import type { Cluster } from "../../../lib/protocol/cluster";
+import type { SiteId } from "../../../lib/protocol/ids";
 import type { ActResult } from "../../../lib/protocol/lab/lesson";
 import type { ServerClock } from "../../clock";
 import { inspectSites } from "../../pod/connections";
@@ -70,7 +72,14 @@ export function createResults(options: ResultsOptions): Results {
     return step === "explain" && clock.wall() - Math.max(sinceMs, unsettledAtMs) > settledMs;
   }
 
-  const metricsOf = (run: ActRun, pod: Pod) => pod.act(planOfRun(run, clock.wall(), pod.missing()));
+  /** A phone that locks once the result is up has already reported, so it does not make the result provisional. */
+  function missingFrom(run: ActRun, pod: Pod): readonly SiteId[] {
+    if (run.result === null) return pod.missing();
+    const leftEarly = awayAtEnd(planOfRun(run, clock.wall(), pod.missing()), pod.absences());
+    return pod.missing().filter((site) => leftEarly.includes(site) || run.result?.missing?.includes(site));
+  }
+
+  const metricsOf = (run: ActRun, pod: Pod) => pod.act(planOfRun(run, clock.wall(), missingFrom(run, pod)));
 
   function publish(run: ActRun, pod: Pod, result: ActResult): void {
     measuredLosses = pod.lostWrites();
@@ -92,8 +101,10 @@ export function createResults(options: ResultsOptions): Results {
     const now = current();
     if (now === null || isSettled(now.run, now.pod)) return;
     const { act, run, pod } = now;
+    const missing = [...missingFrom(run, pod)];
     publish(run, pod, {
       ...actResultOf(act, run, pod, metricsOf(run, pod)),
+      ...(missing.length > 0 && { missing }),
       ...(merged?.round === run.round && merged.reported !== null && { merged: merged.reported.value }),
     });
   }
@@ -164,11 +175,9 @@ export function switchedClusterOf({ isSwitched, formation }: ActRun, pod: Pod): 
 /** The act's result so far, including the correct prediction. */
 function actResultOf(act: Act, run: ActRun, pod: Pod, metrics: ActMetrics): ActResult {
   const switched = switchedClusterOf(run, pod);
-  const missing = [...pod.missing()];
   return {
     ...metrics.result,
     ...mechanismFor(act, metrics.mechanisms()),
-    ...(missing.length > 0 && { missing }),
     // An act's expectations apply only to its original system.
     ...verdictOf(switched ? { ...act, expect: [] } : act, run, {
       ...metrics,
