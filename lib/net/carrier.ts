@@ -34,7 +34,7 @@ export type Carrier = {
   readonly relayReachable: (reachable: boolean) => void;
   readonly relayDrained: () => void;
   /**
-   * Once a second: sends a heartbeat and checks whether the direct path is alive. `isLate`: this page's own timers
+   * Sends a heartbeat and checks whether the direct path is alive. `isLate`: this page's own timers
    * were suspended, so silence proves nothing.
    */
   readonly beat: (isLate: boolean) => void;
@@ -59,6 +59,8 @@ export type CarrierOptions = {
   /** The mesh's counter, used for carrier instances and stream epochs. */
   readonly nextNumber: () => number;
   readonly relay: Relay;
+  /** The pod has so many links that their heartbeats and probes must be rare. */
+  readonly isLargePod: () => boolean;
   /** Creates the direct path. Null without WebRTC, or for a relay-only peer. */
   readonly openDirect: ((events: DirectEvents) => DirectPath) | null;
   readonly onSignal: (signal: Signal) => void;
@@ -76,9 +78,10 @@ export function createCarrier(
     readonly events: CarrierEvents;
   },
 ): Carrier {
-  const { peer, timing, relay, count, events } = options;
+  const { peer, timing, relay, isLargePod, count, events } = options;
   const instance = options.nextNumber();
-  const presence = createPresence(timing, peer.relayed === undefined ? silenceMs : relayedSilenceMs);
+  const deadAfterMs = () => (isLargePod() ? largePodSilenceMs : silenceMs);
+  const presence = createPresence(timing, peer.relayed === undefined ? deadAfterMs : () => relayedSilenceMs);
   const ack = createDelayedAck(timing, () => sendAck(false));
   /** Datagrams sent on the direct path since the last frame received on it. */
   let unconfirmed: Uint8Array<ArrayBuffer>[] = [];
@@ -96,6 +99,7 @@ export function createCarrier(
   });
   const monitor = createPathMonitor({
     timing,
+    isLargePod,
     sendProbe: () => sendAck(true),
     onQuietChange() {
       if (usesDirect()) sender.pump();
@@ -137,6 +141,7 @@ export function createCarrier(
     const bytes = encodeFrame(frame);
     if (!usesDirect()) return relay.send(peer, lane, bytes);
     const isAccepted = direct?.send(lane, bytes) === true;
+    if (frame.kind !== "ack") monitor.recordSend();
     if (isAccepted && frame.kind === "datagram" && unconfirmed.length < maxUnconfirmed)
       unconfirmed.push(bytes);
     return isAccepted;
@@ -232,7 +237,7 @@ export function createCarrier(
       if (!usesDirect()) sender.pump();
     },
     beat(isLate) {
-      const isDead = monitor.silentMs() > silenceMs;
+      const isDead = monitor.silentMs() > deadAfterMs();
       sendAck(false);
       probeDirect();
       if (!isLate && isDead) direct?.rebuild("the direct connection timed out");
@@ -288,6 +293,8 @@ function createDelayedAck(timing: Timing, send: () => void): DelayedAck {
 
 /** After this much silence the peer, or a path that looks open, is presumed dead. */
 const silenceMs = 5_000;
+/** Three of a large pod's heartbeats (`largePodBeats`). */
+const largePodSilenceMs = 13_000;
 /**
  * Timeout for relay-only peers, whose heartbeats are rare (`relayedBeats`). The lab server pings both ends and
  * reports a failure within 7 s.
@@ -305,7 +312,7 @@ type Presence = {
   readonly markDown: () => void;
 };
 
-function createPresence(timing: Timing, timeoutMs: number): Presence {
+function createPresence(timing: Timing, timeoutMs: () => number): Presence {
   /** Increases when the peer's carrier restarts. 0 before its first frame. */
   let peerInstance = 0;
   let lastFrameAt = Number.NEGATIVE_INFINITY;
@@ -319,7 +326,7 @@ function createPresence(timing: Timing, timeoutMs: number): Presence {
     recordFrame() {
       lastFrameAt = timing.now();
     },
-    isAlive: () => timing.now() - lastFrameAt < timeoutMs,
+    isAlive: () => timing.now() - lastFrameAt < timeoutMs(),
     markDown() {
       lastFrameAt = Number.NEGATIVE_INFINITY;
     },

@@ -36,20 +36,20 @@ type FrameHeader = { readonly instance: number; readonly stamp: number };
 type FrameError = "frame-too-short" | "frame-too-long" | "frame-version" | "frame-kind" | "frame-port";
 
 const wireVersion = 0xf1;
-const headerBytes = 20;
+export const frameHeaderBytes = 20;
 const kinds = ["datagram", "stream", "ack"] as const;
 const ports = ["engine", "page", "link"] as const;
 const flagBit = 1;
 
 /** Maximum payload per frame. */
-export const framePayloadBytes = limits.frameBytes - headerBytes;
+export const framePayloadBytes = limits.frameBytes - frameHeaderBytes;
 
 const emptyPayload = new Uint8Array(0);
 
 /** Encodes a 20-byte header (version, kind, port, flag, instance, stamp, epoch, number), then the payload. */
 export function encodeFrame(frame: Frame): Uint8Array<ArrayBuffer> {
   const payload = frame.kind === "ack" ? emptyPayload : frame.payload;
-  const bytes = new Uint8Array(headerBytes + payload.length);
+  const bytes = new Uint8Array(frameHeaderBytes + payload.length);
   const view = new DataView(bytes.buffer);
   view.setUint8(0, wireVersion);
   view.setUint8(1, kinds.indexOf(frame.kind));
@@ -66,14 +66,14 @@ export function encodeFrame(frame: Frame): Uint8Array<ArrayBuffer> {
     view.setUint32(12, frame.epoch);
     view.setUint32(16, frame.next);
   }
-  bytes.set(payload, headerBytes);
+  bytes.set(payload, frameHeaderBytes);
   return bytes;
 }
 
 /** Decodes a frame from untrusted bytes. The payload is a view into them. */
 export function decodeFrame(bytes: Uint8Array): Result<Frame, FrameError> {
   if (bytes.length > limits.frameBytesMax) return err("frame-too-long");
-  if (bytes.length < headerBytes) return err("frame-too-short");
+  if (bytes.length < frameHeaderBytes) return err("frame-too-short");
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   if (view.getUint8(0) !== wireVersion) return err("frame-version");
   const kind = kinds[view.getUint8(1)];
@@ -83,7 +83,7 @@ export function decodeFrame(bytes: Uint8Array): Result<Frame, FrameError> {
   const head = { instance: view.getUint32(4), stamp: view.getUint32(8) };
   const flag = (view.getUint8(3) & flagBit) !== 0;
   const [epoch, number] = [view.getUint32(12), view.getUint32(16)];
-  const payload = bytes.subarray(headerBytes);
+  const payload = bytes.subarray(frameHeaderBytes);
   switch (kind) {
     case "datagram":
       return ok({ ...head, kind, port, payload });

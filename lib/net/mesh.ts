@@ -131,6 +131,7 @@ export function createMesh(options: MeshOptions): SiteMesh {
       timing,
       nextNumber,
       relay,
+      isLargePod: () => links.size >= limits.maxSitesWithAllLinks,
       openDirect:
         make === null || peer.relayed !== undefined
           ? null

@@ -1,7 +1,9 @@
 import type { Timing } from "./timing";
 
-/** A direct path is probed after this much silence. */
+/** A direct path is probed after this much silence. In a large pod, that is counted from an unanswered message. */
 const probeAfterMs = 500;
+/** An unused path of a large pod is probed only once a heartbeat is overdue. */
+const idleProbeAfterMs = 5_000;
 /** Traffic falls back to the relay if the probe is not answered in this time. */
 const probeTimeoutMs = 500;
 
@@ -13,6 +15,8 @@ type PathMonitor = {
   /** Starts monitoring a newly opened path. */
   readonly begin: () => void;
   readonly recordFrame: () => void;
+  /** Data was sent on the path. */
+  readonly recordSend: () => void;
   readonly end: () => void;
   readonly isQuiet: () => boolean;
   readonly silentMs: () => number;
@@ -21,16 +25,24 @@ type PathMonitor = {
 /** `sendProbe` sends a probe over the path. `onQuietChange` is called whenever `isQuiet()` changes. */
 export function createPathMonitor(options: {
   readonly timing: Timing;
+  readonly isLargePod: () => boolean;
   readonly sendProbe: () => void;
   readonly onQuietChange: () => void;
 }): PathMonitor {
   const { timing, sendProbe, onQuietChange } = options;
   let lastFrameAt = Number.NEGATIVE_INFINITY;
   let isQuiet = false;
+  /** When the first data since the last received frame was sent. */
+  let unansweredAt = Number.POSITIVE_INFINITY;
+  /** When `watch` runs next. In the past while a probe is out or the path is quiet. */
+  let watchAt = Number.NEGATIVE_INFINITY;
   let cancel: (() => void) | null = null;
 
   function watch(): void {
-    const leftMs = probeAfterMs - silentMs();
+    watchAt = options.isLargePod()
+      ? Math.min(unansweredAt + probeAfterMs, lastFrameAt + idleProbeAfterMs)
+      : lastFrameAt + probeAfterMs;
+    const leftMs = watchAt - timing.now();
     if (leftMs > 0) {
       cancel = timing.after(leftMs, watch);
       return;
@@ -58,6 +70,7 @@ export function createPathMonitor(options: {
 
   function end(): void {
     cancel?.();
+    watchAt = Number.NEGATIVE_INFINITY;
     isQuiet = false;
   }
 
@@ -65,12 +78,20 @@ export function createPathMonitor(options: {
     begin() {
       end();
       lastFrameAt = timing.now();
+      unansweredAt = Number.POSITIVE_INFINITY;
       watch();
     },
     recordFrame() {
       lastFrameAt = timing.now();
+      unansweredAt = Number.POSITIVE_INFINITY;
       if (!isQuiet) return;
       setQuiet(false);
+      watch();
+    },
+    recordSend() {
+      unansweredAt = Math.min(unansweredAt, timing.now());
+      if (unansweredAt + probeAfterMs >= watchAt) return;
+      cancel?.();
       watch();
     },
     end,

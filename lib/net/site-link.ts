@@ -15,6 +15,8 @@ const maxBufferedBytes = 64 * 1024 * 1024;
  * heartbeats would otherwise dominate the server's load.
  */
 export const relayedBeats = 120;
+/** In a large pod the other links send one in this many, or they would fill the Wi-Fi while nobody writes. */
+const largePodBeats = 4;
 
 /** A `Link` plus the methods that the mesh uses to drive it. */
 export type SiteLink = Link &
@@ -156,9 +158,10 @@ export function createSiteLink(
     },
     beat(isLate) {
       beats += 1;
-      const isThrottled = peer.relayed !== undefined && !isLate && carrier.isAlive();
+      const isRelayed = peer.relayed !== undefined;
+      const isThrottled = (isRelayed || options.isLargePod()) && !isLate && carrier.isAlive();
       // On a relayed link that works the rare probe is the heartbeat, too.
-      if (!isThrottled) carrier.beat(isLate);
+      if (!isThrottled || (!isRelayed && beats % largePodBeats === 0)) carrier.beat(isLate);
       if (!isThrottled || beats % relayedBeats === 0) probe.ping();
       report();
     },

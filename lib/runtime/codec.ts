@@ -1,6 +1,7 @@
 import { err, ok, type Result } from "../kernel/result";
 import { limits } from "../protocol/limits";
 import { type CausalStamp, type SiteMessage, siteFrameSchema } from "../protocol/site/message";
+import { packVectors, unpackVectors } from "./vector-rows";
 
 /** A site-to-site message (`m`) with the sender's causal trace stamp (`t`). */
 export type Envelope = { readonly m: SiteMessage; readonly t: CausalStamp };
@@ -21,14 +22,15 @@ const decoder = new TextDecoder("utf-8", { fatal: true });
 
 /** UTF-8 JSON, as used between tabs. Decoding always validates and strips unknown members. */
 export const byteCodec: Codec<Uint8Array> = {
-  encode(envelope) {
-    const bytes = encoder.encode(JSON.stringify(envelope));
+  encode({ m, t }) {
+    const bytes = encoder.encode(JSON.stringify({ m: packVectors(m), t }));
     return bytes.length > limits.streamMessageBytes ? err("TOO_LARGE") : ok(bytes);
   },
   decode(bytes) {
     if (bytes.length > limits.streamMessageBytes) return err("TOO_LARGE");
     const json = parse(bytes);
     if (!json.ok) return json;
+    unpackVectors(json.value);
     const envelope = siteFrameSchema.safeParse(json.value);
     return envelope.success ? ok(envelope.data) : err("MALFORMED");
   },

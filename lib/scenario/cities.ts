@@ -5,7 +5,8 @@ export type City = { readonly id: SiteId; readonly city: string; readonly lat: n
 
 /**
  * The built-in locations. Pods assign them in this order by default, so the first ones are far apart on the map.
- * `virginia` and `oregon` are cloud regions rather than cities.
+ * `virginia` and `oregon` are cloud regions rather than cities. Add new ones at the end: tabs send version vectors in
+ * this order.
  */
 export const cities: readonly City[] = [
   defineCity("mumbai", "Mumbai", 19.08, 72.88),

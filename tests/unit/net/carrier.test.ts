@@ -6,9 +6,9 @@ import type { SiteId } from "@/lib/protocol/ids";
 import { createVirtualTiming } from "./virtual-timing";
 
 /** Two carriers joined by a fake relay and a direct path that can be blocked. */
-function openPair(apartMs = 0) {
+function openPair(apartMs = 0, isLargePod = false) {
   const timing = createVirtualTiming();
-  const network = { blocksUdp: false, hasRelay: true, relayed: 0, tripMs: 5 };
+  const network = { blocksUdp: false, hasRelay: true, relayed: 0, direct: 0, tripMs: 5 };
   const arrived: string[] = [];
   const ends: { carrier: Carrier; direct: DirectEvents }[] = [];
   const afterDelay = (run: () => void) => void timing.after(network.tripMs, run);
@@ -31,6 +31,7 @@ function openPair(apartMs = 0) {
       peer: { site: `site-${1 - self}` as SiteId, incarnation: 1 },
       timing,
       relay,
+      isLargePod: () => isLargePod,
       nextNumber: () => 1,
       onSignal: () => undefined,
       count: () => undefined,
@@ -46,6 +47,7 @@ function openPair(apartMs = 0) {
           reason: () => "",
           bufferedBytes: () => 0,
           send(_lane, frame) {
+            network.direct += 1;
             if (!network.blocksUdp) afterDelay(() => other()?.direct.onFrame(frame.slice()));
             return true;
           },
@@ -69,7 +71,7 @@ function openPair(apartMs = 0) {
   for (const [index, { carrier }] of ends.entries()) {
     const beat = (): void => {
       carrier.beat(false);
-      timing.after(1_000, beat);
+      timing.after(isLargePod ? 4_000 : 1_000, beat);
     };
     timing.after(index * apartMs, beat);
   }
@@ -98,6 +100,18 @@ test.each([0, 250, 500, 750])(
     expect(arrived).toHaveLength(2);
   },
 );
+
+test("in a large pod an idle path sends only heartbeats, and one in use still fails over within 1.1 s", () => {
+  const { timing, network, arrived, a } = openPair(0, true);
+  timing.advance(1_000);
+  network.direct = 0;
+  timing.advance(40_000);
+  expect(network.direct).toBe(20);
+  network.blocksUdp = true;
+  a.send("replication", "engine", encode("a write"));
+  timing.advance(1_100);
+  expect([arrived, a.path().via]).toEqual([["a write"], "relay"]);
+});
 
 test("repeated 0.4 s stalls do not trigger a relay fallback", () => {
   const { timing, network, a } = openPair(500);

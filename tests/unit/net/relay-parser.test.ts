@@ -1,6 +1,6 @@
 import { PacketType } from "socket.io-parser";
 import { expect, test } from "vitest";
-import { createBundler, RelayDecoder, RelayEncoder } from "../../../lib/net/relay-parser";
+import { createBundler, RelayDecoder, RelayEncoder, relayParser } from "../../../lib/net/relay-parser";
 import type { SiteId } from "../../../lib/protocol/ids";
 import { planes, type RelayedFrame } from "../../../lib/protocol/lab/wire";
 import { limits } from "../../../lib/protocol/limits";
@@ -9,8 +9,8 @@ function frame(site: string, length: number): RelayedFrame {
   return { site: site as SiteId, incarnation: 70_000, bytes: new Uint8Array(length).fill(length % 256) };
 }
 
-function encoded(frames: readonly RelayedFrame[]): Uint8Array {
-  const pieces = new RelayEncoder().encode({
+function encoded(frames: readonly RelayedFrame[], Encoder = RelayEncoder): Uint8Array {
+  const pieces = new Encoder().encode({
     type: PacketType.EVENT,
     nsp: planes.relay,
     data: ["frames", frames],
@@ -44,7 +44,7 @@ test("frames from one tick round-trip as a single message", () => {
   for (const each of frames) bundler.add(each);
   expect(sent).toEqual([]);
   endMoment();
-  expect(sent.map(encoded).map(decoded)).toEqual([frames]);
+  expect(sent.map((frames) => encoded(frames)).map(decoded)).toEqual([frames]);
 });
 
 test("batches stay within the server's size limit and preserve order", () => {
@@ -62,4 +62,28 @@ test("a message truncated mid-frame decodes to no frames", () => {
   const bytes = encoded([first, frame("lima", 5)]);
   for (let length = 0; length < bytes.length; length += 1)
     expect(decoded(bytes.subarray(0, length))).toEqual(length === encoded([first]).length ? [first] : []);
+});
+
+/** One payload behind a different frame header for each peer. */
+const broadcast = (peers: number) =>
+  Array.from({ length: peers }, (_, n) => {
+    const one = frame(`site-${n}`, 1000);
+    one.bytes[4] = n;
+    return one;
+  });
+
+test.each([27, 100])("a seat uploads a payload for %i peers once for each pod's worth of them", (peers) => {
+  const upload = encoded(broadcast(peers), relayParser.Encoder);
+  expect(upload.length).toBeLessThan(Math.ceil(peers / 40) * 1000 + peers * 40);
+  expect(decoded(upload)).toEqual(broadcast(peers));
+});
+
+test("a repeated payload is refused without an original, and beyond the number of links", () => {
+  const [first, both] = [1, 2].map((peers) => encoded(broadcast(peers), relayParser.Encoder));
+  const copy = [...(both?.subarray(first?.length) ?? [])];
+  const withCopies = (count: number) =>
+    Uint8Array.from([...(first ?? []), ...Array(count).fill(copy).flat()]);
+  expect(decoded(Uint8Array.from(copy))).toEqual([]);
+  expect(decoded(withCopies(limits.linksPerTab))).toHaveLength(limits.linksPerTab + 1);
+  expect(decoded(withCopies(limits.linksPerTab + 1))).toEqual([]);
 });

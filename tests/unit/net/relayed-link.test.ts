@@ -28,6 +28,7 @@ function openPair() {
       seed: 1,
       timing,
       relay,
+      isLargePod: () => false,
       nextNumber: () => 1,
       openDirect: null,
       peer: { site: sites[1 - n] as SiteId, incarnation: 1, relayed: "a tab keeps 12 direct paths" },

@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { byteCodec, type Envelope } from "@/lib/runtime/codec";
+import { cities } from "@/lib/scenario/cities";
+
+const hlc = { l: 1, c: 0 };
+const digestOf = (seen: Record<string, number>): Envelope => ({
+  m: { type: "digest", generation: 1, seen, hlc },
+  t: { vc: {}, hlc },
+});
+const countsOf = (sites: number) =>
+  Object.fromEntries(cities.slice(2, 2 + sites).map(({ id }, n) => [id, n]));
+
+function textOf(envelope: Envelope): string {
+  const bytes = byteCodec.encode(envelope);
+  return bytes.ok ? new TextDecoder().decode(bytes.value) : bytes.error;
+}
+const decode = (text: string) => byteCodec.decode(new TextEncoder().encode(text));
+
+test("a long version vector travels without its cities' names, and arrives whole", () => {
+  const sent = digestOf({ ...countsOf(40), "lima#2": 7 });
+  expect(textOf(sent)).not.toContain("tokyo");
+  expect(decode(textOf(sent))).toEqual({ ok: true, value: sent });
+});
+
+test("a small pod's messages are plain JSON, as in earlier releases", () => {
+  expect(JSON.parse(textOf(digestOf(countsOf(12))))).toEqual(digestOf(countsOf(12)));
+});
+
+test.each(['["1,x",{}]', '["1,-2",{}]', '["1"]', '["1",{"__proto__":1}]'])(
+  "the row %s is malformed",
+  (row) => {
+    const text = textOf(digestOf({})).replace('"seen":{}', `"seen":${row}`);
+    expect(decode(text)).toEqual({ ok: false, error: "MALFORMED" });
+  },
+);
