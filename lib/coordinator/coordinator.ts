@@ -121,6 +121,7 @@ function onMessage(turn: Turn, member: Member, message: SiteToCoordinator): void
     case "release":
       if (message.epoch !== turn.pod.view.epoch) return;
       member.left = true;
+      member.leftMono = turn.now;
       endLease(member);
       markSuspect(turn, member, "Its tab was closed.");
       return;

@@ -1,5 +1,6 @@
 import { unreachable } from "../kernel/assert";
 import type { Cluster } from "../protocol/cluster";
+import { shippingBatchMs } from "../protocol/deciders";
 import { cityOf, describeLogPosition, seconds } from "../protocol/format";
 import type { SiteId } from "../protocol/ids";
 import { origin } from "../protocol/position";
@@ -56,8 +57,11 @@ export function whyTenureEnded(pod: PodState, now: number): string | null {
   if (view.primary === null || incumbent === null) return null;
   const member = memberOf(pod, view.primary);
   if (incumbent.diskLost) return `${cityOf(view.primary)} lost its disk and is no longer the primary.`;
-  if (member.left && member.incarnation === incumbent.incarnation)
+  if (member.left && member.incarnation === incumbent.incarnation) {
+    // A vacant view that overtook the primary's last batch would make the replicas ignore it.
+    if (now - member.leftMono < shippingBatchMs(view)) return null;
     return `${cityOf(view.primary)} shut down and released its lease.`;
+  }
   if (member.incarnation > incumbent.incarnation)
     return `${cityOf(view.primary)} restarted and is no longer the primary.`;
   return isGone(member) && isAutomatic(view.cluster) && whyFlapping(pod, now) === null

@@ -17,6 +17,7 @@ export type Member = DetectorState & {
   connected: boolean;
   /** This incarnation sent `release` and will never act again. */
   left: boolean;
+  leftMono: number;
   /** When the last few heartbeats of any incarnation arrived, oldest first. */
   readonly beatsMono: number[];
   /** The newest heartbeat of this incarnation; null while its disk's contents are unknown. */

@@ -67,6 +67,7 @@ function createMember(
     incarnation: 0,
     connected: false,
     left: false,
+    leftMono: 0,
     beatsMono: [],
     report: null,
     lease: null,

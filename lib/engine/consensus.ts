@@ -88,7 +88,7 @@ export function createConsensus(site: Site): Mode {
     onLink: (peer, up) => onLink(state, peer, up),
     onTimer(id) {
       if (id === "election") onElectionTimer(state);
-      else tick(state);
+      else if (id !== "ship") tick(state);
     },
     onView(before) {
       if (!state.begun) begin(state, before !== null || isFirstIncarnation(site));

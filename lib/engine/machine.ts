@@ -191,7 +191,7 @@ function onTimer(shell: Shell, id: TimerId): void {
     else mode.onTimer(id);
     return;
   }
-  if (id === "anti-entropy" || id === "apply" || id === "election") {
+  if (id === "anti-entropy" || id === "apply" || id === "election" || id === "ship") {
     if (shell.rebuild === null) mode.onTimer(id);
     return;
   }
@@ -208,13 +208,14 @@ function onPersisted({ site, mode }: Shell, seq: number): void {
 }
 
 /** The page is closing: answer what is open, give the lease back, and do nothing more. */
-function leave({ site, mode }: Shell): void {
+function leave({ site, mode, rebuild }: Shell): void {
   const why = "This site's tab was closed.";
   for (const request of [...site.requests.values()]) {
     giveUp(site, request, { error: request.mayHaveHappened ? "CONNECTION_LOST" : "SITE_DOWN", why });
   }
   if (site.view !== null) {
     const { incarnation } = site.identity;
+    if (rebuild === null) mode.onTimer("ship");
     sendToCoordinator(site, {
       type: "release",
       incarnation,

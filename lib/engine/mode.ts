@@ -19,6 +19,8 @@ export type Portable = {
   readonly lost: readonly DiscardedWrite[];
 };
 
+export type ModeTimer = "resend" | "anti-entropy" | "apply" | "election" | "ship";
+
 /** The current role, with a user-facing reason. */
 export type RoleStatus = { readonly role: Role; readonly reason: string; readonly election?: Election };
 
@@ -48,8 +50,8 @@ export type Mode = {
   readonly onRequest: (request: Request) => void;
   readonly onMessage: (from: SiteId, message: SiteMessage) => void;
   readonly onLink: (peer: SiteId, up: boolean) => void;
-  /** `resend` comes every `resendMs`, the others when the mode has set them. */
-  readonly onTimer: (id: "resend" | "anti-entropy" | "apply" | "election") => void;
+  /** `resend` comes every `resendMs`, the others when the mode has set them. `ship` also precedes a clean shutdown. */
+  readonly onTimer: (id: ModeTimer) => void;
   /** `site.view` is a newer view of the generation held here (or data has just been installed for it). */
   readonly onView: (before: View | null) => void;
   /** The coordinator has answered heartbeat `beat`: this sync set is recorded there. */

@@ -40,7 +40,15 @@ import {
   tickFollowing,
   upstreamHealth,
 } from "./primary-replica/replica";
-import { confirmedBy, onAck, onFollow, resendEntries, resume, ship } from "./primary-replica/shipping";
+import {
+  confirmedBy,
+  onAck,
+  onFollow,
+  resendEntries,
+  resume,
+  ship,
+  shipBatch,
+} from "./primary-replica/shipping";
 import { entriesUnseen, installLog, journalOf, logCopy } from "./primary-replica/snapshot";
 import { createState, type PrimaryReplica } from "./primary-replica/state";
 import { beginSync, isSync, onRecorded, propose, stageOf, whyDegraded } from "./primary-replica/sync-set";
@@ -63,6 +71,7 @@ export function createPrimaryReplica(site: Site): Mode {
     onMessage: (from, message) => onMessage(writer, mode, from, message),
     onLink: (peer, up) => onLink(writer, peer, up),
     onTimer(id) {
+      if (id === "ship") return shipBatch(writer);
       if (id === "apply") applyFlushed(writer);
       else tick(writer);
       selfConfirm(writer, mode);

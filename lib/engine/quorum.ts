@@ -9,7 +9,7 @@ import { typedValueSchema } from "../protocol/site/replicated-op";
 import { capacityOf, queueApply } from "./capacity";
 import { siteRules } from "./invariants";
 import { notReceived, notSettled, versionsIn } from "./journal";
-import type { Mode, ModeSnapshot, Portable } from "./mode";
+import type { Mode, ModeSnapshot, ModeTimer, Portable } from "./mode";
 import { type AntiEntropy, createAntiEntropy } from "./quorum/anti-entropy";
 import { coordinate } from "./quorum/coordinating";
 import { createHints } from "./quorum/hints";
@@ -188,7 +188,7 @@ function onRead({ site, state }: QuorumParts, from: SiteId, message: SiteMessage
   );
 }
 
-function onTimer(parts: QuorumParts, id: "resend" | "anti-entropy" | "apply" | "election"): void {
+function onTimer(parts: QuorumParts, id: ModeTimer): void {
   const { site, reach, rpc, hints, waits, antiEntropy, tombstones } = parts;
   if (id === "resend") {
     reach.tick();

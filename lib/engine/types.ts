@@ -88,6 +88,7 @@ export type TimerId =
   | "anti-entropy"
   | "apply"
   | "election"
+  | "ship"
   | "watch"
   | "work"
   | `deadline:${OpId}`;

@@ -1,6 +1,7 @@
 import type { Cluster } from "./cluster";
 import type { SiteId } from "./ids";
 import type { SideSnapshot } from "./lab/lesson";
+import { limits } from "./limits";
 import type { View } from "./view";
 
 /**
@@ -59,4 +60,12 @@ export function hasNoLog({ mode, merge }: { readonly mode: string; readonly merg
 /** True if a partition side's own sites cannot write, but its clients can reach a primary on another side. */
 export function isServedAcross({ canWrite, why }: Pick<SideSnapshot, "canWrite" | "why">): boolean {
   return canWrite && why !== null;
+}
+
+/**
+ * How long a primary collects writes before shipping them; 0 if it ships each at once. In a large pod, a message for
+ * each write and replica would overwhelm a phone and its Wi-Fi. A synchronous write cannot wait for a batch.
+ */
+export function shippingBatchMs({ members, cluster }: Pick<View, "members" | "cluster">): number {
+  return members.length > limits.maxSitesWithAllLinks && !hasSyncSet(cluster) ? 100 : 0;
 }

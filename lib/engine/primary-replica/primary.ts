@@ -29,6 +29,7 @@ export function beginTenure(writer: PrimaryReplica, beat: number): void {
   site.history = addTenure(site.history, { epoch, by: site.identity.site, beginLsn: endOf(log).lsn + 1 });
   persistMeta(site);
   writer.replicas.clear();
+  writer.tail.batchedLsn = null;
   beginSync(writer, beat);
   beginArchive(writer);
   writer.semi = { ...freshSemi };

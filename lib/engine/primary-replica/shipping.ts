@@ -1,4 +1,5 @@
 import type { Heartbeat } from "../../protocol/coordination/message";
+import { shippingBatchMs } from "../../protocol/deciders";
 import type { SiteId } from "../../protocol/ids";
 import { limits } from "../../protocol/limits";
 import { origin, type Position } from "../../protocol/position";
@@ -7,19 +8,32 @@ import type { SiteMessageOf } from "../../protocol/site/message";
 import { isNamedPrimary } from "../heartbeat";
 import { endOf, entriesFrom, positionAt } from "../log/log";
 import { batch, beginCopy, firstWaitMs, hasRoom, timesOut } from "../log/window";
-import { peersOf, send } from "../site";
-import { childrenOf, historyFor, isOnlyAhead } from "./cascade";
+import { peersOf, send, setTimer } from "../site";
+import { canShip, childrenOf, historyFor, isOnlyAhead } from "./cascade";
 import { logCopy } from "./snapshot";
 import type { PrimaryReplica, Progress } from "./state";
-import { shippableLsn } from "./tail";
+import { readyLsn, shippableLsn } from "./tail";
 import { agrees, authorAt, forkOf, lineageOf } from "./tenures";
 
 /** Lower bound of the RTT-based retransmission timeout. */
 const minWaitMs = 100;
 
-/** Sends every replica what it lacks, as far as its window allows. */
+/** Sends every replica what it lacks, as far as its window and the current batch allow. */
 export function ship(writer: PrimaryReplica): void {
-  for (const peer of childrenOf(writer.site)) shipTo(writer, peer, progressOf(writer, peer));
+  const { site, tail } = writer;
+  if (tail.batchedLsn !== null) return;
+  for (const peer of childrenOf(site)) shipTo(writer, peer, progressOf(writer, peer));
+  const batchMs = site.view !== null && isNamedPrimary(site) ? shippingBatchMs(site.view) : 0;
+  if (batchMs === 0) return;
+  tail.batchedLsn = readyLsn(writer);
+  setTimer(site, "ship", batchMs);
+}
+
+/** Ships the entries that have waited. If there are none, the next write goes out at once. */
+export function shipBatch(writer: PrimaryReplica): void {
+  const { batchedLsn } = writer.tail;
+  writer.tail.batchedLsn = null;
+  if (batchedLsn !== null && batchedLsn !== readyLsn(writer) && canShip(writer)) ship(writer);
 }
 
 /** When a link comes up, retransmits, or sends an empty append that reveals any gap. */

@@ -105,11 +105,13 @@ type Tail = {
   /** `standby: cold`: the end of what has been archived, and when that was. */
   archivedLsn: number;
   archivedMono: number;
+  /** The end of the last batch shipped, while later entries wait for the next. Null while none has to wait. */
+  batchedLsn: number | null;
 };
 
 /** A factory, because `unwritten` is mutated in place. */
 function emptyTail(): Tail {
-  return { unwritten: [], archivedLsn: 0, archivedMono: 0 };
+  return { unwritten: [], archivedLsn: 0, archivedMono: 0, batchedLsn: null };
 }
 
 /** Progress of applying durable entries. */

@@ -18,8 +18,13 @@ export const coldStandby = {
   replayPerSec: 200,
 } as const;
 
-/** The last LSN that may be replicated. Excludes unwritten entries and, for cold standbys, unarchived ones. */
-export function shippableLsn({ site, log, tail }: PrimaryReplica): number {
+/** The last LSN that may be replicated now. */
+export function shippableLsn(writer: PrimaryReplica): number {
+  return Math.min(readyLsn(writer), writer.tail.batchedLsn ?? Number.POSITIVE_INFINITY);
+}
+
+/** Excludes unwritten entries and, for cold standbys, unarchived ones. */
+export function readyLsn({ site, log, tail }: PrimaryReplica): number {
   const end = endOf(log).lsn;
   if (!isNamedPrimary(site)) return end;
   if (site.view?.cluster.standby === "cold") return Math.min(end, tail.archivedLsn);
