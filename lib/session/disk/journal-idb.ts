@@ -2,7 +2,7 @@ import { type DBSchema, deleteDB, type IDBPDatabase, openDB, unwrap } from "idb"
 import * as z from "zod/mini";
 import type { JournalRecord } from "../../engine/types";
 import { err, ok, type Result } from "../../kernel/result";
-import { opIdSchema, siteIdSchema } from "../../protocol/ids";
+import { opIdSchema, type PodId, siteIdSchema } from "../../protocol/ids";
 import type { ClaimReply } from "../../protocol/lab/wire";
 import { operationSchema } from "../../protocol/operation";
 import { positionSchema, tenureSchema } from "../../protocol/position";
@@ -69,9 +69,25 @@ export const journalRecordSchema: z.ZodMiniType<JournalRecord> = z.discriminated
 type JournalDb = DBSchema & {
   /** One row per committed group, numbered without gaps, and an empty one where an incarnation took over. */
   groups: { key: number; value: readonly JournalRecord[] };
-  /** `incarnation` is the highest that has opened this disk. `aside …` keys preserve unreadable rows. */
-  owner: { key: string; value: unknown };
+  /**
+   * `incarnation` is the highest that has opened this disk. `aside …` keys preserve unreadable rows. Array keys are
+   * rows of the trace outbox that were committed with a group.
+   */
+  owner: { key: string | TraceKey; value: unknown };
 };
+
+export type TraceKey = [pod: PodId, lastEvent: number];
+
+/** The trace outbox's part in the journal's transactions, which saves it a transaction of its own for each write. */
+export type TraceCarrier = {
+  /** Runs `commit` with the outbox's pending changes, if it has any. */
+  readonly carry: (commit: (changes: TraceChanges | null) => Promise<void>) => Promise<void>;
+  /** Moves the carried rows to the outbox, where they survive the journal. */
+  readonly unload: () => Promise<void>;
+};
+export type TraceChanges = (store: IDBObjectStore) => void;
+
+const noTrace: TraceCarrier = { carry: (commit) => commit(null), unload: async () => {} };
 
 const rowsSchema = z.array(z.array(journalRecordSchema));
 
@@ -91,22 +107,48 @@ export async function eraseJournal(seatId: string): Promise<void> {
   await deleteDB(journalName(seatId));
 }
 
+function openDatabase(seatId: string, blocking: () => void): Promise<IDBPDatabase<JournalDb>> {
+  return openDB<JournalDb>(journalName(seatId), 1, {
+    upgrade: (fresh) => {
+      fresh.createObjectStore("groups");
+      fresh.createObjectStore("owner");
+    },
+    blocking,
+  });
+}
+
+/** Hands the trace rows in a seat's journal to `keep`, and then deletes them there. */
+export async function takeCarriedTrace(
+  seatId: string,
+  keep: (rows: readonly (readonly [TraceKey, string])[]) => Promise<void>,
+): Promise<void> {
+  const db = await withOpenTimeout(
+    openTimeoutMs,
+    openDatabase(seatId, () => db.close()),
+  );
+  try {
+    // Arrays sort after all other keys.
+    const carried = IDBKeyRange.lowerBound([]);
+    const { store } = db.transaction("owner");
+    const [keys, rows] = await Promise.all([store.getAllKeys(carried), store.getAll(carried)]);
+    if (keys.length === 0) return;
+    await keep(keys.map((key, n) => [key as TraceKey, String(rows[n])]));
+    const tx = db.transaction("owner", "readwrite");
+    await Promise.all([...keys.map((key) => tx.store.delete(key)), tx.done]);
+  } finally {
+    db.close();
+  }
+}
+
 /**
  * Opens a seat's journal and fences all earlier incarnations. Rows are numbered consecutively, and both opening and
  * committing add the next one. A superseded tab's next row therefore already exists, and its commit fails with
  * `TAKEN` without needing an ownership check. Rejects if IndexedDB is unavailable.
  */
-export async function openIdbJournal(seatId: string, incarnation: number): Promise<Journal> {
+export async function openIdbJournal(seatId: string, incarnation: number, trace = noTrace): Promise<Journal> {
   let closed = false;
-  const open = () =>
-    openDB<JournalDb>(journalName(seatId), 1, {
-      upgrade: (fresh) => {
-        fresh.createObjectStore("groups");
-        fresh.createObjectStore("owner");
-      },
-      // Do not block another tab that deletes this database after the lab has ended.
-      blocking: close,
-    });
+  // Do not block another tab that deletes this database after the lab has ended.
+  const open = () => openDatabase(seatId, close);
   let db: IDBPDatabase<JournalDb> = await open().catch(open);
   const fenceRow = await takeOver(db, incarnation);
   let next = fenceRow + 1;
@@ -139,10 +181,12 @@ export async function openIdbJournal(seatId: string, incarnation: number): Promi
       replaced < 0
         ? []
         : [IDBKeyRange.upperBound(fenceRow, true), IDBKeyRange.bound(fenceRow, next, true, true)];
-    const add = (to: IDBPDatabase<JournalDb>) => commit(unwrap(to), next, records, old);
     try {
-      await withReconnect(add, async (to) => {
-        if (!(await isCommitted(to, next, incarnation))) await add(to);
+      await trace.carry((carried) => {
+        const add = (to: IDBPDatabase<JournalDb>) => commit(unwrap(to), next, records, old, carried);
+        return withReconnect(add, async (to) => {
+          if (!(await isCommitted(to, next, incarnation))) await add(to);
+        });
       });
       next += 1;
       return ok(null);
@@ -179,15 +223,17 @@ function commit(
   key: number,
   records: readonly JournalRecord[],
   old: readonly IDBKeyRange[],
+  carried: TraceChanges | null,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
-    const tx = db.transaction("groups", "readwrite", { durability });
+    const tx = db.transaction(["groups", "owner"], "readwrite", { durability });
     tx.oncomplete = () => resolve();
     // A request that fails aborts the transaction, so its error arrives here, too.
     tx.onabort = () => reject(tx.error);
     const groups = tx.objectStore("groups");
     groups.add(records, key);
     for (const range of old) groups.delete(range);
+    carried?.(tx.objectStore("owner"));
     // Auto-commit would wait until the page had handled the result of every request.
     tx.commit();
   });
@@ -255,16 +301,18 @@ const resumedOpenTimeoutMs = 60_000;
 export function createJournalOpener(
   { seatId, resumed }: Pick<ClaimReply, "seatId" | "resumed">,
   notice: (text: string) => void,
+  trace: TraceCarrier,
 ): JournalOpener {
   const memory = createMemoryJournal();
+  const erase = () => trace.unload().then(() => eraseJournal(seatId));
   return {
     open: async (incarnation) => {
       try {
         const journal = await withOpenTimeout(
           resumed ? resumedOpenTimeoutMs : openTimeoutMs,
-          openIdbJournal(seatId, incarnation),
+          openIdbJournal(seatId, incarnation, trace),
         );
-        return withDisklessFallback(journal, () => eraseJournal(seatId), notice);
+        return withDisklessFallback(journal, erase, notice);
       } catch {
         notice(
           "Browser storage is unavailable, perhaps because this is a private window. Closing this tab will lose the city's data.",
@@ -274,7 +322,7 @@ export function createJournalOpener(
     },
     wipe: async () => {
       await memory.wipe();
-      await eraseJournal(seatId).catch(() => {});
+      await erase().catch(() => {});
     },
   };
 }

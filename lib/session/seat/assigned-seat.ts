@@ -43,7 +43,6 @@ export function createAssignedSeat(options: AssignedSeatOptions): AssignedSeat {
     timing: connection.timing,
     runtime: () => site?.process()?.running()?.runtime ?? null,
     isFrozen: feed.isFrozen,
-    flushTrace: async (): Promise<void> => site?.flushTrace(),
     remoteRunnerFor: (op) => (place.part !== "site" || isRouted(feed, op.key) ? connection.run : null),
     onChange,
   });

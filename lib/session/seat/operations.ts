@@ -41,7 +41,6 @@ export function createSeatOperations(options: {
   readonly runtime: () => Pick<SiteHost<never>, "ask"> | null;
   readonly timing: Timing;
   readonly isFrozen: () => boolean;
-  readonly flushTrace: () => Promise<void>;
   /** Returns a remote executor for the operation, or null if it runs at this tab's site. */
   readonly remoteRunnerFor: (
     op: Operation,
@@ -102,12 +101,9 @@ export function createSeatOperations(options: {
   async function runAtSite(request: SiteRequest): Promise<Outcome> {
     const runtime = options.runtime();
     if (runtime === null) return unserved("fail", "SITE_DOWN");
-    const outcome = await new Promise<Outcome>((resolve) =>
+    return new Promise<Outcome>((resolve) =>
       requestWithTimeout(runtime, options.timing.after, request, resolve),
     );
-    // Acknowledge a write only once its trace is durable, or it could be lost without being counted.
-    if (outcome.status === "ok" && request.op.f !== "get") await options.flushTrace();
-    return outcome;
   }
 
   return {

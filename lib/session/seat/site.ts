@@ -9,6 +9,7 @@ import type { RecordedEvent } from "../../runtime/trace-batch";
 import { createSiteProcess, type PreparedSite, type SiteProcess } from "../../site/site-process";
 import type { SiteClaim } from "../disk/claim";
 import { createJournalOpener, type JournalOpener } from "../disk/journal-idb";
+import { flusherOf } from "../disk/trace-flusher";
 import { openTraceOutbox, type TraceOutbox } from "../disk/trace-outbox";
 import type { ConnectionEvents, OverReason, Peers } from "../server/connection";
 import type { SeatConnection } from "../server/seat-connection";
@@ -75,7 +76,7 @@ export function createSeatSite(options: SeatSiteOptions): SeatSite {
   async function begin(): Promise<void> {
     if (begun) return;
     begun = true;
-    const opener = createJournalOpener(claim, feed.notice);
+    const opener = createJournalOpener(claim, feed.notice, outbox);
     const diskReady = options.openDisk(claim.disk, opener.wipe);
     const received = await retryUntilAnswered(() => connection.fetchLastStoredEvent(claim.pod));
     const unsent = await outbox.restore(received);
@@ -181,6 +182,7 @@ function startRecorder(
   unsent: readonly RecordedEvent[],
 ): Recorder {
   const { clock, timing } = connection;
+  const flushLeftovers = flusherOf(outbox, timing);
   const recorder = createRecorder({
     site: claim.site,
     index: claim.index,
@@ -200,8 +202,7 @@ function startRecorder(
     line: connection.line,
     onEvent(event, row) {
       outbox.add({ event, row });
-      // These change what the journal holds. Other events go to disk with them, or before a client is answered.
-      if (event.kind === "apply" || event.kind === "discard") void outbox.flush();
+      flushLeftovers(event);
       feed.addEvent(event);
     },
     onSkipped: feed.count,

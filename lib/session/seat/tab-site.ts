@@ -13,6 +13,7 @@ import { createLinkedSite, type LinkedSite } from "../../site/linked-site";
 import type { SiteClaim } from "../disk/claim";
 import { diskOf, type Journal } from "../disk/journal";
 import { storePages, takePages } from "../disk/page-storage";
+import { createNextTask } from "../next-task";
 import { network } from "../server/plane";
 import type { SeatConnection } from "../server/seat-connection";
 import { engineParts, hasParts, loadParts } from "./engine-parts";
@@ -122,20 +123,6 @@ export function createTabSite(options: TabSiteOptions): TabSite {
       if (how === "crash") connection.closeSite();
       journal.close();
     },
-  };
-}
-
-/**
- * Makes a function that runs its argument in the page's next task, after all microtasks of the present one. A timer
- * of 0 ms would wait for longer, and in a hidden tab for a second. One argument may be pending at a time.
- */
-function createNextTask(): (run: () => void) => void {
-  const { port1, port2 } = new MessageChannel();
-  let next = (): void => {};
-  port1.onmessage = () => next();
-  return (run) => {
-    next = run;
-    port2.postMessage(null);
   };
 }
 
